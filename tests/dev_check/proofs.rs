@@ -189,6 +189,22 @@ fn a_full_run_asks_cargo_about_everything_and_leaves_its_date() {
 }
 
 #[test]
+fn a_full_run_goes_on_until_it_has_found_nothing() {
+    let track = proved();
+    let dated = || track.path("solutions/full_run.toml").exists();
+    // Without cargo's word it is not complete.
+    assert_eq!(judged(&track, &["--full", "--write"]), 6);
+    assert!(!dated());
+    assert_eq!(judged(&track, &["--full", "--force"]), 6);
+    change(&track, "one.rs", "//! short.\n", "//! short. Or not.\n");
+    // A proof that another run has made meanwhile does not count.
+    assert_eq!(judged(&track, &["--write"]), 1);
+    assert_eq!(judged(&track, &["--full", "--write", "--agree"]), 1);
+    assert!(dated());
+    assert_eq!(judged(&track, &["--full"]), 6);
+}
+
+#[test]
 fn a_solution_may_leave_the_text_out_and_diffs_find_their_lines() {
     let mut files = exercise("one");
     let solution = files.get_mut("solution/one.rs").unwrap();

@@ -34,7 +34,8 @@ pub struct Options {
     /// How many at a time [default: three for two cores, since some wait for a deadline]
     #[arg(long, short, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256))]
     jobs: Option<u16>,
-    /// Judge everything again, and compare each version with `cargo test`: what a release needs
+    /// Judge everything again, and compare each version with `cargo test`: what a release needs. Goes on with a full run that was
+    /// stopped or found something, unless --force is given
     #[arg(long)]
     full: bool,
     /// Judge what has no proof, each stub, each solution, and a share of the proved wrong answers: what CI does. The same SEED
@@ -76,7 +77,9 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         state: &state,
     };
     let extent = match &options.sample {
-        _ if options.full => Extent::Full,
+        _ if options.full => Extent::Full {
+            anew: options.force,
+        },
         _ if options.force => Extent::Force,
         Some(seed) if seed.is_empty() => Extent::Sample(commit(&dir)),
         Some(seed) => Extent::Sample(seed.clone()),

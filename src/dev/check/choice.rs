@@ -18,20 +18,30 @@ pub enum Extent {
     Sample(String),
     /// Everything that the judge says.
     Force,
-    /// Everything, and cargo is asked about every version.
-    Full,
+    /// Everything, and cargo is asked about every version. Goes on with a full run that was stopped or found something.
+    Full {
+        /// Whether what that run has seen is judged again.
+        anew: bool,
+    },
 }
 
 impl Extent {
     /// Whether nothing counts that was known before.
     pub(super) fn again(&self) -> bool {
-        matches!(self, Self::Force | Self::Full)
+        matches!(self, Self::Force | Self::Full { anew: true })
+    }
+
+    pub(super) fn is_full(&self) -> bool {
+        matches!(self, Self::Full { .. })
     }
 }
 
 /// Marks the parts that are to be judged.
 pub(super) fn to_judge(subject: &mut Subject<'_>, compiler: &str, options: &Options) {
     let name = &subject.exercise.name;
+    if options.extent.is_full() {
+        subject.facts.retain(|_, fact| fact.findings.is_empty());
+    }
     for part in &mut subject.parts {
         let fact = subject.facts.get(&part.piece);
         let sampled = match &options.extent {
@@ -74,11 +84,12 @@ pub(super) fn for_cargo<'s>(subject: &'s Subject<'_>, extent: &Extent) -> Vec<Ve
         .filter(|part| !matches!(part.piece, Piece::Lints | Piece::Names))
         .filter_map(answerable)
         .partition(|(part, ..)| matches!(part.piece, Piece::Wrong(_)));
-    let again = *extent != Extent::Changed;
+    let again = extent.again() || matches!(extent, Extent::Sample(_));
     let own = own.into_iter().filter(|(_, agreed, _)| again || !agreed);
     let mut asked: Vec<Version<'_>> = own.map(|(.., version)| version).collect();
-    if *extent == Extent::Full {
-        asked.extend(wrong.into_iter().map(|(.., version)| version));
+    if extent.is_full() {
+        let wrong = wrong.into_iter().filter(|(_, agreed, _)| again || !agreed);
+        asked.extend(wrong.map(|(.., version)| version));
     } else if again || !wrong.iter().any(|(_, agreed, _)| *agreed) {
         let drawn = wrong
             .into_iter()

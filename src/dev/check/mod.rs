@@ -38,6 +38,7 @@ use std::path::Path;
 use agree::{Agreement, Question};
 use keys::Keys;
 use pieces::{Fact, Facts, Part, Piece, Subject};
+use proof::Proof;
 use work::{Gave, Item};
 
 use super::load::Load;
@@ -119,11 +120,23 @@ impl Gate<'_> {
         options: &Options,
         on: &mut dyn FnMut(Progress),
     ) -> Result<Report, CheckError> {
-        let records = Records::open(self.state);
+        let full = options.extent.is_full();
+        let records = match full {
+            true => Records::of_full_run(self.state),
+            false => Records::open(self.state),
+        };
         let keys = Keys::new(self.track, self.judge.toolchain()?)?;
         let subjects = selected.iter().map(|exercise| {
             let known = &records.get(exercise);
-            let mut subject = Subject::new(self.track, exercise, &keys, known, options.names);
+            let proof = Proof::read(self.track, exercise).filter(|_| !full);
+            let mut subject = Subject::new(
+                self.track,
+                exercise,
+                &keys,
+                known,
+                proof.as_ref(),
+                options.names,
+            );
             choice::to_judge(&mut subject, &keys.compiler, options);
             subject
         });
@@ -138,12 +151,11 @@ impl Gate<'_> {
             self.write(&subjects, &keys.compiler)?;
         }
         let report = self.report(&subjects, faults, whole, &keys.compiler, options);
-        if options.write
-            && whole
-            && options.extent == Extent::Full
-            && report.findings().count() == 0
-        {
-            self.write_full_run(&keys.compiler)?;
+        if full && whole && options.agree && report.findings().count() == 0 {
+            if options.write {
+                self.write_full_run(&keys.compiler)?;
+            }
+            records.end_full_run();
         }
         Ok(report)
     }

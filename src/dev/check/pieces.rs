@@ -135,13 +135,13 @@ impl<'a> Subject<'a> {
         exercise: &'a Exercise,
         keys: &Keys,
         known: &Facts,
+        recorded: Option<&Proof>,
         names: bool,
     ) -> Self {
         // What cannot be read is found by those who look at texts.
         let context = keys.exercise(track, exercise);
         let parts = context.and_then(|context| parts(track, exercise, context, names));
         let parts = parts.unwrap_or_default();
-        let recorded = Proof::read(track, exercise);
         let signatures = track.signatures(exercise).ok().flatten();
         let facts = parts.iter().filter_map(|part| {
             let own = known
@@ -151,7 +151,6 @@ impl<'a> Subject<'a> {
                 .as_ref()
                 .and_then(|known| part.piece.expected(known));
             let proved = recorded
-                .as_ref()
                 .zip(ended)
                 .and_then(|(proof, ended)| proof.fact(&part.piece, &part.key, ended));
             let fact = match (own.cloned(), proved) {

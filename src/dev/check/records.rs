@@ -10,6 +10,8 @@ use crate::track::Exercise;
 #[derive(Debug)]
 pub struct Records {
     dir: PathBuf,
+    /// Where a full run keeps what it has seen itself, which is all that it believes.
+    full_run: Option<PathBuf>,
 }
 
 impl Records {
@@ -17,6 +19,22 @@ impl Records {
     pub fn open(state: &Path) -> Self {
         Self {
             dir: state.join("checked"),
+            full_run: None,
+        }
+    }
+
+    /// What is known to the full run that has begun below a state folder.
+    pub(super) fn of_full_run(state: &Path) -> Self {
+        Self {
+            full_run: Some(state.join("full-run")),
+            ..Self::open(state)
+        }
+    }
+
+    /// Has the next full run begin with nothing.
+    pub(super) fn end_full_run(&self) {
+        if let Some(dir) = &self.full_run {
+            crate::supervise::remove_folder(dir);
         }
     }
 
@@ -35,17 +53,20 @@ impl Records {
     }
 
     pub(super) fn get(&self, exercise: &Exercise) -> Facts {
-        let json = fs::read(self.path(exercise)).unwrap_or_default();
+        let dir = self.full_run.as_ref().unwrap_or(&self.dir);
+        let json = fs::read(path(dir, exercise)).unwrap_or_default();
         serde_json::from_slice(&json).unwrap_or_default()
     }
 
     /// Writes what is known. That it fails costs time at the next check, and nothing else.
     pub(super) fn keep(&self, exercise: &Exercise, facts: &Facts) {
-        let _ = fs::create_dir_all(&self.dir)
-            .and_then(|()| fs::write(self.path(exercise), serde_json::to_vec(facts)?));
+        for dir in self.full_run.iter().chain([&self.dir]) {
+            let _ = fs::create_dir_all(dir)
+                .and_then(|()| fs::write(path(dir, exercise), serde_json::to_vec(facts)?));
+        }
     }
+}
 
-    fn path(&self, exercise: &Exercise) -> PathBuf {
-        self.dir.join(format!("{}.json", exercise.name))
-    }
+fn path(dir: &Path, exercise: &Exercise) -> PathBuf {
+    dir.join(format!("{}.json", exercise.name))
 }
