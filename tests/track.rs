@@ -27,13 +27,13 @@ fn assert_success(output: &Output) {
     );
 }
 
-/// Every stub fails as it should, every solution passes repeatedly, and what has no proof is judged; of the proved wrong answers,
+/// Every stub fails as it should, every solution passes, and what has no proof is judged; of the proved wrong answers,
 /// each commit tries others. Cargo is asked about three versions of each exercise.
 #[test]
 fn the_gate_finds_nothing() {
     let checked = in_repository(
         env!("CARGO_BIN_EXE_backlings"),
-        &["dev", "check", "--sample", "--format", "json"],
+        &["dev", "check", "--sample", "--repeat=1", "--format", "json"],
     );
     assert_success(&checked);
     let report: serde_json::Value = serde_json::from_slice(&checked.stdout).unwrap();

@@ -25,6 +25,8 @@ jobs:
         rust: ${{ fromJSON(github.event_name == 'schedule' && '["nightly"]' || '["1.95", "stable"]') }}
     env:
       CARGO_TERM_COLOR: always
+      CARGO_INCREMENTAL: 0
+      BACKLINGS_GROUPS: ${{ github.event_name == 'schedule' && 'all' || '' }}
       RUSTUP_TOOLCHAIN: ${{ matrix.rust }}
     steps:
       - uses: actions/checkout@v5

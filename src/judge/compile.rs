@@ -150,8 +150,12 @@ fn arguments(what: &Compilation<'_>) -> Vec<OsString> {
     };
     // With few units the compiler merges them anew after most edits, and can use none of them again.
     let units = match what.output {
-        Output::Once { .. } => "codegen-units=1",
-        _ => "codegen-units=256",
+        Output::Binary {
+            incremental: Some(_),
+            ..
+        }
+        | Output::Traced { .. } => "codegen-units=256",
+        _ => "codegen-units=1",
     };
     add(&["-C", lines, "-C", units]);
     if let Some(width) = what.width {

@@ -95,6 +95,8 @@ pub struct Judge {
     /// The one case that random tests run.
     seed: Option<u64>,
     author: Author,
+    /// Whether the compiler keeps what it can use again for the next version.
+    incremental: bool,
 }
 
 /// An exercise, compiled.
@@ -122,6 +124,7 @@ impl Judge {
             width: Arc::default(),
             seed: None,
             author: Author::User,
+            incremental: true,
         }
     }
 
@@ -138,6 +141,7 @@ impl Judge {
             width: Arc::clone(&self.width),
             seed: self.seed,
             author: self.author,
+            incremental: self.incremental,
         }
     }
 
@@ -152,6 +156,15 @@ impl Judge {
     #[must_use]
     pub fn with_seed(self, seed: Option<u64>) -> Self {
         Self { seed, ..self }
+    }
+
+    /// Compiles each version from nothing, which is quicker where an exercise has only two or three.
+    #[must_use]
+    pub fn for_few_versions(self) -> Self {
+        Self {
+            incremental: false,
+            ..self
+        }
     }
 
     /// The columns that compiler messages fit from now on, for whoever sees the terminal change.
@@ -316,7 +329,7 @@ impl Judge {
         let output = match self.author {
             Author::User => Output::Binary {
                 path,
-                incremental: stage.is_locked.then_some(incremental),
+                incremental: (self.incremental && stage.is_locked).then_some(incremental),
             },
             Author::Stranger { .. } => Output::Once {
                 path,

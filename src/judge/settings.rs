@@ -44,11 +44,13 @@ pub(super) fn places(build: &Build, cache: &Path) -> Vec<Place> {
 }
 
 /// What replaces the settings that would shape the build. Said in the environment, it wins over every file.
-const PLAIN: [(&str, &str); 14] = [
+const PLAIN: [(&str, &str); 15] = [
     ("CARGO_ENCODED_RUSTFLAGS", ""),
     ("RUSTC_WRAPPER", ""),
     ("RUSTC_WORKSPACE_WRAPPER", ""),
     ("CARGO_BUILD_WARNINGS", "allow"),
+    // Each crate is built once, and keeping something for a next build costs more than a third of it.
+    ("CARGO_INCREMENTAL", "0"),
     ("CARGO_TERM_COLOR", "never"),
     ("CARGO_PROFILE_DEV_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_DEV_DEBUG", "0"),

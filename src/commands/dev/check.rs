@@ -69,7 +69,10 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let (selected, faults) = select(&track, filter, words)?;
     let supervisor = context::supervisor()?;
     let state = state_dir(&dir);
-    let judge = Judge::new(supervisor.clone(), &dir, &state);
+    let mut judge = Judge::new(supervisor.clone(), &dir, &state);
+    if options.sample.is_some() {
+        judge = judge.for_few_versions();
+    }
     let gate = Gate {
         track: &track,
         judge: &judge,
