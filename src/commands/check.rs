@@ -1,8 +1,5 @@
 //! `backlings check`
 
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc;
-
 use serde::Serialize;
 
 use super::context::{Context, nothing_fits};
@@ -12,7 +9,7 @@ use super::run::exit;
 use crate::commands::options::{Format, Global};
 use crate::exit::Exit;
 use crate::judge::{Memory, Rechecked};
-use crate::supervise::Cancel;
+use crate::supervise::{Cancel, cores, in_lanes};
 use crate::track::Exercise;
 use crate::ui::diagnostics;
 use crate::ui::style::{Mark, Style, Tone};
@@ -23,12 +20,6 @@ pub(crate) struct Options {
     pub(crate) force: bool,
     pub(crate) jobs: Option<u16>,
     pub(crate) format: Format,
-}
-
-/// What a worker found out.
-struct Found {
-    index: usize,
-    checked: Rechecked,
 }
 
 pub(crate) fn run(global: &Global, filters: &[String], options: &Options) -> anyhow::Result<Exit> {
@@ -84,50 +75,27 @@ fn check(
         ..
     } = context;
     let (track, root) = (&*track, workspace.root());
-    let next = AtomicUsize::new(0);
-    let (tell, told) = mpsc::channel();
-    let work = |tell: mpsc::Sender<Found>| {
-        loop {
-            let index = next.fetch_add(1, Ordering::Relaxed);
-            let Some(exercise) = selected.get(index) else {
-                break;
-            };
-            let known = (!options.force).then_some(&known);
-            let cancel = Cancel::new();
-            let checked = judge.recheck(track, root, exercise, toolchain, known, &cancel);
-            // Nothing cancels here.
-            let Some(checked) = checked else { break };
-            if tell.send(Found { index, checked }).is_err() {
-                break;
+    let known = (!options.force).then_some(&known);
+    let work = |_, exercise| judge.recheck(track, root, exercise, toolchain, known, &Cancel::new());
+    let lanes = options.jobs.map_or_else(cores, usize::from);
+    // Passes are recorded as they come, so that a check that is stopped has not been for nothing.
+    in_lanes(selected, lanes, &work, &mut |index, mut checked| {
+        let exercise = &selected[index];
+        if let Rechecked::Judged {
+            verdict,
+            sources,
+            key,
+        } = &mut checked
+        {
+            verdict.notes.append(&mut notes[index]);
+            workspace.record(track, exercise, verdict, sources, store);
+            if verdict.passed() {
+                memory.remember(exercise, std::mem::take(key), verdict.passed.len());
             }
         }
-    };
-    std::thread::scope(|scope| {
-        let cores = std::thread::available_parallelism().map_or(2, usize::from);
-        for _ in 0..options.jobs.map_or(cores, usize::from).min(selected.len()) {
-            let tell = tell.clone();
-            scope.spawn(|| work(tell));
-        }
-        drop(tell);
-        // Passes are recorded as they come, so that a check that is stopped has not been for nothing.
-        for Found { index, mut checked } in told {
-            let exercise = &selected[index];
-            if let Rechecked::Judged {
-                verdict,
-                sources,
-                key,
-            } = &mut checked
-            {
-                verdict.notes.append(&mut notes[index]);
-                workspace.record(track, exercise, verdict, sources, store);
-                if verdict.passed() {
-                    memory.remember(exercise, std::mem::take(key), verdict.passed.len());
-                }
-            }
-            bar.set_message(exercise.name.clone());
-            bar.inc(1);
-            results[index] = Some(checked);
-        }
+        bar.set_message(exercise.name.clone());
+        bar.inc(1);
+        results[index] = Some(checked);
     });
     bar.finish_and_clear();
     memory.save();

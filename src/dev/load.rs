@@ -15,7 +15,7 @@ impl Load {
     /// Starts one busy thread for each core.
     pub fn start() -> Self {
         let stop = Arc::new(AtomicBool::new(false));
-        let cores = std::thread::available_parallelism().map_or(2, usize::from);
+        let cores = crate::supervise::cores();
         let threads = (0..cores)
             .map(|_| {
                 let stop = Arc::clone(&stop);

@@ -11,7 +11,7 @@ use super::journal::Head;
 use super::submission::Submission;
 use super::{Class, Grade, Journal, Record};
 use crate::judge::{Judge, Sources};
-use crate::supervise::Supervisor;
+use crate::supervise::{Supervisor, in_lanes};
 use crate::track::{ContentHash, Exercise, File, Track};
 
 /// What is graded, and how.
@@ -52,33 +52,32 @@ impl Grader<'_> {
         let own = ContentHash::of([("", journal.path.as_os_str().as_encoded_bytes())]).draw();
         let shared = Mutex::new(&mut journal);
         let book = || shared.lock().unwrap_or_else(PoisonError::into_inner);
-        let (next, judged) = (AtomicUsize::new(0), AtomicUsize::new(0));
-        let work = &|lane: String| -> Result<()> {
-            while let Some((name, path)) =
-                class.submissions.get(next.fetch_add(1, Ordering::Relaxed))
-            {
-                let before = book().get(name)?.filter(|_| !self.force);
-                let results = self.submission(path, tasks, before.as_ref(), &lane, &judged);
-                let record = Record {
-                    submission: name.clone(),
-                    results,
-                };
-                if before.as_ref() != Some(&record) {
-                    book().add(&record)?;
-                }
-                on(name);
+        let (judged, failed) = (AtomicUsize::new(0), OnceLock::new());
+        let grade = |lane: usize, name: &String, path: &Path| -> Result<()> {
+            let lane = format!("{own}-{lane}");
+            let before = book().get(name)?.filter(|_| !self.force);
+            let results = self.submission(path, tasks, before.as_ref(), &lane, &judged);
+            let record = Record {
+                submission: name.clone(),
+                results,
+            };
+            if before.as_ref() != Some(&record) {
+                book().add(&record)?;
             }
             Ok(())
         };
-        std::thread::scope(|scope| {
-            let lanes =
-                (0..self.jobs).map(|lane| scope.spawn(move || work(format!("{own}-{lane}"))));
-            let mut lanes = lanes.collect::<Vec<_>>().into_iter();
-            lanes.try_for_each(|lane| {
-                lane.join()
-                    .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
-            })
-        })?;
+        in_lanes(
+            &class.submissions,
+            self.jobs,
+            &|lane, (name, path)| {
+                let graded = grade(lane, name, path).map_err(|error| failed.set(error));
+                graded.is_ok().then_some(name)
+            },
+            &mut |_, name| on(name),
+        );
+        if let Some(error) = failed.into_inner() {
+            return Err(error);
+        }
         journal.finish(head, class)?;
         Ok(judged.into_inner())
     }

@@ -32,6 +32,7 @@ pub mod cage {
 mod cancel;
 mod capture;
 mod fence;
+mod lanes;
 mod scratch;
 mod start;
 mod trouble;
@@ -57,6 +58,7 @@ use std::time::Duration;
 
 pub use cancel::Cancel;
 pub use fence::Fence;
+pub use lanes::{cores, in_lanes};
 pub use scratch::remove as remove_folder;
 pub use start::{between_starts, output};
 pub use trouble::Trouble;

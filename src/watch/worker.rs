@@ -1,6 +1,5 @@
 //! The judge's thread: one job at a time, and the newest job takes the place of whatever runs or waits.
 
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::Sender;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::thread::JoinHandle;
@@ -9,7 +8,7 @@ use super::Message;
 use super::course::Course;
 use super::session::{Checked, Judged};
 use crate::judge::{Judge, Kind, Memory, Rechecked, Sources, Step, Toolchain, Unreadable, Verdict};
-use crate::supervise::Cancel;
+use crate::supervise::{Cancel, cores, in_lanes};
 use crate::workspace::Workspace;
 
 /// What the thread is to do.
@@ -232,41 +231,19 @@ impl Bench {
             return Some(items.iter().map(|&item| (item, Checked::Unknown)).collect());
         };
         let known = Memory::open(&self.workspace.state());
-        let (next, done) = (AtomicUsize::new(0), AtomicUsize::new(0));
-        let work = || {
-            let mut found = Vec::new();
-            while let Some(&item) = items.get(next.fetch_add(1, Ordering::Relaxed)) {
-                let (result, key) = self.check_one(item, toolchain, &known, cancel)?;
-                found.push((item, result, key));
-                let done = done.fetch_add(1, Ordering::Relaxed) + 1;
-                self.tell(Message::Checking {
-                    id,
-                    done,
-                    total: items.len(),
-                });
-            }
-            Some(found)
-        };
-        let cores = std::thread::available_parallelism()
-            .map_or(1, usize::from)
-            .min(items.len());
-        let parts: Vec<Option<Vec<_>>> = std::thread::scope(|scope| {
-            let others: Vec<_> = (1..cores).map(|_| scope.spawn(work)).collect();
-            let own = work();
-            let others = others.into_iter().map(|other| match other.join() {
-                Ok(found) => found,
-                Err(panic) => std::panic::resume_unwind(panic),
-            });
-            std::iter::once(own).chain(others).collect()
+        let work = |_, &item| self.check_one(item, toolchain, &known, cancel);
+        let (mut found, total) = (Vec::new(), items.len());
+        in_lanes(items, cores(), &work, &mut |index, (result, key)| {
+            found.push((items[index], result, key));
+            let done = found.len();
+            self.tell(Message::Checking { id, done, total });
         });
+        if found.len() < total {
+            return None;
+        }
         let mut memory = known;
-        let mut results = Vec::with_capacity(items.len());
-        for (item, result, key) in parts
-            .into_iter()
-            .collect::<Option<Vec<_>>>()?
-            .into_iter()
-            .flatten()
-        {
+        let mut results = Vec::with_capacity(total);
+        for (item, result, key) in found {
             if let Some((key, tests)) = key {
                 memory.remember(self.course.exercise(item), key, tests);
             }

@@ -75,8 +75,5 @@ fn state_dir(track: &Path) -> PathBuf {
 
 /// How many exercises are judged at a time: more than there are cores, since some wait for a deadline.
 fn jobs(asked: Option<u16>) -> usize {
-    asked.map_or_else(
-        || std::thread::available_parallelism().map_or(2, |cores| cores.get() * 3 / 2),
-        usize::from,
-    )
+    asked.map_or_else(|| crate::supervise::cores() * 3 / 2, usize::from)
 }

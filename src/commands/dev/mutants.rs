@@ -47,10 +47,9 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         supervisor: &supervisor,
         toolchain: &toolchain,
         state: &state_dir(&dir),
-        jobs: options.jobs.map_or_else(
-            || std::thread::available_parallelism().map_or(2, usize::from),
-            usize::from,
-        ),
+        jobs: options
+            .jobs
+            .map_or_else(crate::supervise::cores, usize::from),
         force: options.force,
     };
     let format = options.format.format;

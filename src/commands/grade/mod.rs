@@ -112,7 +112,7 @@ fn grade(track: &Track, class: &Class, path: &Path, options: &Options) -> anyhow
     if let Some(gap) = Fence::gap().filter(|_| !options.no_fence) {
         out::note(gap);
     }
-    let cores = std::thread::available_parallelism().map_or(2, usize::from);
+    let cores = crate::supervise::cores();
     let grader = Grader {
         track,
         exercises: &exercises,

@@ -1,22 +1,23 @@
 //! Proof that `cargo test`, in a fresh workspace, says what the judge says.
 //!
-//! One workspace holds every exercise. In each round every exercise shows its next version, and one call of cargo per dependency
-//! group runs them all: starting cargo for each version would cost several times as much.
+//! One workspace holds every exercise. They are asked about in batches: in each round every exercise of a batch shows its next version,
+//! and one call of cargo runs them all: starting cargo for each version would cost several times as much.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
 
-use super::Progress;
 use super::finding::{Finding, Rule};
 use super::pieces::Piece;
 use crate::judge::{Toolchain, group_env};
-use crate::supervise::{Cancel, Ended, Exit, Job, Limits, Stream, Supervisor};
+use crate::supervise::{Cancel, Ended, Exit, Job, Limits, Stream, Supervisor, in_lanes};
 use crate::track::{Exercise, File, Signature, Track};
 use crate::workspace::{InitOptions, Workspace, package_of};
 
 /// An exercise whose versions cargo is asked about.
 pub(super) struct Question<'a> {
+    /// Which of the exercises that are checked.
+    pub(super) index: usize,
     pub(super) exercise: &'a Exercise,
     pub(super) versions: Vec<Version<'a>>,
 }
@@ -37,16 +38,16 @@ impl Version<'_> {
 
 /// What cargo has to say against a version, if anything.
 pub(super) struct Answer {
-    pub(super) exercise: String,
+    pub(super) index: usize,
     pub(super) piece: Piece,
     pub(super) against: Option<Finding>,
 }
 
 /// The version of an exercise that a round is about.
-type Shown<'a> = (&'a Exercise, &'a Version<'a>);
+type Shown<'a> = (&'a Question<'a>, &'a Version<'a>);
 
-/// Exercises from which on one call of cargo does not do for a group.
-const MANY: usize = 20;
+/// The most exercises in one call of cargo.
+const BATCH: usize = 32;
 
 /// Who is asked, and where.
 pub(super) struct Agreement<'a> {
@@ -57,61 +58,46 @@ pub(super) struct Agreement<'a> {
     /// Whether cargo chooses features for all groups together, as the judge does, and so builds no crate of a registry again. Else
     /// each group has only those that it asks for, as in a learner's workspace.
     pub(super) together: bool,
+    /// Calls of cargo at a time: it runs one test binary after the other, and some of them wait for a deadline.
+    pub(super) jobs: usize,
 }
 
 impl Agreement<'_> {
-    /// Compares every version, and tells `on` of each answer.
-    pub(super) fn ask(
-        &self,
-        questions: &[Question<'_>],
-        on: &mut dyn FnMut(Progress),
-    ) -> Vec<Answer> {
-        let workspace = match self.workspace(questions) {
-            Ok(workspace) => &{ workspace },
-            Err(what) => return unanswered(questions, &what),
+    /// Compares every version, and tells `on` of the answers of each batch.
+    pub(super) fn ask(&self, mut questions: Vec<Question<'_>>, on: &mut dyn FnMut(Vec<Answer>)) {
+        let workspace = match self.workspace(&questions) {
+            Ok(workspace) => workspace,
+            Err(what) => return on(unanswered(&questions, &what)),
         };
-        let total = questions.iter().map(|question| question.versions.len());
-        let total = total.sum();
-        let mut answers: Vec<Answer> = Vec::new();
-        let (tell, told) = std::sync::mpsc::channel();
-        // The groups side by side: their versions have nothing to do with each other, and many of them only wait.
-        std::thread::scope(|scope| {
-            for group in self.track.groups() {
-                let tell = tell.clone();
-                scope.spawn(move || {
-                    let of_group = |question: &&Question<'_>| {
-                        self.track.group(question.exercise).name == group.name
-                    };
-                    let questions: Vec<&Question<'_>> = questions.iter().filter(of_group).collect();
-                    let rounds = questions.iter().map(|question| question.versions.len());
-                    for round in 0..rounds.max().unwrap_or(0) {
-                        let shown: Vec<Shown<'_>> = questions
-                            .iter()
-                            .filter_map(|question| {
-                                Some((question.exercise, question.versions.get(round)?))
-                            })
-                            .collect();
-                        let said = self.round(workspace, &shown);
-                        let compared = shown.iter().map(|(exercise, version)| Answer {
-                            exercise: exercise.name.clone(),
-                            piece: version.piece.clone(),
-                            against: compare(exercise, version, &said),
-                        });
-                        let compared: Vec<_> = compared.collect();
-                        let name = format!("cargo test, round {}, group {}", round + 1, group.name);
-                        if tell.send((name, compared)).is_err() {
-                            return;
-                        }
-                    }
-                });
-            }
-            drop(tell);
-            for (name, compared) in told {
-                answers.extend(compared);
-                let done = answers.len();
-                on(Progress { done, total, name });
-            }
-        });
+        let apart = |question: &Question<'_>| {
+            (!self.together).then_some(&self.track.group(question.exercise).name)
+        };
+        questions.sort_by_key(apart);
+        let batches = questions.chunk_by(|one, two| apart(one) == apart(two));
+        let batches: Vec<_> = batches.flat_map(|alike| alike.chunks(BATCH)).collect();
+        in_lanes(
+            &batches,
+            self.jobs,
+            &|_, batch| Some(self.batch(&workspace, batch)),
+            &mut |_, answers| on(answers),
+        );
+    }
+
+    fn batch(&self, workspace: &Workspace, questions: &[Question<'_>]) -> Vec<Answer> {
+        let mut answers = Vec::new();
+        let rounds = questions.iter().map(|question| question.versions.len());
+        for round in 0..rounds.max().unwrap_or(0) {
+            let shown: Vec<Shown<'_>> = questions
+                .iter()
+                .filter_map(|question| Some((question, question.versions.get(round)?)))
+                .collect();
+            let said = self.round(workspace, &shown);
+            answers.extend(shown.iter().map(|(question, version)| Answer {
+                index: question.index,
+                piece: version.piece.clone(),
+                against: compare(question.exercise, version, &said),
+            }));
+        }
         answers
     }
 
@@ -163,7 +149,7 @@ impl Agreement<'_> {
         workspace: &Workspace,
         shown: &[Shown<'_>],
     ) -> BTreeMap<String, Result<Said, String>> {
-        for (exercise, version) in shown {
+        for (Question { exercise, .. }, version) in shown {
             for file in version.files {
                 let path = workspace.dir(exercise).join(&file.name);
                 if let Err(error) = std::fs::write(&path, &file.bytes) {
@@ -174,33 +160,9 @@ impl Agreement<'_> {
         }
         let names: Vec<&str> = shown
             .iter()
-            .map(|(exercise, _)| exercise.name.as_str())
+            .map(|(question, _)| question.exercise.name.as_str())
             .collect();
-        // cargo runs one test binary after the other, and some wait for a deadline: several calls run side by side.
-        let lanes = match names.len() {
-            ..MANY => 1,
-            _ => std::thread::available_parallelism().map_or(2, |cores| cores.get() * 3 / 2),
-        };
-        let pieces = names.chunks(names.len().div_ceil(lanes).max(1));
-        std::thread::scope(|scope| {
-            let asked: Vec<_> = pieces
-                .map(|piece| scope.spawn(move || self.some(workspace, piece)))
-                .collect();
-            let answers = asked.into_iter().map(|asked| match asked.join() {
-                Ok(said) => said,
-                Err(panic) => std::panic::resume_unwind(panic),
-            });
-            answers.flatten().collect()
-        })
-    }
-
-    /// What cargo says of some exercises of a group.
-    fn some(
-        &self,
-        workspace: &Workspace,
-        names: &[&str],
-    ) -> BTreeMap<String, Result<Said, String>> {
-        let said = self.cargo(workspace, names);
+        let said = self.cargo(workspace, &names);
         if said.len() == names.len() || names.len() == 1 {
             return said;
         }
@@ -273,8 +235,6 @@ impl Agreement<'_> {
         }
         let mut env = group_env(self.toolchain, &self.state.join("cache").join("deps"), None);
         env.push(("RUST_BACKTRACE".into(), Some("0".into())));
-        // Each version is built once: what a next build could begin with costs more than a third of it.
-        env.push(("CARGO_INCREMENTAL".into(), Some("0".into())));
         Job {
             program: self.toolchain.cargo.clone(),
             args: args.into_iter().map(Into::into).collect(),
@@ -297,13 +257,17 @@ fn unanswered(questions: &[Question<'_>], what: &str) -> Vec<Answer> {
     let what = format!("`cargo test` cannot be asked: {what}");
     let versions = questions.iter().flat_map(|question| {
         let versions = question.versions.iter();
-        versions.map(move |version| (&question.exercise.name, version.piece))
+        versions.map(move |version| (question, version.piece))
     });
     versions
-        .map(|(name, piece)| Answer {
-            exercise: name.clone(),
+        .map(|(question, piece)| Answer {
+            index: question.index,
             piece: piece.clone(),
-            against: Some(Finding::new(Rule::Environment, name, &what)),
+            against: Some(Finding::new(
+                Rule::Environment,
+                &question.exercise.name,
+                &what,
+            )),
         })
         .collect()
 }

@@ -275,39 +275,49 @@ impl Gate<'_> {
         records: &Records,
         on: &mut dyn FnMut(Progress),
     ) {
-        let questions = subjects.iter().map(|subject| Question {
-            exercise: subject.exercise,
-            versions: choice::for_cargo(subject, &options.extent),
-        });
+        let Ok(toolchain) = self.judge.toolchain() else {
+            return;
+        };
+        let mut facts: Vec<Facts> = subjects.iter().map(|it| it.facts.clone()).collect();
+        let questions = subjects
+            .iter()
+            .enumerate()
+            .map(|(index, subject)| Question {
+                index,
+                exercise: subject.exercise,
+                versions: choice::for_cargo(subject, &options.extent),
+            });
         let questions: Vec<Question<'_>> = questions
             .filter(|question| !question.versions.is_empty())
             .collect();
-        let toolchain = match self.judge.toolchain() {
-            Ok(toolchain) if !questions.is_empty() => toolchain,
-            _ => return,
-        };
+        if questions.is_empty() {
+            return;
+        }
         let agreement = Agreement {
             track: self.track,
             supervisor: self.supervisor,
             toolchain,
             state: self.state,
             together: matches!(options.extent, Extent::Sample(_)),
+            jobs: options.jobs,
         };
-        let answers = agreement.ask(&questions, on);
-        drop(questions);
-        for answer in answers {
-            let asked = subjects
-                .iter_mut()
-                .find(|subject| subject.exercise.name == answer.exercise);
-            let fact = asked.and_then(|subject| subject.facts.get_mut(&answer.piece));
-            if let Some(fact) = fact {
-                fact.findings.retain(|known| known.rule != Rule::Agreement);
-                fact.cargo = answer.against.is_none();
-                fact.findings.extend(answer.against);
+        let (mut done, total) = (0, questions.iter().map(|it| it.versions.len()).sum());
+        agreement.ask(questions, &mut |answers| {
+            for answer in answers {
+                let facts = &mut facts[answer.index];
+                if let Some(fact) = facts.get_mut(&answer.piece) {
+                    fact.findings.retain(|known| known.rule != Rule::Agreement);
+                    fact.cargo = answer.against.is_none();
+                    fact.findings.extend(answer.against);
+                }
+                records.keep(subjects[answer.index].exercise, facts);
+                done += 1;
             }
-        }
-        for subject in subjects {
-            records.keep(subject.exercise, &subject.facts);
+            let name = "cargo test".into();
+            on(Progress { done, total, name });
+        });
+        for (subject, facts) in subjects.iter_mut().zip(facts) {
+            subject.facts = facts;
         }
     }
 }

@@ -1,13 +1,10 @@
 //! The judging of many versions of many exercises, on several cores.
 
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc;
-
 use super::finding::Finding;
 use super::lints;
 use super::pieces::{Part, Piece};
 use crate::judge::{Judge, Sources, Verdict};
-use crate::supervise::Cancel;
+use crate::supervise::{Cancel, in_lanes};
 use crate::track::{Exercise, Track};
 
 /// One thing to do.
@@ -46,29 +43,16 @@ pub(super) fn all<'a>(
     if pieces.len() < jobs {
         pieces = items.chunks(1).collect();
     }
-    let next = AtomicUsize::new(0);
-    let (tell, told) = mpsc::channel();
-    let (next, pieces) = (&next, &pieces);
-    let work = move |lane: Judge, tell: mpsc::Sender<Done<'a>>| {
-        while let Some(items) = pieces.get(next.fetch_add(1, Ordering::Relaxed)) {
-            for item in *items {
-                let Some(gave) = one(track, &lane, item) else {
-                    continue;
-                };
-                let (index, part) = (item.index, item.part);
-                if tell.send(Done { index, part, gave }).is_err() {
-                    return;
-                }
-            }
-        }
+    let work = |lane, items: &&[Item<'a>]| {
+        let judge = judge.lane(&format!("lane-{lane}"));
+        let done = items.iter().map(|item| {
+            let (index, part, gave) = (item.index, item.part, one(track, &judge, item)?);
+            Some(Done { index, part, gave })
+        });
+        done.collect::<Option<Vec<_>>>()
     };
-    std::thread::scope(|scope| {
-        for number in 0..jobs.clamp(1, items.len().max(1)) {
-            let (lane, tell) = (judge.lane(&format!("lane-{number}")), tell.clone());
-            scope.spawn(move || work(lane, tell));
-        }
-        drop(tell);
-        told.into_iter().for_each(on);
+    in_lanes(&pieces, jobs, &work, &mut |_, done| {
+        done.into_iter().for_each(&mut *on)
     });
 }
 

@@ -8,15 +8,13 @@ mod results;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use crate::dev::check::Progress;
 use crate::judge::{Toolchain, clean_env};
-use crate::supervise::{Cancel, Ended, Job, Limits, Supervisor};
+use crate::supervise::{Cancel, Ended, Job, Limits, Supervisor, in_lanes};
 use crate::track::{ContentHash, Exercise, ExerciseKind, Track};
 
 /// A mutant that no test noticed.
@@ -169,29 +167,12 @@ impl Nursery<'_> {
         open: &[(&Exercise, String)],
         on: &mut dyn FnMut(usize, Result<Score, String>),
     ) {
-        let next = &AtomicUsize::new(0);
-        let (tell, told) = mpsc::channel();
-        std::thread::scope(|scope| {
-            for lane in 0..self.jobs.clamp(1, open.len().max(1)) {
-                let tell = tell.clone();
-                scope.spawn(move || {
-                    loop {
-                        let index = next.fetch_add(1, Ordering::Relaxed);
-                        let Some((exercise, _)) = open.get(index) else {
-                            break;
-                        };
-                        let score = self.one(tool, exercise, lane);
-                        if tell.send((index, score)).is_err() {
-                            break;
-                        }
-                    }
-                });
-            }
-            drop(tell);
-            for (index, score) in told {
-                on(index, score);
-            }
-        });
+        in_lanes(
+            open,
+            self.jobs,
+            &|lane, (exercise, _)| Some(self.one(tool, exercise, lane)),
+            on,
+        );
     }
 
     fn one(&self, tool: &Path, exercise: &Exercise, lane: usize) -> Result<Score, String> {
