@@ -41,7 +41,16 @@ fn every_character_of_a_term_stands_for_itself() {
                 .contains(&term.to_ascii_lowercase())
         };
         let ids: Vec<i64> = (1..=names.len() as i64).filter(holds).collect();
-        shop.expect(&format!("search({term:?})"), search(&shop.db, term), &ids);
+        let got = search(&shop.db, term);
+        let mut call = format!("search({term:?})");
+        if let Ok(found) = &got
+            && let Some((id, name)) = (1..)
+                .zip(&names)
+                .find(|(id, _)| found.contains(id) != ids.contains(id))
+        {
+            call += &format!(", where product {id} is named {name:?}");
+        }
+        shop.expect(&call, got, &ids);
     }
 }
 
