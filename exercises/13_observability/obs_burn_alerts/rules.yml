@@ -13,12 +13,12 @@
 #      burn rate 100: a page, 15 minutes      burn rate 8: a page, 5 hours
 #      burn rate 20:  a page, 1 hour          burn rate 3: a ticket, 26 hours, and never a page
 #    A burn rate of 0.8 causes no alert at all.
-# 2. When all requests fail, a page fires after 5 minutes, even with 3 requests a minute. When they fail in
+# 2. When all requests fail, a page fires within 5 minutes, even with 3 requests a minute. When they fail in
 #    one minute of every ten, a page comes within 30 minutes.
 # 3. 35 minutes after the repair of either kind of trouble, no page fires.
 # 4. These cause no page: 30 seconds in which everything fails and is slow, a restart, a time without
 #    requests, one instance that is down, and a nearly idle instance whose requests are all bad.
-# 5. When all instances are down, or the shop has no series any more, a page fires after 10 minutes.
+# 5. When all instances are down, or the shop has no series any more, a page fires within 10 minutes.
 # 6. Each alert has the label `severity`, which is `page` or `ticket`, and an annotation `summary`.
 #
 # An example: 2% of errors are a burn rate of 20, and so are 20% of slow answers.
