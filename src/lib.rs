@@ -15,4 +15,4 @@ pub mod supervise;
 pub mod track;
 mod ui;
 mod watch;
-pub mod workspace;
+mod workspace;

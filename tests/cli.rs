@@ -600,7 +600,7 @@ fn no_repository_is_made_inside_another() {
 
 #[test]
 fn one_case_of_a_random_test_runs_alone_and_is_not_recorded() {
-    let tests = "#[test]\nfn random() {\n    assert_eq!(std::env::var(\"SEEDED_CASE\").as_deref(), Ok(\"77\"));\n}\n";
+    let tests = "#[test]\nfn random() {\n    assert_eq!(std::env::var(\"SEEDED_CASE\").as_deref(), Ok(\"77\"), \"`backlings run EXERCISE --seed 5`\");\n}\n";
     let sandbox = Sandbox::new(&[Exercise::rust("lucky", "", "", tests)]);
     let run = |args: &[&str]| sandbox.run(&[&["run", "lucky"], args].concat());
     let alone = run(&["--seed", "77"]);
@@ -612,7 +612,13 @@ fn one_case_of_a_random_test_runs_alone_and_is_not_recorded() {
     );
     assert!(!sandbox.is_done("lucky"));
     assert_eq!(run(&["--seed", "78"]).status.code(), Some(1));
-    assert_eq!(run(&[]).status.code(), Some(1));
+    let all = run(&[]);
+    assert_eq!(all.status.code(), Some(1));
+    assert!(
+        stdout(&all).contains("run lucky --seed 5"),
+        "{}",
+        stdout(&all)
+    );
 }
 
 #[test]

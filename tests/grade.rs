@@ -360,3 +360,39 @@ fn parts_merge_into_the_whole_or_say_why_not() {
         assert_eq!(school.grade(&["--partition", wrong]).status.code(), Some(2));
     }
 }
+
+#[test]
+fn own_tests_neither_earn_nor_cost_a_pass() {
+    let school = School::new();
+    let tests = "#[test]\nfn right() { assert_eq!(super::answer(), 42); }\n";
+    write(
+        &school.0.track_dir().join(FILE).with_file_name("tests.rs"),
+        tests,
+    );
+    for (name, body, own) in [
+        ("namesake", "1", "fn right() {}"),
+        ("dies", "42", "fn mine() { std::process::abort() }"),
+    ] {
+        write(
+            &school.at(name).join(FILE),
+            &format!("{}#[test]\n{own}\n", answer(body)),
+        );
+    }
+    school.expect(
+        1,
+        &[
+            ("namesake", "tests_failed", "right"),
+            ("dies", "passed", ""),
+        ],
+    );
+}
+
+#[test]
+fn a_whole_name_means_one_exercise() {
+    let school = School(Sandbox::track(
+        &["first", "first_again"].map(Exercise::answer),
+    ));
+    school.hand_in("one", "42");
+    assert_eq!(school.grade(&["first"]).status.code(), Some(0));
+    assert_eq!(school.grade(&["firs"]).status.code(), Some(1));
+}

@@ -202,3 +202,26 @@ fn what_tells_a_term_from_its_namesakes_need_not_stand_in_the_chapter() {
         assert!(text.contains("A whole number has no fraction."), "{text}");
     }
 }
+
+#[test]
+fn an_unknown_term_is_not_answered_with_all_others() {
+    let said = stderr(&course().run(&["glossary", "on call"]));
+    assert!(
+        said.contains("`backlings glossary` shows all") && !said.contains("whole number"),
+        "{said}"
+    );
+}
+
+#[test]
+fn what_the_roadmap_leads_through_is_not_called_optional() {
+    let sandbox = course();
+    assert!(sandbox.run(&["roadmap", "short"]).status.success());
+    let read = || stdout(&sandbox.run(&["read", "counting"]));
+    assert!(read().contains("To go deeper"), "{}", read());
+    change_info(&sandbox, "sections = [", "also = [\"first\"], sections = [");
+    assert!(
+        !read().contains("To go deeper") && read().contains("first"),
+        "{}",
+        read()
+    );
+}

@@ -154,3 +154,16 @@ fn a_given_file_takes_in_the_solution_of_another_exercise() {
     let (code, verdict) = sandbox.verdict("second");
     assert_eq!(code, 0, "{verdict:#}");
 }
+
+#[test]
+fn a_given_file_may_be_that_of_another_exercise() {
+    let given = |name| Exercise::answer(name).with_toml("given = [\"tools.rs\"]\n");
+    let sandbox = Sandbox::track(&["first", "second"].map(given));
+    let topic = sandbox.track_dir().join("exercises/01_basics");
+    support::write(&topic.join("first/tools.rs"), "solution_of!(first);\n");
+    support::write(&topic.join("second/tools.rs"), "same_as!(first);\r\n");
+    assert!(sandbox.init(&[]).status.success());
+    sandbox.save("second", "mod tools;\npub use tools::answer;");
+    let (code, verdict) = sandbox.verdict("second");
+    assert_eq!(code, 0, "{verdict:#}");
+}

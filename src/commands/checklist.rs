@@ -57,6 +57,19 @@ impl<'a> LineJson<'a> {
     /// The line with its mark and its numbers.
     pub(super) fn text(&self, style: &Style) -> String {
         let (mark, state) = match self {
+            Self {
+                planned: true,
+                done,
+                needed,
+                exercises,
+                ..
+            } if !exercises.is_empty() => {
+                let written = exercises.len();
+                (
+                    Mark::Pending,
+                    format!("{done} of {needed} done, {written} written so far"),
+                )
+            }
             Self { planned: true, .. } => (Mark::Pending, "not written yet".to_string()),
             Self { done, needed, .. } if done >= needed => {
                 (Mark::Passed, format!("{done} of {needed} done"))

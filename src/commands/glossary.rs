@@ -2,11 +2,11 @@
 
 use serde::Serialize;
 
-use super::context::{Context, unknown};
+use super::context::{Context, Wrong};
 use super::out;
 use crate::commands::options::{Format, Global};
 use crate::exit::Exit;
-use crate::track::{Exercise, Term, Track};
+use crate::track::{Exercise, Term, Track, did_you_mean};
 use crate::ui::style::{Style, Tone};
 use crate::ui::text;
 
@@ -64,7 +64,12 @@ pub(crate) fn run(global: &Global, word: &str, format: Format) -> anyhow::Result
     let asked = find(&track, &terms, word);
     if asked.is_empty() && !word.is_empty() {
         let known = terms.iter().map(|term| term.name.as_str());
-        return Err(unknown("term", word, known).into());
+        // They are too many to be listed here.
+        let remedy = match did_you_mean(word, known) {
+            Some(name) => format!("did you mean \"{name}\"?"),
+            None => "`backlings glossary` shows all terms".into(),
+        };
+        return Err(Wrong(format!("there is no term \"{word}\"; {remedy}")).into());
     }
     let asked = asked.into_iter();
     let terms: Vec<TermJson<'_>> = asked.map(|term| TermJson::new(&track, term)).collect();

@@ -1,18 +1,18 @@
 //! For authors: the gate that every exercise has to pass, and tools around it.
 
 pub mod bench;
-pub mod check;
-pub mod course;
-pub mod groups;
+pub(crate) mod check;
+pub(crate) mod course;
+pub(crate) mod groups;
 mod load;
-pub mod mutants;
-pub mod new;
+pub(crate) mod mutants;
+pub(crate) mod new;
 #[cfg(unix)]
 mod pty;
-pub mod stats;
+pub(crate) mod stats;
 #[cfg(unix)]
-pub mod walk;
-pub mod wrong;
+pub(crate) mod walk;
+pub(crate) mod wrong;
 
 #[cfg(test)]
 mod testing;

@@ -41,7 +41,6 @@ pub enum NewError {
     Write {
         /// The file.
         path: String,
-        /// Why.
         source: std::io::Error,
     },
 }

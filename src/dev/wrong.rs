@@ -33,7 +33,6 @@ pub enum WrongError {
     File {
         /// The file.
         path: PathBuf,
-        /// Why.
         source: std::io::Error,
     },
 }

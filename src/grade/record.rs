@@ -44,20 +44,10 @@ impl Grade {
     }
 
     pub(super) fn of(exercise: &Exercise, verdict: &Verdict) -> Self {
-        // A student's own tests neither earn nor cost anything.
-        let passed = verdict
-            .expected
-            .iter()
-            .filter(|test| verdict.passed.contains(test));
-        let (passed, tests) = (passed.count(), verdict.expected.len());
-        let said = match &verdict.kind {
-            Kind::TestsFailed if tests > 0 && passed == tests => Self::new(exercise, "passed", ""),
-            kind => Self::new(exercise, kind.name(), &reason(verdict)),
-        };
         Self {
-            passed,
-            tests,
-            ..said
+            passed: verdict.passed.len(),
+            tests: verdict.expected.len(),
+            ..Self::new(exercise, verdict.kind.name(), &reason(verdict))
         }
     }
 

@@ -57,7 +57,7 @@ impl Judge {
     ///
     /// # Errors
     /// What keeps it from judging, with the remedy.
-    pub fn examine(&self, track: &Track) -> Result<(), Environment> {
+    pub(crate) fn examine(&self, track: &Track) -> Result<(), Environment> {
         let toolchain = self.toolchain()?;
         let canary = self.groups.canary(toolchain);
         let never = Cancel::new();

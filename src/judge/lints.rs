@@ -8,7 +8,7 @@ use crate::track::{Exercise, Track};
 
 impl Judge {
     /// Clippy's advice on the learner's files. `None` when cancelled, and when there is none to be had.
-    pub fn advice(
+    pub(crate) fn advice(
         &self,
         track: &Track,
         exercise: &Exercise,
@@ -30,7 +30,7 @@ impl Judge {
     ///
     /// # Errors
     /// When clippy is not there or cannot work.
-    pub fn lints(
+    pub(crate) fn lints(
         &self,
         track: &Track,
         exercise: &Exercise,

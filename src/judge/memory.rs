@@ -38,7 +38,7 @@ impl Memory {
     ///
     /// # Errors
     /// When the specification cannot be read.
-    pub fn key(
+    pub(crate) fn key(
         track: &Track,
         exercise: &Exercise,
         sources: &Sources,
@@ -69,7 +69,7 @@ impl Memory {
     }
 
     /// Remembers that a version has passed, with so many tests.
-    pub fn remember(&mut self, exercise: &Exercise, key: String, tests: usize) {
+    pub(crate) fn remember(&mut self, exercise: &Exercise, key: String, tests: usize) {
         self.passed.insert(exercise.name.clone(), (key, tests));
     }
 

@@ -28,14 +28,17 @@ mod trace;
 mod verdict;
 mod ways;
 
-pub use beside::everything;
-pub use groups::lay_kit;
-pub use memory::Memory;
-pub use recheck::Rechecked;
+pub(crate) use beside::everything;
+pub(crate) use groups::lay_kit;
+pub(crate) use memory::Memory;
+pub(crate) use recheck::Rechecked;
 pub use settings::group_env;
-pub use sources::{Sources, Unreadable};
-pub use toolchain::{Toolchain, clean_env};
-pub use verdict::{Diagnostic, Environment, Failure, Kind, Level, Misconception, Time, Verdict};
+pub(crate) use sources::{Sources, Unreadable};
+pub use toolchain::Toolchain;
+pub(crate) use toolchain::clean_env;
+pub(crate) use verdict::{
+    Diagnostic, Environment, Failure, Kind, Level, Misconception, Time, Verdict,
+};
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -58,7 +61,7 @@ use crate::track::{Exercise, File, Track};
 
 /// What the judge is doing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Step {
+pub(crate) enum Step {
     /// Another process judges the same exercise.
     Waiting,
     /// The exercise's crates are being built.
@@ -84,7 +87,7 @@ pub enum Step {
 }
 
 /// Judges exercises, several at a time if need be.
-pub struct Judge {
+pub(crate) struct Judge {
     supervisor: Supervisor,
     dir: PathBuf,
     cache: PathBuf,
@@ -131,7 +134,7 @@ impl Judge {
     /// A judge that shares the crates of this one and stages elsewhere, so that the two can judge the same
     /// exercise at the same time.
     #[must_use]
-    pub fn lane(&self, name: &str) -> Self {
+    pub(crate) fn lane(&self, name: &str) -> Self {
         Self {
             supervisor: self.supervisor.clone(),
             dir: self.dir.clone(),
@@ -147,20 +150,20 @@ impl Judge {
 
     /// Has compiler messages fit this many columns.
     #[must_use]
-    pub fn with_width(self, width: Option<u16>) -> Self {
+    pub(crate) fn with_width(self, width: Option<u16>) -> Self {
         self.width.store(width.unwrap_or(0), Ordering::Relaxed);
         self
     }
 
     /// Has random tests run the one case of this seed.
     #[must_use]
-    pub fn with_seed(self, seed: Option<u64>) -> Self {
+    pub(crate) fn with_seed(self, seed: Option<u64>) -> Self {
         Self { seed, ..self }
     }
 
     /// Compiles each version from nothing, which is quicker where an exercise has only two or three.
     #[must_use]
-    pub fn for_few_versions(self) -> Self {
+    pub(crate) fn for_few_versions(self) -> Self {
         Self {
             incremental: false,
             ..self
@@ -168,7 +171,7 @@ impl Judge {
     }
 
     /// The columns that compiler messages fit from now on, for whoever sees the terminal change.
-    pub fn width(&self) -> Arc<AtomicU16> {
+    pub(crate) fn width(&self) -> Arc<AtomicU16> {
         Arc::clone(&self.width)
     }
 
@@ -187,7 +190,7 @@ impl Judge {
 
     /// Compiles one version of an exercise, and runs its tests so many times: a verdict for each run, or one if there is nothing to
     /// run. `None` when cancelled.
-    pub fn judge_often(
+    pub(crate) fn judge_often(
         &self,
         track: &Track,
         exercise: &Exercise,
@@ -243,7 +246,7 @@ impl Judge {
     }
 
     /// Builds the crates of an exercise that comes soon, in the background. Whether they are there already.
-    pub fn prepare(&self, track: &Track, exercise: &Exercise) -> bool {
+    pub(crate) fn prepare(&self, track: &Track, exercise: &Exercise) -> bool {
         self.toolchain().is_ok_and(|toolchain| {
             self.groups
                 .prepare(track.group(exercise), track.bundle(), toolchain)
@@ -254,7 +257,7 @@ impl Judge {
     ///
     /// # Errors
     /// When there is none, with how to get one.
-    pub fn toolchain(&self) -> Result<&Toolchain, Environment> {
+    pub(crate) fn toolchain(&self) -> Result<&Toolchain, Environment> {
         if let Some(found) = self.toolchain.get() {
             return Ok(found);
         }
@@ -416,6 +419,7 @@ impl Judge {
             binary: built.binary.clone(),
             exercise,
             seed: self.seed,
+            own: self.author == Author::User,
             backtrace: false,
             format,
             scratch: &scratch,

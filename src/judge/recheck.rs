@@ -28,7 +28,7 @@ pub enum Rechecked {
 
 impl Judge {
     /// Checks an exercise in the workspace at `root`, unless this version of it is `known` to pass. Nothing when cancelled.
-    pub fn recheck(
+    pub(crate) fn recheck(
         &self,
         track: &Track,
         root: &Path,

@@ -52,6 +52,13 @@ impl Verdict {
                 None => {}
             }
         }
+        // The kit's advice for a random case, which cannot know the name.
+        let replay = format!("`backlings run {} --seed", exercise.name);
+        for failure in &mut self.failures {
+            for text in [&mut failure.message, &mut failure.output] {
+                *text = text.replace("`backlings run EXERCISE --seed", &replay);
+            }
+        }
         self.kind = match results.death {
             Some((death, test)) => death.kind(test.map(|name| short(&name))),
             None if !self.failures.is_empty() => Kind::TestsFailed,

@@ -26,6 +26,8 @@ pub(super) struct Tests<'a> {
     pub(super) exercise: &'a Exercise,
     /// The one case that random tests run.
     pub(super) seed: Option<u64>,
+    /// Whether tests that the learner has written run too.
+    pub(super) own: bool,
     /// Whether panics tell where they come from.
     pub(super) backtrace: bool,
     /// How the binary reports.
@@ -125,13 +127,23 @@ impl Tests<'_> {
         Some(gave.map(|()| (results, expected)))
     }
 
-    /// The first run, in one process. It needs no list of the tests, so this is made meanwhile.
+    /// The first run, in one process. With the learner's own tests it needs no list of the tests, so this is made meanwhile.
     fn first(
         &self,
         expected: impl FnOnce() -> Expected + Send,
         budget: &Budget,
         on: &mut dyn FnMut(Step),
     ) -> Option<Result<(Ran, Vec<String>), Environment>> {
+        if !self.own {
+            let expected = match expected()? {
+                Ok(expected) => expected,
+                Err(environment) => return Some(Err(environment)),
+            };
+            // No test has the empty name, and without any name all would run.
+            let mut args = vec!["--exact", ""];
+            args.extend(expected.iter().map(String::as_str));
+            return Some(self.start(&args, budget, on)?.map(|ran| (ran, expected)));
+        }
         thread::scope(|scope| {
             let listing = match thread::Builder::new().spawn_scoped(scope, expected) {
                 Ok(listing) => listing,

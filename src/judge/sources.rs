@@ -48,7 +48,6 @@ pub enum Unreadable {
     Io {
         /// The file or folder.
         path: PathBuf,
-        /// Why.
         source: io::Error,
     },
 }
@@ -77,7 +76,7 @@ impl Sources {
     }
 
     /// Sources that are not in a workspace, such as a solution.
-    pub fn from_files(files: Vec<File>) -> Self {
+    pub(crate) fn from_files(files: Vec<File>) -> Self {
         let hash = ContentHash::of(
             files
                 .iter()

@@ -33,7 +33,7 @@ impl Judge {
     ///
     /// # Errors
     /// When there is no compiler.
-    pub fn judge_stranger(
+    pub(crate) fn judge_stranger(
         &self,
         track: &Track,
         exercise: &Exercise,

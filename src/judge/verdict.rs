@@ -152,7 +152,7 @@ impl Verdict {
     }
 
     /// How this version ends, to be compared with known wrong answers.
-    pub fn signature(&self) -> Signature {
+    pub(crate) fn signature(&self) -> Signature {
         let open = self.expected.iter();
         let open = open.filter(|test| !self.passed.contains(test));
         let said = self.failures.iter();
@@ -166,7 +166,7 @@ impl Verdict {
     }
 
     /// Whether it counts as an attempt of the learner's.
-    pub fn counts(&self) -> bool {
+    pub(crate) fn counts(&self) -> bool {
         !matches!(self.kind, Kind::Environment { .. })
     }
 }

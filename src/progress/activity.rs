@@ -94,7 +94,7 @@ impl Activity {
     }
 
     /// The days in a row with work up to today; today itself may still come.
-    pub fn streak(&self, today: Date) -> u32 {
+    pub(crate) fn streak(&self, today: Date) -> u32 {
         let yesterday = today.saturating_sub(1.day());
         let mut day = if self.days.contains_key(&today) {
             today
@@ -113,7 +113,7 @@ impl Activity {
     }
 
     /// The most days in a row with work that there ever were.
-    pub fn longest_streak(&self) -> u32 {
+    pub(crate) fn longest_streak(&self) -> u32 {
         let (mut longest, mut current) = (0, 0);
         let mut next: Option<Date> = None;
         for day in self.days.keys() {
@@ -157,7 +157,7 @@ impl Activity {
 
 impl Effort {
     /// How often it was done again after the first pass.
-    pub fn repetitions(&self) -> usize {
+    pub(crate) fn repetitions(&self) -> usize {
         self.rounds.len().saturating_sub(1)
     }
 

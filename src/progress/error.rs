@@ -15,7 +15,7 @@ pub enum StateError {
         doing: &'static str,
         /// The file or folder.
         path: PathBuf,
-        /// Why.
+        /// What the system said.
         source: io::Error,
     },
     /// Written by a newer program.

@@ -118,7 +118,7 @@ impl<'a> Entry<'a> {
     }
 
     /// A version came back, and with it the pass that the exercise had then.
-    pub fn restored(at: Timestamp, exercise: &'a str, done: Option<&'a Done>) -> Self {
+    pub(crate) fn restored(at: Timestamp, exercise: &'a str, done: Option<&'a Done>) -> Self {
         Self {
             hash: done.map_or("", |done| &done.hash).into(),
             passed_at: done
@@ -129,7 +129,7 @@ impl<'a> Entry<'a> {
     }
 
     /// The same under the exercise's present name.
-    pub fn called<'n>(&'n self, names: &'n Names) -> Entry<'n> {
+    pub(crate) fn called<'n>(&'n self, names: &'n Names) -> Entry<'n> {
         let mut entry = self.clone();
         if let Some(name) = names.get(&*self.exercise) {
             entry.exercise = name.into();
@@ -156,7 +156,7 @@ impl<'a> Entry<'a> {
     }
 
     /// Whether it is this event.
-    pub fn is(&self, event: Event) -> bool {
+    pub(crate) fn is(&self, event: Event) -> bool {
         self.event == event.name()
     }
 

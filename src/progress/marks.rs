@@ -21,7 +21,12 @@ impl Store {
     ///
     /// # Errors
     /// As [`Self::update`].
-    pub fn review(&mut self, exercise: &str, hash: &str, at: Timestamp) -> Result<(), StateError> {
+    pub(crate) fn review(
+        &mut self,
+        exercise: &str,
+        hash: &str,
+        at: Timestamp,
+    ) -> Result<(), StateError> {
         let mut entry = Entry::event(at, exercise, Event::Review);
         entry.hash = hash.into();
         self.mark(&entry, |progress| progress.begin_review(exercise, at))
@@ -31,7 +36,7 @@ impl Store {
     ///
     /// # Errors
     /// As [`Self::update`].
-    pub fn restore(
+    pub(crate) fn restore(
         &mut self,
         exercise: &str,
         done: Option<&Done>,
@@ -63,7 +68,7 @@ impl Store {
     ///
     /// # Errors
     /// When the history cannot be read.
-    pub fn pass_with(
+    pub(crate) fn pass_with(
         &self,
         exercise: &str,
         hashes: &[String],

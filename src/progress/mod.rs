@@ -32,13 +32,15 @@ mod store;
 #[cfg(test)]
 mod tests;
 
-pub use activity::{Activity, Day, Effort, Round};
-pub use attempts::Attempt;
-pub use disk::{Disk, Item, Lock, RealDisk, Stat};
+pub(crate) use activity::Activity;
+pub(crate) use attempts::Attempt;
+pub use disk::{Disk, Item, Lock, Stat};
 pub use error::{Notice, StateError};
 pub use file::{replace, write_atomically};
-pub use history::{Entry, Event, Names};
-pub use lock::locks_work;
-pub use repetition::{Due, Rating, due};
-pub use state::{Done, Plan, Progress};
+pub(crate) use history::Names;
+pub use history::{Entry, Event};
+pub(crate) use lock::locks_work;
+pub(crate) use repetition::{Due, due};
+pub use state::Plan;
+pub(crate) use state::Progress;
 pub use store::{Passed, Store};

@@ -102,7 +102,7 @@ impl Progress {
     }
 
     /// Whether a done exercise is being repeated, so that its file need not pass.
-    pub fn in_review(&self, name: &str) -> bool {
+    pub(crate) fn in_review(&self, name: &str) -> bool {
         self.review.contains_key(name)
     }
 

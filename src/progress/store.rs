@@ -105,7 +105,7 @@ impl Store {
     ///
     /// # Errors
     /// As [`Self::open`]; the progress is then the one before.
-    pub fn refresh(&mut self) -> Result<bool, StateError> {
+    pub(crate) fn refresh(&mut self) -> Result<bool, StateError> {
         if recover::look(&*self.disk, &self.paths)? == self.seen {
             return Ok(false);
         }
@@ -153,7 +153,7 @@ impl Store {
     ///
     /// # Errors
     /// As [`Self::pass`].
-    pub fn pass_and<N: AsRef<str>, B: AsRef<[u8]>>(
+    pub(crate) fn pass_and<N: AsRef<str>, B: AsRef<[u8]>>(
         &mut self,
         passed: &Passed<'_>,
         files: &[(N, B)],
@@ -240,7 +240,7 @@ impl Store {
     ///
     /// # Errors
     /// When the history cannot be read.
-    pub fn activity(&self, zone: &TimeZone, names: &Names) -> Result<Activity, StateError> {
+    pub(crate) fn activity(&self, zone: &TimeZone, names: &Names) -> Result<Activity, StateError> {
         let (path, cache) = (&self.paths.history, self.paths.dir.join("cache"));
         activity::read(&*self.disk, path, &cache, zone, names).map_err(StateError::io("read", path))
     }

@@ -35,7 +35,7 @@ impl Cancel {
     }
 
     /// Whether [`Cancel::cancel`] was called.
-    pub fn is_cancelled(&self) -> bool {
+    pub(crate) fn is_cancelled(&self) -> bool {
         self.lock().cancelled
     }
 

@@ -24,7 +24,7 @@ pub mod cage {
     //! There are no cages on this system.
 
     /// Never: this system has no cages.
-    pub fn dispatch() -> Option<std::process::ExitCode> {
+    pub(crate) fn dispatch() -> Option<std::process::ExitCode> {
         None
     }
 }
@@ -58,9 +58,9 @@ use std::time::Duration;
 
 pub use cancel::Cancel;
 pub use fence::Fence;
-pub use lanes::{cores, in_lanes};
-pub use scratch::remove as remove_folder;
-pub use start::{between_starts, output};
+pub(crate) use lanes::{cores, in_lanes};
+pub(crate) use scratch::remove as remove_folder;
+pub(crate) use start::{between_starts, output};
 pub use trouble::Trouble;
 
 /// What to run, and within which limits.
@@ -210,7 +210,7 @@ impl Supervisor {
 
     /// A supervisor whose jobs run behind a fence, and get none of our variables but `PATH`.
     #[must_use]
-    pub fn fenced(&self, fence: Fence) -> Self {
+    pub(crate) fn fenced(&self, fence: Fence) -> Self {
         Self {
             cage: self.cage.clone(),
             fence: Some(fence),
@@ -221,7 +221,7 @@ impl Supervisor {
     ///
     /// # Errors
     /// When the system does not say where the running program lies.
-    pub fn of_this_program() -> Result<Self, Trouble> {
+    pub(crate) fn of_this_program() -> Result<Self, Trouble> {
         // This name leads to the running program even after an update replaced or removed its file.
         let own = Path::new("/proc/self/exe");
         if cfg!(target_os = "linux") && own.exists() {

@@ -28,7 +28,7 @@ pub enum Bundle {
 
 impl Bundle {
     /// The official track.
-    pub fn embedded() -> Self {
+    pub(crate) fn embedded() -> Self {
         Self::Embedded
     }
 
@@ -54,7 +54,7 @@ impl Bundle {
     }
 
     /// How to name a file of the track in a message.
-    pub fn describe(&self, path: &str) -> String {
+    pub(crate) fn describe(&self, path: &str) -> String {
         match self {
             Self::Embedded => format!("{path} (built in)"),
             Self::Folder(dir) => dir.join(path).display().to_string(),
@@ -158,7 +158,7 @@ impl Bundle {
     ///
     /// # Errors
     /// When a file cannot be read.
-    pub fn fingerprint(&self) -> Result<String, TrackError> {
+    pub(crate) fn fingerprint(&self) -> Result<String, TrackError> {
         if self.dir().is_none() {
             return Ok(format!("{OFFICIAL_FINGERPRINT:016x}"));
         }

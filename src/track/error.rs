@@ -10,7 +10,7 @@ pub enum TrackError {
     Read {
         /// The file.
         path: String,
-        /// Why.
+        /// What the system said.
         source: std::io::Error,
     },
     /// A file is not UTF-8.

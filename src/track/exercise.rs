@@ -158,22 +158,22 @@ impl Exercise {
     }
 
     /// `solutions/01_data_structures/two_sum`, in the track and in a workspace.
-    pub fn solution_dir(&self) -> String {
+    pub(crate) fn solution_dir(&self) -> String {
         format!("solutions/{}/{}", self.topic_dir, self.name)
     }
 
     /// `01_data_structures/two_sum`.
-    pub fn short_dir(&self) -> String {
+    pub(crate) fn short_dir(&self) -> String {
         format!("{}/{}", self.topic_dir, self.name)
     }
 
     /// The file to open first, from the workspace's folder.
-    pub fn main_path(&self) -> String {
+    pub(crate) fn main_path(&self) -> String {
         format!("{}/{}", self.dir(), self.files[0])
     }
 
     /// The crate root, from the workspace's folder.
-    pub fn root_path(&self) -> String {
+    pub(crate) fn root_path(&self) -> String {
         match self.kind {
             ExerciseKind::Rust => self.main_path(),
             ExerciseKind::Files => format!("{}/tests.rs", self.dir()),
@@ -181,7 +181,7 @@ impl Exercise {
     }
 
     /// The prefix of the specification's tests in libtest's names.
-    pub fn test_prefix(&self) -> &'static str {
+    pub(crate) fn test_prefix(&self) -> &'static str {
         match self.kind {
             ExerciseKind::Rust => "tests::",
             ExerciseKind::Files => "",
@@ -263,9 +263,7 @@ pub(super) fn read_each(bundle: &Bundle, manifest: &Manifest) -> Vec<Result<Exer
 /// Reading is dominated by opening and parsing many small files, so it is spread over the cores.
 fn in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
     const WORTH_A_THREAD: usize = 64;
-    let cores = std::thread::available_parallelism()
-        .map_or(1, usize::from)
-        .min(8);
+    let cores = crate::supervise::cores().min(8);
     let part = items.len().div_ceil(cores).max(WORTH_A_THREAD);
     let (first, rest) = items.split_at(part.min(items.len()));
     std::thread::scope(|scope| {

@@ -66,11 +66,24 @@ impl Filter {
     /// # Errors
     /// Names the part that is not understood, and what would be.
     pub fn parse<S: AsRef<str>>(words: &[S], track: &Track) -> Result<Self, FilterError> {
+        Self::read(words, track, 2)
+    }
+
+    /// As [`Self::parse`], but a single whole name, too, means only that exercise.
+    ///
+    /// # Errors
+    /// As [`Self::parse`].
+    pub fn by_whole_names(words: &[String], track: &Track) -> Result<Self, FilterError> {
+        Self::read(words, track, 1)
+    }
+
+    /// Fewer names than `whole` are taken as pieces of names.
+    fn read<S: AsRef<str>>(words: &[S], track: &Track, whole: usize) -> Result<Self, FilterError> {
         let mut words: Vec<&str> = words.iter().map(AsRef::as_ref).collect();
         let named = words.iter().filter_map(|word| track.exercise(word));
         let named: HashSet<String> = named.map(|exercise| exercise.name.clone()).collect();
         let mut conditions = Vec::new();
-        if named.len() > 1 {
+        if named.len() >= whole {
             words.retain(|word| track.exercise(word).is_none());
             conditions.push(Condition::OneOf(named));
         }
@@ -85,7 +98,7 @@ impl Filter {
     ///
     /// # Errors
     /// As [`Self::parse`]; a piece of a name, a roadmap and a status make no sense there.
-    pub fn of_track(text: &str, track: &Track) -> Result<Self, FilterError> {
+    pub(crate) fn of_track(text: &str, track: &Track) -> Result<Self, FilterError> {
         let one = |word: &String| match word.split_once('=') {
             Some(("concept", concepts)) => Ok(Condition::Concept(
                 concepts.split(',').map(|each| each.trim().into()).collect(),

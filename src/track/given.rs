@@ -1,27 +1,33 @@
-//! Given code that another exercise has solved: the line `solution_of!(NAME);` stands for that solution, so that there is no copy.
+//! Given code that another exercise has, so that there is no copy: the line `solution_of!(NAME);` stands for its solution, and a file that
+//! says only `same_as!(NAME);` for its given file of that name.
 
 use super::{Exercise, File, Track, TrackError, names, problem_text};
 
 impl Track {
     /// A given file of an exercise, with the solutions that it names in their places.
     pub(super) fn given(&self, exercise: &Exercise, name: &str) -> Result<File, TrackError> {
+        let find = |other: &str| {
+            self.exercise(other).ok_or_else(|| {
+                let hint = names::hint(other, self.exercises.iter().map(|each| &*each.name));
+                let what = format!("there is no exercise \"{other}\"{hint}");
+                self.bundle
+                    .wrong(&format!("{}/{name}", exercise.dir()), what)
+            })
+        };
         let mut file = self.bundle.file(&exercise.dir(), name)?;
+        if let Some(other) = argument("same_as", &String::from_utf8_lossy(&file.bytes)) {
+            file = self.bundle.file(&find(other)?.dir(), name)?;
+        }
         let Ok(source) = std::str::from_utf8(&file.bytes) else {
             return Ok(file);
         };
         let mut whole = String::new();
         for line in source.split_inclusive('\n') {
-            let named = line.trim_end().strip_prefix("solution_of!(");
-            let Some(other) = named.and_then(|rest| rest.strip_suffix(");")) else {
+            let Some(other) = argument("solution_of", line) else {
                 whole.push_str(line);
                 continue;
             };
-            let other = self.exercise(other).ok_or_else(|| {
-                let hint = names::hint(other, self.exercises.iter().map(|each| &*each.name));
-                let what = format!("there is no exercise \"{other}\"{hint}");
-                self.bundle
-                    .wrong(&format!("{}/{name}", exercise.dir()), what)
-            })?;
+            let other = find(other)?;
             let path = format!("{}/{}", other.solution_dir(), other.files[0]);
             whole.push_str(code(&path, &self.bundle.text(&path)?));
             whole.push('\n');
@@ -29,6 +35,14 @@ impl Track {
         file.bytes = whole.into_bytes();
         Ok(file)
     }
+}
+
+/// `NAME`, if the text is `call!(NAME);`.
+fn argument<'t>(call: &str, text: &'t str) -> Option<&'t str> {
+    text.trim_end()
+        .strip_prefix(call)?
+        .strip_prefix("!(")?
+        .strip_suffix(");")
 }
 
 /// A solution without the problem's text and without its tests.

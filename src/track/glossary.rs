@@ -7,7 +7,7 @@ impl Track {
     ///
     /// # Errors
     /// When the guide is malformed, or a chapter cannot be read.
-    pub fn terms(&self) -> Result<Vec<Term>, TrackError> {
+    pub(crate) fn terms(&self) -> Result<Vec<Term>, TrackError> {
         let mut terms = self.guide()?.terms;
         for (topic, section) in self.sections() {
             let Some(chapter) = self.chapter(topic, section)? else {
@@ -38,7 +38,7 @@ impl Term {
     }
 
     /// Whether this is its name or another word for it, in any case.
-    pub fn is_called(&self, word: &str) -> bool {
+    pub(crate) fn is_called(&self, word: &str) -> bool {
         let mut names = std::iter::once(&self.name).chain(&self.aliases);
         names.any(|name| name.eq_ignore_ascii_case(word))
     }
@@ -46,7 +46,7 @@ impl Term {
 
 impl Section {
     /// Each term that it explains, with the sentence of its chapter in which the term stands in bold.
-    pub fn definitions(&self, chapter: &str) -> Vec<(&String, Option<String>)> {
+    pub(crate) fn definitions(&self, chapter: &str) -> Vec<(&String, Option<String>)> {
         let paragraphs = paragraphs(chapter);
         let defined = |term| {
             definition(&paragraphs, term).or_else(|| definition(&paragraphs, bare_term(term)))

@@ -32,12 +32,12 @@ impl Group {
     }
 
     /// The dependencies that `info.toml` declares. Exercises are only ever built as tests, so both kinds count; a crate may be of both.
-    pub fn declared(&self) -> impl Iterator<Item = (&String, &toml::Value)> {
+    pub(crate) fn declared(&self) -> impl Iterator<Item = (&String, &toml::Value)> {
         self.dependencies.iter().chain(&self.dev_dependencies)
     }
 
     /// The packages that are declared under another name, each with that name, as Rust spells them.
-    pub fn renamed(&self) -> Vec<(String, String)> {
+    pub(crate) fn renamed(&self) -> Vec<(String, String)> {
         let renamed = self.declared().filter_map(|(name, dependency)| {
             let package = dependency.get("package")?.as_str()?;
             Some((package.replace('-', "_"), name.replace('-', "_")))

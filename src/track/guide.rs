@@ -137,7 +137,7 @@ impl Track {
     ///
     /// # Errors
     /// When `guide.toml` is malformed.
-    pub fn guide(&self) -> Result<Guide, TrackError> {
+    pub(crate) fn guide(&self) -> Result<Guide, TrackError> {
         let bundle = self.bundle();
         if !bundle.contains(PATH) {
             return Ok(Guide::default());
@@ -146,7 +146,7 @@ impl Track {
     }
 
     /// The exercises that any of these filters fits, in the track's order.
-    pub fn fitting(&self, filters: &[String]) -> Vec<&Exercise> {
+    pub(crate) fn fitting(&self, filters: &[String]) -> Vec<&Exercise> {
         let filters: Vec<Filter> = filters
             .iter()
             .filter_map(|filter| Filter::of_track(filter, self).ok())
@@ -160,7 +160,7 @@ impl Track {
     }
 
     /// The exercises that teach a term, in the track's order.
-    pub fn teaching(&self, term: &Term) -> Vec<&Exercise> {
+    pub(crate) fn teaching(&self, term: &Term) -> Vec<&Exercise> {
         let section = term.chapter.as_deref().and_then(|id| self.section(id));
         let teaches = |exercise: &&Exercise| {
             let mut concepts = exercise.concepts.iter();
@@ -171,7 +171,7 @@ impl Track {
     }
 
     /// What is wrong with the guide, in words.
-    pub fn guide_faults(&self) -> Vec<String> {
+    pub(crate) fn guide_faults(&self) -> Vec<String> {
         let guide = match self.guide() {
             Ok(guide) => guide,
             Err(error) => return vec![error.to_string()],
@@ -222,14 +222,14 @@ impl Track {
 
 impl Guide {
     /// A company by name.
-    pub fn company(&self, name: &str) -> Option<&Company> {
+    pub(crate) fn company(&self, name: &str) -> Option<&Company> {
         self.companies.iter().find(|company| company.name == name)
     }
 }
 
 impl Metric {
     /// How many of `all` exercises have to be done.
-    pub fn needed(&self, all: usize) -> usize {
+    pub(crate) fn needed(&self, all: usize) -> usize {
         // A share is a number of hundredths; rounding keeps 0.8 of 100 at 80.
         let hundredths = (self.share * 100.0).round() as usize;
         (all * hundredths).div_ceil(100)

@@ -29,7 +29,7 @@ impl ContentHash {
     }
 
     /// A number below about a million, to draw lots by. The remainder by a prime depends on every digit.
-    pub fn draw(self) -> u64 {
+    pub(crate) fn draw(self) -> u64 {
         (self.0 % 1_000_003) as u64
     }
 }

@@ -28,12 +28,12 @@ pub enum HouseRule {
 
 impl Track {
     /// The rules that the course has chosen, if it has: without a choice all of them hold.
-    pub fn house_rules(&self) -> Option<&[HouseRule]> {
+    pub(crate) fn house_rules(&self) -> Option<&[HouseRule]> {
         self.manifest.house_rules.as_deref()
     }
 
     /// Whether a rule holds in this course.
-    pub fn keeps(&self, rule: HouseRule) -> bool {
+    pub(crate) fn keeps(&self, rule: HouseRule) -> bool {
         self.house_rules().is_none_or(|rules| rules.contains(&rule))
     }
 }

@@ -23,24 +23,25 @@ mod tests_file;
 mod topic;
 mod wrong;
 
-pub use bundle::{Bundle, File};
-pub use calendar::{Pace, Stage, Standing, calendar, standing};
-pub use error::TrackError;
-pub use exercise::{Difficulty, EquivalentMutant, Exercise, ExerciseKind, ExerciseLimits, Fault};
-pub use filter::{COMPANIES, Filter, FilterError, Status};
-pub use glossary::bare_term;
-pub use group::Group;
-pub use guide::{Checklist, Company, Countdown, Design, Guide, Metric, Step, Term};
-pub use harmless::harmless;
-pub use hash::ContentHash;
-pub use house::HouseRule;
-pub use manifest::Messages;
-pub use names::{did_you_mean, is_name};
-pub use roadmap::{Block, Leg, Phase, Practice, Roadmap};
-pub use signatures::{Signature, Signatures};
+pub(crate) use bundle::{Bundle, File};
+pub(crate) use calendar::{Stage, Standing, calendar, standing};
+pub(crate) use error::TrackError;
+pub(crate) use exercise::{Difficulty, Exercise, ExerciseKind, ExerciseLimits, Fault};
+pub(crate) use filter::{COMPANIES, FilterError};
+pub use filter::{Filter, Status};
+pub(crate) use glossary::bare_term;
+pub(crate) use group::Group;
+pub(crate) use guide::{Countdown, Design, Guide, Step, Term};
+pub(crate) use harmless::harmless;
+pub(crate) use hash::ContentHash;
+pub(crate) use house::HouseRule;
+pub(crate) use manifest::Messages;
+pub(crate) use names::{did_you_mean, is_name};
+pub(crate) use roadmap::{Leg, Phase, Practice, Roadmap};
+pub(crate) use signatures::{Signature, Signatures};
 pub use tests_file::apparent_tests;
-pub use topic::{Section, Topic};
-pub use wrong::{NamedWrongAnswer, WrongAnswer, WrongAnswerError};
+pub(crate) use topic::{Section, Topic};
+pub(crate) use wrong::{NamedWrongAnswer, WrongAnswer, WrongAnswerError};
 
 use std::collections::HashMap;
 use std::path::Path;
@@ -65,7 +66,7 @@ impl Track {
     ///
     /// # Errors
     /// When the track is malformed, which the build's own tests exclude.
-    pub fn official() -> Result<Self, TrackError> {
+    pub(crate) fn official() -> Result<Self, TrackError> {
         Self::read(Bundle::embedded())?.whole()
     }
 
@@ -81,7 +82,7 @@ impl Track {
     ///
     /// # Errors
     /// When `info.toml` is wrong: without it there is nothing to read.
-    pub fn with_faults(dir: &Path) -> Result<Self, TrackError> {
+    pub(crate) fn with_faults(dir: &Path) -> Result<Self, TrackError> {
         Self::read(Bundle::folder(dir)?)
     }
 
@@ -112,7 +113,7 @@ impl Track {
 
     /// Leaves out the exercises of which a file cannot be read, and gives their faults. It reads every file, so it is for those who do
     /// that anyway.
-    pub fn sift(&mut self) -> &[Fault] {
+    pub(crate) fn sift(&mut self) -> &[Fault] {
         let known = self.faults.len();
         // From the start each time: an exercise may be given the solution of one that has just gone.
         while let Some((at, error)) = (self.exercises.iter().enumerate())
@@ -134,7 +135,7 @@ impl Track {
     }
 
     /// The exercises that are left out because they cannot be read.
-    pub fn faults(&self) -> &[Fault] {
+    pub(crate) fn faults(&self) -> &[Fault] {
         &self.faults
     }
 
@@ -149,52 +150,52 @@ impl Track {
     }
 
     /// Where the track comes from, and its files.
-    pub fn bundle(&self) -> &Bundle {
+    pub(crate) fn bundle(&self) -> &Bundle {
         &self.bundle
     }
 
     /// Texts of welcome and farewell.
-    pub fn messages(&self) -> &Messages {
+    pub(crate) fn messages(&self) -> &Messages {
         &self.manifest.messages
     }
 
     /// rustc lints that are allowed in exercises.
-    pub fn allowed_lints(&self) -> &[String] {
+    pub(crate) fn allowed_lints(&self) -> &[String] {
         &self.manifest.lints.allow
     }
 
     /// Every topic, in order.
-    pub fn topics(&self) -> &[Topic] {
+    pub(crate) fn topics(&self) -> &[Topic] {
         &self.manifest.topics
     }
 
     /// A topic by its id.
-    pub fn topic_of_id(&self, id: &str) -> Option<&Topic> {
+    pub(crate) fn topic_of_id(&self, id: &str) -> Option<&Topic> {
         self.manifest.topics.iter().find(|topic| topic.id == id)
     }
 
     /// The topic of an exercise.
-    pub fn topic(&self, exercise: &Exercise) -> &Topic {
+    pub(crate) fn topic(&self, exercise: &Exercise) -> &Topic {
         &self.manifest.topics[exercise.topic_index]
     }
 
     /// Every dependency group.
-    pub fn groups(&self) -> &[Group] {
+    pub(crate) fn groups(&self) -> &[Group] {
         &self.manifest.groups
     }
 
     /// The dependency group of an exercise.
-    pub fn group(&self, exercise: &Exercise) -> &Group {
+    pub(crate) fn group(&self, exercise: &Exercise) -> &Group {
         &self.manifest.groups[exercise.group_index]
     }
 
     /// The roadmaps, [`FULL_ROADMAP`] first.
-    pub fn roadmaps(&self) -> &[Roadmap] {
+    pub(crate) fn roadmaps(&self) -> &[Roadmap] {
         &self.manifest.roadmaps
     }
 
     /// A roadmap by name.
-    pub fn roadmap(&self, name: &str) -> Option<&Roadmap> {
+    pub(crate) fn roadmap(&self, name: &str) -> Option<&Roadmap> {
         self.manifest
             .roadmaps
             .iter()
@@ -215,7 +216,7 @@ impl Track {
     ///
     /// # Errors
     /// When a file of the track cannot be read.
-    pub fn pristine(&self, exercise: &Exercise) -> Result<Vec<File>, TrackError> {
+    pub(crate) fn pristine(&self, exercise: &Exercise) -> Result<Vec<File>, TrackError> {
         let read = |name: &str| self.bundle.file(&exercise.dir(), name);
         let own = exercise.files.iter().map(|name| read(name));
         let given = exercise.given.iter().map(|name| self.given(exercise, name));
@@ -251,7 +252,10 @@ impl Track {
     ///
     /// # Errors
     /// When a file of the track cannot be read.
-    pub fn wrong_answers(&self, exercise: &Exercise) -> Result<Vec<NamedWrongAnswer>, TrackError> {
+    pub(crate) fn wrong_answers(
+        &self,
+        exercise: &Exercise,
+    ) -> Result<Vec<NamedWrongAnswer>, TrackError> {
         let folder = format!("{}/wrong", exercise.solution_dir());
         let mut found = Vec::new();
         for path in self.bundle.list(&folder)? {
@@ -268,7 +272,7 @@ impl Track {
     ///
     /// # Errors
     /// When its file cannot be read.
-    pub fn wrong_answer(
+    pub(crate) fn wrong_answer(
         &self,
         exercise: &Exercise,
         name: &str,
@@ -282,7 +286,7 @@ impl Track {
     ///
     /// # Errors
     /// When the record is there and cannot be read.
-    pub fn signatures(&self, exercise: &Exercise) -> Result<Option<Signatures>, TrackError> {
+    pub(crate) fn signatures(&self, exercise: &Exercise) -> Result<Option<Signatures>, TrackError> {
         let path = Self::signatures_path(exercise);
         if !self.bundle.contains(&path) {
             return Ok(None);
@@ -296,12 +300,12 @@ impl Track {
     }
 
     /// Where it is recorded what the failing tests say, from the track's folder.
-    pub fn messages_path(exercise: &Exercise) -> String {
+    pub(crate) fn messages_path(exercise: &Exercise) -> String {
         format!("{}/wrong/messages.toml", exercise.solution_dir())
     }
 
     /// Where [`Self::signatures`] are, from the track's folder.
-    pub fn signatures_path(exercise: &Exercise) -> String {
+    pub(crate) fn signatures_path(exercise: &Exercise) -> String {
         format!("{}/wrong/failing.toml", exercise.solution_dir())
     }
 

@@ -125,7 +125,7 @@ impl Roadmap {
     }
 
     /// The ids of its topics, in order; one that comes again is named again.
-    pub fn topics(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn topics(&self) -> impl Iterator<Item = &str> {
         self.blocks()
             .flat_map(|block| &block.topics)
             .chain(&self.beside)
@@ -133,20 +133,14 @@ impl Roadmap {
     }
 
     /// The ids of its sections, in order.
-    pub fn sections(&self) -> impl Iterator<Item = &String> {
+    pub(crate) fn sections(&self) -> impl Iterator<Item = &String> {
         let of_weeks = self.blocks().flat_map(|block| &block.sections);
         of_weeks.chain(&self.beside_sections)
     }
 
     /// Its blocks, in order.
-    pub fn blocks(&self) -> impl Iterator<Item = &Block> {
+    pub(crate) fn blocks(&self) -> impl Iterator<Item = &Block> {
         self.phases.iter().flat_map(|phase| &phase.blocks)
-    }
-
-    /// How many weeks it takes; 0 where there is no plan.
-    pub fn weeks(&self) -> u32 {
-        let last = self.blocks().filter_map(|block| block.span());
-        last.map(|weeks| *weeks.end()).max().unwrap_or(0)
     }
 
     /// Its weeks follow one another.
@@ -168,7 +162,7 @@ impl Roadmap {
 
 impl Block {
     /// Its weeks as numbers, if it has any.
-    pub fn span(&self) -> Option<RangeInclusive<u32>> {
+    pub(crate) fn span(&self) -> Option<RangeInclusive<u32>> {
         let (first, last) = self
             .weeks
             .split_once('-')
@@ -189,7 +183,7 @@ pub struct Leg<'t> {
 
 impl Track {
     /// The exercises of a roadmap by block, in its order, each exercise once; of an unknown roadmap, none.
-    pub fn legs(&self, roadmap: &str) -> Vec<Leg<'_>> {
+    pub(crate) fn legs(&self, roadmap: &str) -> Vec<Leg<'_>> {
         let Some(roadmap) = self.roadmap(roadmap) else {
             return Vec::new();
         };
@@ -253,7 +247,7 @@ impl Track {
     }
 
     /// The exercises of a roadmap in its order; of an unknown one, all.
-    pub fn walk(&self, roadmap: &str) -> Vec<&Exercise> {
+    pub(crate) fn walk(&self, roadmap: &str) -> Vec<&Exercise> {
         if self.roadmap(roadmap).is_none() {
             return self.exercises().iter().collect();
         }
@@ -262,7 +256,7 @@ impl Track {
     }
 
     /// The exercises of a line of practice, in the track's order.
-    pub fn practice(&self, practice: &Practice) -> Vec<&Exercise> {
+    pub(crate) fn practice(&self, practice: &Practice) -> Vec<&Exercise> {
         let filter = practice.filter.as_deref();
         let filter = filter.and_then(|filter| Filter::of_track(filter, self).ok());
         let all = self.exercises().iter();
@@ -276,7 +270,7 @@ impl Track {
     }
 
     /// The next exercise of a roadmap that is not done: after the given one, then from the start.
-    pub fn next_pending(
+    pub(crate) fn next_pending(
         &self,
         roadmap: &str,
         after: &str,
@@ -296,7 +290,7 @@ impl Track {
     }
 
     /// What is wrong with the roadmaps and the guide, in words: filters that cannot be read, lines without exercises, names that are not there.
-    pub fn roadmap_faults(&self) -> Vec<String> {
+    pub(crate) fn roadmap_faults(&self) -> Vec<String> {
         let mut faults = Vec::new();
         for roadmap in self.roadmaps() {
             for block in roadmap.blocks() {

@@ -4,7 +4,7 @@ use super::{Exercise, Section, Topic, Track, TrackError};
 
 impl Track {
     /// Every section with its topic, in the track's order.
-    pub fn sections(&self) -> impl Iterator<Item = (&Topic, &Section)> {
+    pub(crate) fn sections(&self) -> impl Iterator<Item = (&Topic, &Section)> {
         let topics = self.topics().iter();
         topics.flat_map(|topic| topic.sections.iter().map(move |section| (topic, section)))
     }
@@ -15,13 +15,13 @@ impl Track {
     }
 
     /// The section of an exercise, where its topic has any.
-    pub fn section_of(&self, exercise: &Exercise) -> Option<&Section> {
+    pub(crate) fn section_of(&self, exercise: &Exercise) -> Option<&Section> {
         let mut sections = self.topic(exercise).sections.iter();
         sections.find(|section| section.exercises().any(|name| *name == exercise.name))
     }
 
     /// The section whose chapter explains a term, in any case.
-    pub fn explaining(&self, term: &str) -> Option<(&Topic, &Section)> {
+    pub(crate) fn explaining(&self, term: &str) -> Option<(&Topic, &Section)> {
         let find = |form: fn(&str) -> &str| {
             let is_it = |known: &String| form(known).eq_ignore_ascii_case(term);
             self.sections()
@@ -34,7 +34,11 @@ impl Track {
     ///
     /// # Errors
     /// When it is there and cannot be read.
-    pub fn chapter(&self, topic: &Topic, section: &Section) -> Result<Option<String>, TrackError> {
+    pub(crate) fn chapter(
+        &self,
+        topic: &Topic,
+        section: &Section,
+    ) -> Result<Option<String>, TrackError> {
         let path = section.chapter_path(topic);
         if !self.bundle().contains(&path) {
             return Ok(None);

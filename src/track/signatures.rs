@@ -37,7 +37,7 @@ impl Signature {
 
     /// With what the tests said: of those that count.
     #[must_use]
-    pub fn saying(mut self, messages: Said) -> Self {
+    pub(crate) fn saying(mut self, messages: Said) -> Self {
         self.messages = messages;
         self.messages.retain(|test, _| self.tests.contains(test));
         self
@@ -45,7 +45,7 @@ impl Signature {
 
     /// Whether two runs may be of the same version: they end the same way and fail the same tests, whatever these say. Where the
     /// outcome of an exercise `varies`, a test that both fail is enough.
-    pub fn agrees(&self, other: &Self, varies: bool) -> bool {
+    pub(crate) fn agrees(&self, other: &Self, varies: bool) -> bool {
         let overlap = || self.tests.iter().any(|test| other.tests.contains(test));
         self.verdict == other.verdict && (self.tests == other.tests || (varies && overlap()))
     }
@@ -79,7 +79,7 @@ impl Signatures {
     ///
     /// None when two do. Where it is not known what the tests said, none when an untouched exercise fails the same ones, either: a
     /// hint would mislead.
-    pub fn recognise(&self, seen: &Signature) -> Option<&str> {
+    pub(crate) fn recognise(&self, seen: &Signature) -> Option<&str> {
         let all = seen.tests == self.stub.tests;
         let alike = self.wrong.iter().filter(|(_, known)| {
             !seen.tests.is_empty()
@@ -104,7 +104,7 @@ impl Signatures {
     }
 
     /// The first thing in which what is known differs from what was seen, in words.
-    pub fn difference(&self, seen: &Self, varies: bool) -> Option<String> {
+    pub(crate) fn difference(&self, seen: &Self, varies: bool) -> Option<String> {
         if !self.stub.agrees(&seen.stub, false) {
             return Some("the stub ends otherwise".into());
         }
@@ -125,7 +125,7 @@ impl Signatures {
     }
 
     /// As the file holds it.
-    pub fn to_toml(&self) -> String {
+    pub(crate) fn to_toml(&self) -> String {
         let mut text = String::from(
             "# Which tests each known wrong answer fails. Written by `backlings dev check --write`.\n",
         );
@@ -137,7 +137,7 @@ impl Signatures {
     }
 
     /// What the tests say of each wrong answer, as `wrong/messages.toml` holds it.
-    pub fn messages_toml(&self) -> String {
+    pub(crate) fn messages_toml(&self) -> String {
         let mut text = String::from(
             "# What the failing tests say of each known wrong answer, as hashes. Written by `backlings dev check --write`.\n",
         );

@@ -75,7 +75,7 @@ impl Section {
     }
 
     /// Where its chapter is, from the track's folder.
-    pub fn chapter_path(&self, topic: &Topic) -> String {
+    pub(crate) fn chapter_path(&self, topic: &Topic) -> String {
         format!("exercises/{}/{}.md", topic.dir(), self.id)
     }
 }

@@ -68,7 +68,7 @@ pub enum WatchError {
 /// How it ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Summary {
-    /// Why.
+    /// What has ended the session.
     pub end: End,
     /// Exercises done.
     pub done: usize,

@@ -62,7 +62,6 @@ pub enum InitError {
     Failed {
         /// The folder wanted.
         dir: PathBuf,
-        /// Why.
         source: anyhow::Error,
     },
 }

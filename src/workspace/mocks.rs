@@ -152,7 +152,6 @@ pub enum MockError {
     Folder {
         /// The folder.
         path: PathBuf,
-        /// Why.
         source: io::Error,
     },
     /// It is no TOML, which is a fault of our own.

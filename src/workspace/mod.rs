@@ -15,14 +15,14 @@ mod speed;
 mod update;
 
 pub use cargo::{features_of, package_of};
-pub use courses::{OlderCourse, older};
+pub use courses::older;
 pub use init::{Created, InitError, InitOptions};
-pub use mocks::{Mock, MockError, MockKind, Problem};
-pub use record::{FolderError, ResetError, Saved};
+pub use mocks::{Mock, MockKind, Problem};
+pub use record::Saved;
 pub use renames::present_names;
 pub use restore::RestoreError;
 pub use speed::Speed;
-pub use update::{Change, Plan, Target};
+pub use update::Change;
 
 use std::path::{Path, PathBuf};
 

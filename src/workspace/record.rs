@@ -125,9 +125,6 @@ impl Workspace {
                 }
                 None => notes.push(format!("{} was missing and is back", file.name)),
             }
-            if let Some(folder) = path.parent() {
-                std::fs::create_dir_all(folder)?;
-            }
             self.put_back(exercise, &file.name, &file.bytes)?;
             self.remember(exercise, file)?;
         }

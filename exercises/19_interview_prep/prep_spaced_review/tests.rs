@@ -89,6 +89,11 @@ fn check(rows: &[Row], expected: &[u32]) {
 }
 
 #[test]
+fn a_card_is_due_on_its_day_and_not_before() {
+    check(&[(1, "a", 6, Some(500)), (2, "b", 6, Some(501))], &[1]);
+}
+
+#[test]
 fn lateness_is_measured_in_intervals() {
     check(&[(1, "a", 40, Some(496)), (2, "b", 1, Some(497))], &[2, 1]);
     check(

@@ -103,7 +103,7 @@ fn print(rows: &[Row]) -> anyhow::Result<()> {
 }
 
 fn cores() -> f64 {
-    std::thread::available_parallelism().map_or(1.0, |cores| cores.get() as f64)
+    crate::supervise::cores() as f64
 }
 
 /// Processes that wanted to run in the last minute, where the system tells.

@@ -84,7 +84,7 @@ fn read(dir: &Path, partition: Partition) -> Result<Class, Wrong> {
 fn grade(track: &Track, class: &Class, path: &Path, options: &Options) -> anyhow::Result<()> {
     let words = &options.filters.filters;
     course::refuse_broken(track, words)?;
-    let filter = Filter::parse(words, track)?;
+    let filter = Filter::by_whole_names(words, track)?;
     let exercises = track.exercises().iter();
     let exercises: Vec<_> = exercises
         .filter(|each| filter.matches(each, Status::Pending))

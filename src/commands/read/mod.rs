@@ -187,10 +187,19 @@ fn contents(context: &Context, topic: &Topic, format: Form) -> anyhow::Result<()
 /// The exercises that belong to a chapter.
 fn exercises(context: &Context, section: &Section, style: &Style) -> Vec<String> {
     let mut lines = Vec::new();
-    for (title, names) in [
-        ("Exercises", &section.core),
-        ("To go deeper", &section.deeper),
-    ] {
+    let phases = context
+        .track
+        .roadmap(context.roadmap())
+        .into_iter()
+        .flat_map(|roadmap| &roadmap.phases);
+    let also: Vec<_> = phases
+        .flat_map(|phase| &phase.blocks)
+        .flat_map(|block| &block.also)
+        .collect();
+    let (asked, deeper): (Vec<_>, Vec<_>) =
+        section.deeper.iter().partition(|name| also.contains(name));
+    let core = section.core.iter().chain(asked).collect();
+    for (title, names) in [("Exercises", core), ("To go deeper", deeper)] {
         if names.is_empty() {
             continue;
         }

@@ -42,6 +42,16 @@ pub(super) fn lines(
     if let Some(standing) = &roadmap.standing {
         lines.push(format!("  {}", style.paint(Tone::Info, standing)));
     }
+    let plan = context
+        .store
+        .progress()
+        .plan
+        .as_ref()
+        .filter(|_| roadmap.chosen);
+    if let Some(hours) = plan.and_then(|plan| plan.hours) {
+        let how = format!("planned for {hours} h a week, and at your own pace after three passes");
+        lines.extend(text::wrap(&how, page, "  ", "    "));
+    }
     let mut phase = "";
     for block in &roadmap.blocks {
         if block.phase != phase {

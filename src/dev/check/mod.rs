@@ -90,7 +90,6 @@ pub enum CheckError {
     Write {
         /// The file.
         path: String,
-        /// Why.
         source: std::io::Error,
     },
 }

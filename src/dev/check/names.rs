@@ -7,9 +7,6 @@ use std::collections::BTreeSet;
 
 use crate::track::{Exercise, ExerciseKind, File, Track};
 
-/// Whether this program's own course is held to it. Others ask for it with `--names`.
-const OURS: bool = true;
-
 /// Names of the prelude, as types and as functions.
 const ITEMS: [&str; 38] = [
     "AsMut",
@@ -54,7 +51,7 @@ const ITEMS: [&str; 38] = [
 
 /// Whether a track is held to it without being asked.
 pub fn held(track: &Track) -> bool {
-    OURS && track.name() == env!("CARGO_PKG_NAME")
+    track.name() == env!("CARGO_PKG_NAME")
 }
 
 /// The solution beside an item for each name that it does not use itself. `None` where `tests.rs` is no part of the learner's file.

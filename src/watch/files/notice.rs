@@ -17,9 +17,7 @@ pub(in crate::watch) enum Heard {
 /// Paths to which the same happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::watch) struct Touched {
-    /// Which.
     pub(in crate::watch) paths: Vec<PathBuf>,
-    /// What.
     pub(in crate::watch) sort: Sort,
 }
 
