@@ -70,7 +70,10 @@ impl Test {
     }
 
     fn pass(&mut self, milliseconds: u64) {
-        let time = Duration::from_millis(milliseconds);
+        self.advance(Duration::from_millis(milliseconds));
+    }
+
+    fn advance(&mut self, time: Duration) {
         self.done.push(format!("{time:?} pass"));
         self.clock.advance(time);
     }
@@ -466,4 +469,24 @@ fn random_operations_agree_with_a_list_of_all_that_was_put() {
             });
         }
     });
+}
+
+#[test]
+fn time_counts_as_exactly_as_the_clock_gives_it() {
+    let mut test = Test::new();
+    let tick = Duration::from_nanos(1);
+    test.advance(tick);
+    test.put(&[a("a.test", 1, WEEK)]);
+    test.put_nx_domain("b.test", Some(soa(WEEK, WEEK)));
+    for (time, left) in [
+        (tick, WEEK - 1),
+        (Duration::from_secs(WEEK.into()) - 2 * tick, 0),
+    ] {
+        test.advance(time);
+        test.assert_known("a.test", Type::A, Some(Records(vec![a("a.test", 1, left)])));
+        test.assert_known("b.test", Type::A, Some(NxDomain));
+    }
+    test.advance(tick);
+    test.assert_known("a.test", Type::A, None);
+    test.assert_known("b.test", Type::A, None);
 }

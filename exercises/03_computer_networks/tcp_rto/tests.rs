@@ -248,3 +248,19 @@ fn random_sequences_agree_with_the_formulas() {
         }
     });
 }
+
+#[test]
+fn the_shortest_and_the_longest_samples_count_too() {
+    // RTTVAR 0, 0.5, 0.4375 s; SRTT 0, 0.25, 0.21875 s.
+    check(&[
+        (Sample(0), 1_000_000),
+        (Sample(2_000), 2_250_000),
+        (Sample(0), 1_968_750),
+    ]);
+    // RTTVAR 0, 16, 12 s; SRTT 0, 8, 8 s.
+    check(&[
+        (Sample(0), 1_000_000),
+        (Sample(64_000), 60_000_000),
+        (Sample(8_000), 56_000_000),
+    ]);
+}

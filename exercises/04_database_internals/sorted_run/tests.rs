@@ -354,3 +354,18 @@ fn random_runs_agree_with_a_map() {
         }
     });
 }
+
+#[test]
+fn entries_need_not_say_how_many_they_are() {
+    let disk = Disk::new(4);
+    let run = run(&disk, (0..3_000).filter(|key| key % 3 == 0));
+    let (_, read) = reads(&disk, || {
+        for key in (0..3_000).filter(|key| key % 3 != 0) {
+            run.get(key, &disk);
+        }
+    });
+    assert!(
+        read <= 100,
+        "1,000 entries from an iterator of unknown length: 2,000 absent keys read {read} blocks, and 100 are allowed"
+    );
+}

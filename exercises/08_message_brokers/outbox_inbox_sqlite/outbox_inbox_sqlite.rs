@@ -15,7 +15,7 @@
 //!    The database must not be locked during such a call.
 //! 5. If `publish` gives true, the row is deleted before the next call. Otherwise the row stays with its
 //!    lease, and the relay goes on. The result is the number of calls that gave true.
-//! 6. Each error of SQLite is returned.
+//! 6. Each error of SQLite is returned, and leaves no transaction open.
 //!
 //! An example: the rows are 1 (order 7 placed), 2 (7 cancelled) and 3 (8 placed). At time 0 a relay claims
 //! 1 and 3. Publishing 1 fails. Row 1 is free again at 30, and row 2 has to wait until it is gone.

@@ -201,6 +201,43 @@ fn two_relays_never_take_the_same_row() {
     }
 }
 
+#[test]
+fn an_order_placed_again_waits_for_its_older_rows() {
+    let mut db = shop();
+    place_order(&mut db, 9, "ink", 1).unwrap();
+    let mut ids = vec![];
+    relay_once(&mut db, 0, 9, &mut |m| {
+        ids.push(m.id);
+        true
+    })
+    .unwrap();
+    same(
+        "rows 1, 2 and 5 are of one order, 5 with another item; published ids",
+        ids,
+        vec![1, 3, 4],
+    );
+}
+
+#[test]
+fn a_confirmation_counts_after_the_lease_has_ended() {
+    for confirmed in [false, true] {
+        let [mut db, mut other] = pair(&format!("slow_{confirmed}"));
+        fill(&mut db);
+        let what =
+            format!("row 1 is confirmed late, after a second relay took it and got {confirmed}");
+        let got = relay_once(&mut db, 0, 1, &mut |_| {
+            same(
+                "a second relay during a publish",
+                relay_once(&mut other, 30, 1, &mut |_| confirmed),
+                Ok(confirmed.into()),
+            );
+            true
+        });
+        same(&what, got, Ok(1));
+        holds(&what, &db, "id FROM outbox", &[2, 3, 4]);
+    }
+}
+
 /// Sends what is left, and hands all that the broker has to the warehouse.
 fn finish(db: &mut Connection, what: &str, mut broker: Vec<Message>) {
     for now in [100, 200] {

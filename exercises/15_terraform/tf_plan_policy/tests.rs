@@ -112,6 +112,11 @@ fn only_the_web_ports_are_open_to_everybody() {
 fn all_modules_count_but_no_data_sources() {
     let db = |address, mode| json!({"address": address, "mode": mode, "type": "aws_db_instance", "values": {}});
     judge(&json!({}), BTreeSet::new());
+    judge(&Value::Null, BTreeSet::new());
+    judge(
+        &json!({"resources": null, "child_modules": null}),
+        BTreeSet::new(),
+    );
     let deep = json!({"child_modules": [{"child_modules": [{"resources": [db("d", "data"), db("e", "managed")]}]}]});
     judge(
         &json!({"resources": [db("a", "data"), db("b", "managed"), db("c", "managed")], "child_modules": [{}, deep]}),
@@ -119,4 +124,12 @@ fn all_modules_count_but_no_data_sources() {
             .map(|address| (address.into(), Unencrypted))
             .into(),
     );
+}
+
+#[test]
+fn a_rule_without_a_type_is_no_ingress_rule() {
+    let mut rule = json!({"protocol": "-1", "cidr_blocks": ["0.0.0.0/0"]});
+    check("aws_security_group_rule", &rule, &[]);
+    rule["type"] = Value::Null;
+    check("aws_security_group_rule", &rule, &[]);
 }

@@ -293,3 +293,43 @@ fn another_thread_may_come_between_two_steps() {
         }
     }
 }
+
+#[test]
+fn an_inner_measure_may_start_below_zero() {
+    let counting = Counting::new(Script);
+    play(&counting, &[Alloc(100)]);
+    let (_, got) = measure(|| {
+        play(&counting, &[Free(100)]);
+        measure(|| play(&counting, &[Alloc(130)]))
+    });
+    same(
+        "measure of Free(100) and an inner one of Alloc(130)",
+        ledger(&[Free(100), Alloc(130)]),
+        got,
+    );
+}
+
+#[test]
+fn the_peak_is_at_least_what_another_thread_saw_live() {
+    for call in [Alloc(10), Zeroed(10), Realloc(20, 30)] {
+        for steps in 0..5 {
+            let (counting, seen) = &*Box::leak(Box::new((Counting::new(Script), Cell::new(0))));
+            play(counting, &[Alloc(100), Alloc(20)]);
+            let rival = move || {
+                seen.set(counting.live());
+                thread::spawn(move || play(counting, &[Free(100)]))
+                    .join()
+                    .unwrap();
+            };
+            RIVAL.set(Some((steps, Box::leak(Box::new(rival)))));
+            play(counting, &[call]);
+            RIVAL.set(None);
+            let (seen, peak) = (seen.get(), counting.peak());
+            assert!(
+                peak >= seen,
+                "during {call:?} another thread sees {seen} live bytes and frees 100: \
+                 expected a peak of at least {seen}, got {peak}"
+            );
+        }
+    }
+}

@@ -290,3 +290,21 @@ fn one_lost_evening_leaves_twelve_weeks_in_place() {
         })
     });
 }
+
+#[test]
+fn a_whole_chain_moves_and_nothing_else() {
+    let case = Case {
+        slots: vec![2; 6],
+        sessions: vec![
+            session(0, 5, &[]),
+            session(0, 5, &[(0, 1)]),
+            session(0, 5, &[(1, 1)]),
+            session(0, 5, &[(2, 1)]),
+            session(0, 5, &[]),
+        ],
+    };
+    let plans = case.all_plans();
+    for day in 1..=5 {
+        case.is_replanned(&[0, 1, 2, 3, day], &[0], 1, Some(&plans));
+    }
+}

@@ -164,3 +164,17 @@ fn very_long_corridors_are_filled() {
         );
     });
 }
+
+#[test]
+fn a_long_corridor_may_be_straight() {
+    ends(|doing| {
+        for (rows, cols) in [(1, 100_000), (100_000, 1)] {
+            let what = format!("fill of {rows} by {cols} cells of one colour from 0, 0");
+            doing.note(|| what.clone());
+            let mut image = vec![vec![1; cols]; rows];
+            fill(&mut image, 0, 0, 7);
+            let painted = image.iter().flatten().filter(|cell| **cell == 7).count();
+            assert_eq!(painted, 100_000, "{what}: painted cells (left is yours)");
+        }
+    });
+}

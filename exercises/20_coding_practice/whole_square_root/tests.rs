@@ -105,6 +105,7 @@ fn large_numbers_are_exact_and_take_no_time() {
             }
         }
         seeded::cases(3_000, |rng| checked(rng.next_u64() >> rng.below(60)));
+        (1..=100_000).for_each(|i| checked(u64::MAX / 100_001 * i));
     });
 }
 

@@ -12,9 +12,9 @@
 //! Example: the roots of 15, 16 and 17 are 3, 4 and 4.
 //!
 //! How it is judged: the numbers up to 100,000 compared with counting upwards; the squares
-//! of 2^k - 1, 2^k and 2^k + 1 with their neighbours, and 3,000 random numbers, checked in
-//! `u128`. These roots must be done in two seconds: halving takes milliseconds, counting
-//! upwards hours.
+//! of 2^k - 1, 2^k and 2^k + 1 with their neighbours, 3,000 random numbers and 100,000 large
+//! ones, checked in `u128`. These roots must be done in two seconds: halving takes a fraction
+//! of one, counting upwards hours.
 
 /// The largest `r` with `r * r <= x`.
 pub fn whole_root(x: u64) -> u64 {
