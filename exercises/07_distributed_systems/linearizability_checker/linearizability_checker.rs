@@ -14,6 +14,7 @@
 //! 3. Each operation that returned is in the row once. An operation whose `ret` is `None` timed out. It
 //!    may take effect once, at any time after its call, or never.
 //! 4. Try each action with `budget.step`, and pass its `OutOfBudget` on. The tests see whether you did.
+//!    A step stays spent, even if it leads nowhere and you go back.
 //! 5. The budget is too small to try all orders. It is enough if you never search on twice from the
 //!    same situation, even if you try every operation in each situation.
 //!

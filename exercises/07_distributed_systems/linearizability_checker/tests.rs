@@ -208,6 +208,28 @@ fn a_budget_that_runs_out_is_an_error_and_no_verdict() {
     check_within(&[], 0, true);
 }
 
+#[test]
+fn steps_that_lead_nowhere_stay_spent() {
+    // Two rows of three steps. No two of the six try the same action on the same value.
+    let history = [op(0, 1, Write(1)), op(0, 1, Write(2)), op(2, 3, Read(0))];
+    let what =
+        "two writes that overlap, then a read that fits neither: trying both orders takes 6 steps";
+    for left in 0..6 {
+        let got = is_linearizable(&history, &mut Budget { left });
+        assert!(
+            got == Err(OutOfBudget),
+            "{what}\nwith a budget of {left}: expected Err(OutOfBudget), got {got:?}"
+        );
+    }
+    let mut budget = Budget { left: 100 };
+    let got = is_linearizable(&history, &mut budget);
+    assert!(
+        got == Ok(false) && budget.left <= 94,
+        "{what}\nwith a budget of 100: expected Ok(false) and at most 94 left, got {got:?} and {} left",
+        budget.left
+    );
+}
+
 struct Register;
 
 impl Model for Register {
