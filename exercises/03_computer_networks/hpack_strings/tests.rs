@@ -441,6 +441,29 @@ fn both_forms_of_a_string_are_read_and_what_follows_is_left() {
 }
 
 #[test]
+fn a_length_may_need_more_than_16_bits() {
+    // 'X' has a code of 8 bits, so it stays plain. Eight times '0' are five octets of zeros.
+    for (letter, times, first, octet) in [("X", 65_540, 0x7f, b'X'), ("0", 104_864, 0xff, 0)] {
+        let plain = letter.repeat(times);
+        let octets = [vec![first, 0x85, 0xff, 3], vec![octet; 65_540]].concat();
+        let written = string(plain.as_bytes());
+        assert!(
+            written == octets,
+            "write_string of {times} times {letter:?}: expected {:02x?} and 65540 times {octet:02x}, got {} octets that start with {:02x?}",
+            &octets[..4],
+            written.len(),
+            &written[..written.len().min(5)]
+        );
+    }
+    let octets = [vec![0x7f, 0x85, 0xff, 3], vec![b'X'; 65_540], vec![1]].concat();
+    assert_eq!(
+        read_one(&octets).map(|(string, rest)| (string.len(), rest.len())),
+        Ok((65_540, 1)),
+        "read_string of 65540 plain octets: the lengths of the string and of what is left"
+    );
+}
+
+#[test]
 fn a_string_that_is_cut_off_is_malformed() {
     for octets in [
         &b"\x0acustom-key"[..],

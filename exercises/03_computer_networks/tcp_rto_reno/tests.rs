@@ -399,6 +399,42 @@ fn half_of_the_flight_counts_and_not_half_of_cwnd() {
 }
 
 #[test]
+fn sizes_beyond_32_bits_are_exact() {
+    let half = (1 << 32) + 1;
+    let mut trace = Trace::new(1_000);
+    trace.check(&[(Ack(half), 5_000), (Timeout(2 * half), 1_000)]);
+    trace.assert_ssthresh(half);
+    let duplicate = Duplicate(2 * half);
+    Trace::new(1_000).check(&[
+        (duplicate, 4_000),
+        (duplicate, 4_000),
+        (duplicate, half + 3_000),
+        (Ack(1), half),
+        (Ack(half - 1), half),
+        (Ack(1), half + 1_000),
+    ]);
+}
+
+#[test]
+fn a_recovery_between_two_timeouts_follows_the_same_rules() {
+    for (acknowledged, ssthresh) in [(false, 4_000), (true, 3_000)] {
+        let mut trace = Trace::new(1_000);
+        trace.check(&[
+            (Timeout(20_000), 1_000),
+            (Duplicate(8_000), 1_000),
+            (Duplicate(8_000), 1_000),
+            (Duplicate(8_000), 7_000),
+        ]);
+        if acknowledged {
+            trace.check(&[(Ack(1_000), 4_000)]);
+        }
+        trace.check(&[(Timeout(6_000), 1_000)]);
+        trace.assert_ssthresh(ssthresh);
+        trace.check(&[(Duplicate(6_000), 1_000)]);
+    }
+}
+
+#[test]
 fn random_traces_agree_with_a_model() {
     seeded::cases(500, |rng| {
         let smss = *rng.pick(&[536, 1_000, 1_460, 8_960]);

@@ -38,6 +38,8 @@ struct Sim {
     rival: Option<(usize, Rival)>,
     /// The keys that the code under test has changed.
     changed: Vec<String>,
+    /// Whether a request was answered with `ConditionFailed`.
+    refused: bool,
     story: String,
 }
 
@@ -132,6 +134,7 @@ impl Sim {
             Condition::Matches(wanted) => etag == Some(wanted),
         };
         if !done || !holds {
+            self.refused |= answer.is_ok();
             return answer.and(Err(StoreError::ConditionFailed));
         }
         if key == LOCK {
@@ -326,6 +329,9 @@ fn write_checks_lock_lineage_and_serial_in_this_order() {
         (Some(7), 9),
         (None, 0),
         (None, 2),
+        (Some(7), (1 << 32) + 8),
+        (Some(u64::MAX), 0),
+        (Some(u64::MAX), u64::MAX),
     ] {
         writes(Some(ME), stored, state("a", serial, "new"), Err(Stale));
     }
@@ -348,6 +354,20 @@ fn a_writer_whose_lock_was_forced_open_overwrites_nothing() {
                     sim.story
                 );
             }
+        }
+    }
+}
+
+#[test]
+fn the_lock_is_checked_again_after_a_failed_condition() {
+    // The new holder uploads the same state again, so only the lock speaks against the write.
+    for mut sim in Sim::new(Some(ME), Some(state("a", 7, "old"))).racing(|sim| {
+        take_over(sim);
+        sim.set(STATE, sim.body(STATE).map(String::from));
+    }) {
+        let got = write(&mut sim, ME, &state("a", 8, "new"));
+        if sim.refused && sim.timeouts.is_empty() {
+            sim.expect("write of serial 8", got, Err(NotLocked));
         }
     }
 }

@@ -13,7 +13,8 @@
 //! 3. `write` checks in this order. If the lock is not held under this id: `NotLocked`. If the stored state
 //!    equals the new one: success. If it has another lineage: `OtherLineage`. If the new serial is not the
 //!    stored one plus 1: `Stale`. If there is no state yet, the new serial must be 1.
-//! 4. `write` replaces only the very state that it has checked. If that was changed meanwhile, check again.
+//! 4. `write` replaces only the very state that it has checked. If that was changed meanwhile, make all
+//!    checks of rule 3 again.
 //! 5. After `Timeout` a request may or may not have been carried out. Keep trying until you know the answer.
 //!    You need not pause: this store soon answers again.
 //!

@@ -28,6 +28,13 @@ fn the_way_to_1_is_followed() {
 }
 
 #[test]
+fn a_long_way_is_followed_to_its_end() {
+    // 13 steps, and 8.
+    check(3_567, 16, true);
+    check(16_383, 4, true);
+}
+
+#[test]
 fn digits_depend_on_the_base() {
     check(9, 3, true);
     check(16, 16, true);

@@ -33,7 +33,17 @@ fn a_middle_row_is_right() {
 
 #[test]
 fn rows_that_do_not_fit_are_none() {
-    for n in [68, 69, 70, 100, 1_000, usize::MAX] {
+    for n in [
+        68,
+        69,
+        70,
+        100,
+        256,
+        1_000,
+        1 << 16,
+        usize::MAX / 2 + 1,
+        usize::MAX,
+    ] {
         assert_eq!(pascal_row(n), None, "pascal_row({n}) (left is yours)");
     }
 }
