@@ -137,7 +137,8 @@ fn unit(name: &str) -> Option<(String, f64)> {
     Some((kind.into(), size))
 }
 
-fn judge(answer: &str, wanted: &str, exact: f64) -> Result<(), String> {
+/// `text` is the question as it stands in `QUESTIONS`, and `y` is its second digit.
+fn judge(answer: &str, wanted: &str, exact: f64, text: &str, y: f64) -> Result<(), String> {
     let (number, name) = answer.split_at(
         answer
             .rfind(|c: char| c.is_ascii_digit())
@@ -157,8 +158,21 @@ fn judge(answer: &str, wanted: &str, exact: f64) -> Result<(), String> {
     if near(ratio) {
         return Ok(());
     }
+    if text.contains("peak factor") && near(ratio * y) {
+        let or_zero = if near(ratio * 10.0) {
+            ", or one zero"
+        } else {
+            ""
+        };
+        return Err(format!("expected more (check the peak factor{or_zero})"));
+    }
+    let has_data = kind.starts_with("data") || text.contains("TB");
     let slips = [
-        (8.0, "bits and bytes, or one zero"),
+        if has_data {
+            (8.0, "bits and bytes, or one zero")
+        } else {
+            (10.0, "the zeros")
+        },
         (24.0, "hours and days"),
         (60.0, "minutes"),
         (1000.0, "a prefix, or million and billion"),
@@ -194,7 +208,7 @@ fn ask_five(first: usize) {
                 value.as_str().map_or(value.to_string(), String::from)
             });
         if (first..first + 5).contains(&number)
-            && let Err(fault) = judge(&answer, wanted, exact(x as f64, y as f64))
+            && let Err(fault) = judge(&answer, wanted, exact(x as f64, y as f64), text, y as f64)
         {
             let text = text
                 .replace('X', &x.to_string())
