@@ -895,6 +895,34 @@ fn data_behind_the_end_go_back_to_the_connection() {
 }
 
 #[test]
+fn dropped_data_go_back_with_their_padding() {
+    let [mut ended, mut reset, mut full] = [(); 3].map(|()| uploads(&[1]));
+    ended
+        .recv(&f(DATA, END_STREAM, 1, &[]))
+        .expect("the end of stream 1");
+    reset.reset(1, RefusedStream);
+    upload(&mut full, 1, 65_535).expect("65,535 octets on stream 1");
+    for (state, mut conn) in [
+        ("has ended", ended),
+        ("we have reset", reset),
+        ("has no window left", full),
+    ] {
+        conn.take_output();
+        let what = format!("DATA of 4 octets, 3 of them for padding, on a stream that {state}");
+        assert_eq!(
+            conn.recv(&f(DATA, PADDED, 1, &[2, 7, 0, 0])),
+            Ok(Vec::new()),
+            "{what}"
+        );
+        assert_eq!(
+            given_back(&frames(&conn.take_output()), 0),
+            4,
+            "{what}: octets given back to the connection"
+        );
+    }
+}
+
+#[test]
 fn data_on_a_stream_that_is_not_open_end_the_connection() {
     for (opened, stream) in [(1, 2), (1, 3), (1, 5), (5, 2), (5, 4)] {
         let result = upload(&mut uploads(&[opened]), stream, 1);

@@ -524,6 +524,34 @@ fn a_change_that_failed_does_not_show() {
 }
 
 #[test]
+fn a_change_is_safe_after_an_error_with_a_new_segment() {
+    let long = "1".repeat(SEGMENT as usize);
+    for (pairs, operation) in [
+        (&[][..], Operation::Put(b"a".to_vec(), b"2".to_vec())),
+        (
+            &[("a", &*long)],
+            Operation::Put(b"a".to_vec(), b"2".to_vec()),
+        ),
+        (&[("a", &*long)], Operation::Delete(b"a".to_vec())),
+    ] {
+        let prepare = || store(pairs);
+        let run = |_: &Disk, store: &mut Bitcask| operation.run(store);
+        refuse_each(&operation.to_string(), prepare, run, |disk, mut store| {
+            disk.note("put(b, 3)");
+            if store.put(b"b", b"3").is_ok() {
+                let after = disk.after_crash(Survival::Nothing);
+                assert_eq!(
+                    get(&open(&after), b"b").as_deref(),
+                    Some("3"),
+                    "{operation} with an error, put(b, 3), a power failure, get(b):{}",
+                    after.story()
+                );
+            }
+        });
+    }
+}
+
+#[test]
 fn an_open_reports_every_error() {
     let torn = || {
         let (disk, _) = store(&[("a", "1")]);
@@ -540,7 +568,7 @@ fn an_open_reports_every_error() {
 fn errors_of_the_disk_are_passed_on() {
     let (disk, mut store) = store(&[("a", "1"), ("b", "2")]);
     disk.fail();
-    assert!(store.get(b"a").is_err(), "get without power");
+    assert!(store.get(b"a").is_err(), "get without power returned Ok");
     assert!(
         store.put(b"a", b"2").is_err(),
         "put without power returned Ok"

@@ -7,7 +7,7 @@
 //!    gives pieces back.
 //! 2. If the id is in `inbox` already, it changes nothing and returns `Ok`.
 //! 3. If SQLite gives an error, it changes nothing and returns that error. A stock below 0 is such an
-//!    error.
+//!    error. No transaction stays open, even if the commit fails.
 //!
 //! An example: there are 10 pens. The messages m1, m1 and m2 each take 3, which leaves 4.
 //!

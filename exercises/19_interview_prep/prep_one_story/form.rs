@@ -178,7 +178,11 @@ impl Story {
                 &format!("the number {number}"),
             );
         }
-        result.expect(text.contains(&unit), &format!("the unit {unit:?}"));
+        // A unit of letters begins a word or follows a number: "teams" does not say "ms".
+        let named = text.match_indices(&unit).any(|(at, _)| {
+            !unit.starts_with(char::is_alphabetic) || !text[..at].ends_with(char::is_alphabetic)
+        });
+        result.expect(named, &format!("the unit {unit:?}"));
     }
 
     pub fn check_differs(&self, other: &Self, name: &str) {

@@ -73,6 +73,26 @@ fn one_side_may_erase_itself_while_the_other_is_used_up() {
 }
 
 #[test]
+fn every_other_byte_is_just_a_byte() {
+    for byte in (0..=u8::MAX).filter(|&byte| byte != b'#') {
+        for (a, b) in [
+            (&[b'a', byte, b'#'][..], &b"a"[..]),
+            (&[byte], b""),
+            (&[byte], &[byte ^ 0x20]),
+        ] {
+            let (got, expected) = (same_after_edits(a, b), replay(a) == replay(b));
+            assert!(
+                got == expected,
+                "same_after_edits(b\"{}\", b\"{}\"): expected {expected}, got {got}",
+                a.escape_ascii(),
+                b.escape_ascii()
+            );
+        }
+    }
+    check("é#", "");
+}
+
+#[test]
 fn all_pairs_of_short_texts_agree_with_a_replay() {
     let texts: Vec<Vec<u8>> = (0..=5)
         .flat_map(|len| {
