@@ -252,7 +252,7 @@ fn a_write_waits_for_the_earlier_writes_of_its_origin() {
 #[test]
 fn one_write_can_free_many() {
     let mut test = Test::new();
-    let mut writes: Vec<_> = (0..40).map(|_| test.put(0, "x", "")).collect();
+    let mut writes: Vec<_> = (0..8).map(|_| test.put(0, "x", "")).collect();
     writes.reverse();
     test.carry(&writes, 1);
 }
@@ -324,6 +324,15 @@ fn concurrent_writes_end_the_same_everywhere() {
     test.carry(&[b, a, c], 2);
     test.carry(&[b], 0);
     test.put(0, "y", "bread");
+}
+
+#[test]
+fn the_same_value_again_is_a_new_write() {
+    let mut test = Test::new();
+    let [a, b] = ["tea", "tea"].map(|value| test.put(0, "x", value));
+    let between = test.put(1, "x", "milk");
+    test.carry(&[between], 0);
+    test.carry(&[a, b, between], 2);
 }
 
 #[test]

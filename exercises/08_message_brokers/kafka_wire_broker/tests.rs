@@ -96,6 +96,66 @@ fn an_answer_is_written_whole() {
 }
 
 #[test]
+fn a_failed_read_or_write_ends_the_connection() {
+    use std::io::{ErrorKind::ConnectionReset, Read, Result, Write};
+
+    /// Moves a byte at a time. The call number `fails` fails, and all others work.
+    struct Flaky {
+        stream: Scripted,
+        calls: usize,
+        fails: usize,
+        reads_after: usize,
+    }
+
+    impl Flaky {
+        fn call(&mut self, len: usize) -> Result<usize> {
+            self.calls += 1;
+            if self.calls == self.fails {
+                return Err(ConnectionReset.into());
+            }
+            Ok(len.min(1))
+        }
+    }
+
+    impl Read for Flaky {
+        fn read(&mut self, to: &mut [u8]) -> Result<usize> {
+            self.reads_after += usize::from(self.calls >= self.fails);
+            let len = self.call(to.len())?;
+            self.stream.read(&mut to[..len])
+        }
+    }
+
+    impl Write for Flaky {
+        fn write(&mut self, from: &[u8]) -> Result<usize> {
+            self.call(from.len())
+        }
+        fn flush(&mut self) -> Result<()> {
+            Ok(())
+        }
+    }
+    let (request, answer) = ping(1);
+    for fails in 1..=request.len() + answer.len() {
+        let mut stream = Flaky {
+            stream: Scripted::new([request.repeat(2)]),
+            calls: 0,
+            fails,
+            reads_after: 0,
+        };
+        let _ = connection(&mut stream, &Mutex::new(broker()));
+        let what = if fails <= request.len() {
+            format!("reading byte {fails} of a request")
+        } else {
+            format!("writing byte {} of an answer", fails - request.len())
+        };
+        same(
+            &format!("further reads after {what} has failed"),
+            stream.reads_after,
+            0,
+        );
+    }
+}
+
+#[test]
 fn a_bad_frame_ends_the_connection() {
     let long = |size: usize| request(2, 1, 1, &vec![0; size - 10]);
     talk(

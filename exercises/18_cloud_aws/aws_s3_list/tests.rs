@@ -157,6 +157,12 @@ fn large_folders_are_jumped_over_and_a_page_ends_at_1000() {
 }
 
 #[test]
+fn common_prefixes_count_towards_the_1000() {
+    let keys = (0..1_001).map(|n| format!("{n}{}", ["", "/a"][n % 2]));
+    pages(keys.collect(), ["", "/", ""], 1_001, &mut |_| {});
+}
+
+#[test]
 fn random_buckets_may_change_between_pages() {
     fn word(rng: &mut seeded::Rng, least: usize, most: usize) -> String {
         (0..rng.range(least..=most))

@@ -178,7 +178,11 @@ impl Story {
                 &format!("the number {number}"),
             );
         }
-        result.expect(text.contains(&unit), &format!("the unit {unit:?}"));
+        // "35ms" says the unit "ms", and "systems" does not.
+        let says_unit = text.match_indices(&unit).any(|(at, _)| {
+            !(unit.starts_with(char::is_alphabetic) && text[..at].ends_with(char::is_alphabetic))
+        });
+        result.expect(says_unit, &format!("the unit {unit:?}"));
     }
 
     pub fn check_differs(&self, other: &Self, name: &str) {

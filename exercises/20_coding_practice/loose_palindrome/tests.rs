@@ -75,6 +75,13 @@ fn other_letters_are_skipped() {
 }
 
 #[test]
+fn other_digits_are_skipped() {
+    for s in ["m²", "²m", "1３", "３1"] {
+        check(s, true);
+    }
+}
+
+#[test]
 fn a_letter_whose_other_case_is_ascii_is_skipped() {
     // The lower case of the Kelvin sign is k, the upper case of ß is SS.
     check("\u{212A}a", true);

@@ -96,7 +96,8 @@ fn there_are_no_more_comparisons_than_the_hay_has_items() {
     };
     let hay: Vec<u32> = (0..10_000).collect();
     let every_fifth: Vec<u32> = hay.iter().copied().step_by(5).collect();
-    let cases: [(&str, &[u32], bool); 5] = [
+    let other_end = [&hay[..9_999], &[77_777]].concat();
+    let cases: [(&str, &[u32], bool); 6] = [
         ("every fifth item of it", &every_fifth, true),
         ("all of it", &hay, true),
         ("its last item", &hay[9_999..], true),
@@ -106,6 +107,7 @@ fn there_are_no_more_comparisons_than_the_hay_has_items() {
             false,
         ),
         ("its last item, then its first", &[9_999, 0], false),
+        ("all of it, with another last item", &other_end, false),
     ];
     for (what, needle, expected) in cases {
         let (needle, hay) = (items(needle), items(&hay));
