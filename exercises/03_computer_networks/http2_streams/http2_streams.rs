@@ -29,6 +29,7 @@
 //!    are a `ProtocolError`. On a stream that is gone, DATA and HEADERS are ignored if we reset or
 //!    refused it, since they may have been on their way; otherwise they are an error
 //!    `StreamClosed`, of the stream or of the connection (RFC 9113, sections 5.1 and 6.1).
+//!    HEADERS on an odd number that was skipped are a connection error, with any code.
 //! 5. SETTINGS (not 6 octets each: `FrameSizeError`) and PING (not 8 octets: `FrameSizeError`) are
 //!    answered with the flag ACK, PING with the same octets; an ACK never is. One of SETTINGS with
 //!    a payload is a `FrameSizeError`. A setting is an identifier (2 octets) and a value (4). Only
@@ -37,8 +38,7 @@
 //!    `MAX_RESETS` of them, on whatever stream, without answers in between that make up for it, are
 //!    `EnhanceYourCalm`.
 //!
-//! An example: behind the preface, `0 0 0 4 0 0 0 0 0` are empty SETTINGS. The answer is
-//! `0 0 0 4 1 0 0 0 0`.
+//! An example: `0 0 0 4 0 0 0 0 0` are empty SETTINGS, answered by `0 0 0 4 1 0 0 0 0`.
 //!
 //! How it is judged: scripts of frames for each rule, cut at each octet; the frames that come back;
 //! 1,000 streams that are opened and reset; 1,000 damaged scripts; and the client of the crate h2

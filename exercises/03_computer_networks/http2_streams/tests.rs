@@ -294,6 +294,10 @@ fn another_beginning_is_a_protocol_error() {
     for (first, what) in [
         (f(PING, 0, 0, &[0; 8]), "PING"),
         (f(SETTINGS, ACK, 0, &[]), "an acknowledgement of SETTINGS"),
+        (
+            f(SETTINGS, 0xff, 0, &[]),
+            "SETTINGS with ACK and all other flags",
+        ),
         (f(0x21, 0, 0, &[]), "an unknown frame"),
     ] {
         let start = [PREFACE, &first].concat();
@@ -678,6 +682,23 @@ fn what_comes_after_the_end_of_a_request_resets_its_stream() {
 }
 
 #[test]
+fn a_stream_that_has_ended_is_closed_whatever_the_flags() {
+    for (kind, flags) in [(HEADERS, END_HEADERS), (DATA, END_STREAM)] {
+        let script = [
+            Client::default().get(1, END_STREAM, "/"),
+            f(kind, flags, 1, &[0x82]),
+        ];
+        assert_script(
+            &script,
+            vec![request(1, "/", true)],
+            vec![rst(1, StreamClosed)],
+            Ok(()),
+            &format!("type {kind} with the flags {flags:#x} after END_STREAM"),
+        );
+    }
+}
+
+#[test]
 fn trailers_end_the_stream() {
     let mut client = Client::default();
     let script = [
@@ -949,6 +970,43 @@ fn answers_keep_to_the_clients_header_table() {
                 "an answer on stream {stream}, as a client with HEADER_TABLE_SIZE {sizes:?} reads it"
             );
         }
+    }
+}
+
+#[test]
+fn ack_counts_beside_other_flags() {
+    for (kind, payload) in [(PING, &[0; 8][..]), (SETTINGS, &[])] {
+        let what = format!("type {kind} with ACK and all other flags");
+        assert_events(&[f(kind, 0xff, 0, payload)], Vec::new(), &what);
+    }
+    assert_script(
+        &[f(SETTINGS, 0xfe, 0, &[])],
+        Vec::new(),
+        vec![(SETTINGS, ACK, 0, Vec::new())],
+        Ok(()),
+        "SETTINGS with all flags but ACK",
+    );
+}
+
+#[test]
+fn other_settings_leave_the_header_table_alone() {
+    for id in [[1, 1], [1, 0], [0, 4]] {
+        let mut conn = ready();
+        let script = [
+            f(SETTINGS, 0, 0, &[id[0], id[1], 0, 0, 0, 0]),
+            Client::default().get(1, END_STREAM, "/"),
+        ];
+        let what = format!("a setting with the identifier {id:?}, and a request");
+        let result = conn.recv(&script.concat());
+        assert!(result.is_ok(), "{what}: {result:?}");
+        conn.take_output();
+        conn.respond(1, &[(b":status".to_vec(), b"200".to_vec())]);
+        let sent = frames(&conn.take_output());
+        let updates = table_updates(&sent.first().expect("an answer").3);
+        assert!(
+            updates.iter().all(|&size| size == 4096),
+            "{what}: expected the table to keep its size, got the sizes {updates:?}"
+        );
     }
 }
 
