@@ -195,7 +195,7 @@ fn each_failure_has_its_reason_and_stops_nobody_else() {
         &[
             ("right", "passed", ""),
             ("strict", "passed", ""),
-            ("alone", "tests_failed", "own"),
+            ("alone", "no_tests", "mod tests;"),
             ("own_tests", "tests_failed", "the_answer_is_known"),
             ("typo", "compile_failed", "fourty_two"),
             ("loops", "timed_out", "2 s"),

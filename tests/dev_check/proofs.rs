@@ -196,7 +196,12 @@ fn a_full_run_goes_on_until_it_has_found_nothing() {
     assert_eq!(judged(&track, &["--full", "--write"]), 6);
     assert!(!dated());
     assert_eq!(judged(&track, &["--full", "--force"]), 6);
-    change(&track, "one.rs", "//! short.\n", "//! short. Or not.\n");
+    change(
+        &track,
+        "solution/wrong/same.diff",
+        "+    number",
+        "+    number + 0",
+    );
     // A proof that another run has made meanwhile does not count.
     assert_eq!(judged(&track, &["--write"]), 1);
     assert_eq!(judged(&track, &["--full", "--write", "--agree"]), 1);
