@@ -28,11 +28,19 @@ fn check(changes: &[i64], version: usize) {
 fn events_add_up() {
     check(&[0, 50, -20], 3);
     check(&[0, i64::MAX, -2], 3);
+    check(&[0, -i64::MAX, 2], 3);
+    let events = [Event::Deposited(-5), Event::Withdrew(-2)];
+    same(&format!("balance({events:?}, 2)"), balance(&events, 2), -3);
+    same(
+        "70,000 deposits of 1, version 69,999",
+        balance(&vec![Event::Deposited(1); 70_000], 69_999),
+        69_999,
+    );
 }
 
 #[test]
 fn later_events_do_not_count() {
-    for version in [0, 1, 2, 4, usize::MAX] {
+    for version in [0, 1, 2, 4, usize::MAX / 2 + 1, usize::MAX] {
         check(&[0, 50, -20], version);
         check(&[], version);
     }

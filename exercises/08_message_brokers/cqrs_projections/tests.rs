@@ -118,6 +118,9 @@ fn each_view_goes_on_after_its_bookmark() {
         (rows(&db, TABLES).len(), rows(&db, "bookmarks").len()),
         (3, 2),
     );
+    let mut db = empty();
+    run_once(&mut db, &log, Balances, 5).unwrap();
+    is_at("the last event has 0 cents", &db, Balances, 6);
 }
 
 #[test]
@@ -174,6 +177,24 @@ fn a_query_includes_its_position_or_waits() {
             );
         }
     }
+    run_once(&mut db, &log, Balances, 9).unwrap();
+    for (key, at_least, sum) in [
+        ("ann", LAST, Some((1 << 60) + 11)),
+        ("ann", LAST + 1, None),
+        ("a%", -1, Some(0)),
+        ("ann ", 0, Some(0)),
+    ] {
+        same(
+            &format!("Balances at {LAST}, query({key:?}, {at_least})"),
+            query(&db, Balances, key, at_least),
+            Ok(sum),
+        );
+    }
+    same(
+        "a query for position 0 of a new view",
+        query(&empty(), Monthly, "ann/1", 0),
+        Ok(Some(0)),
+    );
 }
 
 #[test]
@@ -247,6 +268,17 @@ fn a_rebuild_repairs_a_view_and_loses_no_event() {
         (rows(&db, TABLES).len(), rows(&db, "bookmarks").len()),
         (3, 2),
     );
+    for (limit, to) in [(0, 0), (2, 2)] {
+        let mut db = empty();
+        begin_rebuild(&mut db, Balances).unwrap();
+        let what = format!("a step with limit {limit} for a view at 0");
+        same(
+            &what,
+            rebuild_step(&mut db, &log, Balances, limit),
+            Ok(true),
+        );
+        is_at(&what, &db, Balances, to);
+    }
 }
 
 #[test]
@@ -275,6 +307,12 @@ fn a_call_that_fails_changes_nothing() {
         "rebuild_step",
         &rebuilding,
         &|db| rebuild_step(db, &log, Balances, 3).is_ok(),
+        &unchanged,
+    );
+    each_fault(
+        "a rebuild_step that does not catch up",
+        &rebuilding,
+        &|db| rebuild_step(db, &log, Balances, 1).is_ok(),
         &unchanged,
     );
 }
@@ -354,4 +392,40 @@ fn before_statement(db: &mut Connection, at: usize, mut rival: Box<dyn FnMut() +
     };
     db.trace_v2(TraceEventCodes::SQLITE_TRACE_STMT, Some(hook))
         .unwrap();
+}
+
+#[test]
+fn two_rebuilds_leave_each_other_alone() {
+    let mut db = rebuilding();
+    let mut expected = dump(&db);
+    for view in [Monthly, Balances] {
+        begin_rebuild(&mut db, view).unwrap();
+        expected.insert(view.shadow(), BTreeMap::new());
+        expected
+            .get_mut("bookmarks")
+            .unwrap()
+            .insert(view.shadow(), 0);
+        same(
+            &format!("tables after begin_rebuild of {view:?}"),
+            &dump(&db),
+            &expected,
+        );
+    }
+    for view in [Monthly, Balances] {
+        let asked = RefCell::new(vec![]);
+        let noting = |after, limit| {
+            asked.borrow_mut().push((after, limit));
+            log(after, limit)
+        };
+        let what = format!("two rebuilds, two steps of 2 for {view:?} at 3");
+        for done in [false, true] {
+            same(&what, rebuild_step(&mut db, &noting, view, 2), Ok(done));
+        }
+        same(
+            &format!("{what}, calls of the log"),
+            asked.take(),
+            vec![(0, 2), (2, 2)],
+        );
+        is_at(&what, &db, view, 5);
+    }
 }

@@ -21,6 +21,13 @@ fn apply_takes_each_event_as_a_fact() {
             (Deposited(i64::MAX - 6), old, i64::MAX - 1),
             (Deposited(-1), old, 4),
             (Received(2), old, 7),
+            (Received(-7), old, -2),
+            (Withdrew(-1), old, 6),
+            (Sent(-1), old, 6),
+            (FeeCharged(-1), old, 6),
+            (FeeCharged(0), old, 5),
+            (Withdrew(5), old, 0),
+            (Sent(i64::MAX), old, 5 - i64::MAX),
             (Withdrew(8), old, -3),
             (Sent(9), old, -4),
             (FeeCharged(25), old, -20),
@@ -199,6 +206,14 @@ fn a_command_is_stored_in_one_append() {
         &[Sent(15), FeeCharged(10)],
     );
     check(5, Withdraw(31), &[], 0, Err(NotEnough), &[]);
+    check(5, Open, &[], 0, Err(WrongStatus), &[]);
+    let mut store = Store::default();
+    let got = handle(&mut store, 1, &Deposit(0));
+    same(
+        "Deposit(0) on an empty stream: (result, calls of the store)",
+        (got, store.calls),
+        (Err(WrongStatus), 1),
+    );
 }
 
 #[test]
@@ -207,6 +222,23 @@ fn an_id_has_one_effect() {
     check(1, Open, &[], 0, Ok(30), &[]);
     check((1 << 32) + 3, Deposit(50), &[], 0, Ok(80), &[Deposited(50)]);
     check(5, Withdraw(25), &[(5, Withdrew(25))], 0, Ok(5), &[]);
+    check(8, Withdraw(1), &[], 0, Ok(30), &[]);
+    check(3, Deposit(0), &[], 0, Ok(30), &[]);
+    let mut events = vec![(0, Opened)];
+    events.extend((1..=2000).map(|id| (id, Deposited(1))));
+    events.push((2001, Closed));
+    let mut store = Store {
+        events,
+        ..Store::default()
+    };
+    same(
+        "command 0, Open, comes again after 2,000 deposits of 1 and Closed",
+        handle(&mut store, 0, &Open),
+        Ok(Account {
+            status: Status::Closed,
+            balance: 2000,
+        }),
+    );
 }
 
 #[test]
@@ -254,4 +286,5 @@ fn errors_of_the_store_are_returned() {
             &[],
         );
     }
+    check(5, Deposit(0), &[], 1, Err(Unavailable), &[]);
 }

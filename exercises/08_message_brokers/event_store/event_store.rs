@@ -14,7 +14,7 @@
 //!    first `limit` events of all streams with a position above `after`, by position. Both upcast.
 //! 5. `load` replays a stream with `Account::apply`. If its snapshot has exactly `SNAPSHOT_SCHEMA`, it
 //!    begins there and reads only the later events. Any other snapshot is ignored. `snapshot` saves what
-//!    `load` gives, in place of the stream's old snapshot.
+//!    `load` gives, in place of the stream's old snapshot, which stays if that fails.
 //! 6. Only `append` and `snapshot` write. Each error of SQLite or of JSON is returned.
 //!
 //! An example: two events are appended with `NoStream`, which gives 2. After a snapshot, one more is

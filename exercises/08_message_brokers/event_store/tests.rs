@@ -72,6 +72,35 @@ fn events_are_stored_as_they_are() {
         ),
         4,
     );
+    let mut db = bank();
+    let events = [
+        event(
+            "Withdrew",
+            7,
+            json!({"cents": (1_i64 << 53) + 1, "currency": "USD"}),
+        ),
+        event(" it's", 0, json!({"by": [null, "o'é"]})),
+    ];
+    same(
+        "append 2 to the new stream A",
+        append(&mut db, "A", Any, &events, 1 << 40),
+        Ok(2),
+    );
+    same(
+        "rows with the time 1 << 40",
+        count(&db, "events WHERE at = 1 << 40"),
+        2,
+    );
+    same(
+        "rows with the time 5, which came after 9",
+        count(&db, "events WHERE at = 5"),
+        2,
+    );
+    same(
+        "the events of A",
+        read_stream(&db, "A", 0).map(|rows| rows.into_iter().map(|row| row.event).collect()),
+        Ok(events.to_vec()),
+    );
 }
 
 #[test]
@@ -84,6 +113,8 @@ fn another_version_is_a_conflict() {
             ("a", Exact(2), 3),
             ("a", Exact(4), 3),
             ("a", Exact(-1), 3),
+            ("a", Exact((1 << 32) + 3), 3),
+            ("a ", Exact(-1), 0),
             ("A", Exact(3), 0),
         ] {
             same(
@@ -102,7 +133,7 @@ fn another_version_is_a_conflict() {
 
 #[test]
 fn old_deposits_are_upcast_step_by_step() {
-    for n in [5, (1_i64 << 53) + 1] {
+    for n in [5, 0, -2, (1_i64 << 53) + 1] {
         for old in [
             event("Deposited", 2, json!({"cents": n * 100, "by": "Zoë"})),
             event("Deposited", 1, json!({"euros": n, "by": "Zoë"})),
@@ -121,6 +152,9 @@ fn old_deposits_are_upcast_step_by_step() {
     for (kind, schema) in [
         ("Deposited", 3),
         ("Deposited", 4),
+        ("Deposited", 0),
+        ("deposited", 1),
+        ("Withdrew", 2),
         ("Withdrew", 1),
         ("DepositedCheque", 2),
     ] {
@@ -135,6 +169,20 @@ fn old_deposits_are_upcast_step_by_step() {
             old,
         );
     }
+    let old = event(
+        "Deposited",
+        2,
+        json!({"cents": 7, "euros": 1, "note": null}),
+    );
+    same(
+        &format!("upcast({old:?})"),
+        upcast(old),
+        event(
+            "Deposited",
+            3,
+            json!({"cents": 7, "euros": 1, "note": null, "currency": "EUR"}),
+        ),
+    );
 }
 
 #[test]
@@ -153,8 +201,8 @@ fn reads_follow_versions_and_positions() {
             })
             .collect()
     };
-    for after in 0..6 {
-        for limit in [9, 2, 1, 0] {
+    for after in (0..6).chain([-1, 1 << 32, i64::MAX]) {
+        for limit in [9, 2, 1, 0, 1 << 16, u32::MAX] {
             same(
                 &format!("(position, version) of read_all({after}, {limit})"),
                 read_all(&db, after, limit).map(places),
@@ -174,6 +222,13 @@ fn reads_follow_versions_and_positions() {
                 .collect()),
         );
     }
+    db.execute_batch("UPDATE events SET position = 10 * position")
+        .unwrap();
+    same(
+        "positions 10, 20, 30 and 40: read_all(10, 2)",
+        read_all(&db, 10, 2).map(places),
+        Ok(vec![(20, 2), (30, 1)]),
+    );
 }
 
 #[test]
@@ -184,6 +239,18 @@ fn reading_writes_nothing() {
     read_stream(&db, "a", 0).unwrap();
     load(&db, "a").unwrap();
     same("rows changed by reading", db.total_changes() - before, 0);
+    let mut db = bank();
+    append(&mut db, "a", Any, &euros(1100), 0).unwrap();
+    db.execute_batch("REPLACE INTO snapshots VALUES ('a', 1, 3, '{}')")
+        .unwrap();
+    let before = db.total_changes();
+    let what = "load of 1,103 events with an outdated snapshot";
+    same(what, load(&db, "a").map(|a| a.version), Ok(1103));
+    same(
+        &format!("rows changed by a {what}"),
+        db.total_changes() - before,
+        0,
+    );
 }
 
 #[test]
@@ -214,6 +281,27 @@ fn snapshots_change_no_result() {
         "load after deleting the snapshots",
         load(&db, "a"),
         Ok(account(6)),
+    );
+    let events = [
+        event("Noted", 1, json!({})),
+        event("Withdrew", 1, json!({"cents": 100, "currency": "EUR"})),
+    ];
+    append(&mut db, "o'b", Any, &events, 0).unwrap();
+    for stream in ["a", "o'b", "new"] {
+        snapshot(&db, stream).unwrap();
+    }
+    same(
+        "snapshots of two streams and an empty one",
+        count(&db, "snapshots"),
+        3,
+    );
+    same(
+        "load after a snapshot of +100, a note and -100",
+        load(&db, "o'b"),
+        Ok(Account {
+            version: 3,
+            ..account(0)
+        }),
     );
 }
 
@@ -297,6 +385,18 @@ fn errors_are_returned_and_change_nothing() {
             "load after {damage}: expected an error, got Ok"
         );
     }
+    let saved = || {
+        let mut db = bank();
+        snapshot(&db, "a").unwrap();
+        append(&mut db, "a", Any, &euros(1), 0).unwrap();
+        db
+    };
+    each_fault(
+        "a second snapshot",
+        &saved,
+        &|db| snapshot(db, "a").is_ok(),
+        &|db, what| same(&format!("{what}, snapshots"), count(db, "snapshots"), 1),
+    );
 }
 
 #[test]
@@ -402,4 +502,26 @@ fn before_statement(db: &mut Connection, at: usize, mut rival: Box<dyn FnMut() +
     };
     db.trace_v2(TraceEventCodes::SQLITE_TRACE_STMT, Some(hook))
         .unwrap();
+}
+
+#[test]
+fn a_snapshot_is_right_while_another_writer_appends() {
+    for at in 1..6 {
+        let [mut db, mut other] = pair(&format!("snapshot{at}"));
+        append(&mut db, "a", Any, &euros(1), 0).unwrap();
+        before_statement(
+            &mut db,
+            at,
+            Box::new(move || {
+                let _ = append(&mut other, "a", Any, &euros(1), 0);
+            }),
+        );
+        snapshot(&db, "a").unwrap();
+        let got = load(&db, "a").unwrap();
+        same(
+            &format!("load, with a deposit before statement {at} of snapshot and load"),
+            &got,
+            &account(got.version),
+        );
+    }
 }

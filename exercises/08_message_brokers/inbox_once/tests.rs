@@ -40,6 +40,7 @@ fn check(messages: &[(&str, i64)]) {
             pens -= pieces;
         }
         let got = receive(&mut db, id, "pen", pieces);
+        assert!(db.is_autocommit(), "{what}: a transaction was left open");
         same(
             &format!("{what} gives {got:?}; is_ok"),
             got.is_ok(),
@@ -52,11 +53,29 @@ fn check(messages: &[(&str, i64)]) {
 #[test]
 fn a_message_changes_the_stock() {
     check(&[("m1", 3), ("m2", 0), ("m3", -(1 << 60))]);
+    check(&[("m1", -(1 << 60) - 1), ("m2", (1 << 60) + 11)]);
 }
 
 #[test]
 fn an_id_counts_once() {
     check(&[("m1", 6), ("m1", 6), ("m2", 4), ("m1", 6), ("m1", -1)]);
+    check(&[("m1", -2), ("m1", -2), ("m2", 0), ("m2", 1)]);
+    let mut db = warehouse();
+    db.execute_batch("INSERT INTO inbox VALUES ('M1'); INSERT INTO stock VALUES ('it''s', 1)")
+        .unwrap();
+    for (id, item) in [("M1", "pen"), ("m2", "it's"), ("m2", "Pen")] {
+        same(
+            &format!("receive({id:?}, {item:?}, 1)"),
+            receive(&mut db, id, item, 1),
+            Ok(()),
+        );
+    }
+    holds(
+        "M1 is in the inbox and comes for pen, and m2 comes for it's and for Pen",
+        &db,
+        10,
+        2,
+    );
 }
 
 #[test]
@@ -67,6 +86,12 @@ fn equal_messages_with_different_ids_all_count() {
 #[test]
 fn a_message_that_failed_can_succeed_later() {
     check(&[("m1", 11), ("m2", -1), ("m1", 11)]);
+    let got = receive(&mut warehouse(), "m1", "pen", 11);
+    same(
+        "11 of 10 pens: the code of the error",
+        got.map_err(|error| error.sqlite_error_code()),
+        Err(Some(rusqlite::ErrorCode::ConstraintViolation)),
+    );
 }
 
 #[test]

@@ -129,8 +129,13 @@ impl Model {
                         );
                     }
                     Commit(..) => {
-                        let (partition, offset) =
-                            (("t".to_string(), number % 2), u64::from(number % 7));
+                        let (partition, offset) = (
+                            (
+                                ["t", "t", "T"][number as usize % 3].to_string(),
+                                (number % 2) << 16,
+                            ),
+                            [0, 1, 2, 3, 4, 5, u64::MAX - 1][number as usize % 7],
+                        );
                         same(
                             &what,
                             group.commit(&name, claim, partition.clone(), offset, now),
@@ -201,6 +206,27 @@ fn shares_come_from_the_leaders_first_plan() {
         Syncs('a', 2),
         Heartbeat('b', 2),
     ]);
+    check(&[
+        Join('A', "t"),
+        Join('a', "t"),
+        Join('b', "t"),
+        Syncs('a', 3),
+        Syncs('A', 3),
+        Leave('B'),
+    ]);
+    let mut group = Coordinator::new(10, 15);
+    let share = Share::from([("u".into(), 0), ("t".into(), 1)]);
+    for (generation, plan, expected) in [
+        (1, Plan::from([("a".into(), share.clone())]), share),
+        (2, Plan::new(), Share::new()),
+    ] {
+        group.join("a", topics("t"), 0);
+        same(
+            &format!("a is alone, and syncs generation {generation} with {plan:?}"),
+            group.sync("a", generation, plan, 0),
+            Ok(Some(expected)),
+        );
+    }
 }
 
 #[test]
@@ -214,6 +240,14 @@ fn only_the_current_generation_commits() {
         Join('c', "t"),
         Commit('a', 2),
     ]);
+    for claim in [0, (1 << 32) + 2, u64::MAX] {
+        check(&[
+            Syncs('a', 2),
+            Heartbeat('a', claim),
+            Syncs('a', claim),
+            Commit('a', claim),
+        ]);
+    }
 }
 
 #[test]
@@ -224,6 +258,7 @@ fn an_unchanged_follower_begins_no_rebalance() {
         Join('b', "t"),
         Join('b', "u"),
     ]);
+    check(&[Join('b', ""), Join('a', "t"), Join('b', ""), Join('c', "")]);
 }
 
 #[test]
@@ -238,6 +273,25 @@ fn members_leave_or_fall_silent() {
         Leave('a'),
         Join('b', "t"),
     ]);
+    check(&[Wait(1 << 32), Tick]);
+    for (session, rebalance, now, left) in [
+        (u64::MAX, u64::MAX, 1 << 40, 1),
+        (9, 2, 6, 1),
+        (9, 2, 7, 0),
+        (0, 9, 5, 0),
+        (9, 0, 5, 0),
+    ] {
+        let mut group = Coordinator::new(session, rebalance);
+        group.join("a", topics("t"), 5);
+        group.tick(now);
+        same(
+            &format!(
+                "session {session}, rebalance {rebalance}, a joins at 5: members after tick({now})"
+            ),
+            group.members().len(),
+            left,
+        );
+    }
 }
 
 #[test]
@@ -254,6 +308,24 @@ fn nobody_holds_up_a_rebalance_beyond_its_timeout() {
             Tick,
             Tick,
         ]);
+    }
+    // The timeout counts from the start of the state, whoever comes or goes.
+    for change in [Leave('b'), Join('d', "t"), Tick] {
+        check(&[
+            Join('c', "t"),
+            Wait(9),
+            Heartbeat('a', 2),
+            Wait(1),
+            change,
+            Wait(4),
+            Tick,
+            Wait(1),
+            Tick,
+        ]);
+    }
+    // One tick removes a late leader and a silent follower, or only the silent leader.
+    for heard in ['a', 'b'] {
+        check(&[Wait(9), Heartbeat(heard, 2), Wait(6), Tick]);
     }
 }
 
@@ -287,16 +359,25 @@ fn random_schedules_agree_with_a_model() {
 
 #[test]
 fn each_topic_is_divided_among_those_who_want_it() {
-    let members = [("a", "tu"), ("b", "tuv"), ("c", "x")]
+    let members = [("a", "tu"), ("b", "tuv"), ("c", "xz"), ("d", "")]
         .map(|(name, wants)| (name.to_string(), topics(wants)))
         .into();
-    let partitions = [("t", 3), ("u", 1), ("v", 2), ("w", 1)]
-        .map(|(topic, n)| (topic.to_string(), n))
-        .into();
+    let partitions = [
+        ("t", 3),
+        ("u", 1),
+        ("v", 2),
+        ("w", 1),
+        ("tu", 1),
+        ("X", 1),
+        ("z", 0),
+    ]
+    .map(|(topic, n)| (topic.to_string(), n))
+    .into();
     let expected = [
         ("a", vec![("t", 0), ("t", 1), ("u", 0)]),
         ("b", vec![("t", 2), ("v", 0), ("v", 1)]),
         ("c", vec![]),
+        ("d", vec![]),
     ]
     .map(|(name, share)| {
         (
@@ -308,5 +389,15 @@ fn each_topic_is_divided_among_those_who_want_it() {
         &format!("range_assign({members:?}, {partitions:?})"),
         range_assign(&members, &partitions),
         Plan::from(expected),
+    );
+    same(
+        "members in a plan without topics",
+        range_assign(&members, &BTreeMap::new()).len(),
+        4,
+    );
+    same(
+        "a plan without members",
+        range_assign(&BTreeMap::new(), &partitions),
+        Plan::new(),
     );
 }

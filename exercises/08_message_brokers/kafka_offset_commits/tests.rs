@@ -65,6 +65,14 @@ fn the_commit_is_the_next_offset_to_read() {
 #[test]
 fn an_open_record_holds_the_commit_back() {
     check(9, &[Fetched(1), Fetched(2), Done(2), Done(1)]);
+    let mut tracker = OffsetTracker::new(9);
+    (0..2000).for_each(|at| tracker.fetched(at));
+    (0..1999).rev().for_each(|at| tracker.done(at));
+    same(
+        "0 to 1999 are fetched, and 1998 to 0 done, committable",
+        tracker.committable(),
+        Some(1999),
+    );
 }
 
 #[test]
@@ -87,6 +95,21 @@ fn what_is_not_open_is_ignored() {
         9,
         &[Done(2), Fetched(1), Done(2), Fetched(2), Done(1), Done(1)],
     );
+    check(
+        9,
+        &[
+            Fetched(1),
+            Fetched(3),
+            Done(0),
+            Done(2),
+            Done((1 << 32) + 1),
+            Done(1),
+            Done(1),
+            Done(3),
+            Done(3),
+            Done(7),
+        ],
+    );
 }
 
 #[test]
@@ -102,6 +125,20 @@ fn a_stuck_record_stops_fetching() {
             Done(10),
         ],
     );
+    for span in [1, 5, (1 << 60) + 2, u64::MAX] {
+        check(
+            span,
+            &[
+                Revoke,
+                Fetched(0),
+                Fetched(1 << 60),
+                Fetched(u64::MAX - 1),
+                Done(0),
+                Done(1 << 60),
+                Revoke,
+            ],
+        );
+    }
 }
 
 #[test]

@@ -367,6 +367,117 @@ fn a_paid_order_is_not_authorized_again() {
     );
 }
 
+/// One partition without faults, and a bank that always gives the same answer.
+#[derive(Default)]
+struct Script {
+    input: Vec<(u64, Event)>,
+    pays: bool,
+    asked: u32,
+    written: Transaction,
+}
+
+impl World for Script {
+    fn fetch(&mut self) -> Vec<(u64, Event)> {
+        std::mem::take(&mut self.input)
+    }
+
+    fn authorize(&mut self, _: &Event) -> bool {
+        self.asked += 1;
+        assert!(
+            self.asked <= 3,
+            "one event: expected at most 3 calls of authorize, got more"
+        );
+        self.pays
+    }
+
+    fn commit(&mut self, tx: Transaction) -> Result<(), Failure> {
+        self.written.events.extend(tx.events);
+        self.written.changes.extend(tx.changes);
+        self.written.offset = tx.offset.or(self.written.offset);
+        Ok(())
+    }
+}
+
+impl Script {
+    /// Polls once, and gives the topics that were written to.
+    fn feed(&mut self, worker: &mut Worker, events: &[Event]) -> Vec<Topic> {
+        let from = self.written.offset.unwrap_or(0);
+        self.input = (from..).zip(events.iter().copied()).collect();
+        let what = format!("a poll of {} events from offset {from}", events.len());
+        same(&what, worker.poll(self), Ok(()));
+        same(
+            &format!("{what}, committed offset"),
+            self.written.offset,
+            Some(from + events.len() as u64),
+        );
+        let mut topics: Vec<_> = self.written.events.drain(..).map(|e| e.0).collect();
+        topics.sort();
+        topics
+    }
+}
+
+#[test]
+fn the_bank_is_asked_anew_for_an_order_that_is_not_paid() {
+    for replaced in [false, true] {
+        let (mut world, mut worker) = (Script::default(), Worker::start(Payment, &[]));
+        let mut what =
+            format!("a new worker each time: {replaced}; (order, cancelled, bank agrees)");
+        for (id, cancelled, pays, expected) in [
+            (0, false, false, &[Dead][..]),
+            (0, false, true, &[Sales, Charges]),
+            (1 << 63, false, true, &[Sales, Charges]),
+            (0, false, false, &[]),
+            (0, true, false, &[Sales, Charges]),
+            (0, false, false, &[Dead]),
+            (1 << 63, true, false, &[Sales, Charges]),
+        ] {
+            if replaced {
+                worker = Worker::start(Payment, &world.written.changes);
+            }
+            what += &format!(" {:?}", (id, cancelled, pays));
+            (world.pays, world.asked) = (pays, 0);
+            let event = Event {
+                cancelled,
+                cents: 0,
+                ..order(id, 5, &mut Rng::new(1))
+            };
+            same(
+                &format!("{what}; the last goes to"),
+                &world.feed(&mut worker, &[event])[..],
+                expected,
+            );
+        }
+    }
+}
+
+#[test]
+fn long_fetches_and_large_sums_are_exact() {
+    let (key, amount) = (u64::MAX - 1, (1 << 52) + 1);
+    let events: Vec<_> = (0..601)
+        .map(|order| Event {
+            order,
+            customer: key,
+            seller: 0,
+            item: key,
+            pieces: amount,
+            cents: amount,
+            cancelled: false,
+        })
+        .collect();
+    for stage in [Stock, Totals] {
+        let mut world = Script::default();
+        for part in [&events[..599], &events[599..], &[]] {
+            let mut worker = Worker::start(stage, &world.written.changes);
+            world.feed(&mut worker, part);
+        }
+        same(
+            &format!("{stage:?}, 601 times {amount} with a restart: the last change"),
+            world.written.changes.last(),
+            Some(&(key, 601 * amount)),
+        );
+    }
+}
+
 #[test]
 fn an_aborted_transaction_leaves_no_trace() {
     check(&[Fault::Abort]);

@@ -69,6 +69,11 @@ fn no_key_goes_to_the_sticky_partition() {
             sticky,
         );
     }
+    same(
+        "no key, the largest sticky",
+        partition(None, u32::MAX, u32::MAX - 1),
+        u32::MAX - 1,
+    );
 }
 
 #[test]
@@ -79,12 +84,32 @@ fn any_bytes_can_be_a_key() {
         let hash = reference(&key);
         let what = format!("{len} bytes that begin {:?}", &key[..len.min(8)]);
         same(&format!("murmur2 of {what}"), murmur2(&key), hash as i32);
-        for n in (1..=12).chain([70_000]) {
+        for n in (1..=12).chain([70_000, 1 << 31, u32::MAX]) {
             same(
                 &format!("{what}, {n} partitions"),
                 partition(Some(&key), n, 0),
                 hash % (1 << 31) % n,
             );
         }
+    }
+    for key in [
+        &b"\0"[..],
+        b"\0\0\0\0",
+        b"abcd\0\0",
+        b" ",
+        b" A\n",
+        b"null",
+        &[255; 7],
+    ] {
+        same(
+            &format!("murmur2 of {key:?}"),
+            murmur2(key),
+            reference(key) as i32,
+        );
+        same(
+            &format!("{key:?}, 1000 partitions"),
+            partition(Some(key), 1000, 3),
+            reference(key) % (1 << 31) % 1000,
+        );
     }
 }

@@ -151,6 +151,36 @@ fn a_full_batch_leaves_at_once() {
 #[test]
 fn linger_counts_from_the_first_record() {
     check(&[add(1), Wait(4), add(1), Drain, Wait(1), Drain]);
+    check(&[add(1), Wait(1 << 32), Drain, Expire]);
+    let huge = usize::MAX / 4 + 1;
+    for (batch_size, linger, timeout) in [
+        (10, 9, 2),
+        (10, 9, 0),
+        (0, 9, 20),
+        (huge + 2, 1 << 32, 1 << 32),
+    ] {
+        let config = Config {
+            batch_size,
+            buffer: huge + 1,
+            linger,
+            timeout,
+        };
+        run(
+            config,
+            0,
+            &[
+                add(1),
+                Wait(2),
+                Drain,
+                Expire,
+                add(huge),
+                add(2),
+                Drain,
+                Reply(0, Stored),
+                add(huge),
+            ],
+        );
+    }
 }
 
 #[test]
@@ -161,6 +191,26 @@ fn partitions_with_one_leader_share_a_request() {
         Append { to: 2, bytes: 10 },
         Drain,
     ]);
+    let config = Config {
+        batch_size: 4,
+        buffer: 4,
+        linger: 5,
+        timeout: 20,
+    };
+    let mut subject = Accumulator::new(config, &[u32::MAX; 300]);
+    let ids = vec![7, u64::MAX, 0, 3];
+    for &id in &ids {
+        same(
+            "append to partition 299",
+            subject.append(299, id, 1, 0),
+            Ok(()),
+        );
+    }
+    same(
+        &format!("drain after the ids {ids:?} for partition 299"),
+        subject.drain(0),
+        [(u32::MAX, [(299, ids)].into())].into(),
+    );
 }
 
 #[test]
@@ -179,6 +229,7 @@ fn a_retry_keeps_its_place_and_its_records() {
         Reply(0, Stored),
         Drain,
     ]);
+    check(&[vec![add(10)], [Drain, Reply(0, Retriable)].repeat(300)].concat());
 }
 
 #[test]
@@ -240,7 +291,11 @@ fn ten_thousand_records_need_ten_requests() {
         );
         if !subject.drain(id / 1000).is_empty() {
             requests += 1;
-            subject.answer(0, Stored);
+            same(
+                "ids that a batch of 1,000 completes",
+                subject.answer(0, Stored).len(),
+                1000,
+            );
         }
     }
     same("requests, with 1,000 records to a batch", requests, 10);

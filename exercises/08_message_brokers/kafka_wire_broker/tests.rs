@@ -93,6 +93,21 @@ fn an_answer_is_written_whole() {
     let mut stream = Narrow(Scripted::new([ping(1).0]), Scripted::new([]));
     let _ = connection(&mut stream, &Mutex::new(broker()));
     assert_bytes(stream.1.written(), &ping(1).1, "each write takes 3 bytes");
+    let topics = [
+        &[0, 0, 0, 5][..],
+        &[&[64, 0][..], &[b'x'; 1 << 14], &[0; 4]].concat().repeat(5),
+    ]
+    .concat();
+    talk(
+        "14 requests with answers of 80 KiB",
+        Scripted::new([request(2, 1, 1, &[&[0; 4], &topics[..]].concat()).repeat(14)]),
+        &frame(&[&[0, 0, 0, 1], &topics]).repeat(14),
+    );
+    talk(
+        "1,100 requests",
+        Scripted::new([ping(1).0.repeat(1100)]),
+        &ping(1).1.repeat(1100),
+    );
 }
 
 #[test]
@@ -172,6 +187,30 @@ fn a_bad_frame_ends_the_connection() {
     ] {
         talk(what, Scripted::new([bad, ping(2).0]), &[]);
     }
+
+    /// Gives its bytes, and then would wait for ever.
+    struct Silent<'a>(&'a [u8], i32);
+    impl std::io::Read for Silent<'_> {
+        fn read(&mut self, to: &mut [u8]) -> std::io::Result<usize> {
+            assert!(
+                !self.0.is_empty(),
+                "the length {}: expected a return at once, got another read",
+                self.1
+            );
+            self.0.read(to)
+        }
+    }
+    impl std::io::Write for Silent<'_> {
+        fn write(&mut self, _: &[u8]) -> std::io::Result<usize> {
+            panic!("the length {}: expected no answer, got one", self.1)
+        }
+        fn flush(&mut self) -> std::io::Result<()> {
+            Ok(())
+        }
+    }
+    for length in [-18, i32::MIN, i32::MIN + 18, (1 << 20) + 1, (1 << 24) + 18] {
+        let _ = connection(Silent(&length.to_be_bytes(), length), &Mutex::new(broker()));
+    }
 }
 
 #[test]
@@ -235,6 +274,10 @@ fn a_fetch_gives_whole_batches() {
         (0, 169, 0..1),
         (3, 99, 1..2),
         (0, 0, 0..1),
+        (0, 239, 0..2),
+        (0, 240, 0..3),
+        (4, usize::MAX, 1..3),
+        (4, 0, 1..2),
     ] {
         let what =
             format!("batches at 0, 3, 5 of 70, 100, 70 bytes; fetch at {offset}, max_bytes {max}");
@@ -244,23 +287,51 @@ fn a_fetch_gives_whole_batches() {
             &what,
         );
     }
-    for offset in [-1, 7, 1 << 32] {
+    for offset in [-1, -2, 7, 1 << 32, i64::MIN, i64::MAX] {
         same(
             &format!("6 records, fetch at {offset}"),
             broker.fetch("t", 0, offset, 0).err(),
             Some(OffsetOutOfRange),
         );
     }
+    for offset in [-1, 1] {
+        same(
+            &format!("no records, fetch at {offset}"),
+            broker.fetch("t", 1, offset, 99).err(),
+            Some(OffsetOutOfRange),
+        );
+    }
+    for base in 0..300 {
+        same(
+            "produce of the same batch again",
+            broker.produce("t", 1, batch(7, 1, 4000)),
+            Ok(base),
+        );
+    }
+    same(
+        "bytes in a fetch of 300 batches of 4,000",
+        broker.fetch("t", 1, 0, 1 << 21).map(|bytes| bytes.len()),
+        Ok(1_200_000),
+    );
 }
 
 #[test]
 fn unknown_partitions_are_refused() {
     let mut broker = broker();
-    for (topic, p) in [("x", 0), ("T", 0), ("t", 2), ("t", -1)] {
+    for (topic, p) in [
+        ("x", 0),
+        ("T", 0),
+        ("t", 2),
+        ("t", -1),
+        ("t", 1 << 16),
+        ("u", 1),
+        ("t ", 0),
+        ("", 0),
+    ] {
         let got = [
             broker.produce(topic, p, batch(0, 1, 70)).err(),
             broker.end(topic, p).err(),
-            broker.fetch(topic, p, -1, 9).err(),
+            broker.fetch(topic, p, -1, 0).err(),
         ];
         same(
             &format!("produce, end and fetch for {topic}/{p}"),

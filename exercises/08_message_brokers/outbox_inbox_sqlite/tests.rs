@@ -92,16 +92,22 @@ fn rounds(rounds: &[(i64, u32, i64, &[i64])]) {
 fn each_change_leaves_one_row() {
     let mut db = shop();
     unchanged(&mut db, "three orders, the first cancelled");
-    assert!(
-        place_order(&mut db, 7, ITEM, 5).is_err(),
-        "order 7 is placed again: expected an error, got Ok"
-    );
+    for pieces in [5, 4] {
+        assert!(
+            place_order(&mut db, 7, ITEM, pieces).is_err(),
+            "order 7 is placed again with {pieces} pieces: expected an error, got Ok"
+        );
+    }
     same(
         "cancelling an order again",
         cancel_order(&mut db, 9),
         Ok(()),
     );
     unchanged(&mut db, "after placing and cancelling again");
+    assert!(
+        db.is_autocommit(),
+        "after placing and cancelling again: a transaction was left open"
+    );
 }
 
 #[test]
@@ -143,6 +149,21 @@ fn a_failed_row_holds_up_only_its_own_order() {
         ]);
     }
     rounds(&[(0, 1, 1, &[1]), (30, 2, 0, &[1, 3])]);
+    rounds(&[(0, 1, 1, &[1]), (30, 1, 0, &[1])]);
+    rounds(&[
+        (0, 1, 1, &[1]),
+        (100, 1, 1, &[1]),
+        (129, 1 << 16, 0, &[3, 4]),
+    ]);
+    let (mut db, mut calls) = (open(SCHEMA), 0);
+    for order in 0..300 {
+        place_order(&mut db, order, ITEM, 1).unwrap();
+    }
+    let got = relay_once(&mut db, 0, 299, &mut |_| {
+        calls += 1;
+        calls > 20
+    });
+    same("300 free rows, limit 299, the first 20 fail", got, Ok(279));
 }
 
 #[test]
@@ -379,4 +400,26 @@ fn before_statement(db: &mut Connection, at: usize, mut rival: Box<dyn FnMut() +
     };
     db.trace_v2(TraceEventCodes::SQLITE_TRACE_STMT, Some(hook))
         .unwrap();
+}
+
+#[test]
+fn an_order_is_cancelled_after_its_row_has_gone() {
+    for (order, pieces) in [(0, 0), (i64::MAX - 1, i64::MAX - 1)] {
+        let (mut db, mut sent) = (open(SCHEMA), vec![]);
+        let mut publish = |m: &Message| {
+            sent.push((m.order, m.item.clone(), m.pieces));
+            true
+        };
+        place_order(&mut db, order, " Ink", pieces).unwrap();
+        relay_once(&mut db, 0, 9, &mut publish).unwrap();
+        cancel_order(&mut db, order).unwrap();
+        relay_once(&mut db, 0, u32::MAX, &mut publish).unwrap();
+        same(
+            "place, relay, cancel, relay: (order, item, pieces)",
+            sent,
+            [pieces, -pieces]
+                .map(|pieces| (order, " Ink".to_string(), pieces))
+                .to_vec(),
+        );
+    }
 }

@@ -184,6 +184,24 @@ fn consumers_take_turns_and_channels_count_their_own_tags() {
         consume(0, 256),
         Publish("abcde"),
     ]);
+    check(&[
+        consume(0, usize::MAX / 2 + 2),
+        consume(1, usize::MAX),
+        Publish("A é."),
+    ]);
+    let mut queue = Queue::default();
+    queue.close(0);
+    (0..1100).for_each(|_| queue.publish(""));
+    same(
+        "consume on channel 65,536, with channel 0 closed",
+        queue.consume(1 << 16, u32::MAX, 0),
+        Ok(()),
+    );
+    same(
+        "1,100 empty messages, prefetch 0: the last (consumer, tag)",
+        queue.sent.last().map(|d| (d.consumer, d.tag)),
+        Some((u32::MAX, 1100)),
+    );
 }
 
 #[test]
@@ -194,6 +212,9 @@ fn a_requeued_message_returns_to_its_place() {
         settle(0, 1, false, Requeue),
         settle(0, 0, true, Requeue),
     ]);
+    let mut steps = vec![Publish("a"), consume(0, 1)];
+    steps.extend((1..300).map(|tag| settle(0, tag, false, Requeue)));
+    check(&steps);
 }
 
 #[test]
@@ -209,7 +230,7 @@ fn multiple_stays_on_its_channel() {
 
 #[test]
 fn an_unknown_tag_closes_the_channel() {
-    for tag in [2, 0, (1 << 32) + 1] {
+    for tag in [2, 0, (1 << 32) + 1, u64::MAX] {
         for multiple in [false, true] {
             check(&[
                 Publish("ab"),

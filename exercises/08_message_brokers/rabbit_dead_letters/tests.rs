@@ -178,7 +178,8 @@ fn check(setup: &[Setup], steps: &[Step]) {
             }
         }
         same("the number of queues", broker.queues.len(), setup.len());
-        for ((name, queue), expected) in broker.queues.iter().zip(&model.entries) {
+        for (name, expected) in model.entries.iter().enumerate() {
+            let queue = &broker.queues[&name.to_string()];
             for at in 0..=expected.len() {
                 let (got, expected) = (queue.entries.get(at), expected.get(at));
                 assert!(
@@ -209,6 +210,22 @@ fn the_smaller_ttl_sets_the_deadline() {
             Publish { to: 9, ttl: None },
         ],
     );
+    for ttl in [(1 << 60) + 1, u64::MAX] {
+        check(
+            &[(Some(ttl), None, None), PLAIN],
+            &[
+                NEW,
+                Publish {
+                    to: 1,
+                    ttl: Some(ttl),
+                },
+                Wait(ttl - 1),
+                Tick,
+                Wait(1),
+                Tick,
+            ],
+        );
+    }
 }
 
 #[test]
@@ -219,6 +236,12 @@ fn a_full_queue_loses_its_head() {
             &[NEW, NEW, NEW, Take(0), NEW, Requeue, NEW],
         );
     }
+    // Through twenty full queues, and down from 10 to 1, whose name begins alike.
+    let mut chain: Vec<Setup> = (1..=20).map(|next| (None, Some(0), Some(next))).collect();
+    chain.push(PLAIN);
+    check(&chain, &[NEW]);
+    (chain[10].2, chain[1].2) = (Some(1), Some(20));
+    check(&chain, &[Publish { to: 10, ttl: None }]);
 }
 
 #[test]
@@ -239,6 +262,10 @@ fn only_the_head_expires() {
             Wait(1),
             Tick,
         ],
+    );
+    check(
+        &[(Some(1), None, None)],
+        &[vec![NEW; 300], vec![Wait(1), Tick]].concat(),
     );
 }
 
@@ -277,6 +304,12 @@ fn the_third_failure_parks() {
         &[(None, None, Some(1)), (Some(2), None, Some(0)), PLAIN],
         &[vec![NEW], round.repeat(3)].concat(),
     );
+    for most in [0, 300, (1 << 16) + 1, u32::MAX] {
+        check(
+            &[(None, None, Some(0)), PLAIN, PLAIN],
+            &[vec![NEW], [Take(0), Failed { most }].repeat(300)].concat(),
+        );
+    }
 }
 
 #[test]
@@ -293,6 +326,23 @@ fn only_rejections_in_this_queue_are_attempts() {
             Failed { most: 2 },
         ],
     );
+    for (from, to) in [(10, 1), (1, 10)] {
+        let mut setup = [PLAIN; 11];
+        setup[from].2 = Some(to);
+        check(
+            &setup,
+            &[
+                Publish {
+                    to: from,
+                    ttl: None,
+                },
+                Take(from),
+                Reject,
+                Take(to),
+                Failed { most: 2 },
+            ],
+        );
+    }
 }
 
 #[test]

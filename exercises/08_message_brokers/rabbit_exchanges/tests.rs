@@ -87,6 +87,20 @@ fn each_kind_reads_the_key_in_its_own_way() {
             one(kind, ["a.*", "n=1"], [key, ""], fits);
         }
     }
+    for kind in [Direct, Topic] {
+        for (bound, key) in [
+            ("", ""),
+            ("", "a"),
+            ("a", "a "),
+            ("a ", "a"),
+            ("a", "#"),
+            ("A", "A"),
+            ("a", "ba"),
+        ] {
+            one(kind, [bound, ""], [key, ""], bound == key);
+        }
+    }
+    one(Topic, ["#", ""], ["", ""], true);
 }
 
 #[test]
@@ -99,6 +113,13 @@ fn headers_need_all_or_any() {
         ("x-a=1", "x-a=1 x-match=any", true, false),
         ("x-a=1 a=1", "a=1", true, true),
         ("xa=", "", false, false),
+        ("X-a=1", "", false, false),
+        ("max-a=1", "max-a=1", true, true),
+        ("a=", "a=1", false, false),
+        ("a=", "a=", true, true),
+        ("a=1", "a=01 ab=1", false, false),
+        ("a=bc", "ab=c", false, false),
+        ("a=x-1 b=any", "a=x-1 x-match=any", false, true),
         ("a=b", "a=B A=b", false, false),
     ] {
         for (mode, fits) in [
@@ -106,6 +127,10 @@ fn headers_need_all_or_any() {
             (" x-match=all", all),
             (" x-match=any", any),
             (" x-match=anyone", all),
+            (" x-match=ANY", all),
+            (" x-match=any-with-x", all),
+            (" x-match=all-with-x", all),
+            (" x-matches=any", all),
         ] {
             one(
                 Headers,
@@ -119,9 +144,14 @@ fn headers_need_all_or_any() {
 
 #[test]
 fn the_default_exchange_knows_each_queue() {
-    let broker = broker(&[Fanout; 2]);
+    let mut broker = broker(&[Fanout; 2]);
     check("queues 0 and 1", &broker, ["", "1", ""], &[1]);
     check("queues 0 and 1", &broker, ["", "#", ""], &[]);
+    broker.declare_exchange("e", Fanout);
+    broker.declare_queue("q");
+    for key in ["", "1 ", "10", "Q", "e"] {
+        check("queues 0, 1 and q, exchange e", &broker, ["", key, ""], &[]);
+    }
 }
 
 #[test]
@@ -137,6 +167,8 @@ fn both_ends_of_a_binding_are_checked() {
         ("q", "0"),
         ("0", "e"),
         ("0", ">q"),
+        ("0", ""),
+        (" ", "0"),
     ] {
         let error = if source.is_empty() || target == ">" {
             Error::Refused
@@ -150,6 +182,7 @@ fn both_ends_of_a_binding_are_checked() {
             Err(error),
         );
     }
+    broker.declare_queue("e");
     check("all binds have failed", &broker, ["0", "", ""], &[]);
     broker.unbind("q", &binding("0", "", ""));
     for mandatory in [false, true] {
@@ -166,6 +199,8 @@ fn unbind_removes_only_the_equal_binding() {
     let first = binding("0", "a", "");
     for second in [
         binding("0", "b", ""),
+        binding("0", "A", ""),
+        binding("0", "a", "x-match=all"),
         binding("0", "a", "n=1"),
         first.clone(),
     ] {
@@ -185,23 +220,37 @@ fn unbind_removes_only_the_equal_binding() {
             if first == second { &[] } else { &[0] },
         );
     }
+    let mut broker = broker(&[Fanout; 2]);
+    for source in ["0", "1"] {
+        broker
+            .bind(source, first.clone())
+            .expect("both ends are declared");
+    }
+    broker.unbind("1", &first);
+    broker.unbind("0", &binding(">0", "a", ""));
+    check(
+        "queue 0 is bound to exchanges 0 and 1; it is unbound from 1, and exchange 0 from 0",
+        &broker,
+        ["0", "", ""],
+        &[0],
+    );
 }
 
 #[test]
 fn a_long_ring_is_followed_once() {
-    let mut broker = broker(&[Fanout; 40]);
-    for i in 0..40 {
+    let mut broker = broker(&[Fanout; 300]);
+    for i in 0..300 {
         broker
             .bind(
                 &i.to_string(),
-                binding(&format!(">{}", (i + 1) % 40), "", ""),
+                binding(&format!(">{}", (i + 1) % 300), "", ""),
             )
             .expect("both ends are declared");
     }
     broker
-        .bind("39", binding("0", "", ""))
+        .bind("299", binding("0", "", ""))
         .expect("both ends are declared");
-    check("a ring of 40 exchanges", &broker, ["0", "", ""], &[0]);
+    check("a ring of 300 exchanges", &broker, ["0", "", ""], &[0]);
 }
 
 #[test]

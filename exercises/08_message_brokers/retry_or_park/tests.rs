@@ -31,6 +31,9 @@ fn the_last_attempt_parks() {
     check(1, 1);
     check(4, 4);
     check(5, 4);
+    check(u32::MAX, 1);
+    check(1 << 31, 4);
+    check(1, 1 << 31);
 }
 
 #[test]

@@ -42,6 +42,7 @@ fn the_first_members_get_one_more() {
 #[test]
 fn members_are_sorted() {
     check(&["m2", "m1"], 2);
+    check(&["b", " c", "B", "", "b "], 7);
 }
 
 #[test]
@@ -55,5 +56,21 @@ fn every_small_group_follows_the_rules() {
         for count in 0..=5 {
             check(&["m2", "m10", "Zoë", "é", "a"][..count], partitions);
         }
+    }
+}
+
+#[test]
+fn a_large_group_follows_the_rules() {
+    let names: Vec<String> = (0..300).map(|i| format!("m{i:03}")).collect();
+    let got = shares(
+        &names.iter().map(String::as_str).collect::<Vec<_>>(),
+        90_299,
+    );
+    for i in 0..300 {
+        same(
+            &format!("90,299 partitions for 300 members: (first, number) of member {i}"),
+            got.get(i).map(|(_, run)| (run.first().copied(), run.len())),
+            Some((Some(301 * i as u32), if i < 299 { 301 } else { 300 })),
+        );
     }
 }

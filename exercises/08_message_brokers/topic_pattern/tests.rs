@@ -30,6 +30,13 @@ fn a_word_stands_for_itself() {
 #[test]
 fn a_star_stands_for_one_word() {
     check("order.*", &["order.paid"], &["order", "order.paid.eu"]);
+    for words in [44, 299, 300, 301] {
+        same(
+            &format!("300 times * against {words} words"),
+            fits(&[Star; 300], &vec![0; words]),
+            words == 300,
+        );
+    }
 }
 
 #[test]
@@ -40,6 +47,14 @@ fn a_hash_stands_for_any_number_of_words() {
         &["stock.nasdaq"],
     );
     check("#.eu", &["eu", "eu.new.eu"], &["eu.new"]);
+    check("a.a.#.a.a", &["a.a.a.a"], &["a.a", "a.a.a"]);
+    check(
+        "#.a.*.b.#",
+        &["a.a.c.b", "a.c.a.c.b.c"],
+        &["a.b", "a.c.c.b"],
+    );
+    check("#.a.a.b.#.b.#", &["a.a.a.b.b"], &["b.a.a.b"]);
+    same("# against 300 words", fits(&[Hash], &[0; 300]), true);
 }
 
 fn definition(pattern: &[Part<usize>], key: &[usize]) -> bool {
@@ -104,4 +119,14 @@ fn many_hashes_need_few_comparisons() {
             last == 'a',
         );
     }
+    // The key has each word of the pattern, and both ends fit. Only the order is wrong.
+    let left = Cell::new(4 * 41 * 131);
+    let [a, b] = ['a', 'b'].map(|word| Counting(word, &left));
+    let (mut pattern, mut key) = ([Hash, Word(a)].repeat(20), [a; 130]);
+    (pattern[21], key[1]) = (Word(b), b);
+    same(
+        "twenty times #.a with b in the middle, against a.b and 128 times a",
+        fits(&pattern, &key),
+        false,
+    );
 }

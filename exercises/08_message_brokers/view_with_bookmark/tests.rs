@@ -37,11 +37,21 @@ fn a_view_answers_up_to_its_position() {
 #[test]
 fn a_repeated_event_counts_once() {
     check(&[(1, "ann", 5), (2, "ben", 1)].repeat(2));
+    let mut view = View::default();
+    for position in (1..=5000).chain(1..=5000) {
+        view.feed(position, "ann", 1);
+    }
+    let got = view.balance("ann", 5000);
+    assert!(
+        got == Some(5000),
+        "5,000 deposits of 1 come twice: expected Some(5000), got {got:?}"
+    );
 }
 
 #[test]
 fn equal_deposits_both_count() {
     check(&[(1, "ann", 5), (2, "ann", 5)]);
+    check(&[(1, "Ann", 5), (2, "ann ", 7), (3, "anna", 1), (4, "", 2)]);
 }
 
 #[test]
@@ -54,6 +64,7 @@ fn positions_can_have_gaps() {
         ]
         .repeat(2),
     );
+    check(&[(u64::MAX - 1, "ann", 1), (u64::MAX, "ann", 2)]);
 }
 
 #[test]

@@ -19,12 +19,26 @@ fn check(arrivals: &[u64], size: usize, linger: u64, expected: &[(u64, usize)]) 
 #[test]
 fn a_full_batch_leaves_at_once() {
     check(&[0, 1, 2], 3, 5, &[(2, 3)]);
+    same(
+        "70,001 records at 0, size 70,000, linger 5: the first batch",
+        leave(&vec![0; 70_001], 70_000, 5).first(),
+        Some(&(0, 70_000)),
+    );
 }
 
 #[test]
 fn linger_counts_from_the_first_record() {
     check(&[0, 1, 2, 4, 7], 3, 5, &[(2, 3), (9, 2)]);
     check(&[1 << 40; 300], 301, 1 << 40, &[(1 << 41, 300)]);
+    check(&[0, 1], usize::MAX, 5, &[(5, 2)]);
+    check(&[0, 1 << 32], 2, 5, &[(5, 1), ((1 << 32) + 5, 1)]);
+    check(&[0, 1], 3, u64::MAX - 1, &[(u64::MAX - 1, 2)]);
+    check(
+        &[1, u64::MAX - 9, u64::MAX - 8],
+        3,
+        5,
+        &[(6, 1), (u64::MAX - 4, 2)],
+    );
 }
 
 #[test]

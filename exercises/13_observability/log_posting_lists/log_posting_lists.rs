@@ -4,7 +4,7 @@
 //! from their posting lists.
 //!
 //! 1. `index` gives, for each word, the ascending numbers of its lines. Each number is there once. Lines
-//!    count from 1. Words are separated by one or more spaces, and are taken as they are.
+//!    count from 1. Words are separated only by spaces (' '), one or more, and are taken as they are.
 //! 2. `both` gets two strictly ascending lists. It gives the values that are in both, ascending.
 //! 3. `both` makes at most three comparisons for each element of the two lists.
 //!

@@ -25,6 +25,14 @@ fn each_word_lists_its_lines() {
         &[("pay", &[1, 2]), ("failed", &[1, 3]), ("ok", &[2])],
     );
     check(&[], &[]);
+    check(&["a", "a"], &[("a", &[1, 2])]);
+    let mut lines = vec![""; 70_000];
+    lines.push("a");
+    same(
+        "the list of a, after 70,000 empty lines",
+        Some(&vec![70_001]),
+        index(&lines).get("a"),
+    );
 }
 
 #[test]
@@ -37,6 +45,10 @@ fn words_are_taken_as_they_are() {
     check(
         &[" a  A ", "", "a, é"],
         &[("a", &[1]), ("A", &[1]), ("a,", &[3]), ("é", &[3])],
+    );
+    check(
+        &["\ta\tb c\u{a0}d\r"],
+        &[("\ta\tb", &[1]), ("c\u{a0}d\r", &[1])],
     );
 }
 
@@ -74,4 +86,10 @@ fn long_lists_are_walked_once() {
             at_most(60_000, || both(a, b)).len(),
         );
     }
+    let odd: Vec<_> = (0..10_000).map(|i| Probe::new(2 * i + 1)).collect();
+    same(
+        "common values of 10,000 even and 10,000 odd numbers",
+        0,
+        at_most(60_000, || both(&a, &odd)).len(),
+    );
 }

@@ -17,6 +17,7 @@ enum Twist {
     AllDown,
     Gone,
     OtherJobFails,
+    OtherJobDown,
     Quiet,
 }
 
@@ -70,6 +71,7 @@ fn world(twist: Twist, looks: &[i64], traffic: &dyn Fn(i64) -> Traffic) -> Store
         });
         let ends = match twist {
             Twist::OneDown => instance == 'b',
+            Twist::OtherJobDown => job != "shop",
             Twist::AllDown | Twist::Gone => job == "shop",
             _ => false,
         };
@@ -190,6 +192,13 @@ fn an_outage_pages_within_five_minutes() {
         [3.0, 3.0, 0.0]
     })
     .fires("page", 5);
+    run(
+        "One instance is down, and the other fails",
+        Twist::OneDown,
+        5,
+        &|_| FAILING,
+    )
+    .fires("page", 5);
 }
 
 #[test]
@@ -206,6 +215,9 @@ fn a_slow_leak_is_a_ticket() {
     for run in burns(3.0, 1560, 1560) {
         run.silent("page", 0);
         run.fires("ticket", 1560);
+    }
+    for run in burns(3.0, HISTORY, HISTORY) {
+        run.silent("page", 0);
     }
 }
 
@@ -237,6 +249,11 @@ fn the_page_ends_after_the_repair() {
     for run in burns(100.0, 60, 95) {
         run.silent("page", 95);
     }
+    let story = "One instance fails and is slow in minutes 1 to 300, and another job always";
+    run(story, Twist::OtherJobFails, 335, &|minute| {
+        if minute <= 300 { [1e4; 3] } else { WELL }
+    })
+    .silent("page", 335);
 }
 
 #[test]
@@ -256,11 +273,18 @@ fn what_customers_do_not_notice_wakes_nobody() {
             "One instance gets 1 of 10,001 requests, all bad",
             Twist::IdleAndBad,
         ),
-        ("Another job fails and is slow", Twist::OtherJobFails),
     ] {
         run(story, twist, 31, &|_| WELL).silent("page", 0);
     }
     run("No requests come", Twist::Plain, 90, &|_| [0.0; 3]).silent("page", 0);
+    for (story, twist) in [
+        ("Another job fails and is slow", Twist::OtherJobFails),
+        ("Another job is down", Twist::OtherJobDown),
+    ] {
+        let run = run(story, twist, 31, &|_| WELL);
+        run.silent("page", 0);
+        run.silent("ticket", 0);
+    }
 }
 
 #[test]

@@ -38,6 +38,7 @@ fn world() -> Store {
         ("shop", "a", 9.0),
         ("shop", "b", 4.0),
         ("shop", "c", 1.0),
+        ("shop", "aa", 2.0),
         ("shop-test", "a", 20.0),
     ] {
         let series = |name: &str, more: &str| {
@@ -78,6 +79,12 @@ fn world() -> Store {
         ] {
             let series = series(name, more);
             for minute in START..START + 60 {
+                let value = value
+                    * if name == "workers_max" {
+                        1.0 + (minute % 4) as f64
+                    } else {
+                        1.0 / (1 + minute % 7) as f64
+                    };
                 store.append(&series, minute * MINUTE, value);
             }
         }
@@ -183,10 +190,21 @@ fn several_instances_can_be_chosen() {
         .as_array()
         .into_iter()
         .flatten();
-    assert!(
-        variables.any(|each| each["name"] == "instance" && each["multi"] == true),
-        "expected the variable `instance` with \"multi\": true, got none"
-    );
+    let variable = variables
+        .find(|each| each["name"] == "instance")
+        .expect("expected the variable `instance`, got none");
+    for (key, expected) in [
+        ("multi", Value::from(true)),
+        ("includeAll", true.into()),
+        ("type", "custom".into()),
+        ("query", "a,b,c".into()),
+    ] {
+        let got = &variable[key];
+        assert!(
+            *got == expected,
+            "{key} of the variable `instance`: expected {expected}, got {got}"
+        );
+    }
 }
 
 #[test]
@@ -241,7 +259,7 @@ fn panels_lie_side_by_side() {
     for panel in panels() {
         let (title, place) = (&panel["title"], &panel["gridPos"]);
         assert!(
-            panel["type"].is_string(),
+            panel["type"].as_str().is_some_and(|name| !name.is_empty()),
             "{title}: expected a type, got none"
         );
         let [x, y, w, h] = ["x", "y", "w", "h"].map(|key| place[key].as_i64().unwrap_or(-1));

@@ -49,6 +49,25 @@ fn both_formats_become_documents() {
         &[doc(7, "Card declined "), doc(5_000_000_000, "a \"é\"")],
         &[],
     );
+    for time in [0, u64::MAX - 1] {
+        let json = JSON.replace("5000000000", &time.to_string());
+        ingests(
+            &[&format!("{time} pay WARN "), &json],
+            &[doc(time, ""), doc(time, "a \"é\"")],
+            &[],
+        );
+    }
+    ingests(&["7 pay WARN  a"; 2], &[doc(7, " a"), doc(7, " a")], &[]);
+    let unchanged = Doc {
+        service: "Pay-2".into(),
+        level: "warn".into(),
+        ..doc(7, " a\n")
+    };
+    ingests(
+        &[r#"{"time":7,"service":"Pay-2","level":"warn","message":" a\n"}"#],
+        &[unchanged],
+        &[],
+    );
 }
 
 #[test]
@@ -59,6 +78,11 @@ fn a_stack_trace_stays_with_its_event() {
             doc(7, "x\n  at a\n\tat b "),
             doc(5_000_000_000, "a \"é\"\n "),
         ],
+        &[],
+    );
+    ingests(
+        &["7 pay WARN x\r", " 8 pay WARN y\r", " z"],
+        &[doc(7, "x\r\n 8 pay WARN y\r\n z")],
         &[],
     );
 }
@@ -82,12 +106,20 @@ fn rubbish_is_kept_and_stops_nothing() {
         ("5000000000", "1.5"),
         ("\"pay\"", "3"),
         ("}", ""),
+        ("}", "} x"),
+        ("5000000000", "\"5\""),
+        ("\"WARN\"", "null"),
+        ("\"message\":", "\"message\":1,\"m\":"),
     ]
     .map(|(from, to)| JSON.replace(from, to));
     for bad in [
         "???",
         "",
         "[1]",
+        "\rx",
+        "+7 pay WARN x",
+        "7 pay warn x",
+        "7 pay WARN",
         "\u{a0}x",
         "99999999999999999999 pay WARN x",
     ]
@@ -105,6 +137,11 @@ fn rubbish_is_kept_and_stops_nothing() {
         &[doc(1, "a")],
         &[" at a\n at b"],
     );
+    for bad in ["", " ", "??? ", " 7 pay WARN x"] {
+        ingests(&[bad], &[], &[bad]);
+    }
+    let split = JSON.replacen(',', ",\n ", 1);
+    ingests(&split.lines().collect::<Vec<_>>(), &[], &[&split]);
 }
 
 /// An index, a query, its hits as (time, id), and a description.
@@ -207,6 +244,8 @@ fn a_search_reads_little() {
             0..u64::MAX,
             vec![1990],
         ),
+        ("common rare level:WARN", "", "", 0..HOUR, vec![1990]),
+        ("common", "", "", 0..0, vec![]),
         ("common unknown", "", "", 0..u64::MAX, vec![]),
         ("common", "", "", HOUR..2 * HOUR, vec![2000]),
         ("", "", "rare", HOUR..2 * HOUR, vec![2000]),
@@ -258,4 +297,33 @@ fn a_histogram_is_aligned_and_has_no_gaps() {
             index.date_histogram(&query, interval),
         );
     });
+}
+
+#[test]
+fn many_hits_and_late_times_are_kept_whole() {
+    for time in [1_700_000_000_001, u64::MAX - 1] {
+        let mut index = Index::default();
+        for _ in 0..300 {
+            index.add(&doc(time, "ab"));
+        }
+        let mut query = Query {
+            all: vec![],
+            any: vec![],
+            none: vec!["a"],
+            time: time..time + 1,
+        };
+        for interval in [1, 1000, u64::MAX] {
+            same(
+                &format!("300 times \"ab\" at {time}\n{query:?}, interval {interval}"),
+                vec![(time - time % interval, 300)],
+                index.date_histogram(&query, interval),
+            );
+        }
+        query.all = std::mem::take(&mut query.none);
+        same(
+            &format!("hits in \"ab\" for {query:?}"),
+            0,
+            index.search(&query).len(),
+        );
+    }
 }

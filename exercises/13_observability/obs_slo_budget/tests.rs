@@ -70,12 +70,17 @@ fn the_example_has_forty_percent_left() {
 fn each_request_weighs_the_same() {
     check(0.99, &[(0, 1, 2), (1, 998, 998)], 1, 5);
     check(0.99, &[(7, 1, 2), (7, 1, 2), (7, 1 << 33, 1 << 33)], 7, 1);
+    check(0.5, &[(7, 1 << 35, 5 << 33)], 7, 1);
+    check(0.999_999, &[(7, 99_999_999, 100_000_000)], 7, 1);
+    check(0.25, &[(7, 1, 2)], 7, 1);
 }
 
 #[test]
 fn no_requests_are_no_data() {
     check(0.99, &[], 0, 60);
     check(0.99, &[(3, 5, 5), (90, 0, 0)], 90, 60);
+    check(0.99, &[(0, 0, 0)], 0, 1);
+    check(0.9, &[(3, 99, 100), (3, 0, 0)], 3, 1);
 }
 
 #[test]
@@ -85,6 +90,8 @@ fn a_spent_budget_lasts_no_minute() {
             check(0.75, &[(10, good, 8)], now, 60);
         }
     }
+    // One more failure is allowed.
+    check(0.5, &[(10, (1 << 33) + 1, 1 << 34)], 500, 60);
 }
 
 #[test]
@@ -97,6 +104,21 @@ fn windows_roll_minute_by_minute() {
             700 + age,
             PERIOD,
         );
+    }
+    for now in [PERIOD - 1, PERIOD, (1 << 32) + 1] {
+        for window in [1, 2, PERIOD] {
+            check(
+                0.9,
+                &[
+                    (0, 9, 10),
+                    (now - 2, 7, 8),
+                    (now - 1, 98, 99),
+                    (now, 50, 50),
+                ],
+                now,
+                window,
+            );
+        }
     }
 }
 
@@ -121,22 +143,24 @@ fn random_reports_agree_with_a_list() {
 
 #[test]
 fn memory_stays_bounded() {
-    let bytes = |reports: u64, gap: u64| {
+    let bytes = |reports: i64, gap: i64| {
         counted::allocations(|| {
             let mut tracker = SloTracker::new(0.99);
             for i in 0..reports {
-                tracker.record(i * gap, 1, 1);
+                tracker.record((if gap < 0 { i - reports } else { i } * gap) as u64, 1, 1);
             }
             tracker
         })
         .1
         .left
     };
-    let (month, year) = (bytes(360, 120), bytes(4380, 120));
-    assert!(
-        year <= 3 * month,
-        "30 days take {month} bytes: expected at most three times that for a year, got {year}"
-    );
+    for (gap, order) in [(121, "oldest"), (-121, "newest")] {
+        let (month, year) = (bytes(358, gap), bytes(4344, gap));
+        assert!(
+            year <= 3 * month,
+            "30 days, {order} first, take {month} bytes: expected at most three times that for a year, got {year}"
+        );
+    }
     let (few, many) = (bytes(10, 0), bytes(2000, 0));
     assert!(
         many <= few,

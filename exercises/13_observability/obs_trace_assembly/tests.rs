@@ -149,6 +149,18 @@ fn a_large_trace_is_not_searched_for_each_span() {
         1,
         counted::at_most(1_500_000, || assemble(all)).len(),
     );
+    for (what, parent) in [("children of one span", 0), ("orphans", 9999)] {
+        let below = (1..=4000).map(|i| Span {
+            parent: Some(Probe::new(parent)),
+            ..root(1, i * 1237 % 4001)
+        });
+        let all = below.chain([root(1, 0)]).collect();
+        same(
+            &format!("traces in 4,000 {what}"),
+            1,
+            counted::at_most(1_500_000, || assemble(all)).len(),
+        );
+    }
 }
 
 #[test]
@@ -234,4 +246,71 @@ fn calls_between_services_are_counted() {
             dependencies(&traces),
         );
     });
+}
+
+#[test]
+fn deep_trees_and_large_numbers_are_kept_whole() {
+    const STEP: i64 = (1 << 54) + 1;
+    let what = "100 spans, each inside the one before, on two hosts in turn";
+    let all: Vec<Span> = (0..100u64)
+        .map(|i| Span {
+            parent: i.checked_sub(1).map(|above| Probe::new(above << 32)),
+            service: ["web", "Web"][i as usize % 2],
+            host: (i as u32 % 2) << 16,
+            start: -200 * STEP,
+            end: -(i as i64) * STEP,
+            ..root(0, i << 32)
+        })
+        .collect();
+    let top = tree(&all[0], &all);
+    let trace = Trace {
+        id: 0,
+        root: Some(top.clone()),
+        orphans: vec![],
+    };
+    assert!(
+        assemble(all.clone()) == [trace.clone()],
+        "{what}, with the ids i << 32: expected one chain, got other trees"
+    );
+
+    let mut skewed = all.clone();
+    for span in skewed.iter_mut().filter(|span| span.host != 0) {
+        span.start -= STEP;
+        span.end -= STEP;
+    }
+    let mut moved = tree(&skewed[0], &skewed);
+    adjust_skew(&mut moved);
+    let mut node = Some(&moved);
+    let mut path = critical_path(&top);
+    same(&format!("{what}: pieces of the path"), 100, path.len());
+    for (level, span) in all.iter().enumerate() {
+        same(
+            &format!("{what}, one {STEP} behind: level {level} after adjust_skew"),
+            Some((span.start, span.end)),
+            node.map(|node| (node.span.start, node.span.end)),
+        );
+        node = node.and_then(|node| node.children.first());
+        let own = if level == 99 { 101 * STEP } else { STEP };
+        same(
+            &format!("{what}: the piece of level {level}"),
+            Some((span.id, own)),
+            path.pop(),
+        );
+    }
+
+    let traces: Vec<Trace> = (0..6)
+        .map(|id| {
+            let all: Vec<Span> = all.iter().map(|&span| Span { trace: id, ..span }).collect();
+            Trace {
+                id,
+                root: Some(tree(&all[0], &all)),
+                orphans: vec![],
+            }
+        })
+        .collect();
+    same(
+        &format!("dependencies of six traces of {what}"),
+        BTreeMap::from([(("web", "Web"), 300), (("Web", "web"), 294)]),
+        dependencies(&traces),
+    );
 }

@@ -71,7 +71,20 @@ fn each_field_has_its_width_and_lower_case_digits() {
             reads(parse_traceparent, &broken.join("-"), None);
         }
     }
-    for form in ["", "00-T-S", "00_T_S_01", "0éT-S-01", "01-T-S-0é"] {
+    for form in [
+        "",
+        "00-T-S",
+        "00_T_S_01",
+        "0éT-S-01",
+        "01-T-S-0é",
+        " 00-T-S-01",
+        "00-T-S-01 ",
+        "00-T-S-0B",
+        "00_T-S-01",
+        "00-T_S-01",
+        "00-T-S_01",
+        "00--T-S-01",
+    ] {
         reads(parse_traceparent, form, None);
     }
 }
@@ -80,6 +93,18 @@ fn each_field_has_its_width_and_lower_case_digits() {
 fn an_id_of_zero_is_invalid() {
     reads(parse_traceparent, &format!("00-{:032}-S-01", 0), None);
     reads(parse_traceparent, &format!("00-T-{:016}-01", 0), None);
+    reads(parse_traceparent, &format!("01-{:032}-S-01-x", 0), None);
+    for (trace, span) in [(1, 1), (1 << 127, 1 << 63), (u128::MAX, u64::MAX)] {
+        let expected = Some(SpanContext {
+            trace,
+            span,
+            sampled: true,
+        });
+        let new = format!("00-{trace:032x}-{span:016x}-01");
+        same(&new, expected, parse_traceparent(&new));
+        let old = format!("{trace:X}:{span:X}:{span:X}:FF");
+        same(&old, expected, parse_jaeger(&old));
+    }
 }
 
 #[test]
@@ -87,7 +112,13 @@ fn only_later_versions_may_go_on() {
     for form in ["01-T-S-01", "cc-T-S-01-NEW-é", "fe-T-S-01-"] {
         reads(parse_traceparent, form, Some(true));
     }
-    for form in ["ff-T-S-01", "00-T-S-01-x", "00-T-S-01-", "cc-T-S-01.x"] {
+    for form in [
+        "ff-T-S-01",
+        "ff-T-S-01-x",
+        "00-T-S-01-x",
+        "00-T-S-01-",
+        "cc-T-S-01.x",
+    ] {
         reads(parse_traceparent, form, None);
     }
 }
@@ -98,6 +129,8 @@ fn jaeger_allows_short_fields() {
         ("T:S:0:1", true),
         ("T:F067AA0BA902B7:S:0B", true),
         ("T:S:0:2", false),
+        ("T:S:0:10", false),
+        ("T:S:0:a", false),
     ] {
         reads(parse_jaeger, form, Some(sampled));
     }
@@ -123,6 +156,18 @@ fn jaeger_allows_short_fields() {
         "+a:S:0:1",
         "T:S:1",
         "T:S:0:1:1",
+        "T:S:0:1:",
+        "T::S:0:1",
+        ":S:0:1",
+        "T::0:1",
+        "00:S:0:1",
+        "T:+a:0:1",
+        "T:S:+0:1",
+        "T:S:0:+1",
+        "T:S:0:x1",
+        "T:S:0:1 ",
+        " a:S:0:1",
+        "0xa:S:0:1",
     ] {
         reads(parse_jaeger, form, None);
     }
@@ -139,6 +184,10 @@ fn the_state_is_one_list_and_valid_as_a_whole() {
         (["a=1,a=2", ""], ""),
         (["a=1\u{a0}", ""], ""),
         ([&full, ","], &full),
+        (["a=1\n", ""], ""),
+        (["a=1,b", "c=2"], ""),
+        (["a=1", "a=1"], ""),
+        (["", "\ta=1"], "a=1"),
         ([&full, "x=1"], ""),
     ] {
         same(
@@ -152,6 +201,7 @@ fn the_state_is_one_list_and_valid_as_a_whole() {
 #[test]
 fn extract_prefers_one_valid_traceparent() {
     let (new, old) = (fill("00-T-S-01"), fill("T:S:0:0"));
+    let upper = new.to_uppercase();
     let (new, old, state) = (
         ("TraceParent", &*new),
         ("Uber-Trace-Id", &*old),
@@ -164,6 +214,23 @@ fn extract_prefers_one_valid_traceparent() {
         ),
         (vec![new, ("tracestate", "?")], Some((true, ""))),
         (vec![new], Some((true, ""))),
+        (vec![state, old], Some((false, ""))),
+        (vec![old, ("uber-trace-id", "a:b:0:1")], Some((false, ""))),
+        (vec![new, state, state], Some((true, ""))),
+        (vec![new, state, ("tracestate", "?"), old], Some((true, ""))),
+        (
+            vec![new, ("tracestate2", "a=1"), ("x-tracestate", "b=1")],
+            Some((true, "")),
+        ),
+        (
+            vec![("uber-trace-id2", old.1), ("x-uber-trace-id", old.1)],
+            None,
+        ),
+        (vec![("x-traceparent", new.1)], None),
+        (vec![new, new, new], None),
+        (vec![("traceparent", ""), new], None),
+        (vec![("traceparent", &upper)], None),
+        (vec![new, ("tracestate", "a=X")], Some((true, "a=X"))),
         (vec![("traceparent", "?"), state, old], Some((false, ""))),
         (vec![new, new, old], Some((false, ""))),
         (vec![new, ("traceparent", "?")], None),
@@ -178,6 +245,56 @@ fn extract_prefers_one_valid_traceparent() {
     }
 }
 
+/// The value of a header that `inject` has written.
+fn header<'a>(headers: &'a [(String, String)], name: &str) -> &'a str {
+    let mut names: Vec<&str> = headers.iter().map(|each| &*each.0).collect();
+    names.sort_unstable();
+    same(
+        "the names of the headers from inject",
+        vec!["traceparent", "tracestate", "uber-trace-id"],
+        names,
+    );
+    &headers.iter().find(|each| each.0 == name).unwrap().1
+}
+
+/// Leaves out the middle of a long state.
+fn short(state: &str) -> String {
+    state.replace(&members(29), "k0=v,...,k28=v")
+}
+
+#[test]
+fn inject_writes_both_formats_at_full_width() {
+    let small = SpanContext {
+        trace: 10,
+        span: 11,
+        sampled: false,
+    };
+    for context in [small, known(true)] {
+        let SpanContext {
+            trace,
+            span,
+            sampled,
+        } = context;
+        let (got, flags) = (inject(context, &[], ("shop", "9")), u8::from(sampled));
+        for (name, expected) in [
+            (
+                "traceparent",
+                format!("00-{trace:032x}-{span:016x}-0{flags}"),
+            ),
+            (
+                "uber-trace-id",
+                format!("{trace:032x}:{span:016x}:0:0{flags}"),
+            ),
+        ] {
+            same(
+                &format!("{name} for trace {trace:#x}, span {span:#x}, sampled {sampled}"),
+                &*expected,
+                header(&got, name),
+            );
+        }
+    }
+}
+
 #[test]
 fn the_own_member_comes_first() {
     let full = format!("shop=9,{}", members(31));
@@ -186,16 +303,27 @@ fn the_own_member_comes_first() {
         ("a=X,shop=2,shops=3,b=4", "shop=9,a=X,shops=3,b=4"),
         (&members(32), &full),
         (&full, &full),
+        (&format!("{},shop=2", members(31)), &full),
+        (&members(31), &full),
+        ("sho=9,myshop=shop", "shop=9,sho=9,myshop=shop"),
+        ("shop=1,c=2,b=3,a=4", "shop=9,c=2,b=3,a=4"),
     ] {
-        let mut got = inject(known(true), &pairs(state), ("shop", "9"));
-        got.sort();
-        let expected = vec![
-            ("traceparent".into(), fill("00-T-S-01")),
-            ("tracestate".into(), expected.into()),
-            ("uber-trace-id".into(), fill("T:S:0:01")),
-        ];
-        same(&format!("inject shop=9 into {state:?}"), expected, got);
+        let got = inject(known(true), &pairs(state), ("shop", "9"));
+        same(
+            &format!(
+                "tracestate, when shop=9 is injected into {:?}",
+                short(state)
+            ),
+            short(expected),
+            short(header(&got, "tracestate")),
+        );
     }
+    let got = inject(known(false), &pairs("a= b"), ("me", " X"));
+    same(
+        "tracestate, when \"me= X\" is injected into \"a= b\", not sampled",
+        "me= X,a= b",
+        header(&got, "tracestate"),
+    );
 }
 
 #[test]

@@ -73,6 +73,41 @@ fn a_span_is_reported_once_with_its_times() {
     span.finish();
     drop(span);
     same("then log, finish and drop", vec![], tracer.drain().records);
+
+    let (host, tracer) = setup(9);
+    let big = u64::MAX - 9;
+    host.time.store(big, SeqCst);
+    host.ids.store(big - 1, SeqCst);
+    let root = tracer.start("root").begin();
+    let mut span = tracer
+        .start("pay")
+        .tag("a", "b")
+        .child_of(root.context())
+        .begin();
+    span.set_baggage("plan", "free");
+    let logs = [" A ", " A ", ""].map(|text| {
+        span.log(text);
+        (big, text.to_string())
+    });
+    span.finish();
+    host.time.store(big + 1, SeqCst);
+    span.log("late");
+    drop(span);
+    let expected = Record {
+        name: "pay".into(),
+        trace: big,
+        id: big + 1,
+        parent: Some((ChildOf, big)),
+        start: big,
+        end: big,
+        tags: map(&[("a", "b")]),
+        logs: logs.into(),
+    };
+    same(
+        "a child with three logs is finished, and later logs and is dropped",
+        vec![expected],
+        tracer.drain().records,
+    );
 }
 
 #[test]
@@ -86,6 +121,16 @@ fn dropping_a_span_ends_it() {
         "the end of a span that is dropped at 4",
         Some(4),
         tracer.drain().records.first().map(|r| r.end),
+    );
+    let (_, tracer) = setup(9);
+    let root = tracer.start("root").begin();
+    drop(tracer.start("child").child_of(root.context()).begin());
+    drop(tracer.start("not sampled").begin());
+    drop(root);
+    same(
+        "spans 2, 3 (not sampled) and 1 are dropped: ids in the queue",
+        vec![2, 1],
+        tracer.drain().records.iter().map(|r| r.id).collect(),
     );
 }
 
@@ -110,6 +155,26 @@ fn baggage_only_travels_down() {
             span.context().baggage,
         );
     }
+    root.set_baggage("plan", "later");
+    same(
+        "the root sets baggage after its context was activated: a new child's",
+        map(&[("plan", "free")]),
+        tracer.start("child").begin().context().baggage,
+    );
+    let other = Context {
+        sampled: false,
+        baggage: map(&[("a", "1")]),
+        ..child.context()
+    };
+    let mut span = tracer.start("other").child_of(other).begin();
+    span.set_baggage("A", "");
+    span.finish();
+    span.set_baggage("b", " X");
+    same(
+        "not sampled, the named parent has a=1: set A, finish, set b",
+        map(&[("a", "1"), ("A", ""), ("b", " X")]),
+        span.context().baggage,
+    );
 }
 
 #[test]
@@ -174,6 +239,31 @@ fn a_context_travels_in_headers() {
             "the header accept after inject",
             Some("*/*"),
             headers.get("accept").map(String::as_str),
+        );
+        same("inject, then extract", Some(context), extract(&headers));
+    }
+    for baggage in [
+        map(&[]),
+        map(&[
+            ("a=b, c;é:", " %41|&\n\\ "),
+            ("", "x"),
+            ("K", "1"),
+            ("k", "2"),
+        ]),
+        map(&[("trace", "x"), ("span-id", "y"), ("sampled", "z")]),
+    ] {
+        let context = Context {
+            trace: (1 << 53) + 1,
+            span: u64::MAX - 1,
+            sampled: true,
+            baggage,
+        };
+        let mut headers = map(&[("Lost-baggage-Desk", "")]);
+        inject(&context, &mut headers);
+        same(
+            "the header Lost-baggage-Desk after inject",
+            Some(""),
+            headers.get("Lost-baggage-Desk").map(String::as_str),
         );
         same("inject, then extract", Some(context), extract(&headers));
     }
@@ -245,4 +335,31 @@ fn random_programs_in_three_services_make_the_right_trees() {
         }
         while scopes.pop().is_some() {}
     });
+}
+
+#[test]
+fn the_end_of_a_span_leaves_its_context_active() {
+    let (_, tracer) = setup(9);
+    let mut root = tracer.start("root").begin();
+    let _scope = activate(root.context());
+    root.set_baggage("a", "1");
+    let inner = activate(root.context());
+    root.finish();
+    drop(root);
+    let next = || {
+        let context = tracer.start("next").begin().context();
+        (context.trace, context.baggage)
+    };
+    let story = "span 1 is activated, sets a=1, is activated again and ends";
+    same(
+        &format!("{story}: (trace, baggage) of a new span"),
+        (1, map(&[("a", "1")])),
+        next(),
+    );
+    drop(inner);
+    same(
+        &format!("{story}: the same after the inner scope"),
+        (1, map(&[])),
+        next(),
+    );
 }

@@ -20,6 +20,13 @@ impl SloTracker {
 
     /// `good` is at most `total`.
     pub fn record(&mut self, at: u64, good: u64, total: u64) {
+        let newest = self
+            .minutes
+            .last_key_value()
+            .map_or(at, |(minute, _)| *minute);
+        if newest.saturating_sub(at) >= PERIOD {
+            return;
+        }
         let sums = self.minutes.entry(at).or_default();
         *sums = (sums.0 + (total - good), sums.1 + total);
         while self
