@@ -35,6 +35,14 @@ fn a_key_fits_whole_paths() {
         fits(key, "/a", None);
         fits(key, "/a/", None);
     }
+    fits("GET /a/", "/a", None);
+    fits("GET /a/", "/a/", Some(""));
+    fits("GET /{x}/b", "//b", None);
+    fits("GET /{x}", "/a/b", None);
+    fits("GETS /a", "/a", None);
+    fits("GE /a", "/a", None);
+    fits("any /a", "/a", None);
+    fits("GET /a/{Rest+}", "/a//b", Some("Rest=/b"));
 }
 
 #[test]
@@ -152,6 +160,22 @@ fn a_result_becomes_a_response() {
             .with("set-cookie", "x=1")
             .with("set-cookie", "y=2"),
     );
+    answers(
+        "{'statusCode': 204, 'isBase64Encoded': true}",
+        Response::new(204, ""),
+    );
+    answers(
+        "{'statusCode': 500, 'body': ' a ', 'headers': {}, 'cookies': []}",
+        Response::new(500, " a "),
+    );
+    answers(
+        "{'statusCode': 200, 'headers': {'set-cookie': 'x'}, 'cookies': ['x', 'x']}",
+        Response::new(200, "")
+            .with("set-cookie", "x")
+            .with("set-cookie", "x")
+            .with("set-cookie", "x"),
+    );
+    answers(r"'\'hi\''", inferred("\"hi\""));
 }
 
 #[test]
@@ -167,6 +191,12 @@ fn errors_and_malformed_results_tell_the_client_nothing() {
     for field in [
         "'body': {}",
         "'body': null",
+        "'body': 5",
+        "'headers': null",
+        "'headers': {'a': null}",
+        "'cookies': null",
+        "'isBase64Encoded': null",
+        "'isBase64Encoded': 1",
         "'headers': []",
         "'headers': {'a': 1}",
         "'cookies': 'a'",
@@ -183,6 +213,8 @@ struct Door {
     gateway: Gateway,
     about: String,
     log: Vec<String>,
+    /// What the authorizer answers from now on, whoever calls.
+    verdict: Option<Result<bool, String>>,
 }
 
 impl Door {
@@ -200,6 +232,7 @@ impl Door {
             }),
             about: format!("stage {stage:?}, /a and /b each {each:?}, ttl {ttl}"),
             log: Vec::new(),
+            verdict: None,
         }
     }
 
@@ -227,7 +260,9 @@ impl Door {
         let backend = Backend {
             authorizer: &|event| {
                 note("authorizer", event);
-                if who.contains(&"bug") {
+                if let Some(verdict) = &self.verdict {
+                    verdict.clone()
+                } else if who.contains(&"bug") {
                     Err("a secret".into())
                 } else {
                     Ok(!who.contains(&"eve"))
@@ -269,9 +304,9 @@ impl Door {
 
 #[test]
 fn the_route_comes_first_then_the_throttle_then_the_identity() {
-    let mut door = Door::new((7, 0), (7, 0), 0);
+    let mut door = Door::new((8, 0), (8, 0), 0);
     door.check(0, "nowhere", &[], 404, false);
-    for who in [&["ann"][..], &["", "x"], &["ann", ""]] {
+    for who in [&["ann"][..], &["", "x"], &["ann", ""], &[]] {
         door.check(0, "a", who, 401, false);
     }
     for (user, status) in [("ann", 200), ("eve", 403), ("bug", 500), ("crash", 500)] {
@@ -293,6 +328,26 @@ fn yes_and_no_are_cached_until_the_ttl_and_errors_never() {
         ] {
             door.check(now, to, &[user, "x"], status, asks || status == 500);
         }
+    }
+    let mut door = Door::new((2, 0), (9, 0), u64::MAX);
+    door.check(5, "a", &["ann", "x"], 200, true);
+    door.check(1 << 40, "a", &["ann", "x"], 200, false);
+    door.check(1 << 40, "a", &["ann", "x"], 429, false);
+    let mut door = Door::new((9, 0), (9, 0), 100);
+    for (now, asks) in [(0, true), (1, false), (1 << 32, true)] {
+        door.check(now, "a", &["crash", "x"], 500, asks);
+    }
+    let mut door = Door::new((9, 0), (9, 0), 100);
+    door.about += "; the authorizer says yes, fails twice, and then says no";
+    for (now, verdict, status, asks) in [
+        (0, Some(true), 200, true),
+        (100, None, 500, true),
+        (101, None, 500, true),
+        (102, Some(false), 403, true),
+        (103, Some(false), 403, false),
+    ] {
+        door.verdict = Some(verdict.ok_or("a secret".into()));
+        door.check(now, "a", &["ann", "x"], status, asks);
     }
 }
 
@@ -348,6 +403,8 @@ fn a_bucket_fills_evenly_up_to_its_burst() {
     let requests = [999, 0, 1, 332, 1, 1 << 32, 0, 0].map(|wait| (wait, 0));
     throttle((2, 3), (u32::MAX, 9), &requests);
     throttle((9, 9), (2, 3), &requests);
+    throttle((1, 2_000), (9, 9), &[(0, 0), (0, 0), (1, 0), (0, 0)]);
+    throttle((1, 1 << 31), (1, 1 << 31), &[(0, 0), (1 << 40, 0), (0, 0)]);
 }
 
 #[test]

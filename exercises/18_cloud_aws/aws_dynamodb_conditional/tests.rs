@@ -40,6 +40,8 @@ fn numbers_compare_by_value_and_strings_by_bytes() {
         ("9007199254740992", "9007199254740993"),
         ("'10", "'9"),
         ("'Z", "'a"),
+        ("'a", "'ab"),
+        ("-9223372036854775808", "9223372036854775807"),
     ] {
         signs(&format!("a={low} b={high}"), &["<", "<=", "<>"]);
         signs(&format!("a={high} b={low}"), &[">", ">=", "<>"]);
@@ -75,6 +77,10 @@ fn between_and_the_functions_work() {
         ("a='éx b='x", false),
         ("a='X b='x", false),
         ("a=1 b=1", false),
+        ("a='x b='", true),
+        ("a='x b='xy", false),
+        ("a='x", false),
+        ("b='", false),
     ] {
         check("begins_with(a,b)", attributes, Some(expected));
     }
@@ -82,6 +88,20 @@ fn between_and_the_functions_work() {
         check("attribute_exists(a)", attributes, Some(there));
         check("attribute_not_exists(a)", attributes, Some(!there));
     }
+    for attributes in [
+        "a=2 b=3 c=1",
+        "a=2 b=1",
+        "a=2 c=3",
+        "a=2 b=1 c='3",
+        "a='2 b=1 c='3",
+    ] {
+        check("a BETWEEN b AND c", attributes, Some(false));
+    }
+    check(
+        "not = or AND and = between",
+        "not=1 or=1 and=2 between=2",
+        Some(true),
+    );
 }
 
 /// A condition and its result for a = 1. It has parentheses if it binds weaker than `level`.
@@ -120,13 +140,23 @@ fn not_binds_tighter_than_and_and_and_tighter_than_or() {
         let (text, result) = random(rng, (1 + rng.size() / 8).min(4), 0);
         check(&text, "a=1", Some(result));
     });
+    check("NOT NOT a = a", "a=1", Some(true));
+    check(
+        &format!("{}a = a{}", "(".repeat(70), ")".repeat(70)),
+        "a=1",
+        Some(true),
+    );
 }
 
 #[test]
 fn a_broken_condition_is_refused_wherever_it_is_broken() {
     let broken = "|a|a =|a = 1|a = :two|a == a|x ? a|(a = a|a = a)|a = a a|()|NOT|a = a AND|a = a and a = a|\
         a BETWEEN a OR a|x BETWEEN a AND :two|begins_with(a)|begins_with(a a)|begins_with(x, :two)|\
-        attribute_exists(a|attribute_not_exists(1)|exists(a)";
+        attribute_exists(a|attribute_not_exists(1)|exists(a)|not a = a|a = a or a = a|\
+        a between a AND a|a BETWEEN a and a|a BETWEEN :two AND a|:two = a|x = :two|a , a|\
+        attribute_exists(:two)|attribute_not_exists(:two)|attribute_exists(a, a)|attribute_exists a|\
+        attribute_not_exists(a|begins_with(a, a|begins_with(a = a)|begins_with(:two, a)|\
+        BEGINS_WITH(a, a)|(a = a(|a = a OR";
     for text in broken.split('|') {
         for before in ["", "a = a OR ", "a < a AND "] {
             check(&format!("{before}{text}"), "a=1", None);
@@ -150,6 +180,18 @@ fn actions_read_the_item_as_it_was() {
         (vec![SetFrom(a(), s()), SetFrom(s(), a())], Some("a='1 s=1")),
         (vec![Set(x(), N(1)), SetFrom(a(), x())], None),
         (vec![Add(s(), 1)], None),
+        (vec![Add(s(), 0)], None),
+        (vec![Add(x(), 0), Add(a(), -1)], Some("a=0 s='1 x=0")),
+        (
+            vec![Add(a(), i64::MAX - 1)],
+            Some("a=9223372036854775807 s='1"),
+        ),
+        (vec![Remove(a()), SetFrom(x(), a())], Some("s='1 x=1")),
+        (vec![SetFrom(a(), a())], Some("a=1 s='1")),
+        (vec![SetFrom(x(), x())], None),
+        (vec![Remove(a()), Remove(a())], None),
+        (vec![SetFrom(x(), a()), Set(x(), N(1))], None),
+        (vec![], Some("a=1 s='1")),
         (vec![Add(a(), i64::MAX)], None),
         (vec![Remove(x()), Remove(s()), Add(x(), 1)], None),
         (vec![SetIfMissing(a(), N(1)), Set(a(), N(1))], None),
@@ -218,6 +260,7 @@ fn a_transaction_is_applied_whole_or_not_at_all() {
             Cancelled(vec![true, false, false]),
         ),
         (&[fine, overflows], Invalid),
+        (&[fine, fine], Invalid),
         (&[overflows, fails], Cancelled(vec![true, false])),
         (&[fails, ("a", 1, "n =")], Invalid),
         (&[fine, fails, ("c", 2, "")], Invalid),
@@ -226,6 +269,28 @@ fn a_transaction_is_applied_whole_or_not_at_all() {
     }
     for token in [Some("failed"), None, None] {
         transact(table, &[fine], token, 0, Ok(true));
+    }
+    transact(table, &[], None, 0, Ok(true));
+    transact(table, &[("d", -1, ""), ("D", 1, "")], None, 0, Ok(true));
+    transact(table, &[("d", i64::MIN, "")], None, 0, Err(Invalid));
+    for (key, condition, actions, expected) in [
+        ("c", None, vec![Remove("n".into())], Ok(())),
+        ("new", None, vec![], Ok(())),
+        ("other", Some(String::new()), vec![], Err(Invalid)),
+    ] {
+        let updates = [Update {
+            key: key.into(),
+            condition,
+            values: item(""),
+            actions,
+        }];
+        let left = expected.is_ok().then(Item::new);
+        let got = table.transact(&updates, None, 0);
+        let stored = table.items.get(key).cloned();
+        assert!(
+            got == expected && stored == left,
+            "{updates:?}\nexpected {expected:?} and the item {left:?}, got {got:?} and {stored:?}"
+        );
     }
 }
 
@@ -245,10 +310,30 @@ fn a_token_is_known_for_600_seconds() {
             &[("b", 1, "")],
             &[("a", 1, "(")],
             &[("a", 1, ""); 2],
+            &[],
         ] {
             transact(table, other, token, now, Err(Mismatch));
         }
     }
+    let table = &mut Table::default();
+    for token in ["t", "T", ""] {
+        for applied in [true, false] {
+            transact(table, &[("a", 1, "")], Some(token), 0, Ok(applied));
+        }
+    }
+    let other = Update {
+        key: "a".into(),
+        condition: None,
+        values: item(":one=2"),
+        actions: vec![Add("n".into(), 1)],
+    };
+    let got = table.transact(&[other], Some("t"), 0);
+    assert!(
+        got == Err(Mismatch),
+        "a known token, and only `values` differs: expected Err(Mismatch), got {got:?}"
+    );
+    transact(table, &[("b", 1, "")], Some("t"), 600, Ok(true));
+    transact(table, &[("b", 1, "")], Some("t"), 600, Ok(false));
 }
 
 #[test]

@@ -179,12 +179,20 @@ fn each_event_is_handled_and_answered() {
                 .with(DEADLINE, "1"),
         );
         lambda.post("/invocation/late", Ok(json!(["late", 1])), 202);
+        for deadline in [0, u64::MAX - 1] {
+            lambda.next(
+                Response::new(200, "\"context\"")
+                    .with(ID, "late")
+                    .with(DEADLINE, &deadline.to_string()),
+            );
+            lambda.post("/invocation/late", Ok(json!(["late", deadline])), 202);
+        }
     });
 }
 
 #[test]
 fn a_failed_init_is_reported() {
-    for status in [202, 500] {
+    for status in [202, 403, 500] {
         play(Exit::InitFailed, &|lambda| {
             lambda.post("/init", Err("Shop.Broken"), status)
         });
@@ -199,7 +207,7 @@ fn the_same_handler_goes_on_after_errors_and_panics() {
     session(&|lambda| {
         lambda.invoke(b"\"fail\"", Err("Shop.Broken"), 202);
         lambda.invoke(b"\"panic\"", Err("Runtime.Panic"), 202);
-        for event in [&b"{"[..], b"", b"\"\xff\""] {
+        for event in [&b"{"[..], b"", b"1 2", b"\"\xff\""] {
             lambda.invoke(event, Err("Runtime.InvalidEvent"), 202);
         }
         lambda.invoke(b"\"count the calls\"", Ok(json!(3)), 202);
@@ -212,13 +220,14 @@ fn only_a_status_from_500_on_ends_the_loop_after_a_post() {
         ("1", Ok(json!(1))),
         ("\"fail\"", Err("Shop.Broken")),
         ("{", Err("Runtime.InvalidEvent")),
+        ("\"panic\"", Err("Runtime.Panic")),
     ] {
         session(&|lambda| {
-            for status in [400, 413, 499] {
+            for status in [200, 302, 400, 403, 404, 410, 413, 429, 499] {
                 lambda.invoke(event.as_bytes(), outcome.clone(), status);
             }
         });
-        for status in [500, 503] {
+        for status in [500, 501, 503, 600] {
             play(Exit::ApiFailed, &|lambda| {
                 lambda.invoke(event.as_bytes(), outcome.clone(), status)
             });
@@ -239,6 +248,10 @@ fn a_broken_api_ends_the_loop() {
         whole(403, "1"),
         whole(202, "1"),
         whole(200, "soon"),
+        whole(200, ""),
+        whole(200, "1s"),
+        whole(429, "1"),
+        Response::new(200, "{").with(ID, "a"),
         only(ID),
         only(DEADLINE),
     ] {
@@ -248,6 +261,18 @@ fn a_broken_api_ends_the_loop() {
         lambda.next(whole(200, "1"));
         lambda.hang_up("POST", "/invocation/a/response");
     });
+    for event in ["\"fail\"", "\"panic\"", "{"] {
+        play(Exit::ApiFailed, &|lambda| {
+            lambda.next(Response::new(200, event).with(ID, "a").with(DEADLINE, "1"));
+            lambda.hang_up("POST", "/invocation/a/error");
+        });
+    }
+    for response in [only(ID), only(DEADLINE)] {
+        play(Exit::ApiFailed, &|lambda| {
+            lambda.invoke(b"1", Ok(json!(1)), 202);
+            lambda.next(response.clone());
+        });
+    }
 }
 
 fn batches(queue: &str, fifo: bool) {
@@ -291,6 +316,8 @@ fn batches(queue: &str, fifo: bool) {
 fn a_batch_reports_exactly_its_failed_records() {
     batches("jobs", false);
     batches("not-fifo", false);
+    batches("jobs.fifo-old", false);
+    batches("jobs.FIFO", false);
 }
 
 #[test]

@@ -211,7 +211,17 @@ fn stand_still(aws: &Aws) {
 
 #[test]
 fn each_queue_gets_its_own_state_and_allows_five_receives() {
-    let (aws, states) = (Shop::new(0).aws, ["placed", "reserved", "paid", "shipped"]);
+    let (aws, states) = (
+        Shop::new(0).aws,
+        [
+            "placed",
+            "reserved",
+            "paid",
+            "shipped",
+            "cancelled",
+            "paid_back",
+        ],
+    );
     for state in states {
         let all = json!({"state": {"DataType": "String", "StringValue": state}});
         aws.sns(
@@ -289,6 +299,30 @@ fn only_failed_records_are_reported() {
         got == expected,
         "four records, of which the third is fine: expected {expected}, got {got}"
     );
+    let event =
+        json!({"Records": [{"messageId": "b", "body": good}, {"messageId": "a", "body": good}]});
+    for code in [None, Some("ConditionalCheckFailedException")] {
+        let calls = Cell::new(0);
+        let got = each_order(&event, &|_| {
+            calls.set(calls.get() + 1);
+            code.map_or(Ok(()), |code| Err(Error::new(code, "")))
+        });
+        let failed = code.map_or(
+            json!([]),
+            |_| json!([{"itemIdentifier": "b"}, {"itemIdentifier": "a"}]),
+        );
+        let (expected, calls) = (json!({"batchItemFailures": failed}), calls.get());
+        assert!(
+            got == expected && calls == 2,
+            "one order in two records, the step's error is {code:?}\nexpected 2 steps and {expected}, got {calls} and {got}"
+        );
+    }
+    let got = each_order(&json!({"Records": [{"messageId": "a"}]}), &|_| Ok(()));
+    let expected = json!({"batchItemFailures": [{"itemIdentifier": "a"}]});
+    assert!(
+        got == expected,
+        "a record without a body: expected {expected}, got {got}"
+    );
 }
 
 #[test]
@@ -297,7 +331,7 @@ fn orders_are_shipped_or_cancelled_though_everything_comes_twice() {
     for (stock, orders, shipped) in [
         (2, &[("a", 2)][..], 1),
         (3, &[("a", 2), ("b", 2)], 1),
-        (9, &[("poor", 2), ("a", 2), ("b", 2)], 2),
+        (9, &[("poor", 2), ("a", 2), ("A", 2)], 2),
         (most, &[("poor", most)], 0),
         (most, &[("a", most - 1)], 1),
     ] {
@@ -315,12 +349,48 @@ fn orders_are_shipped_or_cancelled_though_everything_comes_twice() {
 }
 
 #[test]
+fn every_state_of_an_order_is_announced() {
+    let shop = Shop::new(5);
+    let aws = &shop.aws;
+    aws.sqs("CreateQueue", json!({"QueueName": "all"})).unwrap();
+    let subscription = json!({
+        "TopicArn": TOPIC, "Protocol": "sqs", "Endpoint": arn("sqs", "all"),
+        "Attributes": {"RawMessageDelivery": "true"},
+    });
+    aws.sns("Subscribe", subscription).unwrap();
+    place(aws, "a", 2);
+    place(aws, "b", 9);
+    aws.work();
+    let receive = json!({"QueueUrl": "all", "MaxNumberOfMessages": 10});
+    let messages = aws.sqs("ReceiveMessage", receive).unwrap();
+    let mut got = Vec::new();
+    for message in messages["Messages"].as_array().into_iter().flatten() {
+        let item: Value = message["Body"]
+            .as_str()
+            .unwrap()
+            .parse()
+            .unwrap_or_default();
+        got.extend(Order::from_item(&item).map(|order| format!("{} {}", order.id, order.state)));
+    }
+    got.sort();
+    got.dedup();
+    same(
+        aws,
+        "5 books, a orders 2 and b 9; the topic's messages, sorted",
+        &"a paid, a placed, a reserved, a shipped, b cancelled, b placed",
+        &got.join(", "),
+    );
+}
+
+#[test]
 fn a_late_message_changes_nothing() {
-    for (id, queues, shipped) in [
-        ("a", &["placed", "reserved", "paid"][..], 1),
-        ("poor", &["placed", "reserved"], 0),
+    for (id, stock, queues, shipped) in [
+        ("a", 5, &["placed", "reserved", "paid"][..], 1),
+        ("poor", 5, &["placed", "reserved"], 0),
+        ("a", 2, &["placed"], 1),
+        ("a", 1, &["placed"], 0),
     ] {
-        let shop = Shop::new(5);
+        let shop = Shop::new(stock);
         place(&shop.aws, id, 2);
         shop.settle(0);
         let changes = || {
@@ -360,6 +430,16 @@ fn an_order_for_an_unknown_sku_is_cancelled() {
     let shop = Shop::new(5);
     post(&shop.aws, "lamp", "lamp", 1);
     shop.audit(&[("lamp", 1)], 0);
+    let got = shop
+        .aws
+        .dynamodb("Scan", json!({"TableName": "stock"}))
+        .unwrap();
+    same(
+        &shop.aws,
+        "items in `stock` after an order for an unknown sku",
+        &1,
+        &got["Items"].as_array().map_or(0, Vec::len),
+    );
 }
 
 #[test]
@@ -389,7 +469,7 @@ fn a_function_may_die_after_any_call() {
 
 #[test]
 fn a_function_may_be_overtaken_by_its_own_retry() {
-    for (id, stock, shipped) in [("a", 5, 1), ("poor", 5, 0)] {
+    for (id, stock, shipped) in [("a", 5, 1), ("poor", 5, 0), ("a", 2, 1)] {
         let retry = Rc::new(move |aws: &Aws| {
             stand_still(aws);
             place(aws, id, 2);
@@ -413,6 +493,25 @@ fn a_rival_may_order_between_any_two_calls() {
             shop.audit(&[(id, 2), ("rival", 2)], shipped)
         });
     }
+}
+
+#[test]
+fn a_late_cancellation_does_not_undo_a_retry_that_found_new_stock() {
+    let retry = Rc::new(|aws: &Aws| {
+        stand_still(aws);
+        set_stock(aws, "book", 5).unwrap();
+        aws.settle();
+        None
+    });
+    at_each_call(1, "a", retry, &|shop| {
+        let charged = !shop.keys.borrow().is_empty();
+        same(
+            &shop.aws,
+            &format!("a orders 2 of 1 books, and more books arrive; charged: {charged}"),
+            &if charged { "shipped" } else { "cancelled" },
+            &state(&shop.aws, "a"),
+        );
+    });
 }
 
 #[test]

@@ -74,6 +74,10 @@ fn reading_begins_after_the_given_key() {
     for after in ["02-01", "02-11", "05-09"] {
         check(&ORDERS, "c1", Some(after), usize::MAX);
     }
+    let rows = [("c", " a", true), ("c", "B", true), ("c", "a", true)];
+    for after in ["", " a", "B", "a"] {
+        check(&rows, "c", Some(after), 9);
+    }
 }
 
 #[test]
@@ -81,6 +85,23 @@ fn the_limit_counts_items_read_and_the_key_is_the_last_one_read() {
     for after in ["02-01", "03-02", "05-09"] {
         check(&ORDERS, "c1", Some(after), 2);
     }
+    check(&ORDERS, "c1", None, (1 << 32) + 1);
+    let mut table = Table::new();
+    for n in 1..=1_100 {
+        table.insert(
+            ("c".into(), format!("{n:04}")),
+            Item {
+                name: "same".into(),
+                open: true,
+            },
+        );
+    }
+    let (page, key) = query(&table, "c", None, 1_050, |_: &Item| true);
+    assert!(
+        page.len() == 1_050 && key.as_deref() == Some("1050"),
+        "equal items with the keys 0001 to 1100, limit 1050: expected 1050 items and the key 1050, got {} and {key:?}",
+        page.len()
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@ use super::Health;
 
 fn check(threshold: usize, checks: &str) {
     let (mut health, mut expected) = (Health::new(threshold as u32), true);
-    let rows = ["-", "+"].map(|sign| sign.repeat(threshold));
+    let rows = ["-", "+"].map(|sign| sign.repeat(threshold.min(checks.len() + 1)));
     for (i, sign) in checks.char_indices() {
         let (done, ok) = (&checks[..=i], sign == '+');
         if done.ends_with(&rows[usize::from(ok)]) {
@@ -12,6 +12,11 @@ fn check(threshold: usize, checks: &str) {
         assert!(
             got == expected,
             "threshold {threshold}, after the checks {done}: expected {expected}, got {got}"
+        );
+        let got = health.is_healthy();
+        assert!(
+            got == expected,
+            "threshold {threshold}, is_healthy after the checks {done}: expected {expected}, got {got}"
         );
     }
 }
@@ -45,4 +50,7 @@ fn every_sequence_and_threshold_follows_the_rules() {
         }
     }
     check(300, &("-".repeat(301) + &"+".repeat(301)));
+    for threshold in [65_537, u32::MAX as usize] {
+        check(threshold, "--+-");
+    }
 }

@@ -104,7 +104,7 @@ fn files() -> Vec<String> {
 
 #[test]
 fn the_prefix_chooses_the_keys() {
-    for prefix in ["", "img/", "img", "old", "z"] {
+    for prefix in ["", "img/", "img", "old", "z", "I", " img", "/img"] {
         pages(files(), [prefix, "", ""], 99, &mut |_| {});
     }
 }
@@ -112,7 +112,7 @@ fn the_prefix_chooses_the_keys() {
 #[test]
 fn the_first_delimiter_after_the_prefix_makes_a_folder() {
     for prefix in ["", "img/", "im"] {
-        for delimiter in ["/", "ol", "é"] {
+        for delimiter in ["/", "ol", "é", "G", "mg"] {
             pages(files(), [prefix, delimiter, ""], 99, &mut |_| {});
         }
     }
@@ -134,6 +134,10 @@ fn a_page_has_a_token_exactly_if_more_follows() {
             pages(files(), [prefix, "/", ""], max_keys, &mut |_| {});
         }
     }
+    let keys = [" ", " a b", "A", "a ", "a:b", "a|b", "b"].map(String::from);
+    for delimiter in ["", " "] {
+        pages(keys.to_vec(), ["", delimiter, ""], 1, &mut |_| {});
+    }
 }
 
 #[test]
@@ -151,6 +155,8 @@ fn large_folders_are_jumped_over_and_a_page_ends_at_1000() {
         (["a", "", ""], 3),
         (["", "/", "big/1"], 9),
         (["big/", "/", ""], usize::MAX),
+        (["", "/", ""], 1 << 32),
+        (["big/", "", "big/0"], 1_000),
     ] {
         pages(keys.clone(), query, max_keys, &mut |_| {});
     }

@@ -12,6 +12,7 @@
 //! - The query is `name=value`, joined by `&`. Encode both, and then sort by name and by value.
 //! - Each header is `name:value\n`, sorted by its lowercase name. Spaces around a value go, and a run of
 //!   spaces inside becomes one. Values of the same name are joined by `,` in their original order.
+//!   A value has no white space other than spaces.
 //! 3. `signature` joins four lines with `\n`: `ALGORITHM`, the stamp, the scope joined by `/`, and the
 //!    `sha256_hex` of the canonical request. It returns the `hex` of their HMAC under the signing key.
 //! 4. `verify` returns the first of these errors that applies:

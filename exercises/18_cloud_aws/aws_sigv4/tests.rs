@@ -94,10 +94,18 @@ fn paths_are_normalised_and_encoded_again_except_for_s3() {
         ("/a//../", "/"),
         ("/../a", "/a"),
         ("/a/b/..", "/a"),
+        ("/a/.", "/a"),
+        ("/../../a", "/a"),
+        ("/%2E%2E/a:b+é", "/%252E%252E/a%3Ab%2B%C3%A9"),
         ("/.../.a", "/.../.a"),
         ("/a//b/../c%20d", "/a/c%2520d"),
     ] {
-        for (service, expected) in [("sqs", normal), ("s3", path), ("s3tables", normal)] {
+        for (service, expected) in [
+            ("sqs", normal),
+            ("s3", path),
+            ("s3tables", normal),
+            ("S3", normal),
+        ] {
             canonical(
                 get(path, &[], &[("host", "h")]),
                 service,
@@ -117,6 +125,10 @@ fn the_query_is_encoded_and_then_sorted_by_name_and_value() {
         ([("a-b", "1"), ("a", "2")], "a=2&a-b=1"),
         ([("a", "1"), ("B", "1")], "B=1&a=1"),
         ([("a", "1"), ("a", "1")], "a=1&a=1"),
+        (
+            [("X-Amz-Signature", "1"), ("", " ")],
+            "=%20&X-Amz-Signature=1",
+        ),
     ] {
         canonical(
             get("/", &query, &[("host", "h")]),
@@ -141,6 +153,25 @@ fn headers_are_trimmed_sorted_and_joined() {
     ] {
         canonical(get("/", &[], headers), "s3", &format!("/\n\n{expected}"));
     }
+    canonical(
+        get(
+            "/",
+            &[],
+            &[("Authorization", "a , b"), ("User-Agent", "  ")],
+        ),
+        "s3",
+        "/\n\nauthorization:a , b\nuser-agent:\n\nauthorization;user-agent",
+    );
+    let mut request = get("/", &[], &[]);
+    let mut values = [vec![], vec![]];
+    for n in 0..40 {
+        request
+            .headers
+            .push((["b", "a"][n % 2].into(), n.to_string()));
+        values[n % 2].push(n.to_string());
+    }
+    let [b, a] = values.map(|all| all.join(","));
+    canonical(request, "s3", &format!("/\n\na:{a}\nb:{b}\n\na;b"));
 }
 
 #[test]
@@ -238,6 +269,15 @@ fn a_signed_request_passes_and_a_changed_one_does_not() {
     let good = request.headers[4].1.clone();
     for (what, value) in [
         ("a signature cut short", good[..good.len() - 1].into()),
+        ("a signature with one more digit", format!("{good}0")),
+        (
+            "a signature in uppercase",
+            format!(
+                "{}{}",
+                &good[..good.len() - 64],
+                good[good.len() - 64..].to_uppercase()
+            ),
+        ),
         (
             "SignedHeaders names a missing header",
             good.replace("=host", "=a;host"),
@@ -246,6 +286,35 @@ fn a_signed_request_passes_and_a_changed_one_does_not() {
         request.headers[4].1 = value;
         check(what, &request, TIME, bad);
     }
+    changed("the method in lowercase", &|r| r.method = "get".into(), bad);
+    changed(
+        "the parameter x-amz-signature added",
+        &|r| r.query.push(("x-amz-signature".into(), "1".into())),
+        bad,
+    );
+    changed(
+        "Host renamed to HOST",
+        &|r| r.headers[0].0 = "HOST".into(),
+        None,
+    );
+    let mut request = sign(
+        get(
+            "/",
+            &[],
+            &[("host", "h"), ("a", "1"), ("A", "2"), ("b", "")],
+        ),
+        &S3,
+        STAMP,
+    );
+    check("signed with a repeated header", &request, TIME, None);
+    request.headers.remove(3);
+    check("an empty signed header removed", &request, TIME, bad);
+    check(
+        "a signed header removed, and too early",
+        &request,
+        0,
+        Some(WrongTime),
+    );
 }
 
 #[test]
@@ -288,12 +357,31 @@ fn the_credential_must_be_the_signers() {
         u64::MAX,
         Some(WrongTime),
     );
+    for (from, to) in [
+        ("/20130524/", "/20130523/"),
+        ("aws4_request", "aws4_request2"),
+        ("AKIA", "akia"),
+    ] {
+        changed(
+            &format!("{to} for {from} in the credential"),
+            &|r| {
+                for (_, value) in r.headers.iter_mut().chain(&mut r.query) {
+                    *value = value.replace(from, to);
+                }
+            },
+            Some(UnknownKey),
+        );
+    }
 }
 
 #[test]
 fn host_and_amz_headers_must_be_signed() {
     for (name, error) in [
         ("Via", None),
+        ("Ran", None),
+        ("Range-2", None),
+        ("X-Amz-Security-Token", Some(Unsigned)),
+        ("X-Amz-Content-Sha256-2", Some(Unsigned)),
         ("X-Amzn-Trace-Id", None),
         ("my-x-amz-a", None),
         ("x-amz-content", Some(Unsigned)),
@@ -315,11 +403,27 @@ fn host_and_amz_headers_must_be_signed() {
     check("no host, and too early", &request, 0, Some(Unsigned));
     request.headers.push(("Host".into(), "h".into()));
     check("host is not signed", &request, TIME, Some(Unsigned));
+    for name in [";x-amz-date", ";x-amz-content-sha256"] {
+        let mut request = sign(plain(), &S3, STAMP);
+        request.headers[4].1 = request.headers[4].1.replace(name, "");
+        check(
+            &format!("SignedHeaders without {name}, and too early"),
+            &request,
+            0,
+            Some(Unsigned),
+        );
+    }
+    check(
+        "no host, and expires 604801",
+        &presign(get("/", &[], &[]), &S3, STAMP, 604_801),
+        TIME,
+        Some(Unsigned),
+    );
 }
 
 #[test]
 fn a_signature_is_valid_for_a_limited_time() {
-    for expires in [None, Some(60), Some(604_800)] {
+    for expires in [None, Some(60), Some(0), Some(604_800)] {
         let request = expires.map_or_else(
             || sign(plain(), &S3, STAMP),
             |n| presign(plain(), &S3, STAMP, n),
@@ -335,7 +439,7 @@ fn a_signature_is_valid_for_a_limited_time() {
             );
         }
     }
-    for expires in [604_801, u64::MAX] {
+    for expires in [604_801, (1 << 32) + 60, u64::MAX] {
         check(
             &format!("expires {expires}"),
             &presign(plain(), &S3, STAMP, expires),

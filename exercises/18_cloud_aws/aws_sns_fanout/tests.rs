@@ -47,6 +47,10 @@ fn equal_means_the_same_type_and_value() {
     condition("100", "100 100.0", "'100' 100.5");
     condition("'100'", "'100'", "100");
     condition("16777217.0", "16777217", "16777216");
+    condition("0", "0 -0.0", "1e-20");
+    condition("9007199254740993", "9007199254740992", "1");
+    check("{'x': ['a']}", "{'x': ' a'}", false);
+    check("{'x': ['a']}", "{'x': ['b', 'c', 'a']}", true);
 }
 
 #[test]
@@ -61,6 +65,13 @@ fn every_name_needs_one_of_its_conditions() {
         check("{'a': [1, 2], 'b': [3]}", attributes, expected);
         check("{}", attributes, true);
     }
+    check("{'a': [{'exists': false}], 'b': [1]}", "{'b': 2}", false);
+    check("{'a': [{'exists': false}], 'b': [1]}", "{'b': 1}", true);
+    condition(
+        "{'anything-but': 'a'}, {'anything-but': 'b'}",
+        "'a' 'b'",
+        "",
+    );
 }
 
 #[test]
@@ -68,6 +79,13 @@ fn prefix_and_suffix_are_for_strings() {
     condition("{'prefix': 'a'}", "'a' 'aé'", "'éa' 'A'");
     condition("{'suffix': 'a'}", "'a' 'éa'", "'aé' 'A'");
     condition("{'prefix': '1'}, {'suffix': '0'}", "'10'", "10");
+    condition("{'prefix': ''}", "'a'", "1");
+    condition("{'suffix': ''}", "'a'", "1");
+    condition(
+        "{'prefix': 'éa'}, {'suffix': 'aé'}",
+        "'éab' 'baé'",
+        "'é' 'éb' 'bé'",
+    );
 }
 
 #[test]
@@ -88,6 +106,11 @@ fn one_number_must_meet_all_comparisons() {
         "-1.5 16777216",
         "-2 16777217 'a'",
     );
+    condition("{'numeric': ['=', 0]}", "0 -0.0", "1e-20");
+    condition("{'numeric': ['<', 9, '>', 0]}", "5", "0 9");
+    condition("{'numeric': ['>', 5, '>', 0]}", "6", "3");
+    condition("{'numeric': ['=', 5, '<', 5]}", "", "4 5");
+    condition("{'numeric': ['>', 9, '<', 0]}", "", "-1 5 10");
 }
 
 #[test]
@@ -95,14 +118,25 @@ fn other_forms_are_refused() {
     let conditions = "null true ['a'] {} {'like':'a'} {'prefix':1} {'suffix':['a']} {'exists':'true'} \
         {'prefix':'a','suffix':'b'} {'anything-but':[]} {'anything-but':['a',null]} {'anything-but':{}} \
         {'numeric':[]} {'numeric':5} {'numeric':['<']} {'numeric':['!=',1]} {'numeric':['<','1']} \
-        {'numeric':['>',0,'<']} {'numeric':['>',0,1,2]} {'numeric':['>',0,'<',9,'<',8]}";
+        {'numeric':['>',0,'<']} {'numeric':['>',0,1,2]} {'numeric':['>',0,'<',9,'<',8]} \
+        {'numeric':['==',1]} {'numeric':['<>',1]} {'numeric':['>',0,'<','9']} {'Prefix':'a'} [] \
+        {'suffix':1} {'prefix':['a']} {'exists':1} {'exists':null} {'exists':true,'other':1} \
+        {'anything-but':true} {'anything-but':null} {'anything-but':[['a']]} {'anything-but':[true]} \
+        {'anything-but':{'prefix':'a'}}";
     let policies = conditions
         .split(' ')
         .map(|each| read(&format!("{{'a': [1], 'x': [1, {each}]}}")));
-    for bad in ["[]", "null", "{'x': 'a'}", "{'x': []}"]
-        .map(read)
-        .into_iter()
-        .chain(policies)
+    for bad in [
+        "[]",
+        "null",
+        "{'x': 'a'}",
+        "{'x': []}",
+        "{'x': {'exists': true}}",
+        "{'x': null}",
+    ]
+    .map(read)
+    .into_iter()
+    .chain(policies)
     {
         assert!(
             Policy::parse(&bad).is_none(),
@@ -113,12 +147,12 @@ fn other_forms_are_refused() {
 
 #[test]
 fn each_matching_subscriber_gets_the_body_or_an_envelope() {
-    for body in ["say \"é\"\n\u{1}", "{}"] {
+    for body in ["say \"é\"\n\u{1}", "{}", " a ", ""] {
         let (mut topic, mut got) = (Topic::default(), [const { Vec::new() }; 4]);
         for (text, raw) in [("{'x': [2]}", true), ("{'x': [1]}", false), ("{}", true)] {
             topic.subscribe(policy(text), raw);
         }
-        topic.publish("m1", body, read("{'x': 1}").as_object().unwrap(), 7);
+        topic.publish("m\"1", body, read("{'x': 1}").as_object().unwrap(), 7);
         topic.subscribe(policy("{}"), true);
         topic.tick(7, &mut |to, text| {
             got[to].push(
@@ -129,7 +163,7 @@ fn each_matching_subscriber_gets_the_body_or_an_envelope() {
             );
             true
         });
-        let envelope = json!({"Type": "Notification", "MessageId": "m1", "Message": body});
+        let envelope = json!({"Type": "Notification", "MessageId": "m\"1", "Message": body});
         let (expected, got) = (json!([[], [envelope], [body], []]), json!(got));
         assert!(
             got == expected,
@@ -208,6 +242,22 @@ fn a_failure_holds_up_nobody_else() {
 #[test]
 fn the_waits_double_and_the_fifth_failure_is_the_last() {
     retries([[0; 3], [9, 4, 5]], &Vec::from_iter(0..40));
+    let (mut topic, mut tries) = (Topic::default(), 0);
+    topic.subscribe(policy("{}"), true);
+    for _ in 0..300 {
+        topic.publish("m", "a", &Map::new(), 0);
+    }
+    for now in [0, 1, 3, 7, 15] {
+        topic.tick(now, &mut |_, _| {
+            tries += 1;
+            tries > 9_999
+        });
+    }
+    let dead = topic.dead_letters(0).len();
+    assert!(
+        tries == 1_500 && dead == 300,
+        "300 equal messages fail at 0, 1, 3, 7 and 15: expected 1500 tries and 300 dead letters, got {tries} and {dead}"
+    );
 }
 
 #[test]

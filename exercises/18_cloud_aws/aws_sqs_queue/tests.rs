@@ -132,6 +132,18 @@ fn a_message_is_hidden_during_its_delay_and_in_flight() {
         "send a1, at 4, send a2, receive 9, at 5, receive 9",
     );
     check(STANDARD, "send a, at 5000000000, receive 1, receive 1");
+    check(
+        STANDARD,
+        &("send a, ".repeat(11) + "receive 10, receive 10"),
+    );
+    check(
+        Config {
+            delay: 1_000,
+            visibility: 100_000,
+            ..STANDARD
+        },
+        "send a, at 999, receive 1, at 1000, receive 1, at 100999, receive 1, at 101000, receive 1",
+    );
 }
 
 #[test]
@@ -140,6 +152,18 @@ fn only_the_latest_receipt_counts() {
         STANDARD,
         "send a, receive 1, at 30, receive 1, delete 0, change 0 0, at 60, delete 1, delete 1",
     );
+    let mut queue = Queue::new(STANDARD);
+    queue.send("a", "a", None, 0);
+    for receipt in [0, 1, u64::MAX].map(Receipt) {
+        let got = [
+            queue.change_visibility(receipt, 1, 0),
+            queue.delete(receipt),
+        ];
+        assert!(
+            got == [Err(SqsError::StaleReceipt); 2],
+            "change and delete with {receipt:?} before any delivery: expected StaleReceipt twice, got {got:?}"
+        );
+    }
 }
 
 #[test]
@@ -147,6 +171,10 @@ fn a_new_timeout_counts_from_now() {
     check(
         STANDARD,
         "send a, receive 1, at 15, change 0 10, at 24, receive 1, at 25, change 0 9, receive 1",
+    );
+    check(
+        STANDARD,
+        "send a, receive 1, change 0 5000000000, at 4999999999, receive 1, at 5000000000, receive 1, at 5000000030, receive 1",
     );
 }
 
@@ -164,6 +192,17 @@ fn a_message_that_nobody_deletes_becomes_a_dead_letter() {
         config,
         "send a, send b, receive 2, change 1 0, receive 1, at 30, receive 1",
     );
+    let mut queue = Queue::new(Config {
+        visibility: 0,
+        max_receives: 300,
+        ..STANDARD
+    });
+    queue.send("a", "a", None, 0);
+    let got: usize = (0..302).map(|now| queue.receive(1, now).len()).sum();
+    assert!(
+        got == 300,
+        "max_receives 300, visibility 0, 302 receives: expected 300 deliveries, got {got}"
+    );
 }
 
 #[test]
@@ -180,6 +219,17 @@ fn a_group_waits_for_all_its_messages_in_flight() {
         FIFO,
         "send a1, send a2, receive 2, change 0 0, receive 9, at 30, receive 9",
     );
+    for (first, second) in [("a", "ab"), ("ab", "a"), ("a", "a "), ("", "")] {
+        let mut queue = Queue::new(FIFO);
+        queue.send("m1", first, None, 0);
+        queue.send("m2", second, None, 0);
+        queue.receive(1, 0);
+        let (expected, got) = (usize::from(first != second), queue.receive(1, 0).len());
+        assert!(
+            got == expected,
+            "one message of group {first:?} is in flight, one of {second:?} waits: expected to receive {expected}, got {got}"
+        );
+    }
 }
 
 #[test]
@@ -191,6 +241,21 @@ fn duplicates_are_dropped_for_300_seconds() {
     check(
         FIFO,
         "send a, receive 1, delete 0, at 299, send a, receive 1, at 300, send a, send a, receive 9",
+    );
+    check(FIFO, "send a, send b a, send c d, send d, receive 9");
+    check(FIFO, "send a, at 4294967296, send a, send a, receive 9");
+    check(
+        Config { delay: 5, ..FIFO },
+        "send a, at 300, send a, at 305, receive 9",
+    );
+    let mut queue = Queue::new(FIFO);
+    for (body, id) in [("a", ""), ("b", ""), ("c", " ")] {
+        queue.send(body, "g", Some(id), 0);
+    }
+    let got: Vec<_> = queue.receive(9, 0).into_iter().map(|m| m.1).collect();
+    assert!(
+        got == ["a", "c"],
+        "a and b have an empty dedup_id, and c a space: expected a and c, got {got:?}"
     );
 }
 

@@ -81,6 +81,31 @@ fn only_the_latest_receipt_deletes() {
             ReceiveAt(99),
         ],
     );
+    let (mut queue, mut used) = (Queue::default(), Vec::new());
+    for round in 0..2 {
+        queue.send(" é ");
+        for n in round * 300..(round + 1) * 300 {
+            let got = queue.receive(n * 30);
+            assert!(
+                got.as_ref()
+                    .is_some_and(|(receipt, body)| !used.contains(receipt) && body == " é "),
+                "a receive every 30 seconds, and a new message after 300; delivery {n}: expected \" é \" with a new receipt, got {got:?}"
+            );
+            used.push(got.unwrap().0);
+        }
+        let latest = used[used.len() - 1];
+        for receipt in [
+            Receipt(latest.0.wrapping_add(1)),
+            Receipt(latest.0 ^ (1 << 32)),
+            latest,
+        ] {
+            let (expected, got) = (receipt == latest, queue.delete(receipt));
+            assert!(
+                got == expected,
+                "the latest is {latest:?}; delete({receipt:?}): expected {expected}, got {got}"
+            );
+        }
+    }
 }
 
 #[test]
