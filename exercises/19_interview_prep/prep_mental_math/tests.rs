@@ -112,6 +112,12 @@ const QUESTIONS: [Question; 20] = [
 
 /// What a unit measures, and its size in bytes, seconds or things.
 fn unit(name: &str) -> Option<(String, f64)> {
+    if ["qps", "rps"].contains(&name.to_lowercase().as_str()) {
+        return unit("req/s");
+    }
+    if let Some(prefix) = name.strip_suffix("bps") {
+        return unit(&format!("{prefix}b/s"));
+    }
     if let Some((above, below)) = name.split_once('/') {
         let (above, below) = (unit(above.trim())?, unit(below.trim())?);
         return Some((format!("{} per {}", above.0, below.0), above.1 / below.1));
@@ -120,10 +126,10 @@ fn unit(name: &str) -> Option<(String, f64)> {
         "req" | "requests" => ("requests", 1.0),
         "servers" => ("servers", 1.0),
         "ms" => ("time", 0.001),
-        "s" => ("time", 1.0),
-        "min" => ("time", 60.0),
-        "h" => ("time", 3600.0),
-        "d" => ("time", 86_400.0),
+        "s" | "second" | "seconds" => ("time", 1.0),
+        "min" | "minute" | "minutes" => ("time", 60.0),
+        "h" | "hour" | "hours" => ("time", 3600.0),
+        "d" | "day" | "days" => ("time", 86_400.0),
         _ => {
             let (prefix, size) = [("B", 1.0), ("b", 0.125), ("bit", 0.125)]
                 .into_iter()
@@ -149,6 +155,12 @@ fn judge(answer: &str, wanted: &str, exact: f64, text: &str, y: f64) -> Result<(
         .replace([',', '_'], "")
         .parse()
         .map_err(|_| "expected a number and a unit")?;
+    let (number, name) = match name.trim().split_once(' ') {
+        Some(("k" | "K" | "thousand", rest)) => (number * 1e3, rest),
+        Some(("M" | "million", rest)) => (number * 1e6, rest),
+        Some(("billion", rest)) => (number * 1e9, rest),
+        _ => (number, name),
+    };
     let (kind, scale) = unit(wanted).unwrap();
     let (_, size) = unit(name.trim())
         .filter(|unit| unit.0 == kind)
