@@ -48,6 +48,15 @@ fn is(what: &str, value: &Value, default: &str, allowed: &[&str]) {
     );
 }
 
+fn not_suspended(group: &Resource, needed: &[&str]) {
+    for process in group["suspended_processes"].items() {
+        assert!(
+            !needed.contains(&process.str()),
+            "{group}: expected the process {process} to run, but it is suspended"
+        );
+    }
+}
+
 fn listener(plan: &Plan, port: usize) -> &Resource {
     let found = plan.having("aws_lb_listener", "port", &port.into());
     assert!(
@@ -61,15 +70,19 @@ fn listener(plan: &Plan, port: usize) -> &Resource {
 
 #[test]
 fn the_balancer_faces_the_internet_and_redirects_port_80() {
+    for zones in 2..=4 {
+        let plan = plan_for(zones, 3, 1);
+        let balancer = plan.one("aws_lb");
+        let mapped = balancer["subnet_mapping"]
+            .items()
+            .iter()
+            .map(|mapping| mapping["subnet_id"].str());
+        if !mapped.eq(ids("public", zones)) {
+            balancer.expect("subnets", ids("public", zones));
+        }
+    }
     let plan = plan();
     let balancer = plan.one("aws_lb");
-    let mapped = balancer["subnet_mapping"]
-        .items()
-        .iter()
-        .map(|mapping| mapping["subnet_id"].str());
-    if !mapped.eq(ids("public", 3)) {
-        balancer.expect("subnets", ids("public", 3));
-    }
     is("internal", &balancer["internal"], "false", &["false"]);
     is(
         "load_balancer_type",
@@ -163,6 +176,9 @@ fn https_is_forwarded_to_the_servers() {
         group.expect("target_group_arns", [targets.id().str()]);
     }
     group.expect("vpc_zone_identifier", ids("private", 3));
+    plan_for(4, 3, 1)
+        .one(GROUP)
+        .expect("vpc_zone_identifier", ids("private", 4));
 }
 
 #[test]
@@ -251,11 +267,32 @@ fn a_hung_server_is_replaced_and_a_starting_one_is_not() {
         (400.0..=900.0).contains(&grace),
         "expected a new server to be spared for 400 to 900 seconds, got {grace}"
     );
+    not_suspended(
+        group,
+        &[
+            "Launch",
+            "Terminate",
+            "HealthCheck",
+            "ReplaceUnhealthy",
+            "AddToLoadBalancer",
+        ],
+    );
 }
 
 #[test]
 fn enough_servers_survive_the_loss_of_a_zone() {
-    for (zones, needed) in [(3, 3), (2, 1), (2, 5), (3, 4), (4, 1), (4, 7)] {
+    for (zones, needed) in [
+        (3, 3),
+        (2, 1),
+        (2, 5),
+        (3, 4),
+        (4, 1),
+        (4, 7),
+        (4, 3),
+        (4, 9),
+        (3, 1),
+        (3, 11),
+    ] {
         let plan = plan_for(zones, needed, 1);
         let least = (1..20_usize)
             .find(|n| n - n.div_ceil(zones) >= needed)
@@ -267,7 +304,14 @@ fn enough_servers_survive_the_loss_of_a_zone() {
             &[&least.to_string()],
         );
         plan.one(GROUP).expect("max_size", needed + 20);
+        for limit in ["min_size", "max_size"] {
+            assert!(
+                !plan.one(GROUP).ignores(limit),
+                "expected {limit} to follow the variables, but ignore_changes hides it"
+            );
+        }
     }
+    not_suspended(plan().one(GROUP), &["AZRebalance"]);
 }
 
 #[test]
@@ -316,6 +360,7 @@ fn the_load_decides_the_size_and_an_apply_does_not() {
             "expected a desired_capacity between min_size and max_size, got {size}"
         );
     }
+    not_suspended(group, &["AlarmNotification"]);
 }
 
 #[test]
@@ -348,6 +393,7 @@ fn a_new_image_rolls_out() {
             !group.ignores("launch_template") && !template.ignores("image_id"),
             "expected the new image to be applied, but ignore_changes hides it"
         );
+        not_suspended(group, &["InstanceRefresh"]);
         let refresh = &group["instance_refresh"][0];
         is(
             "the strategy of instance_refresh",

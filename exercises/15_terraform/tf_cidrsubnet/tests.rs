@@ -145,4 +145,22 @@ fn the_shortest_and_longest_prefixes_work() {
         subnets("::/0", bits, Err(OutOfRange));
     }
     subnets("255.0.0.0/8", &[1, 1, 1], Err(OutOfRange));
+    subnet("1.2.3.4/32", 0, 0, Ok("1.2.3.4/32"));
+    subnet("1.2.3.4/32", 1, 0, Err(TooLong));
+    subnet("1::1/128", 0, 0, Ok("1::1/128"));
+    subnet("0.0.0.0/0", 32, 1 << 32, Err(OutOfRange));
+    subnet("::/0", 127, 1 << 127, Err(OutOfRange));
+    subnet("::/0", 129, 0, Err(TooLong));
+    host("0.0.0.0/0", 1 << 32, Err(OutOfRange));
+    host("0.0.0.0/0", -(1 << 32) - 1, Err(OutOfRange));
+    host("1.2.3.4/32", -2, Err(OutOfRange));
+    host("1::/0", 1 << 64, Ok("0:0:0:1::"));
+    host("8000::/1", i128::MAX, Ok(LAST));
+    host("ffff::/16", i128::MAX, Err(OutOfRange));
+    host("::/2", i128::MIN, Err(OutOfRange));
+    subnets("::/0", &[0, 129], Err(TooLong));
+    subnets("::/0", &[128, 0], Err(OutOfRange));
+    subnets(&format!("{LAST}/128"), &[0, 0], Err(OutOfRange));
+    subnets("8000::/1", &[1, 1], Ok("8000::/2 c000::/2"));
+    subnets("0.0.0.0/0", &[1, 1], Ok("0.0.0.0/1 128.0.0.0/1"));
 }

@@ -60,12 +60,35 @@ fn a_resource_comes_after_the_latest_that_it_needs() {
     check(vec![]);
     check(vec![vec![], vec![0, 0]]);
     check(vec![vec![1, 2], vec![], vec![3], vec![]]);
+    let mut needs: BTreeMap<usize, _> = (0..300).map(|n| (n, vec![n + 1])).collect();
+    needs.insert(300, vec![]);
+    let got = steps(&needs).map(|steps| steps.get(&0).copied());
+    assert!(
+        got == Ok(Some(301)),
+        "0 needs 1, 1 needs 2, and so on up to 300: expected step 301 for 0, got {got:?}"
+    );
 }
 
 #[test]
 fn the_error_names_a_member_of_the_cycle() {
     check(vec![vec![0]]);
     check(vec![vec![1], vec![2], vec![5, 3], vec![2], vec![0], vec![]]);
+    let mut needs: BTreeMap<usize, _> = (0..150).map(|n| (n, vec![n + 1])).collect();
+    needs.insert(150, vec![130]);
+    let got = steps(&needs).err();
+    assert!(
+        matches!(got, Some(130..=150)),
+        "0 needs 1, and so on up to 150, which needs 130: expected an error from 130 to 150, got {got:?}"
+    );
+    // 0 and 5 lie between two cycles.
+    check(vec![
+        vec![5],
+        vec![2, 0],
+        vec![1],
+        vec![4],
+        vec![3],
+        vec![3],
+    ]);
 }
 
 #[test]
@@ -94,9 +117,24 @@ fn thirty_diamonds_in_a_row_are_no_trouble() {
             },
         )
     });
-    let got = steps(&needs.collect()).map(|steps| steps.get(&Name(90)).copied());
+    let mut needs: BTreeMap<_, _> = needs.collect();
+    let got = steps(&needs).map(|steps| steps.get(&Name(90)).copied());
     assert!(
         got == Ok(Some(61)),
         "the last resource: expected step 61, got {got:?}"
     );
+    let mirror = |name: &Name| Name(90 - name.0);
+    needs = needs
+        .iter()
+        .map(|(name, all)| (mirror(name), all.iter().map(mirror).collect()))
+        .collect();
+    for (of_last, expected) in [(vec![], Ok(Some(61))), (vec![Name(90)], Err(Name(90)))] {
+        COMPARED.set(0);
+        needs.insert(Name(90), of_last.clone());
+        let got = steps(&needs).map(|steps| steps.get(&Name(0)).copied());
+        assert!(
+            got == expected,
+            "diamonds lead from 0 to 90, which needs {of_last:?}: expected {expected:?} for 0, got {got:?}"
+        );
+    }
 }

@@ -41,12 +41,35 @@ fn check(rows: &[Row], strangers: &[(u64, u32)]) {
 fn what_is_missing_is_created() {
     check(&[("web", Some(2), None, None, Some(Create))], &[]);
     check(&[("web", Some(2), Some(1), None, Some(Create))], &[]);
+    check(
+        &[("web", Some(2), Some((1 << 32) + 1), None, Some(Create))],
+        &[(1, 2)],
+    );
+    check(
+        &[("web", Some(2), None, None, Some(Create))],
+        &[(0, 2), (u64::MAX, 2)],
+    );
+    for other in ["Web", "web2", "we", "web ", ""] {
+        check(
+            &[
+                ("web", Some(2), None, None, Some(Create)),
+                (other, None, Some(1), Some(2), Some(Delete)),
+            ],
+            &[],
+        );
+    }
 }
 
 #[test]
 fn only_what_differs_is_changed() {
     check(&[("web", Some(4), Some(1), Some(2), Some(Change))], &[]);
     check(&[("web", Some(4), Some(1), Some(4), None)], &[]);
+    for (wish, real) in [(65_538, 2), (u32::MAX, u32::MAX - 1)] {
+        check(
+            &[("web", Some(wish), Some(u64::MAX), Some(real), Some(Change))],
+            &[],
+        );
+    }
 }
 
 #[test]

@@ -43,6 +43,10 @@ fn an_address_is_the_beginning_of_a_reference() {
         "f(\"disk.a.id\", /* disk.b.id */ \"$${disk.c.id}\").x.y",
         "",
     );
+    refers(
+        "[Disk.A.id, disk.data.id, Data.a.b]",
+        "Disk.A disk.data Data.a",
+    );
 }
 
 #[test]
@@ -54,6 +58,10 @@ fn built_in_names_are_not_resources() {
     refers(
         "[terraform_data.a.id, disk.count]",
         "terraform_data.a disk.count",
+    );
+    refers(
+        "[Var.a, va.a, data.path.var.id]",
+        "Var.a va.a data.path.var",
     );
 }
 
@@ -76,6 +84,18 @@ fn for_binds_names_only_inside_itself() {
         "[for x in var.a : [[for x in x.all : x.id], [for y in var.b : x.id], x.id]]",
         "",
     );
+    refers("{for disk, v in disk.a : disk.x => v.id}", "disk.a");
+    refers(
+        "[for a in var.a : [disk.a.id, A.b, data.a.b.id]]",
+        "disk.a A.b data.a.b",
+    );
+    refers("[for local in var.a : local.x]", "");
+    refers("[disk.a.id, [for disk in var.a : disk.a]]", "disk.a");
+    refers("[for k, v in var.a : k.x if k.y]", "");
+    refers(
+        "[{for net, disk in var.a : 1 => 2 if true}, net.a, disk.b]",
+        "net.a disk.b",
+    );
 }
 
 #[test]
@@ -86,6 +106,8 @@ fn references_are_found_in_every_form() {
         "\"%{if @}a%{endif}\"",
         "f(1, @).id",
         "var.a[@]",
+        "var.a[0].b[@]",
+        "[@][0]",
         "{a = @}",
         "{(@) = 1}",
         "(1 + -(@))",
@@ -105,6 +127,10 @@ fn references_are_found_in_every_form() {
         }
     }
     refers("disk.a[disk.b.id]", "disk.a disk.b");
+    refers(
+        "data.disk.a[local.b[disk.c.id]]",
+        "data.disk.a local.b disk.c",
+    );
 }
 
 #[test]
@@ -128,6 +154,24 @@ fn each_block_lists_what_it_refers_to() {
             ("vm.b", "data.disk.a"),
         ],
     );
+    needs(
+        &[
+            r#"data "disk" "a" {"#,
+            "  filter { id = local.b }",
+            "}",
+            "locals {\n  a = 1\n  b = [local.a, data.disk.b.id]\n}",
+            r#"data "disk" "b" {}"#,
+            r#"resource "vm" "a" { count = data.disk.a.n }"#,
+            r#"resource "vm" "b" { for_each = vm.a }"#,
+            r#"provider "vm" { x = vm.a.id }"#,
+        ],
+        &[
+            ("data.disk.a", "data.disk.b"),
+            ("data.disk.b", ""),
+            ("vm.a", "data.disk.a"),
+            ("vm.b", "vm.a"),
+        ],
+    );
 }
 
 #[test]
@@ -147,6 +191,26 @@ fn local_values_pass_needs_on() {
             ("vm.b", "local_file.f"),
         ],
     );
+    needs(
+        &[
+            "locals { a = vm.b.id }",
+            r#"resource "vm" "a" { x = local.a }"#,
+            r#"resource "vm" "b" { x = vm.local.id }"#,
+            r#"resource "vm" "local" {}"#,
+        ],
+        &[("vm.a", "vm.b"), ("vm.b", "vm.local"), ("vm.local", "")],
+    );
+    let mut text =
+        String::from("resource \"vm\" \"a\" { x = local.n0 }\nresource \"vm\" \"b\" {}\n");
+    for n in 0..300 {
+        text += &format!("locals {{ n{n} = local.n{} }}\n", n + 1);
+    }
+    text += "locals { n300 = vm.b.id }";
+    let got = graph(&text.parse().unwrap()).remove("vm.a");
+    assert!(
+        got == Some(set("vm.b")),
+        "vm.a refers to vm.b through 301 local values: expected it to need vm.b, got {got:?}"
+    );
 }
 
 #[test]
@@ -159,5 +223,9 @@ fn cycles_are_kept_for_the_caller() {
             r#"resource "vm" "b" { x = local.b }"#,
         ],
         &[("vm.a", "vm.a vm.b"), ("vm.b", "vm.a vm.b")],
+    );
+    needs(
+        &[r#"resource "vm" "a" { x = vm.a.id }"#],
+        &[("vm.a", "vm.a")],
     );
 }

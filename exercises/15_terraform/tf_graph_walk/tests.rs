@@ -80,7 +80,10 @@ impl Cloud for Sim<'_> {
 fn check(goal: Goal, parallelism: usize, failures: f64) {
     for seed in 0..120 {
         let mut rng = Rng::new(seed);
-        let mut names: Vec<_> = ('a'..).take(seed as usize / 15).map(String::from).collect();
+        let mut names: Vec<_> = ["a", "b", "c", "ab", "A", "d", "e"][..seed as usize / 15]
+            .iter()
+            .map(|name| name.to_string())
+            .collect();
         rng.shuffle(&mut names);
         let mut needs = Needs::new();
         for name in names {
@@ -115,6 +118,9 @@ fn check(goal: Goal, parallelism: usize, failures: f64) {
 #[test]
 fn a_resource_starts_as_soon_as_it_is_ready() {
     check(Goal::Create, 10, 0.0);
+    for parallelism in [1 << 32, usize::MAX] {
+        check(Goal::Create, parallelism, 0.0);
+    }
 }
 
 #[test]
@@ -124,13 +130,62 @@ fn no_more_run_at_once_than_allowed() {
     }
 }
 
+/// Ends the latest start first, and notes how many run at once.
+#[derive(Default)]
+struct Wide {
+    running: Vec<String>,
+    most: usize,
+    started: usize,
+    last: String,
+}
+
+impl Cloud for Wide {
+    fn start(&mut self, name: &str) {
+        self.started += 1;
+        assert!(
+            self.started <= 301,
+            "301 resources: expected 301 starts, got more"
+        );
+        self.running.push(name.into());
+        self.most = self.most.max(self.running.len());
+    }
+
+    fn wait(&mut self) -> (String, Outcome) {
+        self.last = self
+            .running
+            .pop()
+            .expect("expected no wait() while nothing runs");
+        (self.last.clone(), Outcome::Succeeded)
+    }
+}
+
+#[test]
+fn hundreds_can_run_at_once() {
+    let mut needs: Needs = (0..300)
+        .map(|n| (n.to_string(), Default::default()))
+        .collect();
+    needs.insert("top".into(), needs.keys().cloned().collect());
+    let mut cloud = Wide::default();
+    walk(&needs, Goal::Create, 280, &mut cloud);
+    let (expected, got) = (
+        (301, 280, "top"),
+        (cloud.started, cloud.most, cloud.last.as_str()),
+    );
+    assert!(
+        got == expected,
+        "top needs 300 others, parallelism 280; (starts, most at once, last to end): expected {expected:?}, got {got:?}"
+    );
+}
+
 #[test]
 fn a_failure_skips_only_what_depends_on_it() {
     check(Goal::Create, 2, 0.3);
+    check(Goal::Create, 1, 0.7);
 }
 
 #[test]
 fn destroying_goes_the_other_way() {
     check(Goal::Destroy, 10, 0.0);
     check(Goal::Destroy, 2, 0.3);
+    check(Goal::Destroy, 1, 0.7);
 }

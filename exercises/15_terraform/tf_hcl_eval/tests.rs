@@ -60,12 +60,49 @@ fn the_strongest_source_wins() {
             one("x", winner),
         );
     }
+    let declared = [variable("X", Type::String, Some("default"), "")];
+    for (weak, strong) in [("Z", "a"), ("a-b", "a")] {
+        let files = [strong, weak]
+            .map(|name| (format!("{name}.auto.tfvars"), one("X", name)))
+            .into();
+        gives(
+            &declared,
+            &Sources {
+                files,
+                ..Sources::default()
+            },
+            one("X", strong),
+        );
+    }
+    for text in ["", " a=\"B\" ", "007"] {
+        for place in 0..4 {
+            let mut sources = Sources::default();
+            match place {
+                0 => sources
+                    .environment
+                    .extend([("TF_VAR_X".into(), text.into())]),
+                1 => sources.files.push(("a.auto.tfvars".into(), one("X", text))),
+                2 => sources.args.push(Arg::Var("X".into(), text.into())),
+                _ => sources.args.push(Arg::VarFile(one("X", text))),
+            }
+            sources.files.push(("b.auto.tfvars".into(), Values::new()));
+            sources.args.push(Arg::VarFile(Values::new()));
+            gives(&declared, &sources, one("X", text));
+        }
+    }
 }
 
 #[test]
 fn other_files_and_names_are_ignored() {
     let mut sources = Sources::default();
-    for name in ["x", "TF_VAR_X", "TF_VAR_xy", "TF_VAR_TF_VAR_x"] {
+    for name in [
+        "x",
+        "TF_VAR_X",
+        "TF_VAR_xy",
+        "TF_VAR_TF_VAR_x",
+        "tf_var_x",
+        "MY_TF_VAR_x",
+    ] {
         sources.environment.insert(name.into(), "no".into());
     }
     for name in [
@@ -73,6 +110,9 @@ fn other_files_and_names_are_ignored() {
         "auto.tfvars",
         "a.auto.tfvars.old",
         "my.terraform.tfvars",
+        "terraform.tfvars.old",
+        "Terraform.tfvars",
+        "a.AUTO.tfvars",
     ] {
         sources.files.push((name.into(), one("x", "no")));
     }
@@ -91,7 +131,7 @@ fn only_the_winner_is_converted_and_then_validated() {
         .into();
     gives(
         &[
-            variable("port", Type::Number, None, "var.port == 82"),
+            variable("port", Type::Number, Some("none"), "var.port == 82"),
             variable("on", Type::Bool, Some("true"), ""),
         ],
         &Sources {
@@ -129,6 +169,38 @@ fn all_errors_are_reported() {
         matches!(&got, Err(errors) if errors.keys().eq(expected)),
         "expected errors for {expected:?}, got {got:?}"
     );
+    let args = ["a", "b"]
+        .map(|name| Arg::Var(name.into(), "x".into()))
+        .into();
+    let got = variables(
+        &[],
+        &Sources {
+            args,
+            ..Sources::default()
+        },
+    );
+    assert!(
+        matches!(&got, Err(errors) if errors.keys().eq(["a", "b"])),
+        "-var for a and b, nothing declared: expected errors for both, got {got:?}"
+    );
+    for (value, validation) in [
+        (Value::Null, ""),
+        (Value::from("true"), "var.x"),
+        (Value::from("a"), "null"),
+    ] {
+        let sources = Sources {
+            args: vec![Arg::VarFile(Values::from([("x".into(), value)]))],
+            ..Sources::default()
+        };
+        let got = variables(
+            &[variable("x", Type::String, Some("a"), validation)],
+            &sources,
+        );
+        assert!(
+            got.is_err(),
+            "x is a String with the validation `{validation}`, {sources:?}\nexpected an error, got {got:?}"
+        );
+    }
 }
 
 #[test]
@@ -137,6 +209,9 @@ fn a_message_shows_the_value_unless_it_is_sensitive() {
         (Type::Number, ""),
         (Type::String, "length(var.x) > 9"),
         (Type::String, "var.x > 1"),
+        (Type::Bool, ""),
+        (Type::String, "var.x"),
+        (Type::String, "var.x != \"hunter2\""),
     ] {
         for (sensitive, expected) in [(false, "with"), (true, "without")] {
             let got = variables(
@@ -154,6 +229,31 @@ fn a_message_shows_the_value_unless_it_is_sensitive() {
             assert!(
                 shown == Some(!sensitive),
                 "x = \"hunter2\", a {kind:?}, validation `{validation}`, sensitive: {sensitive}\nexpected an error {expected} the value, got {got:?}"
+            );
+        }
+    }
+    for value in [
+        Value::Number(4711.0),
+        Value::List(vec!["a".into(), "b".into()]),
+        Value::String("long ".repeat(20)),
+    ] {
+        for sensitive in [false, true] {
+            let sources = Sources {
+                args: vec![Arg::VarFile(Values::from([("x".into(), value.clone())]))],
+                ..Sources::default()
+            };
+            let got = variables(
+                &[Variable {
+                    sensitive,
+                    ..variable("x", Type::Number, None, "var.x < 0")
+                }],
+                &sources,
+            );
+            let message = got.as_ref().err().and_then(|errors| errors.get("x"));
+            assert!(
+                message.is_some_and(|text| text.contains(&value.to_string()) != sensitive),
+                "x = {value} is refused, sensitive: {sensitive}\nexpected an error {} this text, got {got:?}",
+                if sensitive { "without" } else { "with" }
             );
         }
     }
@@ -191,6 +291,25 @@ fn locals_refer_to_each_other_in_any_order() {
         Ok("{a:[shop-1,shop-2],b:[1,2]}"),
     );
     computes("a = try(local.b, 0); b = 1", Ok("{a:1,b:1}"));
+    computes("a = try(local.nowhere, 0)", Ok("{a:0}"));
+    computes("a = local.b; b = null", Ok("{a:null,b:null}"));
+    for (last, expected) in [("1", Ok(110)), ("local.n100", Err(110))] {
+        let line = |n| {
+            let text = if n == 209 {
+                last.into()
+            } else {
+                format!("local.n{}", n + 1)
+            };
+            (format!("n{n}"), text.parse().unwrap())
+        };
+        let got = locals(&(100..210).map(line).collect(), &Values::new())
+            .map(|all| all.len())
+            .map_err(|all| all.len());
+        assert!(
+            got == expected,
+            "n100 = local.n101, and so on up to n209 = {last}: expected {expected:?} entries, got {got:?}"
+        );
+    }
 }
 
 #[test]
@@ -208,5 +327,13 @@ fn only_the_causes_of_faults_are_reported() {
     computes(
         "a = var.nowhere; b = [local.a, local.b, local.c]; c = local.d; d = local.d",
         Err(&[("a", Invalid), ("b", Cycle), ("d", Cycle)]),
+    );
+    computes(
+        "a = [local.b, local.nowhere]; b = var.nowhere; c = [local.c, local.nowhere]",
+        Err(&[("b", Invalid), ("c", Cycle)]),
+    );
+    computes(
+        "a = try(local.a, 0); b = try(local.a, 0); c = local.b + var.a",
+        Err(&[("a", Cycle)]),
     );
 }

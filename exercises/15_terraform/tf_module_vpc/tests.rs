@@ -128,6 +128,15 @@ fn private_subnets_get_out_through_the_right_nat_gateway() {
             "{case}NAT gateways: expected {expected}, got {got}"
         );
     }
+    let values = "cidr = \"10.0.0.0/16\"\nzones = [\"us-east-1a\", \"us-east-1b\"]";
+    let plan = CONFIG
+        .plan(&Run::new(values))
+        .unwrap_or_else(|error| panic!("{values}\n{error}"));
+    let got = plan.all("aws_nat_gateway").len();
+    assert!(
+        got == 2,
+        "two zones, single_nat is not set: expected 2 NAT gateways, got {got}"
+    );
 }
 
 #[test]
@@ -160,9 +169,11 @@ fn a_new_zone_changes_nothing_that_exists() {
 
 #[test]
 fn validations_refuse_bad_input() {
-    Case::new("192.168.64.0/18", "ab", false).plan();
-    let zones =
-        ["", "a", "abcde", "aba", "aa"].map(|letters| Case::new("10.0.0.0/16", letters, false));
+    for cidr in ["192.168.64.0/18", "10.0.128.0/17", "100.64.32.0/19"] {
+        Case::new(cidr, "abcd", false).plan();
+    }
+    let zones = ["", "a", "abcde", "aba", "aa", "abb", "abcb", "abcda"]
+        .map(|letters| Case::new("10.0.0.0/16", letters, false));
     let blocks = [
         "10.0.0.0/15",
         "10.0.0.0/21",
@@ -170,9 +181,18 @@ fn validations_refuse_bad_input() {
         "10.0.300.0/16",
         "shop/16",
         "10.0.0.0",
+        "10.0.0.0/160",
+        "10.0.0/16",
+        "10.0.0.0/16/16",
+        "10.16.20.0/24",
+        "",
     ]
     .map(|cidr| Case::new(cidr, "ab", false));
-    for case in zones.iter().chain(&blocks) {
+    for case in zones
+        .iter()
+        .chain(&blocks)
+        .chain(&[Case::new("10.0.0.0/16", "a", true)])
+    {
         match &case.plan {
             Ok(_) => panic!("{case}expected a validation to refuse this, got a plan"),
             Err(error) => assert!(

@@ -81,6 +81,7 @@ impl World {
             attributes
                 .entry("size".into())
                 .and_modify(|size| *size = "1".into());
+            attributes.insert("ip".into(), "0".into());
             world.state.insert(name.into(), Record { id, attributes });
         }
         Self { text, ..world }
@@ -95,7 +96,7 @@ impl World {
         let got = plan(&self.config, &self.state, &schema, &mut self.account);
         assert!(
             got == expected,
-            "id and ip (now 1) are computed; zone and image force a new object; each size in the state is 1\nname: configured | real\n{}\nexpected {expected:?}\ngot      {got:?}",
+            "id and ip (now 1, in the state 0) are computed; zone and image force a new object; each size in the state is 1\nname: configured | real\n{}\nexpected {expected:?}\ngot      {got:?}",
             self.text
         );
         let ids: Vec<_> = self.state.into_values().map(|record| record.id).collect();
@@ -173,6 +174,8 @@ fn reality_decides_what_is_created_and_deleted() {
         ("c: - | size=1", Delete),
     ]);
     World::new("a: - | gone".into()).expect(Ok(BTreeMap::new()));
+    check(&[("a: - | size=1", Delete), ("b: - | size=1", Delete)]);
+    check(&[("A: - | size=1", Delete), ("a:  | new", Create)]);
 }
 
 #[test]
@@ -186,6 +189,15 @@ fn each_kind_of_difference_has_its_action() {
         ("a: size=2 zone=2 | size=1 zone=1", REPLACE),
         ("a: size=2 | size=1 image=1", REPLACE),
         ("a: size=1 zone=1 | size=1", REPLACE),
+        ("a: size=1 | size=1 label=", Update),
+        ("a: label=X | label=x", Update),
+        ("a: label=01 | label=1", Update),
+        ("a: label=x\t | label=x", Update),
+        ("a: zones=2 | zones=1", Update),
+        ("a: idle=2 | idle=1", Update),
+        ("a: label= | label=", NoOp),
+        ("a: label=unknown | label=unknown", NoOp),
+        ("a: image=2 label=2 | image=1 label=1", REPLACE),
     ] {
         check(&[row]);
     }
@@ -200,6 +212,12 @@ fn ignored_attributes_make_no_difference() {
     check(&[
         ("a: zone=2 size=2 ignore=size | zone=1 size=1", REPLACE),
         ("b: label=a.size | label=2", NoOp),
+    ]);
+    check(&[("a: sizes=2 ignore=size | sizes=1", Update)]);
+    check(&[("a: zone=2 ignore=zone | ", NoOp)]);
+    check(&[
+        ("a: size=2 ignore=label | size=1 label=x", Update),
+        ("b: zone=a.label | zone=x", NoOp),
     ]);
 }
 
@@ -226,6 +244,13 @@ fn create_before_destroy_is_passed_to_what_is_needed() {
         ("c: zone=b.id create_before_destroy | zone=#b", CREATE_FIRST),
         ("d: zone=c.id | zone=#c", REPLACE),
     ]);
+    check(&[
+        ("e: zone=2 | zone=1", CREATE_FIRST),
+        ("d: label=e.zone ignore=label | label=1", NoOp),
+        ("c: label=d.id | new", Create),
+        ("b: label=c.id | label=1", Update),
+        ("a: label=b.id create_before_destroy | label=#b", NoOp),
+    ]);
 }
 
 #[test]
@@ -235,6 +260,11 @@ fn prevent_destroy_refuses_only_a_replacement() {
         ("b: size=1 prevent_destroy | gone", Create),
     ]);
     World::new("c: size=1 | gone\nb: zone=c.id prevent_destroy create_before_destroy | zone=#c\na: zone=2 prevent_destroy | zone=1".into()).expect(Err("b".into()));
+    check(&[
+        ("a: zone=2 | zone=1", REPLACE),
+        ("b: zone=a.id ignore=zone prevent_destroy | zone=1", NoOp),
+    ]);
+    World::new("a: size=1 prevent_destroy | size=1 zone=1".into()).expect(Err("a".into()));
 }
 
 #[test]

@@ -52,6 +52,14 @@ fn a_database_is_encrypted_private_and_without_a_password() {
     );
     database(json!({"storage_encrypted": null}), &[Unencrypted]);
     database(Value::Null, &[Unencrypted]);
+    database(
+        json!({"storage_encrypted": "true", "publicly_accessible": "true", "password": 5}),
+        &[Unencrypted],
+    );
+    database(
+        json!({"storage_encrypted": true, "publicly_accessible": null}),
+        &[],
+    );
     check(
         "aws_db_instance_role_association",
         &json!({"password": "x"}),
@@ -64,18 +72,31 @@ fn only_the_web_ports_are_open_to_everybody() {
     let cases = json!([
         ["tcp", 443, 443],
         ["6", 80, 80],
+        ["6", 443, 443],
+        ["tcp", 80, 80],
         ["tcp", 22, 22],
         ["tcp", 80, 443],
         ["tcp", 0, 80],
         ["tcp", 443, 444],
         ["udp", 443, 443],
+        ["udp", 80, 80],
+        ["-1", 443, 443],
+        ["60", 443, 443],
+        ["TCP", 443, 443],
+        ["6", 22, 22],
+        ["tcp", 443, 80],
+        ["tcp", 443, null],
+        ["tcp", null, 80],
+        ["tcp", 8080, 8080],
+        ["tcp", 65979, 65979],
+        ["icmp", -1, -1],
         ["-1", null, null],
         ["tcp", null, null],
         [null, 80, 80]
     ]);
     for (number, case) in cases.as_array().unwrap().iter().enumerate() {
-        for source in ["0.0.0.0/0", "::/0", "10.0.0.0/8"] {
-            let expected: &[_] = if number >= 2 && source.ends_with("/0") {
+        for source in ["0.0.0.0/0", "::/0", "10.0.0.0/8", "0.0.0.0/32"] {
+            let expected: &[_] = if number >= 4 && source.ends_with("/0") {
                 &[Open]
             } else {
                 &[]
@@ -106,6 +127,34 @@ fn only_the_web_ports_are_open_to_everybody() {
             }
         }
     }
+    let web =
+        json!({"protocol": "tcp", "from_port": 80, "to_port": 80, "cidr_blocks": ["0.0.0.0/0"]});
+    let open =
+        json!({"cidr_blocks": ["10.0.0.0/8"], "ipv6_cidr_blocks": [null, "::/0", "fd00::/8"]});
+    check(
+        "aws_security_group",
+        &json!({"ingress": [web, null, open, web]}),
+        &[Open],
+    );
+    check(
+        "aws_security_group",
+        &json!({"ingress": [web, {"cidr_blocks": ["10.0.0.0/8"]}]}),
+        &[],
+    );
+    check("aws_security_group_other", &json!({"ingress": [open]}), &[]);
+    for (v4, v6, expected) in [
+        (None, Some("::/0"), &[Open][..]),
+        (Some("10.0.0.0/8"), Some("::/0"), &[Open]),
+        (Some("0.0.0.0/0"), None, &[Open]),
+        (None, Some("::/128"), &[]),
+        (None, None, &[]),
+    ] {
+        check(
+            "aws_vpc_security_group_ingress_rule",
+            &json!({"cidr_ipv4": v4, "cidr_ipv6": v6}),
+            expected,
+        );
+    }
 }
 
 #[test]
@@ -123,6 +172,24 @@ fn all_modules_count_but_no_data_sources() {
         ["b", "c", "e"]
             .map(|address| (address.into(), Unencrypted))
             .into(),
+    );
+    let bare = json!({"address": "module.data.a", "type": "aws_db_instance"});
+    let source = json!({"address": "b", "mode": "data", "type": "aws_security_group", "values": {"ingress": [{"cidr_blocks": ["0.0.0.0/0"]}]}});
+    let mut module = json!({"resources": [null, {"address": "c"}, source, bare]});
+    let expected = BTreeSet::from([("module.data.a".to_string(), Unencrypted)]);
+    judge(&module, expected.clone());
+    for _ in 0..70 {
+        module = json!({"child_modules": [null, module]});
+    }
+    let got = policy(&json!({"planned_values": {"root_module": module}}));
+    assert!(
+        got == expected,
+        "a database 70 modules deep: expected {expected:?}, got {got:?}"
+    );
+    let got = policy(&json!({}));
+    assert!(
+        got.is_empty(),
+        "the plan {{}}: expected nothing, got {got:?}"
     );
 }
 

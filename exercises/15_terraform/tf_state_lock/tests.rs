@@ -140,7 +140,7 @@ impl Sim {
         if key == LOCK {
             assert!(
                 self.holder().is_none_or(|id| id == ME),
-                "{}expected the lock of {OTHER} to stay, but this request destroys it",
+                "{}expected the other run's lock to stay, but this request destroys it",
                 self.story
             );
         } else if let Some(old) = self.body(key).map(State::decode) {
@@ -160,7 +160,7 @@ impl Sim {
         answer
     }
 
-    /// Copies of this store with no timeout, one, two, and six in a row.
+    /// Copies of this store with no timeout, one, two, and twelve in a row.
     fn unreliable(&self) -> Vec<Sim> {
         let single: Vec<_> = (1..=6).flat_map(|at| [(at, false), (at, true)]).collect();
         let mut all = vec![vec![]];
@@ -173,7 +173,7 @@ impl Sim {
                     .map(|&second| vec![first, second]),
             );
         }
-        all.extend((1..=3).map(|from| (from..from + 6).map(|at| (at, false)).collect()));
+        all.extend((1..=3).map(|from| (from..from + 12).map(|at| (at, false)).collect()));
         all.into_iter()
             .map(|timeouts| Sim {
                 timeouts,
@@ -248,6 +248,19 @@ fn a_held_lock_is_yours_only_if_it_has_your_id() {
         },
     );
     sim.expect("lock with the same id, 9 seconds later", got, Ok(()));
+    for other in ["run-", "RUN-1", "run-1 ", ""] {
+        let mut sim = Sim::new(Some(other), None);
+        let got = lock(&mut sim, &info(ME));
+        sim.expect("lock", got, Err(info(other)));
+    }
+    let got = lock(
+        &mut sim,
+        &LockInfo {
+            who: "ann".into(),
+            ..info(ME)
+        },
+    );
+    sim.expect("lock with the same id, by ann", got, Ok(()));
 }
 
 #[test]
@@ -262,10 +275,14 @@ fn two_never_hold_the_lock() {
 
 #[test]
 fn unlock_removes_your_lock_and_no_other() {
-    let mut sims = [Some(ME), None, Some(OTHER)]
+    let mut sims = [Some(ME), None, Some(OTHER), Some("run-"), Some("RUN-1")]
         .map(|holder| Sim::new(holder, None).unreliable())
         .concat();
     sims.extend(Sim::new(Some(ME), None).racing(take_over));
+    // The same lock is uploaded again, which changes only the ETag.
+    sims.extend(
+        Sim::new(Some(ME), None).racing(|sim| sim.set(LOCK, sim.body(LOCK).map(String::from))),
+    );
     sims.extend(Sim::new(Some(ME), None).racing(|sim| sim.set(LOCK, None)));
     for mut sim in sims {
         unlock(&mut sim, ME);
@@ -301,11 +318,18 @@ fn the_next_state_is_written_even_when_answers_are_lost() {
     writes(Some(ME), Some(7), state("a", 8, "new"), Ok(()));
     writes(Some(ME), Some(7), state("a", 8, "old"), Ok(()));
     writes(Some(ME), Some(7), state("a", 7, "old"), Ok(()));
+    writes(
+        Some(ME),
+        Some(u64::MAX - 1),
+        state("a", u64::MAX, "new"),
+        Ok(()),
+    );
+    writes(Some(ME), Some(0), state("a", 1, "new"), Ok(()));
 }
 
 #[test]
 fn write_checks_lock_lineage_and_serial_in_this_order() {
-    for holder in [None, Some(OTHER)] {
+    for holder in [None, Some(OTHER), Some("run-"), Some("RUN-1")] {
         for new in [
             state("a", 8, "new"),
             state("a", 7, "old"),
@@ -334,6 +358,17 @@ fn write_checks_lock_lineage_and_serial_in_this_order() {
         (Some(u64::MAX), u64::MAX),
     ] {
         writes(Some(ME), stored, state("a", serial, "new"), Err(Stale));
+    }
+    for lineage in ["A", "ab", ""] {
+        writes(
+            Some(ME),
+            Some(7),
+            state(lineage, 8, "new"),
+            Err(OtherLineage),
+        );
+    }
+    for serial in [1, 9] {
+        writes(Some(ME), Some(7), state("a", serial, "old"), Err(Stale));
     }
 }
 
@@ -366,7 +401,7 @@ fn the_lock_is_checked_again_after_a_failed_condition() {
         sim.set(STATE, sim.body(STATE).map(String::from));
     }) {
         let got = write(&mut sim, ME, &state("a", 8, "new"));
-        if sim.refused && sim.timeouts.is_empty() {
+        if sim.refused && !sim.timeouts.iter().any(|timeout| timeout.1) {
             sim.expect("write of serial 8", got, Err(NotLocked));
         }
     }
@@ -380,5 +415,30 @@ fn a_failed_condition_leads_to_a_new_check() {
     {
         let got = write(&mut sim, ME, &state("a", 8, "new"));
         sim.expect("write of serial 8", got, Ok(()));
+        sim.expect(
+            "the stored state",
+            sim.body(STATE).map(State::decode),
+            Some(state("a", 8, "new")),
+        );
+    }
+    let rivals: [(Rival, WriteError); 3] = [
+        (
+            |sim| sim.set(STATE, Some(state("b", 7, "old").encode())),
+            OtherLineage,
+        ),
+        (
+            |sim| sim.set(STATE, Some(state("a", 8, "theirs").encode())),
+            Stale,
+        ),
+        (|sim| sim.set(STATE, None), Stale),
+    ];
+    for (rival, expected) in rivals {
+        for mut sim in Sim::new(Some(ME), Some(state("a", 7, "old"))).racing(rival) {
+            let got = write(&mut sim, ME, &state("a", 8, "new"));
+            if !sim.changed.iter().any(|key| key == STATE) || sim.refused && sim.timeouts.is_empty()
+            {
+                sim.expect("write of serial 8", got, Err(expected));
+            }
+        }
     }
 }

@@ -13,7 +13,10 @@ fn zones(region: &str, count: usize) -> Vec<String> {
     "cabhdgef"
         .chars()
         .take(count)
-        .map(|letter| format!("{region}{letter}"))
+        .map(|letter| match (region, letter) {
+            ("us-east-1", 'h') => "us-east-1-bos-1a".into(),
+            _ => format!("{region}{letter}"),
+        })
         .collect()
 }
 
@@ -54,23 +57,25 @@ fn each_zone_has_a_subnet_inside_the_block() {
 
 #[test]
 fn the_output_leads_from_the_zone_to_the_id() {
-    let plan = plan(SITES[0], 3);
-    let expected = Value::Map(
-        plan.all("aws_subnet")
-            .iter()
-            .map(|subnet| {
-                (
-                    subnet["availability_zone"].str().into(),
-                    subnet.id().clone(),
-                )
-            })
-            .collect(),
-    );
-    let got = &plan["output.ids"];
-    assert!(
-        *got == expected,
-        "the output `ids`: expected {expected}, got {got}"
-    );
+    for (site, count) in [(0, 3), (0, 1), (1, 8)] {
+        let plan = plan(SITES[site], count);
+        let expected = Value::Map(
+            plan.all("aws_subnet")
+                .iter()
+                .map(|subnet| {
+                    (
+                        subnet["availability_zone"].str().into(),
+                        subnet.id().clone(),
+                    )
+                })
+                .collect(),
+        );
+        let got = &plan["output.ids"];
+        assert!(
+            *got == expected,
+            "the output `ids`: expected {expected}, got {got}"
+        );
+    }
 }
 
 #[test]

@@ -22,7 +22,7 @@
 # Before you write: the app needs the database's address, and the database must let the app in.
 # Is that a cycle?
 #
-# How it is judged: the course's planner evaluates the modules in three workspaces, and the tests try the
+# How it is judged: the course's planner evaluates the modules in six workspaces, and the tests try the
 # connections. If you have Terraform, lay the files out like this. The plan needs AWS credentials, or the
 # provider arguments of `offline.tf` from the chapter on modules.
 #

@@ -12,10 +12,10 @@ static CONFIG: LazyLock<Config> = LazyLock::new(|| {
     ])
 });
 
-const WORKSPACES: [&str; 3] = ["prod", "staging", "dev"];
+const WORKSPACES: [&str; 6] = ["prod", "staging", "dev", "prod2", "preprod", "default"];
 const VALUES: &str = r#"certificate_arn = "arn:aws:acm:eu-west-1:123456789012:certificate/test"
 images = { web = "ami-7", app = "ami-8" }"#;
-static PLANS: LazyLock<[Result<Plan, Error>; 3]> =
+static PLANS: LazyLock<[Result<Plan, Error>; 6]> =
     LazyLock::new(|| WORKSPACES.map(|name| CONFIG.plan(&Run::new(VALUES).in_workspace(name))));
 
 fn plans() -> impl Iterator<Item = (&'static str, &'static Plan)> {
@@ -138,7 +138,7 @@ fn the_database_is_hidden_and_in_prod_it_is_protected() {
             .chain(prod.then_some("final_snapshot_identifier"))
         {
             assert!(
-                !database[needed].is_null(),
+                !database[needed].is_null() && database[needed] != Value::from(""),
                 "the database in {name}: expected a value for {needed}, got none"
             );
         }

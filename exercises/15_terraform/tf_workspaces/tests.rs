@@ -11,6 +11,7 @@ const FILES: [(&str, &str); 3] = [
     ("prod", include_str!("prod.tfvars")),
 ];
 const DATABASE: &str = "aws_db_instance";
+const OTHER_SIZES: &str = "instance_class = \"db.t4g.medium\"\nbackup_days = 14";
 
 fn run(workspace: &str, file: &str, overrides: &str) -> Run {
     let mut run = Run::new(file).in_workspace(workspace);
@@ -63,6 +64,14 @@ fn the_value_files_decide_the_sizes() {
             json!({"instance_class": "db.m6g.large", "backup_retention_period": 30}),
         );
     }
+    for (name, plan) in plans(OTHER_SIZES) {
+        has(
+            name,
+            "with the variables set to other sizes, the database",
+            &plan.one(DATABASE).arguments,
+            json!({"instance_class": "db.t4g.medium", "backup_retention_period": 14}),
+        );
+    }
 }
 
 #[test]
@@ -85,7 +94,7 @@ fn the_same_resources_get_different_names() {
 
 #[test]
 fn only_prod_is_protected() {
-    for (name, plan) in plans("") {
+    for (name, plan) in plans("").into_iter().chain(plans(OTHER_SIZES)) {
         let (database, prod) = (plan.one(DATABASE), name == "prod");
         has(
             name,
@@ -110,15 +119,21 @@ fn a_wrong_workspace_gets_no_plan() {
         Err(error) => assert!(error.kind != Kind::Limit, "{error}"),
     };
     for (name, file) in FILES {
-        for workspace in ["prod", "staging", "dev", "default"] {
+        for workspace in [
+            "prod", "staging", "dev", "default", "prod2", "preprod", "Prod",
+        ] {
             if workspace != name {
                 refused(run(workspace, file, ""), format!("{name}.tfvars"));
             }
         }
     }
-    for workspace in ["prdo", "default", "prod2", "Prod"] {
+    for workspace in ["prdo", "default", "prod2", "Prod", "preprod", "dev2", "pro"] {
         let line = format!("environment = {workspace:?}");
         refused(run(workspace, FILES[0].1, &line), line);
+    }
+    for environment in ["Prod", "prod2", "pro", "prod ", ""] {
+        let line = format!("environment = {environment:?}");
+        refused(run("prod", FILES[2].1, &line), line);
     }
 }
 
@@ -136,7 +151,7 @@ fn the_states_are_shared_and_locked() {
 
 #[test]
 fn only_dev_talks_to_the_emulator() {
-    for (name, plan) in plans("") {
+    for (name, plan) in plans("").into_iter().chain(plans(OTHER_SIZES)) {
         let provider = &plan["provider.aws"];
         let (key, url) = if name == "dev" {
             ("test", "http://localhost:4566")

@@ -21,6 +21,8 @@
 //!    same values of all these headers, on any route, until `ttl` has passed since it was asked.
 //! 6. An allowed request goes to the function. Both it and the authorizer get `event(request, key, params)`.
 //!
+//! Times, `ttl` and limits can be as large as their types allow.
+//!
 //! An example with `GET /orders/{id}` and `GET /{rest+}`: /orders/a%2Fb takes the first, with the id "a/b".
 //! /orders/a/b and /orders/ take the second.
 //!

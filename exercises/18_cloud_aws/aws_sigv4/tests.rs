@@ -315,6 +315,14 @@ fn a_signed_request_passes_and_a_changed_one_does_not() {
         0,
         Some(WrongTime),
     );
+    let mut request = sign(plain(), &S3, STAMP);
+    request.query.push(("X-Amz-Signature".into(), "1".into()));
+    check(
+        "signed in its headers, then the parameter X-Amz-Signature added",
+        &request,
+        TIME,
+        bad,
+    );
 }
 
 #[test]

@@ -145,7 +145,7 @@ fn check(system: &str, ranges: &str) {
         let mut other = assumed;
         other[i] = value(&format!("{system}.doubt.{name}"), &file, powers, &[]);
         let factor = model(other)[STORAGE] / model(assumed)[STORAGE];
-        if other != assumed {
+        if (other[i] / assumed[i] - 1.0).abs() > 1e-9 {
             effects.push((name, factor.max(1.0 / factor)));
         }
     }
@@ -159,7 +159,7 @@ fn check(system: &str, ranges: &str) {
     assert!(
         effects
             .iter()
-            .any(|each| got.as_str() == Some(each.0) && each.1 > largest * 0.999),
+            .any(|each| got.as_str() == Some(each.0) && each.1 > largest * 0.999_999),
         "{system}.dominant: expected the doubt that changes storage by a factor of {largest:.2}, got {got}"
     );
 }

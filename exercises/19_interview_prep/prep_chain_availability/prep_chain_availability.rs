@@ -2,6 +2,7 @@
 //!
 //! Each box in your drawing works 99.9% of the time. The interviewer asks how long the whole system is down
 //! in a year. Each part is given as the availability of one copy, from 0 to 1, and a number of copies.
+//! That number is at most 100,000.
 //!
 //! 1. A part works while at least one of its copies works. So without copies, it never works.
 //! 2. The system works while all its parts work. So without parts, it always works.

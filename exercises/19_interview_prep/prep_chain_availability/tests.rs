@@ -12,18 +12,24 @@ fn check(parts: &[(f64, u32)], expected: f64) {
 fn each_needed_part_makes_it_worse() {
     check(&[(0.999, 1)], 8.766);
     check(&[(0.999, 1); 3], 26.271_710_8);
+    check(&[(0.999_999_99, 1)], 0.000_087_66);
+    check(&[(0.9, 1); 70], 8766.0 * (1.0 - 0.9_f64.powi(70)));
 }
 
 #[test]
 fn each_copy_makes_it_better() {
     check(&[(0.999, 2)], 0.008_766);
     check(&[(0.5, 3)], 1095.75);
+    check(&[(0.01, 300)], 8766.0 * 0.99_f64.powi(300));
+    check(&[(0.5, 65_536)], 0.0);
 }
 
 #[test]
 fn no_parts_work_and_no_copies_fail() {
     check(&[], 0.0);
     check(&[(1.0, 0)], 8766.0);
+    check(&[(0.0, 0)], 8766.0);
+    check(&[(0.9, 2), (0.5, 0), (0.9, 1)], 8766.0);
 }
 
 #[test]

@@ -8,7 +8,7 @@
 //! 2. `count_of` counts a value in a sorted slice. It has 6 * log2(n) + 10 steps, and allocates nothing.
 //! 3. `first_of_each` keeps the first of all equal values, in their order. It has 12 * n steps.
 //! 4. `top_k` gives the k largest values, largest first, with repeats. If there are fewer, it gives all. It
-//!    has O(n log k) steps, and O(k) extra space.
+//!    has O(n log k) steps, and O(k) extra space. k can be any `usize`.
 //! 5. `longest_unique` gives the length of the longest stretch without two equal values. It has 12 * n
 //!    steps.
 //!

@@ -49,6 +49,14 @@ fn the_claims_match_what_is_measured() {
     }
 }
 
+/// Different values may have the same hash.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct SameHash(u8);
+
+impl std::hash::Hash for SameHash {
+    fn hash<H: std::hash::Hasher>(&self, _: &mut H) {}
+}
+
 /// All lists of up to five values from 0 to 2.
 fn short() -> Vec<Vec<u32>> {
     (0..=5)
@@ -89,6 +97,14 @@ fn count_of_halves() {
             (got, memory.bytes),
         );
     }
+    let xs: Vec<_> = (0..N).map(|i| Probe::new(1 + i / 1024 * 2)).collect();
+    for value in 0..9 {
+        same(
+            &format!("1,024 each of 1, 3, 5 and 7: count of {value}"),
+            value % 2 * 1024,
+            at_most(82, || count_of(&xs, &Probe::new(value))),
+        );
+    }
 }
 
 #[test]
@@ -111,6 +127,12 @@ fn first_of_each_is_linear() {
             at_most(12 * N as u64, || first_of_each(&xs)).len(),
         );
     }
+    let xs = [1, 2, 1].map(SameHash);
+    same(
+        &format!("first_of_each({xs:?})"),
+        &xs[..2],
+        &first_of_each(&xs),
+    );
 }
 
 #[test]
@@ -119,7 +141,7 @@ fn top_k_keeps_only_k() {
         let mut sorted = xs.clone();
         sorted.sort();
         sorted.reverse();
-        for k in 0..7 {
+        for k in (0..7).chain([usize::MAX]) {
             same(
                 &format!("top_k({xs:?}, {k})"),
                 &sorted[..k.min(xs.len())],
@@ -134,6 +156,15 @@ fn top_k_keeps_only_k() {
             memory.peak <= 12_000,
             "top 128 of {name}: expected at most 12,000 bytes, got {}",
             memory.peak
+        );
+    }
+    let xs: Vec<u32> = (0..1000).map(|i| i * 571 % 1000).collect();
+    let got = top_k(&xs, 300);
+    for i in 0..=300 {
+        same(
+            &format!("place {i} in the top 300 of 0 to 999, mixed"),
+            (i < 300).then_some(999 - i as u32),
+            got.get(i).copied(),
         );
     }
 }
@@ -158,4 +189,12 @@ fn longest_unique_never_goes_back() {
             at_most(12 * N as u64, || longest_unique(&xs)),
         );
     }
+    let xs = [1, 2, 1].map(SameHash);
+    same(&format!("longest_unique({xs:?})"), 2, longest_unique(&xs));
+    let xs: Vec<u32> = (0..66_000).map(|i| i % 9).collect();
+    same(
+        "longest_unique of 66,000 values that repeat 0 to 8",
+        9,
+        longest_unique(&xs),
+    );
 }

@@ -395,6 +395,9 @@ fn no_query_needs_a_scan() {
         flow.get("by")
             .expect(served, &format!("the first columns of one of {ways:?}"));
     }
+    for (_, table) in get("table").entries(1) {
+        table.get("key").names();
+    }
 }
 
 #[test]

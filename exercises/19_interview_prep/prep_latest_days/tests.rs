@@ -13,11 +13,23 @@ fn sessions_are_as_late_as_they_can_be() {
     check(8, &[1, 3, 3], &[4], Some(vec![1, 2, 5, 8]));
     check(20, &[2], &[], Some(vec![18, 20]));
     check(u32::MAX, &[], &[], Some(vec![u32::MAX]));
+    check(
+        u32::MAX,
+        &[u32::MAX - 2],
+        &[u32::MAX],
+        Some(vec![1, u32::MAX - 1]),
+    );
+    check(5, &[1], &[0, 65_541], Some(vec![4, 5]));
 }
 
 #[test]
 fn a_taken_day_moves_all_earlier_sessions() {
     check(9, &[2, 2], &[6, 9, 5, 6], Some(vec![2, 4, 8]));
+    let got = latest(1_200, &[1], &Vec::from_iter(3..1_200));
+    assert!(
+        got == Some(vec![2, 1_200]),
+        "1,200 days, one gap of 1, days 3 to 1,199 taken: expected Some([2, 1200]), got {got:?}"
+    );
 }
 
 #[test]
@@ -26,6 +38,9 @@ fn what_does_not_fit_is_none() {
     check(0, &[], &[], None);
     check(3, &[3], &[], None);
     check(3, &[u32::MAX], &[], None);
+    check(u32::MAX, &[1 << 31, 1 << 31], &[], None);
+    check(1, &[], &[1, 0], None);
+    check(3, &[2], &[0, 1], None);
 }
 
 #[test]

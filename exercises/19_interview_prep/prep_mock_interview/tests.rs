@@ -76,7 +76,7 @@ fn small() -> Vec<Vec<(u32, u32)>> {
 /// A name, shifts that are ordered by their start, and their result.
 type Case = (&'static str, Vec<(u32, u32)>, (usize, u32));
 
-fn large() -> [Case; 3] {
+fn large() -> [Case; 4] {
     let list = |shift: fn(u32) -> (u32, u32)| (0..2000).map(shift).collect();
     [
         (
@@ -85,6 +85,11 @@ fn large() -> [Case; 3] {
             (2000, 0),
         ),
         ("2,000 nested shifts", list(|i| (i, 5000 - i)), (2000, 1999)),
+        (
+            "2,000 shifts, one after the other",
+            list(|i| (i, i + 1)),
+            (1, 0),
+        ),
         (
             "2,000 shifts of length 900",
             list(|i| (i, i + 900)),
@@ -106,6 +111,10 @@ fn the_examples_are_right_and_catch_six_mistakes() {
         examples.len()
     );
     for (shifts, got) in &examples {
+        assert!(
+            shifts.iter().all(|shift| shift.0 <= shift.1),
+            "your example {shifts:?}: expected no shift that ends before it starts"
+        );
         same(
             &format!("your example {shifts:?}"),
             model(shifts, None),
@@ -138,6 +147,11 @@ fn the_plain_solution_is_right() {
             brute(&shifts),
         );
     }
+    same(
+        "brute of 300 times (1, 2)",
+        Some((300, 1)),
+        brute(&[(1u32, 2); 300]),
+    );
 }
 
 #[test]
@@ -155,6 +169,11 @@ fn the_fast_solution_is_right() {
 fn the_fast_solution_is_fast() {
     for (name, shifts, (count, at)) in large() {
         let mut shifts: Vec<_> = shifts.into_iter().map(probe).collect();
+        same(
+            name,
+            Some((count, Probe::new(at))),
+            at_most(300_000, || optimal(&shifts)),
+        );
         seeded::Rng::new(1).shuffle(&mut shifts);
         same(
             name,
@@ -203,10 +222,13 @@ fn the_stream_forgets_what_has_ended() {
         for i in 0..3000 {
             online.push((i, i + 3));
         }
+        for _ in 0..3000 {
+            online.push((3000, 3000));
+        }
     });
     assert!(
         memory.peak <= 4000,
-        "3,001 shifts, at most 4 at a time: expected at most 4,000 bytes, got {}",
+        "3,001 shifts and 3,000 empty ones, at most 4 at a time: expected at most 4,000 bytes, got {}",
         memory.peak
     );
 }

@@ -178,9 +178,13 @@ impl Story {
                 &format!("the number {number}"),
             );
         }
-        // A unit of letters begins a word or follows a number: "teams" does not say "ms".
+        // A unit of letters is a word, or follows a number: "9 minutes" says "min", and "minor" does not.
         let named = text.match_indices(&unit).any(|(at, _)| {
-            !unit.starts_with(char::is_alphabetic) || !text[..at].ends_with(char::is_alphabetic)
+            let (before, after) = (&text[..at], &text[at + unit.len()..]);
+            let after = after.strip_prefix('s').unwrap_or(after);
+            !unit.starts_with(char::is_alphabetic)
+                || before.trim_end().ends_with(|c: char| c.is_ascii_digit())
+                || !before.ends_with(char::is_alphabetic) && !after.starts_with(char::is_alphabetic)
         });
         result.expect(named, &format!("the unit {unit:?}"));
     }

@@ -14,6 +14,8 @@
 //!    come the cards that were passed over, in the same order. Then come new cards, by id. The list ends at
 //!    `slots`.
 //!
+//! Sums and products of days, intervals and easiness fit into a `u64`. `slots` can be any `usize`.
+//!
 //! An example: a card has streak 3, interval 15 and easiness 250. After quality 3 on day 30, it has streak
 //! 4, interval 38 and easiness 236. It is due on day 68.
 //!

@@ -63,6 +63,33 @@ fn each_quality_has_its_effect_on_any_day() {
             }
         }
     }
+    for (interval, easiness, next) in [
+        (25, 220, 55),
+        (50, 218, 109),
+        (1, 401, 5),
+        ((1 << 53) + 1, 200, (1 << 54) + 2),
+    ] {
+        let before = Card {
+            streak: 256,
+            interval,
+            easiness,
+            due: Some(9),
+            ..NEW
+        };
+        let (mut card, today) = (before, 1 << 32);
+        review(&mut card, 5, today);
+        same(
+            &format!("quality 5 on day {today} for {before:?}"),
+            Card {
+                streak: 257,
+                interval: next,
+                easiness: easiness + 10,
+                due: Some(today + next),
+                ..NEW
+            },
+            card,
+        );
+    }
 }
 
 type Row = (u32, &'static str, u64, Option<u64>);
@@ -79,7 +106,7 @@ fn check(rows: &[Row], expected: &[u32]) {
             ..NEW
         })
         .collect();
-    for slots in (0..=rows.len() + 1).rev() {
+    for slots in (0..=rows.len() + 1).rev().chain([usize::MAX]) {
         same(
             &format!("day 500, {slots} slots, cards (id, pattern, interval, due) {rows:?}"),
             &expected[..slots.min(expected.len())],
@@ -91,6 +118,14 @@ fn check(rows: &[Row], expected: &[u32]) {
 #[test]
 fn a_card_is_due_on_its_day_and_not_before() {
     check(&[(1, "a", 6, Some(500)), (2, "b", 6, Some(501))], &[1]);
+    check(
+        &[
+            (1, "a", 0, None),
+            (2, "a", 6, Some(0)),
+            (3, "a", 6, Some(1 << 32)),
+        ],
+        &[2, 1],
+    );
 }
 
 #[test]
@@ -99,6 +134,24 @@ fn lateness_is_measured_in_intervals() {
     check(
         &[(1, "a", 301, Some(499)), (2, "b", 300, Some(499))],
         &[2, 1],
+    );
+    let today = 1 << 32;
+    let cards = [1, 2].map(|id| {
+        let late = 1_000_000_000 + u64::from(id);
+        Card {
+            id,
+            streak: 3,
+            interval: late + 1,
+            due: Some(today - late),
+            ..NEW
+        }
+    });
+    same(
+        &format!(
+            "day {today}, cards whose lateness differs by less than an f64 can tell: {cards:?}"
+        ),
+        vec![2, 1],
+        session(&cards, today, 2),
     );
 }
 
@@ -113,6 +166,15 @@ fn new_cards_only_fill_free_slots() {
             (4, "a", 6, Some(500)),
         ],
         &[4, 1, 2],
+    );
+    check(
+        &[
+            (65_536, "b", 0, None),
+            (10, "a", 0, None),
+            (9, "a", 0, None),
+            (8, "a", 0, None),
+        ],
+        &[8, 9, 10, 65_536],
     );
 }
 
@@ -143,4 +205,32 @@ fn a_third_card_of_a_pattern_waits_for_the_others() {
         });
         check(&rows, &order.iter().map(|row| row.0).collect::<Vec<_>>());
     });
+    for (patterns, expected) in [
+        (&["a", "a", "A", "ab", "b"][..], &[0, 1, 2, 3, 4][..]),
+        (
+            &["a", "a", "b", "b", "b", "a", "a", "a", "b", "c"],
+            &[0, 1, 2, 3, 9, 4, 5, 6, 7, 8],
+        ),
+    ] {
+        let rows: Vec<Row> = (0..)
+            .zip(patterns)
+            .map(|(id, &pattern)| (id, pattern, 1, Some(500)))
+            .collect();
+        check(&rows, expected);
+    }
+    let cards: Vec<_> = (0..300)
+        .map(|id| Card {
+            id,
+            pattern: if id == 299 { "b" } else { "a" },
+            streak: 1,
+            interval: 1,
+            due: Some(0),
+            ..NEW
+        })
+        .collect();
+    same(
+        "cards 0 to 298 of one pattern and 299 of another, equally late, 3 slots",
+        vec![0, 1, 299],
+        session(&cards, 0, 3),
+    );
 }

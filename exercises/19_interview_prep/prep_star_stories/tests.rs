@@ -85,7 +85,12 @@ fn each_has_a_lesson_and_a_failure_has_a_mistake() {
 #[test]
 fn no_placeholder_is_left() {
     for story in fields() {
-        let text = story.value.unwrap().to_string();
+        let text = story
+            .value
+            .unwrap()
+            .to_string()
+            .replace("\\t", " ")
+            .replace("\\n", " ");
         if let Some(word) = text
             .split(|c: char| !c.is_alphanumeric())
             .find(|word| ["TODO", "TBD"].contains(word))

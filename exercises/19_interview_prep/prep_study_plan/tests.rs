@@ -236,6 +236,17 @@ fn a_dead_end_is_taken_back() {
         }
         .is_planned();
     }
+    // Only the first choice is wrong, and that shows six sessions later.
+    for (a, b) in [(0, 1), (1, 0)] {
+        let mut sessions = vec![session(0, 1, &[]); 2];
+        sessions.extend(vec![session(2, 9, &[]); 3]);
+        sessions.extend([session(0, 11, &[(a, 10)]), session(11, 11, &[(b, 1)])]);
+        Case {
+            slots: vec![1; 12],
+            sessions,
+        }
+        .is_planned();
+    }
 }
 
 #[test]
@@ -248,6 +259,31 @@ fn a_plan_is_found_exactly_when_there_is_one() {
             case.is_planned();
         }
     });
+    // Exactly as many slots as sessions, and then one too few.
+    for slots in [vec![1, 1], vec![1, 0]] {
+        for after in [&[][..], &[(0, 9)]] {
+            Case {
+                slots: slots.clone(),
+                sessions: vec![session(0, 0, &[]), session(0, 0, after)],
+            }
+            .is_refused();
+        }
+    }
+    for after in [[(0, 1), (0, 2)], [(0, 2), (0, 1)]] {
+        Case {
+            slots: vec![65_536; 3],
+            sessions: vec![session(0, 2, &[]), session(0, 2, &after)],
+        }
+        .is_planned();
+    }
+    let got = plan(
+        &[1; 300],
+        &[session(0, 299, &[]), session(0, 299, &[(0, 299)])],
+    );
+    assert!(
+        got == Ok(vec![0, 299]),
+        "300 days, two sessions with a gap of 299: expected Ok([0, 299]), got {got:?}"
+    );
 }
 
 #[test]
@@ -270,7 +306,7 @@ fn replanning_moves_the_others_only_if_it_must() {
         if plans.is_empty() {
             return;
         }
-        for today in 0..=7 {
+        for today in 0..=8 {
             let old = rng.pick(&plans);
             let missed: Vec<usize> = (0..old.len())
                 .filter(|&i| old[i] < today && rng.chance(0.5))
