@@ -16,6 +16,14 @@ fn check(votes: &[u8], expected: Option<u8>) {
         answer, expected,
         "the majority of {votes:?} (left is yours)"
     );
+    let items: Vec<Probe<u8>> = votes.iter().copied().map(Probe::new).collect();
+    let (_, did) = counts(|| majority(&items));
+    assert!(
+        did.comparisons <= 2 * votes.len() as u64,
+        "{votes:?}: {} comparisons, and {} are allowed",
+        did.comparisons,
+        2 * votes.len()
+    );
 }
 
 #[test]
@@ -103,4 +111,20 @@ fn nothing_is_allocated() {
         "0, 1, 0, 1, ... 0: 51 of 101 items are 0"
     );
     assert_eq!(heap.calls, 0, "101 items: your allocations (left)");
+    for len in [0, 1, 2, 100] {
+        let (_, heap) = allocations(|| majority(&items[..len]));
+        assert_eq!(heap.calls, 0, "{len} items: your allocations (left)");
+    }
+}
+
+#[test]
+fn one_vote_decides_among_many() {
+    for (twos, expected) in [(69_999, Some(1)), (70_000, None), (70_001, Some(2))] {
+        let items = [vec![Probe::new(1_u8); 70_000], vec![Probe::new(2); twos]].concat();
+        let answer = at_most(1_000_000, || majority(&items)).map(|item| *item.inner());
+        assert_eq!(
+            answer, expected,
+            "70000 ones, then {twos} twos (left is yours)"
+        );
+    }
 }

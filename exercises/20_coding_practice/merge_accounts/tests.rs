@@ -155,6 +155,10 @@ fn very_long_chains_are_not_compared_pair_by_pair() {
             },
         );
     }
+    large("one account with 3,000 addresses", 600_000, || {
+        let list = (0..3_000).rev().map(counted::Counted::new).collect();
+        equal(merge_accounts(&[(String::new(), list)])[0].1.len(), 3_000);
+    });
 }
 
 /// A number that has the same hash as every other.

@@ -110,3 +110,41 @@ fn nothing_is_allocated() {
         );
     }
 }
+
+#[test]
+fn short_and_uneven_runs_keep_all_rules() {
+    for (n, m) in [
+        (0, 30),
+        (30, 0),
+        (1, 1),
+        (4, 4),
+        (1, 30),
+        (30, 2),
+        (70_000, 2),
+        (2, 70_000),
+    ] {
+        for (step, spare) in [(0, 9), (1, 0), (1, u32::MAX)] {
+            let a: Vec<u32> = (0..n).map(|i| i * step).collect();
+            let b: Vec<u32> = (0..m).map(|i| i * step).collect();
+            let what =
+                format!("{n} and {m} items from 0 in steps of {step}, spare room of {spare}");
+            let mut merged: Vec<Probe<u32>> = a.iter().copied().map(Probe::new).collect();
+            merged.resize(a.len() + b.len(), Probe::new(spare));
+            let items: Vec<Probe<u32>> = b.iter().copied().map(Probe::new).collect();
+            let merge = || at_most(1_000_000, || merge_into(&mut merged, a.len(), &items));
+            let ((_, heap), did) = counts(|| allocations(merge));
+            let mut expected = [a, b].concat();
+            expected.sort();
+            for (at, (got, expected)) in merged.iter().zip(&expected).enumerate() {
+                assert_eq!(got.inner(), expected, "{what}: item {at} (left is yours)");
+            }
+            assert_eq!(heap.calls, 0, "{what}: your allocations (left)");
+            assert!(
+                did.comparisons <= u64::from(n + m),
+                "{what}: {} comparisons, and {} are allowed",
+                did.comparisons,
+                n + m
+            );
+        }
+    }
+}

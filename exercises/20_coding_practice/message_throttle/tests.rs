@@ -81,6 +81,17 @@ fn texts_do_not_concern_each_other() {
             (1, "", false),
         ],
     );
+    for other in ["a b ", " a b", "a b\n", "a  b", "a bé", "a b\nc", "b a"] {
+        check(10, &[(1, "a b", true), (1, other, true), (2, other, false)]);
+    }
+    let (mut throttle, long) = (Throttle::new(10), "é".repeat(2_500));
+    for (middle, expected) in [(1, true), (2, true), (1, false)] {
+        assert_eq!(
+            throttle.allow(1, &format!("{long}{middle}{long}")),
+            expected,
+            "texts of 5,000 é with 1, 2 and 1 in the middle: that with {middle} (left is yours)"
+        );
+    }
 }
 
 #[test]
@@ -105,6 +116,8 @@ fn every_number_may_be_a_window_or_a_time() {
         &[(0, "a", true), (end - 1, "a", false), (end, "a", true)],
     );
     check(10, &[(end - 3, "a", true), (end, "a", false)]);
+    check(10, &[(0, "a", true), (1 << 32, "a", true)]);
+    check(10, &[(end, "a", true), (end, "a", false)]);
 }
 
 #[test]
@@ -150,6 +163,35 @@ fn what_may_pass_again_is_forgotten() {
         heap.left
     );
     drop(throttle);
+    for (window, each_second) in [(0, 5_000), (1, 10)] {
+        let (_throttle, heap) = counted::allocations(|| {
+            let mut throttle = Throttle::new(window);
+            for i in 0..5_000 {
+                throttle.allow(i / each_second, &format!("request {i} failed"));
+            }
+            throttle
+        });
+        assert!(
+            heap.left <= 64 * 1024,
+            "5,000 texts, {each_second} each second, window {window}: the throttle holds {} bytes, and 65,536 are allowed",
+            heap.left
+        );
+    }
+    let (_throttle, heap) = counted::allocations(|| {
+        let mut throttle = Throttle::new(100);
+        for i in 0..50 {
+            throttle.allow(0, &format!("{i:4000}"));
+        }
+        for now in 0..1_000 {
+            throttle.allow(now, "a");
+        }
+        throttle
+    });
+    assert!(
+        heap.left <= 64 * 1024,
+        "50 long texts, then only \"a\" for ten windows: the throttle holds {} bytes, and 65,536 are allowed",
+        heap.left
+    );
 }
 
 #[test]
@@ -188,5 +230,14 @@ fn a_call_does_not_look_at_all_texts() {
             !throttle.allow(1_006, "5"),
             "the text \"5\" for the second time, 999 seconds later"
         );
+    });
+    counted::ends(|doing| {
+        doing.note(|| "40,000 different texts, each twice in its second, window 20,000".into());
+        let mut throttle = Throttle::new(20_000);
+        for now in 0..40_000 {
+            let text = now.to_string();
+            let got = [throttle.allow(now, &text), throttle.allow(now, &text)];
+            assert_eq!(got, [true, false], "twice at {now} (left is yours)");
+        }
     });
 }

@@ -55,6 +55,7 @@ fn k_may_be_larger_than_the_slice() {
     check(&[1, 2, 3, 1], usize::MAX);
     check(&[1, 2, 3], usize::MAX);
     check(&[1, 2, 2], usize::MAX);
+    check(&[1, 2, 3, 1], usize::MAX / 2 + 1);
 }
 
 #[test]
@@ -71,7 +72,7 @@ fn random_slices_agree_with_looking_at_all_pairs() {
 #[test]
 fn the_work_does_not_grow_with_k() {
     let xs: Vec<Probe<u32>> = (0..10_000).map(Probe::new).collect();
-    for k in [1, 5_000, 10_000] {
+    for k in [1, 30, 5_000, 10_000] {
         let (answer, did) = counts(|| at_most(1_000_000, || has_nearby_duplicate(&xs, k)));
         assert!(
             !answer,
@@ -83,6 +84,44 @@ fn the_work_does_not_grow_with_k() {
             "10,000 different items, k = {k}: {} comparisons and {} hashes, and 160,000 in all are allowed",
             did.comparisons,
             did.hashes
+        );
+    }
+}
+
+#[test]
+fn a_pair_may_lie_far_apart() {
+    let xs: Vec<Probe<u32>> = (0..66_000).chain([1]).map(Probe::new).collect();
+    for (k, expected) in [(65_998, false), (65_999, true)] {
+        let answer = at_most(16 * 66_001, || has_nearby_duplicate(&xs, k));
+        assert_eq!(
+            answer, expected,
+            "0 to 65,999, then 1 again, k = {k} (left is yours)"
+        );
+    }
+    let xs: Vec<u32> = (0..66_000).chain([65_999]).collect();
+    assert!(
+        has_nearby_duplicate(&xs, 1),
+        "0 to 65,999, then 65,999 again, k = 1: expected true, got false"
+    );
+}
+
+/// A number that has the same hash as every other.
+#[derive(PartialEq, Eq)]
+struct Clash(u8);
+
+impl std::hash::Hash for Clash {
+    fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+        state.write_u8(0);
+    }
+}
+
+#[test]
+fn equal_hashes_are_not_equal_items() {
+    for (xs, expected) in [([1, 2, 3], false), ([1, 2, 1], true)] {
+        assert_eq!(
+            has_nearby_duplicate(&xs.map(Clash), 2),
+            expected,
+            "{xs:?}, k = 2, where all hashes are equal (left is yours)"
         );
     }
 }

@@ -63,7 +63,8 @@ fn all_short_slices_agree_with_looking_ahead() {
 #[test]
 fn there_are_two_comparisons_for_each_item() {
     let falling = (0..9_999).rev();
-    let orders: [(&str, Vec<u32>); 5] = [
+    let orders: [(&str, Vec<u32>); 6] = [
+        ("2, 1, 0, 3 in turn", [2, 1, 0, 3].repeat(2_500)),
         (
             "falling, with a giant at the end",
             falling.clone().chain([77_777]).collect(),
@@ -91,6 +92,20 @@ fn there_are_two_comparisons_for_each_item() {
             xs.len(),
             did.comparisons,
             2 * xs.len()
+        );
+    }
+}
+
+#[test]
+fn the_greater_item_may_be_far_away() {
+    let values = (0..70_000).rev().chain([77_777]);
+    let xs: Vec<Probe<u32>> = values.map(Probe::new).collect();
+    let answer = at_most(1_000_000, || next_greater(&xs));
+    for (at, got) in answer.into_iter().enumerate() {
+        assert_eq!(
+            got,
+            (at < 70_000).then_some(70_000),
+            "70,000 falling items, then a giant: entry {at} (left is yours)"
         );
     }
 }

@@ -127,6 +127,7 @@ fn thin_maps_touch_both_seas() {
     check(vec![vec![]]);
     check(grid("312"));
     check(grid("3 1 2"));
+    check(vec![vec![], vec![]]);
 }
 
 #[test]

@@ -13,7 +13,7 @@
 //!
 //! How it is judged: examples of each rule; all rows up to 70, compared with sums in
 //! `u128`, which must be done in two seconds (a call for each of the two entries above
-//! takes years); the allocations for the rows up to 16.
+//! takes years); the allocations for the rows up to 67.
 
 /// Row `n` of Pascal's triangle; `None` if an entry does not fit.
 pub fn pascal_row(n: usize) -> Option<Vec<u64>> {

@@ -4,13 +4,42 @@ use counted::{Doing, allocations, ends};
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
+/// Compares a row, and names only the first thing that is wrong with it.
+#[track_caller]
+fn judge(n: usize, expected: Option<&[u64]>) {
+    let (got, expected) = match (pascal_row(n), expected) {
+        (None, None) => return,
+        (Some(got), Some(expected)) => (got, expected),
+        (None, Some(_)) => panic!("pascal_row({n}): expected a row, as all entries fit, got None"),
+        (Some(got), None) => panic!(
+            "pascal_row({n}): expected None, as not all entries fit, got a row of length {}",
+            got.len()
+        ),
+    };
+    if got.len().max(expected.len()) <= 8 {
+        assert!(
+            got == expected,
+            "pascal_row({n}): expected {expected:?}, got {got:?}"
+        );
+    }
+    assert!(
+        got.len() == n + 1,
+        "pascal_row({n}): expected the length {}, got {}",
+        n + 1,
+        got.len()
+    );
+    for (at, (got, expected)) in got.iter().zip(expected).enumerate() {
+        assert!(
+            got == expected,
+            "pascal_row({n})[{at}]: expected {expected}, got {got} (off by {})",
+            got.abs_diff(*expected)
+        );
+    }
+}
+
 #[track_caller]
 fn check(n: usize, expected: &[u64]) {
-    assert_eq!(
-        pascal_row(n).as_deref(),
-        Some(expected),
-        "pascal_row({n}) (left is yours)"
-    );
+    judge(n, Some(expected));
 }
 
 #[test]
@@ -44,7 +73,7 @@ fn rows_that_do_not_fit_are_none() {
         usize::MAX / 2 + 1,
         usize::MAX,
     ] {
-        assert_eq!(pascal_row(n), None, "pascal_row({n}) (left is yours)");
+        judge(n, None);
     }
 }
 
@@ -59,7 +88,7 @@ fn compare(rows: std::ops::RangeInclusive<usize>, doing: &Doing) {
                 .iter()
                 .map(|&entry| u64::try_from(entry).ok())
                 .collect();
-            assert_eq!(pascal_row(n), row, "pascal_row({n}) (left is yours)");
+            judge(n, row.as_deref());
         }
         let sums = expected.windows(2).map(|pair| pair[0] + pair[1]);
         expected = [1].into_iter().chain(sums).chain([1]).collect();
@@ -78,12 +107,15 @@ fn larger_rows_are_exact_and_take_no_time() {
 
 #[test]
 fn a_row_costs_at_most_eight_allocations() {
-    for n in 0..=16 {
-        let (_, heap) = allocations(|| pascal_row(n));
-        assert!(
-            heap.calls <= 8,
-            "pascal_row({n}): {} allocations, and 8 are allowed",
-            heap.calls
-        );
-    }
+    ends(|doing| {
+        for n in 0..=67 {
+            doing.note(|| format!("pascal_row({n})"));
+            let (_, heap) = allocations(|| pascal_row(n));
+            assert!(
+                heap.calls <= 8,
+                "pascal_row({n}): {} allocations, and 8 are allowed",
+                heap.calls
+            );
+        }
+    });
 }

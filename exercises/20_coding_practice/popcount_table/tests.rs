@@ -84,6 +84,7 @@ fn below_a_power_of_two_all_bits_are_ones() {
 fn all_entries_agree_with_repeated_division() {
     (0..=70).for_each(check);
     check(4_096);
+    check(70_001);
 }
 
 #[test]

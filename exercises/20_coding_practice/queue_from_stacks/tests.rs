@@ -139,4 +139,21 @@ fn a_call_costs_four_moves_on_average() {
         did.moves,
         4 * calls
     );
+    let (_, did) = counts(|| {
+        let mut queue = StackQueue::new();
+        (0..200).for_each(|item| queue.push(item));
+        for item in 0..200 {
+            queue.push(200 + item);
+            assert_eq!(
+                queue.pop(),
+                Some(item),
+                "push 0 to 199, then push and pop in turn"
+            );
+        }
+    });
+    assert!(
+        did.moves <= 2_400,
+        "200 pushes, then 200 times push and pop: {} pushes and pops of the stacks, and 2,400 are allowed",
+        did.moves
+    );
 }
