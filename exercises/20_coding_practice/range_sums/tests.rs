@@ -54,6 +54,9 @@ fn a_range_that_leaves_the_list_has_no_sum() {
     check(&[], 0, 1);
     check(&[5, 6], 1, usize::MAX);
     check(&[5, 6], usize::MAX, usize::MAX);
+    let far = usize::MAX / 2 + 1;
+    check(&[5, 6], 0, far + 1);
+    check(&[5, 6], far, far + 1);
 }
 
 #[test]
@@ -62,6 +65,7 @@ fn a_reversed_range_has_no_sum() {
     check(&[5, 6], 2, 1);
     check(&[5, 6], 3, 2);
     check(&[5, 6], usize::MAX, 0);
+    check(&[i64::MIN], 1, 0);
 }
 
 #[test]

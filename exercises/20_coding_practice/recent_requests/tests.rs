@@ -59,6 +59,9 @@ fn after_a_long_silence_only_the_new_one_counts() {
             (1_000_001, 2),
         ],
     );
+    check(10, &[(1, 1), ((1 << 32) + 1, 1)]);
+    check(1 << 32, &[(0, 1), (1 << 32, 2), ((1 << 32) + 1, 2)]);
+    check(u64::MAX - 1, &[(0, 1), (u64::MAX, 1), (u64::MAX, 2)]);
 }
 
 #[test]
@@ -102,6 +105,20 @@ fn what_no_window_can_hold_is_forgotten() {
         heap.left
     );
     drop(requests);
+    for window in [0, 9_000] {
+        let (_requests, heap) = counted::allocations(|| {
+            let mut requests = RecentRequests::new(window);
+            for second in 0..3_000 {
+                requests.hit(second * 1_000);
+            }
+            requests
+        });
+        assert!(
+            heap.left <= 4 * 1024,
+            "window {window}, 3,000 hits a second apart: {} bytes are held, and 4,096 are allowed",
+            heap.left
+        );
+    }
 }
 
 #[test]
@@ -123,5 +140,14 @@ fn a_hit_does_not_look_at_the_whole_window() {
                 "window 300,000, a hit each millisecond but at 300,000: hit({at})"
             );
         }
+    });
+    counted::ends(|doing| {
+        doing.note(|| "window 10: 70,000 hits at 5, one at 15 and one at 16".into());
+        let mut requests = RecentRequests::new(10);
+        for count in 1..=70_000 {
+            assert_eq!(requests.hit(5), count, "hit(5) (left is yours)");
+        }
+        assert_eq!(requests.hit(15), 70_001, "hit(15) (left is yours)");
+        assert_eq!(requests.hit(16), 2, "hit(16) (left is yours)");
     });
 }

@@ -20,6 +20,12 @@ fn text_lines_are_ordered_by_payload() {
     );
     // A payload that ends comes before one that goes on, whatever the ids are.
     check(["a tea pot", "z tea"], ["z tea", "a tea pot"]);
+    check(["a x ", "b x"], ["b x", "a x "]);
+    check(["a x y", "b x  z"], ["b x  z", "a x y"]);
+    check(["a x9", "b x10"], ["b x10", "a x9"]);
+    check(["9 x", "10 x"], ["10 x", "9 x"]);
+    let [y, z] = [("b", "y"), ("a", "z")].map(|(id, end)| format!("{id} {}{end}", "x".repeat(70)));
+    check([&z, &y], [&y, &z]);
 }
 
 #[test]
@@ -61,6 +67,15 @@ fn the_payload_decides_and_not_the_id() {
         ["a [x]", "b _x", "c ~x", "d x"],
         ["d x", "a [x]", "b _x", "c ~x"],
     );
+    for first in '!'..='~' {
+        let line = format!("b-{first} {first}x");
+        let expected = if first.is_ascii_alphabetic() {
+            [&line, "a 1"]
+        } else {
+            ["a 1", &line]
+        };
+        check(["a 1", &line], expected);
+    }
 }
 
 #[test]
@@ -82,11 +97,13 @@ fn many_counters_keep_their_order() {
         .collect();
     reorder(&mut answer);
     let texts = answer.iter().take_while(|line| **line == "a text").count();
-    assert_eq!(
-        answer[texts..],
-        counters,
-        "200 counter lines with text lines between them: the counters (left are yours, right as they came)"
-    );
+    for (at, counter) in counters.iter().enumerate() {
+        assert_eq!(
+            answer.get(texts + at),
+            Some(counter),
+            "200 counter lines with text lines between them: counter {at} (left is yours)"
+        );
+    }
 }
 
 /// Where a text line belongs; `None` for counters.

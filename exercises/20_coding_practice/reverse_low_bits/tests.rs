@@ -86,4 +86,8 @@ fn nothing_is_allocated() {
         heap.calls, 0,
         "2,000 calls with width 33: your allocations (left)"
     );
+    for width in 0..=64 {
+        let (_, heap) = allocations(|| reverse_low(u64::MAX - 1, width));
+        assert_eq!(heap.calls, 0, "width {width}: your allocations (left)");
+    }
 }

@@ -85,7 +85,19 @@ fn standard_forms_are_read() {
 #[test]
 fn other_forms_are_refused() {
     for text in [
-        "IIII", "VV", "XXXX", "IC", "VX", "IXI", "IIX", "IVI", "CMC", "LC", "XCX",
+        "IIII",
+        "VV",
+        "XXXX",
+        "IC",
+        "VX",
+        "IXI",
+        "IIX",
+        "IVI",
+        "CMC",
+        "LC",
+        "XCX",
+        "MMMDCCCLXXXVIIII",
+        "MCMXCIVI",
     ] {
         check_reads(text, None);
     }
@@ -93,7 +105,10 @@ fn other_forms_are_refused() {
 
 #[test]
 fn only_the_seven_letters_are_read() {
-    for text in ["iv", "Iv", "A", "XA", "AX", " X", "X ", "1", "Ⅳ", "Xé"] {
+    for text in [
+        "iv", "Iv", "A", "XA", "AX", " X", "X ", "1", "Ⅳ", "Xé", "X\n", "X\0", "X I", "X.", "+X",
+        "N", "Ř",
+    ] {
         check_reads(text, None);
     }
 }
@@ -113,8 +128,20 @@ fn numbers_above_3999_are_not_read() {
 #[test]
 fn very_long_texts_are_refused() {
     check_reads(&"M".repeat(66), None);
-    check_reads(&"M".repeat(1_000), None);
-    check_reads(&"I".repeat(100_000), None);
+    for (piece, times) in [
+        ("M", 1_000),
+        ("I", 257),
+        ("I", 65_537),
+        ("I", 100_000),
+        ("CM", 1_000),
+        ("é", 100),
+    ] {
+        assert_eq!(
+            from_roman(&piece.repeat(times)),
+            None,
+            "from_roman of {times} times {piece:?} (left is yours)"
+        );
+    }
 }
 
 #[test]
@@ -132,7 +159,8 @@ fn all_numbers_are_written_in_standard_form() {
 fn exactly_the_standard_forms_are_read() {
     ends(|doing| {
         let values: HashMap<String, u16> = (1..=3999).map(|n| (standard(n), n)).collect();
-        for (text, &n) in &values {
+        for n in 1..=3999 {
+            let text = &standard(n);
             doing.note(|| format!("from_roman({text:?})"));
             check_reads(text, Some(n));
         }
@@ -161,6 +189,13 @@ fn a_call_makes_at_most_eight_allocations() {
     assert!(
         heap.calls <= 8,
         "to_roman(3888): {} allocations, and 8 are allowed",
+        heap.calls
+    );
+    let long = "I".repeat(100_000);
+    let (_, heap) = allocations(|| from_roman(&long));
+    assert!(
+        heap.calls <= 8,
+        "from_roman of 100,000 times I: {} allocations, and 8 are allowed",
         heap.calls
     );
 }

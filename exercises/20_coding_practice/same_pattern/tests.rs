@@ -36,6 +36,11 @@ fn the_lengths_must_agree() {
     check("abc", "ab", false);
     check("", "a", false);
     check("", "", true);
+    check("a", "", false);
+    check("aa", "a", false);
+    check("a", "aa", false);
+    let text = "aba";
+    check(text, &text[..2], false);
 }
 
 #[test]
@@ -73,6 +78,12 @@ fn there_may_be_more_names_than_a_byte_can_number() {
     assert!(
         !same_pattern(&reused, &different),
         "the numbers 0 to 255 with 0 to 43 behind them, and 0 to 299"
+    );
+    let different: Vec<Probe<u32>> = (0..=65_536).map(Probe::new).collect();
+    let reused = [&different[..65_536], &different[..1]].concat();
+    assert!(
+        !at_most(16 * 65_537, || same_pattern(&different, &reused)),
+        "0 to 65,536, and 0 to 65,535 with a 0 behind them: expected false, got true"
     );
 }
 
@@ -118,6 +129,31 @@ fn the_work_grows_with_the_length_and_not_with_its_square() {
             "10,000 items, {what}: {} comparisons and {} hashes, and 160,000 in all are allowed",
             did.comparisons,
             did.hashes
+        );
+    }
+}
+
+/// A number that has the same hash as every other.
+#[derive(PartialEq, Eq)]
+struct Clash(u8);
+
+impl std::hash::Hash for Clash {
+    fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+        state.write_u8(0);
+    }
+}
+
+#[test]
+fn equal_hashes_are_not_equal_items() {
+    for (a, b, expected) in [
+        ([1, 2], [3, 3], false),
+        ([1, 1], [3, 4], false),
+        ([1, 2], [3, 4], true),
+    ] {
+        assert_eq!(
+            same_pattern(&a.map(Clash), &b.map(Clash)),
+            expected,
+            "{a:?} and {b:?}, where all hashes are equal (left is yours)"
         );
     }
 }

@@ -18,6 +18,8 @@ fn words_share_what_all_begin_with() {
     check(&["user/7/cart", "user/7/orders", "user/9"], "user/");
     check(&["ab", "cd"], "");
     check(&["interview", "inter"], "inter");
+    check(&[" a b", " a c"], " a ");
+    check(&["a\n\0b", "a\n\0"], "a\n\0");
 }
 
 #[test]
@@ -41,6 +43,15 @@ fn an_empty_word_leaves_nothing() {
 fn a_later_word_never_makes_the_prefix_longer() {
     check(&["ab", "x", "abc"], "");
     check(&["abcd", "ab", "abcd"], "ab");
+    for at in [3, 150, 1_098, 1_099] {
+        let mut words = vec!["abc"; 1_100];
+        words[at] = "axc";
+        assert_eq!(
+            shared_prefix(&words),
+            "a",
+            "1,100 times abc, but axc at {at} (left is yours)"
+        );
+    }
 }
 
 #[test]
@@ -49,6 +60,11 @@ fn a_character_is_never_cut_in_half() {
     check(&["caffé", "caffè", "caffé!"], "caff");
     check(&["日本語", "日本酒"], "日本");
     check(&["né", "né"], "né");
+    check(&["aあ", "aい"], "a");
+    check(&["😀😀", "😀😁"], "😀");
+    check(&["a", "š"], "");
+    check(&["\u{f600}", "\u{1f600}"], "");
+    check(&["e\u{301}", "e"], "e");
 }
 
 #[test]
@@ -73,7 +89,12 @@ fn random_batches_agree_with_trying_every_prefix() {
 
 #[test]
 fn nothing_is_allocated() {
-    for words in [["user/7/cart", "user/7/orders"], ["same", "same"]] {
+    for words in [
+        vec!["user/7/cart", "user/7/orders"],
+        vec!["same", "same"],
+        vec!["né", "nè", "n", ""],
+        vec!["a"],
+    ] {
         let (_, heap) = counted::allocations(|| shared_prefix(&words));
         assert_eq!(heap.calls, 0, "{words:?}: your allocations (left)");
     }

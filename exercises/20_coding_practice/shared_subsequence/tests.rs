@@ -88,7 +88,11 @@ fn check(a: &str, b: &str) {
     expect(
         format_args!("longest_shared of {a:?} and {b:?}"),
         all_selections(a, b),
-        || longest_shared(&probes(a.bytes()), &probes(b.bytes())),
+        || {
+            at_most(2 * (a.len() * b.len()) as u64, || {
+                longest_shared(&probes(a.bytes()), &probes(b.bytes()))
+            })
+        },
     );
 }
 

@@ -90,6 +90,7 @@ fn all_starts_send_at_once() {
 fn a_host_out_of_reach_gives_none() {
     check(2, &[0], &[(1, 0, 1, 1)]);
     check(1, &[], &[]);
+    check(2, &[0, 0], &[]);
 }
 
 #[test]
@@ -102,6 +103,13 @@ fn times_may_be_large() {
     check(2, &[0], &[(0, 1, 1, u32::MAX)]);
     check(3, &[0], &[(0, 1, 1, 1), (1, 2, u32::MAX, u32::MAX)]);
     check(3, &[0], &[(0, 1, 1, 2), (1, 2, 1, u32::MAX), (0, 2, 1, 9)]);
+    // The two ways to host 2 differ by 8, beyond what a `u32` or an `f32` tells apart.
+    let most = u32::MAX;
+    check(
+        4,
+        &[0],
+        &[(0, 3, 1, most), (0, 1, 1, 9), (1, 2, 1, most), (3, 2, 1, 1)],
+    );
 }
 
 #[test]

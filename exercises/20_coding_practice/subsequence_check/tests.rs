@@ -122,4 +122,22 @@ fn there_are_no_more_comparisons_than_the_hay_has_items() {
             did.comparisons
         );
     }
+    for hay in (0..=4).flat_map(|len| (0..1 << len).map(move |code| text(len, code))) {
+        for needle in ["", "a", "aa", "ab", "aba"] {
+            let [wanted, given] = [needle, &hay]
+                .map(|text| Vec::from_iter(text.chars().map(|c| Counted::new(u32::from(c)))));
+            let (_, did) = counts(|| is_subsequence(&wanted, &given));
+            assert!(
+                did.comparisons <= hay.len() as u64,
+                "{needle:?} in {hay:?}: {} comparisons, and {} are allowed",
+                did.comparisons,
+                hay.len()
+            );
+        }
+    }
+    let hay = items(&Vec::from_iter(0..70_000));
+    assert!(
+        at_most(70_000, || is_subsequence(&hay[69_998..], &hay)),
+        "the last two of 70,000 items as needle: expected true, got false"
+    );
 }

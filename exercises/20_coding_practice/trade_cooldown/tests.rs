@@ -132,4 +132,14 @@ fn a_few_numbers_are_all_the_memory() {
         let prices = probes((0..60_000_u64).map(|day| day % 3));
         equal(in_memory(0, || best_with_rest(&prices)), 20_001);
     });
+    for (how, from, profit) in [("rising", 0_i64, 1_999), ("falling", -1_999, 0)] {
+        large(
+            &format!("2,000 days of prices {how} by 1"),
+            20_000,
+            move || {
+                let prices = probes((from..from + 2_000).map(i64::unsigned_abs));
+                equal(in_memory(0, || best_with_rest(&prices)), profit);
+            },
+        );
+    }
 }

@@ -210,4 +210,25 @@ fn comparisons_stay_within_the_product_of_the_sizes() {
             );
         }
     });
+    for (b, s, last) in [
+        (1, 1, 2),
+        (1, 1, 3),
+        (9, 1, 1),
+        (9, 1, 2),
+        (9, 1, 3),
+        (9, 2, 3),
+        (5_000, 1, 2),
+    ] {
+        big_stack(|| {
+            let (answer, did) = counts(|| contains(&chain(b, 2), &chain(s, last)));
+            let what = format!("chains of {b} and {s} nodes, ones but for the leaves 2 and {last}");
+            assert_eq!(answer, last == 2, "{what} (left is yours)");
+            assert!(
+                did.comparisons <= u64::from(b * s),
+                "{what}: {} comparisons, and {} are allowed",
+                did.comparisons,
+                b * s
+            );
+        });
+    }
 }

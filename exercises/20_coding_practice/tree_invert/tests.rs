@@ -143,6 +143,29 @@ fn no_node_is_made_again() {
                 "a chain of 100,000 nodes ({nodes}): {} allocations, and 64 are allowed",
                 heap.calls
             );
+            let mut rest = &tree;
+            for i in (0..100_000).rev() {
+                let top = rest.as_deref();
+                assert_eq!(
+                    top.map(|top| top.value),
+                    Some(i),
+                    "a chain of 100,000 nodes ({nodes}): the mirrored place at depth {} (left is yours)",
+                    99_999 - i
+                );
+                let was_left = nodes == "left" || nodes == "zigzag" && i % 2 == 0;
+                rest = top.map_or(rest, |top| if was_left { &top.right } else { &top.left });
+            }
         }
     });
+    fn full(levels: u32) -> Tree<u32> {
+        let below = levels.checked_sub(1)?;
+        node(levels, full(below), full(below))
+    }
+    let mut tree = full(12);
+    let (_, heap) = allocations(|| invert(&mut tree));
+    assert!(
+        heap.calls <= 64,
+        "a full tree of 4,095 nodes: {} allocations, and 64 are allowed",
+        heap.calls
+    );
 }

@@ -183,4 +183,49 @@ fn no_more_comparisons_than_nodes() {
             did.comparisons
         );
     });
+    // A full tree of ones, but for the node `odd`. The children of node `at` are `2 at` and the next.
+    fn full(at: u32, odd: u32) -> Tree<Probe<u32>> {
+        if at > 63 {
+            return None;
+        }
+        node(
+            Probe::new(1 + u32::from(at == odd)),
+            full(2 * at, odd),
+            full(2 * at + 1, odd),
+        )
+    }
+    for odd in 1..=63 {
+        let (answer, did) = counts(|| is_symmetric(&full(1, odd)));
+        let what = format!("a full tree of 63 nodes in which number {odd}, by levels, differs");
+        assert_eq!(answer, odd == 1, "{what} (left is yours)");
+        assert!(
+            did.comparisons <= 63,
+            "{what}: {} comparisons, and 63 are allowed",
+            did.comparisons
+        );
+    }
+}
+
+#[test]
+fn a_difference_may_lie_deep_down() {
+    big_stack(|| {
+        let one = Probe::new(1_u32);
+        for (what, mut left, mut right) in [
+            ("value", leaf(one), leaf(Probe::new(2))),
+            (
+                "side",
+                node(one, leaf(one), None),
+                node(one, leaf(one), None),
+            ),
+        ] {
+            for _ in 0..70_000 {
+                (left, right) = (node(one, left, None), node(one, None, right));
+            }
+            let tree = node(one, left, right);
+            assert!(
+                !at_most(1_000_000, || is_symmetric(&tree)),
+                "two chains, mirrored for 70,000 nodes but not in the last {what}: expected false, got true"
+            );
+        }
+    });
 }

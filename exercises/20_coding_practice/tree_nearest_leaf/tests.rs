@@ -187,4 +187,32 @@ fn children_are_not_asked_for_too_often() {
             "every node has two children, except one on level 16",
         );
     }
+    for leaf in 1..16_u128 {
+        let level = leaf.ilog2() as usize + 1;
+        let what = format!("every node has two children, except one on level {level}");
+        search_endless(leaf, &|_| false, level, &what);
+    }
+}
+
+#[test]
+fn the_leaf_may_lie_deep_down() {
+    /// A chain of this many nodes.
+    struct Zigzag(usize);
+    impl LazyTree for Zigzag {
+        fn children(&self) -> (Option<Self>, Option<Self>) {
+            let below = (self.0 > 1).then(|| Zigzag(self.0 - 1));
+            if self.0.is_multiple_of(2) {
+                (below, None)
+            } else {
+                (None, below)
+            }
+        }
+    }
+    counted::ends(|doing| {
+        for nodes in [70, 300, 1_100] {
+            doing.note(|| format!("a chain of {nodes} nodes"));
+            let answer = big_stack(|| nearest_leaf(Zigzag(nodes)));
+            assert_eq!(answer, nodes, "a chain of {nodes} nodes (left is yours)");
+        }
+    });
 }

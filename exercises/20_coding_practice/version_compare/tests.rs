@@ -67,6 +67,9 @@ fn numbers_may_be_longer_than_any_integer() {
         "2",
         Some(Greater),
     );
+    for len in [40, 255, 65_535] {
+        check(&"1".repeat(len + 1), &"9".repeat(len), Some(Greater));
+    }
 }
 
 /// A text that is no version, on both sides.
@@ -86,9 +89,29 @@ fn an_empty_part_is_no_number() {
 
 #[test]
 fn only_the_digits_0_to_9_make_a_number() {
-    for text in ["1.x", "v1", "1.2 ", "+1", "-1", "1,2", "1.٣", "٣", "1.2-rc"] {
+    for text in [
+        "1.x",
+        "v1",
+        "1.2 ",
+        "+1",
+        "-1",
+        "1,2",
+        "1.٣",
+        "٣",
+        "1.2-rc",
+        " 1",
+        "1\n",
+        "1_0",
+        "1:",
+        "1/",
+        "1+2",
+        "ı",
+        "0+1",
+        "1.2.3.4.5.x",
+    ] {
         check_refused(text);
     }
+    check_refused(&("9".repeat(50) + "x"));
 }
 
 /// Compares two texts of digits as numbers, by their value at each place.
@@ -144,5 +167,9 @@ fn the_work_grows_with_the_length_of_the_texts() {
             Some(Greater),
             "100,000 zeros with dots between and a 1, compared with 0"
         );
+    });
+    counted::ends(|doing| {
+        doing.note(|| "a 1 and 100,000 zeros, with dots between".into());
+        check(&format!("1{}", ".0".repeat(100_000)), "1", Some(Equal));
     });
 }

@@ -114,6 +114,7 @@ fn the_largest_numbers_have_the_largest_root() {
     ends(|doing| {
         let largest = u64::from(u32::MAX);
         for x in [
+            largest * largest - 1,
             largest * largest,
             largest * largest + 1,
             u64::MAX - 1,

@@ -77,6 +77,9 @@ fn without_a_chain_there_is_none() {
     check("cat", "dog", "cat cot dog");
     check("cat", "cats", "cats");
     check("cats", "cat", "cat");
+    check("ab", "ba", "ba");
+    check("b", "ab", "ab");
+    check("aa", "bb", "a b bb");
 }
 
 #[test]

@@ -92,6 +92,16 @@ fn each_item_is_compared_once() {
         "10,000 items, every other one zero: {} comparisons, and 10,000 are allowed",
         did.comparisons
     );
+    for code in 0..16 {
+        let values = [0, 1, 2, 3].map(|i| code >> i & 1_u32);
+        let mut xs = values.map(Probe::new);
+        let (_, did) = counts(|| zeroes_last(&mut xs));
+        assert!(
+            did.comparisons <= 4,
+            "{values:?}: {} comparisons, and 4 are allowed",
+            did.comparisons
+        );
+    }
 }
 
 #[test]
@@ -115,4 +125,17 @@ fn a_million_numbers_cost_no_square_and_no_memory() {
             "a million numbers, the first half zero: your allocations (left)"
         );
     });
+    counted::ends(|doing| {
+        doing.note(|| "a million numbers, every other one zero".into());
+        let mut xs = [0_u64, 1].repeat(500_000);
+        zeroes_last(&mut xs);
+        let first = xs.iter().position(|x| *x == 0);
+        assert_eq!(
+            first,
+            Some(500_000),
+            "the place of the first zero (left is yours)"
+        );
+    });
+    let (_, heap) = allocations(|| zeroes_last(&mut [1_u8, 0, 2]));
+    assert_eq!(heap.calls, 0, "[1, 0, 2]: your allocations (left)");
 }

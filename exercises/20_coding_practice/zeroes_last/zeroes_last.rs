@@ -15,7 +15,7 @@
 //!
 //! How it is judged: examples of each rule; all 9,841 slices of up to eight items from 0,
 //! 1 and 2, compared with two lists; the comparisons of 10,000 items; a million numbers,
-//! the first half of them zero, with all allocations counted, which must be done in five
+//! the first half of them zero, with all allocations counted, which must be done in two
 //! seconds (one pass takes milliseconds, moving the rest for each zero takes minutes).
 
 /// Moves all items that equal the default behind the others, which keep their order.
