@@ -15,7 +15,7 @@
 //!    message. It is there as a whole when its last byte is, even if the record goes on.
 //! 4. What cannot become one is `NotTls`, at once: a first byte that is not 22, a major version
 //!    that is not 3, an empty record or one of more than 16,384 bytes, a message of a type that is
-//!    not 1 or of more than 65,536 bytes.
+//!    not 1 or of more than 65,536 bytes. You may wait for the last byte of a length before you judge it.
 //! 5. Lengths inside of the message are claims. One that points beyond its surroundings, a list
 //!    with a rest that is no entry, an empty name or protocol, or a name that is not ASCII is
 //!    `NotTls`. So is an extension that comes twice (RFC 8446, section 4.2), or a second host name:

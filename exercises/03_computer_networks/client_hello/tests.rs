@@ -119,6 +119,36 @@ fn the_name_and_the_protocols_are_found() {
         Ok(Some(hello(Some("a.example"), &["x"]))),
         "rustls, TLS 1.2"
     );
+    let alpn = [&b"x"[..], b"H2", b"H2", b" \xfa", &[b'p'; 255]]
+        .map(<[u8]>::to_vec)
+        .to_vec();
+    let list: Vec<u8> = alpn.iter().flat_map(|name| counted(1, name)).collect();
+    let came = peek_client_hello(&made(&[(16, counted(2, &list))]));
+    assert!(
+        came == Ok(Some(ClientHello { sni: None, alpn })),
+        "no name, and the protocols x, H2, H2, \" \\xfa\" and 255 times p: expected them unchanged, got {came:?}"
+    );
+    let bytes = made(&[(256, vec![9]), sni(b"a"), (272, vec![9]), (4096, vec![])]);
+    assert_eq!(
+        peek_client_hello(&bytes),
+        Ok(Some(hello(Some("a"), &[]))),
+        "the name `a` among the extensions 256, 272 and 4096"
+    );
+    let fields = [
+        vec![3; 34],
+        counted(1, &[7; 32]),
+        counted(2, &[7; 300]),
+        counted(1, &[1, 0]),
+    ];
+    let mut bytes = record(&message_of(&fields.concat()));
+    for minor in [0, 3, 4, 255] {
+        bytes[2] = minor;
+        assert_eq!(
+            peek_client_hello(&bytes),
+            Ok(Some(hello(None, &[]))),
+            "a record of version 3.{minor}: 150 cipher suites, 2 compression methods, no extensions"
+        );
+    }
 }
 
 #[test]
@@ -128,6 +158,13 @@ fn the_name_is_given_in_lower_case() {
         Ok(Some(hello(Some("shop.example.com"), &[]))),
         "the name in the bytes is Shop.EXAMPLE.com"
     );
+    for name in ["a.example.", " _a@[\0\x7f ", &"a".repeat(300)] {
+        assert_eq!(
+            peek_client_hello(&made(&[sni(name.as_bytes())])),
+            Ok(Some(hello(Some(name), &[]))),
+            "an ASCII name without capitals stays as it is"
+        );
+    }
 }
 
 #[test]
@@ -181,6 +218,16 @@ fn there_is_one_host_name() {
             "two host names: `one`, and {second:?}"
         );
     }
+    assert_eq!(
+        peek_client_hello(&names(&[entry(0, b"a"), entry(9, b"x"), entry(0, b"b")])),
+        Err(NotTls),
+        "two host names with an entry of type 9 between them"
+    );
+    assert_eq!(
+        peek_client_hello(&names(&[entry(1, b"\xff"), entry(0, b"a")])),
+        Ok(Some(hello(Some("a"), &[]))),
+        "an entry of type 1 with the byte 255 is passed over, then comes the host name `a`"
+    );
 }
 
 #[test]
@@ -194,6 +241,25 @@ fn an_extension_comes_once() {
     ] {
         assert_eq!(peek_client_hello(&made(&extensions)), Err(NotTls), "{what}");
     }
+    for number in [23, 0x0a0a, 0xffff] {
+        let bytes = made(&[
+            (number, vec![]),
+            sni(b"a"),
+            (16, counted(2, b"\x02h2")),
+            (number, vec![1]),
+        ]);
+        assert_eq!(
+            peek_client_hello(&bytes),
+            Err(NotTls),
+            "an empty extension {number}, a name, protocols, and {number} again"
+        );
+    }
+    let bytes = made(&[(0, counted(2, b"\x09\0\x01x")), sni(b"a")]);
+    assert_eq!(
+        peek_client_hello(&bytes),
+        Err(NotTls),
+        "extension 0 twice, the first without a host name"
+    );
 }
 
 #[test]
@@ -211,6 +277,11 @@ fn bytes_behind_the_message_do_not_matter() {
         peek_client_hello(&record(&content)),
         Ok(Some(hello(Some("server"), &[]))),
         "a whole hello, and then other bytes in the same record"
+    );
+    assert_eq!(
+        peek_client_hello(&record(&content)[..rfc_8448().len()]),
+        Ok(Some(hello(Some("server"), &[]))),
+        "a whole hello in a record whose last 20 bytes have not come"
     );
 }
 
@@ -258,6 +329,7 @@ fn what_cannot_become_a_hello_is_refused_at_once() {
         (b"\x80\x2e\x01", "a hello of SSL 2"),
         (b"\x15\x03", "a record with an alert"),
         (b"\x16\x02", "major version 2"),
+        (b"\x16\x04", "major version 4"),
         (b"\x16\x03\x01\x00\x00", "an empty record"),
         (b"\x16\x03\x01\x40\x01", "a record of 16,385 bytes"),
         (b"\x16\x03\x01\x00\x10\x02", "a ServerHello"),
@@ -276,6 +348,28 @@ fn what_cannot_become_a_hello_is_refused_at_once() {
             "{what}: {bytes:02x?}"
         );
     }
+    for (second, what) in [
+        (&b"\x14"[..], "of type 20"),
+        (b"\x16\x02", "of major version 2"),
+        (b"\x16\x03\x01\0\0", "that is empty"),
+        (b"\x16\x03\x01\x40\x01", "of 16,385 bytes"),
+        (
+            b"\x16\x03\x01\0\x10\x01\0\x01",
+            "that announces a message of 65,537 bytes",
+        ),
+    ] {
+        let bytes = [&record(&[1])[..], second].concat();
+        assert_eq!(
+            peek_client_hello(&bytes),
+            Err(NotTls),
+            "a second record {what}: {bytes:02x?}"
+        );
+    }
+    assert_eq!(
+        peek_client_hello(&record(&[0])),
+        Err(NotTls),
+        "a message of type 0"
+    );
 }
 
 #[test]
@@ -290,7 +384,7 @@ fn the_limits_themselves_are_allowed() {
         Ok(None),
         "a message of 65,536 bytes"
     );
-    let padding = (21, vec![0; 60_000]);
+    let padding = (21, vec![0; 65_469]);
     let whole = made(&[padding, sni(b"far.example")]);
     let message = &whole[5..];
     let spread: Vec<u8> = message.chunks(16_384).flat_map(record).collect();
@@ -340,7 +434,7 @@ fn lengths_that_reach_too_far_are_refused() {
         );
     }
     let whole = body(Some(&[]));
-    for len in 1..whole.len() {
+    for len in 0..whole.len() {
         let bytes = record(&message_of(&whole[..len]));
         let expected = match len {
             // Without the two bytes of the empty list of extensions it is a whole body.
@@ -359,6 +453,19 @@ fn lengths_that_reach_too_far_are_refused() {
         Err(NotTls),
         "an extension that is longer than the list"
     );
+    for (bytes, what) in [
+        (made(&[(0, vec![])]), "a list of names without its length"),
+        (
+            made(&[(0, counted(2, b"\x09\0\x02x"))]),
+            "an entry of type 9 that is longer than its list",
+        ),
+        (
+            record(&message_of(&[body(None), vec![0, 5, 0, 23, 0, 0]].concat())),
+            "a list of extensions that is longer than the message",
+        ),
+    ] {
+        assert_eq!(peek_client_hello(&bytes), Err(NotTls), "{what}");
+    }
 }
 
 #[test]
@@ -392,6 +499,16 @@ fn a_rest_that_is_no_entry_is_refused() {
         Err(NotTls),
         "a byte behind the extensions"
     );
+    for rest in 1..=3 {
+        let bytes = record(&message_of(&body(Some(
+            &[0, 23, 0, 0, 0, 10, 0][..4 + rest],
+        ))));
+        assert_eq!(
+            peek_client_hello(&bytes),
+            Err(NotTls),
+            "a list of one extension and {rest} more bytes"
+        );
+    }
 }
 
 #[test]
@@ -406,6 +523,13 @@ fn names_that_are_none_are_refused() {
         Err(NotTls),
         "a name that is not ASCII"
     );
+    for name in [&b"\x80"[..], "\u{212a}".as_bytes()] {
+        assert_eq!(
+            peek_client_hello(&made(&[sni(name)])),
+            Err(NotTls),
+            "the name {name:02x?}, which is not ASCII"
+        );
+    }
 }
 
 #[test]

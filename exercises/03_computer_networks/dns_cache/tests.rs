@@ -110,6 +110,8 @@ fn what_was_put_is_found() {
         Type::A,
         Some(Records(vec![a("a.test", 1, 300), a("a.test", 2, 300)])),
     );
+    test.put(&[soa(300, 60)]);
+    test.assert_known("test", Type::Soa, Some(Records(vec![soa(300, 60)])));
 }
 
 #[test]
@@ -119,6 +121,11 @@ fn what_was_not_put_is_not_known() {
     test.assert_known("a.test", Type::Txt, None);
     test.assert_known("b.test", Type::A, None);
     test.assert_known("www.a.test", Type::A, None);
+    test.put(&[a("test", 1, 300)]);
+    test.put_nx_domain("b.test", Some(soa(60, 60)));
+    test.put_no_data("c.test", Type::A, Some(soa(60, 60)));
+    test.assert_known("test", Type::Soa, None);
+    test.assert_known("test", Type::A, Some(Records(vec![a("test", 1, 300)])));
 }
 
 #[test]
@@ -368,6 +375,10 @@ fn a_name_with_records_exists_again() {
     test.put_no_data("b.test", Type::A, Some(soa(300, 300)));
     test.assert_known("b.test", Type::A, Some(NoData));
     test.assert_known("b.test", Type::Txt, None);
+    test.put_nx_domain("c.test", Some(soa(300, 300)));
+    test.put_no_data("c.test", Type::Soa, Some(soa(300, 300)));
+    test.assert_known("c.test", Type::Soa, Some(NoData));
+    test.assert_known("c.test", Type::A, None);
 }
 
 #[test]
@@ -489,4 +500,9 @@ fn time_counts_as_exactly_as_the_clock_gives_it() {
     test.advance(tick);
     test.assert_known("a.test", Type::A, None);
     test.assert_known("b.test", Type::A, None);
+    let mut test = Test::new();
+    test.advance(Duration::from_secs(u32::MAX.into()));
+    test.put(&[a("a.test", 1, 300)]);
+    test.pass(10_000);
+    test.assert_known("a.test", Type::A, Some(Records(vec![a("a.test", 1, 290)])));
 }

@@ -195,6 +195,12 @@ fn data_is_read_by_its_type() {
         octets: Vec::new(),
     };
     assert_data(10, &[], &empty);
+    let mapped = Ipv4Addr::new(192, 0, 2, 1).to_ipv6_mapped();
+    assert_data(28, &mapped.octets(), &Data::Aaaa(mapped));
+    for rtype in [0, 3, 33, 39, 255, 257] {
+        let octets = vec![0xc0, 12];
+        assert_data(rtype, &[0xc0, 12], &Data::Other { rtype, octets });
+    }
 }
 
 #[test]
@@ -278,6 +284,45 @@ fn a_ttl_has_32_bits() {
 }
 
 #[test]
+fn counts_and_fields_have_their_full_width() {
+    let soa = Data::Soa(Soa {
+        mname: name(""),
+        rname: name(""),
+        serial: u32::MAX,
+        refresh: u32::MAX,
+        retry: u32::MAX,
+        expire: u32::MAX,
+        minimum: u32::MAX,
+    });
+    let records = vec![
+        Record {
+            class: 0x8001,
+            ..record("a", soa)
+        };
+        257
+    ];
+    let message = Message {
+        header: Header::default(),
+        questions: vec![
+            Question {
+                name: name("a"),
+                rtype: 0x8001,
+                class: 0x8001
+            };
+            257
+        ],
+        answers: records.clone(),
+        authorities: records.clone(),
+        additionals: records,
+    };
+    for limit in [65_535, 65_536, usize::MAX] {
+        let what =
+            format!("257 equal entries in each section, written with the limit {limit} and read");
+        assert_same(decode(&encode(&message, limit)), &message, &what);
+    }
+}
+
+#[test]
 fn a_string_of_a_txt_may_have_no_octet() {
     for (strings, octets) in [
         (vec![vec![]], &b"\0"[..]),
@@ -342,6 +387,23 @@ fn the_data_must_have_the_length_that_the_record_says() {
     for (rtype, length, data, what) in cases {
         assert_refused(&answer(rtype, length, data), what);
     }
+    for (rtype, right) in [(1, 4), (2, 1), (5, 1), (6, 22), (12, 1), (15, 3), (28, 16)] {
+        for length in [0, right - 1, right + 1, 4, 16] {
+            if length != right {
+                let what =
+                    format!("type {rtype} with data of {right} zeros and the length {length}");
+                assert_refused(&answer(rtype, length, &[0; 23]), &what);
+            }
+        }
+    }
+    assert_refused(
+        &answer(16, 0, b"\0"),
+        "a TXT of length 0 with an octet behind it",
+    );
+    assert_refused(
+        &answer(16, 3, b"\x01a\x01b"),
+        "a TXT whose second string is cut by the length",
+    );
 }
 
 #[test]
@@ -357,6 +419,17 @@ fn a_packet_that_ends_early_is_refused() {
             &full[..end],
             &format!("the first {end} octets of {}", full.len()),
         );
+    }
+    full[2] |= 2;
+    let question = [&head(0, [1, 0, 0, 0])[..], b"\x01a\0\0\x01\0\x01"].concat();
+    for (packet, what) in [
+        (full, "a reply with the truncated bit"),
+        (question, "a query"),
+        (head(0, [0; 4]), "a header"),
+    ] {
+        for end in 0..packet.len() {
+            assert_refused(&packet[..end], &format!("the first {end} octets of {what}"));
+        }
     }
 }
 
@@ -531,6 +604,19 @@ fn a_set_of_records_is_written_whole_or_not_at_all() {
             assert_eq!(came, expected, "records of {what}");
         }
     }
+    let message = Message {
+        answers: vec![a("a", 1), txt("a"), a("a", 2)],
+        authorities: vec![a("a", 3)],
+        ..Message::default()
+    };
+    for room in 1..=3 {
+        let what = format!("the answers A, TXT, A and the authority A, with room for {room}");
+        assert_eq!(
+            cut_after(&message, room, &what).answers.len(),
+            room,
+            "answers of {what}"
+        );
+    }
 }
 
 #[test]
@@ -560,6 +646,19 @@ fn glue_that_does_not_fit_sets_the_truncated_bit() {
                 "the truncated bit of {what}, with room for {room} of the 4 records"
             );
         }
+    }
+    let message = Message {
+        authorities: vec![record("b.test", Data::Ns(name("ns.b.test")))],
+        additionals: vec![record("ns.b.test", address()), record("x.test", text())],
+        ..Message::default()
+    };
+    for room in [1, 2] {
+        let what = format!("an NS record, its glue and a TXT, with room for {room}");
+        assert_eq!(
+            cut_after(&message, room, &what).header.truncated,
+            room == 1,
+            "the truncated bit of {what}"
+        );
     }
 }
 

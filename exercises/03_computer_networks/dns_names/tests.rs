@@ -64,7 +64,16 @@ fn labels_have_1_to_63_octets_and_names_at_most_255() {
     for sizes in [&[1][..], &[63], &[63, 63, 63, 61], &[1; 127], &[]] {
         assert!(long(sizes).is_ok(), "labels of {sizes:?} octets are a name");
     }
-    for sizes in [&[0][..], &[3, 0, 3], &[64], &[63, 63, 63, 62], &[1; 128]] {
+    for sizes in [
+        &[0][..],
+        &[3, 0, 3],
+        &[64],
+        &[3, 0],
+        &[3, 64],
+        &[257],
+        &[63, 63, 63, 62],
+        &[1; 128],
+    ] {
         assert!(
             long(sizes).is_err(),
             "labels of {sizes:?} octets are no name"
@@ -111,6 +120,23 @@ fn reading_goes_on_behind_the_first_pointer() {
         expected.map(|name| Ok(name.to_string())),
         "three names in a row, from offset 5 on"
     );
+    assert_reads(
+        b"\0\x01a\xc0\0",
+        1,
+        "a.",
+        5,
+        "a label and a pointer to the root just before it",
+    );
+    let mut far = vec![0; 65_536];
+    far[0x3fff..0x4001].copy_from_slice(b"\x01a");
+    far.extend([0xff, 0xff]);
+    assert_reads(
+        &far,
+        65_536,
+        "a.",
+        65_538,
+        "a pointer from offset 65,536 to 16,383",
+    );
 }
 
 #[test]
@@ -125,6 +151,15 @@ fn a_name_may_stand_in_as_many_pieces_as_it_has_labels() {
         assert_reads(&packet, at, &"x.".repeat(labels), at + 4, &what);
         last = at;
     }
+    let at = packet.len();
+    packet.extend([0xc0 | (last >> 8) as u8, last as u8]);
+    assert_reads(
+        &packet,
+        at,
+        &"x.".repeat(127),
+        at + 2,
+        "a pointer to a name in 127 pieces",
+    );
 }
 
 #[test]
@@ -185,6 +220,12 @@ fn label_types_01_and_10_are_refused() {
         65,
         "a label of the length 63",
     );
+    for first in [0x40, 0x80] {
+        let packet = [1, b'a', 0, first, 0, 0xc0, 3];
+        for at in [3, 5] {
+            assert_refused(&packet, at, &format!("{packet:02x?} at offset {at}"));
+        }
+    }
 }
 
 #[test]
@@ -362,6 +403,7 @@ fn a_label_is_not_two_labels() {
             .to_string(),
         "the labels a and b, then the one label `a.b`, then the one label `a\\x01b`"
     );
+    assert_written(0, &["a.b", "ab"], b"\x01a\x01b\0\x02ab\0");
 }
 
 #[test]
@@ -383,6 +425,8 @@ fn endings_are_compared_without_case_and_written_as_they_came() {
         [1, 0xc4, 0, 1, 0xe4, 0],
         "the labels 0xC4 and 0xE4"
     );
+    assert_written(0, &["[", "{"], b"\x01[\0\x01{\0");
+    assert_written(0, &["Ä", "ä"], "\x02Ä\0\x02ä\0".as_bytes());
 }
 
 #[test]
@@ -395,6 +439,7 @@ fn nothing_points_behind_offset_16383() {
         &["www.com", "www.com", "com"],
         b"\x03www\x03com\0\xff\xff\x03com\0",
     );
+    assert_written(0x1_0000, &["com", "com"], b"\x03com\0\x03com\0");
 }
 
 type Labels = Vec<Vec<u8>>;

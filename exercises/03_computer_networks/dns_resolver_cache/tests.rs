@@ -469,6 +469,31 @@ fn records_from_the_cache_have_the_ttl_that_is_left() {
 }
 
 #[test]
+fn what_may_not_be_kept_is_used_once() {
+    let mut test = Test::new();
+    test.add("test", "now 0 NS ns.now.test.\nns.now 0 A 10.0.0.27");
+    test.serve("now.test", &[27], "www 0 A 10.1.8.1");
+    test.done
+        .push("all records of now.test and its referral have a TTL of 0".into());
+    test.check("www.now.test", A, "10.1.8.1", &["root", "test", "now.test"]);
+    test.check("www.now.test", A, "10.1.8.1", &["test", "now.test"]);
+    let mut test = Test::with(|to, _, mut response| {
+        if to == server(66) {
+            for soa in &mut response.authority {
+                soa.name = name("other.evil.test");
+            }
+        }
+        Some(response)
+    });
+    test.done
+        .push("evil.test sends only the SOA of other.evil.test".into());
+    for (text, outcome) in [("no.evil.test", "NxDomain"), ("www.evil.test", "NoData")] {
+        test.check_outcome(text, Txt, &[outcome], 3);
+        test.check(text, Txt, outcome, &["evil.test"]);
+    }
+}
+
+#[test]
 fn aliases_are_followed_and_given_first() {
     let mut test = Test::new();
     let first = ["root", "test", "bank.test", "bank.test"];
@@ -486,6 +511,31 @@ fn aliases_are_followed_and_given_first() {
         "www.bank.test",
         &["root", "test", "bank.test"],
     );
+    let mut test = Test::new();
+    test.check_outcome("www.bank.test", Cname, &["NoData"], 3);
+    test.check("www.bank.test", A, BANK, &["bank.test"]);
+    test.check_outcome("web.bank.test", Txt, &["NoData"], 2);
+}
+
+#[test]
+fn records_count_before_an_alias_and_before_the_code() {
+    for code in [Code::NoError, Code::NxDomain] {
+        let mut test = Test::with(move |to, _, mut response| {
+            if to == server(66) {
+                response.code = code;
+                response
+                    .answers
+                    .insert(0, record("evil.test", "www 300 CNAME mail.bank.test."));
+            }
+            Some(response)
+        });
+        test.done.push(format!(
+            "www.evil.test comes with an alias, an address and {code:?}"
+        ));
+        test.check_outcome("www.evil.test", A, &["10.6.6.6"], 3);
+        test.check_outcome("www.evil.test", Cname, &["mail.bank.test"], 1);
+        test.check("www.evil.test", A, "10.6.6.6", &[]);
+    }
 }
 
 #[test]
@@ -551,6 +601,16 @@ fn a_server_name_without_an_address_is_looked_up() {
     test.check("www.shop.test", A, alias, &["shop.test", "shop.test"]);
     test.pass(30);
     test.check("www.shop.test", A, alias, &["shop.test"]);
+    let mut test = Test::new();
+    test.add("test", "far 3600 NS late.example.");
+    test.serve("far.test", &[27], "www 30 A 10.1.8.1");
+    test.done
+        .push("late.example, the server of far.test, does not exist".into());
+    test.check_outcome("www.far.test", A, &["ServFail"], 10);
+    test.add("example", "late 60 A 10.0.0.27");
+    test.done.push("it got an address".into());
+    test.pass(61);
+    test.check_outcome("www.far.test", A, &["10.1.8.1"], 3);
 }
 
 #[test]
@@ -638,6 +698,20 @@ fn a_silent_server_is_passed_over() {
         Test::with(|to, _, response| (![1, 11, 21].map(server).contains(&to)).then_some(response));
     test.check_outcome("www.bank.test", A, &[BANK], 6);
     test.check_outcome("mail.bank.test", A, &["10.1.1.3"], 2);
+    for zone in ["test", "example"] {
+        for silent in [27, 28] {
+            let mut test =
+                Test::with(move |to, _, response| (to != server(silent)).then_some(response));
+            test.add("test", &format!("far 3600 NS both.{zone}."));
+            test.add(zone, "both 3600 A 10.0.0.27\nboth 3600 A 10.0.0.28");
+            test.serve("far.test", &[27, 28], "www 30 A 10.1.8.1");
+            test.done.push(format!(
+                "the server both.{zone} has two addresses, 10.0.0.{silent} is silent"
+            ));
+            test.check_outcome("www.far.test", A, &["10.1.8.1"], 7);
+            test.check_outcome("www.far.test", Txt, &["NoData"], 2);
+        }
+    }
 }
 
 #[test]
@@ -663,6 +737,20 @@ fn when_all_servers_of_a_zone_are_silent_the_lookup_fails() {
     ];
     test.check("www.bank.test", A, "ServFail", &asked);
     test.check("www.evil.test", A, "10.6.6.6", &["test", "evil.test"]);
+    let (_, log) = test.resolve("www.bank.test", A);
+    let to: Vec<Ipv4Addr> = log.iter().map(|(to, _)| *to).collect();
+    assert!(
+        to.len() == 4 && to[0] != to[1] && to[2] != to[3],
+        "two silent servers: expected two rounds with a query to each, got {to:?}"
+    );
+    let mut test = Test::with(|_, _, response| {
+        Some(Response {
+            code: Code::Failure,
+            ..response
+        })
+    });
+    test.done.push("both roots say Failure".into());
+    test.check("www.bank.test", A, "ServFail", &["root"; 4]);
 }
 
 /// One of the two servers of bank.test answers like this, when it is asked for www.bank.test.
@@ -706,6 +794,12 @@ fn a_server_that_refuses_or_knows_nothing_is_passed_over() {
             ..response
         },
     );
+    check_lame("says Failure, authoritative, with an address", |response| {
+        Response {
+            code: Code::Failure,
+            ..forged(response)
+        }
+    });
 }
 
 #[test]
@@ -768,6 +862,18 @@ fn a_response_with_another_id_is_not_believed() {
     test.done
         .push("one of the two servers of bank.test answers with another id".into());
     test.check_outcome("www.bank.test", A, &[BANK], 4);
+    check_lame("sends an id with another first byte", |response| Response {
+        id: response.id ^ 0x100,
+        ..forged(response)
+    });
+    check_lame("refers to 10.0.0.66, with another id", |response| {
+        Response {
+            id: response.id ^ 1,
+            authority: vec![record("", "www.bank.test 3600 NS ns.www.bank.test.")],
+            additional: vec![record("", "ns.www.bank.test 3600 A 10.0.0.66")],
+            ..response
+        }
+    });
 }
 
 #[test]
@@ -811,6 +917,17 @@ fn every_query_has_a_fresh_id() {
         ids.len() >= 8,
         "{}: the ids of your queries are {ids:?}; fresh_id() gives one that nobody can guess",
         test.what()
+    );
+    // Among 16 rounds, chance may repeat an id once or twice.
+    let mut repeated = 0;
+    for _ in 0..16 {
+        let (_, log) = Test::with(|_, _, _| None).resolve("test", A);
+        let ids: BTreeSet<u16> = log.iter().map(|(_, query)| query.id).collect();
+        repeated += log.len() - ids.len();
+    }
+    assert!(
+        repeated < 8,
+        "16 lookups with silent roots: expected a fresh id for each try, but {repeated} came again"
     );
 }
 
@@ -890,6 +1007,30 @@ fn check_evil(what: &str, answers: &'static [&'static str], authority: &'static 
 #[test]
 fn answers_about_other_names_are_not_believed() {
     check_evil("an address", &["www.bank.test 300 A 10.6.6.6"], &[]);
+    for line in [
+        "ns.evil.test 300 TXT lie",
+        "ns.evil.test 300 CNAME www.evil.test.",
+        "www.evil.test 300 TXT lie",
+        "evil.test 300 TXT lie",
+        "x.www.evil.test 300 TXT lie",
+    ] {
+        let mut test = Test::with(move |_, query, mut response| {
+            if query.question.of == A {
+                response.authority.push(record("", line));
+                response.additional.push(record("", line));
+                if response.authoritative {
+                    response.answers.push(record("", line));
+                }
+            }
+            Some(response)
+        });
+        test.done
+            .push(format!("`{line}` is added to each response for type A"));
+        test.add("evil.test", "x.www 300 A 10.6.6.7");
+        test.check_outcome("www.evil.test", A, &["10.6.6.6"], 3);
+        test.check("evil.test", A, "NoData", &["evil.test"]);
+        test.check(&record("", line).name.0, Txt, "NoData", &["evil.test"]);
+    }
 }
 
 #[test]
@@ -906,6 +1047,7 @@ fn only_the_servers_of_the_zone_on_the_way_are_asked() {
     test.done
         .push("the referral to bank.test names a server of shop.test as well".into());
     test.check("www.bank.test", A, BANK, &["root", "test", "bank.test"]);
+    test.check_outcome("api.shop.test", A, &["10.1.2.1"], 6);
 }
 
 #[test]
@@ -1022,6 +1164,13 @@ fn one_lookup_makes_at_most_100_queries() {
         .push("test refers to 60 servers of many.test, and all of them are silent".into());
     test.check_outcome("www.many.test", A, &["ServFail"], 100);
     test.check("www.bank.test", A, BANK, &["test", "bank.test"]);
+    test.add("bank.test", "far 300 CNAME www.many.test.");
+    test.check_outcome("far.bank.test", A, &["ServFail"], 100);
+    test.add(
+        "example",
+        "far 3600 NS a.many.test.\nfar 3600 NS b.many.test.",
+    );
+    test.check_outcome("www.far.example", A, &["ServFail"], 100);
 }
 
 #[test]
@@ -1344,7 +1493,7 @@ fn a_lookup_over_real_sockets() {
     ];
     assert_eq!(
         outcomes, expected,
-        "web.bank.test A, note.bank.test TXT, nobody.bank.test A and mail.bank.test TXT over real sockets: left          are your outcomes, right the expected ones"
+        "web.bank.test A, note.bank.test TXT, nobody.bank.test A and mail.bank.test TXT over real sockets: left are your outcomes, right the expected ones"
     );
 }
 
