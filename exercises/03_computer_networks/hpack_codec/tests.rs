@@ -109,6 +109,26 @@ fn the_oldest_entries_make_room() {
         &[h("e", "55"), h("d", "4")],
         "then e, one octet larger: b and c go",
     );
+    let twice = [h(":path", "/"), h(":path", "/")];
+    assert_table(
+        &table(100, &twice),
+        76,
+        &twice,
+        "`:path: /`, inserted twice",
+    );
+    let mut decoder = Decoder::new(100);
+    assert_decodes(
+        &mut decoder,
+        b"\x44\x01/\x44\x01/",
+        &twice,
+        "the same header twice",
+    );
+    assert_table(
+        decoder.table(),
+        76,
+        &twice,
+        "`:path: /`, decoded twice with indexing",
+    );
 }
 
 #[test]
@@ -361,6 +381,25 @@ fn size_updates_stay_within_the_limit() {
         Err(Malformed),
         "a size update to 101, where 100 was offered"
     );
+    assert_decodes(&mut decoder, &[], &[], "an empty block");
+    assert_decodes(&mut decoder, &[0x20], &[], "nothing but a size update to 0");
+    assert_table(
+        decoder.table(),
+        0,
+        &[],
+        "after nothing but a size update to 0",
+    );
+    for (block, sizes) in [
+        (&[0x3f, 70, 0x20, 0x82][..], "101 and 0"),
+        (&[0x20, 0x3f, 70, 0x82], "0 and 101"),
+        (&[0x3f, 0x80, 0x80, 4, 0x82], "65,567"),
+    ] {
+        assert_eq!(
+            Decoder::new(100).decode(block),
+            Err(Malformed),
+            "size updates to {sizes}, where 100 was offered"
+        );
+    }
 }
 
 #[test]
@@ -371,12 +410,23 @@ fn a_size_update_behind_a_header_is_malformed() {
         Err(Malformed),
         "a size update behind a header"
     );
+    for first in [0x41, 0x01, 0x11] {
+        let block = [first, 1, b'x', 0x3f, 69];
+        assert_eq!(
+            Decoder::new(100).decode(&block),
+            Err(Malformed),
+            "a size update to 100 behind a literal header: {block:02x?}"
+        );
+    }
 }
 
 #[test]
 fn what_makes_no_sense_is_malformed() {
     for (block, what) in [
         (&[0x80][..], "index 0"),
+        (&[0x3f], "half a size update"),
+        (&[0xff, 0x83, 0xff, 3], "index 65,538"),
+        (&[0x7f, 0xc3, 0xff, 3, 0], "the name of entry 65,538"),
         (&[0xbe], "index 62 while the dynamic table is empty"),
         (
             &[0xff, 0xff, 0xff, 0xff, 0xff, 0x0f],
@@ -501,6 +551,11 @@ fn a_name_that_is_in_the_table_is_written_as_an_index() {
         b"\x7e\x01a",
         "then `x: a`: of the entries 62 and 64 the smaller index"
     );
+    assert_eq!(
+        encoder.encode(&[h("etag", "Z"), h(":status", "1")]),
+        b"\x62\x01Z\x48\x011",
+        "then `etag: Z` and `:status: 1`: new values, and the names 34 and 8"
+    );
 }
 
 #[test]
@@ -520,6 +575,35 @@ fn the_example_of_the_encoder() {
 }
 
 #[test]
+fn a_table_may_grow_and_hold_hundreds_of_entries() {
+    let (mut encoder, mut decoder) = (Encoder::new(0), Decoder::new(65_567));
+    encoder.set_max_table(65_567);
+    assert_eq!(
+        encoder.encode(&[]),
+        [0x3f, 0x80, 0x80, 4],
+        "the size 0 made 65,567, then no header"
+    );
+    let headers: Vec<Header> = (0..=255)
+        .map(|i| (format!("x{i}").into(), vec![i]))
+        .collect();
+    for one in headers.chunks(1) {
+        assert_decodes(
+            &mut decoder,
+            &encoder.encode(one),
+            one,
+            "a value of one octet",
+        );
+    }
+    let again = [h("x0", "\0"), h("x0", "a")];
+    let block = encoder.encode(&again);
+    assert_eq!(
+        block, b"\xff\xbe\x01\x7f\xfe\x01\x01a",
+        "entry 317, then its name with the value a"
+    );
+    assert_decodes(&mut decoder, &block, &again, "entry 317, then its name");
+}
+
+#[test]
 fn secrets_never_enter_the_table() {
     for name in SENSITIVE {
         let mut encoder = Encoder::new(4096);
@@ -533,6 +617,16 @@ fn secrets_never_enter_the_table() {
                 &format!("`x: y` and `{name}: secret`"),
             );
         }
+    }
+    for name in ["cookie2", "x-authorization", "set", "proxy-authenticate"] {
+        let (mut encoder, headers) = (Encoder::new(4096), [h(name, "cookie")]);
+        encoder.encode(&headers);
+        assert_table(
+            encoder.table(),
+            name.len() + 38,
+            &headers,
+            &format!("`{name}`, which is no secret"),
+        );
     }
 }
 
@@ -556,6 +650,14 @@ fn secrets_are_written_as_such_each_time() {
                 secret.len()
             );
         }
+    }
+    for max in [0, 4096] {
+        let block = Encoder::new(max).encode(&[h("cookie", &"x".repeat(200))]);
+        assert_eq!(
+            block[..2],
+            [0x1f, 17],
+            "the start of a cookie of 200 octets, with a table of {max}"
+        );
     }
 }
 
@@ -606,6 +708,14 @@ fn a_lower_size_in_between_is_said_too() {
         encoder.encode(&headers),
         [0x3f, 3, 0xbe],
         "the size 60 and then 34: the last is the lowest"
+    );
+    for max in [0, 34, 34] {
+        encoder.set_max_table(max);
+    }
+    assert_eq!(
+        encoder.encode(&headers),
+        b"\x20\x3f\x03\x40\x01x\x01y",
+        "the size 34 made 0, 34 and 34, then `x: y`"
     );
 }
 

@@ -413,6 +413,21 @@ fn a_string_is_coded_if_that_is_shorter() {
         (252, &[0xff, 0x7b, 0x18][..]),
         "octets of 400 times 'a', which are 250 coded ones: how many, and the first three"
     );
+    let mut out = vec![9];
+    write_integer(1337, 5, 0xa0, &mut out);
+    write_string(b"302", &mut out);
+    write_string(b"a", &mut out);
+    write_integer(1, 5, 0x20, &mut out);
+    assert_eq!(
+        out,
+        [9, 0xbf, 154, 10, 0x82, 0x64, 2, 1, b'a', 0x21],
+        "1337, \"302\", \"a\" and 1, appended to an octet 9"
+    );
+    assert_eq!(
+        string(b"0000000000000000\x80").len(),
+        14,
+        "octets of 16 times '0' and 0x80, which are 13 coded ones"
+    );
 }
 
 #[test]
@@ -438,6 +453,14 @@ fn both_forms_of_a_string_are_read_and_what_follows_is_left() {
         Ok(("x".repeat(255), vec![1])),
         "read_string of 255 plain octets: the string and what is left"
     );
+    for plain in [&b" \xff\0A "[..], &[b'0'; 400]] {
+        let text = plain.escape_ascii().to_string();
+        assert_eq!(
+            read_one(&[string(plain), vec![1]].concat()),
+            Ok((text, vec![1])),
+            "a string, written and read again, and an octet 1 behind it"
+        );
+    }
 }
 
 #[test]
@@ -464,7 +487,7 @@ fn a_length_may_need_more_than_16_bits() {
 }
 
 #[test]
-fn a_string_that_is_cut_off_is_malformed() {
+fn a_string_that_is_cut_off_or_badly_coded_is_malformed() {
     for octets in [
         &b"\x0acustom-key"[..],
         &[0x88, 0x25, 0xa8, 0x49, 0xe9, 0x5b, 0xa9, 0x7d, 0x7f],
@@ -484,4 +507,15 @@ fn a_string_that_is_cut_off_is_malformed() {
         Err(Malformed),
         "read_string of 2^32 - 1 octets, of which one is there"
     );
+    for (octets, what) in [
+        (&[0x7f, 0x80][..], "half a length"),
+        (&[0x81, 0x18], "padding of zeros"),
+        (&[0x82, 0x1f, 0xff], "11 bits of padding"),
+    ] {
+        assert_eq!(
+            read_one(octets),
+            Err(Malformed),
+            "read_string of {octets:02x?}: {what}"
+        );
+    }
 }

@@ -121,6 +121,27 @@ fn a_request_without_a_body_is_a_head_and_an_end() {
             Event::End,
         ],
     );
+    for target in ["*", "http://A/#~", "a:443"] {
+        accept(
+            "any visible target, and an empty Host",
+            &format!("OPTIONS {target} HTTP/1.1\r\nhOST:\r\n\r\n"),
+            &[head("OPTIONS", target, &[("hOST", "")]), Event::End],
+        );
+    }
+    let fields = [
+        ("Host", "a"),
+        ("Hosts", "b"),
+        ("Content-Lengths", "1"),
+        ("X-Transfer-Encoding", "chunked"),
+    ];
+    accept(
+        "a POST with fields of similar names",
+        &post(
+            "Hosts: b\r\nContent-Lengths: 1\r\nX-Transfer-Encoding: chunked\r\n",
+            "",
+        ),
+        &[head("POST", "/", &fields), Event::End],
+    );
 }
 
 #[test]
@@ -145,13 +166,19 @@ fn values_lose_the_blanks_around_them_and_nothing_else() {
             Event::End,
         ],
     );
-    for value in ["b\tc", "é ü"] {
+    for value in ["b\tc", "é ü", "\u{a0}B  c\u{2003}"] {
         accept(
             "a value with a tab, or with letters beyond ASCII",
             &get(&format!("A: {value}\r\n")),
             &[head("GET", "/", &[("Host", "a"), ("A", value)]), Event::End],
         );
     }
+    let (events, status) = read(&[b"GET / HTTP/1.0\r\nA: \xe9\r\n\r\n".to_vec()], MAX_BODY);
+    assert_eq!(
+        (events.len(), status),
+        (2, None),
+        "a value with the byte 0xe9: the number of events, and the status"
+    );
 }
 
 #[test]
@@ -176,6 +203,17 @@ fn a_body_of_known_length_ends_where_it_says() {
                 head("POST", "/", &[("Host", "a"), ("content-length", zero)]),
                 Event::End,
             ],
+        );
+    }
+    for start in ["GET / HTTP/1.1", "HEAD / HTTP/1.1", "POST / HTTP/1.0"] {
+        let input = format!(
+            "{start}\r\nHost: a\r\ncontent-LENGTH: {:025}\r\n\r\n\r\n",
+            2
+        );
+        let came = read(&[input.clone().into_bytes()], MAX_BODY);
+        assert!(
+            came.0.ends_with(&[body("\r\n"), Event::End]),
+            "{input:?}: expected CRLF as the body and End, got {came:?}"
         );
     }
 }
@@ -253,7 +291,7 @@ fn chunks_become_one_body() {
         ),
         (
             "digits in both cases, and zeros",
-            "00a\r\n0123456789\r\nA\r\n0123456789\r\n000\r\n\r\n",
+            "00000000000000000a\r\n0123456789\r\nA\r\n0123456789\r\n000\r\n\r\n",
             "01234567890123456789",
         ),
         (
@@ -337,6 +375,15 @@ fn a_request_line_has_three_parts_and_single_spaces() {
         "GET\t/\tHTTP/1.1",
         "GET /a b HTTP/1.1",
         "G@T / HTTP/1.1",
+        "GET  HTTP/1.1",
+        " / HTTP/1.1",
+        "GET /\u{7f} HTTP/1.1",
+        "GET / HTTP/1.10",
+        "GET / HTTP/01.1",
+        "GET / HTTP/1,1",
+        "GET / HTTP/2.x",
+        "\nGET / HTTP/1.1",
+        "\rGET / HTTP/1.1",
         "GET /\u{1} HTTP/1.1",
         "GET /é HTTP/1.1",
         "GET / http/1.1",
@@ -396,6 +443,9 @@ fn a_field_is_a_token_a_colon_and_a_clean_value() {
         "A(: b",
         "é: b",
         "A: b\0c",
+        "A: b\u{c}",
+        "A: \u{1f}",
+        " ",
         "A: \u{1}",
         "A: \u{7f}",
     ] {
@@ -419,12 +469,13 @@ fn one_host_and_not_two() {
         "GET / HTTP/1.0\r\nHost: a\r\nHost: b\r\n\r\n",
         400,
     );
+    refuse("no Host in HTTP/1.2", "GET / HTTP/1.2\r\n\r\n", 400);
 }
 
 #[test]
 fn a_content_length_is_digits() {
     for length in [
-        "", "+5", "-5", "5 5", "5,5", "5, 5", "0x5", "5.0", "five", "5a", "\"5\"",
+        "", "+5", "-5", "5 5", "5,5", "5, 5", "0x5", "5.0", "five", "５", "5a", "\"5\"",
     ] {
         let lines = format!("Content-Length: {length}\r\n");
         refuse("Content-Length", &post(&lines, "hello"), 400);
@@ -463,6 +514,14 @@ fn two_ways_to_end_a_body_are_refused() {
             400,
         );
     }
+    refuse(
+        "a length of 0 and chunks",
+        &post(
+            "content-length: 0\r\nTransfer-Encoding: chunked\r\n",
+            "0\r\n\r\n",
+        ),
+        400,
+    );
 }
 
 #[test]
@@ -472,6 +531,9 @@ fn only_chunked_may_be_the_last_coding() {
         "gzip",
         "chunked, gzip",
         "chunked, chunked",
+        "CHUNKED, chunked",
+        "chunked, gzip, chunked",
+        "gzip, deflate",
         "xchunked",
         "chunkedx",
         "chunked x",
@@ -480,7 +542,12 @@ fn only_chunked_may_be_the_last_coding() {
     ] {
         refuse("the coding", &coded(coding), 400);
     }
-    for coding in ["gzip, chunked", "gzip,deflate,Chunked"] {
+    for coding in [
+        "gzip, chunked",
+        "gzip,deflate,Chunked",
+        "identity,\tchunked",
+        "xchunked, chunked",
+    ] {
         refuse("a coding that nobody knows", &coded(coding), 501);
     }
     refuse(
@@ -513,6 +580,10 @@ fn the_size_of_a_chunk_is_hexadecimal_digits() {
         "0x1\r\nx\r\n",
         " 1\r\nx\r\n",
         "1 1\r\nx\r\n",
+        "1 \r\nx\r\n",
+        " 1;a\r\nx\r\n",
+        "1\n;a\r\nx\r\n",
+        "1\u{c};a\r\nx\r\n",
         "5\nhello\r\n0\r\n\r\n",
         "2;a\rb\r\nhi\r\n",
         "2;a\nb\r\nhi\r\n",
@@ -528,6 +599,8 @@ fn a_chunk_ends_with_cr_and_lf() {
         "5\r\nhello!\r\n0\r\n\r\n",
         "5\r\nhello\n\n0\r\n\r\n",
         "5\r\nhello\r0\r\n\r\n",
+        "5\r\nhello\r!0\r\n\r\n",
+        "5\r\nhello\n0\r\n\r\n",
     ] {
         refuse("a chunk", &chunked(input), 400);
     }
@@ -548,6 +621,17 @@ fn a_length_above_the_limit_gives_413_at_once() {
         "99999999999999999999999999",
     ] {
         refuse("Content-Length above the limit", &length(n), 413);
+    }
+    for (limit, expected) in [(u64::MAX, None), (0, Some(413))] {
+        let (events, status) = read(&[length("4294967296").into_bytes()], limit);
+        assert_eq!(
+            status, expected,
+            "a length of 2^32 with the limit {limit}: the status"
+        );
+        assert!(
+            !events.contains(&Event::End),
+            "a length of 2^32 and no body yet: expected no End, got {events:?}"
+        );
     }
 }
 
@@ -585,6 +669,18 @@ fn all_chunks_together_have_one_limit() {
     );
     let above = chunked(&format!("5\r\nhello\r\n{:x}\r\n", MAX_BODY - 4));
     refuse("two chunks that are together above the limit", &above, 413);
+    for (input, limit, expected) in [
+        (chunked("1\r\nx\r\n1\r\nx\r\n1\r\n"), 2, Some(413)),
+        (chunked("2\r\nxx\r\n0\r\n\r\n").repeat(2), 2, None),
+        (chunked("1\r\n"), 0, Some(413)),
+        (chunked("100000000\r\nx\r\n\r\n"), u64::MAX, None),
+    ] {
+        assert_eq!(
+            read(&[input.clone().into_bytes()], limit).1,
+            expected,
+            "{input:?} with the limit {limit}: the status"
+        );
+    }
 }
 
 #[test]
@@ -647,6 +743,22 @@ fn a_head_above_the_limit_gives_431_whether_it_has_ended_or_not() {
         let came = status(&extension(n, end));
         assert_eq!(came, expected, "a chunk's extension {what}");
     }
+    let line = format!("GET /{} HTTP/1.0\r\n\r\n", "x".repeat(MAX_HEAD - 16));
+    assert_eq!(
+        status(&line),
+        Some(431),
+        "a request line of 8,192 bytes, and an empty line"
+    );
+    assert_eq!(
+        status(&get(&"A: b\r\n".repeat(300))),
+        None,
+        "a head with 300 short fields"
+    );
+    assert_eq!(
+        status(&chunked(&format!("0\r\n{}", "A: b\r\n".repeat(1400)))),
+        Some(431),
+        "1,400 short trailers without an end"
+    );
 }
 
 #[test]

@@ -15,14 +15,15 @@
 //!    given): those of a handler are left out.
 //! 3. The answer to HEAD, be it a refusal, has the fields of GET's and no body. With 204 and 304 there is no
 //!    body, and with 204 neither `Content-Length` nor `Transfer-Encoding` (RFC 9110, 8.6). A handler's
-//!    field with CR, LF or NUL in its value gives 500 in place of its answer.
+//!    field with CR, LF or NUL in its value gives 500 in place of its answer. (A request counts as HEAD once
+//!    the parser has given its head.)
 //! 4. A connection stays open, and answers come in the order of requests, until one of these
 //!    says `Connection: close`. Under HTTP/1.0 it stays only after `Connection: keep-alive`, and the answer
 //!    says the same. The last answer says `Connection: close` (RFC 9112, 9.6). A body is read to its end,
 //!    even when nobody wants it: the next request starts behind it.
 //! 5. A client that sends `Expect: 100-continue` may wait before its body: it gets `HTTP/1.1 100 Continue`,
 //!    or at once the refusal, and then the connection closes. A request that can't be read gets the parser's
-//!    status, and then the connection closes.
+//!    status, and then the connection closes. Under HTTP/1.0, `Expect` is ignored.
 //! 6. `shutdown` closes connections that wait for a request or for the rest of one, lets a request that is
 //!    being answered come to its end, waits for all threads, and frees the port.
 //!

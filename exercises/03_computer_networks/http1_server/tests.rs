@@ -205,7 +205,11 @@ fn no_path_is_404_and_no_method_is_405_with_allow() {
             .route("GET", "/both", answer),
     );
     let mut ann = server.client("ann");
-    for line in ["GET /nothing HTTP/1.1", "GET /hello/ HTTP/1.1"] {
+    for line in [
+        "GET /nothing HTTP/1.1",
+        "GET /hello/ HTTP/1.1",
+        "GET /Hello HTTP/1.1",
+    ] {
         assert_eq!(ask(&mut ann, line, "", "").status, 404, "{line}");
     }
     for (line, allow) in [
@@ -427,6 +431,8 @@ fn a_connection_closes_when_a_request_says_so() {
         "close",
         "Close",
         "x, CLOSE",
+        "x,close\t,y",
+        "keep-alive, close",
         "close\r\nConnection: x",
         "x\r\nConnection: close",
     ] {
@@ -448,8 +454,27 @@ fn a_connection_closes_when_a_request_says_so() {
         "Connection: closed\r\n",
         "",
     );
-    assert_eq!(open.field("Connection"), None, "Connection: closed");
+    assert_ne!(
+        open.field("Connection"),
+        Some("close"),
+        "Connection: closed"
+    );
     expect_open(&mut bob);
+    for line in ["GET /nothing", "PUT /hello", "HEAD /hello", "GET /parts"] {
+        let mut ann = server.client("ann");
+        let last = ask(
+            &mut ann,
+            &format!("{line} HTTP/1.1"),
+            "connection: close\r\n",
+            "",
+        );
+        assert_eq!(
+            last.field("Connection"),
+            Some("close"),
+            "{line} with connection: close"
+        );
+        ann.expect_end();
+    }
 }
 
 #[test]
@@ -480,6 +505,13 @@ fn http_1_0_keeps_a_connection_only_when_asked() {
     let last = ask(&mut bob, "GET /hello HTTP/1.0", more, "");
     assert_eq!(last.field("Connection"), Some("close"), "{more:?}");
     bob.expect_end();
+    let more = "Connection: no-keep-alive\r\n";
+    let last = ask(&mut server.client("cem"), "GET /hello HTTP/1.0", more, "");
+    assert_eq!(
+        last.field("Connection"),
+        Some("close"),
+        "HTTP/1.0 with {more:?}"
+    );
 }
 
 #[test]
@@ -490,9 +522,9 @@ fn a_client_that_waits_with_its_body_is_told_to_go_on() {
         let more = format!("Expect: {expect}\r\nContent-Length: 4\r\n");
         let go_on = ask(&mut ann, "POST /echo HTTP/1.1", &more, "");
         assert_eq!(
-            (go_on.status, go_on.fields.len()),
-            (100, 0),
-            "POST /echo with Expect: {expect}, and no body yet: status and number of fields"
+            (go_on.status, go_on.field("Content-Length")),
+            (100, None),
+            "POST /echo with Expect: {expect}, and no body yet: status and Content-Length"
         );
         ann.send("body");
         assert_bytes(&reply(&mut ann, "POST").body, b"body", "and then its body");
@@ -503,6 +535,20 @@ fn a_client_that_waits_with_its_body_is_told_to_go_on() {
         old.status, 200,
         "HTTP/1.0 knows no 100 Continue: the first status"
     );
+    let mut bob = server.client("bob");
+    let more = "expect: 100-continue\r\nTransfer-Encoding: chunked\r\n";
+    assert_eq!(
+        ask(&mut bob, "POST /echo?a HTTP/1.1", more, "").status,
+        100,
+        "POST /echo?a with {more:?}"
+    );
+    bob.send("1\r\nx\r\n0\r\nA: b\r\n\r\n");
+    assert_bytes(
+        &reply(&mut bob, "POST").body,
+        b"x",
+        "and then a chunk and a trailer",
+    );
+    expect_open(&mut bob);
 }
 
 #[test]
@@ -602,17 +648,20 @@ fn a_request_that_cannot_be_read_gets_its_status_and_the_end() {
 #[test]
 fn a_value_with_a_line_end_gives_500() {
     let mut router = routes();
-    for (i, value) in ["a\r\nSet-Cookie: b=c", "a\nb", "a\rb", "a\0b"]
+    for (i, value) in ["a\r\nSet-Cookie: b=c", "a\nb", "a\rb", "a\0b", "a\n"]
         .into_iter()
         .enumerate()
     {
         router = router.route("GET", &format!("/{i}"), move |_| {
-            Response::new(200, "secret").header("Location", value)
+            Response::new(200, "secret")
+                .header("Set-Cookie", "a=b")
+                .header("Location", value)
+                .header("A", "b")
         });
     }
     let server = start(router);
     let mut ann = server.client("ann");
-    for i in 0..4 {
+    for i in 0..5 {
         let reply = ask(&mut ann, &format!("GET /{i} HTTP/1.1"), "", "");
         assert_eq!(
             (
@@ -629,8 +678,13 @@ fn a_value_with_a_line_end_gives_500() {
         );
         expect_open(&mut ann);
     }
-    let fine = ask(&mut ann, "GET /hello HTTP/1.1", "", "");
-    assert_eq!(fine.status, 200);
+    let last = ask(&mut ann, "HEAD /0 HTTP/1.1", "Connection: close\r\n", "");
+    assert_eq!(
+        (last.status, last.field("Connection")),
+        (500, Some("close")),
+        "the same with HEAD and Connection: close"
+    );
+    ann.expect_end();
 }
 
 #[test]
@@ -646,6 +700,40 @@ fn a_handlers_fields_are_sent() {
         (201, Some("nc")),
         "a handler that sends the User-Agent back"
     );
+    const FIELDS: [(&str, &str); 5] = [
+        ("Set-Cookie", "a"),
+        ("Set-Cookie", "B\té"),
+        ("Content-Type", "a/b"),
+        ("X-Date", ""),
+        ("Connection-Id", "1"),
+    ];
+    for status in [200, 204, 304, 404, 500] {
+        let server = start(routes().route("GET", "/", move |_| {
+            FIELDS
+                .iter()
+                .fold(Response::new(status, ""), |so_far, (name, value)| {
+                    so_far.header(name, value)
+                })
+        }));
+        let mut bob = server.client("bob");
+        let reply = ask(&mut bob, "GET / HTTP/1.1", "", "");
+        for (name, value) in FIELDS {
+            assert!(
+                reply
+                    .fields
+                    .iter()
+                    .any(|(n, v)| n.eq_ignore_ascii_case(name) && v == value),
+                "a handler answers {status} with {name}: {value:?}: expected that field, got {:?}",
+                undated(&reply)
+            );
+        }
+        assert!(
+            reply.field("Date").is_some(),
+            "status {status}: expected a Date, got {:?}",
+            reply.fields
+        );
+        expect_open(&mut bob);
+    }
 }
 
 #[test]
@@ -725,6 +813,7 @@ fn shutdown_lets_a_request_come_to_its_end_and_closes_the_rest() {
     for client in [&mut idle, &mut silent, &mut half, &mut waiting] {
         client.rest();
     }
+    let early = stopping.is_finished();
     gate.open();
     let last = reply(&mut busy, "GET");
     assert_bytes(&last.body, b"done", "the answer that shutdown waits for");
@@ -737,6 +826,10 @@ fn shutdown_lets_a_request_come_to_its_end_and_closes_the_rest() {
     if let Err(panic) = stopping.join() {
         std::panic::resume_unwind(panic);
     }
+    assert!(
+        !early,
+        "a handler was still working: expected shutdown to wait, but it returned"
+    );
 }
 
 #[test]

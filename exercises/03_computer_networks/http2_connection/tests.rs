@@ -248,6 +248,7 @@ fn a_frame_is_never_larger_than_the_client_allows() {
     for sizes in [
         &[][..],
         &[20_000],
+        &[65_536],
         &[20_000, 16_384],
         &[(1 << 24) - 1, 16_384],
     ] {
@@ -338,6 +339,18 @@ fn the_window_of_the_stream_is_respected() {
         [(1, 1, true)],
         "frames sent after 1 more for the stream: the last octet"
     );
+    let mut conn = ready(&setting(4, 0));
+    requests(&mut conn, &mut Client::default(), &[1]);
+    conn.recv(&update(1, 0x8000_0005))
+        .expect("a WINDOW_UPDATE of 5 with the highest bit");
+    conn.recv(&settings(4, 2)).expect("INITIAL_WINDOW_SIZE 2");
+    assert_eq!(sent(&mut conn), [], "DATA before `respond`");
+    conn.respond(1, &ok(), body(10));
+    assert_eq!(
+        octets_sent(&mut conn, 1),
+        7,
+        "octets sent when a window of 0 grew by 5 and by 2 before the answer"
+    );
 }
 
 #[test]
@@ -385,6 +398,21 @@ fn streams_take_turns() {
         octets[3] + octets[5] + octets[7],
         800_900,
         "octets sent in all"
+    );
+    let mut conn = ready(&setting(4, 0));
+    requests(&mut conn, &mut Client::default(), &[1, 3]);
+    conn.respond(1, &ok(), body(40_000));
+    conn.respond(3, &ok(), body(40_000));
+    conn.recv(&settings(4, 30_000))
+        .expect("INITIAL_WINDOW_SIZE 30,000");
+    let order: Vec<u32> = sent(&mut conn)
+        .iter()
+        .map(|frame| frame.0)
+        .take(4)
+        .collect();
+    assert!(
+        order == [1, 3, 1, 3] || order == [3, 1, 3, 1],
+        "two waiting streams get 30,000 octets of room: expected frames by turns, got {order:?}"
     );
 }
 
@@ -467,6 +495,16 @@ fn settings_have_limits() {
         Err(FlowControlError),
         "INITIAL_WINDOW_SIZE 1 when a stream has a window of 2^31 - 1"
     );
+    for (size, expected) in [(65_536, Ok(vec![])), (65_537, Err(FlowControlError))] {
+        let mut conn = uploads(&[1, 3, 5]);
+        conn.recv(&update(3, (1 << 31) - 2 - 65_535))
+            .expect("a WINDOW_UPDATE for stream 3");
+        assert_eq!(
+            conn.recv(&settings(4, size)),
+            expected,
+            "INITIAL_WINDOW_SIZE {size} after 65,535, when the second of three streams has 2^31 - 2"
+        );
+    }
 }
 
 /// The code of a RST_STREAM for stream 1 in the output.
@@ -489,6 +527,7 @@ fn window_updates_have_limits() {
     let most = (1 << 31) - 1 - 65_535;
     for (increment, code) in [
         (0, ProtocolError),
+        (1 << 31, ProtocolError),
         (most + 1, FlowControlError),
         ((1 << 31) - 1, FlowControlError),
     ] {
@@ -553,6 +592,28 @@ fn window_updates_for_streams_that_are_not_open() {
             "WINDOW_UPDATE of {increment} for a stream that was answered"
         );
         assert_eq!(conn.take_output(), [], "output for that");
+    }
+    let mut conn = uploads(&[1]);
+    conn.recv(&update(1, 0))
+        .expect("a WINDOW_UPDATE of 0 resets only the stream");
+    assert_eq!(
+        upload(&mut conn, 1, 1),
+        Ok(vec![]),
+        "DATA on a stream that we have reset for a WINDOW_UPDATE of 0"
+    );
+    conn.take_output();
+    assert_eq!(
+        (conn.recv(&update(1, 0)), conn.take_output()),
+        (Ok(vec![]), vec![]),
+        "WINDOW_UPDATE for a stream that we have reset: events and output"
+    );
+    for stream in [0, 1] {
+        assert_eq!(
+            conn.recv(&f(WINDOW_UPDATE, 0, stream, &[1; 8])),
+            Err(FrameSizeError),
+            "WINDOW_UPDATE of 8 octets for {stream}, when stream 1 is gone"
+        );
+        conn = answered(&[], 0);
     }
 }
 
@@ -713,6 +774,18 @@ fn the_client_must_not_send_more_than_the_connection_takes() {
         Err(FlowControlError),
         "one octet more on stream 1"
     );
+    for (stream, what) in [(1, "is full"), (5, "is open"), (7, "we have reset")] {
+        let mut conn = uploads(&[1, 3, 5, 7]);
+        conn.reset(7, RefusedStream);
+        for (stream, octets) in [(7, 100), (1, 65_535), (3, 65_533)] {
+            upload(&mut conn, stream, octets).expect("DATA within both windows");
+        }
+        assert_eq!(
+            conn.recv(&f(DATA, PADDED, stream, &[1, 7, 0])),
+            Err(FlowControlError),
+            "DATA of 3 octets with padding on a stream that {what}, when the connection has 2 left"
+        );
+    }
 }
 
 #[test]
@@ -741,6 +814,40 @@ fn release_gives_octets_back_at_once() {
             "octets given back to the connection, stream 1 and stream 3 when 30,000 of stream 1 were released"
         );
     }
+}
+
+#[test]
+fn receiving_does_not_depend_on_sending() {
+    let mut conn = uploads(&[1]);
+    conn.respond(1, &ok(), body(10));
+    conn.recv(&settings(4, 10)).expect("INITIAL_WINDOW_SIZE 10");
+    assert_eq!(
+        upload(&mut conn, 1, 65_535).map(|events| events.len()),
+        Ok(1),
+        "events of the last of 65,535 octets, after our answer and the client's INITIAL_WINDOW_SIZE 10"
+    );
+    conn.release(1, 1);
+    let output = frames(&conn.take_output());
+    assert_eq!(
+        [0, 1].map(|stream| given_back(&output, stream)),
+        [1, 1],
+        "1 octet released: given back to the connection, and to the stream that is answered but still open"
+    );
+    assert_eq!(
+        upload(&mut conn, 1, 1),
+        Ok(vec![data(1, &[0], false)]),
+        "then 1 octet more"
+    );
+    assert_eq!(
+        conn.recv(&f(DATA, END_STREAM, 1, &[])),
+        Ok(vec![data(1, &[], true)]),
+        "empty DATA with END_STREAM on a window of 0"
+    );
+    assert_eq!(
+        (conn.recv(&update(1, 0)), conn.take_output()),
+        (Ok(vec![]), vec![]),
+        "WINDOW_UPDATE of 0 when both sides have ended: events and output"
+    );
 }
 
 #[test]
@@ -807,6 +914,19 @@ fn padding_counts_and_is_given_back_at_once() {
     assert!(
         reset_code(&mut conn).is_some(),
         "one octet more than the stream takes"
+    );
+    let mut conn = uploads(&[1]);
+    conn.recv(&f(DATA, PADDED, 1, &[0]))
+        .expect("DATA with a padding of 0");
+    assert_eq!(
+        given_back(&frames(&conn.take_output()), 1),
+        1,
+        "octets given back for DATA of only the length of their padding"
+    );
+    assert_eq!(
+        conn.recv(&f(DATA, PADDED, 1, &[1])),
+        Err(ProtocolError),
+        "DATA that `unpadded` refuses"
     );
 }
 
@@ -890,6 +1010,24 @@ fn data_behind_the_end_go_back_to_the_connection() {
             given_back(&output, 0),
             10_000,
             "octets given back to the connection"
+        );
+    }
+    for octets in [0, 1] {
+        let mut conn = uploads(&[1]);
+        upload(&mut conn, 1, 65_535).expect("65,535 octets on stream 1");
+        conn.recv(&f(DATA, END_STREAM, 1, &[]))
+            .expect("the end of stream 1");
+        conn.recv(&f(DATA, 0, 1, &body(octets)))
+            .expect("a stream error only");
+        let output = frames(&conn.take_output());
+        assert_eq!(
+            (
+                output.iter().any(|frame| frame.0 == RST_STREAM),
+                given_back(&output, 0),
+                given_back(&output, 1)
+            ),
+            (true, octets as u64, 0),
+            "{octets} octets behind the end: a RST_STREAM, and octets given back to the connection and to the stream"
         );
     }
 }

@@ -352,6 +352,15 @@ fn the_highest_bit_of_a_stream_number_is_ignored() {
         vec![request(1, "/", false), data(1, b"x", true)],
         "HEADERS on 0x80000001",
     );
+    let script = [
+        f(SETTINGS, ACK, 1 << 31, &[]),
+        Client::default().get(u32::MAX, 0, "/"),
+    ];
+    assert_events(
+        &script,
+        vec![request(u32::MAX >> 1, "/", false)],
+        "an ACK on 0x80000000, and HEADERS on 0xffffffff",
+    );
 }
 
 #[test]
@@ -369,6 +378,18 @@ fn unknown_frames_priority_and_window_update_are_ignored() {
         &script,
         vec![request(1, "/", true)],
         "a request, and frames that change nothing",
+    );
+    let script = [
+        f(10, 0, 0, b"x"),
+        f(PRIORITY, 0, 9, &[0; 5]),
+        f(0x81, 0, 7, &[]),
+        f(GOAWAY, 0, 0, &[0; 8]),
+        Client::default().get(1, 0, "/"),
+    ];
+    assert_events(
+        &script,
+        vec![request(1, "/", false)],
+        "ignored frames on the streams 0, 9 and 7, then a request on 1",
     );
 }
 
@@ -393,6 +414,11 @@ fn a_frame_has_at_most_16384_octets() {
             "a frame of type {kind} and 16,385 octets"
         );
     }
+    assert_eq!(
+        ready().recv(&[1, 0, 0, 0x21, 0, 0, 0, 0, 1]),
+        Err(FrameSizeError),
+        "the head of a frame of 65,536 octets"
+    );
 }
 
 #[test]
@@ -458,6 +484,10 @@ fn nothing_comes_between_the_frames_of_a_block() {
         ),
         (f(PING, 0, 0, &[0; 8]), "PING"),
         (f(0x21, 0, 3, &[]), "an unknown frame"),
+        (f(PRIORITY, 0, 3, &[0; 5]), "PRIORITY"),
+        (f(RST_STREAM, 0, 1, &[0; 4]), "RST_STREAM"),
+        (f(SETTINGS, 0, 0, &[]), "SETTINGS"),
+        (f(8, 0, 0, &[0, 0, 0, 1]), "WINDOW_UPDATE"),
     ] {
         let script = [start.clone(), open.clone(), between];
         let events = vec![request(1, "/", false)];
@@ -495,6 +525,14 @@ fn a_block_has_at_most_65536_octets() {
         Err(EnhanceYourCalm),
         "a block of 65,537 octets, and more to come"
     );
+    let mut pieces = vec![f(HEADERS, 0, 1, &[0x82; MAX_FRAME])];
+    pieces.resize(4, f(CONTINUATION, 0, 1, &[0x82; MAX_FRAME]));
+    pieces.push(f(CONTINUATION, END_HEADERS, 1, &[0x82]));
+    assert_eq!(
+        ready().recv(&pieces.concat()).err(),
+        Some(EnhanceYourCalm),
+        "a whole block of 65,537 octets"
+    );
 }
 
 #[test]
@@ -506,6 +544,19 @@ fn a_block_that_cannot_be_decoded_is_a_compression_error() {
             Vec::new(),
             CompressionError,
             &format!("the block {block:?}"),
+        );
+    }
+    for reset in [false, true] {
+        let mut conn = ready();
+        conn.recv(&Client::default().get(1, END_STREAM, "/"))
+            .expect("a request");
+        if reset {
+            conn.reset(1, RefusedStream);
+        }
+        assert_eq!(
+            conn.recv(&f(HEADERS, END_HEADERS, 1, &[0x80])),
+            Err(CompressionError),
+            "the block [128] on a stream that has ended (reset by us: {reset})"
         );
     }
 }
@@ -577,6 +628,12 @@ fn padding_that_does_not_fit_is_a_protocol_error() {
             "HEADERS with the flags {flags:#x} and the payload {payload:?} must be a connection error, and gave {result:?}"
         );
     }
+    let script = [Client::default().get(1, 0, "/"), f(DATA, PADDED, 1, &[])];
+    let result = ready().recv(&script.concat());
+    assert!(
+        matches!(result, Err(FrameSizeError | ProtocolError)),
+        "empty DATA with PADDED: expected a connection error, got {result:?}"
+    );
 }
 
 #[test]
@@ -622,6 +679,8 @@ fn frames_have_the_kind_of_stream_they_belong_to() {
         ),
         (f(SETTINGS, 0, 1, &[]), "SETTINGS on stream 1"),
         (f(PING, 0, 1, &[0; 8]), "PING on stream 1"),
+        (f(PING, ACK, 1, &[0; 8]), "PING with ACK on stream 1"),
+        (f(SETTINGS, ACK, 1, &[]), "SETTINGS with ACK on stream 1"),
         (f(GOAWAY, 0, 1, &[0; 8]), "GOAWAY on stream 1"),
         (
             f(PUSH_PROMISE, END_HEADERS, 1, &[0, 0, 0, 2, 0x82]),
@@ -713,6 +772,26 @@ fn trailers_end_the_stream() {
         Ok(()),
         "trailers without END_STREAM, and another request",
     );
+    for (last, event) in [
+        (
+            f(HEADERS, END_HEADERS | END_STREAM, 1, &[]),
+            Event::Trailers {
+                stream: 1,
+                headers: vec![],
+            },
+        ),
+        (f(DATA, END_STREAM, 1, &[]), data(1, b"", true)),
+    ] {
+        let what = format!("empty DATA behind {event:?}");
+        let script = [Client::default().get(1, 0, "/"), last, f(DATA, 0, 1, &[])];
+        assert_script(
+            &script,
+            vec![request(1, "/", false), event],
+            vec![rst(1, StreamClosed)],
+            Ok(()),
+            &what,
+        );
+    }
 }
 
 #[test]
@@ -882,6 +961,33 @@ fn what_was_on_its_way_to_a_stream_that_we_have_refused_is_ignored() {
         );
         assert_eq!(frames(&conn.take_output()), [], "frames sent for that");
     }
+    assert_eq!(
+        conn.recv(&f(RST_STREAM, 0, 201, &[0; 4])),
+        Ok(vec![]),
+        "RST_STREAM on stream 201, which we have refused"
+    );
+    conn.respond(1, &[]);
+    conn.respond(3, &[]);
+    assert_eq!(
+        conn.recv(&client.get(203, 0, "/")),
+        Ok(vec![]),
+        "a request while 100 are open, two of them answered but not ended"
+    );
+    for (last, next, what) in [
+        (
+            f(HEADERS, END_HEADERS | END_STREAM, 1, &[0x90]),
+            205,
+            "trailers",
+        ),
+        (f(DATA, END_STREAM, 3, b"x"), 207, "DATA"),
+    ] {
+        let events = conn.recv(&[last, client.get(next, 0, "/")].concat());
+        assert_eq!(
+            events.map(|events| events.len()),
+            Ok(2),
+            "events when {what} end an answered stream of 100, and a new request follows"
+        );
+    }
 }
 
 #[test]
@@ -1008,6 +1114,25 @@ fn other_settings_leave_the_header_table_alone() {
             "{what}: expected the table to keep its size, got the sizes {updates:?}"
         );
     }
+    let mut conn = ready();
+    let script = [
+        f(
+            SETTINGS,
+            0,
+            0,
+            &[0, 1, 0, 0, 0, 50, 0, 1, 1, 0, 0, 0, 0, 4, 0, 0, 0, 0],
+        ),
+        Client::default().get(1, 0, "/"),
+    ];
+    conn.recv(&script.concat())
+        .expect("three settings and a request");
+    conn.take_output();
+    conn.respond(1, &[]);
+    assert_eq!(
+        table_updates(&frames(&conn.take_output())[0].3),
+        [50, 4096],
+        "the sizes announced after HEADER_TABLE_SIZE 50 and 2^24 and another setting in one frame"
+    );
 }
 
 #[test]
@@ -1020,6 +1145,8 @@ fn payloads_of_another_length_are_frame_size_errors() {
             "an acknowledgement of SETTINGS with a setting",
         ),
         (f(PING, 0, 0, &[0; 7]), "PING of 7 octets"),
+        (f(PING, 0, 0, &[]), "an empty PING"),
+        (f(SETTINGS, 0, 0, &[0; 8]), "SETTINGS of 8 octets"),
         (
             f(PING, ACK, 0, &[0; 9]),
             "an acknowledgement of PING of 9 octets",
@@ -1125,6 +1252,23 @@ fn resets_on_whatever_stream_count() {
             conn.recv(&reset),
             expected,
             "RST_STREAM on stream 1 for the {round}. time"
+        );
+    }
+    let mut conn = ready();
+    conn.recv(&Client::default().get(1, 0, "/"))
+        .expect("a request");
+    conn.reset(1, RefusedStream);
+    let round = [
+        f(PING, 0, 0, &[0; 8]),
+        f(SETTINGS, 0, 0, &[]),
+        f(RST_STREAM, 0, 1, &[0; 4]),
+    ]
+    .concat();
+    for (times, expected) in [(100, Ok(vec![])), (1, Err(EnhanceYourCalm))] {
+        assert_eq!(
+            conn.recv(&round.repeat(times)),
+            expected,
+            "{times} more times PING, SETTINGS and RST_STREAM with code 0 on a stream that we have reset"
         );
     }
 }

@@ -143,6 +143,17 @@ fn a_request_is_headers_data_and_trailers() {
         Ok(vec![event, Event::Trailers(vec![field("abc", "x")])]),
         "HEADERS and trailers",
     );
+    let empty = frame(HEADERS, &[0, 0]);
+    assert_request(
+        &[&empty, &empty],
+        Ok(vec![Event::Headers(vec![]), Event::Trailers(vec![])]),
+        "HEADERS and trailers without fields",
+    );
+    assert_request(
+        &[&headers, b"\xc0\0\0\0\0\0\0\0\xc0\0\0\x01\0\0\0\x01xy"],
+        Ok(vec![get().1, Event::Data(b"xy".to_vec())]),
+        "the start of DATA of 2^32 + 1 octets, its type written in 8 octets",
+    );
 }
 
 #[test]
@@ -200,6 +211,13 @@ fn what_has_no_place_on_a_request_stream_is_unexpected() {
             &format!("type {kind} behind HEADERS"),
         );
     }
+    for kind in [0, 2, 3, 4, 5, 6, 7, 8, 9, 13] {
+        assert_request(
+            &[&headers, &headers, &frame(kind, &[])],
+            unexpected(),
+            &format!("an empty type {kind} behind trailers"),
+        );
+    }
 }
 
 #[test]
@@ -215,7 +233,7 @@ fn a_control_stream_starts_with_settings() {
         ])]),
         "SETTINGS with three settings, one of them unknown",
     );
-    for kind in [0, 1, 3, 5, 7, 13, 0x21, 0x40] {
+    for kind in [0, 1, 2, 3, 5, 6, 7, 8, 9, 13, 0x21, 0x40] {
         assert_script(
             H3Reader::control,
             &numbers(kind, &[0]),
@@ -223,6 +241,23 @@ fn a_control_stream_starts_with_settings() {
             &format!("type {kind} before SETTINGS"),
         );
     }
+    let settings = vec![
+        (6, 2),
+        (7, 6),
+        (8, 6),
+        ((1 << 32) + 6, 0),
+        ((1 << 32) + 2, 0),
+    ];
+    let values: Vec<u64> = settings
+        .iter()
+        .flat_map(|&(id, value)| [id, value])
+        .collect();
+    assert_script(
+        H3Reader::control,
+        &numbers(SETTINGS, &values),
+        Ok(vec![Event::Settings(settings)]),
+        "SETTINGS with large identifiers and equal values",
+    );
 }
 
 #[test]
@@ -242,6 +277,11 @@ fn what_follows_the_settings_has_one_integer() {
             );
         }
     }
+    assert_control(
+        &[&[0x40, 7, 0x40, 2, 0x40, 4]],
+        Ok(vec![Event::GoAway(4)]),
+        "GOAWAY with integers that are longer than need be",
+    );
 }
 
 #[test]
@@ -258,7 +298,18 @@ fn what_has_no_place_on_a_control_stream_is_unexpected() {
 #[test]
 fn unknown_types_are_skipped_on_both_streams() {
     let (headers, event) = get();
-    for kind in [10, 14, 0x21, 0x1f * 7 + 0x21, 0x4000, MAX] {
+    for kind in [
+        10,
+        11,
+        12,
+        14,
+        0x21,
+        0x1f * 7 + 0x21,
+        0x4000,
+        1 << 32,
+        (1 << 32) + 1,
+        MAX,
+    ] {
         let what = format!("type {kind} between other frames");
         let unknown = frame(kind, &[1; 70]);
         let empty = frame(kind, &[]);
@@ -319,7 +370,7 @@ fn what_must_be_kept_has_a_limit() {
         (H3Reader::request as fn() -> H3Reader, HEADERS),
         (H3Reader::control, SETTINGS),
     ] {
-        for length in [MAX_KEPT + 1, 1 << 30, MAX] {
+        for length in [MAX_KEPT + 1, 1 << 30, 1 << 32, MAX] {
             let mut head = Vec::new();
             put(kind, &mut head);
             put(length, &mut head);
@@ -385,6 +436,8 @@ fn a_payload_is_exactly_its_fields() {
             (&[][..], "no payload"),
             (&[0x40], "half an integer"),
             (&[1, 2], "two integers"),
+            (&[1, 0x40], "an integer and a half"),
+            (&[0; 9], "nine zeros"),
             (&[0xc0, 0, 0, 0, 0, 0, 0], "seven octets of eight"),
         ] {
             assert_control(
@@ -417,6 +470,7 @@ fn settings_of_http2_and_settings_twice_are_errors() {
         (&[6, 1, 5, 16_384], "MAX_FRAME_SIZE of HTTP/2 as the second"),
         (&[6, 1, 7, 2, 6, 1], "the setting 6 twice"),
         (&[0x21, 1, 0x21, 2], "an unknown setting twice"),
+        (&[MAX, 0, MAX, 0], "the largest identifier twice"),
     ] {
         assert_script(
             H3Reader::control,
@@ -465,6 +519,12 @@ fn field_sections_use_the_static_table_or_literals() {
         &[field("x-long-name", "")],
         "a name of eleven octets, more than 3 bits can say, and an empty value",
     );
+    let (path, odd) = (field(":path", "/"), (b"a".to_vec(), b"X\xff".to_vec()));
+    assert_fields(
+        b"\0\0\xc1\xc1\x51\0\x21a\x02X\xff",
+        &[path.clone(), path, field(":path", ""), odd],
+        "a field twice, its name with an empty value, and a value that is no text",
+    );
 }
 
 #[test]
@@ -507,6 +567,14 @@ fn what_needs_a_dynamic_table_or_is_cut_off_cannot_be_decoded() {
     for (section, what) in [
         (&[][..], "no prefix"),
         (&[0], "half a prefix"),
+        (&[0, 0x7f], "half a base"),
+        (&[1, 0], "1 as the number of insertions required"),
+        (&[0, 0, 0xd1, 0x80], "a static field, then a dynamic one"),
+        (
+            &[0, 0, 0x10, 0],
+            "an indexed field behind the base, and a 0",
+        ),
+        (&[0, 0, 0xff, 0xc2, 1], "entry 257 of the static table"),
         (&[2, 0, 0xd1], "one insertion required"),
         (&[0x80, 0, 0xd1], "128 as the number of insertions required"),
         (&[0, 0x80, 0xd1], "a base of -1 (RFC 9204, 4.5.1.2)"),
@@ -534,6 +602,11 @@ fn what_needs_a_dynamic_table_or_is_cut_off_cannot_be_decoded() {
             what,
         );
     }
+    assert_request(
+        &[&get().0, &frame(HEADERS, &[0, 0, 0x80])],
+        Err(QpackDecompressionFailed),
+        "trailers with a field of the dynamic table",
+    );
 }
 
 #[test]
@@ -602,6 +675,20 @@ fn a_stream_ends_between_frames() {
             ends(control, frames),
             Err(ClosedCriticalStream),
             "a control stream that ends behind {frames:?}"
+        );
+    }
+    for kind in [0, 0x21] {
+        assert_eq!(
+            ends(request, &[&headers, &[kind, 0]]),
+            Ok(()),
+            "behind an empty frame of type {kind}"
+        );
+    }
+    for end in 1..unknown.len() {
+        assert_eq!(
+            ends(request, &[&headers, &headers, &unknown[..end]]),
+            Err(FrameError),
+            "trailers, and then the first {end} octets of {unknown:?}"
         );
     }
 }
