@@ -14,6 +14,7 @@ fn check(people: usize, meetings: &[(u64, usize, usize)], expected: Option<u64>)
 fn two_people_are_connected_when_they_meet() {
     check(2, &[(5, 0, 1)], Some(5));
     check(2, &[(5, 1, 0)], Some(5));
+    check(2, &[(0, 0, 1)], Some(0));
 }
 
 #[test]
@@ -29,6 +30,8 @@ fn the_order_of_the_log_does_not_matter() {
     for late in [1 << 32, u64::MAX] {
         check(3, &[(late, 0, 1), (5, 1, 2)], Some(late));
     }
+    let late = u64::MAX - 2;
+    check(2, &[(late + 1, 0, 1), (late, 0, 1)], Some(late));
 }
 
 #[test]

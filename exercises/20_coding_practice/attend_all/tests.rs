@@ -19,6 +19,7 @@ fn separate_meetings_can_be_attended() {
 fn overlapping_meetings_clash() {
     check(&[(9, 11), (10, 12)], false);
     check(&[(9, 10), (11, 14), (13, 15)], false);
+    check(&[(0, u32::MAX - 1), (u32::MAX - 2, u32::MAX)], false);
 }
 
 #[test]
@@ -45,6 +46,7 @@ fn the_order_of_the_meetings_does_not_matter() {
     check(&[(13, 15), (9, 10), (10, 13)], true);
     check(&[(9, 12), (14, 16), (11, 13)], false);
     check(&[(12, 13), (9, 17)], false);
+    check(&[(1 << 31, u32::MAX), (1, 2)], true);
 }
 
 #[test]
@@ -76,6 +78,13 @@ fn two_hundred_thousand_meetings_are_no_burden() {
         assert!(
             can_attend_all(&meetings),
             "200,000 meetings that touch, shuffled: all can be attended"
+        );
+        meetings.sort_unstable();
+        meetings.push((1_999_999, 2_000_001));
+        doing.note(|| "200,001 meetings of which only the last two clash".into());
+        assert!(
+            !can_attend_all(&meetings),
+            "200,001 meetings, the last two clash: expected false, got true"
         );
     });
 }

@@ -78,6 +78,8 @@ fn every_other_byte_is_just_a_byte() {
         for (a, b) in [
             (&[b'a', byte, b'#'][..], &b"a"[..]),
             (&[byte], b""),
+            (&[b'a', byte], b"a"),
+            (&[byte], &[byte ^ 0x80]),
             (&[byte], &[byte ^ 0x20]),
         ] {
             let (got, expected) = (same_after_edits(a, b), replay(a) == replay(b));

@@ -52,6 +52,7 @@ fn without_a_window_there_is_no_answer() {
     check(&[], 0);
     check(&[], 1);
     check(&[1], usize::MAX);
+    check(&[1, 2, 3], (1 << 32) + 1);
 }
 
 #[test]

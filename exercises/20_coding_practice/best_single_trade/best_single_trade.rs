@@ -16,8 +16,8 @@
 //! maximum, 7, comes too early.
 //!
 //! How it is judged: examples of each rule; 2,000 random lists, compared with trying all
-//! pairs; a million falling prices, which must be done in two seconds (one pass takes a
-//! few milliseconds, all pairs take minutes).
+//! pairs; a million falling or rising prices, which must be done in two seconds (one pass
+//! takes a few milliseconds, all pairs take minutes).
 
 /// What one purchase and one later sale earn at most.
 pub fn best_single_trade(prices: &[u32]) -> u32 {

@@ -69,5 +69,12 @@ fn a_million_prices_are_read_once() {
         doing.note(|| "a million falling prices".into());
         let prices: Vec<u32> = (0..1_000_000).rev().collect();
         assert_eq!(best_single_trade(&prices), 0, "a million falling prices");
+        doing.note(|| "a million rising prices".into());
+        let prices: Vec<u32> = (0..1_000_000).collect();
+        assert_eq!(
+            best_single_trade(&prices),
+            999_999,
+            "the prices 0 to 999,999 (left is yours)"
+        );
     });
 }

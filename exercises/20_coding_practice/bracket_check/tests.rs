@@ -23,6 +23,13 @@ fn other_characters_are_ignored() {
     check("f(x[0]) { return; }", Ok(()));
     check("a < b", Ok(()));
     check("a -> b", Ok(()));
+    for other in ('\0'..='\u{7f}').chain(['（', '）', '\u{10028}']) {
+        if !"()[]{}".contains(other) {
+            check(&format!("{other}({other})]"), Err(2 * other.len_utf8() + 2));
+        }
+    }
+    check("// (", Err(3));
+    check("(\r\n)]", Err(4));
 }
 
 #[test]

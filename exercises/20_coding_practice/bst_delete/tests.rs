@@ -204,3 +204,21 @@ fn a_deletion_follows_one_path() {
         },
     );
 }
+
+#[test]
+fn a_path_may_be_long() {
+    for key in [0, 1, -1] {
+        let what = format!("deleting {key} from 0 over the chains -300..=-1 and 300..=1");
+        large(&what, u64::MAX, move || {
+            let left = (1..=300).fold(None, |below, i| node(-i, None, below));
+            let right = (1..=300).fold(None, |below, i| node(i, below, None));
+            let mut root = node(0_i64, left, right);
+            equal(in_memory(0, || delete(&mut root, &key)), Some(key));
+            let mut rest = keys(&root).into_iter();
+            for other in (-300..=300).filter(|&other| other != key) {
+                equal(rest.next(), Some(other));
+            }
+            equal(rest.next(), None);
+        });
+    }
+}

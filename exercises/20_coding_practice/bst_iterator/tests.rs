@@ -207,4 +207,14 @@ fn a_path_may_be_long() {
             },
         );
     }
+    large(
+        "a chain from 1 to 300 to the right, from 300",
+        u64::MAX,
+        || {
+            let root = (1..=300_i64)
+                .rev()
+                .fold(None, |below, key| node(key, None, below));
+            equal(seek(&root, &300).next(), Some(&300));
+        },
+    );
 }

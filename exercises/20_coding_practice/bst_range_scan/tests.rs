@@ -144,4 +144,33 @@ fn the_rest_of_the_tree_is_not_visited() {
             did.comparisons
         );
     }
+    for (low, high) in [(30_000, 100), (40_000, 50_000), (9_000, 9_000)] {
+        let (from, to) = (Probe::new(low), Probe::new(high));
+        let (_, did) = counts(|| range(&tree, &from, &to));
+        assert!(
+            did.comparisons <= 300,
+            "from {low} to {high} in 32,767 keys: {} comparisons, and 300 are allowed",
+            did.comparisons
+        );
+    }
+}
+
+#[test]
+fn a_range_may_be_long_and_deep() {
+    counted::big_stack(|| {
+        let left = (0..2_000).fold(None, |below, key| node(key, below, None));
+        let right = (0..2_000)
+            .rev()
+            .fold(None, |below, key| node(key, None, below));
+        for (side, tree) in [("left", left), ("right", right)] {
+            let found = range(&tree, &0_u32, &u32::MAX);
+            for key in 0..2_000 {
+                assert_eq!(
+                    found.get(key as usize),
+                    Some(&&key),
+                    "all keys of a chain of 2,000 to the {side}, at {key} (left is yours)"
+                );
+            }
+        }
+    });
 }

@@ -14,9 +14,9 @@
 //! Example: with the prices 10, 15 and 20 the cheapest way is the stair of 15, then up.
 //!
 //! How it is judged: examples of each rule; 2,000 random staircases of up to 14 stairs,
-//! compared with trying both choices everywhere; 100 and 5,000 stairs, which must be done
+//! compared with trying both choices everywhere; up to 100,000 stairs, which must be done
 //! in two seconds (trying every way takes longer than the universe is old); the
-//! allocations for up to 20 stairs.
+//! allocations.
 
 /// The least total price of a way above the last stair.
 pub fn cheapest_climb(costs: &[u32]) -> u64 {

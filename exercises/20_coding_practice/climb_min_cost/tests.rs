@@ -88,4 +88,14 @@ fn nothing_is_allocated() {
         let (_, heap) = allocations(|| cheapest_climb(&costs));
         assert_eq!(heap.calls, 0, "{len} stairs: your allocations (left)");
     }
+    ends(|doing| {
+        doing.note(|| "100,000 stairs of price 3".into());
+        let costs = vec![3; 100_000];
+        let (got, heap) = counted::big_stack(|| allocations(|| cheapest_climb(&costs)));
+        assert_eq!(
+            (got, heap.calls),
+            (150_000, 0),
+            "100,000 stairs of price 3: your answer and allocations (left)"
+        );
+    });
 }

@@ -104,6 +104,11 @@ fn edges_lead_to_copies_in_the_same_order() {
 fn a_node_is_copied_once() {
     check(&[7, 8], &[vec![1, 1], vec![]]);
     check(&[7, 8], &[vec![1; 10], vec![0; 10]]);
+    large("a node with 300 edges to equal nodes", u64::MAX, || {
+        let mut edges = vec![vec![]; 301];
+        edges[0].extend(1..=300);
+        compare(&vec![7; 301], &edges);
+    });
 }
 
 #[test]

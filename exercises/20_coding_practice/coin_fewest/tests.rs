@@ -89,6 +89,8 @@ fn nothing_takes_no_coin() {
 fn useless_coins_do_no_harm() {
     check(&[u32::MAX.into(), 0, 2, 2], 4);
     check(&[0], 1);
+    check(&[2, 2, 0, 3], 7);
+    check(&[0], 0);
 }
 
 #[test]
@@ -109,6 +111,9 @@ fn values_may_be_large() {
         Some(1),
         || fewest(&probes(1..=300_u64), 300),
     );
+    expect(format_args!("fewest([100000], 100000)"), Some(1), || {
+        fewest(&probes([100_000_u64]), 100_000)
+    });
 }
 
 #[test]
