@@ -47,6 +47,10 @@ fn characters_count_and_not_bytes() {
     check("éĨ", "èĩ", false);
     check("éè", "èé", true);
     check("日本", "本日", true);
+    // The numbers of these end in the same 8 bits, and in the same 16.
+    check("\u{161}", "\u{261}", false);
+    check("\u{10061}", "\u{20061}", false);
+    check("e\u{301}a", "ea\u{301}", true);
 }
 
 #[test]
@@ -54,6 +58,13 @@ fn case_and_blanks_matter() {
     check("Ab", "ab", false);
     check("a b", "ab", false);
     check(" ab", "b a", true);
+    check("É", "é", false);
+    check("ab ", "a b", true);
+    check("a ", "a\t", false);
+    check("a\n", "a", false);
+    check("a\0", "a", false);
+    check("a!", "a?", false);
+    check("a1", "a2", false);
 }
 
 #[test]
@@ -98,6 +109,19 @@ fn many_different_characters_cost_no_square() {
         assert!(
             is_anagram(&a, &b),
             "120,000 different characters and their shuffle"
+        );
+    });
+    counted::ends(|doing| {
+        doing.note(|| "texts with 65,536 times the same letter".into());
+        let (a, b) = ("a".repeat(65_536), "b".repeat(65_536));
+        assert!(
+            !is_anagram(&a, &b),
+            "65,536 a and 65,536 b: expected false, got true"
+        );
+        let both = a + &b;
+        assert!(
+            !is_anagram(&format!("{both}a"), &format!("{both}b")),
+            "65,536 each of a and b, then an a or a b: expected false, got true"
         );
     });
 }

@@ -68,6 +68,8 @@ fn a_value_may_be_used_again() {
     check(&[u32::MAX.into(), 2], 5);
     check(&[65_537, 2], 5);
     check(&[50_000, 25_000, 49_999, 25_000], 50_000);
+    check(&[1_000_000_008, 2], 5);
+    check(&[1, 257], 257);
 }
 
 #[test]
@@ -79,6 +81,8 @@ fn the_order_of_paying_does_not_count() {
 fn zeroes_and_repeats_add_nothing() {
     check(&[2, 1, 2], 2);
     check(&[0, 1], 1);
+    check(&[0], 0);
+    check(&[0, 0], 1);
 }
 
 #[test]
@@ -109,4 +113,13 @@ fn large_counts_give_the_remainder() {
     large("the amount 2,000 with 1 to 100", 5 * 100 * 2_100, || {
         equal(ways(&probes(1..=100_u64), 2_000), 1_692_441)
     });
+}
+
+#[test]
+fn an_amount_without_a_way_costs_no_more() {
+    large(
+        "the amount 1,001 with 2, 4, ..., 40",
+        5 * 20 * 1_021,
+        || equal(ways(&probes((1..=20_u64).map(|i| 2 * i)), 1_001), 0),
+    );
 }

@@ -15,6 +15,9 @@ fn a_cookie_must_be_large_enough() {
     check(&[2], &[3], 1);
     check(&[2], &[2], 1);
     check(&[2], &[1], 0);
+    check(&[u32::MAX], &[u32::MAX - 1], 0);
+    check(&[1], &[1 << 31], 1);
+    check(&[1 << 31], &[1], 0);
 }
 
 #[test]
@@ -54,6 +57,7 @@ fn without_children_or_cookies_nobody_is_served() {
     check(&[], &[], 0);
     check(&[1], &[], 0);
     check(&[], &[1], 0);
+    check(&[0], &[], 0);
 }
 
 #[test]
@@ -106,6 +110,15 @@ fn a_million_of_each_are_no_burden() {
             served(&[1; 1_000_000], &cookies),
             1_000_000,
             "a million appetites of 1, a million cookies of 0 and of 2 each (left is yours)"
+        );
+    });
+    ends(|doing| {
+        let what = "100,000 appetites of 2 and as many cookies of 1";
+        doing.note(|| what.into());
+        assert_eq!(
+            served(&[2; 100_000], &[1; 100_000]),
+            0,
+            "{what} (left is yours)"
         );
     });
 }

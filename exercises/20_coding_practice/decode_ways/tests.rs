@@ -151,3 +151,17 @@ fn long_texts_give_the_remainder() {
         equal(readings(&probes("12310".repeat(200).bytes())), 136_318_165)
     });
 }
+
+#[test]
+fn texts_without_a_reading_cost_no_more() {
+    for (front, back) in [("", "00"), ("0", ""), ("", "x")] {
+        large(
+            &format!("{front:?}, 200 ones and {back:?}"),
+            20 * 202,
+            move || {
+                let text = [front, &"1".repeat(200), back].concat();
+                equal(readings(&probes(text.bytes())), 0)
+            },
+        );
+    }
+}

@@ -114,6 +114,14 @@ fn totals_may_be_large() {
     expect(format_args!("can_halve of 3, 3 and 299 twos"), true, || {
         can_halve(&sizes)
     });
+    check(&[200_000]);
+    check(&[99_999, 100_001]);
+    let sizes = probes([vec![0_u64; 130], vec![1, 3, 2]].concat());
+    expect(
+        format_args!("can_halve of 130 zeroes, 1, 3 and 2"),
+        true,
+        || can_halve(&sizes),
+    );
 }
 
 #[test]

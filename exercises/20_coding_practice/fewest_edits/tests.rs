@@ -112,6 +112,9 @@ fn chars_are_edited_and_not_bytes() {
     check("a", "š");
     check("🦀", "");
     check(" a", "a\n");
+    check("\u{10061}", "a");
+    check("\0", "");
+    check("e\u{301}", "e");
 }
 
 #[test]
@@ -137,6 +140,13 @@ fn the_caller_says_what_is_equal() {
             format_args!("edits from {a} to {b}, ignoring accents"),
             expected,
             || edits(a, b, &|x, y| plain(x) == plain(y)),
+        );
+    }
+    for (a, b, expected) in [("a?", "a?", 1), ("?a", "?b", 2)] {
+        expect(
+            format_args!("edits from {a} to {b}, where ? equals nothing, not even ?"),
+            expected,
+            || edits(a, b, &|x, y| x == y && x != '?'),
         );
     }
 }
@@ -192,6 +202,14 @@ fn one_text_may_be_far_longer() {
                 x == y
             };
             equal(edits(&"a".repeat(n), &"b".repeat(m), &same), 600);
+        });
+    }
+    for (n, m) in [(1, 70_000), (70_000, 1)] {
+        large(&format!("{n} a, to {m} b"), u64::MAX, move || {
+            equal(
+                edits(&"a".repeat(n), &"b".repeat(m), &|x, y| x == y),
+                70_000,
+            );
         });
     }
 }

@@ -7,7 +7,7 @@ fn run(bookings: &[(u32, u32)]) -> usize {
         .iter()
         .map(|&(start, end)| (Probe::new(start), Probe::new(end)))
         .collect();
-    at_most(1_000_000, || fewest_removals(&counted))
+    at_most(200 * bookings.len() as u64, || fewest_removals(&counted))
 }
 
 #[track_caller]
@@ -97,4 +97,11 @@ fn not_every_pair_is_compared() {
             assert!(got == expected, "{what}: expected {expected}, got {got}");
         });
     }
+    ends(|doing| {
+        let what = "5,000 bookings, each inside the one before";
+        doing.note(|| what.into());
+        let bookings: Vec<_> = (0..5_000).map(|i| (i, 10_000 - i)).collect();
+        let got = big_stack(|| run(&bookings));
+        assert!(got == 4_999, "{what}: expected 4999, got {got}");
+    });
 }

@@ -36,12 +36,14 @@ fn three_times_is_not_once() {
 fn upper_and_lower_case_are_different() {
     check("aA", Some((0, 'a')));
     check("aaA", Some((2, 'A')));
+    check("éÉ", Some((0, 'é')));
 }
 
 #[test]
 fn blanks_are_characters_too() {
     check(" a", Some((0, ' ')));
     check("aa\n", Some((2, '\n')));
+    check("aa\0", Some((2, '\0')));
 }
 
 #[test]
@@ -62,6 +64,8 @@ fn characters_count_and_not_bytes() {
     // C3 9F and C3 A9 share a byte.
     check("ßé", Some((0, 'ß')));
     check("ßéß", Some((2, 'é')));
+    check("ee\u{301}", Some((2, '\u{301}')));
+    check("\u{10ffff}\u{ffff}", Some((0, char::MAX)));
 }
 
 #[test]
@@ -89,6 +93,14 @@ fn many_different_characters_cost_no_square() {
             first_unique(&s),
             Some((s.len() - 1, 'x')),
             "60,000 different characters, twice, and one x behind them"
+        );
+    });
+    counted::ends(|doing| {
+        doing.note(|| "65,537 times a".into());
+        assert_eq!(
+            first_unique(&"a".repeat(65_537)),
+            None,
+            "65,537 times a (left is yours)"
         );
     });
 }

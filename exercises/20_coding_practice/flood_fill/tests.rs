@@ -46,6 +46,10 @@ fn other_colours_stay() {
         (1, 1, 1),
         [[1, 2, 1], [2, 1, 2], [1, 2, 1]],
     );
+    for old in 0..=u8::MAX {
+        let (new, other) = (old ^ 1, old ^ 128);
+        check([[old, old, other]], (0, 0, new), [[new, new, other]]);
+    }
 }
 
 #[test]
@@ -76,6 +80,9 @@ fn a_start_outside_changes_nothing() {
     check([[1, 2]], (usize::MAX, usize::MAX, 7), [[1, 2]]);
     check([[], []], (0, 0, 7), [[], []]);
     fill(&mut [], 0, 0, 7);
+    check([[1, 2]], (1 << 32, 0, 7), [[1, 2]]);
+    check([[1, 2]], (0, 1 << 32, 7), [[1, 2]]);
+    check([[1], [2]], (0, 1, 7), [[1], [2]]);
 }
 
 #[test]
@@ -176,5 +183,17 @@ fn a_long_corridor_may_be_straight() {
             let painted = image.iter().flatten().filter(|cell| **cell == 7).count();
             assert_eq!(painted, 100_000, "{what}: painted cells (left is yours)");
         }
+    });
+}
+
+#[test]
+fn an_open_area_costs_few_steps_for_each_cell() {
+    ends(|doing| {
+        let what = "fill of 40 by 40 cells of one colour from 0, 0";
+        doing.note(|| what.into());
+        let mut image = vec![vec![1; 40]; 40];
+        fill(&mut image, 0, 0, 7);
+        let painted = image.iter().flatten().filter(|cell| **cell == 7).count();
+        assert_eq!(painted, 1_600, "{what}: painted cells (left is yours)");
     });
 }

@@ -114,4 +114,14 @@ fn nothing_is_allocated() {
             "is_happy({start}, {base}): your allocations (left)"
         );
     }
+    ends(|doing| {
+        for (start, base) in (2..=16).flat_map(|base| [(4, base), (u64::MAX, base)]) {
+            doing.note(|| format!("is_happy({start}, {base})"));
+            let (_, heap) = allocations(|| is_happy(start, base));
+            assert_eq!(
+                heap.calls, 0,
+                "is_happy({start}, {base}): your allocations (left)"
+            );
+        }
+    });
 }

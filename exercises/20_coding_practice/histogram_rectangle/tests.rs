@@ -92,6 +92,7 @@ fn a_rectangle_reaches_both_ways_from_its_lowest_bar() {
 #[test]
 fn areas_may_be_large() {
     check(&[u32::MAX.into(); 3]);
+    check(&[u32::MAX.into(), u64::from(u32::MAX) - 1, 1]);
 }
 
 #[test]
@@ -106,6 +107,7 @@ fn short_lists_agree_with_all_ranges() {
 fn no_bar_looks_at_all_others() {
     for (how, heights, area) in [
         ("equal", vec![2_u64; 70_000], 140_000),
+        ("empty", vec![0; 70_000], 0),
         ("rising", (0..70_000).collect(), 1_225_000_000),
         ("falling", (0..70_000).rev().collect(), 1_225_000_000),
     ] {

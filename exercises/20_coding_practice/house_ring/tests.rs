@@ -87,6 +87,7 @@ fn two_in_a_row_may_be_left_out() {
 #[test]
 fn sums_may_be_large() {
     check(&[u32::MAX.into(); 4]);
+    check(&[u32::MAX.into()]);
 }
 
 #[test]
@@ -100,5 +101,8 @@ fn random_rings_agree_with_all_selections() {
 fn no_part_is_solved_twice() {
     large("50,001 offers of 1", 500_010, || {
         equal(best_ring(&probes(vec![1_u64; 50_001])), 25_000)
+    });
+    large("1,000 offers of 0", 10_000, || {
+        equal(best_ring(&probes(vec![0_u64; 1_000])), 0)
     });
 }

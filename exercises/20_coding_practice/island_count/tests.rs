@@ -151,8 +151,8 @@ fn very_large_islands_need_few_reads_and_no_recursion() {
         );
     }
     for (what, map, expected) in [
-        ("a column of 10,000 cells of land", vec![vec![1]; 10_000], 1),
-        ("a row of 10,000 cells of land", vec![vec![1; 10_000]], 1),
+        ("a column of 66,000 cells of land", vec![vec![1]; 66_000], 1),
+        ("a row of 66,000 cells of land", vec![vec![1; 66_000]], 1),
         (
             "a row of 66,000 times 1, 0",
             vec![[1, 0].repeat(66_000)],

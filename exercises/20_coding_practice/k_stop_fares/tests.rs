@@ -76,6 +76,7 @@ fn stops_are_the_airports_in_between() {
 fn staying_is_free_and_flights_have_a_direction() {
     check(1, &[], 0, 0, 0);
     check(2, &[(0, 1, 5)], 1, 0, 1);
+    check(2, &[], 0, 1, 0);
 }
 
 #[test]
@@ -92,6 +93,7 @@ fn a_dearer_arrival_with_fewer_stops_may_win() {
 #[test]
 fn totals_may_be_large() {
     check(3, &[(0, 1, u32::MAX), (1, 2, u32::MAX)], 0, 2, 1);
+    check(2, &[(0, 1, u32::MAX)], 0, 1, 0);
 }
 
 #[test]
@@ -135,6 +137,16 @@ fn trips_are_not_tried_one_by_one() {
             )
         },
     );
+    for (to, expected) in [(60, Some(60)), (61, None)] {
+        large(
+            &format!("61 airports in a row with two equal flights each, and one apart: to {to}"),
+            4 * 120 * 63,
+            move || {
+                let flights = (0..120).map(|i| (i / 2, i / 2 + 1, 1)).collect();
+                equal(cheapest(62, &flights, 0, to, 60), expected);
+            },
+        );
+    }
 }
 
 #[test]
@@ -149,4 +161,13 @@ fn a_trip_may_have_many_stops() {
             },
         );
     }
+    large("70,000 airports", u64::MAX, || {
+        check(
+            70_000,
+            &[(0, 65_537, 5), (1, 2, 1), (65_537, 2, 5)],
+            0,
+            2,
+            1,
+        )
+    });
 }

@@ -4,6 +4,7 @@ use counted::Budget;
 /// Your answer for `n` people who know each other as `edges` says.
 #[track_caller]
 fn ask(n: usize, edges: &[(usize, usize)]) -> Option<usize> {
+    let questions = Budget::new(3 * n as u64, "questions, three for each person");
     known_by_all(n, |a, b| {
         assert!(
             a < n && b < n,
@@ -13,6 +14,7 @@ fn ask(n: usize, edges: &[(usize, usize)]) -> Option<usize> {
             a != b,
             "knows({a}, {b}) was asked: nobody is asked about themselves"
         );
+        questions.spend();
         edges.contains(&(a, b))
     })
 }
@@ -99,6 +101,23 @@ fn at_most_three_questions_are_asked_for_each_person() {
                 answer,
                 Some(known),
                 "1,000 people who all know {known} and {others}: the answer (left is yours)"
+            );
+        }
+    }
+}
+
+#[test]
+fn one_exception_among_many_people_is_found() {
+    for (known, other) in [(0, 999), (999, 0), (500, 777), (999, 998)] {
+        for exception in [(known, other), (other, known)] {
+            let questions = Budget::new(3_000, "questions about 1,000 people");
+            let answer = known_by_all(1_000, |a, b| {
+                questions.spend();
+                (b == known || a != known && a > b) != ((a, b) == exception)
+            });
+            assert_eq!(
+                answer, None,
+                "1,000 people; only knows{exception:?} rules out {known} (left is yours)"
             );
         }
     }

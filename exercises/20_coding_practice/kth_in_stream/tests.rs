@@ -54,6 +54,7 @@ fn k_may_be_larger_than_any_memory() {
             usize::MAX
         );
     }
+    check((1 << 48) + 1, &[8, 9]);
 }
 
 #[test]
@@ -71,13 +72,14 @@ fn random_streams_agree_with_sorting() {
 }
 
 /// Streams of `n` items, each with its name.
-fn streams(n: u32) -> [(&'static str, Vec<u32>); 3] {
+fn streams(n: u32) -> [(&'static str, Vec<u32>); 4] {
     let mut shuffled: Vec<u32> = (0..n).collect();
     Rng::new(1).shuffle(&mut shuffled);
     [
         ("rising", (0..n).collect()),
         ("falling", (0..n).rev().collect()),
         ("shuffled", shuffled),
+        ("equal", vec![7; n as usize]),
     ]
 }
 
@@ -103,7 +105,12 @@ fn a_push_makes_few_comparisons() {
         let mut stream = kth(1_000);
         let mut comparisons = 0;
         for (&item, pushes) in items.iter().zip(1..) {
-            let (_, did) = counts(|| stream.push(Counted::new(item)).is_some());
+            let (answers, did) = counts(|| stream.push(Counted::new(item)).is_some());
+            assert_eq!(
+                answers,
+                pushes >= 1_000,
+                "k = 1,000, {pushes} {order} items: whether there is an answer (left is yours)"
+            );
             comparisons += did.comparisons;
             // A push may be dear now and then; the first thousand share their budget.
             assert!(

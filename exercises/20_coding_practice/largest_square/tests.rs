@@ -120,4 +120,20 @@ fn no_square_is_tested_cell_by_cell() {
             equal(largest_square(&plan), 99);
         },
     );
+    large("100 by 100 zeroes", 100_000, || {
+        equal(largest_square(&watched(&vec![vec![0; 100]; 100])), 0)
+    });
+    for (rows, columns) in [(2, 66_000), (66_000, 2)] {
+        large(
+            &format!("{rows} by {columns} zeroes, but for 2 by 2 ones at the end"),
+            1_320_000,
+            move || {
+                let mut plan = vec![vec![0; columns]; rows];
+                for row in &mut plan[rows - 2..] {
+                    row[columns - 2..].fill(1);
+                }
+                equal(largest_square(&watched(&plan)), 2);
+            },
+        );
+    }
 }

@@ -47,6 +47,9 @@ fn every_weight_is_possible() {
     check(&[u64::MAX, u64::MAX], 0);
     check(&[0, 0, 3], 3);
     check(&[u64::MAX, 0, u64::MAX - 5], 5);
+    check(&[0], 0);
+    check(&[u64::MAX; 3], u64::MAX);
+    check(&[u64::MAX - 1, u64::MAX, u64::MAX - 3], u64::MAX - 4);
 }
 
 #[test]
@@ -79,5 +82,11 @@ fn four_hundred_thousand_stones_are_no_burden() {
             0,
             "400,000 stones: the last one (left is yours)"
         );
+    });
+    ends(|doing| {
+        let what = "100,000 stones of 1 and one of 1,000,000";
+        doing.note(|| what.into());
+        let stones = [vec![1; 100_000], vec![1_000_000]].concat();
+        assert_eq!(last_stone(stones), 900_000, "{what} (left is yours)");
     });
 }

@@ -162,3 +162,42 @@ fn the_tree_is_walked_once() {
         );
     }
 }
+
+#[test]
+fn trees_may_be_wide_or_deep() {
+    fn full(i: i64) -> Tree<i64> {
+        if i < 1_024 {
+            node(i, full(2 * i), full(2 * i + 1))
+        } else {
+            None
+        }
+    }
+    large(
+        "ten full levels, numbered from 1 level by level",
+        50 * 1_023,
+        || {
+            let root = full(1);
+            let rows = zigzag(&root);
+            equal_lists(
+                rows.iter().map(Vec::len).collect(),
+                (0..10).map(|depth| 1 << depth).collect(),
+            );
+            equal_lists(
+                rows[9].iter().map(|value| **value).collect(),
+                (512..1_024).rev().collect(),
+            );
+        },
+    );
+    large(
+        "0 over a chain of 300 ones and one of 300 twos",
+        50 * 601,
+        || {
+            let root = node(0, chain(300, "left", |_| 1), chain(300, "right", |_| 2));
+            let mut rows = vec![vec![&0]];
+            for _ in 0..150 {
+                rows.extend([vec![&2, &1], vec![&1, &2]]);
+            }
+            equal_lists(zigzag(&root), rows);
+        },
+    );
+}

@@ -20,7 +20,7 @@
 //!
 //! How it is judged: examples of each rule; all 7,776 ways to link five nodes, from each
 //! start, compared with a list of the visited; the calls and allocations for chains and
-//! rings of 20,000 nodes.
+//! rings of 20,000 nodes; ways of more than a million.
 
 /// Whether following the links from `start` never ends.
 pub fn has_cycle(start: usize, next: impl Fn(usize) -> Option<usize>) -> bool {

@@ -78,11 +78,16 @@ fn a_cycle_elsewhere_does_not_matter() {
 
 #[test]
 fn every_number_may_be_a_node() {
-    let ways: [(&[usize], Option<usize>); 4] = [
+    let ways: [(&[usize], Option<usize>); 6] = [
         (&[usize::MAX], Some(usize::MAX)),
         (&[0, usize::MAX], Some(0)),
         (&[7, usize::MAX, 8], Some(usize::MAX)),
         (&[usize::MAX, 0], None),
+        (&[1 << 32, 2 << 32, 3 << 32, 4 << 32], None),
+        (
+            &[usize::MAX, usize::MAX - 1, usize::MAX - 2, usize::MAX - 3],
+            None,
+        ),
     ];
     for (nodes, last) in ways {
         let calls = Budget::new(1_000, "calls of `next`");
@@ -143,5 +148,21 @@ fn long_ways_cost_few_calls_and_no_memory() {
             "{what}: {calls} calls of `next`, and 100,008 are allowed"
         );
         assert_eq!(heap.calls, 0, "{what}: your allocations (left)");
+    }
+    for last in [None, Some(0)] {
+        let calls = Budget::new(5 * 1_100_000 + 8, "calls of `next` for 1,100,000 nodes");
+        let next = |node: usize| {
+            calls.spend();
+            if node < 1_099_999 {
+                Some(node + 1)
+            } else {
+                last
+            }
+        };
+        assert_eq!(
+            has_cycle(0, next),
+            last.is_some(),
+            "1,100,000 nodes, the last leads to {last:?} (left is your answer)"
+        );
     }
 }

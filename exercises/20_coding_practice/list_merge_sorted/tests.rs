@@ -202,4 +202,12 @@ fn long_chains_need_no_deep_stack() {
         values(merged).into_iter().eq(0..5_000),
         "2,500 even and as many odd numbers are not merged"
     );
+    for (x, y) in [(0, 1), (1, 0), (0, 0)] {
+        let (a, b) = (chain(vec![x; 2_500]), chain(vec![y; 2_500]));
+        let merged = values(small_stack(64, || merge_sorted(a, b)));
+        assert!(
+            merged.len() == 5_000 && merged.is_sorted(),
+            "2,500 times {x} and 2,500 times {y} are not merged"
+        );
+    }
 }

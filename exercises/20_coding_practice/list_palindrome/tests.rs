@@ -69,6 +69,10 @@ fn the_middle_of_an_odd_chain_needs_no_partner() {
     check("aba");
     check("abcba");
     check("abc");
+    assert!(
+        is_palindrome(&mut chain([1.0, f64::NAN, 1.0])),
+        "1, NaN, 1: expected true, got false; the middle is not compared with itself"
+    );
 }
 
 #[test]
@@ -120,6 +124,11 @@ fn nothing_is_allocated_and_the_stack_stays_flat() {
             "a palindrome of {len} nodes: your allocations (left)"
         );
     }
+    for text in ["a", "aba", "abca"] {
+        let mut list = chain(text.chars().map(Letter).collect::<Vec<_>>());
+        let (_, heap) = allocations(|| is_palindrome(&mut list));
+        assert_eq!(heap.calls, 0, "the chain {text:?}: your allocations (left)");
+    }
 }
 
 #[test]
@@ -131,5 +140,16 @@ fn no_partner_is_found_by_a_walk() {
         let answer = is_palindrome(&mut list);
         take_apart(list);
         assert!(answer, "a palindrome of 200,000 nodes");
+    });
+    ends(|doing| {
+        let what = "140,000 zeroes, but for a 1 at 69,000";
+        doing.note(|| what.into());
+        let mut list = chain((0..140_000).map(|i| u32::from(i == 69_000)));
+        let before = places(&list);
+        let answer = is_palindrome(&mut list);
+        let whole = before == places(&list);
+        take_apart(list);
+        assert!(!answer, "{what}: expected false, got true");
+        assert!(whole, "{what}: the chain is not as it was");
     });
 }

@@ -16,7 +16,8 @@
 //! reach the second box now?
 //!
 //! How it is judged: all chains of up to 20 values; the places of the nodes in memory,
-//! before and after; the allocations; a chain of 20,000 nodes on a stack of 64 KiB.
+//! before and after; the allocations; a chain of 20,000 nodes on a stack of 64 KiB;
+//! one of 200,000, which must be done in two seconds.
 
 /// A chain of nodes, each of which owns the next; `None` is the empty one.
 pub type List<T> = Option<Box<ListNode<T>>>;

@@ -98,10 +98,22 @@ fn nothing_is_allocated_cloned_or_dropped() {
 fn a_long_chain_needs_no_deep_stack() {
     check(&[1, 2, 3]);
     let list = chain(0..20_000);
-    let reversed = small_stack(64, || reverse(list));
+    let (reversed, heap) = small_stack(64, || allocations(|| reverse(list)));
     let values = values(reversed);
     assert!(
         values.iter().copied().eq((0..20_000).rev()),
         "a chain of 20,000 nodes is not reversed"
     );
+    assert_eq!(
+        heap.calls, 0,
+        "a chain of 20,000 nodes: your allocations (left)"
+    );
+    counted::ends(|doing| {
+        doing.note(|| "a chain of 200,000 nodes".into());
+        let got = self::values(reverse(chain(0..200_000)));
+        assert!(
+            got.into_iter().eq((0..200_000).rev()),
+            "a chain of 200,000 nodes is not reversed"
+        );
+    });
 }

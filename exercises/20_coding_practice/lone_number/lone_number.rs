@@ -12,7 +12,7 @@
 //! Example: in `[7, 3, 9, 3, 7]` the answer is 9.
 //!
 //! How it is judged: examples of each rule; 2,000 random lists of up to six pairs and one
-//! more; the allocations for 1,001 numbers; 500,001 numbers, which must be done in five
+//! more; the allocations for 1,001 numbers; 500,001 numbers, which must be done in two
 //! seconds (one pass takes milliseconds, counting each number takes minutes).
 
 /// The number that occurs once; all others occur twice.

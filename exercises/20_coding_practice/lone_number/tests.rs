@@ -65,6 +65,10 @@ fn nothing_is_allocated() {
     let (answer, heap) = allocations(|| lone(&xs));
     assert_eq!(answer, 500, "0 to 500, then 0 to 499 (left is yours)");
     assert_eq!(heap.calls, 0, "1,001 numbers: your allocations (left)");
+    for xs in [&[5][..], &[u64::MAX, 0, u64::MAX]] {
+        let (_, heap) = allocations(|| lone(xs));
+        assert_eq!(heap.calls, 0, "lone({xs:?}): your allocations (left)");
+    }
 }
 
 #[test]
@@ -72,10 +76,17 @@ fn half_a_million_numbers_are_no_burden() {
     ends(|doing| {
         doing.note(|| "0 to 249,999, then 0 to 250,000".into());
         let xs: Vec<u64> = (0..250_000).chain(0..=250_000).collect();
+        let (answer, heap) = allocations(|| lone(&xs));
+        assert_eq!(heap.calls, 0, "500,001 numbers: your allocations (left)");
         assert_eq!(
-            lone(&xs),
-            250_000,
+            answer, 250_000,
             "0 to 249,999, then 0 to 250,000 (left is yours)"
         );
+    });
+    ends(|doing| {
+        let what = "0 to 250,000, then 0 to 249,999";
+        doing.note(|| what.into());
+        let xs: Vec<u64> = (0..=250_000).chain(0..250_000).collect();
+        assert_eq!(lone(&xs), 250_000, "{what} (left is yours)");
     });
 }

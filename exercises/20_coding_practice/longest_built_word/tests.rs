@@ -19,6 +19,19 @@ fn a_word_of_one_letter_is_built() {
 fn the_longest_built_word_is_found() {
     check(&["a", "ab", "abc"], Some("abc"));
     check(&["go", "gold", "g", "gol", "god", "silver"], Some("gold"));
+    let long = "a".repeat(300);
+    let mut words: Vec<&str> = (1..=300).map(|end| &long[..end]).collect();
+    assert_eq!(
+        longest_built(&words).map(str::len),
+        Some(300),
+        "1 to 300 times a: the length of the answer (left is yours)"
+    );
+    words.remove(279);
+    assert_eq!(
+        longest_built(&words).map(str::len),
+        Some(279),
+        "1 to 300 times a, but not 280: the length of the answer (left is yours)"
+    );
 }
 
 #[test]
@@ -58,6 +71,13 @@ fn words_may_come_twice_and_in_any_order() {
 fn any_ascii_character_may_occur() {
     check(&["7", "7-", "B"], Some("7-"));
     check(&["~", "~ ", "~ Z"], Some("~ Z"));
+    check(&["a", "Ab"], Some("a"));
+    check(&["A", "ab"], Some("A"));
+    check(&["a", "a b"], Some("a"));
+    for char in '\0'..='\u{7f}' {
+        let word = String::from_iter([char, char]);
+        check(&[&word, &word[..1]], Some(&word));
+    }
 }
 
 #[test]

@@ -122,4 +122,30 @@ fn a_million_characters_cost_no_square_and_no_copy() {
             "a text of a million characters: your allocations (left)"
         );
     });
+    counted::ends(|doing| {
+        for (side, times) in [("a", 0), ("a", 100_000), (".", 100_000)] {
+            let what = format!("\"Xy\" with {times} times {side:?} on each side");
+            doing.note(|| what.clone());
+            let s = format!("{0}Xy{0}", side.repeat(times));
+            let (answer, heap) = counted::allocations(|| is_loose_palindrome(&s));
+            assert_eq!(
+                (answer, heap.calls),
+                (false, 0),
+                "{what}: your answer and allocations (left)"
+            );
+        }
+    });
+}
+
+#[test]
+fn each_ascii_character_counts_or_is_skipped() {
+    for x in '\0'..='\u{7f}' {
+        for y in '\0'..='\u{7f}' {
+            let both_count = x.is_ascii_alphanumeric() && y.is_ascii_alphanumeric();
+            check(
+                &format!("{x}{y}"),
+                !both_count || x.eq_ignore_ascii_case(&y),
+            );
+        }
+    }
 }
