@@ -537,6 +537,7 @@ fn only_chunked_may_be_the_last_coding() {
         "xchunked",
         "chunkedx",
         "chunked x",
+        "chunked\u{a0}",
         "identity",
         "",
     ] {
@@ -701,6 +702,11 @@ fn a_head_above_the_limit_gives_431_whether_it_has_ended_or_not() {
         status(&get(&format!("A: {}", "x".repeat(MAX_HEAD)))),
         Some(431),
         "more than 8,192 bytes and no end of the second field"
+    );
+    assert_eq!(
+        status(&format!("GET /{} HTTP/1.1\r\n", "x".repeat(MAX_HEAD - 15))),
+        Some(414),
+        "a request line of 8,193 bytes with its CRLF"
     );
     for end in ["", " HTTP/1.1\r\nHost: a\r\n\r\n"] {
         assert_eq!(

@@ -117,7 +117,7 @@ impl RequestParser {
                     }
                     // Without an end of the first line it is the target that is too long.
                     let long = match find(&self.buffer, CRLF) {
-                        Some(at) if at < MAX_HEAD => 431,
+                        Some(at) if at + 2 <= MAX_HEAD => 431,
                         _ => 414,
                     };
                     let block = self.take_until(b"\r\n\r\n");
@@ -248,7 +248,7 @@ fn framing(head: &Head, max_body: u64) -> Result<State, BadRequest> {
     let codings: Vec<String> = head
         .values("transfer-encoding")
         .flat_map(|value| value.split(','))
-        .map(|coding| coding.trim().to_ascii_lowercase())
+        .map(|coding| coding.trim_ascii().to_ascii_lowercase())
         .collect();
     let lengths: Vec<&str> = head.values("content-length").collect();
     match (codings.as_slice(), lengths.as_slice()) {
