@@ -33,8 +33,9 @@ fn assert_refuses<R>(
     name: &str,
     operation: impl FnOnce(&mut DynArray<char>) -> R,
 ) {
-    let values = &['a', 'b', 'c'][..len];
+    let values = &['a', 'b', 'c', 'd'][..len];
     with_array(values.iter().copied(), |array| {
+        let capacity = array.slots.capacity();
         let call = || drop(operation(array));
         let message = match catch_unwind(AssertUnwindSafe(call)) {
             Ok(()) => panic!("{name} on an array of length {len} did not panic"),
@@ -46,6 +47,11 @@ fn assert_refuses<R>(
         let expected = format!("index {i} is out of range for length {len}");
         assert_eq!(message, expected, "what {name} said on length {len}");
         assert_holds(array, values, &format!("{name} panicked"));
+        assert_eq!(
+            array.slots.capacity(),
+            capacity,
+            "the capacity after and before {name} panicked on length {len}"
+        );
     });
 }
 
@@ -129,6 +135,8 @@ fn insert_past_the_length_is_refused() {
     for i in [4, 5, usize::MAX] {
         assert_refuses(3, i, &format!("insert({i}, 'x')"), |a| a.insert(i, 'x'));
     }
+    assert_refuses(0, 1, "insert(1, 'x')", |a| a.insert(1, 'x'));
+    assert_refuses(4, 5, "insert(5, 'x')", |a| a.insert(5, 'x'));
 }
 
 #[test]
@@ -136,6 +144,7 @@ fn remove_at_or_past_the_length_is_refused() {
     for i in [3, 4, usize::MAX] {
         assert_refuses(3, i, &format!("remove({i})"), |a| a.remove(i));
     }
+    assert_refuses(1, 1, "remove(1)", |a| a.remove(1));
 }
 
 #[test]
@@ -143,6 +152,7 @@ fn swap_remove_at_or_past_the_length_is_refused() {
     for i in [3, 4, usize::MAX] {
         assert_refuses(3, i, &format!("swap_remove({i})"), |a| a.swap_remove(i));
     }
+    assert_refuses(1, 1, "swap_remove(1)", |a| a.swap_remove(1));
 }
 
 #[test]
@@ -174,6 +184,21 @@ fn insert_and_remove_move_only_what_stands_behind() {
             );
         });
     }
+    with_array(0..511, |array| {
+        let puts = counts(|| array.insert(511, 99)).1.moves;
+        assert_eq!(
+            puts, 1,
+            "values that insert(511, _) put, length 511, one slot free"
+        );
+        for len in (1..=512).rev() {
+            let puts = counts(|| array.remove(0)).1.moves;
+            assert_eq!(
+                puts,
+                len - 1,
+                "values that remove(0) put, length {len}, 512 slots"
+            );
+        }
+    });
 }
 
 #[test]
@@ -184,6 +209,15 @@ fn swap_remove_moves_one_value() {
             assert!(puts <= 1, "swap_remove({i}) on length 40 put {puts} values");
         });
     }
+    with_array(0..40, |array| {
+        for len in (1..=40).rev() {
+            let puts = counts(|| array.swap_remove(0)).1.moves;
+            assert!(
+                puts <= 1,
+                "swap_remove(0) on length {len} put {puts} values"
+            );
+        }
+    });
 }
 
 #[test]
@@ -198,6 +232,11 @@ fn each_value_is_dropped_exactly_once() {
     })
     .1;
     assert_eq!((did.created, did.drops), (10, 10), "values (made, dropped)");
+    with_array([], |array| {
+        let insert = AssertUnwindSafe(|| array.insert(1, Counted::new(7)));
+        let drops = counts(|| catch_unwind(insert)).1.drops;
+        assert_eq!(drops, 1, "drops of the value of a refused insert");
+    });
 }
 
 #[test]

@@ -61,7 +61,8 @@ fn the_boundary_is_found_wherever_it_is() {
 #[test]
 fn each_call_halves_what_is_left() {
     for len in (0..=130_usize).chain([1_000, 4_095, 4_096]) {
-        for boundary in [0, 1, len / 3, len / 2, len.saturating_sub(1), len] {
+        let some = [0, 1, len / 3, len / 2, len.saturating_sub(1), len];
+        for boundary in some.into_iter().chain(0..len.min(130)) {
             let (calls, most) = (search(len, boundary).1, most_calls(len));
             assert!(
                 calls <= most,
@@ -132,6 +133,19 @@ fn the_bounds_compare_no_more_often() {
                 assert!(
                     compared <= most,
                     "{name} of {x} in 1000 {kind} elements: {compared} comparisons, {most} are enough"
+                );
+            }
+        }
+    }
+    for (name, bound) in bounds {
+        for len in 0..=17 {
+            let xs: Vec<_> = (0..len).map(Probe::new).collect();
+            for x in -1..=len {
+                let search = || at_most(5_000, || bound(&xs, &Probe::new(x)));
+                let (compared, most) = (counts(search).1.comparisons, most_calls(xs.len()));
+                assert!(
+                    compared <= most,
+                    "{name}({xs:?}, {x}): {compared} comparisons, {most} are enough"
                 );
             }
         }

@@ -65,7 +65,7 @@ fn pop_takes_the_last_value() {
 fn growth_is_geometric() {
     with_array(|array| {
         let (mut moves, mut buffers) = (0, 0);
-        for n in 1..=2_000_u64 {
+        for n in 1..=70_000_u64 {
             let did = counts(|| array.push(n)).1;
             moves += did.moves;
             buffers += did.buffers;
@@ -87,7 +87,7 @@ fn growth_is_geometric() {
 #[test]
 fn capacity_is_at_most_about_twice_the_length() {
     with_array(|array| {
-        for n in 1..=2_000 {
+        for n in 1..=20_000 {
             array.push(n);
             let (capacity, limit) = (array.capacity(), 2 * n + 8);
             assert!(
@@ -144,6 +144,17 @@ fn shrink_to_fit_leaves_no_empty_slot() {
             assert_eq!(got, Some(&99), "get({len}) of what was pushed after that");
         });
     }
+    for len in (0..=20).chain([1_023]) {
+        with_array(|array| {
+            (0..len).for_each(|value| array.push(value));
+            array.shrink_to_fit();
+            assert_eq!(
+                array.capacity(),
+                len,
+                "capacity after {len} pushes and shrink_to_fit"
+            );
+        });
+    }
 }
 
 #[test]
@@ -189,6 +200,17 @@ fn extend_by(each: u64) {
 #[test]
 fn one_long_extend_from_grows_geometrically() {
     extend_by(1_000);
+    with_array(|array| {
+        let mut values = 0..1_000;
+        let stream = std::iter::from_fn(|| values.next());
+        let moves = counts(|| array.extend_from(stream)).1.moves;
+        let done = "extend_from with 1,000 values and no `size_hint`";
+        assert_eq!(array.len(), 1_000, "the length after {done}");
+        assert!(
+            moves <= 5_000,
+            "{done} put {moves} values into slots, 5000 are allowed"
+        );
+    });
 }
 
 #[test]
@@ -213,6 +235,18 @@ fn extend_from_wastes_no_room() {
             );
         }
     });
+    for each in [1, 3, 9, 33] {
+        with_array(|array| {
+            for calls in 1..=20 {
+                array.extend_from(0..each);
+                let (capacity, limit) = (array.capacity(), 2 * calls * each + 8);
+                assert!(
+                    capacity <= limit,
+                    "{calls} times extend_from(0..{each}): the capacity is {capacity}, {limit} is allowed"
+                );
+            }
+        });
+    }
 }
 
 #[test]

@@ -104,4 +104,9 @@ fn nothing_is_compared_after_the_answer_is_found() {
              are enough to find it"
         );
     }
+    let (answer, _) = ask(&(0..70_000).chain([0]).collect::<Vec<_>>());
+    assert!(
+        answer == Some(70_000),
+        "the times 0 to 69,999, and then 0: expected Some(70000), got {answer:?}"
+    );
 }

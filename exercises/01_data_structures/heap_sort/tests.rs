@@ -117,6 +117,14 @@ fn sift_down_goes_on_until_the_heap_is_whole() {
     let mut xs = [3, 9, 8, 1, 5];
     sift_down(&mut xs, 0);
     assert_eq!(xs, [9, 5, 8, 1, 3], "sift_down([3, 9, 8, 1, 5], 0)");
+    let mut xs: Vec<usize> = (1..1 << 18).rev().collect();
+    xs[0] = 0;
+    sift_down(&mut xs, 0);
+    assert_eq!(
+        xs.iter().position(|&x| x == 0),
+        Some(131_071),
+        "where sift_down([0, 262142, 262141, .., 1], 0) left the 0"
+    );
 }
 
 /// A key and its place in the input; only keys are compared.
@@ -179,6 +187,28 @@ fn sift_down_may_begin_anywhere() {
             "{done}: the elements at 0, 1, 3 and 4 are not below index 2"
         );
     }
+    // The element at `root` stays, or sinks by one level and meets its equals.
+    for root in 0..31 {
+        for sinks in [false, true] {
+            let (mut input, child) = (vec![1; 31], 2 * root + 1);
+            let mut expected: Vec<usize> = (0..31).collect();
+            let mut most = if child < 31 { 2 } else { 0 };
+            if sinks && child < 31 {
+                input[child] = 2;
+                expected.swap(root, child);
+                most += if child < 15 { 2 } else { 0 };
+            }
+            let mut xs: Vec<_> = (0..31).map(|i| Placed(Probe::new(input[i]), i)).collect();
+            let (_, did) = counts(|| at_most(1_000, || sift_down(&mut xs, root)));
+            let (compared, done) = (did.comparisons, format!("sift_down({input:?}, {root})"));
+            let places: Vec<usize> = xs.iter().map(|x| x.1).collect();
+            assert_eq!(places, expected, "{done}: where each element was before");
+            assert!(
+                compared <= most,
+                "{done} compared {compared} times, {most} are enough"
+            );
+        }
+    }
 }
 
 #[test]
@@ -204,6 +234,20 @@ fn make_heap_is_linear() {
         assert!(
             compared <= most,
             "make_heap of 2000 elements, {name} at first, compared {compared} times, {most} are enough"
+        );
+        assert_eq!(
+            flaw(&plain(&xs), 0),
+            None,
+            "make_heap of 2000 elements, {name} at first: the index of one that is less than a child"
+        );
+    }
+    for len in 0..=32 {
+        let mut xs = probes(&Vec::from_iter(0..len));
+        let (_, did) = counts(|| at_most(10_000, || make_heap(&mut xs)));
+        let (compared, most) = (did.comparisons, 2 * len as u64);
+        assert!(
+            compared <= most,
+            "make_heap of {len} sorted elements compared {compared} times, {most} are enough"
         );
     }
 }
@@ -232,6 +276,15 @@ fn no_input_needs_more_than_n_log_n_comparisons() {
         assert!(
             compared <= most,
             "2000 elements, {name} at first, took {compared} comparisons, {most} are enough"
+        );
+    }
+    for len in 1..=63_usize {
+        let mut xs = probes(&Vec::from_iter((0..len).rev()));
+        let (_, did) = counts(|| at_most(100_000, || heap_sort(&mut xs)));
+        let (compared, most) = (did.comparisons, 2 * len as u64 * u64::from(len.ilog2() + 1));
+        assert!(
+            compared <= most,
+            "{len} elements, reversed at first, took {compared} comparisons, {most} are enough"
         );
     }
 }

@@ -162,6 +162,21 @@ fn equal_elements_keep_their_order() {
             );
         }
     }
+    for len in [40, 300, 1_100] {
+        let mut keys_in = Rng::new(2).vec(len, |rng| rng.below(4) as u8);
+        for name in ["random", "falling"] {
+            let sorted = sort(tag(&keys_in, 0));
+            for pair in sorted.windows(2) {
+                let [a, b] = [pair[0], pair[1]];
+                assert!(
+                    (a.key.inner(), a.place) < (b.key.inner(), b.place),
+                    "merge_sort of {len} {name} keys put {a:?} before {b:?} (key.place)"
+                );
+            }
+            keys_in.sort();
+            keys_in.reverse();
+        }
+    }
 }
 
 #[test]
@@ -189,6 +204,15 @@ fn no_input_needs_more_than_n_log_n_comparisons() {
         assert!(
             compared <= most,
             "{n} elements, {name} at first, took {compared} comparisons, n * ceil(log2 n) = {most} are enough"
+        );
+    }
+    let falling = (7..=64).map(|n| (0..n).rev().collect());
+    for input in (0..=6).flat_map(arrays).chain(falling) {
+        let compared = counts(|| sort(tag(&input, 0))).1.comparisons;
+        let most = input.len() as u64 * u64::from(input.len().next_power_of_two().ilog2());
+        assert!(
+            compared <= most,
+            "merge_sort of {input:?} took {compared} comparisons, {most} are enough"
         );
     }
 }

@@ -132,6 +132,24 @@ fn a_push_costs_a_few_operations_however_many_are_open() {
         did.comparisons,
         did.hashes
     );
+
+    let mut stream = PairStream::new(metered(0));
+    counted::at_most(100 * 132_000, || {
+        for amount in (1..=66_000_i64).map(|amount| amount.min(65_000)) {
+            stream.push(metered(amount));
+        }
+        for (position, amount) in (1..=66_000_i64)
+            .map(|amount| -amount.min(65_000))
+            .enumerate()
+        {
+            assert_eq!(
+                stream.push(metered(amount)),
+                Some(position),
+                "66,000 amounts, then their opposites in the same order, now {amount}: left is your \
+                 answer, right the expected one"
+            );
+        }
+    });
 }
 
 #[test]

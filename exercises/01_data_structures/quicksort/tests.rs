@@ -104,6 +104,17 @@ fn partition_compares_each_element_at_most_twice() {
             );
         }
     }
+    for input in (1..=4).flat_map(arrays) {
+        for pivot in 0..input.len() {
+            let mut xs = probes(&input);
+            let (_, did) = counts(|| at_most(1_000, || partition(&mut xs, pivot)));
+            let (compared, most) = (did.comparisons, 2 * input.len() as u64);
+            assert!(
+                compared <= most,
+                "partition({input:?}, {pivot}) compared {compared} times, {most} are enough"
+            );
+        }
+    }
 }
 
 #[test]
@@ -126,6 +137,14 @@ fn random_input_takes_n_log_n_comparisons() {
 fn sorted_input_takes_n_log_n_comparisons() {
     sort_pattern("sorted");
     sort_pattern("reversed");
+    let mut xs = probes(&Vec::from_iter((0..60).rev()));
+    let compared = counts(|| at_most(100_000, || quicksort(&mut xs)))
+        .1
+        .comparisons;
+    assert!(
+        compared <= 1_440,
+        "60 elements, reversed at first, took {compared} comparisons, 1440 are enough"
+    );
 }
 
 #[test]
@@ -139,6 +158,14 @@ fn nothing_is_allocated() {
     let mut xs = probes(&patterns()[2].1);
     let (_, heap) = allocations(|| at_most(4_500_000, || quicksort(&mut xs)));
     assert_eq!(heap.calls, 0, "allocations by quicksort of 2000 elements");
+    for mirrored in [false, true] {
+        let mut xs = Adversary::elements(300, mirrored);
+        let (_, heap) = allocations(|| quicksort(&mut xs));
+        assert_eq!(
+            heap.calls, 0,
+            "allocations by quicksort when each pivot is bad"
+        );
+    }
 }
 
 /// An element that notices when a sort of the standard library compares it.

@@ -164,6 +164,12 @@ fn get_counts_from_the_oldest() {
             assert_eq!(ring.get(i), None, "get({i}) of a ring of 3 values");
         }
     });
+    with_ring(3, |ring| {
+        push_all(ring, [1, 2]);
+        for i in [3, 4, 256, 65_536, usize::MAX / 2 + 1] {
+            assert_eq!(ring.get(i), None, "get({i}) of 2 values in a ring for 3");
+        }
+    });
 }
 
 #[test]
@@ -302,6 +308,19 @@ fn there_is_one_buffer_and_values_stay_in_their_slots() {
             "values put into slots by a ring for {capacity} through which 3,000 values went"
         );
     }
+    with_ring(3, |ring| {
+        for value in 0..20 {
+            let (pushed, did) = counts(|| ring.push_back(value));
+            assert_eq!(
+                (did.buffers, did.moves),
+                (0, u64::from(pushed.is_ok())),
+                "buffers made, and values put into slots, by a push_back that gave {pushed:?}"
+            );
+            if value % 2 == 1 {
+                ring.pop_front();
+            }
+        }
+    });
 }
 
 #[test]

@@ -107,6 +107,9 @@ fn long_lists() -> Vec<(Vec<u64>, u64, &'static str)> {
         (vec![1; 1_000], 100, "a tenth fits"),
         (vec![5; 1_000], 4, "nothing fits"),
         (mixed, 500, "mixed costs"),
+        (vec![0; 1_000], 0, "nothing costs anything"),
+        (vec![u64::MAX / 10; 1_000], u64::MAX, "huge costs"),
+        (vec![1; 1_000], 1, "one at a time fits"),
     ]
 }
 
@@ -119,6 +122,12 @@ fn cost_is_called_at_most_twice_for_each_request() {
             "1,000 requests, {what}: `cost` was called {calls} times, and 2,000 calls are allowed"
         );
     }
+    let costs = [vec![1; 66_000], vec![66_000, 1], vec![0; 66_000]].concat();
+    assert_eq!(
+        search(&costs, 66_000).0,
+        66_001..132_002,
+        "66,000 ones, 66000, 1, 66,000 zeros, budget 66000: left is your answer, right the expected one"
+    );
 }
 
 #[test]

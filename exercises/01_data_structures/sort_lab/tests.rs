@@ -78,12 +78,28 @@ fn the_median_is_the_one_between_the_other_two() {
             );
         }
     }
+    for (len, median) in [(10, 0), (10, 5), (600, 0), (600, 300), (600, 599)] {
+        let mut xs = vec![9; len];
+        (xs[0], xs[len / 2], xs[len - 1]) = (1, 3, 2);
+        xs.swap(median, len - 1);
+        assert_eq!(
+            median_of_three(&xs),
+            median,
+            "median_of_three of {len} elements, of which the first, middle and last are {:?}",
+            [xs[0], xs[len / 2], xs[len - 1]]
+        );
+    }
 }
 
 #[test]
 fn the_median_of_equal_or_few_elements_is_one_of_them() {
     for xs in (1..=3).flat_map(arrays) {
-        let i = median_of_three(&xs);
+        let (i, did) = counts(|| median_of_three(&probes(&xs)));
+        let compared = did.comparisons;
+        assert!(
+            compared <= 3,
+            "median_of_three({xs:?}) compared {compared} times"
+        );
         let mut three = [xs[0], xs[xs.len() / 2], xs[xs.len() - 1]];
         three.sort();
         let found = xs.get(i);
@@ -116,6 +132,12 @@ fn nothing_is_allocated() {
     let mut xs = probes(&Rng::new(1).vec(N, |rng| rng.below(N)));
     let (_, heap) = allocations(|| at_most(5_000_000, || intro_sort(&mut xs)));
     assert_eq!(heap.calls, 0, "allocations by intro_sort of {N} elements");
+    let (mut xs, _) = Adversary::elements(N / 2, false);
+    let (_, heap) = allocations(|| intro_sort(&mut xs));
+    assert_eq!(
+        heap.calls, 0,
+        "allocations by intro_sort when each pivot is bad"
+    );
 }
 
 #[test]
@@ -129,6 +151,15 @@ fn ordinary_input_does_not_pay_for_the_safety_net() {
 #[test]
 fn equal_elements_are_done_in_one_round() {
     assert_cheap("all equal", vec![7; N], 3 * N as u64);
+    for n in [8, 16, 32] {
+        let mut xs = probes(&vec![7; n]);
+        let (_, did) = counts(|| at_most(100_000, || intro_sort(&mut xs)));
+        let (compared, most) = (did.comparisons, 3 * n as u64);
+        assert!(
+            compared <= most,
+            "{n} equal elements took {compared} comparisons, {most} are enough"
+        );
+    }
 }
 
 #[test]
@@ -143,17 +174,21 @@ fn no_pattern_is_slow() {
     }
 }
 
+fn refuse_other_sorts() {
+    let calls = Backtrace::force_capture().to_string();
+    assert!(
+        !calls.contains("::slice::sort::"),
+        "intro_sort calls a sort of the standard library: put your own together"
+    );
+}
+
 /// An element that notices when a sort of the standard library compares it.
 #[derive(PartialEq, Eq)]
 struct Witness(u32);
 
 impl Ord for Witness {
     fn cmp(&self, other: &Self) -> Ordering {
-        let calls = Backtrace::force_capture().to_string();
-        assert!(
-            !calls.contains("::slice::sort::"),
-            "intro_sort calls a sort of the standard library: put your own together"
-        );
+        refuse_other_sorts();
         self.0.cmp(&other.0)
     }
 }
@@ -167,6 +202,9 @@ impl PartialOrd for Witness {
 #[test]
 fn the_standard_library_does_not_sort() {
     intro_sort(&mut [3, 1, 2].map(Witness));
+    let (mut xs, _) = Adversary::elements(200, false);
+    xs[0].adversary.borrow_mut().watches = true;
+    intro_sort(&mut xs);
 }
 
 /// McIlroy's adversary: values are decided as late as possible. As long as an element is undecided it
@@ -180,6 +218,8 @@ struct Adversary {
     likely_pivot: usize,
     late: Vec<usize>,
     interest: usize,
+    /// Whether it looks now and then who is comparing.
+    watches: bool,
 }
 
 impl Adversary {
@@ -205,6 +245,7 @@ impl Adversary {
             likely_pivot: 0,
             late,
             interest,
+            watches: false,
         }));
         let element = |id| Undecided {
             id,
@@ -215,6 +256,9 @@ impl Adversary {
 
     fn compare(&mut self, a: usize, b: usize) -> Ordering {
         self.budget.spend();
+        if self.watches && self.budget.used().is_multiple_of(100) {
+            refuse_other_sorts();
+        }
         if self.values[a].is_none() && self.values[b].is_none() {
             let decide = if a == self.likely_pivot { a } else { b };
             self.values[decide] = Some(self.decided);
@@ -281,6 +325,15 @@ fn the_adversary_gets_no_more_than_n_log_n_comparisons() {
              {most} are enough"
         );
         assert!(xs.is_sorted(), "{N} elements are not in order afterwards");
+    }
+    for mirrored in [false, true] {
+        let (mut xs, budget) = Adversary::elements(256, mirrored);
+        intro_sort(&mut xs);
+        let (compared, most) = (budget.used(), 6 * 256 * 8);
+        assert!(
+            compared <= most,
+            "bad pivots: the sort of 256 took {compared} comparisons, {most} are enough"
+        );
     }
 }
 

@@ -85,11 +85,27 @@ fn nested_loops(amounts: &[i64], target: i64) -> Option<(usize, usize)> {
 #[test]
 fn each_amount_costs_a_few_operations() {
     assert_linear(500);
+    let amounts = vec![metered(4); 500];
+    let (_, did) = counted::counts(|| two_sum(&amounts, metered(1)));
+    let used = did.reads + did.comparisons + did.hashes;
+    assert!(
+        used <= 6_000,
+        "{used} operations for 500 equal amounts: at most 12 for each are allowed"
+    );
 }
 
 #[test]
 fn it_costs_no_more_operations_when_there_are_many_amounts() {
     assert_linear(20_000);
+    let amounts: Vec<Metered> = (0..66_000).map(|i| 2 * i).chain([1]).map(metered).collect();
+    for (target, first) in [(1, 0), (131_999, 65_999)] {
+        let found = counted::at_most(2_500_000, || two_sum(&amounts, metered(target)));
+        assert_eq!(
+            found,
+            Some((first, 66_000)),
+            "0, 2, .., 131998, 1, target {target}: left is your answer, right the expected one"
+        );
+    }
 }
 
 #[track_caller]

@@ -128,11 +128,38 @@ fn amount_is_called_at_most_twice_for_each_invoice() {
             );
         }
     }
+    for amounts in [
+        [3; 8],
+        [1, 1, 2, 2, 4, 4, 8, 8],
+        [i64::MAX; 8],
+        [i64::MIN; 8],
+    ] {
+        for target in [0, 6, 7, 20] {
+            let (_, calls) = search(&amounts, target);
+            assert!(
+                calls <= 16,
+                "amounts {amounts:?}, target {target}: {calls} calls of `amount`, and 16 are allowed"
+            );
+        }
+    }
+    let invoices: Vec<i64> = (0..70_000).collect();
+    for (target, pair) in [(1, (0, 1)), (139_997, (69_998, 69_999))] {
+        let calls = Budget::new(140_000, "calls of `amount` for 70,000 invoices");
+        let amount = |&amount: &i64| {
+            calls.spend();
+            amount
+        };
+        assert_eq!(
+            two_sum_sorted(&invoices, amount, target),
+            Some(pair),
+            "amounts 0 to 69,999, target {target}: left is your answer, right the expected one"
+        );
+    }
 }
 
 #[test]
 fn nothing_is_allocated() {
-    let invoices: Vec<i64> = (0..100).map(|i| 2 * i).collect();
+    let invoices: Vec<i64> = (0..1_000).map(|i| 2 * i).collect();
     for target in [1, 2, 99, 100, 198, 394] {
         let calls = Budget::new(20_000, "calls of `amount`");
         let amount = |&amount: &i64| {
@@ -142,7 +169,7 @@ fn nothing_is_allocated() {
         let (_, heap) = counted::allocations(|| two_sum_sorted(&invoices, amount, target));
         assert!(
             heap.calls == 0,
-            "target {target} in 100 invoices: {} allocations of {} bytes in all, and none is allowed",
+            "target {target} in 1,000 invoices: {} allocations of {} bytes in all, and none is allowed",
             heap.calls,
             heap.bytes
         );

@@ -86,6 +86,8 @@ fn the_ends_of_time_do_not_overflow() {
     assert_series(10, &[(END - 9, 7, 7), (END, 2, 7)]);
     assert_series(10, &[(END - 10, 7, 7), (END, 2, 2)]);
     assert_series(END, &[(0, 7, 7), (END - 1, 3, 7), (END, 2, 3)]);
+    assert_series(10, &[(0, 7, 7), (1 << 32, 2, 2), (END, 1, 1)]);
+    assert_series(10, &[(END, 7, 7), (END, 2, 7)]);
 }
 
 #[test]
@@ -158,6 +160,20 @@ fn a_push_compares_at_most_three_times_on_average() {
         for span_ms in [10, 1_000] {
             assert_cheap(what, &values, span_ms);
         }
+    }
+    let mut window = WindowMax::new(5_000);
+    for now_ms in (0..10_000_i64).chain([20_000]) {
+        let oldest = if now_ms < 10_000 {
+            (now_ms - 4_999).max(0)
+        } else {
+            now_ms
+        };
+        assert_eq!(
+            *window.push(now_ms as u64, -now_ms),
+            -oldest,
+            "span 5000 ms, the value -t at t = 0, 1, .., 9999, 20000: left is your maximum at \
+             {now_ms}, right the expected one"
+        );
     }
 }
 
