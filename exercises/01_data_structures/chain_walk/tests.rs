@@ -95,7 +95,7 @@ fn in_an_empty_chain_the_new_value_is_the_first() {
 #[test]
 fn push_last_allocates_once() {
     ends(|doing| {
-        for n in 0..=6 {
+        for n in (0..=6).chain([300]) {
             doing.note(|| format!("push_last to a chain of {n} nodes"));
             let mut chain = Owned::new(n);
             let ((), heap) = allocations(|| push_last(&mut chain.0, 99));

@@ -143,6 +143,17 @@ fn growth_keeps_all_entries() {
     assert_holds::<Itself>("each key is its own hash", &keys, &absent);
     assert_holds::<Sip>("SipHash", &keys, &absent);
     assert_holds::<AllEqual>("all hashes equal", &keys, &absent);
+    let mut map = new::<AllEqual>();
+    at_most(5_000_000, || {
+        (0..400).for_each(|key| _ = map.insert(Probe::new(key), key))
+    });
+    for key in 0..400 {
+        assert_eq!(
+            get(&map, key),
+            Some(key),
+            "get({key}) among 400 keys, all hashes equal"
+        );
+    }
 }
 
 #[test]
@@ -150,6 +161,10 @@ fn the_search_for_a_missing_key_ends() {
     let mut map = new::<Itself>();
     for key in 0..40 {
         insert(&mut map, key);
+        assert!(
+            map.len() < map.capacity(),
+            "after inserting 0 to {key} no slot is empty"
+        );
         for missing in 1_000..1_064 {
             let got = get(&map, missing);
             assert_eq!(got, None, "get({missing}) after inserting 0 to {key}");
@@ -190,13 +205,23 @@ fn the_table_is_not_far_larger_than_its_content() {
             map.len()
         );
     }
+    let mut map = new::<AllEqual>();
+    for key in [0; 100].into_iter().chain(0..100) {
+        insert(&mut map, key);
+        let (len, capacity) = (map.len(), map.capacity());
+        assert!(
+            capacity <= 6 * len + 16,
+            "the key 0 again and again, then others of its hash: {len} entries in {capacity} slots, {} are enough",
+            6 * len + 16
+        );
+    }
 }
 
 #[test]
 fn growth_is_geometric() {
     let mut map = new::<Sip>();
     let mut moves = 0;
-    for n in 1..=1_600 {
+    for n in 1..=20_000 {
         moves += counts(|| insert(&mut map, n)).1.moves;
         let most = 6 * u64::from(n);
         assert!(
@@ -209,7 +234,9 @@ fn growth_is_geometric() {
 #[test]
 fn no_other_key_is_hashed() {
     let mut map = new::<Sip>();
-    for key in 0..200 {
+    for key in (0..200).chain(0..200) {
+        let hashes = counts(|| get(&map, key + 200)).1.hashes;
+        assert!(hashes <= 2, "get of a missing key hashed {hashes} keys");
         let hashes = counts(|| insert(&mut map, key)).1.hashes;
         assert!(
             hashes <= 2,

@@ -152,6 +152,22 @@ fn of_equal_values_those_of_self_come_first() {
             "jobs 1a 1b 2c merged with 1d 2e 2f, where only the numbers are compared"
         );
     });
+    ends(|doing| {
+        let lists: [&[u32]; 5] = [&[1], &[2], &[1, 2], &[2, 3], &[1, 1, 2, 2]];
+        for left in lists {
+            for right in lists {
+                let what = format!("{left:?} merged with {right:?}");
+                doing.note(|| what.clone());
+                let jobs = |keys: &[u32], name| list_of(keys.iter().map(|&key| Job(key, name)));
+                let merged = jobs(left, "left").merge_sorted(jobs(right, "right"));
+                let got: Vec<_> = merged.iter().map(|job| (job.0, job.1)).collect();
+                assert!(
+                    got.is_sorted(),
+                    "{what}: expected left before right among equal values, got {got:?}"
+                );
+            }
+        }
+    });
 }
 
 #[test]
@@ -227,6 +243,15 @@ fn a_merge_compares_at_most_once_for_each_node() {
             "merging 2,000 with 2,000 values took {compared} comparisons, 4,000 are enough"
         );
     });
+    ends(|doing| {
+        doing.note(|| "merging 0, 1, .., 19 with the same".into());
+        let list = || list_of((0..20).map(Probe::new));
+        let compared = counts(|| list().merge_sorted(list())).1.comparisons;
+        assert!(
+            compared <= 40,
+            "merging 0, 1, .., 19 with the same took {compared} comparisons, 40 are enough"
+        );
+    });
 }
 
 #[test]
@@ -249,6 +274,15 @@ fn only_a_push_allocates() {
         assert_eq!(heap.calls, 0, "allocations by merge_sorted on two lists");
         let heap = allocations(|| drop(merged)).1;
         assert_eq!(heap.calls, 0, "allocations while a list goes away");
+    });
+    ends(|doing| {
+        for (left, right) in [(0..2, 0..9), (0..0, 0..3), (0..3, 0..0)] {
+            let what = format!("merge_sorted of {left:?} and {right:?}");
+            doing.note(|| what.clone());
+            let (left, right) = (list_of(left), list_of(right));
+            let calls = allocations(|| left.merge_sorted(right)).1.calls;
+            assert_eq!(calls, 0, "allocations by {what}");
+        }
     });
 }
 
@@ -309,6 +343,15 @@ fn a_long_list_is_changed_without_recursion() {
                 merged.iter().copied().eq(0..LONG),
                 "two halves of {LONG} values, merged"
             );
+        });
+    });
+    ends(|doing| {
+        small_stack(64, || {
+            let what = "0, 1, .., 19999 merged with 20000, .., 39999, then retain of 20000 alone";
+            doing.note(|| what.into());
+            let mut list = list_of(0..20_000).merge_sorted(list_of(20_000..40_000));
+            list.retain(|&x| x == 20_000);
+            assert_eq!(Vec::from_iter(list.iter().take(5)), [&20_000], "{what}");
         });
     });
 }

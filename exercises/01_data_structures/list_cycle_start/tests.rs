@@ -98,6 +98,8 @@ fn a_chain_that_ends_has_no_circle() {
     for n in 1..=40 {
         Chain::new(&mut rng, n, 0).judge();
     }
+    // Pages that differ in their high bits only.
+    chain([0, 1 << 32, 2 << 32, 3 << 32, 1 << 63], None).judge();
 }
 
 #[test]
@@ -128,12 +130,14 @@ fn every_way_leads_to_every_circle() {
             Chain::new(&mut rng, tail, circle).judge();
         }
     }
+    chain([0, 1 << 32, 2 << 32, 3 << 32, 1 << 63], Some(2)).judge();
+    chain([0, 1, 2, 3, 4].map(|i| u64::MAX - i), Some(2)).judge();
 }
 
 #[test]
 fn nothing_is_allocated() {
     let mut rng = Rng::new(4);
-    for (tail, circle) in [(40, 0), (0, 40), (30, 20), (1, 1)] {
+    for (tail, circle) in [(40, 0), (0, 40), (30, 20), (1, 1), (1, 0), (0, 1)] {
         let chain = Chain::new(&mut rng, tail, circle);
         let calls = chain.judge();
         assert_eq!(calls, 0, "allocations for {}", chain.text());
@@ -146,4 +150,15 @@ fn a_long_chain_takes_few_calls() {
     for (tail, circle) in [(600, 0), (600, 1), (1, 600), (300, 300), (420, 180)] {
         Chain::new(&mut rng, tail, circle).judge();
     }
+    let what = "the chain 0, 1, .., 299999, of which the last page leads to 150000";
+    let budget = Budget::new(6 * 300_000 + 8, &format!("calls of `next` for {what}"));
+    let next = |page| {
+        budget.spend();
+        Some(if page < 299_999 { page + 1 } else { 150_000 })
+    };
+    assert_eq!(
+        cycle_start(0, next),
+        Some(150_000),
+        "{what}: left is your start of the circle, right the expected one"
+    );
 }

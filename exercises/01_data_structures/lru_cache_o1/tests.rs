@@ -286,6 +286,15 @@ fn resize_to_more_makes_room() {
         [3, 2, 1],
         "put 1, 2 into a cache for 2, resize(3), put 3",
     );
+    for capacity in [256, 65_536, usize::MAX / 2 + 1, usize::MAX] {
+        assert_eq!(cache.resize(capacity), [], "3 entries, resize({capacity})");
+        assert_eq!(
+            cache.put(4, Value(40)),
+            None,
+            "3 entries, resize({capacity}), put(4, 40)"
+        );
+        cache.remove(&4);
+    }
 }
 
 #[test]
@@ -380,24 +389,24 @@ fn no_operation_looks_through_the_entries() {
         "peek",
         "put of a known key",
         "put of a new key",
-        "remove and put",
+        "get of a missing key",
+        "peek of a missing key",
+        "remove of a missing key",
+        "remove",
+        "put into a cache with room",
     ] {
         let keys = rng.vec(2_000, |rng| Counted::new(rng.range(0..ENTRIES)));
         let (mut times, mut hashes, mut comparisons, mut looks) = (0, 0, 0, 0);
         for (i, key) in keys.into_iter().enumerate() {
             let (_, did) = counts(|| match what {
-                "get" => _ = cache.get(&key),
-                "peek" => _ = cache.peek(&key),
-                "put of a known key" => _ = cache.put(key, Value(0)),
+                "get" | "get of a missing key" => _ = cache.get(&key),
+                "peek" | "peek of a missing key" => _ = cache.peek(&key),
+                "remove of a missing key" => _ = cache.remove(&key),
+                "put of a known key" | "put into a cache with room" => _ = cache.put(key, Value(0)),
                 "put of a new key" => {
                     cache.put(Counted::new(ENTRIES + i as u32), Value(0));
                 }
-                _ => {
-                    let key = Counted::new(ENTRIES + *key.inner());
-                    if cache.remove(&key).is_some() {
-                        cache.put(key, Value(0));
-                    }
-                }
+                _ => _ = cache.remove(&Counted::new(ENTRIES + i as u32 * 7 % ENTRIES)),
             });
             times += 1;
             hashes += did.hashes;
@@ -409,7 +418,7 @@ fn no_operation_looks_through_the_entries() {
             }
         }
         let (hashes, comparisons) = (hashes / times, comparisons / times);
-        let any_look = looks > 0;
+        let any_look = looks > 0 || what.contains("missing");
         let looks = looks / times;
         assert!(
             hashes <= 4 && comparisons <= 6,
@@ -447,6 +456,15 @@ fn resize_does_not_search_for_what_goes() {
         "resize from 2,000 entries to 1,000: {hashes} hashes, {comparisons} comparisons of keys or slots and \
          {looks} looks at nodes of the list, and 4,000, 6,000 and 24,000 are allowed"
     );
+    for capacity in [999, 999, 5_000] {
+        let did = counts(|| cache.resize(capacity)).1;
+        let (hashes, comparisons, looks) = (did.hashes, did.comparisons, did.reads);
+        assert!(
+            hashes + comparisons + looks <= 34,
+            "resize({capacity}), for which at most one entry goes: {hashes} hashes, {comparisons} \
+             comparisons and {looks} looks, and 4, 6 and 24 are allowed"
+        );
+    }
 }
 
 #[test]

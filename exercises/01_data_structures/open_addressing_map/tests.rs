@@ -167,6 +167,15 @@ fn a_key_behind_a_removed_one_stays_reachable() {
 fn all_keys_behind_a_removed_one_stay_reachable() {
     remove_each_of::<Itself>("each key is its own hash", &[1, 9, 17]);
     remove_each_of::<Itself>("each key is its own hash", &[1, 9, 2, 10]);
+    let mut map = new::<AllEqual>();
+    (0..300).for_each(|key| _ = insert(&mut map, key));
+    for key in 0..300 {
+        assert_eq!(
+            remove(&mut map, key),
+            Some(key * 10),
+            "0 to 299 inserted, all hashes equal, and removed in this order: remove({key})"
+        );
+    }
 }
 
 #[test]
@@ -177,6 +186,20 @@ fn a_key_in_its_home_slot_is_not_moved_in_front_of_it() {
 #[test]
 fn a_key_behind_one_that_stays_may_have_to_move() {
     remove_each_of::<Itself>("each key is its own hash", &[2, 10, 4, 3]);
+    // 300 keys in their homes stand between the gap and the last key, whose home is the gap.
+    let mut map = new::<Itself>();
+    (0..=300)
+        .chain([4_096])
+        .for_each(|key| _ = insert(&mut map, key));
+    let done = "inserting 0 to 300 and 4096, each key its own hash";
+    let found = at_most(200_000, || map.get_mut(&Probe::new(4_096)).copied());
+    assert_eq!(found, Some(40_960), "get_mut(4096) after {done}");
+    remove(&mut map, 0);
+    assert_eq!(
+        get(&map, 4_096),
+        Some(40_960),
+        "get(4096) after {done}, and remove(0)"
+    );
 }
 
 #[test]
@@ -260,14 +283,31 @@ fn a_miss_is_short_however_many_were_removed() {
         keys.eq(expected),
         "the keys left after 10,000 removals are not the last 500"
     );
+    let mut map = map;
+    for name in ["get_mut", "remove"] {
+        let search = || {
+            for key in 0..200 {
+                match name {
+                    "get_mut" => _ = map.get_mut(&Probe::new(key)),
+                    _ => _ = map.remove(&Probe::new(key)),
+                }
+            }
+        };
+        let reads = counts(|| at_most(1_000_000, search)).1.reads;
+        assert!(
+            reads <= 3_200,
+            "500 entries: 200 times {name} of a missing key read {reads} slots, 3200 are enough"
+        );
+    }
 }
 
 #[test]
 fn the_table_does_not_grow_by_removals() {
-    let (capacity, most) = (churned::<Sip>(|_, _| ()).capacity(), 6 * 500 + 16);
+    let (mut capacity, most) = (0, 6 * 500 + 16);
+    churned::<Sip>(|map, _| capacity = capacity.max(map.capacity()));
     assert!(
         capacity <= most,
-        "500 entries in {capacity} slots after 10,000 removals, {most} are enough"
+        "500 entries in {capacity} slots during 10,000 removals, {most} are enough"
     );
 }
 
@@ -319,6 +359,12 @@ fn no_other_key_is_hashed() {
             map.len()
         );
     }
+    (0..5).for_each(|key| _ = insert(&mut map, key));
+    assert_eq!(
+        counts(|| entries(&map)).1.hashes,
+        0,
+        "keys that iter hashed"
+    );
 }
 
 #[test]

@@ -189,6 +189,13 @@ fn a_slot_without_a_value_is_refused() {
         "ca",
         "pushed a, b, c, removed b, tried the slots without a value",
     );
+    for slot in [256, 65_536, usize::MAX / 2 + 1, usize::MAX] {
+        assert_eq!(
+            (list.touch(slot), list.remove(slot)),
+            (false, None),
+            "{what}: touch and remove of the slot {slot}, never given out"
+        );
+    }
 }
 
 #[test]
@@ -212,6 +219,20 @@ fn freed_slots_are_used_again() {
         "a list of 5 values at most has used the {} slots {slots:?}",
         slots.len()
     );
+    for capacity in [0, 4, 5_000] {
+        let mut list = RecencyList::with_capacity(capacity);
+        let mut slots = std::collections::BTreeSet::new();
+        for _ in 0..2 {
+            let pushed: Vec<usize> = (0..1_100).map(|i| list.push(i)).collect();
+            pushed.iter().for_each(|&slot| _ = list.remove(slot));
+            slots.extend(pushed);
+        }
+        assert_eq!(
+            slots.len(),
+            1_100,
+            "with_capacity({capacity}), twice filled with 1,100 values and emptied: the slots used"
+        );
+    }
 }
 
 #[test]
@@ -334,6 +355,28 @@ fn no_operation_searches() {
         assert!(
             looks >= 200,
             "200 times {name}: {looks} looks were counted; `nodes` should be a `CountedVec`"
+        );
+    }
+    let mut list = RecencyList::with_capacity(0);
+    let mut slots = Vec::new();
+    for name in [
+        "push without a free slot",
+        "next of iter",
+        "remove of the newest",
+        "touch of a free slot",
+        "remove of a free slot",
+    ] {
+        let work = || match name {
+            "push without a free slot" => slots.extend((0..N).map(|i| list.push(i))),
+            "next of iter" => assert_eq!(newest_first(&list, N).len(), N, "values that iter gave"),
+            "remove of the newest" => slots.iter().rev().for_each(|&slot| _ = list.remove(slot)),
+            "touch of a free slot" => slots.iter().for_each(|&slot| _ = list.touch(slot)),
+            _ => slots.iter().for_each(|&slot| _ = list.remove(slot)),
+        };
+        let looks = counts(|| at_most(2_000_000, work)).1.reads;
+        assert!(
+            looks <= 20_000,
+            "{N} times {name}: {looks} looks at nodes and free slots, 20000 are enough"
         );
     }
 }

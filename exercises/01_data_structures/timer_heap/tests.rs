@@ -38,6 +38,22 @@ fn the_timer_due_first_is_popped_first() {
         );
         assert!(queue.is_empty(), "is_empty after everything was popped");
     });
+    ends(|doing| {
+        let what = "push 2499, 2498, .., 0";
+        doing.note(|| what.into());
+        let mut queue = TimerHeap::new();
+        for due in (0..2_500).rev() {
+            queue.push(due);
+            assert_eq!(queue.peek(), Some(&due), "{what}: peek after push({due})");
+        }
+        for due in 0..2_500 {
+            assert_eq!(
+                queue.pop_min().map(|popped| popped.1),
+                Some(due),
+                "{what}: pop_min after {due} others"
+            );
+        }
+    });
 }
 
 #[test]
@@ -359,6 +375,16 @@ fn a_queue_is_made_in_linear_time() {
             "from_vec of {N} times, {name}, compared {compared} times, {most} are enough"
         );
     }
+    for n in [2, 15, 31] {
+        for (name, times) in patterns(n) {
+            let (_, did) = counts(|| at_most(1_000_000, || TimerHeap::from_vec(times)));
+            let (compared, most) = (did.comparisons, 2 * u64::from(n));
+            assert!(
+                compared <= most,
+                "from_vec of {n} times, {name}, compared {compared} times, {most} are enough"
+            );
+        }
+    }
 }
 
 /// Refuses a call with more comparisons, and calls with more looks, than a heap of `n` needs.
@@ -476,6 +502,21 @@ fn tickets_that_are_free_are_not_searched() {
              tickets, {most} are enough: are the free ones searched?"
         );
     }
+    let work = || {
+        for _ in 0..50 {
+            let handle = queue.push(N);
+            queue.cancel(handle);
+            queue.cancel(handle);
+            queue.update(handle, 0);
+            queue.push(0);
+            queue.pop_min();
+        }
+    };
+    let looks = counts(|| at_most(1_000_000, work)).1.reads;
+    assert!(
+        looks <= 300 * 192,
+        "300 calls of all kinds, on 8 or 9 timers left of {N}: {looks} looks, 192 for each are enough"
+    );
 }
 
 #[test]
@@ -501,4 +542,21 @@ fn a_queue_of_few_timers_stays_small() {
         heap.left
     );
     assert_eq!(queue.len(), 50, "the length of the queue");
+    for timers in [1, 300] {
+        let mut queue = TimerHeap::new();
+        let mut work = || {
+            for _ in 0..900 / timers {
+                (0..timers).for_each(|_| _ = queue.push(0_u32));
+                (0..timers).for_each(|_| _ = queue.pop_min());
+            }
+        };
+        at_most(10_000_000, &mut work);
+        let left = allocations(|| at_most(10_000_000, || (0..2).for_each(|_| work())))
+            .1
+            .left;
+        assert!(
+            left <= 4_096,
+            "a queue filled to {timers} and emptied, again and again, holds {left} bytes more than before"
+        );
+    }
 }

@@ -130,6 +130,24 @@ fn a_removed_word_is_gone_with_the_nodes_that_only_it_needed() {
             "removed {word}: remove({word}) once more"
         );
     }
+    let long = "a".repeat(300);
+    let mut trie = trie_of(&[&long]);
+    let found = (
+        trie.node_count(),
+        trie.contains(&long),
+        trie.matches(&long).len(),
+    );
+    assert_eq!(
+        found,
+        (300, true, 1),
+        "a word of 300 letters: nodes, contains, matches"
+    );
+    trie.remove(&long);
+    assert_eq!(
+        trie.node_count(),
+        0,
+        "nodes after a word of 300 letters was removed"
+    );
 }
 
 #[test]
@@ -174,6 +192,37 @@ fn a_question_mark_stands_for_any_one_character() {
             expected,
             "tea, ten, to, toe, oe, t and the empty word: matches({pattern:?})"
         );
+    }
+    // No other character is special, and none is the same as another.
+    let words = [
+        "\0",
+        "\n",
+        " ",
+        "$",
+        "%",
+        "*",
+        ".",
+        "/",
+        "A",
+        "\\",
+        "_",
+        "Ä",
+        "Ŀ",
+        "Ł",
+        "\u{10041}",
+    ];
+    let mut trie = trie_of(&words);
+    assert_eq!(trie.matches("?"), words, "{words:?}: matches(?)");
+    assert!(
+        !trie.contains("a") && !trie.remove("a") && trie.matches("a").is_empty(),
+        "{words:?}: contains, remove or matches found the word a"
+    );
+    for word in words {
+        assert_eq!(trie.matches(word), [word], "{words:?}: matches({word:?})");
+        assert!(trie.contains(word), "{words:?}: contains({word:?})");
+    }
+    for word in words {
+        assert!(trie.remove(word), "{words:?}: remove({word:?})");
     }
 }
 
@@ -313,4 +362,13 @@ fn matches_enters_only_what_fits() {
              {most} are allowed"
         );
     }
+    let mut trie = Trie::new();
+    ('一'..)
+        .take(1_100)
+        .for_each(|c| _ = trie.insert(&c.to_string()));
+    assert_eq!(
+        trie.matches("?").len(),
+        1_100,
+        "matches(?) among 1,100 words of one character"
+    );
 }

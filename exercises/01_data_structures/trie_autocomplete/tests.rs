@@ -46,6 +46,8 @@ fn the_heaviest_words_come_first() {
     );
     assert_completes(&trie, "", 2, &[("reed", 9), ("tea", 7)], &done);
     assert_completes(&trie, "ree", 2, &[("reed", 9), ("reef", 5)], &done);
+    let words = [("c", u32::MAX), ("b", u32::MAX - 1), ("a", u32::MAX - 2)];
+    assert_completes(&trie_of(&words), "", 3, &words, &format!("{words:?}"));
 }
 
 #[test]
@@ -90,6 +92,14 @@ fn fewer_words_than_asked_for_are_all_given() {
     );
     assert_completes(&trie, "re", 0, &[], &done);
     assert_completes(&Trie::new(), "", 5, &[], "an empty trie");
+    let mut trie = Trie::new();
+    (0..1_100).for_each(|n| _ = trie.insert(&n.to_string(), n));
+    trie.insert(&"a".repeat(300), 1);
+    assert_eq!(
+        trie.complete("", 65_536).len(),
+        1_101,
+        "completions with k = 65536, of 1,100 short words and one of 300 letters"
+    );
 }
 
 #[test]
@@ -105,6 +115,21 @@ fn a_prefix_that_is_a_word_is_one_of_its_completions() {
     );
     assert_completes(&trie, "teams", 3, &[("teams", 1)], &done);
     assert_completes(&trie, "", 2, &[("team", 5), ("", 4)], &done);
+    let words = [
+        ("ab", 1),
+        ("Ab", 2),
+        (" a", 3),
+        ("a ", 4),
+        ("?", 5),
+        ("🦀", 6),
+    ];
+    let (mut trie, done) = (trie_of(&words), format!("{words:?}"));
+    for word in words {
+        assert_completes(&trie, word.0, 5, &[word], &done);
+    }
+    for (word, weight) in words {
+        assert_eq!(trie.remove(word), Some(weight), "{done}: remove({word:?})");
+    }
 }
 
 #[test]
@@ -278,6 +303,11 @@ fn the_heaviest_are_found_without_looking_at_all() {
             model.insert(word, weight);
         }
         judge(&trie, &model, &format!("4,000 words with {name} weights"));
+        let reads = counts(|| trie.complete("", 5)).1.reads;
+        assert!(
+            reads <= 1_000,
+            "4,000 words with {name} weights, the empty prefix: {reads} looks into boxes, 1000 are enough"
+        );
         for (word, _) in heaviest(&model, 1_500) {
             trie.remove(&word);
             model.remove(&word);

@@ -75,6 +75,17 @@ fn whole_sets_are_joined() {
             "size_of(0), .., size_of(4) after that"
         );
     });
+    ends(|doing| {
+        let what = "32,768 elements, joined two by two into one set";
+        doing.note(|| what.into());
+        let mut sets = DisjointSet::new(N);
+        for (a, b) in equal_trees(|_| 0) {
+            sets.union(a, b);
+        }
+        for x in [0, N - 1, N / 3] {
+            assert_eq!(sets.size_of(x), N, "{what}: size_of({x})");
+        }
+    });
 }
 
 #[test]
@@ -196,6 +207,27 @@ fn the_log_may_be_in_any_order() {
             Some(4),
             "first_connected of 3 machines in {log:?}"
         );
+    });
+    ends(|doing| {
+        const END: u64 = u64::MAX;
+        for (n, links, expected) in [
+            (2, [(9, 0, 1), (2, 0, 1), (5, 1, 0)], Some(2)),
+            (4, [(4, 0, 1), (4, 2, 3), (4, 1, 2)], Some(4)),
+            (4, [(1, 0, 1), (2, 2, 3), (3, 1, 2)], Some(3)),
+            (4, [(1, 0, 1), (2, 2, 3), (3, 1, 0)], None),
+            (3, [(1, 2, 2), (2, 0, 1), (3, 1, 2)], Some(3)),
+            (3, [(0, 0, 1), (0, 0, 2), (3, 1, 2)], Some(0)),
+            (
+                3,
+                [(END, 0, 1), (END - 1, 0, 2), (END - 2, 1, 2)],
+                Some(END - 1),
+            ),
+        ] {
+            let log = links.map(|(at, a, b)| link_up(at, a, b));
+            let what = format!("first_connected of {n} machines in {log:?}");
+            doing.note(|| what.clone());
+            assert_eq!(first_connected(n, &log), expected, "{what}");
+        }
     });
 }
 
