@@ -20,6 +20,7 @@
 //!    which counts the levels; both believe your links.)
 //! 3. After each insertion the height is at most 1.45 * log2(n + 2) for n keys, in whatever order
 //!    they came.
+//!    The two sides of each node differ by one level at most.
 //! 4. `insert` and `get` compare at most 2 * height + 2 times: they follow one path.
 //! 5. A new key allocates once, for its node, and a known one not at all: a rotation moves
 //!    links, not entries.

@@ -32,6 +32,22 @@ fn assert_height<K, V>(map: &OrderedMap<K, V>, n: usize, done: impl Fn() -> Stri
     );
 }
 
+/// The levels of a tree, of which no node may have sides that differ by two.
+fn balanced_levels(link: &super::Link<u32, u32>, done: &dyn Fn() -> String) -> usize {
+    let Some(node) = link else { return 0 };
+    let (left, right) = (
+        balanced_levels(&node.left, done),
+        balanced_levels(&node.right, done),
+    );
+    assert!(
+        left.abs_diff(right) <= 1,
+        "{}: the sides of {} have {left} and {right} levels, and may differ by one",
+        done(),
+        node.key
+    );
+    1 + left.max(right)
+}
+
 #[test]
 fn what_was_inserted_is_found() {
     ends(|doing| {
@@ -147,6 +163,7 @@ fn any_order_of_a_few_keys_is_balanced() {
                     "inserted {order:?}: the keys"
                 );
                 assert_height(&map, order.len(), || format!("inserted {order:?}"));
+                balanced_levels(&map.root, &|| format!("inserted {order:?}"));
             });
         }
     });
@@ -227,8 +244,11 @@ fn no_order_of_keys_makes_a_high_tree() {
             let mut map = OrderedMap::new();
             for (i, &key) in order.iter().enumerate() {
                 doing.note(|| format!("the {i}th key of 300, {name}"));
-                map.insert(key, ());
+                map.insert(key, 0);
                 assert_height(&map, i + 1, || format!("keys in this order: {name}"));
+                balanced_levels(&map.root, &|| {
+                    format!("{} keys in this order: {name}", i + 1)
+                });
             }
             assert_eq!(
                 keys(&map),
@@ -267,6 +287,20 @@ fn an_operation_follows_one_path() {
                     "get of one of 300 keys compared {compared} times, {most} are enough"
                 );
             }
+        }
+    });
+    ends(|doing| {
+        doing.note(|| "insert 1, 3, .., 4093, then get the gaps and insert the keys again".into());
+        let mut map = OrderedMap::new();
+        (0..2_047_u32).for_each(|i| _ = map.insert(Probe::new(2 * i + 1), ()));
+        let most = 2 * map.height() as u64 + 2;
+        for key in (1..4_094).step_by(2) {
+            let get = counts(|| map.get(&Probe::new(key + 1))).1.comparisons;
+            let insert = counts(|| map.insert(Probe::new(key), ())).1.comparisons;
+            assert!(
+                get.max(insert) <= most,
+                "2,047 keys: get of a missing one compared {get} times, insert of a known one {insert}, {most} are enough"
+            );
         }
     });
 }

@@ -12,6 +12,7 @@
 //!
 //! 1. `remove` takes an entry out and returns its value. Afterwards the height is still at
 //!    most 1.45 * log2(n + 2) for n keys.
+//!    The two sides of each node still differ by one level at most.
 //! 2. `range(from, to)` gives the entries whose keys are at least `from` and less than `to`,
 //!    in order. If `from` is not less than `to`, there are none.
 //! 3. `rank(key)` is the number of keys that are smaller, whether `key` is there or not.

@@ -48,6 +48,22 @@ fn assert_tree<V>(map: &OrderedMap<u32, V>, expected: &[u32], done: impl Fn() ->
     );
 }
 
+/// The levels of a tree, of which no node may have sides that differ by two.
+fn balanced_levels(link: &super::Link<u32, u32>, done: &dyn Fn() -> String) -> usize {
+    let Some(node) = link else { return 0 };
+    let (left, right) = (
+        balanced_levels(&node.left, done),
+        balanced_levels(&node.right, done),
+    );
+    assert!(
+        left.abs_diff(right) <= 1,
+        "{}: the sides of {} have {left} and {right} levels, and may differ by one",
+        done(),
+        node.key
+    );
+    1 + left.max(right)
+}
+
 #[test]
 fn an_entry_without_children_is_removed() {
     ends(|doing| {
@@ -79,6 +95,7 @@ fn any_entry_of_a_small_tree_is_removed() {
                     assert_eq!(map.remove(&out), Some(10 * out), "{}: the answer", done());
                     let expected: Vec<u32> = (0..n).filter(|key| *key != out).collect();
                     assert_tree(&map, &expected, done);
+                    balanced_levels(&map.root, &done);
                 }
             }
         }
@@ -144,7 +161,7 @@ fn select_finds_the_entry_of_a_rank() {
                 "keys 10, 20, 30, 40: select({i})"
             );
         }
-        for i in [4, 5, usize::MAX] {
+        for i in [4, 5, usize::MAX / 2 + 1, usize::MAX] {
             assert_eq!(map.select(i), None, "keys 10, 20, 30, 40: select({i})");
         }
         assert_eq!(map_of(&[]).select(0), None, "select(0) of an empty map");
@@ -315,6 +332,7 @@ fn the_tree_stays_balanced_while_it_shrinks() {
                         levels <= limit,
                         "{what}: of {n} keys left, {levels} levels, {limit} are allowed"
                     );
+                    balanced_levels(&map.root, &|| format!("{what}, until {key} was removed"));
                     if i % 50 == 0 {
                         let mut left = out[i + 1..].to_vec();
                         left.sort();
@@ -442,6 +460,28 @@ fn the_first_of_a_range_does_not_wait_for_the_others() {
             reads <= most,
             "the first of {what} took {reads} looks into boxes, {most} are enough"
         );
+        for (from, to) in [(3_999, MANY), (2_000, 2_000), (3_000, 1_000)] {
+            let reads = counts(|| map.range(&from, &to).next().is_some()).1.reads;
+            assert!(
+                reads <= most,
+                "the first of range({from}, {to}) of {MANY} keys took {reads} looks into boxes, {most} are enough"
+            );
+        }
+        for (key, entry) in [(3_999, Some(3_999)), (MANY, None)] {
+            let what = format!("rank({key}) and select({key}) in 0, 1, .., 3999");
+            let (got, did) = counts(|| {
+                (
+                    map.rank(&key),
+                    map.select(key as usize).map(|entry| *entry.0),
+                )
+            });
+            assert_eq!(got, (key as usize, entry), "{what}");
+            assert!(
+                did.reads <= most,
+                "{what} took {} looks into boxes, {most} are enough",
+                did.reads
+            );
+        }
     });
 }
 
@@ -471,6 +511,11 @@ fn a_removal_follows_one_path_and_frees_one_box() {
                     "boxes made and freed by one removal"
                 );
                 let missing = counts(|| map.remove(&Probe::new(2 * key + 1))).1;
+                assert!(
+                    missing.comparisons <= most,
+                    "remove of a missing key compared {} times, {most} are enough",
+                    missing.comparisons
+                );
                 assert_eq!(
                     (missing.created, missing.drops),
                     (0, 0),

@@ -10,7 +10,7 @@
 //! 2. Two nodes have the same number exactly if a path leads from one to the other.
 //! 3. The components are numbered 0, 1, 2 and so on, in the order of their smallest nodes.
 //! 4. `neighbors` is asked once for each node.
-//! 5. There is no recursion.
+//! 5. There is no recursion, and the work grows with nodes and edges, not with their square.
 //!
 //! The graph is undirected: an edge between v and w stands in the lists of both.
 //!

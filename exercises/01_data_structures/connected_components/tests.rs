@@ -9,6 +9,18 @@ fn nodes_without_edges_are_components_of_their_own() {
         judge(doing, 1, &[]);
         judge(doing, 3, &[]);
     });
+    ends(|doing| {
+        const N: usize = 66_000;
+        doing.note(|| format!("{N} nodes without edges"));
+        let numbers = components(&undirected(N, &[]));
+        for node in 0..N {
+            assert_eq!(
+                numbers.get(node),
+                Some(&node),
+                "the component of node {node}, of {N} nodes without edges"
+            );
+        }
+    });
 }
 
 #[test]
@@ -24,6 +36,13 @@ fn a_path_over_several_edges_connects_too() {
     ends(|doing| {
         judge(doing, 3, &[(0, 1), (1, 2)]);
         judge(doing, 4, &[(0, 1), (1, 2), (2, 3)]);
+    });
+    ends(|doing| {
+        let what = "a node with 1,100 neighbors";
+        doing.note(|| what.into());
+        let edges: Vec<_> = (1..=1_100).map(|node| (0, node)).collect();
+        let highest = components(&undirected(1_101, &edges)).into_iter().max();
+        assert_eq!(highest, Some(0), "the highest number for {what}");
     });
 }
 
@@ -137,12 +156,19 @@ fn judge(doing: &Doing, n: usize, edges: &[(usize, usize)]) {
         .iter()
         .map(|root| roots.binary_search(root).unwrap())
         .collect();
-    let actual = components(&undirected(n, edges));
+    let graph = undirected(n, edges);
+    let actual = components(&graph);
     assert!(
         actual == expected,
         "components of {}\n  expected: {expected:?}\n  got:      {actual:?}",
         case()
     );
+    if let Some(node) = (0..n).find(|&node| !graph.was_asked(node)) {
+        panic!(
+            "{}: expected one call of neighbors({node}), got none",
+            case()
+        );
+    }
 }
 
 /// A graph of which each edge stands in the lists of both of its ends.

@@ -133,6 +133,17 @@ fn a_long_list_of_neighbors_is_gone_through_once() {
             );
         }
     });
+    ends(|doing| {
+        doing.note(|| {
+            format!("dfs of {N} nodes without edges: too many to look through them at each start")
+        });
+        let times = dfs(&watched(vec![vec![]; N]));
+        assert_eq!(
+            times.last(),
+            Some(&interval(2 * N - 2, 2 * N - 1)),
+            "the last interval of {N} nodes without edges"
+        );
+    });
 }
 
 #[track_caller]

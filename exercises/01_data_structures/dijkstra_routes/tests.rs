@@ -17,6 +17,12 @@ fn a_node_is_at_distance_0_from_itself() {
 #[test]
 fn costs_along_a_path_add_up() {
     ends(|doing| judge_distances(doing, &graph(3, &[(0, 1, 4), (1, 2, 3)]), 0));
+    ends(|doing| {
+        let what = "distances from 0, with the edges 0-66000 for 4 and 66000-1 for 3";
+        doing.note(|| what.into());
+        let got = distances(&graph(66_001, &[(0, 66_000, 4), (66_000, 1, 3)]), 0);
+        assert_eq!(got.get(1), Some(&Some(7)), "{what}: that of 1");
+    });
 }
 
 #[test]
@@ -66,6 +72,12 @@ fn a_path_may_cost_the_highest_number_and_no_more() {
         judge_distances(doing, &graph(3, &[(0, 1, MAX - 1), (1, 2, 2)]), 0);
         judge_distances(doing, &graph(4, &[(0, 1, MAX), (1, 2, MAX), (2, 3, 5)]), 0);
         judge_route(doing, &graph(3, &[(0, 1, MAX), (1, 2, 1)]), 0, 2);
+        let close = graph(4, &[(0, 1, MAX), (0, 3, MAX), (0, 2, MAX - 2), (2, 3, 1)]);
+        judge_route(doing, &close, 0, 3);
+        for budget in [1 << 32, MAX - 2, MAX - 1, MAX] {
+            judge_within(doing, &close, 0, budget);
+        }
+        judge_within(doing, &graph(3, &[(0, 1, 1 << 32), (0, 2, 7)]), 0, 1 << 32);
         judge_within(doing, &graph(3, &[(0, 1, MAX), (1, 2, 1)]), 0, MAX);
     });
 }
@@ -92,6 +104,17 @@ fn a_route_runs_along_the_cheapest_edges() {
         judge_route(doing, &graph(3, &[(0, 1, 4), (1, 2, 3)]), 0, 2);
         judge_route(doing, &graph(2, &[(0, 1, 4), (0, 1, 3), (0, 1, 5)]), 0, 1);
         judge_route(doing, &example(), 0, 3);
+    });
+    ends(|doing| {
+        let what = "the path 0, 1, .., 1100, each edge for 1";
+        doing.note(|| what.into());
+        let edges = graph(1_101, &Vec::from_iter((0..1_100).map(|i| (i, i + 1, 1))));
+        let got = route(&watched(&edges), 0, 1_100).map(|(cost, path)| (cost, path.len()));
+        assert_eq!(
+            got,
+            Some((1_100, 1_101)),
+            "cost and number of nodes of the route along {what}"
+        );
     });
 }
 
@@ -156,6 +179,21 @@ fn at_equal_cost_the_smaller_number_comes_first() {
         // 1 is found only after 3 is settled, at the same cost.
         judge_within(doing, &graph(4, &[(0, 3, 2), (3, 1, 0), (0, 2, 2)]), 0, 5);
         judge_within(doing, &graph(2, &[(1, 0, 0)]), 1, 0);
+    });
+    ends(|doing| {
+        let what = "within a budget of 2, where 0 leads to each i up to 1100 for i % 3";
+        doing.note(|| what.into());
+        let edges = graph(
+            1_101,
+            &Vec::from_iter((1..=1_100).map(|i| (0, i, i as u64 % 3))),
+        );
+        let got = within(&watched(&edges), 0, 2);
+        for (i, node) in (0..3)
+            .flat_map(|cost| (cost..=1_100).step_by(3))
+            .enumerate()
+        {
+            assert_eq!(got.get(i), Some(&node), "{what}: the node at position {i}");
+        }
     });
 }
 

@@ -154,6 +154,13 @@ fn a_long_path_is_not_looked_through_at_each_step() {
             cycle.unwrap().len()
         );
     });
+    ends(|doing| {
+        let what = format!("find_cycle on the path 0, 1, .., {N}, whose end leads to 70000");
+        doing.note(|| what.clone());
+        let edges = (1..=N).chain([70_000]).map(|next| vec![next]).collect();
+        let nodes = find_cycle(&watched(edges)).map(|cycle| cycle.len());
+        assert_eq!(nodes, Some(30_001), "the number of nodes of {what}");
+    });
 }
 
 #[test]
@@ -169,6 +176,21 @@ fn a_long_list_of_neighbors_is_gone_through_once() {
         edges[0] = (1..=N).collect();
         let cycle = find_cycle(&watched(edges));
         assert_eq!(cycle, None, "find_cycle where 0 leads to 1, 2, .., {N}");
+    });
+    ends(|doing| {
+        let what = format!("find_cycle where node {N} leads to itself, and there is no other edge");
+        doing.note(|| format!("{what}: too many nodes to look through them for each"));
+        let mut edges = vec![vec![]; N + 1];
+        edges[N] = vec![N];
+        assert_eq!(find_cycle(&watched(edges)), Some(vec![N]), "{what}");
+    });
+    ends(|doing| {
+        let what = format!("find_cycle where 0 leads to 1, 2, .., {N}, and the last one back to 0");
+        doing.note(|| what.clone());
+        let mut edges = vec![vec![]; N + 1];
+        (edges[0], edges[N]) = ((1..=N).collect(), vec![0]);
+        let nodes = find_cycle(&watched(edges)).map(|cycle| cycle.len());
+        assert_eq!(nodes, Some(2), "the number of nodes of {what}");
     });
 }
 

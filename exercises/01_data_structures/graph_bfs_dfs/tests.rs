@@ -107,6 +107,19 @@ fn no_node_waits_twice_in_the_queue() {
             did.peak
         );
     });
+    ends(|doing| {
+        let what = "bfs_order where 0 leads to 1, .., 249, and each of them to 250, .., 499";
+        doing.note(|| what.into());
+        let mut edges = vec![Vec::from_iter(250..N); 250];
+        edges[0] = (1..250).collect();
+        edges.resize(N, vec![]);
+        let graph = watched(edges);
+        let peak = allocations(|| bfs_order(&graph, 0)).1.peak;
+        assert!(
+            peak <= LIMIT,
+            "{what} held {peak} bytes of heap at a time, allowed are {LIMIT}"
+        );
+    });
 }
 
 #[test]
@@ -188,6 +201,11 @@ fn judge(search: Search, doing: &Doing, edges: &[Vec<usize>], start: usize) {
         assert!(
             expected.contains(&node) || !asked,
             "neighbors({node}) was asked for, but {node} can't be reached: {name} from {start} in {edges:?}"
+        );
+    }
+    if let Some(node) = expected.iter().find(|&&node| !graph.was_asked(node)) {
+        panic!(
+            "{name} from {start} in {edges:?}: expected one call of neighbors({node}), got none"
         );
     }
 }

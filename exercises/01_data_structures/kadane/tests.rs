@@ -23,6 +23,12 @@ fn the_run_may_be_the_whole_list() {
 fn the_run_with_the_largest_sum_is_found() {
     assert_run(&[2, -5, 3, 1], Some((2..4, 4)));
     assert_run(&[2, -5, 3, 1, -1, 4, -2], Some((2..6, 7)));
+    let mut values = [2, -5, 3, 1].into_iter();
+    assert_eq!(
+        max_sum_run(std::iter::from_fn(|| values.next())),
+        Some((2..4, 4)),
+        "[2, -5, 3, 1] without a `size_hint`: left is your answer, right the expected one"
+    );
 }
 
 #[test]
@@ -123,5 +129,11 @@ fn nothing_is_allocated() {
          not be kept",
         heap.calls,
         heap.bytes
+    );
+    let values = (0..140_000).map(|i| if i < 70_000 { -1 } else { 1 });
+    assert_eq!(
+        max_sum_run(values),
+        Some((70_000..140_000, 70_000)),
+        "70,000 times -1, then as often 1: left is your answer, right the expected one"
     );
 }

@@ -30,6 +30,16 @@ fn each_level_stands_from_left_to_right() {
             "left: levels of the example, right: expected"
         );
     });
+    ends(|doing| {
+        doing.note(|| "levels of a full tree of 17 levels".into());
+        let tree = complete((1 << 17) - 1);
+        let last = tree.levels().nth(16).map(|level| level.len());
+        assert_eq!(
+            last,
+            Some(65_536),
+            "the size of the last level of a full tree of 17 levels"
+        );
+    });
 }
 
 #[test]
@@ -159,10 +169,14 @@ fn a_deep_tree_does_not_overflow_the_stack() {
             let count = small_stack(64, || {
                 tree.levels()
                     .take(N + 1)
-                    .filter(|level| level.len() == 1)
+                    .enumerate()
+                    .filter(|(depth, level)| *level == [depth])
                     .count()
             });
-            assert_eq!(count, N, "levels of one node in a {name} of {N} nodes");
+            assert_eq!(
+                count, N,
+                "levels with just the right key in a {name} of {N} nodes"
+            );
         }
     });
 }

@@ -69,6 +69,19 @@ fn a_list_may_be_long_and_name_tasks_twice() {
             &got[..got.len().min(5)]
         );
     }
+    let mut needs = vec![Vec::new(); 66_000];
+    needs[1] = vec![65_536];
+    needs[2] = vec![3; 256];
+    let mut done = vec![false; 66_000];
+    done[0] = true;
+    let got = ready(&needs, &done);
+    assert!(
+        got.iter().copied().eq(3..66_000),
+        "66,000 tasks, 0 is done, 1 needs 65536, 2 lists 3 again and again: expected 3 to 65999, got {} tasks from {:?} to {:?}",
+        got.len(),
+        got.first(),
+        got.last()
+    );
 }
 
 #[track_caller]

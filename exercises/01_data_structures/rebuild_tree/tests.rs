@@ -22,6 +22,7 @@ fn two_nodes_hang_left_or_right() {
         judge(&[1, 2], &[2, 1], true);
         judge(&[1, 2], &[1, 2], true);
     });
+    ends(|_| judge(&[1, 2].map(SameHash), &[2, 1].map(SameHash), true));
 }
 
 #[test]
@@ -83,6 +84,7 @@ fn a_key_in_only_one_list_is_a_mismatch() {
         judge(&[1, 2], &[1, 3], false);
         judge(&[2, 1, 4], &[1, 2, 3], false);
     });
+    ends(|_| judge(&[SameHash(1)], &[SameHash(2)], false));
 }
 
 #[test]
@@ -100,6 +102,16 @@ fn a_key_that_stands_twice_is_a_mismatch() {
         judge(&[1, 2, 1], &[1, 2, 1], false);
         judge(&[1, 1], &[1, 2], false);
         judge(&[1, 2], &[1, 1], false);
+    });
+    ends(|doing| {
+        let what = "0, 1, .., 999, 500 as both lists";
+        doing.note(|| what.into());
+        let keys: Vec<usize> = (0..1_000).chain([500]).collect();
+        assert_eq!(
+            Tree::from_pre_and_in_order(&keys, &keys).err(),
+            Some(Mismatch),
+            "the error for {what}"
+        );
     });
 }
 
@@ -241,6 +253,16 @@ fn a_deep_tree_does_not_overflow_the_stack() {
             );
         }
     });
+    ends(|doing| {
+        let what = "a chain to the right of 66,000 nodes";
+        doing.note(|| what.into());
+        let keys = metered((0..66_000).collect());
+        let tree = at_most(2 * ALLOWED * 66_000, || {
+            Tree::from_pre_and_in_order(&keys, &keys)
+        });
+        let nodes = tree.map(|tree| walk(&tree).map(|lists| lists.0.len()));
+        assert_eq!(nodes, Ok(Ok(66_000)), "the number of nodes of {what}");
+    });
 }
 
 // ---------------------------------------------------------------------------------------------
@@ -275,6 +297,14 @@ fn judge<K: Clone + Eq + Hash + std::fmt::Debug>(pre: &[K], ino: &[K], possible:
             );
         }
     }
+}
+
+/// Keys that differ, though their hashes do not.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct SameHash(u8);
+
+impl Hash for SameHash {
+    fn hash<H: std::hash::Hasher>(&self, _: &mut H) {}
 }
 
 type Lists<K> = (Vec<K>, Vec<K>);

@@ -1,5 +1,5 @@
 use super::{PlanError, Task, plan};
-use counted::{Budget, Doing, ends};
+use counted::{Budget, Doing, ends, small_stack};
 use seeded::Rng;
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
@@ -136,6 +136,10 @@ fn a_task_comes_after_what_it_needs() {
         let chain = spec(&[("b", &["c"]), ("a", &["b"]), ("c", &[])]);
         assert_waves(doing, &chain, &waves([&["c"], &["b"], &["a"]]));
     });
+    ends(|doing| {
+        let alike = spec(&[("a", &["A"]), ("A", &["a "]), ("a ", &[""]), ("", &[])]);
+        assert_waves(doing, &alike, &waves([&[""], &["a "], &["A"], &["a"]]));
+    });
 }
 
 #[test]
@@ -165,9 +169,14 @@ fn a_need_may_be_named_twice() {
 #[test]
 fn a_name_that_comes_twice_is_an_error() {
     ends(|doing| {
-        let twice = spec(&[("a", &[]), ("b", &["a"]), ("a", &["b"])]);
-        let expected = Err(PlanError::Duplicate("a".into()));
-        assert_eq!(run(doing, &twice), expected, "{}", text(&twice));
+        for twice in [
+            spec(&[("a", &[]), ("b", &[]), ("a", &["b"])]),
+            spec(&[("a", &[]), ("a", &[])]),
+            spec(&[("b", &["a"]), ("a", &[]), ("a", &[]), ("c", &[])]),
+        ] {
+            let expected = Err(PlanError::Duplicate("a".into()));
+            assert_eq!(run(doing, &twice), expected, "{}", text(&twice));
+        }
     });
 }
 
@@ -191,6 +200,28 @@ fn the_error_says_who_needs_what_is_not_there() {
         let (task, needs) = ("b".into(), "x".into());
         let expected = Err(PlanError::Unknown { task, needs });
         assert_eq!(run(doing, &lost), expected, "{}", text(&lost));
+    });
+    ends(|doing| {
+        for need in ["", "a", "b", "AB", "ab ", "abc"] {
+            let lost = spec(&[("x", &[need, "ab"]), ("ab", &[])]);
+            let (task, needs) = ("x".into(), need.into());
+            assert_eq!(
+                run(doing, &lost),
+                Err(PlanError::Unknown { task, needs }),
+                "{}",
+                text(&lost)
+            );
+        }
+    });
+    ends(|doing| {
+        let lost = spec(&[("a", &["x"])]);
+        let (task, needs) = ("a".into(), "x".into());
+        assert_eq!(
+            run(doing, &lost),
+            Err(PlanError::Unknown { task, needs }),
+            "{}",
+            text(&lost)
+        );
     });
 }
 
@@ -328,6 +359,19 @@ fn the_work_grows_with_tasks_and_needs() {
             "the sizes of the waves, where {MANY} tasks need the same one, and a last one needs them all"
         );
     });
+    ends(|doing| {
+        let what = "plan of 120 tasks, each of which needs all before it";
+        doing.note(|| what.into());
+        let names: Vec<String> = (0..120).map(|i| i.to_string()).collect();
+        let spec: Spec = (0..120)
+            .map(|i| (names[i].clone(), names[..i].to_vec()))
+            .collect();
+        assert_eq!(
+            plan(&watched(&spec)).map(|waves| waves.len()),
+            Ok(120),
+            "the number of waves of a {what}"
+        );
+    });
 }
 
 /// A task that counts nothing, for many of them.
@@ -364,7 +408,7 @@ fn a_task_does_not_look_through_all_others() {
         let mut tasks = ring(N);
         let first = tasks.iter_mut().find(|task| task.0 == "00000");
         first.expect("it is there").1.clear();
-        let waves = plan(&tasks).map(|waves| waves.len());
+        let waves = small_stack(256, || plan(&tasks)).map(|waves| waves.len());
         assert_eq!(waves, Ok(N), "the number of waves of a chain of {N} tasks");
     });
 }
@@ -379,7 +423,7 @@ fn a_long_circle_is_found() {
                 "plan of {N} tasks in a circle, which is too long to look at all of it for each"
             )
         });
-        let circle = match plan(&ring(N)) {
+        let circle = match small_stack(256, || plan(&ring(N))) {
             Err(PlanError::Cycle(cycle)) => cycle.len(),
             _ => 0,
         };

@@ -109,6 +109,20 @@ fn size_is_the_number_of_nodes_that_the_root_reaches() {
             );
         });
     });
+    ends(|doing| {
+        let what = "size of a full tree of 17 levels";
+        doing.note(|| what.into());
+        let link = |at| (at < 131_071).then_some(at);
+        let nodes = (0..131_071)
+            .map(|i| node(link(2 * i + 1), link(2 * i + 2)))
+            .collect();
+        let size = Tree {
+            nodes,
+            root: Some(0),
+        }
+        .size();
+        assert!(size == 131_071, "{what}: expected 131071, got {size}");
+    });
 }
 
 /// For each level, whether the next node is the left child.

@@ -56,6 +56,17 @@ fn an_empty_tree_gives_nothing() {
         assert_eq!(tree.in_order().next(), None, "in_order, root: None");
         assert_eq!(tree.post_order().next(), None, "post_order, root: None");
     });
+    ends(|_| {
+        let tree = complete(0);
+        for order in [PRE, IN, POST] {
+            assert_eq!(
+                (order.walk)(&tree).next(),
+                None,
+                "{} without any nodes",
+                order.name
+            );
+        }
+    });
 }
 
 #[test]
@@ -253,6 +264,20 @@ fn on_deep_trees(order: Order) {
             let count = small_stack(64, || (order.walk)(&tree).take(N + 1).count());
             assert_eq!(count, N, "keys of {} in a {name} of {N} nodes", order.name);
         }
+    });
+    ends(move |doing| {
+        let what = format!(
+            "{} of a chain to the left of 5,000 nodes, each with a right leaf",
+            order.name
+        );
+        doing.note(|| what.clone());
+        let mut tree = chain(5_000, |_| true);
+        for i in 0..5_000 {
+            tree.nodes[i].right = Some(5_000 + i);
+            tree.nodes.push(node(5_000 + i, None, None));
+        }
+        let count = small_stack(64, || (order.walk)(&tree).take(10_001).count());
+        assert_eq!(count, 10_000, "keys of {what}");
     });
 }
 
