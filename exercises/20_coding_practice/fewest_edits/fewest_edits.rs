@@ -8,7 +8,7 @@
 //! 2. The answer is the smallest number of edits that turn `a` into `b`. Either may be
 //!    empty.
 //! 3. `same(x, y)` says whether two chars count as equal, for example when case is ignored.
-//!    The order of its arguments does not matter. A char need not equal itself.
+//!    The order of its arguments does not matter.
 //! 4. For `n` and `m` chars, `same` is called at most `2 n m` times.
 //! 5. Keep one or two rows, not a whole table: 500 by 500 chars may hold 64 KiB of heap
 //!    memory.

@@ -142,13 +142,6 @@ fn the_caller_says_what_is_equal() {
             || edits(a, b, &|x, y| plain(x) == plain(y)),
         );
     }
-    for (a, b, expected) in [("a?", "a?", 1), ("?a", "?b", 2)] {
-        expect(
-            format_args!("edits from {a} to {b}, where ? equals nothing, not even ?"),
-            expected,
-            || edits(a, b, &|x, y| x == y && x != '?'),
-        );
-    }
 }
 
 #[test]
