@@ -190,6 +190,43 @@ fn an_empty_value_is_a_value() {
     );
 }
 
+#[test]
+fn keys_and_values_are_any_bytes() {
+    let long = vec![b'k'; 66_000];
+    let keys: [&[u8]; 8] = [b"a", b"A", b"a ", b"a\0", b"\xfe", b"\xff", b"", &long];
+    let (disk, mut store) = store(&[]);
+    for key in keys {
+        store.put(key, key).expect("put");
+    }
+    let show = |bytes: &[u8]| format!("{:?} ({} bytes)", &bytes[..bytes.len().min(4)], bytes.len());
+    for (when, store) in [("", &store), (" after a restart", &open(&disk))] {
+        for key in keys {
+            let got = store.get(key).expect("get");
+            assert!(
+                got.as_deref() == Some(key),
+                "each key was put with itself as its value: get of {}{when} gave {:?}",
+                show(key),
+                got.as_deref().map(show)
+            );
+        }
+    }
+    for key in keys {
+        assert!(
+            store.delete(key).expect("delete"),
+            "delete of {}, which is there, gave false",
+            show(key)
+        );
+    }
+    let store = open(&disk);
+    for key in keys {
+        assert!(
+            get(&store, key).is_none(),
+            "{} was deleted, and is back after a restart",
+            show(key)
+        );
+    }
+}
+
 /// What `get` reads of a store with some changes behind it, before and after a restart: the key, when, what it
 /// did, and the length of the record.
 fn gets() -> Vec<(&'static str, &'static str, Counts, u64)> {
@@ -287,6 +324,23 @@ fn a_full_segment_takes_no_further_record() {
         names,
         "the files after 20 records of 32 bytes"
     );
+    let (disk, mut store) = self::store(&[]);
+    for i in 0..260 {
+        store.put(b"a", format!("{i:256}").as_bytes()).expect("put");
+    }
+    for (when, store) in [("", &store), (" after a restart", &open(&disk))] {
+        assert_eq!(
+            get(store, b"a").as_deref().map(str::trim),
+            Some("259"),
+            "260 values of a, 0 to 259, each of which fills a segment: get(a){when}"
+        );
+    }
+    store.delete(b"a").expect("delete");
+    assert_eq!(
+        disk.list().expect("list").len(),
+        261,
+        "260 full segments, then a delete: the number of segments"
+    );
 }
 
 #[test]
@@ -348,6 +402,8 @@ fn a_record_behind_a_torn_one_is_not_lost() {
     for (what, tail) in [
         ("5 bytes of a record", &torn[..5]),
         ("all but one byte of a record", &torn[..torn.len() - 1]),
+        ("1 byte of a record", &torn[..1]),
+        ("300 zeros", &[0; 300]),
         ("30 zeros", &[0; 30]),
     ] {
         let (disk, _) = store(&[("a", "1")]);
@@ -521,6 +577,19 @@ fn a_change_that_failed_does_not_show() {
             }
         });
     }
+    let put = |_: &Disk, store: &mut Bitcask| store.put(b"b", b"2");
+    refuse_each(
+        "put(b, 2)",
+        || store(&[("a", "1")]),
+        put,
+        |_, store| {
+            assert_eq!(
+                get(&store, b"b"),
+                None,
+                "put(b, 2) of a new key with an error, get(b)"
+            );
+        },
+    );
 }
 
 #[test]

@@ -70,6 +70,14 @@ fn each_index_helps_one_of_the_queries() {
     }
 }
 
+#[test]
+fn the_table_takes_the_same_orders_as_before() {
+    let sql = "INSERT INTO orders SELECT 5001, shop, customer, day, cents FROM orders WHERE id = 1";
+    if let Err(e) = indexed().execute(sql, []) {
+        panic!("a customer orders the same twice on one day, and an index refuses it: {e}");
+    }
+}
+
 // ---------------------------------------------------------------------------------------------
 // Judging
 

@@ -73,6 +73,16 @@ fn the_keys_of_all_runs_ascend() {
             "6 of run 1",
         ],
     );
+    let runs = [[1, 3], [2, 3]].map(|keys| {
+        let mut keys = keys.into_iter();
+        std::iter::from_fn(move || Some((keys.next()?, ())))
+    });
+    let got: Vec<u32> = merge(runs.into()).take(9).map(|(key, ())| key).collect();
+    assert_eq!(
+        got,
+        [1, 2, 3],
+        "the runs [1, 3] and [2, 3], from iterators that do not know their length: left are your keys"
+    );
 }
 
 #[test]
@@ -100,6 +110,13 @@ fn a_second_version_of_a_key_is_not_given() {
 #[test]
 fn no_version_is_given_but_one() {
     check_keys(&[&[4], &[4], &[4], &[4]], &[4]);
+    let got = merged(runs(&vec![&[4][..]; 66_000]));
+    assert!(
+        got == [(4, "4 of run 65999".to_string())],
+        "66,000 runs with the key 4: expected only the entry of run 65999, got {} entries, first {:?}",
+        got.len(),
+        got.first()
+    );
 }
 
 #[test]
@@ -200,6 +217,24 @@ fn at_most_one_entry_of_each_run_waits() {
             Some(given as u32),
             "run r of five holds the keys r, r + 5, r + 10 ...: the next entry after {given}"
         );
+    }
+    for count in [1, 3] {
+        let taken = vec![Cell::new(0); count];
+        let runs = taken.iter().map(|taken| {
+            (0..9).map(move |key| {
+                taken.set(taken.get() + 1);
+                (Key(key), ())
+            })
+        });
+        let mut merge = super::merge(runs.collect());
+        for given in 0..5 {
+            let most = taken.iter().map(Cell::get).max().unwrap_or(0);
+            assert!(
+                most <= given + 1,
+                "{count} runs with the keys 0 to 8: when {given} entries were given, {most} of one run were taken"
+            );
+            merge.next();
+        }
     }
 }
 

@@ -104,6 +104,15 @@ fn writes_use_no_disk() {
         before, after,
         "the disk's reads and writes before and after put and delete"
     );
+    for key in 0..70_000 {
+        tree.put(key, String::new());
+        tree.delete(key);
+    }
+    assert_eq!(
+        before,
+        (tree.disk.reads(), tree.disk.writes()),
+        "the disk's reads and writes before and after put and delete of 70,000 keys"
+    );
 }
 
 // ---------------------------------------------------------------------------------------------
@@ -180,6 +189,19 @@ fn the_newest_run_decides() {
     assert_get(&tree, 1, Some("newest"), what);
     assert_get(&tree, 2, Some("b"), what);
     assert_get(&tree, 4, Some("d"), what);
+    let mut runs = vec![&[(9, None)][..]; 300];
+    runs[0] = ABC;
+    let mut tree = self::tree(&runs);
+    let what = "a run (1: a, 2: b, 3: c) and 299 runs (9: -)";
+    assert_eq!(tree.runs.len(), 300, "{what}: the number of runs");
+    assert_get(&tree, 1, Some("a"), what);
+    assert_all(&tree, &[(1, "a"), (2, "b"), (3, "c")], what);
+    tree.compact(256..300);
+    assert_eq!(
+        tree.runs.len(),
+        257,
+        "{what}, compact(256..300): the number of runs"
+    );
 }
 
 #[test]
@@ -257,6 +279,11 @@ fn a_scan_merges_memtable_and_runs() {
         "{what}: scan(2..=2)"
     );
     assert_eq!(tree.scan(6..=9), [], "{what}: scan(6..=9)");
+    assert_eq!(
+        tree.scan(4..=4),
+        [(4, "d".to_string())],
+        "{what}: scan(4..=4)"
+    );
 }
 
 #[test]
@@ -271,6 +298,24 @@ fn the_largest_key_is_a_key_like_any_other() {
     let what = "put 1 and u64::MAX, flushed, compact(0..1)";
     assert_all(&tree, &expected, what);
     assert_get(&tree, u64::MAX, Some("z"), what);
+}
+
+#[test]
+fn any_text_is_a_value() {
+    for text in ["", "-", " É "] {
+        let mut tree = tree(&[&[(1, Some("old"))]]);
+        tree.put(1, text.to_string());
+        for step in ["in the memtable", "flushed", "compacted"] {
+            match step {
+                "flushed" => tree.flush(),
+                "compacted" => tree.compact(0..2),
+                _ => {}
+            }
+            let what = format!("put(1, {text:?}), {step}");
+            assert_get(&tree, 1, Some(text), &what);
+            assert_all(&tree, &[(1, text)], &what);
+        }
+    }
 }
 
 #[test]
@@ -290,6 +335,7 @@ fn a_range_that_ends_before_it_starts_is_empty() {
     let mut tree = tree(&[ABC]);
     fill(&mut tree, ABC);
     assert_eq!(tree.scan(3..=1), [], "scan(3..=1)");
+    assert_eq!(tree.disk.reads(), 0, "blocks read by scan(3..=1)");
 }
 
 #[test]
@@ -320,6 +366,11 @@ fn a_scan_reads_the_blocks_of_its_range_once() {
     assert_eq!(
         all, 30,
         "three runs of ten blocks each: blocks read by a scan of all keys"
+    );
+    let exact = reads(&tree, || tree.scan(14..=23)).1;
+    assert_eq!(
+        exact, 3,
+        "three runs, each with one block for the keys 14 to 23: blocks read by scan(14..=23)"
     );
 }
 
@@ -418,6 +469,13 @@ fn a_compaction_reads_each_block_once() {
     let before = tree.disk.reads();
     tree.compact(0..5);
     assert_eq!(tree.disk.reads() - before, 50, "{FIVE_RUNS}: blocks read");
+    let mut tree = self::tree(&[ABC, &[(2, None)], &[(7, None)], ABC]);
+    tree.compact(1..3);
+    assert_eq!(
+        tree.disk.reads(),
+        2,
+        "four runs of one block, the middle ones with tombstones: blocks read by compact(1..3)"
+    );
 }
 
 #[test]

@@ -74,11 +74,22 @@ fn what_was_appended_is_found_in_its_order() {
         &["one", "", "three", "four"],
         "opened, appended four",
     );
+    let disk = disk_of(&[b"a", b"a", b"\0", b"b\0\0"]);
+    assert_found(
+        &disk,
+        &["a", "a", "\0", "b\0\0"],
+        "appended the same twice, then records that end in zeros",
+    );
+    let found = open(&disk_with(&encode(b"a").repeat(66_000))).1.len();
+    assert!(
+        found == 66_000,
+        "a log of 66,000 records: `open` returned {found}"
+    );
 }
 
 #[test]
 fn a_record_may_have_any_length() {
-    for len in [255, 256, 300, 4_096, 65_535, 65_536, 70_000] {
+    for len in [255, 256, 300, 4_096, 65_535, 65_536, 1_100_000] {
         let record: Vec<u8> = (0..len).map(|i| i as u8).collect();
         let (_, found) = open(&disk_of(&[b"one", &record, b"three"]));
         let lengths: Vec<usize> = found.iter().map(Vec::len).collect();
@@ -108,6 +119,14 @@ fn zeros_are_no_record() {
             &disk_with(&bytes),
             &["one"],
             &format!("`one` and {zeros} zeros"),
+        );
+    }
+    for header in [[0; 8], [255; 8]] {
+        let bytes = [encode(b"one"), header.to_vec(), encode(b"two")].concat();
+        assert_found(
+            &disk_with(&bytes),
+            &["one"],
+            &format!("`one`, {header:?}, `two`"),
         );
     }
 }
@@ -159,6 +178,7 @@ fn an_append_follows_on_the_last_whole_record() {
             "all but one byte of a record",
             torn[..torn.len() - 1].to_vec(),
         ),
+        ("1 byte", vec![7]),
         ("3 bytes", vec![7, 0, 0]),
         ("50 zeros", vec![0; 50]),
         ("a wrong record and a right one", wrong),
@@ -212,6 +232,14 @@ fn an_append_costs_one_sync_and_the_bytes_of_the_record() {
         did.bytes_written,
         did.reads
     );
+    for len in [0, 70_000] {
+        let (_, did) = disk.measure(|| log.append(&vec![7; len]).expect("append"));
+        assert!(
+            did.syncs == 1,
+            "an append of {len} bytes: {} syncs, expected 1",
+            did.syncs
+        );
+    }
 }
 
 const SIX: [&[u8]; 6] = [b"a", b"", b"ccc", b"dd", b"", b"the last of all records"];

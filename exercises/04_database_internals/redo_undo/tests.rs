@@ -48,6 +48,16 @@ fn a_page_may_be_written_twice() {
             &[2],
         );
     }
+    for (end, expected) in [(commit(1), 70_000), (commit(2), 0)] {
+        let mut log: Vec<_> = (0..70_000).map(|i| write(1, 0, i, i + 1)).collect();
+        log.push(end);
+        let mut pages = [5];
+        recover(&mut pages, &log);
+        assert!(
+            pages == [expected],
+            "T1 counts a page from 0 up to 70,000, then {end:?}: expected [{expected}], got {pages:?}"
+        );
+    }
 }
 
 #[test]

@@ -61,11 +61,24 @@ fn keys_and_values_are_taken_as_they_are() {
     check(" A =B\n#=\"\\n\"\n", &[(" A ", "B"), ("#", "\"\\n\"")], 13);
     check(" =1\n \n", &[], 6);
     check("a=1\na=é\r", &[("a", "1")], 4);
+    check("\u{feff}a=\0\\\n", &[("\u{feff}a", "\0\\")], 8);
 }
 
 #[test]
 fn good_bytes_are_bytes_and_not_characters() {
     check("city=Zürich\nx", &[("city", "Zürich")], 13);
+}
+
+#[test]
+fn a_log_may_be_long() {
+    let long = "x".repeat(70_000);
+    let log = format!("{}{long}={long}\n{long}", "a\n".repeat(70_000));
+    let (table, good) = replay(&log);
+    let got: Vec<_> = table.iter().map(|(k, v)| (k.len(), v.len())).collect();
+    assert!(
+        got == [(70_000, 70_000)] && good == 280_002,
+        "70,000 lines `a`, then a key, its value and a line without end, of 70,000 bytes each\n  expected: the lengths [(70000, 70000)] and 280002 good bytes\n  got:      {got:?} and {good}"
+    );
 }
 
 #[test]

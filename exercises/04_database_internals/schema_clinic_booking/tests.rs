@@ -41,6 +41,7 @@ fn a_usual_day_is_accepted() {
     accepted(1, "UPDATE patients SET name = 'Ada King' WHERE id = 1");
     accepted(1, "DELETE FROM invoices WHERE id = 1");
     accepted(1, "DELETE FROM appointments WHERE id = 2");
+    accepted(1, "UPDATE invoices SET amount_cents = 5000000000");
 }
 
 #[test]
@@ -74,6 +75,9 @@ fn money_is_a_whole_number_of_cents_from_zero() {
         );
     }
     refused(1, "UPDATE invoices SET amount_cents = amount_cents / 8.0");
+    for amount in ["-1", "NULL", "'12 cents'"] {
+        refused(1, &format!("UPDATE invoices SET amount_cents = {amount}"));
+    }
 }
 
 #[test]
@@ -85,6 +89,10 @@ fn an_appointment_ends_after_it_starts() {
         "UPDATE appointments SET ends_at = starts_at WHERE id = 2",
     );
     accepted(1, &appointment(2, 1, 900_000, 900_001, "'booked'"));
+    refused(
+        1,
+        "UPDATE appointments SET starts_at = ends_at WHERE id = 3",
+    );
 }
 
 #[test]
@@ -100,9 +108,19 @@ fn a_status_is_one_of_three() {
     for status in ["'booked'", "'done'", "'cancelled'"] {
         accepted(1, &appointment(2, 1, 1000, 2000, status));
     }
-    for status in ["'canceled'", "'BOOKED'", "''", "1"] {
+    for status in [
+        "'canceled'",
+        "'BOOKED'",
+        "''",
+        "1",
+        "'book'",
+        "'done '",
+        "'Cancelled'",
+        "'pending'",
+    ] {
         refused(1, &appointment(2, 1, 1000, 2000, status));
     }
+    refused(1, "UPDATE appointments SET status = 'gone' WHERE id = 2");
 }
 
 // ---------------------------------------------------------------------------------------------
@@ -122,6 +140,12 @@ fn an_address_belongs_to_one_patient() {
         2,
         "UPDATE patients SET email = 'alan@example.org' WHERE id = 1",
     );
+    for other in ["a_a@example.org", "a.da@example.org", "ada@example.com"] {
+        accepted(
+            2,
+            &format!("INSERT INTO patients (name, email) VALUES ('Eve', '{other}')"),
+        );
+    }
 }
 
 #[test]
@@ -152,6 +176,8 @@ fn what_is_referred_to_exists() {
         3,
         "INSERT INTO invoices (appointment_id, amount_cents) VALUES (9, 100)",
     );
+    refused(3, "UPDATE appointments SET doctor_id = 9 WHERE id = 3");
+    refused(3, "UPDATE invoices SET appointment_id = 9");
 }
 
 #[test]
@@ -185,6 +211,12 @@ fn an_appointment_has_at_most_one_invoice() {
         3,
         "INSERT INTO invoices (appointment_id, amount_cents) VALUES (3, 100)",
     );
+    after(
+        3,
+        "INSERT INTO invoices (id, appointment_id, amount_cents) VALUES (2, 2, 0)",
+        "UPDATE invoices SET appointment_id = 1 WHERE id = 2",
+        false,
+    );
 }
 
 // ---------------------------------------------------------------------------------------------
@@ -209,6 +241,19 @@ fn no_overlap_is_accepted() {
     ] {
         refused(4, &appointment(1, 2, from, to, "'booked'"));
     }
+    let long = appointment(2, 1, 0, 5_000_000_000, "'booked'");
+    after(
+        4,
+        &long,
+        &appointment(2, 2, 4_999_999_999, 5_000_000_001, "'booked'"),
+        false,
+    );
+    after(
+        4,
+        &long,
+        "UPDATE appointments SET doctor_id = 2, starts_at = 4000000000, ends_at = 4000000001 WHERE id = 2",
+        false,
+    );
 }
 
 #[test]
@@ -233,6 +278,7 @@ fn a_cancelled_appointment_takes_no_time() {
         4,
         "UPDATE appointments SET starts_at = 5000, ends_at = 6000 WHERE id = 3",
     );
+    accepted(4, &appointment(1, 1, 8000, 9000, "'cancelled'"));
 }
 
 #[test]

@@ -48,6 +48,9 @@ fn a_loan_belongs_to_the_book_that_its_book_id_names() {
     // The ids of loans say nothing about their order in time.
     let loans = [(1, 1, "Ann", 0), (2, 1, "Ann", 1), (3, 2, "Ann", 0)];
     check(&AT_HOME, &Library::new(&books, &loans));
+    let books = [(0, "Emma", 1815), (10, "EMMA", 1996)];
+    let loans = [(0, 0, "Ann", 0), (1, 10, "Ann", 0)];
+    check(&AT_HOME, &Library::new(&books, &loans));
 }
 
 #[test]
@@ -65,6 +68,9 @@ fn a_loan_counts_when_the_book_is_back_too() {
 fn the_loans_of_different_readers_count_together() {
     let loans = [(1, 1, "Ann", 1), (2, 1, "Bob", 0)];
     check(&LOAN_COUNTS, &Library::new(&[(1, "Emma", 1815)], &loans));
+    let books = [(0, "Emma", 1815), (10, "EMMA", 1996)];
+    let loans = [(0, 0, "Ann", 0), (1, 10, "Ann", 0)];
+    check(&LOAN_COUNTS, &Library::new(&books, &loans));
 }
 
 #[test]

@@ -63,6 +63,21 @@ fn the_filter_stops_most_other_keys() {
         passed <= 100,
         "inserted 1,000 keys: may_hold is true for {passed} of 2,000 others, and 100 are allowed"
     );
+    let mut filter = Bloom::for_keys(1_000);
+    let key = u64::MAX - 5;
+    filter.insert(key);
+    for at in filter.positions(key) {
+        assert!(
+            filter.bits[at],
+            "insert({key}) did not set its position {at}"
+        );
+        filter.bits[at] = false;
+        assert!(
+            !filter.may_hold(key),
+            "may_hold({key}) is true, though its position {at} is not set"
+        );
+        filter.bits[at] = true;
+    }
 }
 
 // ---------------------------------------------------------------------------------------------
@@ -86,12 +101,28 @@ fn what_was_written_is_found() {
             "a run with the keys 10, 20, 30: get({key})"
         );
     }
+    for size in [1, 66_000] {
+        let disk = Disk::new(size);
+        self::run(&disk, [7]);
+        let second = self::run(&disk, 0..66_000);
+        let what = format!("blocks of {size}, a second run on the disk, with the keys 0 to 65,999");
+        assert_eq!(
+            second.get(65_999, &disk),
+            Some(value(65_999)),
+            "{what}: get(65999)"
+        );
+        assert_eq!(
+            keys(&second, 65_999..=70_000, &disk),
+            [65_999],
+            "{what}: scan(65999..=70000)"
+        );
+    }
 }
 
 #[test]
 fn a_tombstone_is_found_as_such() {
     let disk = Disk::new(4);
-    let entries = [(1, value("a")), (2, Entry::Tombstone)];
+    let entries = [(1, value("")), (2, Entry::Tombstone)];
     let run = Run::write(entries.clone().into_iter(), &disk);
     assert_eq!(
         run.get(2, &disk),
@@ -192,6 +223,14 @@ fn the_first_and_the_last_possible_key_are_keys() {
         [2, u64::MAX],
         "a run with the keys 0, 1, 2, u64::MAX: scan(2..=u64::MAX)"
     );
+    let run = self::run(&disk, u64::MAX - 4..=u64::MAX);
+    for key in u64::MAX - 4..=u64::MAX {
+        assert_eq!(
+            (run.get(key, &disk), keys(&run, key..=key, &disk)),
+            (Some(value(key)), vec![key]),
+            "a run with the five largest keys: get and scan of {key}"
+        );
+    }
 }
 
 #[test]
@@ -232,6 +271,23 @@ fn a_lookup_of_an_absent_key_seldom_reads() {
         reads <= 100,
         "2,000 lookups of absent keys between 1,000 present ones read {reads} blocks, and 100 are allowed"
     );
+    for key in 0..6_000 {
+        let (found, read) = self::reads(&disk, || run.get(key, &disk));
+        assert!(
+            read <= 1 && found.is_some() == (key < 3_000 && key % 3 == 0),
+            "the keys 0, 3 ... 2997: get({key}) gave {found:?} and read {read} blocks; one is allowed"
+        );
+    }
+    for len in [4, 12, 20_000] {
+        let run = self::run(&disk, 0..len);
+        let (_, read) = self::reads(&disk, || {
+            (len..len + 2_000).for_each(|key| _ = run.get(key, &disk))
+        });
+        assert!(
+            read <= 200,
+            "a run of {len} keys: 2,000 lookups of absent keys read {read} blocks, and 200 are allowed"
+        );
+    }
 }
 
 // ---------------------------------------------------------------------------------------------
@@ -299,6 +355,16 @@ fn a_scan_reads_when_it_is_asked() {
     assert_eq!(
         two, 1,
         "blocks of 2 entries: blocks read for the first two of 81 entries"
+    );
+    let (_, third) = reads(&disk, || scan.next());
+    assert_eq!(
+        third, 1,
+        "blocks of 2 entries: blocks read for the third of 81 entries"
+    );
+    let (_, before) = reads(&disk, || run.scan(11..=11, &disk));
+    assert_eq!(
+        before, 0,
+        "blocks read by scan(11..=11) before its first entry is asked for"
     );
 }
 

@@ -34,6 +34,10 @@ fn an_order_of_any_status_ends_idleness() {
         &shop,
         "an order without payment is an order too",
     );
+    let shop = Shop::new(&[(0, None), (-1, None)])
+        .order(0, Some(0), None, None)
+        .order(-1, Some(-1), None, None);
+    check(&IDLE_CUSTOMERS, &shop, "both customers have an order");
 }
 
 #[test]
@@ -45,6 +49,16 @@ fn a_guest_order_hides_no_idle_customer() {
         &IDLE_CUSTOMERS,
         &shop,
         "order 11 is a guest's, its customer_id is NULL",
+    );
+    check(
+        &IDLE_CUSTOMERS,
+        &odd_ids(),
+        "0 and -1 are customers, not guests",
+    );
+    check(
+        &IDLE_CUSTOMERS,
+        &Shop::new(&[(1, None)]),
+        "there is no order at all",
     );
 }
 
@@ -81,6 +95,16 @@ fn a_customer_without_orders_counts_zero() {
         Some(NOON),
     );
     check(&ORDER_COUNTS, &shop, "customer 2 has no order at all");
+    check(
+        &ORDER_COUNTS,
+        &odd_ids(),
+        "0 and -1 are customers, not guests",
+    );
+    check(
+        &ORDER_COUNTS,
+        &Shop::new(&[(1, None)]),
+        "there is no order at all",
+    );
 }
 
 #[test]
@@ -116,6 +140,12 @@ fn the_latest_order_is_the_newest_not_the_highest_id() {
         .order(10, Some(1), Some("paid"), Some("2024-03-01 12:00:01"))
         .order(11, Some(1), Some("paid"), Some(NOON));
     check(&LATEST_ORDER, &shop, "order 10 is newer by a second");
+    for later in ["2024-03-02 01:00:00", "9999-01-01 00:00:00"] {
+        let shop = Shop::new(&[(1, None)])
+            .order(10, Some(1), None, Some(later))
+            .order(1 << 60, Some(1), None, Some(NOON));
+        check(&LATEST_ORDER, &shop, "order 10 is of a later day");
+    }
 }
 
 #[test]
@@ -142,6 +172,10 @@ fn of_equally_new_orders_the_highest_id_is_the_latest() {
         &shop,
         "three orders share the timestamp; exactly one may come",
     );
+    let shop = Shop::new(&[(1, None)])
+        .order(9, Some(1), None, Some(NOON))
+        .order(10, Some(1), None, Some(NOON));
+    check(&LATEST_ORDER, &shop, "10 is higher than 9");
 }
 
 #[test]
@@ -178,6 +212,15 @@ fn a_guest_order_is_nobodys_latest() {
         &shop,
         "order 11 is a guest's, its customer_id is NULL",
     );
+    let shop = odd_ids()
+        .order(0, Some(0), None, Some(DAWN))
+        .order(-1, Some(-1), None, None);
+    check(&LATEST_ORDER, &shop, "0 and -1 are customers, not guests");
+}
+
+/// A guest's order, and customers whose ids are often taken to stand for NULL.
+fn odd_ids() -> Shop {
+    Shop::new(&[(0, None), (-1, None)]).order(10, None, Some("paid"), Some(NOON))
 }
 
 #[test]

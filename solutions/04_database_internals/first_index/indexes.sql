@@ -19,7 +19,7 @@
 -- Write the indexes that make all three fast. The queries stay as they are.
 -- 1. Each query finds its rows through an index. It does not look through many other rows,
 --    and it does not sort.
--- 2. There are three indexes at most.
+-- 2. There are three indexes at most, and none of them refuses an order.
 -- 3. Each index is of use: if it were the only one, SQLite would take it for one of the
 --    queries. The table itself is sorted by `id` already.
 --
