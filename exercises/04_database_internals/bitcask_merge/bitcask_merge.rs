@@ -15,10 +15,10 @@
 //! 2. A record moves into the new segment only if it is alive: if the index leads to it.
 //! 3. Tombstones stay only as long as they must: while there is a segment before the range, which
 //!    may hold the key; and then one for each key that is deleted.
-//! 4. Each old segment is read once. Afterwards there are files of the segments in
+//! 4. Each old segment is read once, and no other. Afterwards there are files of the segments in
 //!    `self.segments`, and no others but `SEGMENTS`; and a `get` costs one read, as always.
 //! 5. The power may fail at any change of the disk: the next `open` finds all keys and values.
-//!    Errors are passed on.
+//!    Errors are passed on, and after a `merge` that failed, `get` answers as before.
 //!
 //! An example: the first segment holds `a=1, b=2`, the second one `a=3` and the deletion of `b`.
 //! `merge(0..2)` makes one segment with `a=3`. But `merge(1..2)` makes one with `a=3` and the

@@ -136,6 +136,11 @@ fn tombstones_stay_while_an_older_segment_may_hold_the_key() {
         1..3,
         &["a=1", "-a b=1", "d=4"],
     );
+    assert_merged(
+        &["a=1 b=1", "-a -b", "a=2 -a", "d=4"],
+        1..3,
+        &["a=1 b=1", "-a -b", "d=4"],
+    );
 }
 
 #[test]
@@ -174,6 +179,45 @@ fn the_new_segment_takes_the_place_of_the_old_ones() {
 }
 
 #[test]
+fn keys_and_values_are_any_bytes() {
+    let disk = Disk::new();
+    let mut store = open(&disk);
+    let long = vec![0xff; 66_000];
+    let changes: [(&[u8], Option<&[u8]>); 7] = [
+        (b"", Some(&long)),
+        (b"\xfc", Some(b"\0")),
+        (b"\xfd", Some(b"1")),
+        (b"\xfe", None),
+        (b"\xff", None),
+        (b"a", None),
+        (b"A", None),
+    ];
+    for (key, _) in changes {
+        store.put(key, b"old").expect("put");
+    }
+    store.roll().expect("roll");
+    for (key, value) in changes {
+        match value {
+            Some(value) => store.put(key, value).expect("put"),
+            None => _ = store.delete(key).expect("delete"),
+        }
+    }
+    store.roll().expect("roll");
+    store.merge(1..2).expect("merge");
+    for (when, store) in [("", &store), (", a restart", &open(&disk))] {
+        for (key, value) in changes {
+            let got = store.get(key).expect("get");
+            assert!(
+                got.as_deref() == value,
+                "a value of 66,000 bytes and keys that are no text, merge(1..2){when}: get({key:?}) has changed; its length was {:?} and is {:?}",
+                value.map(<[u8]>::len),
+                got.as_ref().map(Vec::len)
+            );
+        }
+    }
+}
+
+#[test]
 fn old_files_are_gone_and_a_get_costs_one_read() {
     let disk = disk_of(&["a=1 b=2", "c=3", "d=4"]);
     let mut store = open(&disk);
@@ -201,6 +245,12 @@ fn old_files_are_gone_and_a_get_costs_one_read() {
             did.bytes_read
         );
     }
+    let disk = disk_of(&["a=1", "-a b=2", "c=3", "d=4"]);
+    let mut store = open(&disk);
+    let (_, did) = disk.measure(|| store.merge(1..3).expect("merge"));
+    let what = "segments a=1 | -a b=2 | c=3 | d=4, merge(1..3)";
+    assert!(did.reads == 2, "{what}: {} reads, expected 2", did.reads);
+    assert_files(&disk, &store, what);
 }
 
 #[test]
@@ -209,6 +259,10 @@ fn a_merge_of_nothing_alive_leaves_no_stray_file() {
     let mut store = open(&disk);
     store.merge(0..2).expect("merge");
     assert_files(&disk, &store, "segments a=1 | -a | b=1, merge(0..2)");
+    let disk = disk_of(&["", "", "b=1"]);
+    let mut store = open(&disk);
+    store.merge(0..2).expect("merge");
+    assert_files(&disk, &store, "two empty segments and b=1, merge(0..2)");
 }
 
 #[track_caller]
@@ -352,6 +406,8 @@ fn a_crash_during_a_merge_loses_nothing() {
 fn a_crash_during_a_merge_brings_nothing_back() {
     sweep_merge(&["a=1 b=1", "-a b=2", "c=3"], 0..2);
     sweep_merge(&["a=1 b=1", "b=2 d=1", "-a b=3 -d", "c=3"], 1..3);
+    sweep_merge(&["a=1", "-a", "c=3"], 0..2);
+    sweep_merge(&["a=1", "-a", "c=3"], 1..2);
 }
 
 #[test]
@@ -383,7 +439,37 @@ fn errors_of_the_disk_are_passed_on() {
         (disk, store)
     };
     let merge = |_: &Disk, store: &mut Bitcask| store.merge(0..2);
-    refuse_each("merge(0..2)", prepare, merge, |_, _| {});
+    let before = content(&prepare().1);
+    refuse_each("merge(0..2)", prepare, merge, |disk, store| {
+        for key in before.keys() {
+            let got = store.get(key.as_bytes());
+            assert!(
+                matches!(&got, Ok(Some(value)) if value == b"1"),
+                "merge(0..2) with an error, get({key}): expected its value as before, got {got:?}{}",
+                disk.story()
+            );
+        }
+        assert_eq!(
+            content(&open(disk)),
+            before,
+            "merge(0..2) with an error, a restart: left is what `get` finds"
+        );
+    });
+    let segments = ["a=1", "-a", "c=1"];
+    for range in [0..2, 1..2] {
+        let prepare = || {
+            let disk = disk_of(&segments);
+            let store = open(&disk);
+            (disk, store)
+        };
+        let merge = |_: &Disk, store: &mut Bitcask| store.merge(range.clone());
+        refuse_each(
+            &format!("segments {segments:?}, merge({range:?})"),
+            prepare,
+            merge,
+            |_, _| {},
+        );
+    }
     let steps = {
         let disk = disk_of(&["a=1", "b=1", "c=1"]);
         let mut store = open(&disk);

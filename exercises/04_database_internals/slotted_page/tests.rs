@@ -116,6 +116,12 @@ fn a_deleted_record_is_gone() {
     assert!(!page.update(0, b"x"), "delete(0), update(0)");
     assert!(!page.update(2, b"x"), "update of a slot that is not there");
     assert_eq!(page.get(0), None, "delete(0), update(0), get(0)");
+    for id in [65_537, (1 << 32) + 1, usize::MAX] {
+        assert!(
+            !page.update(id, b"x"),
+            "update({id}): there is no such slot"
+        );
+    }
 }
 
 #[test]
@@ -142,6 +148,21 @@ fn deleted_slots_are_used_again_the_lowest_first() {
         page.slots(),
         5,
         "the number of slots after 5,000 times delete(3), insert"
+    );
+    let mut page = self::page(&[&b"a"[..]; 818]);
+    page.delete(800);
+    assert_eq!(
+        page.insert(b"xyz"),
+        Some(800),
+        "818 records of 1 byte, delete(800), insert 3 bytes: an exact fit"
+    );
+    assert_eq!(reopen(&page).get(817), Some(&b"a"[..]), "then get(817)");
+    let mut page = SlottedPage::open(&raw(1022, 4096, &[(4096, 0); 1022]))
+        .expect("a page of 1,022 empty records");
+    assert_eq!(
+        [page.insert(b""), page.insert(b"")],
+        [Some(1022), None],
+        "1,022 empty records, insert two more"
     );
 }
 
@@ -298,6 +319,25 @@ fn bytes_that_are_no_page_are_refused() {
         (
             "2 slots and start = 11, inside the second slot",
             raw(2, 11, &[]),
+        ),
+        ("1,024 slots and start = 4,100", raw(1024, 4100, &[])),
+        (
+            "the first 4,095 bytes of a page",
+            raw(0, 4096, &[])[..4095].to_vec(),
+        ),
+        ("no slots and start = 3", raw(0, 3, &[])),
+        ("a record at offset 1", raw(1, 4000, &[(1, 0)])),
+        (
+            "a record too long, behind a deleted slot",
+            raw(2, 4000, &[(0, 0), (4090, 7)]),
+        ),
+        (
+            "overlapping records in slots 0 and 2",
+            raw(3, 4000, &[(4002, 4), (4050, 3), (4000, 3)]),
+        ),
+        (
+            "an empty record between two that overlap",
+            raw(3, 4000, &[(4000, 9), (4002, 0), (4004, 9)]),
         ),
         ("65,535 slots", raw(max, 4096, &[])),
         ("65,535 slots and start = 65,535", raw(max, max, &[])),

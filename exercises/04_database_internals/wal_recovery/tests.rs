@@ -104,6 +104,21 @@ fn a_committed_transaction_survives() {
             "{what}; {crash}"
         );
     }
+    let (disk, mut db) = database(&[]);
+    begin(&mut db, &[(0, 6)]);
+    let mut last = page(0);
+    for i in 0..300u16 {
+        last[14..].copy_from_slice(&i.to_be_bytes());
+        let tx = db.begin();
+        db.write(tx, 65_536, last).expect("write");
+        db.commit(tx).expect("commit");
+    }
+    let mut db = open(&disk.after_crash(Survival::Nothing));
+    assert_eq!(
+        [0, 65_536].map(|id| db.read(id).expect("read")),
+        [page(0), last],
+        "T1: 0=6, running; 300 others count in the last bytes of page 65,536 and commit; a crash: these two pages"
+    );
 }
 
 #[test]
@@ -201,6 +216,19 @@ fn a_commit_costs_one_sync_and_a_write_none() {
         written == 0,
         "a commit wrote {written} pages; expected: none, the log is enough"
     );
+    let (_, many) = disk.measure(|| begin(&mut db, &Vec::from_iter((0..300).map(|id| (id, 7)))));
+    assert!(
+        many.syncs == 0,
+        "300 writes cost {} syncs; expected: none",
+        many.syncs
+    );
+    let before = disk.operations().len();
+    db.flush_page(1).expect("flush_page");
+    let written = disk.operations()[before..].iter().filter(pages).count();
+    assert!(
+        written == 1,
+        "flush_page(1) wrote {written} pages; expected: one"
+    );
 }
 
 #[test]
@@ -231,6 +259,17 @@ fn no_page_is_written_before_its_log_record_is_safe() {
     let found = after_crash(&disk, Survival::AllBut(0), what);
     assert_eq!(
         found, [0; 4],
+        "{what}; a crash that loses the first unsynced change"
+    );
+    let (disk, mut db) = database(&[]);
+    begin(&mut db, &[(1, 6)]);
+    let other = begin(&mut db, &[(2, 6)]);
+    db.abort(other).expect("abort");
+    db.flush_page(1).expect("flush_page");
+    let what = "T1: 1=6, running; T2: 2=6, abort; page 1 flushed";
+    assert_eq!(
+        after_crash(&disk, Survival::AllBut(0), what),
+        [0; 4],
         "{what}; a crash that loses the first unsynced change"
     );
 }
@@ -278,6 +317,30 @@ fn a_second_life_is_not_mixed_with_the_first() {
         assert_eq!(
             after_crash(&disk, survival, what),
             [5, 0, 0, 9],
+            "{what}; {crash}"
+        );
+    }
+}
+
+#[test]
+fn a_page_that_is_only_on_the_disk_is_a_page_like_any_other() {
+    let (disk, _) = database(&[&[(0, 5), (1, 5), (2, 5), (3, 5)]]);
+    open(&disk);
+    let mut db = open(&disk);
+    db.flush_page(0).expect("flush_page");
+    let tx = begin(&mut db, &[(1, 6)]);
+    db.abort(tx).expect("abort");
+    let tx = begin(&mut db, &[(2, 0)]);
+    db.commit(tx).expect("commit");
+    begin(&mut db, &[(3, 6)]);
+    db.flush_page(3).expect("flush_page");
+    let what =
+        "all pages are 5; open twice; flush 0; T1: 1=6, abort; T2: 2=0, commit; T3: 3=6, flush 3";
+    assert_eq!(content(&mut db, what), [5, 5, 0, 6], "{what}");
+    for (survival, crash) in BOTH {
+        assert_eq!(
+            after_crash(&disk, survival, what),
+            [5, 5, 0, 5],
             "{what}; {crash}"
         );
     }
@@ -607,6 +670,13 @@ fn a_write_that_failed_has_changed_nothing() {
         db.abort(tx).expect("abort");
         assert_eq!(content(db, what), [5, 0, 0, 0], "{what}; abort");
     });
+    refuse_each_of("T2: 0=9", write, |_, db, tx| {
+        let other = begin(db, &[(0, 7)]);
+        db.commit(other).expect("commit");
+        db.abort(tx).expect("abort");
+        let what = "page 0 is 5; T2: 1=6, 0=9 with an error; T3: 0=7, commit; T2: abort";
+        assert_eq!(content(db, what), [7, 0, 0, 0], "{what}");
+    });
 }
 
 #[test]
@@ -625,6 +695,34 @@ fn an_abort_reports_every_error() {
 fn a_flush_reports_every_error() {
     let flush = |db: &mut Db, _| db.flush_page(1);
     refuse_each_of("flush 1", flush, |disk, _, _| check_left(disk, false));
+}
+
+#[test]
+fn after_an_error_the_log_still_comes_before_the_pages() {
+    let whole = |disk: &Disk| {
+        let found = after_crash(disk, Survival::AllBut(0), "a crash after an error");
+        assert!(
+            found == [5, 0, 0, 0] || found == [5, 6, 6, 0],
+            "page 0 is 5; T2: 1=6 2=6; an error, and later a crash that loses the first unsynced change: the pages hold {found:?}, expected all of T2 or nothing:{}",
+            disk.story()
+        );
+    };
+    let flush_again = |disk: &Disk, db: &mut Db, _| {
+        _ = db.flush_page(1);
+        whole(disk);
+    };
+    let flush = |db: &mut Db, tx| db.write(tx, 2, page(6)).and_then(|()| db.flush_page(1));
+    let commit = |db: &mut Db, tx| db.write(tx, 2, page(6)).and_then(|()| db.commit(tx));
+    refuse_each_of("T2: 2=6, flush 1", flush, flush_again);
+    refuse_each_of("T2: 2=6, commit", commit, flush_again);
+    for step in 1..=8 {
+        refuse_each_of("T2: 2=6, commit", commit, |disk, _, _| {
+            disk.note("open");
+            disk.fail_at(step);
+            _ = Db::open(disk);
+            whole(disk);
+        });
+    }
 }
 
 #[test]

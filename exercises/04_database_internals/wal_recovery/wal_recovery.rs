@@ -20,6 +20,7 @@
 //!    number of times. What happens after it survives the next crash just as well.
 //! 6. Errors of the disk are passed on. A `write` that failed has changed nothing. After a `commit` that
 //!    failed the transaction is in doubt: the next `open` decides whether all of it is there or nothing.
+//!    That `open` may read records that are not safe yet: it makes them safe before it writes a page.
 //!
 //! An example: the pages 1 and 2 hold 0. T1 writes 5 into page 1, T2 writes 7 into page 2, page 2
 //! is flushed, T1 commits, the power fails. Now both pages on the disk are wrong, 0 and 7. The log

@@ -77,8 +77,8 @@ impl Bitcask {
 
         let merged = Segment { number, file };
         let old: Vec<Segment> = self.segments.splice(range, [merged]).collect();
-        self.publish()?;
         self.index.extend(places);
+        self.publish()?;
 
         for segment in old {
             self.disk.remove(&segment_name(segment.number))?;

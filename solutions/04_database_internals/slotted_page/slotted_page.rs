@@ -32,7 +32,7 @@ impl SlottedPage {
     pub fn open(bytes: &[u8]) -> Result<Self, Corrupt> {
         let bytes = bytes.try_into().map_err(|_| Corrupt)?;
         let page = SlottedPage { bytes };
-        if page.end_of_slots() > page.start() {
+        if page.end_of_slots() > page.start() || page.start() > PAGE {
             return Err(Corrupt);
         }
         let mut records: Vec<Range<usize>> = page.records().map(|(_, record)| record).collect();
@@ -43,9 +43,6 @@ impl SlottedPage {
                 return Err(Corrupt);
             }
             end = record.end;
-        }
-        if end > PAGE {
-            return Err(Corrupt);
         }
         Ok(page)
     }

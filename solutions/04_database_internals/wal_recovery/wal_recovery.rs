@@ -127,6 +127,8 @@ impl Db {
 
     /// Brings the pages to what the committed transactions have made of them. Nothing is in memory yet.
     fn recover(&mut self) -> io::Result<()> {
+        // After a commit that failed, the log may hold records that a crash would still take away.
+        self.sync_log()?;
         let bytes = self.log.read()?;
         let mut records = Vec::new();
         let mut end = 0;
