@@ -1,5 +1,6 @@
 use super::Clock;
 use counted::Budget;
+use std::cell::Cell;
 use std::collections::VecDeque;
 
 /// The victim, and how often `pinned` was asked. A hand that never stops ends with a message.
@@ -80,6 +81,19 @@ fn the_hand_goes_on_behind_the_victim() {
     clock.touch(0);
     clock.touch(1);
     assert_victims(&mut clock, &[], &[2, 3, 2], "then 0 and 1 touched");
+    let mut large = self::clock(1_100, &Vec::from_iter(0..1_050));
+    for expected in [1_050, 1_051] {
+        let calls = Budget::new(10_000, "calls of `pinned` in one search");
+        let got = large.victim(|_| {
+            calls.spend();
+            false
+        });
+        assert_eq!(
+            got,
+            Some(expected),
+            "1,100 frames, 0 to 1,049 touched: left is your victim"
+        );
+    }
 }
 
 #[test]
@@ -165,6 +179,15 @@ fn pinned_is_asked_at_most_twice_for_each_frame() {
                 2 * frames
             );
         }
+    }
+    // Each bit of `marks` and `pins` stands for one of three frames.
+    for (marks, pins) in (0..64).map(|i| (i / 8, i % 8)) {
+        let [touched, pinned] =
+            [marks, pins].map(|bits| Vec::from_iter((0..3usize).filter(|i| bits >> i & 1 == 1)));
+        let asked = [const { Cell::new(0) }; 3];
+        clock(3, &touched).victim(|frame| { asked[frame].set(asked[frame].get() + 1);
+assert!(asked[frame].get() <= 2, "three frames, {touched:?} touched, {pinned:?} pinned: one search asked a third time for frame {frame}");
+pinned.contains(&frame)});
     }
 }
 
