@@ -321,6 +321,15 @@ fn a_trillion_ones_are_counted_at_once() {
             "count_ones of 2^40 + 3 ones, 61 zeros and 2^40 ones"
         );
     });
+    ends(|doing| {
+        let what = "not(2^60 + 1 zeros): its count_ones";
+        doing.note(|| what.into());
+        assert_eq!(
+            bits(&[(false, (1 << 60) + 1)]).not().count_ones(),
+            (1 << 60) + 1,
+            "{what}"
+        );
+    });
 }
 
 // ---------------------------------------------------------------------------------------------
@@ -412,6 +421,21 @@ fn random_operations_agree_with_plain_vectors() {
                 "a.combine(b, nand)",
                 left.combine(&right, |a, b| !(a & b)),
                 expect(|a, b| !(a && b)),
+            ),
+            (
+                "a.combine(b, a and not b)",
+                left.combine(&right, |a, b| a & !b),
+                expect(|a, b| a && !b),
+            ),
+            (
+                "a.combine(b, not a or b)",
+                left.combine(&right, |a, b| !a | b),
+                expect(|a, b| !a || b),
+            ),
+            (
+                "a.combine(a, xor)",
+                left.combine(&left, |a, b| a ^ b),
+                expect(|_, _| false),
             ),
             ("a.not()", left.not(), expect(|a, _| !a)),
         ] {

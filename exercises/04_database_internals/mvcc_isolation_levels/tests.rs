@@ -80,6 +80,24 @@ fn a_transaction_sees_its_own_writes() {
             "{level:?}: put(x, 11), put(x, 12), put(3, 30), delete(y), scan of all in the same transaction"
         );
     }
+    let rows = [(0, 0), (256, -1), (65_536, i64::MIN), (Key::MAX, i64::MAX)];
+    let mut db = Mvcc::default();
+    let tx = db.begin(Snapshot);
+    for (key, value) in rows {
+        _ = db.put(tx, key, value);
+        assert_eq!(
+            db.get(tx, key),
+            Some(value),
+            "put({key}, {value}), get({key})"
+        );
+    }
+    _ = db.commit(tx);
+    let tx = db.begin(Snapshot);
+    assert_eq!(
+        db.scan(tx, |_, _| true),
+        rows,
+        "the rows on the right were committed: scan of all"
+    );
 }
 
 #[test]
@@ -427,6 +445,13 @@ fn what_was_not_read_refuses_nobody() {
         "Serializable: T1: get(y), scan(value % 3 == 0), put(y, 21); T2: put(x, 11), put(3, 30), put(3, 40), \
          commit; T1: commit. T1 has read nothing that T2 wrote, and its scan would find nothing new: 30 was never committed"
     );
+    serializable(
+        &[(
+            "T1 65537?, T1 y=21, T2 x=11, T2 commit, T1 commit",
+            "row 65537 is not x",
+        )],
+        &[2, 1],
+    );
 }
 
 #[test]
@@ -495,6 +520,24 @@ fn a_row_that_enters_a_scan_is_a_conflict() {
         "x = 10 was there before, but only with x = 12 would T1's scan find it",
     )];
     serializable(&cases, &[2]);
+    serializable(
+        &[(
+            "T1 x?, T1 y=gone, T2 x=11, T2 commit, T1 commit",
+            "T1 got x, and a deletion is a write",
+        )],
+        &[2],
+    );
+    for read in [Step::Get(X), Step::Scan(Which::Multiples(11))] {
+        let (mut db, tx) = meanwhile(Serializable);
+        run_step(&mut db, tx, read);
+        let writer = db.begin(Serializable);
+        _ = (db.put(writer, X, 12), db.put(tx, 4, 1));
+        assert_eq!(
+            db.commit(tx),
+            Err(Conflict),
+            "Serializable: T1 begins; T2 commits x = 11; T1: {read}; T3: put(x, 12), still open; T1: put(4, 1), commit"
+        );
+    }
 }
 
 #[test]
@@ -548,6 +591,77 @@ fn a_refused_write_is_no_write() {
         "Serializable: T1 got y, and its only write was refused (WouldBlock); T3: put(y, 23), commit; T1: commit. T1 \
          wrote nothing"
     );
+    let [a, b] = [(); 2].map(|()| db.begin(Serializable));
+    _ = (
+        db.put(b, Y, 24),
+        db.put(a, Y, 25),
+        db.commit(b),
+        db.put(a, 3, 30),
+    );
+    assert_eq!(
+        db.commit(a),
+        Ok(()),
+        "Serializable: T2: put(y, 24); T1: put(y, 25) would block; T2: commit; T1: put(3, 30), commit. T1 read nothing"
+    );
+}
+
+#[test]
+fn the_level_of_the_others_does_not_matter() {
+    for own in LEVELS {
+        for others in LEVELS {
+            let mut db = table();
+            let tx = db.begin(own);
+            for value in 1..=300 {
+                let other = db.begin(others);
+                _ = db.put(other, X, value);
+                _ = db.commit(other);
+            }
+            let what = format!(
+                "x is 10; T1 ({own:?}) begins; others ({others:?}) commit x = 1 to 300; T1: get(x)"
+            );
+            assert_eq!(
+                db.get(tx, X),
+                Some(if own == ReadCommitted { 300 } else { 10 }),
+                "{what}"
+            );
+            _ = db.put(tx, Y, 20);
+            assert_eq!(
+                db.commit(tx).is_err(),
+                own == Serializable,
+                "{what}, put(y, 20): is its commit refused?"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_write_of_the_value_that_is_there_is_a_write() {
+    for first in LEVELS {
+        for second in LEVELS {
+            for (key, value) in [(X, Some(10)), (3, None)] {
+                let mut db = table();
+                let (a, b) = (db.begin(first), db.begin(second));
+                let step = Step::Write(key, value);
+                let answers = [(a, step), (b, step), (a, Step::Commit), (b, step)]
+                    .map(|(tx, step)| run_step(&mut db, tx, step));
+                let last = if second == ReadCommitted {
+                    Answer::Done
+                } else {
+                    Answer::Refused(Conflict)
+                };
+                assert_eq!(
+                    answers,
+                    [
+                        Answer::Done,
+                        Answer::Refused(WouldBlock),
+                        Answer::Done,
+                        last
+                    ],
+                    "x is 10, there is no row 3; T1 ({first:?}): {step}; T2 ({second:?}): the same; T1: commit; T2: the same again"
+                );
+            }
+        }
+    }
 }
 
 #[test]

@@ -62,6 +62,21 @@ impl CostModel for FastIndexes {
     }
 }
 
+/// The fewer rows, the dearer; all costs are multiplied by its number.
+struct Strange(f64);
+
+impl CostModel for Strange {
+    fn sequential(&self, _: f64) -> f64 {
+        self.0
+    }
+    fn index(&self, _: f64, selectivity: f64) -> f64 {
+        self.0 * (1.0 - selectivity)
+    }
+    fn join(&self, so_far: f64, table: f64, result: f64) -> f64 {
+        self.0 / (1.0 + so_far + 3.0 * table + result)
+    }
+}
+
 fn table(rows: f64) -> Table {
     Table {
         rows,
@@ -177,6 +192,24 @@ fn of_several_indexes_the_cheapest_is_used() {
         &[(0, 0.01), (1, 0.0001), (2, 0.005)],
         (Access::Index(2), 503.0),
     );
+    check_access(
+        &[1 << 32],
+        &[(0, 0.0), (1 << 32, 0.01)],
+        (Access::Index(1 << 32), 1_003.0),
+    );
+    check_access(&[0], &[(0, 0.0)], (Access::Index(0), 3.0));
+    for (rows, keeps) in [(100.0, 0.9), (100.0, 1.0), (0.0, 0.5), (100.0, 1e-12)] {
+        let table = Table {
+            rows,
+            indexes: vec![0, 1],
+            filters: vec![(0, keeps / 2.0), (1, keeps)],
+        };
+        assert_eq!(
+            access_path(&table, &Strange(1.0)),
+            (Access::Index(1), 1.0 - keeps),
+            "{table:?}\nread sequentially for 1, or through an index for 1 - selectivity; yours is on the left"
+        );
+    }
 }
 
 #[test]
@@ -380,6 +413,27 @@ fn parts_that_are_not_connected_are_finished_one_by_one() {
     check(&pairs, &Results, "Results", Some(1.0 + 10.0 + 100.0));
 }
 
+#[test]
+fn costs_and_rows_may_be_of_any_size() {
+    for rows in [[1.0, 5.0, 20.0], [20.0, 0.0, 1.0], [1e12, 1e14, 1e13]] {
+        for keeps in [0.0, 0.5] {
+            let query = query(&rows, &[(0, 1, keeps), (1, 2, 0.1)]);
+            check(&query, &Disk, "Disk", None);
+            for scale in [0.0, 1e-60, 1e60] {
+                check(
+                    &query,
+                    &Strange(scale),
+                    &format!("Strange({scale:e})"),
+                    None,
+                );
+            }
+        }
+    }
+    for rows in [[1e8, 1e8 + 1.0], [1e8 + 1.0, 1e8]] {
+        check(&query(&rows, &[(0, 1, 0.0)]), &Disk, "Disk", None);
+    }
+}
+
 // ---------------------------------------------------------------------------------------------
 // Rule 5: the minimum, and the way to it
 
@@ -431,6 +485,10 @@ fn chain(n: usize) -> Vec<(TableId, TableId, f64)> {
 #[test]
 fn twelve_tables_in_a_chain_are_planned() {
     count_joins(12, &chain(12));
+    // The cheapest first step is at one end, and the cheapest plan begins at the other.
+    let mut joins: Vec<_> = (1..13).map(|id| (id - 1, id, 0.01)).collect();
+    (joins[0].2, joins[1].2, joins[10].2, joins[11].2) = (0.001, 1.0, 0.002, 0.002);
+    check(&query(&[100.0; 13], &joins), &Results, "Results", None);
 }
 
 #[test]
@@ -502,7 +560,7 @@ fn check<C: CostModel>(query: &Query, costs: &C, name: &str, expected: Option<f6
     let actual = judge
         .cost(&plan.order)
         .unwrap_or_else(|problem| panic!("{context}: the order {:?} {problem}", plan.order));
-    let close = |a: f64, b: f64| (a - b).abs() <= 1e-9 * a.abs().max(b.abs()).max(1.0);
+    let close = |a: f64, b: f64| (a - b).abs() <= 1e-9 * a.abs().max(b.abs());
     assert!(
         close(actual, cheapest),
         "{context}: your order {:?} costs {actual}, and {order:?} costs {cheapest}",

@@ -59,6 +59,7 @@ fn buckets_below_count_as_a_whole() {
     check_below(&[0, 10, 20, 30, 40], 20, 0.5);
     check_below(&[0, 10, 20, 30, 40], 10, 0.25);
     check_below(&[0, 100, 101, 102, 1000], 102, 0.75);
+    check_below(&Vec::from_iter(0..=300), 270, 0.9);
 }
 
 #[test]
@@ -184,6 +185,7 @@ fn two_bounds_of_a_column_are_one_interval() {
     check(And(vec![AtLeast(0, 5), Less(0, 15)]), 0.5);
     check(And(vec![Less(0, 15), AtLeast(0, 5)]), 0.5);
     check(And(vec![AtLeast(2, 5), Less(2, 15)]), 0.125);
+    check(And(vec![AtLeast(0, 5), Less(0, 6)]), 0.05);
 }
 
 #[test]
@@ -210,6 +212,8 @@ fn an_interval_is_found_in_nested_ands() {
         ]),
         0.25,
     );
+    let deep = (0..70).fold(Less(0, 15), |inner, _| And(vec![inner]));
+    check(And(vec![AtLeast(0, 5), deep]), 0.5);
 }
 
 #[test]
@@ -226,6 +230,10 @@ fn what_contradicts_itself_is_never_true() {
     check(And(vec![Eq(2, 7), IsNull(2)]), 0.0);
     check(And(vec![IsNull(2), Less(2, 7)]), 0.0);
     check(And(vec![AtLeast(2, 7), IsNull(2)]), 0.0);
+    check(And(vec![Eq(0, 7), Eq(0, 8), Eq(0, 7)]), 0.0);
+    check(And(vec![Eq(0, 7), Eq(0, 7), Eq(0, 8)]), 0.0);
+    check(And(vec![IsNull(2), AtLeast(2, i64::MIN)]), 0.0);
+    check(And(vec![IsNull(2), Less(2, i64::MAX)]), 0.0);
 }
 
 #[test]
@@ -266,6 +274,31 @@ fn an_or_keeps_its_columns_to_itself() {
         Or(vec![And(vec![AtLeast(0, 5), Less(0, 15)]), Eq(1, 3)]),
         0.55,
     );
+}
+
+#[test]
+fn columns_may_be_many_and_their_numbers_large() {
+    const MAX: i64 = i64::MAX;
+    let mut stats = vec![plain(); 258];
+    stats[256].bounds = vec![MAX - 20, MAX, MAX];
+    stats[257].distinct = 1e12;
+    for (pred, expected) in [
+        (Eq(256, MAX), 0.1),
+        (Eq(256, MAX - 21), 0.0),
+        (AtLeast(256, MAX), 0.5),
+        (Less(256, MAX), 0.5),
+        (Less(256, i64::MIN), 0.0),
+        (And(vec![Eq(256, MAX), Less(256, MAX)]), 0.0),
+        (And(vec![Eq(256, MAX), Eq(256, MAX - 1)]), 0.0),
+        (And(vec![Eq(256, MAX), Eq(0, 7)]), 0.01),
+        (Eq(257, 7), 1e-12),
+    ] {
+        let actual = selectivity(&pred, &stats);
+        assert!(
+            (actual - expected).abs() < 1e-14,
+            "the selectivity of {pred:?} is {expected}, yours is {actual}\n(no NULLs, ten distinct values, bounds 0, 10, 20; but column 256 has the bounds MAX - 20, MAX, MAX, and 257 has 10^12 values)"
+        );
+    }
 }
 
 // ---------------------------------------------------------------------------------------------

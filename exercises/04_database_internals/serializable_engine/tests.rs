@@ -84,6 +84,36 @@ fn what_was_committed_is_found() {
             "{what}: scan(b..c)"
         );
     }
+    let (disk, mut engine) = self::engine(&[]);
+    let pairs = [("", " 1"), ("B", ""), ("a ", "É"), ("é", "2")];
+    let check = |engine: &Engine, tx: &mut Tx, when: &str| {
+        for (key, value) in pairs {
+            assert_eq!(
+                engine.get(tx, key).as_deref(),
+                Some(value),
+                "put {pairs:?}{when}: get({key:?})"
+            );
+        }
+        assert_eq!(
+            text(&engine.scan(tx, "".."ü")),
+            "= 1 B= a =É é=2",
+            "put {pairs:?}{when}: a scan of all"
+        );
+        assert_eq!(
+            text(&engine.scan(tx, "".."")),
+            "",
+            "put {pairs:?}{when}: a scan from the empty key to itself"
+        );
+    };
+    let mut tx = engine.begin();
+    for (key, value) in pairs {
+        tx.put(key, value);
+    }
+    check(&engine, &mut tx, "");
+    commit(&mut engine, vec![tx]);
+    for (when, engine) in [(", commit", &engine), (", commit, a restart", &open(&disk))] {
+        check(engine, &mut engine.begin(), when);
+    }
 }
 
 #[test]
@@ -213,6 +243,50 @@ fn writing_alone_is_no_conflict() {
         "put(a), get(a); another one has committed a meanwhile"
     );
     assert_eq!(content(&engine), "a=2", "a=3 was committed first, then a=2");
+}
+
+#[test]
+fn any_write_of_a_key_that_was_read_is_a_conflict_and_no_other() {
+    for (key, value, commits) in [
+        ("b", Some("1"), false),
+        ("c", None, false),
+        ("B", Some("2"), true),
+        ("cc", Some("2"), true),
+        ("", Some("2"), true),
+    ] {
+        for (scans, one_batch) in [(false, false), (false, true), (true, false), (true, true)] {
+            let (_, mut engine) = engine(&[("b", "1"), ("x", "1")]);
+            let (mut tx, mut other) = (engine.begin(), engine.begin());
+            if scans {
+                for range in ["b".."bb", "b".."cc", "b".."b", "cc".."cc", "y".."z"] {
+                    engine.scan(&mut tx, range);
+                }
+            } else {
+                engine.get(&mut tx, "b");
+                engine.get(&mut tx, "c");
+            }
+            tx.put("x", "1");
+            match value {
+                Some(value) => other.put(key, value),
+                None => other.delete(key),
+            }
+            let mut batch = vec![other];
+            if !one_batch {
+                commit(&mut engine, std::mem::take(&mut batch));
+            }
+            batch.push(tx);
+            let read = if scans {
+                "scans b..bb, b..cc, b..b, cc..cc, y..z"
+            } else {
+                "gets b and c"
+            };
+            assert_eq!(
+                committed(&mut engine, batch).pop(),
+                Some(commits),
+                "b=1 x=1; T1 {read} and puts x=1; another one writes {value:?} to {key:?} (same batch: {one_batch}): does T1 commit?"
+            );
+        }
+    }
 }
 
 #[test]
@@ -346,6 +420,14 @@ fn an_audit_always_commits_and_costs_nothing() {
         did.writes,
         did.syncs
     );
+    let (_, mut engine) = self::engine(&[]);
+    let (idle, mut writer) = (engine.begin(), engine.begin());
+    writer.put("a", "1");
+    assert_eq!(
+        commit(&mut engine, vec![writer, idle])[1],
+        Ok(0),
+        "a new engine; a batch of a writer and of one that did nothing: the result of the second"
+    );
 }
 
 #[test]
@@ -386,6 +468,28 @@ fn a_batch_costs_one_sync() {
         "an empty batch: {} writes, {} syncs",
         did.writes,
         did.syncs
+    );
+    let mut old = engine.begin();
+    let batch = Vec::from_iter((0..300).map(|i| {
+        let mut tx = engine.begin();
+        tx.put("a", &format!("{i:0250}"));
+        tx.put(&format!("k{i}"), "1");
+        tx
+    }));
+    let (_, did) = disk.measure(|| commit(&mut engine, batch));
+    let what = "a=3, then a batch of 300 that each put a and a new key";
+    assert!(did.syncs == 1, "{what}: {} syncs; expected: one", did.syncs);
+    assert_eq!(
+        engine.get(&mut old, "a").as_deref(),
+        Some("3"),
+        "{what}: get(a) of one that began before"
+    );
+    open(&disk);
+    let engine = open(&disk);
+    assert_eq!(
+        engine.scan(&mut engine.begin(), "k".."l").len(),
+        300,
+        "{what}, two restarts: the new keys"
     );
 }
 

@@ -213,6 +213,40 @@ fn a_row_without_versions_is_removed() {
 }
 
 #[test]
+fn numbers_may_be_large() {
+    let start: Commit = (1 << 63) - 150;
+    let mut table = table(&[&Vec::from_iter((0..2_000).map(|key| (key, None)))]);
+    table.last_commit = start;
+    let mut snapshots = Vec::new();
+    for i in 0..300 {
+        table.commit(&[(Key::MAX, None)]);
+        table.commit(&[(Key::MAX, Some(i64::MIN + i))]);
+        snapshots.push(table.open());
+    }
+    for _ in 0..65_536 {
+        table.open();
+    }
+    for _ in 0..65_536 {
+        table.close(start + 600);
+    }
+    table.commit(&[(Key::MAX, None)]);
+    table.vacuum();
+    let what = "2,000 deleted rows; near commit 2^63 another one is deleted and set 300 times, each value with a snapshot, the last of which is opened and closed 65,536 times more; it is deleted; vacuum";
+    assert_eq!(
+        (table.rows.len(), versions(&table, Key::MAX).len()),
+        (1, 301),
+        "{what}: the numbers of rows and versions"
+    );
+    for (value, snapshot) in (i64::MIN..).zip(snapshots) {
+        assert_eq!(
+            table.read(Key::MAX, snapshot),
+            Some(value),
+            "{what}: read at {snapshot}"
+        );
+    }
+}
+
+#[test]
 fn random_histories_agree_with_the_model() {
     seeded::cases(300, |rng| {
         let mut table = Table::default();
