@@ -93,6 +93,24 @@ fn an_absent_key_changes_nothing() {
         None,
         "the tree {before}, removed 30: remove(30)"
     );
+    let mut stale = self::tree(3, [10, 20, 30, 40, 50]);
+    // 30 leaves its leaf and stays a separator.
+    let leaf = stale.leaf_of(&key(30));
+    if let Node::Leaf { keys, values, .. } = &mut stale.nodes[leaf] {
+        keys.remove(0);
+        values.remove(0);
+    }
+    let before = show(&stale);
+    assert_eq!(
+        (remove(&mut stale, 30), show(&stale)),
+        (None, before.clone()),
+        "the tree {before}: remove(30), and the tree after it"
+    );
+    assert_eq!(
+        remove(&mut Tree::new(3), 1),
+        None,
+        "an empty tree: remove(1)"
+    );
 }
 
 #[test]
@@ -126,6 +144,14 @@ fn a_leaf_with_keys_to_spare_just_loses_one() {
         assert!(
             after.starts_with("([1 2] ") && after.ends_with(&format!(" [{}])", left.join(" "))),
             "max_keys 3, the tree {before}, remove({k}): nothing else has to move, and your tree is {after}"
+        );
+    }
+    let mut wide = tree(600, 0..601);
+    for (k, nodes) in [(600, 3), (299, 1)] {
+        assert_eq!(
+            (remove(&mut wide, k), wide.nodes.len()),
+            (Some(10 * k), nodes),
+            "max_keys 600, inserted 0 to 600; remove 600, then 299: the answer for {k}, and the number of nodes"
         );
     }
 }
@@ -384,6 +410,14 @@ fn two_inner_nodes_merge_around_their_separator() {
             show(&tree)
         );
     }
+    let mut tree = tree(3, 1..=10);
+    remove_all(&mut tree, [1]);
+    assert_eq!(
+        height(&tree),
+        3,
+        "max_keys 3, inserted 1 to 10, remove(1): no inner node has too few keys; the height of your tree {}",
+        show(&tree)
+    );
 }
 
 #[test]
@@ -597,6 +631,13 @@ fn a_remove_visits_a_few_nodes_at_each_level() {
             );
         }
     }
+    let mut tree = tree(100, 0..5_000);
+    let (_, did) = counts(|| remove(&mut tree, 4_000));
+    assert!(
+        did.visits <= 24,
+        "max_keys 100, inserted 0 to 4999, height 2: remove(4000) visited {} nodes, and 24 are allowed",
+        did.visits
+    );
 }
 
 /// The number of levels.

@@ -259,6 +259,12 @@ fn a_range_that_ends_before_it_starts_is_empty() {
             "max_keys 3, inserted 1 to 9: range({lo}..{hi})"
         );
     }
+    let empty = Tree::new(3);
+    assert_eq!(
+        (get(&empty, 1), range(&empty, 0, 9)),
+        (None, vec![]),
+        "an empty tree: get(1) and range(0..9)"
+    );
 }
 
 #[test]
@@ -343,6 +349,34 @@ fn a_lookup_halves_the_keys_of_each_node() {
                 "max_keys {max_keys}, 4000 keys: get({k}) compared keys {} times in a tree of \
                  height {height}, {allowed} times are allowed",
                 did.comparisons
+            );
+        }
+    }
+}
+
+#[test]
+fn trees_may_be_high_and_nodes_wide() {
+    for (max_keys, log2, n) in [(3, 2, 20_000), (512, 9, 2_000)] {
+        let tree = tree(max_keys, (0..n).map(|k| 2 * k));
+        let what = format!("max_keys {max_keys}, inserted {n} even keys from 0 on");
+        let height = check(&tree).unwrap_or_else(|problem| panic!("{what}: {problem:.200}"));
+        let allowed = height as u64 * (log2 + 2);
+        for k in 2 * n - 4..2 * n {
+            let (found, did) = counts(|| get(&tree, k));
+            assert_eq!(found, (k % 2 == 0).then_some(10 * k), "{what}: get({k})");
+            assert!(
+                did.comparisons <= allowed,
+                "{what}: get({k}) compared keys {} times, {allowed} are allowed",
+                did.comparisons
+            );
+        }
+        for from in [1, n - 1] {
+            let found = at_most(10 * STEPS, || tree.range(key(2 * from)..key(2 * n)).len());
+            assert_eq!(
+                found as u32,
+                n - from,
+                "{what}: the number of entries from {} on",
+                2 * from
             );
         }
     }

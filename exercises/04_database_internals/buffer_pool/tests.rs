@@ -184,6 +184,13 @@ fn a_changed_page_is_written_once() {
         &[Read(1), Write(1), Read(2)],
         "one frame, the log is flushed up to 0; change 1 at 0, visit 2",
     );
+    change(&mut pool, 2, 0, 0);
+    pool.flush_all();
+    assert_events(
+        &world,
+        &[Write(2)],
+        "then change 2 at 0, to the bytes that it had; flush_all",
+    );
 }
 
 #[test]
@@ -305,6 +312,58 @@ fn flush_all_writes_changed_pages_that_nobody_holds() {
         &[Write(3)],
         &format!("{what}, page 3 is unpinned, flush_all"),
     );
+}
+
+#[test]
+fn numbers_may_be_large() {
+    let (world, mut pool) = pool(1);
+    let (id, lsn) = (u64::MAX, (1 << 63) + 1);
+    change(&mut pool, id, 5, 7);
+    change(&mut pool, id, 5, lsn);
+    change(&mut pool, id >> 32, 5, u64::MAX);
+    visit(&mut pool, id);
+    let expected = [
+        Read(id),
+        FlushLog(lsn),
+        Write(id),
+        Read(id >> 32),
+        FlushLog(u64::MAX),
+        Write(id >> 32),
+        Read(id),
+    ];
+    assert_events(
+        &world,
+        &expected,
+        "one frame; change 2^64 - 1 at 7 and 2^63 + 1, change 2^32 - 1 at 2^64 - 1, visit the first",
+    );
+
+    ends(|doing| {
+        doing.note(|| "one frame; page 1 has many holders; pin(2)".into());
+        let (_, mut pool) = self::pool(1);
+        for _ in 0..65_537 {
+            pin(&mut pool, 1);
+        }
+        for _ in 0..65_536 {
+            pool.unpin(0, None);
+        }
+        assert_eq!(
+            pool.pin(2),
+            Err(PoolError::NoFreeFrame),
+            "one frame; pin(1) 65,537 times, unpin 65,536 times, pin(2)"
+        );
+    });
+
+    let (world, mut pool) = self::pool(300);
+    for id in 0..300 {
+        change(&mut pool, id, 5, 1);
+    }
+    pool.flush_all();
+    assert_eq!(
+        world.get(|outside| outside.pages.len()),
+        300,
+        "300 frames with changed pages, flush_all: the pages on the disk"
+    );
+    assert_eq!(pin(&mut pool, 299), 299, "then pin(299): its frame");
 }
 
 /// A pool in another picture: a queue of frames, whose front is the frame at the hand.

@@ -62,6 +62,13 @@ fn shared_locks_go_together() {
         ("3 a S", "ok"),
         ("3 b X", "ok"),
     ]);
+    script(&[
+        ("0 a X", "ok"),
+        ("1 A X", "ok"),
+        ("2 š X", "ok"),
+        ("4294967296 a S", "waits"),
+        ("0 end", "4294967296 a"),
+    ]);
 }
 
 #[test]
@@ -126,6 +133,15 @@ fn a_release_grants_all_shared_requests_at_the_front() {
         ("3 end", "4 a"),
         ("4 end", "5 a"),
     ]);
+    let mut locks = script(&[("1 a X", "ok")]);
+    for tx in 2..42 {
+        locks.lock(tx, 'a', Shared);
+    }
+    assert_eq!(
+        locks.release_all(1).len(),
+        40,
+        "40 readers wait for 1, which ends: the number of grants"
+    );
 }
 
 #[test]
@@ -253,6 +269,12 @@ fn the_youngest_is_the_victim_whoever_asked() {
         ("2 a X", "waits"),
         ("1 b X", "victim 2"),
     ]);
+    script(&[
+        ("0 a X", "ok"),
+        ("18446744073709551615 b X", "ok"),
+        ("18446744073709551615 a X", "waits"),
+        ("0 b X", "victim 18446744073709551615"),
+    ]);
 }
 
 #[test]
@@ -282,6 +304,18 @@ fn a_long_circle_is_a_deadlock() {
         ("3 end", "2 c"),
         ("2 end", "1 b"),
     ]);
+    let mut locks = LockManager::default();
+    for i in 0..70u8 {
+        locks.lock(i.into(), i.into(), Exclusive);
+    }
+    for i in 0..69u8 {
+        locks.lock(i.into(), (i + 1).into(), Exclusive);
+    }
+    assert_eq!(
+        locks.lock(69, 0u8.into(), Exclusive),
+        Deadlock { victim: 69 },
+        "transactions 0 to 69 hold a key each and ask for that of the next; 69 asks for that of 0"
+    );
 }
 
 #[test]
@@ -371,6 +405,22 @@ fn a_request_can_be_repeated_while_it_waits() {
         locks.is_empty(),
         "transaction 2 asked three times for a and has ended: no entry may be left"
     );
+    script(&[
+        ("1 a X", "ok"),
+        ("2 a X", "waits"),
+        ("3 a X", "waits"),
+        ("2 a X", "waits"),
+        ("1 end", "2 a"),
+    ]);
+    script(&[
+        ("1 a S", "ok"),
+        ("2 a S", "ok"),
+        ("1 a X", "waits"),
+        ("1 a X", "waits"),
+        ("3 a S", "waits"),
+        ("3 a S", "waits"),
+        ("2 end", "1 a"),
+    ]);
 }
 
 // ---------------------------------------------------------------------------------------------
