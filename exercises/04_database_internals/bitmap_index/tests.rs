@@ -106,6 +106,8 @@ fn a_value_that_no_row_has_is_nowhere() {
 fn in_finds_the_rows_of_all_its_values() {
     check(In(vec![3, 1]), [0, 3, 5]);
     check(In(vec![2, 2]), [2]);
+    check(In((2..300).rev().collect()), [2, 5]);
+    check(In(vec![1, 1, 3]), [0, 3, 5]);
 }
 
 #[test]
@@ -242,6 +244,8 @@ fn a_condition_reads_the_bitmaps_of_its_own_values_only() {
         (not(Eq(299)), 100),
         (Eq(999), 100),
         (In(vec![1, 100, 200]), 200),
+        (not(In(vec![1, 300])), 200),
+        (not(IsNull), 100),
         (IsNull, 100),
     ] {
         let (found, did) = counts(|| index.eval(&pred));
