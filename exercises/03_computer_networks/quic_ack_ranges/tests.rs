@@ -57,6 +57,8 @@ fn single_packets_are_ranges_of_one_the_largest_first() {
     assert_ranges(&[7], &[7..=7]);
     assert_ranges(&[3, 9, 6], &[9..=9, 6..=6, 3..=3]);
     assert_ranges(&[0, LAST], &[LAST..=LAST, 0..=0]);
+    let far = (1 << 32) + 1;
+    assert_ranges(&[0, far], &[far..=far, 0..=0]);
 }
 
 #[test]
@@ -85,6 +87,14 @@ fn the_smallest_range_is_forgotten() {
             inserted(max, [10, 11, 20, 30]).ranges(),
             expected,
             "10, 11, 20, 30 with room for {max} range(s)"
+        );
+    }
+    for max in [299, 300, 1 << 16] {
+        let len = inserted(max, (0..300).map(|i| 2 * i)).ranges().len();
+        assert_eq!(
+            len,
+            max.min(300),
+            "ranges of 0, 2, ... 598 with room for {max}"
         );
     }
 }
@@ -276,6 +286,55 @@ fn a_frame_is_read_and_what_follows_it_is_left_alone() {
 }
 
 #[test]
+fn every_field_may_take_several_octets() {
+    let received = inserted(400, (0..300).chain((151..451).map(|i| 2 * i - 1)));
+    let frame = [
+        &[2, 0x43, 0x83][..],
+        &[0xff; 8],
+        &[0x41, 0x2c],
+        &[0; 600],
+        &[0x41, 0x2b],
+    ]
+    .concat();
+    let what = "0 to 299 and 301, 303, ... 899 with the delay 2^62 - 1";
+    let mut out = Vec::new();
+    received.write_ack(LAST, &mut out);
+    assert_eq!(out.len(), frame.len(), "octets of write_ack for {what}");
+    for at in 0..frame.len() {
+        assert_eq!(out[at], frame[at], "octet {at} of write_ack for {what}");
+    }
+    let got = read_ack(&frame).map(|(ack, len)| (ack.delay, ack.ranges.len(), len));
+    assert_eq!(
+        got,
+        Ok((LAST, 301, frame.len())),
+        "read_ack for {what}: delay, ranges, octets"
+    );
+
+    let two_to_32 = [0xc0, 0, 0, 1, 0, 0, 0, 0];
+    for (octets, ranges) in [
+        (vec![2, 7, 0, 0, 7], vec![0..=7]),
+        // More octets than the numbers need.
+        (
+            vec![2, 0x40, 7, 0x40, 0, 0x40, 1, 0x40, 0, 0x40, 0, 0x40, 1],
+            vec![7..=7, 4..=5],
+        ),
+        (
+            [&[2][..], &[0xff; 8], &[0, 1], &two_to_32, &[0], &two_to_32].concat(),
+            vec![
+                LAST - (1 << 32)..=LAST,
+                LAST - (2 << 32) - 2..=LAST - (1 << 32) - 2,
+            ],
+        ),
+    ] {
+        assert_eq!(
+            read_ack(&octets),
+            Ok((Ack { delay: 0, ranges }, octets.len())),
+            "read_ack({octets:?})"
+        );
+    }
+}
+
+#[test]
 fn a_frame_that_is_cut_off_or_of_another_type_is_malformed() {
     for (_, _, mut octets) in frames() {
         for end in 0..octets.len() {
@@ -293,6 +352,33 @@ fn a_frame_that_is_cut_off_or_of_another_type_is_malformed() {
             "read_ack({octets:?}) of the type 3"
         );
     }
+    for kind in [
+        &[0][..],
+        &[1],
+        &[6],
+        &[0x12],
+        &[0x22],
+        &[0x41, 2],
+        &[0x42, 0],
+    ] {
+        let octets = [kind, &[7, 0, 0, 0, 0, 0]].concat();
+        assert_eq!(
+            read_ack(&octets),
+            Err(Malformed),
+            "read_ack({octets:?}) of another type"
+        );
+    }
+    for octets in [
+        &[0x42, 7, 0, 0, 0][..],
+        &[2, 7, 0, 0xc0, 0, 0, 1, 0, 0, 0, 0, 0],
+        &[2, 7, 0, 1, 7],
+    ] {
+        assert_eq!(
+            read_ack(octets),
+            Err(Malformed),
+            "read_ack({octets:?}), which is cut off"
+        );
+    }
 }
 
 #[test]
@@ -301,6 +387,11 @@ fn a_range_below_0_is_malformed() {
         (&[2, 7, 0, 0, 8][..], "the first range starts at 7 - 8"),
         (&[2, 7, 0, 1, 0, 6, 0], "the second range ends at 7 - 6 - 2"),
         (&[2, 1, 0, 1, 0, 0, 0], "the second range ends at 1 - 0 - 2"),
+        (&[2, 7, 0, 1, 7, 0, 0], "the second range ends at 0 - 0 - 2"),
+        (
+            &[2, 2, 0, 2, 0, 0, 0, 0, 0],
+            "the third range ends at 0 - 0 - 2",
+        ),
         (&[2, 7, 0, 1, 0, 5, 1], "the second range starts at 0 - 1"),
         (
             &[2, 7, 0, 1, 0, 0x3f, 0],
@@ -339,6 +430,13 @@ fn a_large_count_takes_no_memory() {
     assert!(
         heap.peak <= 1024,
         "a frame that counts 2^62 - 1 ranges and has one took {} bytes, and 1 KiB is allowed",
+        heap.peak
+    );
+    let octets = [2, 0x7f, 0xff, 0, 0x40, 200, 0, 1, 0];
+    let (_, heap) = allocations(|| read_ack(&octets));
+    assert!(
+        heap.peak <= 1024,
+        "a frame that counts 200 ranges and has one took {} bytes, and 1 KiB is allowed",
         heap.peak
     );
 }

@@ -47,6 +47,13 @@ fn what_follows_a_number_is_left_alone() {
         assert_reads(&octets, Some((value, len)));
     }
     assert_reads(&[0xc0, 0, 0, 0, 0, 0, 0, 1, 2], Some((1, 8)));
+    assert_reads(&[0x80, 0, 0, 1, 2], Some((1, 4)));
+    assert_reads(&[0x40, 0, 2], Some((0, 2)));
+    assert_eq!(
+        read_varint(&vec![0x40; 65_536]),
+        Some((64, 2)),
+        "read_varint of 65,536 octets 0x40"
+    );
 }
 
 #[test]
@@ -144,6 +151,7 @@ fn a_packet_number_is_as_long_as_the_distance_needs() {
         (1 << 23, Some(4)),
         ((1 << 31) - 1, Some(4)),
         (1 << 31, None),
+        ((1 << 32) + 1, None),
         (1 << 61, None),
     ];
     for (distance, octets) in distances {
@@ -168,6 +176,8 @@ fn before_the_first_acknowledgement_the_distance_reaches_from_below_0() {
         ((1 << 15) - 1, Some(3)),
         ((1 << 31) - 2, Some(4)),
         ((1 << 31) - 1, None),
+        (1 << 32, None),
+        (END - 1, None),
     ] {
         assert_eq!(
             packet_number_len(full, None),
@@ -226,6 +236,11 @@ fn the_answer_is_a_packet_number_at_both_ends() {
     assert_expands(Some(END - 1), 0x00, 1, END - 0x100);
     assert_expands(Some(END - 1), 0xffff, 2, END - 1);
     assert_expands(Some(END - 1), 0x01, 4, END - (1 << 32) + 1);
+    // The first and the last window can be reached from their neighbours.
+    assert_expands(Some(0xff), 0xff, 1, 0xff);
+    assert_expands(Some(0x7f), 0x00, 1, 0x100);
+    assert_expands(Some(END - 0x102), 0x00, 1, END - 0x100);
+    assert_expands(Some(END - 0x102), 0x7f, 1, END - 0x81);
 }
 
 /// A packet number near 0, near 2^62, near a multiple of a window, or anywhere.

@@ -85,6 +85,12 @@ fn messages_in_order_come_out_at_once() {
     test.packets(&[8, 9]);
     test.assert_messages(&[8, 9]);
     test.assert_messages(&[]);
+    test.receiver.on_packet(Packet {
+        seq: 10,
+        payload: vec![0xff; 70_000],
+    });
+    let len = test.receiver.next_message().map(|message| message.len());
+    assert_eq!(len, Some(70_000), "length of a message of 70,000 bytes");
 }
 
 #[test]
@@ -143,6 +149,9 @@ fn an_acknowledgement_is_due_once_after_packets() {
     // Taking the messages changes nothing about it.
     test.assert_messages(&[7, 8]);
     test.assert_ack(None);
+    test.packets(&[9]);
+    test.assert_messages(&[9]);
+    test.assert_ack(Some(10));
 }
 
 #[test]
@@ -169,6 +178,11 @@ fn a_packet_that_has_come_before_is_acknowledged_again() {
     test.assert_ack(Some(9));
     test.packets(&[10]);
     test.assert_ack(Some(9));
+    for far in [13, 266, 32_777, 50_000] {
+        test.packets(&[far]);
+        test.assert_ack(Some(9));
+        test.assert_ack(None);
+    }
 }
 
 #[test]
@@ -214,6 +228,23 @@ fn the_window_reaches_as_far_as_it_says() {
         "a receiver of window 32,768 from number 40,000 on was handed 7,231 first, and then all from \
          40,000 to 7,230: left is your poll_ack, right the expected one"
     );
+}
+
+#[test]
+fn a_whole_window_waits_for_one_packet() {
+    for window in [1, 300, 32_768] {
+        let mut receiver = Receiver::new(0, window);
+        for seq in (0..=window).rev() {
+            receiver.on_packet(Packet {
+                seq,
+                payload: Vec::new(),
+            });
+        }
+        let what = format!("window {window} from 0 on, empty packets from {window} down to 0");
+        assert_eq!(receiver.poll_ack(), Some(Ack { next: window }), "{what}");
+        let messages = (0..=window).map_while(|_| receiver.next_message()).count();
+        assert_eq!(messages, usize::from(window), "{what}: messages");
+    }
 }
 
 #[test]
@@ -319,6 +350,22 @@ fn the_numbers_go_round_and_each_packet_is_a_new_one() {
         "what was delivered is still there, and would be delivered again when its number comes round"
     );
     stream(&mut receiver, 10_000..70_000);
+    let mut test = Test::new(7, 4);
+    test.packets(&[7, 7, 6]);
+    for count in 8..65_542_u32 {
+        test.receiver.on_packet(Packet {
+            seq: count as u16,
+            payload: Vec::new(),
+        });
+    }
+    let what = "from 7 on came 7, old copies of 7 and 6, then 8 to 65,535 and 0 to 5";
+    assert_eq!(test.receiver.poll_ack(), Some(Ack { next: 6 }), "{what}");
+    test.packets(&[6]);
+    assert_eq!(
+        test.receiver.poll_ack(),
+        Some(Ack { next: 7 }),
+        "{what}, and 6"
+    );
 }
 
 #[test]

@@ -7,13 +7,13 @@
 //! or the beginning of it, and never anything behind it.
 //!
 //! 1. A head is a first line, any number of fields, and an empty line. Each line ends with CR
-//!    and LF, in Rust `"\r\n"`. LF alone ends no line. If the empty line has not come yet, the
-//!    answer is `None`.
+//!    and LF, in Rust `"\r\n"`. CR or LF alone is a character like any other. If the empty line
+//!    has not come yet, the answer is `None`.
 //! 2. The first line has three parts with one blank between them: method, path, version. With
 //!    more or fewer parts the answer is `None`. No part is empty. What they say is not checked.
 //! 3. A field is a name, a colon and a value. The first colon ends the name. Blanks around the
 //!    value don't belong to it, but those within it do. A field without a colon makes the
-//!    answer `None`.
+//!    answer `None`. The name is neither checked nor trimmed.
 //!
 //! `header` finds the value of a field by its name. Large and small letters are the same there.
 //!
@@ -27,6 +27,7 @@
 //!
 //! How it is judged: heads that real programs have sent, each of them also cut off at every
 //! place; each mistake on its own; and random heads. No name comes twice in a head.
+//! Names are ASCII, and the only white space around a value is blanks.
 
 /// The head of a request.
 pub struct Head {

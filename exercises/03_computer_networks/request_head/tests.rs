@@ -115,9 +115,15 @@ fn refused(text: &str, why: &str) {
 #[test]
 fn the_first_line_gives_method_and_path() {
     check("GET /notes HTTP/1.1\r\n\r\n", ("GET", "/notes", &[]));
-    for path in ["*", "/A%20b//é/?c:d#e"] {
+    for path in [
+        "*",
+        "/a\tb\u{a0}c",
+        "http://a.test/../b/",
+        "/A%20b//é/?c:d#e",
+    ] {
         check(&format!("get {path} v9\r\n\r\n"), ("get", path, &[]));
     }
+    check("M-1:é / ?\r\n\r\n", ("M-1:é", "/", &[]));
 }
 
 #[test]
@@ -156,6 +162,12 @@ fn the_first_colon_ends_the_name() {
         "GET / HTTP/1.1\r\nA:::1: é:\r\n\r\n",
         ("GET", "/", &[("A", "::1: é:")]),
     );
+    for name in ["B ", " B", "B C", ""] {
+        check(
+            &format!("GET / HTTP/1.1\r\nA: 1\r\n{name}: 1\r\n\r\n"),
+            ("GET", "/", &[("A", "1"), (name, "1")]),
+        );
+    }
 }
 
 #[test]
@@ -183,6 +195,10 @@ fn blanks_around_a_value_go_and_those_within_it_stay() {
         "GET / HTTP/1.1\r\nNote:\r\n\r\n",
         ("GET", "/", &[("Note", "")]),
     );
+    check(
+        "GET / HTTP/1.1\r\nA:  \r\nB: a\tb\r\n\r\n",
+        ("GET", "/", &[("A", ""), ("B", "a\tb")]),
+    );
 }
 
 #[test]
@@ -203,13 +219,17 @@ fn names_are_found_in_large_and_small_letters() {
         );
     }
     let head = read("GET / HTTP/1.1\r\nX-Id: a\r\n\r\n");
-    for name in ["X-Ids", "Id", "X_Id", "a", ""] {
+    for name in ["X-Ids", "Id", "X_Id", "X-Id ", "X-Id:", "a", ""] {
         let got = head.header(name);
         assert!(
             got.is_none(),
             "header({name:?}) when X-Id was sent: expected None, got {got:?}"
         );
     }
+    check(
+        "GET / HTTP/1.1\r\nA^: 1\r\nA~: 2\r\n\r\n",
+        ("GET", "/", &[("A^", "1"), ("A~", "2")]),
+    );
 }
 
 #[test]
@@ -264,6 +284,13 @@ fn lines_end_with_cr_and_lf() {
     for end in ["\n\n", "\r\n\n", "\n\r\n", "\nHost: a\r\n\r\n"] {
         refused(&format!("GET / HTTP/1.1{end}"), "LF alone ends no line");
     }
+    for value in ["1\nB: 2", "1\rB: 2", "1\n\n2"] {
+        check(
+            &format!("GET / HTTP/1.1\r\nA: {value}\r\n\r\n"),
+            ("GET", "/", &[("A", value)]),
+        );
+    }
+    check("GET /a\nb HTTP/1.1\r\n\r\n", ("GET", "/a\nb", &[]));
 }
 
 #[test]
@@ -273,5 +300,14 @@ fn a_head_may_have_many_fields() {
     assert!(
         got == Some(1000),
         "a head with 1,000 fields: expected all of them, got {got:?}"
+    );
+    let text = format!(
+        "GET / HTTP/1.1\r\n{fields}Last: {}\r\n\r\n",
+        "a".repeat(70_000)
+    );
+    let got = parse_head(&text).and_then(|head| head.header("last").map(str::len));
+    assert!(
+        got == Some(70_000),
+        "field 1,001 has a value of 70,000 bytes: header gave the length {got:?}"
     );
 }

@@ -54,6 +54,23 @@ fn a_member_with_a_closed_outbox_is_removed() {
 }
 
 #[test]
+fn a_long_line_reaches_a_large_room() {
+    let (outbox, end) = sync_channel(300);
+    let member = |number| Member {
+        name: format!("member {number}"),
+        outbox: outbox.clone(),
+    };
+    let members = Mutex::new((0..300).map(member).collect());
+    let line = "é".repeat(5_000);
+    say(&members, "zoe", &line);
+    let got = end.try_iter().filter(|heard| *heard == line).count();
+    assert!(
+        got == 300,
+        "a line of 10,000 bytes to 300 members: {got} got it unchanged"
+    );
+}
+
+#[test]
 fn a_member_with_a_full_outbox_is_removed_wherever_it_stands() {
     counted::ends(|doing| {
         for number in 0..81 {

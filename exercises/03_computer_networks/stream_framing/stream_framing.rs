@@ -18,7 +18,8 @@
 //! 5. A length above `max` is `FrameError::TooLong`, before any of the payload is read.
 //!    Whoever connects can claim any length, so memory grows with what has come: at most
 //!    twice as many bytes, and 128 KiB.
-//! 6. An error of the kind `Interrupted` means "call again". Any other error is passed on.
+//! 6. An error of the kind `Interrupted` means "call again". Any other error of the stream is
+//!    passed on, also an `UnexpectedEof`: the end is only a `read` that gives 0 bytes.
 //!
 //! An example: `write_frame(w, b"hi")` writes the bytes `00 00 00 02 68 69`; from these,
 //! `read_frame(r, 1024)` returns `Ok(Some(vec![0x68, 0x69]))`, and once more `Ok(None)`.

@@ -1,7 +1,7 @@
 use super::{FrameError, read_frame, write_frame};
 use loopback::{Scripted, assert_bytes, cuts, each_cut, pair, show, within};
 use std::io;
-use std::io::{ErrorKind, Read};
+use std::io::{ErrorKind, Read, Write};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -18,6 +18,53 @@ fn frame(payload: &[u8]) -> Vec<u8> {
 /// A stream that gives all bytes at once.
 fn stream(bytes: &[u8]) -> Scripted {
     Scripted::new([bytes.to_vec()])
+}
+
+/// Gives the frame of "hello", or takes anything, byte by byte. At one place it fails a number of times.
+struct Failing {
+    bytes: io::Cursor<Vec<u8>>,
+    at: u64,
+    kind: ErrorKind,
+    times: usize,
+}
+
+impl Failing {
+    fn new(at: u64, kind: ErrorKind, times: usize) -> Self {
+        let bytes = io::Cursor::new(frame(b"hello"));
+        Self {
+            bytes,
+            at,
+            kind,
+            times,
+        }
+    }
+
+    /// How many of `len` bytes this call moves.
+    fn step(&mut self, len: usize) -> io::Result<usize> {
+        if self.bytes.position() == self.at && self.times > 0 {
+            self.times -= 1;
+            return Err(self.kind.into());
+        }
+        Ok(len.min(1))
+    }
+}
+
+impl Read for Failing {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let n = self.step(buffer.len())?;
+        self.bytes.read(&mut buffer[..n])
+    }
+}
+
+impl Write for Failing {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let n = self.step(bytes.len())?;
+        self.bytes.write(&bytes[..n])
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
 }
 
 /// Reads a frame that has to be there.
@@ -90,6 +137,10 @@ fn no_byte_behind_a_frame_is_taken() {
         "three frames in one piece: the third",
     );
     expect_none(&mut stream, "after three frames");
+    let long = vec![8; 140_001];
+    let mut stream = Scripted::new([[frame(&long), frame(b"two")].concat()]);
+    expect_frame(&mut stream, &long, "140,001 bytes before another frame");
+    expect_frame(&mut stream, b"two", "the frame behind 140,001 bytes");
 }
 
 #[test]
@@ -120,7 +171,7 @@ fn a_short_write_loses_nothing() {
 
 #[test]
 fn a_stream_that_takes_nothing_more_is_an_error() {
-    for accepts in [&[1, 0][..], &[3, 2, 0], &[6, 0]] {
+    for accepts in [&[1, 0][..], &[0, 9], &[3, 2, 0], &[6, 0]] {
         let mut stream = Scripted::accepting(accepts);
         let kind = write_frame(&mut stream, b"hello")
             .err()
@@ -149,6 +200,17 @@ fn an_interruption_means_call_again() {
         &frame(b"hello"),
         "write_frame, each write interrupted once",
     );
+    let what = "300 bytes one by one, with an interruption before each";
+    let mut stream = Scripted::accepting(&[1]).interrupted();
+    write_frame(&mut stream, &[7; 300]).expect(what);
+    let mut stream = Scripted::new(stream.written().chunks(1).map(<[u8]>::to_vec)).interrupted();
+    expect_frame(&mut stream, &[7; 300], what);
+    for at in [0, 2, 6] {
+        let mut stream = Failing::new(at, ErrorKind::Interrupted, 300);
+        expect_frame(&mut stream, b"hello", "300 interruptions in a row");
+        write_frame(&mut Failing::new(at, ErrorKind::Interrupted, 300), b"hello")
+            .expect("300 interruptions in a row");
+    }
 }
 
 #[test]
@@ -185,6 +247,20 @@ fn a_length_above_max_is_refused_before_the_payload() {
         b"123456",
         "a frame that is too long: what is left in the stream",
     );
+    for (len, max, expected) in [
+        (0_u32, 0, "Ok(Some([]))"),
+        (1, 0, "Err(TooLong(1))"),
+        (u32::MAX, MAX, "Err(TooLong(4294967295))"),
+        (1, usize::MAX / 2 + 1, "Err(Truncated)"),
+        (1, usize::MAX, "Err(Truncated)"),
+    ] {
+        let read = read_frame(&mut stream(&len.to_be_bytes()), max);
+        assert_eq!(
+            format!("{read:?}"),
+            expected,
+            "the length {len} and then the end, with max {max}"
+        );
+    }
 }
 
 #[test]
@@ -204,7 +280,7 @@ fn a_length_above_max_allocates_nothing_like_it() {
 
 #[test]
 fn memory_grows_with_what_has_come() {
-    for came in [0_usize, 1000, 300_000] {
+    for came in [0_usize, 1000, 66_000, 132_000, 300_000] {
         let mut pieces = vec![vec![0, 0x10, 0, 0]];
         pieces.extend(vec![vec![5; 1000]; came / 1000]);
         let mut stream = Scripted::new(pieces);
@@ -217,6 +293,15 @@ fn memory_grows_with_what_has_come() {
         assert!(
             heap.peak <= allowed,
             "a frame says 1 MiB, {came} bytes come: {} bytes were held at once, allowed are {allowed}",
+            heap.peak
+        );
+    }
+    for len in [140_000, u32::MAX] {
+        let mut stream = stream(&len.to_be_bytes());
+        let (read, heap) = counted::allocations(|| read_frame(&mut stream, usize::MAX));
+        assert!(
+            matches!(read, Err(FrameError::Truncated)) && heap.peak <= 128 * 1024,
+            "the length {len} and then the end: expected Err(Truncated) within 128 KiB, got {read:?} and {} bytes",
             heap.peak
         );
     }
@@ -241,6 +326,28 @@ fn other_errors_are_passed_on() {
         Err(ErrorKind::BrokenPipe),
         "the stream breaks after 6 of 9 bytes"
     );
+    for kind in [
+        ErrorKind::WouldBlock,
+        ErrorKind::TimedOut,
+        ErrorKind::BrokenPipe,
+        ErrorKind::ConnectionAborted,
+        ErrorKind::UnexpectedEof,
+    ] {
+        for at in 0..9 {
+            let what = format!("one {kind:?} after {at} of 9 bytes");
+            let read = read_frame(&mut Failing::new(at, kind, 1), MAX);
+            assert!(
+                matches!(&read, Err(FrameError::Io(error)) if error.kind() == kind),
+                "{what}: expected Err(Io({kind:?})), but {read:?} came"
+            );
+            let written = write_frame(&mut Failing::new(at, kind, 1), b"hello");
+            assert_eq!(
+                written.map_err(|error| error.kind()),
+                Err(kind),
+                "write_frame, {what}"
+            );
+        }
+    }
 }
 
 #[test]
