@@ -13,6 +13,7 @@
 //!    A new packet is due at once; new packets are sent in the order of their numbers.
 //! 3. `on_ack` ends everything before the number in the acknowledgement. One that says
 //!    nothing new, an older one, and one for what was never sent change nothing.
+//!    A packet is sent when `poll` has given it, not when it is offered.
 //! 4. The oldest unacknowledged packet is due again when `timeout` has passed since it was
 //!    sent last, and so on until it is acknowledged. You may repeat the others with it, or
 //!    each in its own time, and you may start the time anew (at the next `poll`) when an
@@ -23,7 +24,7 @@
 //!
 //! `transfer` offers, polls and sends, and waits for an acknowledgement until the next
 //! wakeup. It returns when all messages are acknowledged, or with an error of the socket;
-//! that nothing came in time is none.
+//! that nothing came in time is none, nor is a datagram that is no acknowledgement.
 //!
 //! An example with window 2 and a timeout of 100 ms: a, b and c are offered at 0 ms, and c is
 //! refused. `poll` gives 0 (a) and 1 (b). At 100 ms it gives 0 again, and perhaps 1; then comes

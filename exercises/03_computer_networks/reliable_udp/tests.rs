@@ -118,6 +118,15 @@ fn new_packets_are_due_at_once_and_in_order() {
     test.assert_polled(0, &[]);
     test.offer("c");
     test.assert_polled(5, &[(9, "c")]);
+    let mut test = Test::new(7);
+    for message in ["", " a\n", " a\n"] {
+        test.assert_offered(message, true);
+    }
+    test.assert_polled(0, &[(7, ""), (8, " a\n"), (9, " a\n")]);
+    let mut sender = Sender::new(0, 1, TIMEOUT);
+    sender.offer(&[0xff; 9_000]);
+    let len = sender.poll(test.start).map(|packet| packet.payload.len());
+    assert_eq!(len, Some(9_000), "payload bytes for a message of 9,000");
 }
 
 #[test]
@@ -129,6 +138,9 @@ fn a_full_window_takes_no_message() {
     test.assert_offered("d", false);
     test.assert_polled(0, &[(7, "a"), (8, "b"), (9, "c")]);
     test.assert_offered("d", false);
+    let mut sender = Sender::new(0, 32_768, TIMEOUT);
+    let taken = (0..32_769).filter(|_| sender.offer(b"")).count();
+    assert_eq!(taken, 32_768, "messages that a window of 32,768 takes");
 }
 
 #[test]
@@ -145,11 +157,24 @@ fn an_acknowledgement_ends_everything_before_its_number() {
     for message in ["g", "h", "i"] {
         test.assert_offered(message, true);
     }
+    let mut sender = Sender::new(0, 300, TIMEOUT);
+    for _ in 0..300 {
+        sender.offer(b"a");
+        sender.poll(test.start);
+    }
+    sender.on_ack(Ack { next: 299 });
+    let taken = (0..300).filter(|_| sender.offer(b"a")).count();
+    assert_eq!(
+        taken, 299,
+        "window 300, 0 to 299 sent, on_ack(299): offers taken"
+    );
 }
 
 #[test]
 fn acknowledgements_that_say_nothing_new_change_nothing() {
-    for next in [7, 6, 5, 0, 65_535, 11, 12, 20_000, 40_000] {
+    for next in [
+        7, 6, 5, 0, 65_535, 11, 12, 264, 20_000, 32_775, 32_776, 40_000,
+    ] {
         let mut test = Test::with_three(7);
         test.ack(next);
         test.assert_offered("d", false);
@@ -163,6 +188,22 @@ fn acknowledgements_that_say_nothing_new_change_nothing() {
 }
 
 #[test]
+fn an_acknowledgement_of_what_was_only_offered_changes_nothing() {
+    let mut test = Test::new(7);
+    test.ack(9);
+    test.offer("a");
+    test.ack(8);
+    test.assert_polled(0, &[(7, "a")]);
+    test.offer("b");
+    test.offer("c");
+    test.ack(9);
+    test.assert_offered("d", false);
+    test.ack(8);
+    test.assert_offered("d", true);
+    test.assert_polled(10, &[(8, "b"), (9, "c"), (10, "d")]);
+}
+
+#[test]
 fn a_packet_is_repeated_when_the_timeout_has_passed() {
     let mut test = Test::new(7);
     test.offer("a");
@@ -170,6 +211,20 @@ fn a_packet_is_repeated_when_the_timeout_has_passed() {
     test.assert_polled(99, &[]);
     test.assert_polled(100, &[(7, "a")]);
     test.assert_polled(100, &[]);
+    for timeout in [Duration::from_nanos(1_500), ms(90_500)] {
+        let mut sender = Sender::new(0, 1, timeout);
+        sender.offer(b"a");
+        sender.poll(test.start);
+        let wakeup = sender.next_wakeup().map(|at| at - test.start);
+        assert_eq!(wakeup, Some(timeout), "next_wakeup, from the first sending");
+        let times = [timeout - Duration::from_nanos(1), timeout];
+        let due = times.map(|after| sender.poll(test.start + after).is_some());
+        assert_eq!(
+            due,
+            [false, true],
+            "timeout {timeout:?}: due after {times:?}?"
+        );
+    }
 }
 
 #[test]
@@ -177,12 +232,15 @@ fn a_packet_is_repeated_until_it_is_acknowledged() {
     let mut test = Test::new(7);
     test.offer("a");
     test.assert_polled(0, &[(7, "a")]);
-    for round in 1..6 {
+    for round in 1..300 {
+        test.done.truncate(3);
+        test.done
+            .push(format!("{} repetitions 100 ms apart", round - 1));
         test.assert_polled(100 * round - 1, &[]);
         test.assert_polled(100 * round, &[(7, "a")]);
     }
     test.ack(8);
-    test.assert_polled(1_000, &[]);
+    test.assert_polled(100_000, &[]);
 }
 
 #[test]
@@ -209,6 +267,22 @@ fn next_wakeup_is_that_of_the_packet_that_waits_longest() {
     test.offer("b");
     test.assert_polled(60, &[(8, "b")]);
     test.assert_wakeup(Some(100));
+    test.offer("c");
+    assert!(
+        test.wakeup().is_some(),
+        "{}: next_wakeup is None, but 7 is unacknowledged",
+        test.what()
+    );
+    test.poll(100);
+    let wakeup = test.wakeup().unwrap_or(0).max(101);
+    test.done.push(format!("next_wakeup says {wakeup} ms"));
+    test.assert_polled(wakeup - 1, &[]);
+    let packets = test.poll(wakeup);
+    assert!(
+        !packets.is_empty(),
+        "{}: expected a packet, got none",
+        test.what()
+    );
 }
 
 #[test]
@@ -561,6 +635,7 @@ impl Transfer {
         let [socket, peer] = [socket(), socket()];
         connect(&socket, &peer);
         connect(&peer, &socket);
+        socket.set_read_timeout(None).expect("a socket can wait");
         let messages: Vec<Vec<u8>> = messages.map(message).collect();
         let running = thread::spawn(move || {
             let mut sender = Sender::new(0, window, timeout);
@@ -602,11 +677,13 @@ impl Transfer {
 fn transfer_offers_a_refused_message_again() {
     counted::ends(|doing| {
         doing.note(|| {
-            "transfer of 5 messages with window 2; each is acknowledged when it comes".into()
+            "transfer of 5 messages with window 2; each is acknowledged when it comes, behind datagrams of 0 and 1 bytes".into()
         });
         let transfer = Transfer::start(2, ms(60_000), 0..5);
         for seq in 0..5 {
             transfer.wait_for(seq, &format!("packet {seq} of 0 to 4"));
+            transfer.peer.send(&[]).ok();
+            transfer.peer.send(&[0]).ok();
             transfer.ack(seq + 1);
         }
         transfer.join();
@@ -616,9 +693,9 @@ fn transfer_offers_a_refused_message_again() {
 #[test]
 fn transfer_repeats_when_nothing_comes() {
     counted::ends(|doing| {
-        doing.note(|| "transfer of 2 messages with window 1; packet 0 is acknowledged when it comes the third time".into());
+        doing.note(|| "transfer of 2 messages with window 1; packet 0 is acknowledged when it comes the 25th time".into());
         let transfer = Transfer::start(1, ms(5), 0..2);
-        for _ in 0..3 {
+        for _ in 0..25 {
             transfer.wait_for(0, "packet 0");
         }
         transfer.ack(1);
@@ -655,6 +732,17 @@ fn transfer_returns_an_error_of_the_socket() {
         assert!(
             outcome.is_err(),
             "transfer to a port that nobody listens on returned Ok"
+        );
+    });
+    counted::ends(|doing| {
+        doing.note(|| "transfer of a message of 70,000 bytes, which `send` refuses".into());
+        let [socket, peer] = [socket(), socket()];
+        connect(&socket, &peer);
+        let mut sender = Sender::new(0, 4, ms(60_000));
+        let outcome = transfer(&socket, &mut sender, &[vec![0; 70_000]]);
+        assert!(
+            outcome.is_err(),
+            "transfer of 70,000 bytes, which `send` refuses, returned Ok"
         );
     });
 }

@@ -180,6 +180,16 @@ fn doubling_ends_at_sixty_seconds() {
         (Backoff, 60_000_000),
     ]);
     check(&[(Sample(12_000), 36_000_000), (Backoff, 60_000_000)]);
+    let mut rto = Rto::new();
+    for times in 1..=300 {
+        rto.backoff();
+        let expected = ms(1_000 << times.min(6)).min(ms(60_000));
+        assert_eq!(
+            rto.current(),
+            expected,
+            "the timeout after {times} backoffs"
+        );
+    }
 }
 
 #[test]
@@ -191,6 +201,10 @@ fn the_next_valid_sample_ends_the_doubling() {
         (Sample(2_000), 5_000_000),
         (Backoff, 10_000_000),
     ]);
+    let mut steps = vec![(Sample(10_000), 30_000_000)];
+    steps.extend([(Backoff, 60_000_000); 17]);
+    steps.push((Sample(10_000), 25_000_000));
+    check(&steps);
 }
 
 #[test]
@@ -263,4 +277,19 @@ fn the_shortest_and_the_longest_samples_count_too() {
         (Sample(64_000), 60_000_000),
         (Sample(8_000), 56_000_000),
     ]);
+    // Neither the first sample nor the averages have a limit.
+    for (first, zeros) in [(200, 30), (5_000, 55)] {
+        let mut rto = Rto::new();
+        rto.sample(Duration::from_secs(first), false);
+        let (mut srtt, mut rttvar) = (first as f64, first as f64 / 2.0);
+        for _ in 0..zeros {
+            rto.sample(Duration::ZERO, false);
+            (srtt, rttvar) = (0.875 * srtt, 0.75 * rttvar + 0.25 * srtt);
+        }
+        let (current, expected) = (rto.current(), Duration::from_secs_f64(srtt + 4.0 * rttvar));
+        assert!(
+            current.abs_diff(expected) < Duration::from_micros(100),
+            "after a sample of {first} s and {zeros} of 0 s: your timeout is {current:?}, expected was {expected:?}"
+        );
+    }
 }

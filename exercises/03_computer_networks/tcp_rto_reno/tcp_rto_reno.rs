@@ -9,7 +9,7 @@
 //! Write `Reno` after RFC 5681. All sizes are bytes; SMSS is the size of a full segment.
 //!
 //! 1. The initial window is 4 SMSS for segments up to 1095 bytes, 3 SMSS up to 2190, and 2
-//!    SMSS for larger ones. `ssthresh` begins as large as possible.
+//!    SMSS for larger ones. `ssthresh` begins as large as possible, at `u64::MAX`.
 //! 2. Slow start, while cwnd < ssthresh: each acknowledgement of new data adds the bytes it
 //!    acknowledges to cwnd, but at most one SMSS.
 //! 3. Congestion avoidance, from ssthresh on: the acknowledged bytes are counted. When the

@@ -103,11 +103,13 @@ fn the_initial_window_depends_on_the_segment_size() {
         (2_190, 6_570),
         (2_191, 4_382),
         (8_960, 17_920),
+        (65_536, 131_072),
+        (1, 4),
     ] {
         let reno = Reno::new(smss);
         assert_eq!(reno.cwnd(), cwnd, "the initial cwnd with an SMSS of {smss}");
         assert!(
-            reno.ssthresh() >= 1 << 30,
+            reno.ssthresh() == u64::MAX,
             "the initial ssthresh is as large as possible, but yours is {}",
             reno.ssthresh()
         );
@@ -123,6 +125,15 @@ fn slow_start_adds_what_is_acknowledged() {
         (Ack(300), 6_300),
         (Ack(1), 6_301),
     ]);
+    let mut reno = Reno::new(100_000);
+    for _ in 0..50_000 {
+        reno.on_ack(100_000);
+    }
+    assert_eq!(
+        reno.cwnd(),
+        5_000_200_000,
+        "SMSS 100,000, then 50,000 times Ack(100000): cwnd"
+    );
 }
 
 #[test]
@@ -231,7 +242,7 @@ fn further_duplicates_add_a_segment_each() {
 #[test]
 fn a_long_row_of_duplicates_is_one_loss() {
     let mut reno = Reno::new(1_000);
-    for i in 1..=600 {
+    for i in 1..=70_000 {
         let retransmit = reno.on_duplicate_ack(800_000);
         assert_eq!(
             retransmit,
@@ -242,8 +253,8 @@ fn a_long_row_of_duplicates_is_one_loss() {
     // Three segments for the first three, and one for each further one.
     assert_eq!(
         (reno.ssthresh(), reno.cwnd()),
-        (400_000, 1_000_000),
-        "SMSS 1,000, flight 800,000, 600 duplicates in a row: ssthresh and cwnd (left are yours)"
+        (400_000, 70_400_000),
+        "SMSS 1,000, flight 800,000, 70,000 duplicates in a row: ssthresh and cwnd (left are yours)"
     );
 }
 
@@ -413,6 +424,9 @@ fn sizes_beyond_32_bits_are_exact() {
         (Ack(half - 1), half),
         (Ack(1), half + 1_000),
     ]);
+    let mut trace = Trace::new(1_000);
+    trace.happen(Timeout(u64::MAX));
+    trace.assert_ssthresh(u64::MAX / 2);
 }
 
 #[test]

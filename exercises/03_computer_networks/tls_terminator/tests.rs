@@ -162,7 +162,7 @@ impl Front {
     #[track_caller]
     fn handled(&self) -> io::Result<()> {
         self.handled.recv_timeout(DEADLINE).unwrap_or_else(|error| {
-            panic!("`handle` has not returned within {DEADLINE:?} ({error}): both directions have ended")
+            panic!("`handle` has not returned within {DEADLINE:?} ({error}): nothing is left to wait for")
         })
     }
 }
@@ -333,6 +333,10 @@ fn names_match_in_any_case() {
 fn other_names_are_refused_with_an_alert() {
     for (name, what) in [
         ("c.example", "a name that is no site's"),
+        ("www.a.example", "www.a.example at the site a.example"),
+        ("a.example.test", "a.example.test at the site a.example"),
+        ("example", "example at the site a.example"),
+        ("a.ex", "a.ex at the site a.example"),
         ("127.0.0.1", "no name at all"),
     ] {
         let (front, behind) = one_site("a.example");
@@ -360,7 +364,10 @@ fn what_is_no_tls_is_refused_without_an_answer() {
         let (front, behind) = one_site("a.example");
         let mut stream = front.connect();
         stream.write_all(bytes).expect("the client writes");
-        stream.shutdown(Shutdown::Write).expect("the client closes");
+        // A client of plain HTTP waits for its answer.
+        if bytes[0] == 22 {
+            stream.shutdown(Shutdown::Write).expect("the client closes");
+        }
         assert!(
             front.handled().is_err(),
             "{what}: `handle` returns an error"
@@ -435,6 +442,16 @@ fn the_hello_may_come_in_two_records() {
         };
         vec![[record(&message[..half]), record(&message[half..])].concat()]
     });
+}
+
+#[test]
+fn the_hello_may_be_longer_than_a_record() {
+    let (front, behind) = one_site("a.example");
+    let mut config = client_config();
+    config.alpn_protocols = (0..100).map(|i| vec![i; 200]).collect();
+    let mut client = StreamOwned::new(connection(config, "a.example"), front.connect());
+    shake(&mut client);
+    finish(client, behind.accept(), &front);
 }
 
 #[test]
@@ -706,6 +723,41 @@ fn a_cut_connection_is_no_end() {
 }
 
 #[test]
+fn a_reset_of_the_client_is_no_end() {
+    for (ended, what) in [
+        (false, "the client was reset"),
+        (true, "the client was reset after the upstream's end"),
+    ] {
+        let (front, behind) = one_site("a.example");
+        let mut client = client(&front, "a.example");
+        shake(&mut client);
+        let mut upstream = behind.accept();
+        talk(&mut client, &mut upstream);
+        if ended {
+            upstream
+                .shutdown(Shutdown::Write)
+                .expect("the upstream ends its direction");
+            client
+                .read_to_end(&mut Vec::new())
+                .expect("the client gets close_notify");
+        }
+        let linger = socket2::SockRef::from(&client.sock).set_linger(Some(Duration::ZERO));
+        linger.expect("an option");
+        drop(client);
+        assert!(
+            front.handled().is_err(),
+            "{what}: expected an error of `handle`, got Ok"
+        );
+        let came = upstream.read(&mut [0; 1]).map_err(|error| error.kind());
+        assert_eq!(
+            came,
+            Err(io::ErrorKind::ConnectionReset),
+            "{what}: the upstream reads"
+        );
+    }
+}
+
+#[test]
 fn a_forged_record_is_no_end_either() {
     let (front, behind) = one_site("a.example");
     let mut client = client(&front, "a.example");
@@ -729,11 +781,27 @@ fn a_forged_record_is_no_end_either() {
 
 #[test]
 fn a_reset_of_the_upstream_is_no_end() {
+    reset_the_upstream(false);
+}
+
+#[test]
+fn a_reset_of_the_upstream_after_the_clients_end_is_an_error_too() {
+    reset_the_upstream(true);
+}
+
+fn reset_the_upstream(client_has_ended: bool) {
     let (front, behind) = one_site("a.example");
     let mut client = client(&front, "a.example");
     shake(&mut client);
     let mut upstream = behind.accept();
     talk(&mut client, &mut upstream);
+    if client_has_ended {
+        client.conn.send_close_notify();
+        client.flush().expect("the client writes");
+        upstream
+            .read_to_end(&mut Vec::new())
+            .expect("close_notify is a clean end upstream");
+    }
     upstream.write_all(b"half of").expect("the upstream writes");
     assert_eq!(read_exactly(&mut client, 7, "the client"), "half of");
     let linger = socket2::SockRef::from(&upstream).set_linger(Some(Duration::ZERO));

@@ -112,6 +112,11 @@ fn the_clients_frames_of_the_rfc_are_written() {
             &format!("Hello with the opcode {opcode} and a mask"),
         );
     }
+    assert_bytes(
+        &encode(&frame(true, CLOSE, &[3, 0xe8]), Some([0; 4])),
+        &hex("88 82 00 00 00 00 03 e8"),
+        "a close with a mask of zeros",
+    );
 }
 
 fn hex(numbers: &str) -> Vec<u8> {
@@ -137,12 +142,11 @@ fn a_length_is_written_in_its_shortest_form() {
         let bytes = encode(&frame(true, BINARY, &payload), None);
         assert_bytes(&bytes, &expected, &format!("a binary frame of {len} bytes"));
         let masked = encode(&frame(true, BINARY, &payload), Some(MASK));
-        let mut start = hex(start);
-        start[1] |= 0x80;
+        let start = hex(start);
         assert_bytes(
-            &masked[..start.len()],
-            &start,
-            &format!("the start of a masked binary frame of {len} bytes"),
+            &masked,
+            &raw(0x82, 0x80 | start[1], &start[2..], &payload),
+            &format!("a masked binary frame of {len} bytes"),
         );
     }
 }
@@ -166,6 +170,24 @@ fn the_frames_of_the_rfc_are_read() {
         &short(true, BINARY, &[0xff, 0]),
         &[Incoming::Binary(vec![0xff, 0])],
     );
+    accept(
+        "a mask of zeros",
+        &hex("81 81 00 00 00 00 61"),
+        &[text("a")],
+    );
+    for word in [" A\r\n", "\u{feff}\u{fffd}\0"] {
+        accept(
+            "a text as it is",
+            &short(true, TEXT, word.as_bytes()),
+            &[text(word)],
+        );
+        let close = short(true, CLOSE, &[&[3, 0xe8], word.as_bytes()].concat());
+        accept(
+            "a reason as it is",
+            &close,
+            &[Incoming::Close(Some((1000, word.into())))],
+        );
+    }
 }
 
 #[test]
@@ -212,6 +234,31 @@ fn fragments_become_one_message() {
             Incoming::Binary(vec![1, 2, 3]),
             text("end"),
         ],
+    );
+    let bytes = [
+        short(false, BINARY, b""),
+        short(true, PING, b""),
+        short(true, PONG, b""),
+        short(true, CONTINUATION, b""),
+    ];
+    accept(
+        "four empty frames",
+        &bytes.concat(),
+        &[
+            Incoming::Ping(vec![]),
+            Incoming::Pong(vec![]),
+            Incoming::Binary(vec![]),
+        ],
+    );
+    let bytes = [
+        short(false, TEXT, b"a"),
+        short(false, CONTINUATION, b"").repeat(2_000),
+        short(true, CONTINUATION, b"b"),
+    ];
+    assert_eq!(
+        read(&[bytes.concat()]),
+        (vec![text("ab")], None),
+        "a, 2,000 empty fragments, b"
     );
 }
 
@@ -306,7 +353,7 @@ fn every_code_is_allowed_or_a_violation() {
 
 #[test]
 fn a_frame_without_a_mask_is_a_violation() {
-    for bytes in ["81 05 48 65 6c 6c 6f", "89 00", "88 00"] {
+    for bytes in ["81 05 48 65 6c 6c 6f", "89 00", "88 00", "8a 00", "02 00"] {
         refuse("a frame without a mask", &hex(bytes), PROTOCOL_ERROR);
     }
 }
@@ -324,15 +371,46 @@ fn reserved_bits_and_opcodes_are_violations() {
             PROTOCOL_ERROR,
         );
     }
+    for first in [0xc0, 0x20, 0xc8, 0xa9, 0x9a, 0x03] {
+        let bytes = [short(false, TEXT, b"a"), raw(first, 0x80, &[], b"")];
+        refuse(
+            "a reserved bit or opcode within a message",
+            &bytes.concat(),
+            PROTOCOL_ERROR,
+        );
+    }
+    refuse(
+        "a reserved opcode without FIN",
+        &short(false, 3, b""),
+        PROTOCOL_ERROR,
+    );
 }
 
 #[test]
 fn a_control_frame_is_short_and_whole() {
+    // 0x0f0f is an allowed code, so a close is wrong by its length alone.
     for opcode in [CLOSE, PING, PONG] {
         let bytes = short(false, opcode, b"");
         refuse("a control frame without FIN", &bytes, PROTOCOL_ERROR);
-        let bytes = raw(0x80 | opcode, 0x80 | 126, &[0, 126], &[b'x'; 126]);
+        let bytes = raw(0x80 | opcode, 0x80 | 126, &[0, 126], &[0x0f; 126]);
         refuse("a control frame of 126 bytes", &bytes, PROTOCOL_ERROR);
+        let long = raw(
+            0x80 | opcode,
+            0xff,
+            &65_536_u64.to_be_bytes(),
+            &vec![0x0f; 65_536],
+        );
+        assert_eq!(
+            read(&[long]).1,
+            Some(PROTOCOL_ERROR),
+            "opcode {opcode} with 65,536 bytes"
+        );
+        let (came, error) = read(&[short(true, opcode, &[0x0f; 125])]);
+        assert_eq!(
+            (came.len(), error),
+            (1, None),
+            "opcode {opcode} with 125 bytes: messages, and the error"
+        );
     }
 }
 
@@ -341,6 +419,8 @@ fn a_length_in_a_longer_form_than_needed_is_a_violation() {
     for (form, extended) in [
         (126, &[0, 5][..]),
         (126, &[0, 125]),
+        (126, &[0, 0]),
+        (127, &[0; 8]),
         (127, &[0, 0, 0, 0, 0, 0, 0, 5]),
         (127, &[0, 0, 0, 0, 0, 0, 0xff, 0xff]),
         (127, &[0x80, 0, 0, 0, 0, 0, 0, 0]),
@@ -364,6 +444,22 @@ fn fragments_have_to_follow_each_other() {
         (
             "a continuation behind a message",
             vec![short(true, TEXT, b"x"), short(false, CONTINUATION, b"y")],
+        ),
+        (
+            "an empty continuation of nothing",
+            vec![short(false, CONTINUATION, b"")],
+        ),
+        (
+            "a message within one that is empty so far",
+            vec![short(false, TEXT, b""), short(true, BINARY, b"y")],
+        ),
+        (
+            "a continuation behind the last one",
+            vec![
+                short(false, TEXT, b"x"),
+                short(true, CONTINUATION, b"y"),
+                short(true, CONTINUATION, b"z"),
+            ],
         ),
         (
             "a text within a message",
@@ -469,6 +565,50 @@ fn a_message_above_the_limit_is_refused_by_its_header() {
         Some(TOO_BIG),
         "two frames that are one byte above the limit, the second one's header only"
     );
+}
+
+#[test]
+fn the_limit_holds_for_each_message_of_any_size() {
+    let start = short(false, TEXT, "é".as_bytes());
+    let whole = [start.clone(), short(true, CONTINUATION, b"a")].concat();
+    for (max, bytes, expected) in [
+        (0, short(true, TEXT, b""), Ok(1)),
+        (0, short(true, TEXT, b"a"), Err(TOO_BIG)),
+        (
+            0,
+            [PING, PONG, CLOSE]
+                .map(|opcode| short(true, opcode, &[3, 0xe8]))
+                .concat(),
+            Ok(3),
+        ),
+        (1, start.clone(), Err(TOO_BIG)),
+        (3, whole.repeat(2), Ok(2)),
+        (
+            3,
+            [
+                start,
+                short(true, PING, b""),
+                short(false, CONTINUATION, b"a").repeat(2),
+            ]
+            .concat(),
+            Err(TOO_BIG),
+        ),
+        (usize::MAX / 2 + 1, whole.clone(), Ok(1)),
+        (usize::MAX, whole, Ok(1)),
+    ] {
+        let mut reader = MessageReader::new(max);
+        reader.feed(&bytes);
+        let mut came = Ok(0);
+        for _ in 0..4 {
+            came = came.and_then(|count: usize| Ok(count + usize::from(reader.next()?.is_some())));
+        }
+        assert_eq!(
+            came,
+            expected,
+            "messages in {} with max {max}",
+            show(&bytes)
+        );
+    }
 }
 
 #[test]

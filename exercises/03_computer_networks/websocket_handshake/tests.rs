@@ -89,7 +89,16 @@ fn the_request_of_the_rfc_is_answered_with_101() {
 #[test]
 fn a_plain_request_gets_426() {
     expect_refusal(&request(&[("Upgrade", "-")]), 426);
-    for upgrade in ["h2c", "websockets", "web socket", ""] {
+    for upgrade in [
+        "h2c",
+        "websockets",
+        "web socket",
+        "",
+        "xwebsocket",
+        "h2c websocket",
+        "websocket/13",
+        "websocket;x",
+    ] {
         expect_refusal(&request(&[("Upgrade", upgrade)]), 426);
     }
     // A browser that visits the page has none of the fields.
@@ -117,18 +126,24 @@ fn another_version_gets_426() {
     for version in ["8", "14", "113", "13x", ""] {
         expect_refusal(&request(&[("Sec-WebSocket-Version", version)]), 426);
     }
+    // Also if the request has a fault of rule 3 as well.
+    for fault in [("Sec-WebSocket-Version", "8"), ("Upgrade", "h2c")] {
+        let mut head = request(&[fault, ("Connection", "-"), ("Sec-WebSocket-Key", "-")]);
+        (head.method, head.minor) = ("POST".into(), 0);
+        expect_refusal(&head, 426);
+    }
 }
 
 #[test]
 fn the_version_is_13_to_the_letter() {
-    for version in ["013", "+13", "13.0", "13, 8"] {
+    for version in ["013", "+13", "13.0", "13, 8", "13,", "13, 13"] {
         expect_refusal(&request(&[("Sec-WebSocket-Version", version)]), 426);
     }
 }
 
 #[test]
 fn two_versions_get_426() {
-    for versions in [["13", "8"], ["8", "13"], ["13", "13"]] {
+    for versions in [["13", "8"], ["8", "13"], ["13", "13"], ["13", ""]] {
         let two = versions.map(|version| ("Sec-WebSocket-Version", version));
         expect_refusal(&request(&two), 426);
     }
@@ -141,6 +156,8 @@ fn lists_may_hold_other_words_in_any_case() {
         "keep-alive, Upgrade",
         "UPGRADE ,\tkeep-alive",
         "keep-alive,upgrade,x",
+        ",,  upgrade  ,",
+        "upgrade, close, upgrade",
     ] {
         expect_101(&request(&[("Connection", connection)]));
     }
@@ -153,12 +170,31 @@ fn lists_may_hold_other_words_in_any_case() {
     expect_101(&request(&two));
     let lower: &[(&str, &str)] = &[("Connection", "-"), ("connection", "upgrade")];
     expect_101(&request(lower));
+    let mut head = request(&[
+        ("Upgrade", "websocket"),
+        ("Upgrade", "h2c"),
+        ("Connection", "Upgrade"),
+        ("Connection", "x"),
+    ]);
+    expect_101(&head);
+    for (name, _) in &mut head.headers {
+        name.make_ascii_uppercase();
+    }
+    expect_101(&head);
 }
 
 #[test]
 fn connection_has_to_name_upgrade() {
     expect_refusal(&request(&[("Connection", "-")]), 400);
-    for connection in ["keep-alive", "upgraded", "no-upgrade", ""] {
+    for connection in [
+        "keep-alive",
+        "upgraded",
+        "no-upgrade",
+        "",
+        "keep-alive upgrade",
+        "upgrade;x",
+        "up grade",
+    ] {
         expect_refusal(&request(&[("Connection", connection)]), 400);
     }
 }
@@ -174,16 +210,24 @@ fn there_is_one_key_of_16_bytes() {
         "dGhlIHNhbXBsZSBub25jZQ",
         &coded(15),
         &coded(17),
+        &coded(18),
+        &coded(272),
+        "-_hlIHNhbXBsZSBub25jZQ==",
+        &format!("{KEY},"),
+        &format!("{KEY}="),
     ] {
         expect_refusal(&request(&[("Sec-WebSocket-Key", key)]), 400);
     }
     let twice = [("Sec-WebSocket-Key", KEY), ("Sec-WebSocket-Key", KEY)];
     expect_refusal(&request(&twice), 400);
+    for keys in [[KEY, "x"], ["", KEY]] {
+        expect_refusal(&request(&keys.map(|key| ("Sec-WebSocket-Key", key))), 400);
+    }
 }
 
 #[test]
 fn only_a_get_of_http_1_1_is_upgraded() {
-    for method in ["POST", "HEAD", "get"] {
+    for method in ["POST", "HEAD", "get", "GETS", "CONNECT"] {
         let head = Head {
             method: method.into(),
             ..request(&[])
@@ -195,6 +239,7 @@ fn only_a_get_of_http_1_1_is_upgraded() {
         ..request(&[])
     };
     expect_refusal(&head, 400);
+    expect_refusal(&Head { minor: 2, ..head }, 400);
 }
 
 #[test]
@@ -207,6 +252,11 @@ fn the_clients_first_known_protocol_is_chosen() {
         ("x, CHAT", None),
         ("x", None),
         ("chatty", None),
+        ("cha", None),
+        ("", None),
+        ("x chat", None),
+        ("chat;v=1", None),
+        ("CHAT,, superchat ,x", Some("superchat")),
     ] {
         let head = request(&[("Sec-WebSocket-Protocol", offered)]);
         let response = upgrade(&head, &known).expect("the request is right");
@@ -235,10 +285,34 @@ fn the_answer_names_one_protocol() {
     let response = upgrade(&head, &known).expect("the request is right");
     let mut named = response.headers;
     named.retain(|(name, _)| name.eq_ignore_ascii_case("Sec-WebSocket-Protocol"));
+    let named: Vec<String> = named.into_iter().map(|(_, value)| value).collect();
     assert_eq!(
         named,
-        [("Sec-WebSocket-Protocol", "superchat".to_string())],
+        ["superchat"],
         "the client offers \"x, superchat, chat\", the server knows {known:?}: left are the answer's fields"
+    );
+    let head = request(&[
+        ("sec-websocket-protocol", "x, Mqtt"),
+        ("Sec-WebSocket-Protocol", "chat"),
+    ]);
+    for (known, expected) in [
+        (&["chat", "Mqtt"][..], &["Mqtt"][..]),
+        (&["Chat"], &[]),
+        (&[], &[]),
+    ] {
+        let mut named = upgrade(&head, known).expect("the request is right").headers;
+        named.retain(|(name, _)| name.eq_ignore_ascii_case("Sec-WebSocket-Protocol"));
+        let named: Vec<String> = named.into_iter().map(|(_, value)| value).collect();
+        assert_eq!(
+            named, expected,
+            "the client offers `x, Mqtt` and `chat`, the server knows {known:?}"
+        );
+    }
+    let response = upgrade(&request(&[]), &known).expect("the request is right");
+    assert_eq!(
+        field(&response, "Sec-WebSocket-Protocol"),
+        None,
+        "the client offers nothing, the server knows {known:?}"
     );
 }
 

@@ -11,7 +11,7 @@
 //! 2. A request without `websocket` in its `Upgrade` list is none for us, whatever else it is. One
 //!    without exactly one `Sec-WebSocket-Version`, which is `13`, is too new or too old (4.4). Both get
 //!    426 with `Upgrade: websocket`, `Connection: Upgrade` and `Sec-WebSocket-Version: 13`.
-//! 3. Otherwise it has to be a GET of HTTP/1.1, with `upgrade` in its `Connection` list and one
+//! 3. Otherwise it has to be a GET of exactly HTTP/1.1, with `upgrade` in its `Connection` list and one
 //!    `Sec-WebSocket-Key`, which is the Base64 of 16 bytes. If not, it gets 400.
 //! 4. A right one gets 101 with `Upgrade: websocket`, `Connection: Upgrade` and `Sec-WebSocket-Accept`.
 //! 5. `Sec-WebSocket-Protocol` lists what the client can speak, the best first. The answer names the

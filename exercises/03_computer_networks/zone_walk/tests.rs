@@ -61,7 +61,7 @@ fn an_alias_is_looked_up_from_the_root() {
 
 #[test]
 fn aliases_may_follow_each_other() {
-    for count in [2, 300] {
+    for count in [2, 1_100] {
         aliases(count, FOUND).check(Some(ADDRESS));
     }
 }
@@ -80,11 +80,23 @@ fn similar_names_make_no_circle() {
         .name("www.shop.test", &["test", "shop.test"], alias("shop.test"))
         .name("shop.test", &["test", "shop.test"], FOUND)
         .check(Some(ADDRESS));
+    Zones::default()
+        .name("a.bc.test", &[], alias("ab.c.test"))
+        .name("ab.c.test", &[], FOUND)
+        .check(Some(ADDRESS));
 }
 
 #[test]
 fn a_circle_of_aliases_has_no_address() {
-    for (count, back) in [(0, 0), (1, 0), (1, 1), (5, 2), (70, 1)] {
+    for (count, back) in [
+        (0, 0),
+        (1, 0),
+        (1, 1),
+        (5, 2),
+        (70, 1),
+        (300, 1),
+        (300, 299),
+    ] {
         let got = resolve(
             &aliases(count, Reply::Alias(format!("n{back}.test"))),
             "n0.test",

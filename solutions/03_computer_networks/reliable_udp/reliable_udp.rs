@@ -44,11 +44,11 @@ impl Sender {
 
     /// An acknowledgement has come.
     pub fn on_ack(&mut self, ack: Ack) {
-        let open = self.open.len() as u16;
-        let oldest = self.next.wrapping_sub(open);
+        let sent = self.open.partition_point(|open| open.sent.is_some()) as u16;
+        let oldest = self.next.wrapping_sub(self.open.len() as u16);
         // How many packets it ends. An older acknowledgement would end very many.
         let ended = ack.next.wrapping_sub(oldest);
-        if ended <= open {
+        if ended <= sent {
             self.open.drain(..usize::from(ended));
         }
     }

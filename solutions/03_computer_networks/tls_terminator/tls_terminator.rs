@@ -136,7 +136,10 @@ fn feed(
             tls.write_tls(&mut client)?;
         }
         processed.map_err(io::Error::other)?;
-        plain_text(tls, plain)?;
+        if plain_text(tls, plain)? {
+            // rustls takes nothing behind close_notify.
+            break;
+        }
     }
     Ok(())
 }
