@@ -298,6 +298,10 @@ fn outside_of_a_room_there_is_nothing_to_say() {
         ("who", "error join first"),
         ("dance", "error unknown command"),
         ("", "error unknown command"),
+        ("whom", "error unknown command"),
+        ("joins a", "error unknown command"),
+        ("says a", "error unknown command"),
+        (" who", "error unknown command"),
         ("SAY hi", "error unknown command"),
     ] {
         ann.say(text);
@@ -323,6 +327,11 @@ fn rooms_hear_nothing_of_each_other() {
     let (mut carl, history) = Ws::join(&chat, "carl", "attic");
     assert!(history.is_empty(), "the attic remembers {history:?}");
     carl.expect_who("carl");
+    for room in ["Lobby", "lobby ", " lobby", "lob", "lobby 2"] {
+        carl.say(&format!("join {room}"));
+        carl.expect(&format!("joined {room}"));
+        carl.expect_who("carl");
+    }
 }
 
 #[test]
@@ -345,6 +354,17 @@ fn a_late_joiner_gets_the_last_twenty_lines() {
             "{lines} lines were said: what a late joiner gets"
         );
     }
+    // Equal lines count, and a room remembers while it is empty.
+    for text in ["join attic", "say É\n", "say É\n", "join lobby"] {
+        ann.say(text);
+    }
+    ann.until("joined lobby");
+    ann.say("join attic");
+    assert_eq!(
+        ann.until("joined attic"),
+        ["said ann É\n"; 2],
+        "ann said a line twice, left the room empty, and came back"
+    );
 }
 
 #[test]
@@ -434,6 +454,11 @@ fn a_foreign_page_gets_403() {
         ("Origin: https://ours.example.evil.example", "403"),
         ("Origin: http://ours.example", "403"),
         ("Origin: null", "403"),
+        ("Origin:", "403"),
+        ("origin: https://ours.exam", "403"),
+        ("Origin: http://localhost:8081", "403"),
+        ("Origin: https://www.ours.example", "403"),
+        ("Origin: https://ours.example/", "403"),
         ("origin: https://ours.example", "101"),
         ("Origin: http://localhost:8080", "101"),
     ] {
@@ -446,6 +471,17 @@ fn a_foreign_page_gets_403() {
             tcp.rest();
         }
     }
+    let config = Config {
+        origins: Vec::new(),
+        outbox: 100,
+        patience: LONG,
+    };
+    let chat = Server::start("server that allows no origin", move |listener| {
+        ChatServer::start(listener, config)
+    });
+    let mut tcp = chat.client("a page, where no origin is allowed");
+    tcp.send(request("GET /ann HTTP/1.1", &["Origin: http://a"]));
+    tcp.expect("HTTP/1.1 403");
 }
 
 #[test]
@@ -490,6 +526,16 @@ fn a_ping_is_answered_with_its_payload() {
         ann.send(OpCode::Control(Control::Ping), payload);
         ann.expect(OpCode::Control(Control::Pong), payload);
     }
+    let mut tcp = chat.client("a client with a ping right behind its request");
+    tcp.send(
+        [
+            request("GET /bob HTTP/1.1", &[]).as_bytes(),
+            b"\x89\x81\0\0\0\0a",
+        ]
+        .concat(),
+    );
+    tcp.until(b"\r\n\r\n", "the answer to the handshake");
+    tcp.expect(b"\x8a\x01a");
 }
 
 #[test]
@@ -574,6 +620,11 @@ fn a_tick_pings_everybody_with_its_number() {
     chat.inner().tick();
     ann.expect_ping(2);
     bob.expect_ping(2);
+    for n in 2..260 {
+        ann.pong(&n.to_string());
+        chat.inner().tick();
+        ann.expect_ping(n + 1);
+    }
 }
 
 /// A watcher that answers pings, and a client that has answered none and was dropped.
@@ -661,6 +712,38 @@ fn an_old_pong_again_and_again_is_no_answer() {
 #[test]
 fn a_pong_without_a_ping_is_no_answer() {
     assert_no_answer(&["", "x", "99", "-1"]);
+}
+
+#[test]
+fn only_the_payload_of_a_ping_answers_it() {
+    let chat = chat(100);
+    // Ticks count also when nobody is there.
+    chat.inner().tick();
+    let mut liar = Raw::connect(&chat, "liar");
+    let mut busy = Raw::connect(&chat, "busy");
+    chat.inner().tick();
+    liar.expect_ping(2);
+    busy.expect_ping(2);
+    for pong in ["3", "+2", "02", "2 ", "4294967298"] {
+        liar.pong(pong);
+    }
+    busy.send(OpCode::Data(Data::Text), b"join lobby");
+    busy.expect(OpCode::Data(Data::Text), b"joined lobby");
+    chat.inner().tick();
+    liar.expect_ping(3);
+    busy.expect_ping(3);
+    chat.inner().tick();
+    for (mut client, sent) in [
+        (liar, "the pongs `3`, `+2`, `02`, `2 ` and `4294967298`"),
+        (busy, "a text"),
+    ] {
+        let came = client.0.get_mut().rest();
+        assert!(
+            came.is_empty(),
+            "ping 2 got {sent}, ping 3 nothing: expected the end at tick 4, but {} came",
+            show(&came)
+        );
+    }
 }
 
 /// Whoever sends only one of these pongs is dropped.

@@ -19,7 +19,7 @@
 //!    its code. Then the connection ends as well.
 //! 5. Each `tick` sends to every client a ping whose payload is the number of the tick, in decimal. A client
 //!    that has answered neither of the last two pings is dropped in place of a third. The answer to ping
-//!    n is a pong with its number.
+//!    n is a pong with its payload, byte for byte.
 //! 6. Nobody waits for a client: one whose outbox has no room for a frame is dropped. A client that is
 //!    dropped is cut off at once, in both directions, and its threads end. `shutdown` sends close 1001 to
 //!    all, waits for all threads, but for no client's answer to the close, and frees the port.

@@ -327,7 +327,7 @@ impl State {
     fn answered(&mut self, id: u64, payload: &[u8]) {
         let number = std::str::from_utf8(payload)
             .ok()
-            .and_then(|text| text.parse().ok());
+            .and_then(|text| text.parse().ok().filter(|n: &u64| n.to_string() == text));
         if let (Some(client), Some(number)) = (self.clients.get_mut(&id), number)
             && number <= self.ticks
         {
