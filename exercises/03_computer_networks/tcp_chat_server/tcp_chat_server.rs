@@ -10,8 +10,8 @@
 //!    if the connection ends first.
 //! 2. `PING token` is answered with `PONG token`, at any time. `NICK name` with `OK name`, or
 //!    `ERR bad nick` (1 to 20 ASCII letters and digits are good), `ERR nick set` (the client has
-//!    one) or `ERR nick taken` (`Ann` is not `ann`). `SAY text` has no answer, without a nick `ERR nick
-//!    first`. `QUIT` ends the connection; all else is `ERR unknown command`.
+//!    one) or `ERR nick taken` (`Ann` is not `ann`), the first that fits. `SAY text` has no answer, without
+//!    a nick `ERR nick first`. `QUIT` ends the connection; all else is `ERR unknown command`.
 //! 3. A client with a nick is a member. The other members get `JOIN name` for a nick, `SAY name
 //!    text` for a line said, `LEAVE name` for an end; whoever caused it doesn't. All members
 //!    get these in the same order, each from its own join on, without a gap.

@@ -64,6 +64,8 @@ fn a_ping_comes_back_as_a_pong() {
     ann.expect_line("PONG 1");
     ann.send("PING two words\n");
     ann.expect_line("PONG two words");
+    ann.send("PING  É \n");
+    ann.expect("PONG  É \n");
 }
 
 #[test]
@@ -93,7 +95,7 @@ fn what_one_says_all_others_hear_once() {
 fn a_text_is_passed_on_as_it_is() {
     let chat = chat(16);
     let [mut ann, mut bob] = members(&chat, ["ann", "bob"]);
-    for text in ["a  b", " a ", "a\r", "\ta", ""] {
+    for text in ["a  b", " a ", "a\r", "\ta", "", "Zoë", "Zoë", "SAY a\rb"] {
         ann.send(format!("SAY {text}\r\n"));
         bob.expect(format!("SAY ann {text}\n"));
     }
@@ -132,16 +134,35 @@ fn a_nick_belongs_to_one_client_and_is_not_changed() {
     ann.expect_line("JOIN bob");
     bob.send("NICK robert\n");
     bob.expect_line("ERR nick set");
+    for (nick, answer) in [
+        ("bob", "ERR nick set"),
+        ("ann", "ERR nick set"),
+        ("a-b", "ERR bad nick"),
+    ] {
+        bob.send(format!("NICK {nick}\n"));
+        bob.expect_line(answer);
+    }
     bob.send("SAY who am I?\n");
     nothing_more(&mut bob);
     ann.expect_line("SAY bob who am I?");
+    let _free = ["a", "anna", "robert", "7"].map(|nick| member(&chat, nick));
 }
 
 #[test]
 fn a_nick_has_one_to_twenty_letters_and_digits() {
     let chat = chat(16);
     let mut ann = chat.client("ann");
-    for bad in ["", "two words", "a-b", "é", "abcdefghijklmnopqrstu"] {
+    for bad in [
+        "",
+        "two words",
+        "a-b",
+        "a_b",
+        " ann",
+        "ann ",
+        "٣",
+        "é",
+        "abcdefghijklmnopqrstu",
+    ] {
         ann.send(format!("NICK {bad}\n"));
         ann.expect_line("ERR bad nick");
     }
@@ -155,7 +176,10 @@ fn a_nick_has_one_to_twenty_letters_and_digits() {
 fn what_is_no_command_is_said_to_be_none() {
     let chat = chat(16);
     let mut ann = chat.client("ann");
-    for line in ["HELP", "", "ping 1", "PINGPONG"] {
+    for line in [
+        "HELP", "", "ping 1", "PINGPONG", "QUITS", "quit", "SAYS a", "NICKann", " PING 1",
+        "PING\t1",
+    ] {
         ann.send(format!("{line}\n"));
         ann.expect_line("ERR unknown command");
     }
@@ -176,6 +200,10 @@ fn a_line_cut_anywhere_is_one_line() {
         ann.send(tail);
         bob.expect_line("SAY ann hello");
     }
+    ann.send(b"PING 0\nSAY \xc3");
+    ann.expect_line("PONG 0");
+    ann.send(b"\xa9\n");
+    bob.expect_line("SAY ann é");
     nothing_more(&mut bob);
 }
 
@@ -208,6 +236,17 @@ fn a_line_that_is_too_long_is_skipped() {
     }
     nothing_more(&mut ann);
     nothing_more(&mut bob);
+    // Bytes count, and only one CR belongs to the end.
+    let mut lurker = chat.client("a client without a nick");
+    for line in [
+        "é".repeat(MAX_LINE / 2 + 1),
+        format!("SAY {text}\r"),
+        format!("SAY {text}\ry"),
+    ] {
+        lurker.send(line + "\r\n");
+        lurker.expect_line("ERR line too long");
+    }
+    nothing_more(&mut lurker);
 }
 
 #[test]
@@ -217,8 +256,8 @@ fn quit_ends_the_connection() {
     bob.send("SAY bye, ann\n");
     nothing_more(&mut bob);
     ann.expect_line("SAY bob bye, ann");
-    ann.send("QUIT\n");
-    ann.expect_end();
+    ann.send("QUIT\nSAY too late\nNICK again\n");
+    ann.rest();
     bob.expect_line("LEAVE ann");
     nothing_more(&mut bob);
 }
@@ -236,6 +275,7 @@ fn quit_waits_until_all_lines_are_written() {
     // That is more than the connection holds, and ann has read nothing yet.
     ann.send("QUIT\n");
     bob.expect_line("LEAVE ann");
+    let _next = member(&chat, "ann");
     let expected = LINES * format!("SAY bob {line}\n").len();
     assert_eq!(
         ann.rest().len(),
@@ -260,7 +300,7 @@ fn every_end_of_a_connection_is_one_leave() {
             client.expect_end();
         }),
         ("closeswithinaline", |mut client| {
-            client.send("SAY half a line");
+            client.send("SAY half a line\r");
             client.half_close();
             client.expect_end();
         }),

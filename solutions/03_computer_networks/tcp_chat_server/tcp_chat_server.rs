@@ -182,8 +182,9 @@ impl State {
             "PING" => self.send(&[id], &format!("PONG {rest}")),
             "NICK" => match self.take_nick(id, rest) {
                 Ok(()) => {
-                    self.send(&[id], &format!("OK {rest}"));
+                    // JOIN first: if the answer finds no room, a LEAVE follows.
                     self.send(&self.others(id), &format!("JOIN {rest}"));
+                    self.send(&[id], &format!("OK {rest}"));
                 }
                 Err(why) => self.send(&[id], &format!("ERR {why}")),
             },
