@@ -47,6 +47,16 @@ fn brackets_in_quotes_are_brackets() {
 }
 
 #[test]
+fn no_character_hides_a_bracket_beside_it() {
+    for other in ('\0'..='\u{7f}').filter(|other| !"()[]{}".contains(*other)) {
+        for bracket in "()[]{}".chars() {
+            check(&format!("{other}{bracket}{other}"), Err(1));
+        }
+    }
+    check("/* ( */", Err(3));
+}
+
+#[test]
 fn a_bracket_closes_the_latest_one_that_is_open() {
     check("([)]", Err(2));
     check("f(x[0)", Err(5));
