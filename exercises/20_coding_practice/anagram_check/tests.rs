@@ -50,6 +50,8 @@ fn characters_count_and_not_bytes() {
     // The numbers of these end in the same 8 bits, and in the same 16.
     check("\u{161}", "\u{261}", false);
     check("\u{10061}", "\u{20061}", false);
+    // The same four UTF-16 units in another order.
+    check("😀🤔", "🔔🨀", false);
     check("e\u{301}a", "ea\u{301}", true);
 }
 
