@@ -110,13 +110,6 @@ fn a_second_version_of_a_key_is_not_given() {
 #[test]
 fn no_version_is_given_but_one() {
     check_keys(&[&[4], &[4], &[4], &[4]], &[4]);
-    let got = merged(runs(&vec![&[4][..]; 66_000]));
-    assert!(
-        got == [(4, "4 of run 65999".to_string())],
-        "66,000 runs with the key 4: expected only the entry of run 65999, got {} entries, first {:?}",
-        got.len(),
-        got.first()
-    );
 }
 
 #[test]
@@ -281,5 +274,12 @@ fn an_older_version_is_passed_over_without_asking_all() {
     assert!(
         each <= 40,
         "64 runs, 6,400 entries, two for each key: {each} comparisons of keys for each entry, and 40 are allowed"
+    );
+    let got = merged(self::runs(&vec![&[4][..]; 66_000]));
+    assert!(
+        got == [(4, "4 of run 65999".to_string())],
+        "66,000 runs with the key 4: expected only the entry of run 65999, got {} entries, first {:?}",
+        got.len(),
+        got.first()
     );
 }
