@@ -50,12 +50,10 @@ impl Signature {
         self.verdict == other.verdict && (self.tests == other.tests || (varies && overlap()))
     }
 
-    /// How many tests say the same in both runs. `None` when more than half of those on record say something else: the same tests failed,
-    /// but for another reason.
-    fn echoes(&self, seen: &Self) -> Option<usize> {
-        let same = |(test, message): &(&String, &String)| seen.messages.get(*test) == Some(message);
-        let same = self.messages.iter().filter(same).count();
-        (2 * same >= self.messages.len()).then_some(same)
+    /// Whether each test on record says the same in the other run. If not, the same tests may have failed for another reason.
+    fn echoes(&self, seen: &Self) -> bool {
+        let same = |(test, message)| seen.messages.get(test) == Some(message);
+        self.messages.iter().all(same)
     }
 }
 
@@ -81,17 +79,14 @@ impl Signatures {
     /// hint would mislead.
     pub(crate) fn recognise(&self, seen: &Signature) -> Option<&str> {
         let all = seen.tests == self.stub.tests;
-        let alike = self.wrong.iter().filter(|(_, known)| {
+        let mut alike = self.wrong.iter().filter(|(_, known)| {
             !seen.tests.is_empty()
                 && known.agrees(seen, false)
+                && known.echoes(seen)
                 && !(all && known.messages.is_empty())
         });
-        let alike = alike.filter_map(|(name, known)| Some((known.echoes(seen)?, name)));
-        let alike: Vec<(usize, &String)> = alike.collect();
-        let most = alike.iter().map(|(same, _)| *same).max()?;
-        let mut closest = alike.into_iter().filter(|(same, _)| *same == most);
-        match (closest.next(), closest.next()) {
-            (Some((_, name)), None) => Some(name),
+        match (alike.next(), alike.next()) {
+            (Some((name, _)), None) => Some(name),
             _ => None,
         }
     }
@@ -262,11 +257,9 @@ mod tests {
         assert_eq!(seen(&["a", "b"], &["1", "2"]), "bytes");
         assert_eq!(seen(&["a", "b"], &["1", "3"]), "chars");
         assert_eq!(seen(&["a", "b"], &["4", "5"]), "");
-        // Half of it fits two.
-        assert_eq!(seen(&["a", "b"], &["1", "4"]), "");
-        // Half of it is enough, also where all tests fail: random cases of two who think alike may differ.
-        assert_eq!(seen(&["a", "b", "c"], &["1", "2", "4"]), "all");
-        assert_eq!(seen(&["a", "b", "c"], &["1", "4", "5"]), "");
+        // Also where all tests fail; but a part of it is not enough.
+        assert_eq!(seen(&["a", "b", "c"], &["1", "2", "3"]), "all");
+        assert_eq!(seen(&["a", "b", "c"], &["1", "2", "4"]), "");
         // A record without messages.
         assert_eq!(seen(&["b"], &["9"]), "old");
     }
