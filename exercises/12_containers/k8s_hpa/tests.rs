@@ -54,6 +54,15 @@ fn without_a_reading_or_exactly_on_target_nothing_changes() {
 }
 
 #[test]
+fn an_average_a_fraction_off_the_target_is_not_on_it() {
+    // The averages are 1.33 and 1.67: rounded, each would be its target.
+    check(1, &[Percent(1), Percent(1), Percent(2)], 4);
+    check(2, &[1, 1, 2, 2, 2, 2].map(Percent), 5);
+    // Only the second average has a fraction.
+    check(1, &[Percent(2), Percent(2), Missing], 4);
+}
+
+#[test]
 fn starting_pods_count_as_idle_on_the_way_up_and_not_at_all_on_the_way_down() {
     check(50, &[Percent(200), NotReady(200)], 4);
     check(50, &[Percent(105), NotReady(200)], 2);
