@@ -243,7 +243,7 @@ fn no_order_of_keys_makes_a_high_tree() {
         for (name, order) in patterns() {
             let mut map = OrderedMap::new();
             for (i, &key) in order.iter().enumerate() {
-                doing.note(|| format!("the {i}th key of 300, {name}"));
+                doing.note(|| format!("key number {i} of 300, {name}"));
                 map.insert(key, 0);
                 assert_height(&map, i + 1, || format!("keys in this order: {name}"));
                 balanced_levels(&map.root, &|| {
@@ -270,7 +270,7 @@ fn an_operation_follows_one_path() {
                 let compared = counts(|| map.insert(Probe::new(key), ())).1.comparisons;
                 assert!(
                     compared <= most,
-                    "insert of the {}th key in this order: {name}, compared {compared} times, {most} are enough",
+                    "insert of key number {} in this order: {name}, compared {compared} times, {most} are enough",
                     map.len()
                 );
             }
@@ -315,7 +315,7 @@ fn a_new_key_allocates_once() {
                 let calls = allocations(|| map.insert(key, ())).1.calls;
                 assert!(
                     calls <= 1,
-                    "insert of the {}th key in this order: {name}, allocated {calls} times, once is enough",
+                    "insert of key number {} in this order: {name}, allocated {calls} times, once is enough",
                     map.len()
                 );
             }
