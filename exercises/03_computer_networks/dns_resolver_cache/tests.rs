@@ -1034,6 +1034,28 @@ fn answers_about_other_names_are_not_believed() {
 }
 
 #[test]
+fn records_of_another_type_do_not_join_glue_or_servers() {
+    for (line, of, expected) in [
+        ("ns.evil.test 300 TXT lie", A, "10.0.0.66"),
+        ("ns.evil.test 300 CNAME www.evil.test.", A, "10.0.0.66"),
+        ("evil.test 300 TXT lie", Ns, r#"Ns(Name("ns.evil.test"))"#),
+    ] {
+        let mut test = Test::with(move |_, _, mut response| {
+            if !response.authoritative {
+                response.authority.push(record("", line));
+                response.additional.push(record("", line));
+            }
+            Some(response)
+        });
+        test.done
+            .push(format!("`{line}` is added to each referral"));
+        test.add("evil.test", "evil.test. 3600 NS ns.evil.test.");
+        test.check_outcome("www.evil.test", A, &["10.6.6.6"], 3);
+        test.check_outcome(&record("", line).name.0, of, &[expected], 1);
+    }
+}
+
+#[test]
 fn only_the_servers_of_the_zone_on_the_way_are_asked() {
     let mut test = Test::with(|to, query, response| {
         let mut response = response;
