@@ -251,6 +251,57 @@ fn a_second_signal_ends_it_at_once() {
 }
 
 #[test]
+fn a_connection_that_has_panicked_is_not_counted() {
+    let clients = [(1, "/1?panic", "nothing, closed at 2")];
+    check(&[10, 12], &clients, &[999], (1, 12));
+    check(&[10, 20], &clients, &[999], (1, 20));
+    check(&[10], &clients, &[999], (1, 45));
+}
+
+#[test]
+fn a_job_that_has_panicked_has_ended() {
+    // The second of the panic, the seconds of the other job, the second signal, and the end.
+    for (panics, needs, again, end) in [
+        (1, 999, 3, (1, 3)),
+        (7, 999, 99, (1, 35)),
+        (7, 9, 99, (0, 9)),
+    ] {
+        let config = Config {
+            delay: secs(5),
+            limit: secs(30),
+        };
+        let ((_connect, listener), (signal, heard)) = (unbounded_channel(), unbounded_channel());
+        signal.send(()).unwrap();
+        let jobs: Vec<Job> = vec![
+            Box::new(move |_| {
+                Box::pin(async move {
+                    sleep(secs(panics)).await;
+                    std::panic::resume_unwind(Box::new(()))
+                })
+            }),
+            Box::new(move |_| Box::pin(sleep(secs(needs)))),
+        ];
+        let got = runtime().block_on(async {
+            let (start, signal) = (Instant::now(), signal.clone());
+            spawn(Box::pin(async move {
+                sleep(secs(again)).await;
+                let _ = signal.send(());
+            }));
+            let server = serve_until(listener, heard, Router::new(), jobs, config);
+            let got = timeout(secs(500), server).await;
+            got.ok().map(|n| (n, start.elapsed().as_secs()))
+        });
+        same(
+            &format!(
+                "delay 5, limit 30, signals [0, {again}], a job panics at {panics}, another runs until {needs}; result and its second"
+            ),
+            Some(end),
+            got,
+        );
+    }
+}
+
+#[test]
 fn the_times_come_from_the_config() {
     for (delay, limit) in [(1250, 40_500), (7, 0), (0, 7)] {
         let config = Config {

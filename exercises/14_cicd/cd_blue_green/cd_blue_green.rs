@@ -11,7 +11,8 @@
 //! 4. An idle set that failed its smoke test is scaled down without a window, unless rule 2 deploys another
 //!    version to it. Its own version is not deployed to it again.
 //! 5. If the live set has the wanted version, keep the idle set until `window` seconds after the last switch.
-//!    From then on, scale it down. A set without pods is never scaled down.
+//!    From then on, scale it down. A set without pods is never scaled down. `window` may be as large as
+//!    `u64::MAX`.
 //!
 //! ```text
 //! blue is live with version 1, and 2 is wanted:
