@@ -25,6 +25,7 @@
 //! `transfer` offers, polls and sends, and waits for an acknowledgement until the next
 //! wakeup. It returns when all messages are acknowledged, or with an error of the socket;
 //! that nothing came in time is none, nor is a datagram that is no acknowledgement.
+//! The sender may have packets under way already when `transfer` begins.
 //!
 //! An example with window 2 and a timeout of 100 ms: a, b and c are offered at 0 ms, and c is
 //! refused. `poll` gives 0 (a) and 1 (b). At 100 ms it gives 0 again, and perhaps 1; then comes

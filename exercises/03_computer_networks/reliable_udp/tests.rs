@@ -632,15 +632,20 @@ struct Transfer {
 
 impl Transfer {
     fn start(window: u16, timeout: Duration, messages: Range<usize>) -> Self {
+        Self::with(Sender::new(0, window, timeout), messages, None)
+    }
+
+    /// `waiting` is a datagram that has come before the transfer begins.
+    fn with(mut sender: Sender, messages: Range<usize>, waiting: Option<&[u8]>) -> Self {
         let [socket, peer] = [socket(), socket()];
         connect(&socket, &peer);
         connect(&peer, &socket);
+        if let Some(datagram) = waiting {
+            peer.send(datagram).expect("the peer can send");
+        }
         socket.set_read_timeout(None).expect("a socket can wait");
         let messages: Vec<Vec<u8>> = messages.map(message).collect();
-        let running = thread::spawn(move || {
-            let mut sender = Sender::new(0, window, timeout);
-            transfer(&socket, &mut sender, &messages)
-        });
+        let running = thread::spawn(move || transfer(&socket, &mut sender, &messages));
         Transfer { peer, running }
     }
 
@@ -717,6 +722,44 @@ fn transfer_waits_for_the_last_acknowledgement() {
         transfer.ack(1);
         transfer.join();
     });
+}
+
+#[test]
+fn transfer_takes_no_longer_datagram_for_an_acknowledgement() {
+    counted::ends(|doing| {
+        doing.note(|| "transfer of 1 message; only the datagram [0, 1, 0] comes".into());
+        let transfer = Transfer::with(Sender::new(0, 1, ms(5)), 0..1, Some(&[0, 1, 0]));
+        for _ in 0..5 {
+            transfer.wait_for(0, "[0, 1, 0] is no acknowledgement, so packet 0");
+        }
+        transfer.ack(1);
+        transfer.join();
+    });
+}
+
+#[test]
+fn transfer_waits_no_longer_than_until_the_next_wakeup() {
+    let mut sender = Sender::new(0, 1, ms(60_000));
+    sender.offer(&message(0));
+    sender.poll(Instant::now() - ms(59_700));
+    let transfer = Transfer::with(sender, 1..2, None);
+    let deadline = Instant::now() + ms(8_000);
+    let mut datagram = [0; 64];
+    for seq in 0..2_u16 {
+        loop {
+            let is_over = transfer.running.is_finished() || Instant::now() > deadline;
+            let length = transfer.peer.recv(&mut datagram).unwrap_or(0);
+            if Packet::decode(&datagram[..length]).is_some_and(|packet| packet.seq == seq) {
+                break;
+            }
+            assert!(
+                !is_over,
+                "window 1, timeout 60 s, packet 0 sent 59.7 s before the transfer of one more message: \
+                 expected 0 again after 0.3 s, and 1 after its acknowledgement; got no packet {seq} within 8 s"
+            );
+        }
+        transfer.ack(seq + 1);
+    }
 }
 
 #[test]
