@@ -180,11 +180,15 @@ impl State {
         }
         match command {
             "PING" => self.send(&[id], &format!("PONG {rest}")),
-            "NICK" => match self.take_nick(id, rest) {
+            "NICK" => match self.check_nick(id, rest) {
                 Ok(()) => {
-                    // JOIN first: if the answer finds no room, a LEAVE follows.
-                    self.send(&self.others(id), &format!("JOIN {rest}"));
                     self.send(&[id], &format!("OK {rest}"));
+                    // If the answer has found no room, the client has left before it was a member.
+                    let client = self.clients.get_mut(&id);
+                    if let Some(client) = client.filter(|client| client.outbox.is_some()) {
+                        client.nick = Some(rest.to_string());
+                        self.send(&self.others(id), &format!("JOIN {rest}"));
+                    }
                 }
                 Err(why) => self.send(&[id], &format!("ERR {why}")),
             },
@@ -202,7 +206,7 @@ impl State {
         self.clients.get(&id)?.nick.as_deref()
     }
 
-    fn take_nick(&mut self, id: u64, nick: &str) -> Result<(), &'static str> {
+    fn check_nick(&self, id: u64, nick: &str) -> Result<(), &'static str> {
         let good =
             (1..=20).contains(&nick.len()) && nick.bytes().all(|b| b.is_ascii_alphanumeric());
         if !good {
@@ -217,9 +221,6 @@ impl State {
             .any(|&other| self.nick(other) == Some(nick))
         {
             return Err("nick taken");
-        }
-        if let Some(client) = self.clients.get_mut(&id) {
-            client.nick = Some(nick.to_string());
         }
         Ok(())
     }
