@@ -124,9 +124,10 @@ fn the_name_and_the_protocols_are_found() {
         .to_vec();
     let list: Vec<u8> = alpn.iter().flat_map(|name| counted(1, name)).collect();
     let came = peek_client_hello(&made(&[(16, counted(2, &list))]));
+    let shown = format!("{came:?}").replace(&format!("{:?}", [b'p'; 255]), "[255 times p]");
     assert!(
         came == Ok(Some(ClientHello { sni: None, alpn })),
-        "no name, and the protocols x, H2, H2, \" \\xfa\" and 255 times p: expected them unchanged, got {came:?}"
+        "no name, and the protocols x, H2, H2, \" \\xfa\" and 255 times p: expected them unchanged, got {shown}"
     );
     let bytes = made(&[(256, vec![9]), sni(b"a"), (272, vec![9]), (4096, vec![])]);
     assert_eq!(

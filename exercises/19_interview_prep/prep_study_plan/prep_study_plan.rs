@@ -1,7 +1,7 @@
 //! # A three-month plan that really fits
 //!
 //! Twelve weeks hold 180 problems, eight designs three times each, stories and mock interviews. Write the
-//! planner. Days count from 0, and `slots[day]` says how many sessions fit into a day.
+//! planner. Days count from 0, and `slots[day]` says how many sessions fit into a day, at most 100,000.
 //!
 //! 1. A plan gives each session a day from its `first` to its `last`, and keeps the gap after each of its
 //!    prerequisites. No day has more sessions than slots. The same input gives the same plan.
