@@ -290,3 +290,30 @@ fn sections_run_beside_a_roadmap() {
         &["second", "1 exercise,"],
     );
 }
+
+#[test]
+fn a_sample_builds_the_kit_once_for_the_judge_and_for_cargo() {
+    let tests = "#[test] fn it_is_one() { assert_eq!(super::answer(), 1); }";
+    let answer = |body| format!("pub fn answer() -> u8 {{ {body} }}");
+    let exercise = Exercise::rust("first", &answer("0"), &answer("one::ONE"), tests);
+    let sandbox = Sandbox::track(&[exercise.with_toml("group = 'own'\n")]);
+    let kit = sandbox.track_dir().join("kit/one");
+    let builds = sandbox.path().join("builds");
+    write(
+        &kit.join("Cargo.toml"),
+        "package = { name = 'one', edition = '2024' }",
+    );
+    write(&kit.join("src/lib.rs"), "pub const ONE: u8 = 1;");
+    let count = format!(
+        "fn main() {{ let path = {builds:?}; let before = std::fs::read_to_string(path).unwrap_or_default(); std::fs::write(path, before + \"built \").unwrap(); }}"
+    );
+    write(&kit.join("build.rs"), &count);
+    let group = "house_rules = []\n[[group]]\nname = 'own'\nabout = 'one'\ndependencies.one.path = 'kit/one'\n[messages]";
+    edit(&sandbox, "info.toml", "[messages]", group);
+    for args in [["--write", "--no-agree"], ["--sample=a", "--agree"]] {
+        let mut check = sandbox.command(&["dev", "check"]);
+        check.args(args).current_dir(sandbox.track_dir());
+        ends(check.output().unwrap(), 0, &["nothing to mend"]);
+    }
+    assert_eq!(fs::read_to_string(builds).unwrap(), "built ");
+}

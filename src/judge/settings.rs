@@ -44,7 +44,7 @@ pub(super) fn places(build: &Build, cache: &Path) -> Vec<Place> {
 }
 
 /// What replaces the settings that would shape the build. Said in the environment, it wins over every file.
-const PLAIN: [(&str, &str); 15] = [
+const PLAIN: [(&str, &str); 16] = [
     ("CARGO_ENCODED_RUSTFLAGS", ""),
     ("RUSTC_WRAPPER", ""),
     ("RUSTC_WORKSPACE_WRAPPER", ""),
@@ -60,7 +60,9 @@ const PLAIN: [(&str, &str); 15] = [
     ("CARGO_PROFILE_DEV_PANIC", "unwind"),
     ("CARGO_PROFILE_DEV_RPATH", "false"),
     ("CARGO_PROFILE_DEV_STRIP", "none"),
-    ("CARGO_PROFILE_DEV_CODEGEN_UNITS", "256"),
+    // Several crates are built at a time anyway, and splitting each into units costs a fifth of the build.
+    ("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1"),
+    ("CARGO_PROFILE_DEV_BUILD_OVERRIDE_CODEGEN_UNITS", "1"),
 ];
 
 /// The environment of a build.

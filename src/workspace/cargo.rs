@@ -9,7 +9,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use super::Workspace;
@@ -151,6 +151,32 @@ impl Workspace {
         self.lay_package(track, group, PACKAGES)
     }
 
+    /// Has the packages that have joined take the kit from another folder. cargo tells such crates apart by their paths, so only then
+    /// does it use what was built from there.
+    ///
+    /// # Errors
+    /// When the folder or the workspace cannot be written.
+    pub(crate) fn share_kit(&self, track: &Track, kit: &Path) -> Result<(), anyhow::Error> {
+        crate::judge::lay_kit(track.bundle(), kit)?;
+        let kit = std::path::absolute(kit)?;
+        for package in fs::read_dir(self.state().join(PACKAGES))? {
+            let file = package?.path().join("Cargo.toml");
+            let mut manifest: toml::Table = fs::read_to_string(&file)?.parse()?;
+            let dependencies = manifest
+                .get_mut("dependencies")
+                .and_then(toml::Value::as_table_mut);
+            for (_, dependency) in dependencies.into_iter().flatten() {
+                if let Some(toml::Value::String(path)) = dependency.get_mut("path")
+                    && let Some(name) = path.strip_prefix(KIT)
+                {
+                    *path = kit.join(name).display().to_string();
+                }
+            }
+            write(&file, manifest.to_string().as_bytes())?;
+        }
+        Ok(())
+    }
+
     /// Makes a group's packages in a folder of ours.
     fn lay_package(&self, track: &Track, group: &Group, home: &str) -> Result<(), anyhow::Error> {
         for (name, exercises) in packages(track, group) {
@@ -171,6 +197,8 @@ impl Workspace {
 const PACKAGES: &str = "packages";
 /// The workspace of the groups that need a registry; and, among the packages, the one that leads there.
 const APART: &str = "apart";
+/// The kit, as seen from a package.
+const KIT: &str = "../../kit/";
 /// What the versions of a registry's crates are.
 const GROUPS_LOCK: &str = "kit/groups/Cargo.lock";
 
@@ -262,10 +290,7 @@ fn dependencies(bundle: &Bundle, group: &Group) -> Result<String, anyhow::Error>
     {
         let mut dependency = dependency.clone();
         if let Some(path) = dependency.get_mut("path") {
-            let seen = path
-                .as_str()
-                .unwrap_or_default()
-                .replacen("../../", "../../kit/", 1);
+            let seen = path.as_str().unwrap_or_default().replacen("../../", KIT, 1);
             *path = toml::Value::String(seen);
         }
         let _ = writeln!(text, "{name} = {dependency}");

@@ -55,7 +55,7 @@ pub(super) struct Agreement<'a> {
     pub(super) supervisor: &'a Supervisor,
     pub(super) toolchain: &'a Toolchain,
     pub(super) state: &'a Path,
-    /// Whether cargo chooses features for all groups together, as the judge does, and so builds no crate of a registry again. Else
+    /// Whether cargo chooses features for all groups together, as the judge does, and so builds no crate again. Else
     /// each group has only those that it asks for, as in a learner's workspace.
     pub(super) together: bool,
     /// Calls of cargo at a time: it runs one test binary after the other, and some of them wait for a deadline.
@@ -121,7 +121,7 @@ impl Agreement<'_> {
         Ok(created.workspace)
     }
 
-    /// Gives the workspace the judge's profile for crates, and for the exercises one that is quick for a single build.
+    /// Gives the workspace the judge's profile for crates, and has the exercises linked without debug information.
     fn settle(&self, workspace: &Workspace, questions: &[Question<'_>]) -> anyhow::Result<()> {
         let path = workspace.root().join("Cargo.toml");
         let mut manifest: toml::Table = std::fs::read_to_string(&path)?.parse()?;
@@ -130,15 +130,14 @@ impl Agreement<'_> {
         manifest.extend(judges.remove_entry("profile"));
         if self.together {
             manifest["workspace"]["resolver"] = "1".into();
+            workspace.share_kit(self.track, &self.state.join("kit"))?;
         }
         let mut text = manifest.to_string();
         let groups = questions
             .iter()
             .map(|question| &self.track.group(question.exercise).name);
         for group in groups.collect::<BTreeSet<_>>() {
-            text += &format!(
-                "\n[profile.dev.package.exercises-{group}]\ncodegen-units = 1\nstrip = \"debuginfo\"\n"
-            );
+            text += &format!("\n[profile.dev.package.exercises-{group}]\nstrip = \"debuginfo\"\n");
         }
         Ok(std::fs::write(path, text)?)
     }
