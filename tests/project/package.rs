@@ -1,31 +1,14 @@
 //! What `cargo install backlings` gets: a package that holds the whole course, builds from itself alone, and does the main job.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
 
+use super::{course_files, root, succeed};
+
 /// What crates.io accepts.
 const LARGEST: u64 = 10 << 20;
-
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-}
-
-#[track_caller]
-fn succeed(command: &mut Command) -> Output {
-    let output = command.output().unwrap();
-    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    assert!(
-        output.status.success(),
-        "{command:?}\n{}{}",
-        text(&output.stdout),
-        text(&output.stderr)
-    );
-    output
-}
 
 fn package(more: &[&str]) -> Output {
     let mut command = Command::new(env!("CARGO"));
@@ -35,29 +18,11 @@ fn package(more: &[&str]) -> Output {
     succeed(command.current_dir(root()))
 }
 
-/// The files below a folder of the repository, by their paths from its root.
-fn files(dir: &str, found: &mut BTreeSet<String>) {
-    for entry in fs::read_dir(root().join(dir)).unwrap() {
-        let entry = entry.unwrap();
-        let path = format!("{dir}/{}", entry.file_name().to_str().unwrap());
-        if !entry.path().is_dir() {
-            found.insert(path);
-        } else if entry.file_name() != "target" {
-            files(&path, found);
-        }
-    }
-}
-
 #[test]
 fn the_package_holds_every_file_of_the_course() {
     let listed = package(&["--list"]);
     let listed = String::from_utf8(listed.stdout).unwrap().replace('\\', "/");
     let listed: BTreeSet<&str> = listed.lines().collect();
-    let mut course = BTreeSet::new();
-    for part in ["exercises", "solutions", "kit"] {
-        files(part, &mut course);
-    }
-    assert!(course.len() > 1000, "only {} files found", course.len());
     // cargo leaves out what lies beside a `Cargo.toml`, so the kit is in the package by links and other names.
     let packaged = |path: &String| match path.strip_prefix("kit/") {
         Some(rest) => format!(
@@ -66,7 +31,7 @@ fn the_package_holds_every_file_of_the_course() {
         ),
         None => path.clone(),
     };
-    let missing: Vec<String> = course
+    let missing: Vec<String> = course_files()
         .iter()
         .map(packaged)
         .filter(|path| !listed.contains(path.as_str()))

@@ -1,0 +1,65 @@
+//! Crates of the kit that need a registry are no members of this workspace. They are built where the gate builds, with its settings.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use backlings::judge::{Toolchain, group_env};
+
+use super::{root, run, succeed};
+
+#[test]
+fn the_kit_outside_of_the_workspace_passes_its_tests_and_the_linter() {
+    let manifest: toml::Table = include_str!("../../Cargo.toml").parse().unwrap();
+    let outside = manifest["workspace"]["exclude"].as_array().unwrap().iter();
+    let outside = outside.filter_map(|path| path.as_str()?.strip_prefix("kit/"));
+    let mut crates: Vec<&str> = outside.filter(|name| *name != "groups").collect();
+    crates.sort_unstable();
+    assert!(crates.contains(&"webcall"), "{crates:?}");
+    let toolchain = Toolchain::find(root()).unwrap();
+    let mut cargo = Command::new(&toolchain.cargo);
+    cargo.args(["test", "--locked", "--target", &toolchain.host]);
+    cargo.arg("--message-format=json-render-diagnostics");
+    for (name, value) in group_env(
+        &toolchain,
+        &root().join("target/backlings/cache/deps"),
+        None,
+    ) {
+        match value {
+            Some(value) => cargo.env(name, value),
+            None => cargo.env_remove(name),
+        };
+    }
+    // `cargo clippy` looks at members only.
+    if cfg!(unix) {
+        cargo.env("RUSTC_WRAPPER", root().join("tests/project/lint.sh"));
+        cargo.env("CLIPPY_DRIVER", toolchain.clippy.unwrap());
+        cargo.env("CLIPPY_ARGS", "-Dwarnings");
+    }
+    for name in &crates {
+        cargo.args(["--package", name]);
+        let source = format!("kit/{name}/src/lib.rs");
+        run("rustfmt", &["--edition=2024", "--check", &source]);
+    }
+    let tested = succeed(cargo.current_dir(root().join("kit/groups")));
+    if cfg!(unix) {
+        let said = String::from_utf8(tested.stdout).unwrap();
+        let mut linted: Vec<String> = said.lines().filter_map(linted).collect();
+        linted.sort();
+        assert_eq!(linted, crates, "the libraries that clippy has built");
+    }
+}
+
+/// The library that a line of cargo's tells of, if clippy has built it: clippy notes its variable among what the library depends on.
+fn linted(line: &str) -> Option<String> {
+    let message: serde_json::Value = serde_json::from_str(line).ok()?;
+    let mut files = message["filenames"]
+        .as_array()?
+        .iter()
+        .filter_map(|file| file.as_str());
+    let metadata = Path::new(files.find(|file| file.ends_with(".rmeta"))?);
+    let name = metadata.file_name()?.to_str()?.strip_prefix("lib")?;
+    let noted = fs::read_to_string(metadata.with_file_name(name).with_extension("d")).ok()?;
+    let name = message["target"]["name"].as_str()?;
+    noted.contains("CLIPPY_ARGS").then(|| name.into())
+}

@@ -1,0 +1,60 @@
+//! The repository as a whole: its course, its kit, its package and its sources.
+//!
+//! These tests take the longest. They share a binary, since cargo runs one binary after the other, and a core would be idle.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+mod course;
+mod kit;
+mod package;
+mod sources;
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+use std::process::{Command, Output};
+
+fn root() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
+
+#[track_caller]
+fn succeed(command: &mut Command) -> Output {
+    let output = command.output().unwrap();
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    assert!(
+        output.status.success(),
+        "{command:?}\n{}{}",
+        text(&output.stdout),
+        text(&output.stderr)
+    );
+    output
+}
+
+/// Runs a program in the repository; it has to succeed.
+#[track_caller]
+fn run(program: &str, args: &[&str]) -> Output {
+    succeed(Command::new(program).args(args).current_dir(root()))
+}
+
+fn course_files() -> BTreeSet<String> {
+    let mut course = BTreeSet::new();
+    for part in ["exercises", "solutions", "kit"] {
+        files(part, &mut course);
+    }
+    assert!(course.len() > 1000, "only {} files found", course.len());
+    course
+}
+
+/// The files below a folder of the repository, by their paths from its root.
+fn files(dir: &str, found: &mut BTreeSet<String>) {
+    for entry in fs::read_dir(root().join(dir)).unwrap() {
+        let entry = entry.unwrap();
+        let path = format!("{dir}/{}", entry.file_name().to_str().unwrap());
+        if !entry.path().is_dir() {
+            found.insert(path);
+        } else if entry.file_name() != "target" {
+            files(&path, found);
+        }
+    }
+}
