@@ -57,6 +57,8 @@ impl Ways {
 /// The linkers that the learner's cargo would use for this machine in a folder, from the environment and the configuration.
 pub(super) fn configured_linkers(toolchain: &Toolchain, dir: &Path) -> Vec<String> {
     let variable = std::env::var(linker_variable(&toolchain.host)).ok();
+    // A course without crates has no folder for them.
+    let dir = dir.ancestors().find(|dir| dir.is_dir()).unwrap_or(dir);
     // `cargo config` is for nightly versions alone, unless this variable is set.
     let mut cargo = Command::new(&toolchain.cargo);
     cargo
