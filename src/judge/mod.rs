@@ -35,7 +35,7 @@ pub(crate) use recheck::Rechecked;
 pub use settings::group_env;
 pub(crate) use sources::{Sources, Unreadable};
 pub use toolchain::Toolchain;
-pub(crate) use toolchain::clean_env;
+pub(crate) use toolchain::{clean_env, set};
 pub(crate) use verdict::{
     Diagnostic, Environment, Failure, Kind, Level, Misconception, Time, Verdict,
 };
@@ -58,6 +58,9 @@ use ways::Ways;
 
 use crate::supervise::{Cancel, Supervisor};
 use crate::track::{Exercise, File, Track};
+
+/// The folder of the cache that holds test binaries.
+const BINARIES: &str = "bin";
 
 /// What the judge is doing.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -265,6 +268,16 @@ impl Judge {
         Ok(self.toolchain.get_or_init(|| found))
     }
 
+    /// Where the version of an exercise lies that was compiled last.
+    pub(crate) fn binary(&self, exercise: &Exercise) -> PathBuf {
+        self.cache.join(BINARIES).join(&exercise.name)
+    }
+
+    /// The linker, when it is not the compiler's own choice.
+    pub(crate) fn linker(&self) -> Option<String> {
+        self.ways().linker
+    }
+
     fn build(
         &self,
         track: &Track,
@@ -326,7 +339,8 @@ impl Judge {
         )?;
         let Some(stage) = laid else { return Ok(None) };
         on(Step::Compiling);
-        let binary = self.folder("bin")?.join(&exercise.name);
+        self.folder(BINARIES)?;
+        let binary = self.binary(exercise);
         let incremental = self.folder("incremental")?.join(&exercise.name);
         let path = binary.clone();
         let output = match self.author {
@@ -384,7 +398,7 @@ impl Judge {
             features: &exercise.features,
             allow: track.allowed_lints(),
             artifacts,
-            linker: self.ways().linker,
+            linker: self.linker(),
             output,
             width: Some(self.width.load(Ordering::Relaxed)).filter(|width| *width > 0),
         }

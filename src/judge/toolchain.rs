@@ -164,11 +164,7 @@ fn decides(name: &str) -> bool {
 }
 
 /// `name=value` on top of [`clean_env`].
-pub(super) fn set(
-    env: &mut Vec<(OsString, Option<OsString>)>,
-    name: &str,
-    value: impl AsRef<OsStr>,
-) {
+pub fn set(env: &mut Vec<(OsString, Option<OsString>)>, name: &str, value: impl AsRef<OsStr>) {
     env.retain(|(known, _)| known != name);
     env.push((name.into(), Some(value.as_ref().into())));
 }

@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod broken;
+mod cargo;
 mod proofs;
 mod small_track;
 mod verdicts;

@@ -13,17 +13,6 @@ fn read(track: &Track, path: &str) -> String {
     std::fs::read_to_string(track.path(&place(path))).unwrap()
 }
 
-fn change(track: &Track, path: &str, from: &str, to: &str) {
-    let text = read(track, path);
-    assert!(text.contains(from), "{path} has no {from:?}: {text}");
-    track.write(&place(path), &text.replace(from, to));
-}
-
-/// Forgets all that this machine knows, as another one would not know it.
-fn elsewhere(track: &Track) {
-    std::fs::remove_dir_all(track.path("target")).unwrap();
-}
-
 /// How many versions a check judges; `args` come on top of a quiet one.
 fn judged(track: &Track, args: &[&str]) -> u64 {
     let checked = track.check(&[&QUIET[..], args].concat());
@@ -35,7 +24,7 @@ fn proved() -> Track {
     let track = Track::new(&[("one", exercise("one"))]);
     // The stub, the solution, its lints, and three wrong answers.
     assert_eq!(judged(&track, &["--write"]), 6);
-    elsewhere(&track);
+    track.forget();
     track
 }
 
@@ -44,19 +33,19 @@ fn only_what_a_change_touches_is_judged_again() {
     let track = proved();
     assert_eq!(judged(&track, &[]), 0);
     // Words that no verdict depends on.
-    change(
-        &track,
+    track.change(
+        "one",
         "exercise.toml",
         "Look at what",
         "Have a look at what",
     );
-    change(
-        &track,
+    track.change(
+        "one",
         "exercise.toml",
         "title = \"Doubling\"",
         "title = \"Twice\"",
     );
-    change(&track, "solution/wrong/same.diff", "why: a", "why: so a");
+    track.change("one", "solution/wrong/same.diff", "why: a", "why: so a");
     track.write(&place("solution/after.md"), &words(120));
     assert_eq!(judged(&track, &[]), 0);
     let windows = read(&track, "tests.rs").replace('\n', "\r\n");
@@ -65,19 +54,19 @@ fn only_what_a_change_touches_is_judged_again() {
     track.write(&place("tests.rs"), &windows.replace("\r\n", "\n"));
     // The problem's text is judged by the linters alone.
     for path in ["one.rs", "solution/one.rs"] {
-        change(&track, path, "An example:", "For example:");
+        track.change("one", path, "An example:", "For example:");
     }
     assert_eq!(judged(&track, &[]), 1);
-    change(
-        &track,
+    track.change(
+        "one",
         "solution/wrong/same.diff",
         "+    number",
         "+    number * 1",
     );
     assert_eq!(judged(&track, &["--write"]), 1);
-    elsewhere(&track);
+    track.forget();
     assert_eq!(judged(&track, &[]), 0);
-    change(&track, "tests.rs", "double(7), 14", "double(8), 16");
+    track.change("one", "tests.rs", "double(7), 14", "double(8), 16");
     assert_eq!(judged(&track, &[]), 6);
 }
 
@@ -101,7 +90,7 @@ fn a_record_that_was_changed_by_hand_proves_nothing() {
     let square = square.replacen(" = \"", " = \"0", 1);
     let edited = format!("{start}[square]{square}");
     track.write(&place("solution/wrong/messages.toml"), &edited);
-    elsewhere(&track);
+    track.forget();
     assert_eq!(judged(&track, &["--write"]), 1);
     assert_eq!(read(&track, "solution/wrong/messages.toml"), messages);
 }
@@ -124,7 +113,7 @@ fn what_is_found_is_no_proof() {
         proof.contains("cargo = false") && !proof.contains("cargo = true"),
         "{proof}"
     );
-    elsewhere(&track);
+    track.forget();
     let checked = track.check(&QUIET);
     assert_eq!(checked.exercise("one")["judged_versions"], 1);
     assert!(checked.findings("one")[0].contains("it passes"));
@@ -151,15 +140,15 @@ fn a_sample_judges_stub_solution_and_what_its_seed_draws() {
         .lines()
         .find(|line| line.starts_with("compiler"))
         .unwrap();
-    elsewhere(&track);
-    change(
-        &track,
+    track.forget();
+    track.change(
+        "one",
         "solution/proof.toml",
         compiler,
         "compiler = \"1.2.3 elsewhere\"",
     );
     assert_eq!(sample(3), counts[3]);
-    elsewhere(&track);
+    track.forget();
     assert_eq!(judged(&track, &[]), 6);
 }
 
@@ -196,8 +185,8 @@ fn a_full_run_goes_on_until_it_has_found_nothing() {
     assert_eq!(judged(&track, &["--full", "--write"]), 6);
     assert!(!dated());
     assert_eq!(judged(&track, &["--full", "--force"]), 6);
-    change(
-        &track,
+    track.change(
+        "one",
         "solution/wrong/same.diff",
         "+    number",
         "+    number + 0",
@@ -218,7 +207,7 @@ fn a_solution_may_leave_the_text_out_and_diffs_find_their_lines() {
     assert_eq!(judged(&track, &["--write"]), 6);
     // Whatever moves the lines, and whatever becomes of the text above them.
     let more = "//! short.\n//!\n//! One line more, and another one.\n";
-    change(&track, "one.rs", "//! short.\n", more);
+    track.change("one", "one.rs", "//! short.\n", more);
     assert_eq!(judged(&track, &[]), 1);
 }
 

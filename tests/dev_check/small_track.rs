@@ -148,6 +148,19 @@ impl Track {
         std::fs::write(path, text).unwrap();
     }
 
+    /// Replaces a piece of an exercise's file.
+    pub fn change(&self, name: &str, path: &str, from: &str, to: &str) {
+        let place = Self::place(name, path);
+        let text = std::fs::read_to_string(self.path(&place)).unwrap();
+        assert!(text.contains(from), "{path} has no {from:?}: {text}");
+        self.write(&place, &text.replace(from, to));
+    }
+
+    /// Forgets all that this machine knows, as another one would not know it.
+    pub fn forget(&self) {
+        std::fs::remove_dir_all(self.path("target")).unwrap();
+    }
+
     pub fn check(&self, args: &[&str]) -> Checked {
         let output = backlings(self.dir.path(), &[&["dev", "check"], args].concat());
         let text = String::from_utf8(output.stdout).unwrap();

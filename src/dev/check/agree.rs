@@ -7,9 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
 
+use super::binaries::Binaries;
 use super::finding::{Finding, Rule};
 use super::pieces::Piece;
-use crate::judge::{Toolchain, group_env};
+use crate::judge::{Toolchain, group_env, set};
 use crate::supervise::{Cancel, Ended, Exit, Job, Limits, Stream, Supervisor, in_lanes};
 use crate::track::{Exercise, File, Signature, Track};
 use crate::workspace::{InitOptions, Workspace, package_of};
@@ -27,6 +28,8 @@ pub(super) struct Version<'a> {
     pub(super) piece: &'a Piece,
     pub(super) files: &'a [File],
     pub(super) ended: &'a Signature,
+    /// Whether cargo has built it before, and agreed.
+    pub(super) agreed: bool,
 }
 
 impl Version<'_> {
@@ -54,10 +57,14 @@ pub(super) struct Agreement<'a> {
     pub(super) track: &'a Track,
     pub(super) supervisor: &'a Supervisor,
     pub(super) toolchain: &'a Toolchain,
+    /// The linker, when it is not the usual one.
+    pub(super) linker: Option<String>,
     pub(super) state: &'a Path,
     /// Whether cargo chooses features for all groups together, as the judge does, and so builds no crate again. Else
     /// each group has only those that it asks for, as in a learner's workspace.
     pub(super) together: bool,
+    /// What the judge has built, for the versions that cargo has agreed on before.
+    pub(super) binaries: Option<&'a Binaries>,
     /// Calls of cargo at a time: it runs one test binary after the other, and some of them wait for a deadline.
     pub(super) jobs: usize,
 }
@@ -149,6 +156,9 @@ impl Agreement<'_> {
         shown: &[Shown<'_>],
     ) -> BTreeMap<String, Result<Said, String>> {
         for (Question { exercise, .. }, version) in shown {
+            if let Some(binaries) = self.binaries {
+                binaries.offer(exercise, version.agreed.then_some(version.piece));
+            }
             for file in version.files {
                 let path = workspace.dir(exercise).join(&file.name);
                 if let Err(error) = std::fs::write(&path, &file.bytes) {
@@ -232,8 +242,12 @@ impl Agreement<'_> {
         for name in names {
             args.extend(["--test".to_string(), (*name).to_string()]);
         }
-        let mut env = group_env(self.toolchain, &self.state.join("cache").join("deps"), None);
-        env.push(("RUST_BACKTRACE".into(), Some("0".into())));
+        let target = self.state.join("cache").join("deps");
+        let mut env = group_env(self.toolchain, &target, self.linker.as_deref());
+        set(&mut env, "RUST_BACKTRACE", "0");
+        for (name, value) in self.binaries.into_iter().flat_map(Binaries::variables) {
+            set(&mut env, name, value);
+        }
         Job {
             program: self.toolchain.cargo.clone(),
             args: args.into_iter().map(Into::into).collect(),

@@ -31,6 +31,10 @@ impl Extent {
         matches!(self, Self::Force | Self::Full { anew: true })
     }
 
+    pub(super) fn is_sample(&self) -> bool {
+        matches!(self, Self::Sample(_))
+    }
+
     pub(super) fn is_full(&self) -> bool {
         matches!(self, Self::Full { .. })
     }
@@ -74,23 +78,24 @@ pub(super) fn for_cargo<'s>(subject: &'s Subject<'_>, extent: &Extent) -> Vec<Ve
             piece: &part.piece,
             files: &part.files,
             ended: &fact.ended,
+            agreed: fact.cargo,
         };
         let sound = !fact.findings.iter().any(|found| against(found.rule));
-        (sound && version.ends()).then_some((part, fact.cargo, version))
+        (sound && version.ends()).then_some((part, version))
     };
     let (wrong, own): (Vec<_>, Vec<_>) = subject
         .parts
         .iter()
         .filter(|part| !matches!(part.piece, Piece::Lints | Piece::Names))
         .filter_map(answerable)
-        .partition(|(part, ..)| matches!(part.piece, Piece::Wrong(_)));
-    let again = extent.again() || matches!(extent, Extent::Sample(_));
-    let own = own.into_iter().filter(|(_, agreed, _)| again || !agreed);
+        .partition(|(part, _)| matches!(part.piece, Piece::Wrong(_)));
+    let again = extent.again() || extent.is_sample();
+    let own = own.into_iter().filter(|(_, it)| again || !it.agreed);
     let mut asked: Vec<Version<'_>> = own.map(|(.., version)| version).collect();
     if extent.is_full() {
-        let wrong = wrong.into_iter().filter(|(_, agreed, _)| again || !agreed);
+        let wrong = wrong.into_iter().filter(|(_, it)| again || !it.agreed);
         asked.extend(wrong.map(|(.., version)| version));
-    } else if again || !wrong.iter().any(|(_, agreed, _)| *agreed) {
+    } else if again || !wrong.iter().any(|(_, it)| it.agreed) {
         let drawn = wrong
             .into_iter()
             .min_by_key(|(part, ..)| draw(seed, &subject.exercise.name, part));

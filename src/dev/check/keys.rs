@@ -1,11 +1,10 @@
 //! The keys of proofs: two are alike when nothing differs that a verdict depends on, whoever built or checked out what.
 
 use std::collections::BTreeMap;
-use std::process::Command;
 
 use super::kit;
 use super::pieces::Piece;
-use crate::judge::{Environment, Toolchain};
+use crate::judge::Toolchain;
 use crate::track::{
     ContentHash, Exercise, ExerciseKind, File, Signature, Track, TrackError, problem_text,
 };
@@ -22,14 +21,14 @@ pub(super) struct Keys {
 }
 
 impl Keys {
-    pub(super) fn new(track: &Track, toolchain: &Toolchain) -> Result<Self, super::CheckError> {
+    pub(super) fn new(track: &Track, toolchain: &Toolchain) -> Result<Self, TrackError> {
         let groups = track.groups().iter();
         let groups = groups.map(|group| {
             let seen = kit::of_group(track.bundle(), group)?;
             Ok((group.name.clone(), seen))
         });
         Ok(Self {
-            compiler: compiler(toolchain)?,
+            compiler: format!("{} {}", toolchain.version, toolchain.host),
             groups: groups.collect::<Result<_, TrackError>>()?,
         })
     }
@@ -108,25 +107,4 @@ fn hash(context: &str, files: impl Iterator<Item = (String, String)>) -> Content
         .iter()
         .map(|(name, text)| (name.as_str(), text.as_bytes()));
     ContentHash::of([("", context.as_bytes())].into_iter().chain(files))
-}
-
-/// `1.95.0 x86_64-unknown-linux-gnu`
-fn compiler(toolchain: &Toolchain) -> Result<String, Environment> {
-    let failed = |what: String| {
-        let what = format!(
-            "{} does not say its version: {what}",
-            toolchain.rustc.display()
-        );
-        Environment::new(what, "reinstall Rust from https://rustup.rs")
-    };
-    let output = Command::new(&toolchain.rustc)
-        .arg("-vV")
-        .output()
-        .map_err(|error| failed(error.to_string()))?;
-    let said = String::from_utf8_lossy(&output.stdout);
-    let line = |key: &str| said.lines().find_map(|line| line.strip_prefix(key));
-    match (line("release: "), line("host: ")) {
-        (Some(release), Some(host)) => Ok(format!("{release} {host}")),
-        _ => Err(failed(format!("`rustc -vV` says \"{}\"", said.trim()))),
-    }
 }

@@ -4,6 +4,7 @@
 //! same, on whatever machine it was made: see `keys`.
 
 mod agree;
+mod binaries;
 mod choice;
 mod finding;
 mod folders;
@@ -25,6 +26,7 @@ mod work;
 mod write;
 mod yardstick;
 
+pub use binaries::stand_in_for_rustc;
 pub use choice::Extent;
 pub use finding::{Finding, Rule};
 pub use names::held as names_are_held;
@@ -36,6 +38,7 @@ use std::cell::LazyCell;
 use std::path::Path;
 
 use agree::{Agreement, Question};
+use binaries::Binaries;
 use keys::Keys;
 use pieces::{Fact, Facts, Part, Piece, Subject};
 use proof::Proof;
@@ -140,11 +143,14 @@ impl Gate<'_> {
             subject
         });
         let mut subjects: Vec<Subject<'_>> = subjects.collect();
+        let lends = options.agree && options.extent.is_sample();
+        let binaries = lends.then(|| Binaries::new(self.state).ok()).flatten();
+        let binaries = binaries.as_ref();
         let load = options.load.then(Load::start);
-        self.judge_due(&mut subjects, &keys, options, &records, on);
+        self.judge_due(&mut subjects, &keys, options, &records, binaries, on);
         drop(load);
         if options.agree {
-            self.agree(&mut subjects, options, &records, on);
+            self.agree(&mut subjects, options, &records, binaries, on);
         }
         if options.write {
             self.write(&subjects, &keys.compiler)?;
@@ -165,6 +171,7 @@ impl Gate<'_> {
         keys: &Keys,
         options: &Options,
         records: &Records,
+        binaries: Option<&Binaries>,
         on: &mut dyn FnMut(Progress),
     ) {
         let mut facts: Vec<Facts> = subjects
@@ -191,7 +198,8 @@ impl Gate<'_> {
         let measured = LazyCell::new(|| yardstick::pace(self.judge, self.state));
         let pace = &|| (!options.load).then(|| *measured);
         let (mut done, total) = (0, items.len());
-        work::all(self.track, self.judge, &items, options.jobs, &mut |it| {
+        let (track, jobs) = (self.track, options.jobs);
+        work::all(track, self.judge, &items, jobs, binaries, &mut |it| {
             let (exercise, facts) = (subjects[it.index].exercise, &mut facts[it.index]);
             let before = facts.remove(&it.part.piece);
             if let Some(mut fact) =
@@ -272,6 +280,7 @@ impl Gate<'_> {
         subjects: &mut [Subject<'_>],
         options: &Options,
         records: &Records,
+        binaries: Option<&Binaries>,
         on: &mut dyn FnMut(Progress),
     ) {
         let Ok(toolchain) = self.judge.toolchain() else {
@@ -297,7 +306,9 @@ impl Gate<'_> {
             supervisor: self.supervisor,
             toolchain,
             state: self.state,
-            together: matches!(options.extent, Extent::Sample(_)),
+            linker: self.judge.linker(),
+            together: options.extent.is_sample(),
+            binaries,
             jobs: options.jobs,
         };
         let (mut done, total) = (0, questions.iter().map(|it| it.versions.len()).sum());
