@@ -1,7 +1,5 @@
 //! That the numbers can be measured at all; what they are is no matter for a test.
 
-#![cfg(unix)]
-
 use std::path::Path;
 
 use backlings::dev::bench::{self, Plan};

@@ -1,15 +1,10 @@
 //! Hostile exercises: each gives its verdict within its limit, names its test, and leaves nothing behind.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-#![cfg(unix)]
-
-mod support;
-
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 
+use crate::support::{Exercise, Sandbox, processes_of, stderr, stdout};
 use serde_json::Value;
-use support::{Exercise, Sandbox, processes_of, stderr, stdout};
 
 const TESTS: &str = "use super::*;\n\n#[test]\nfn a_harmless_test() {\n    assert_eq!(1 + 1, 2);\n}\n\n#[test]\nfn the_answer_is_known() {\n    assert_eq!(answer(), 42);\n}\n";
 

@@ -1,15 +1,11 @@
 //! Every malformed input gives one clear message with the place and the remedy; never a panic.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-mod support;
-
 use std::fs;
 use std::path::Path;
 
+use crate::support::{Exercise, Sandbox, stderr, stdout, write};
 use backlings::track::{Filter, Track};
 use proptest::prelude::*;
-use support::{Exercise, Sandbox, stderr, stdout, write};
 
 fn track() -> Sandbox {
     Sandbox::track(&[Exercise::answer("first"), Exercise::answer("second")])

@@ -1,13 +1,9 @@
 //! Courses by others: making one, and what becomes of its learners when it changes.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-mod support;
-
 use std::fs;
 use std::process::Output;
 
-use support::{Exercise, Sandbox, stderr, stdout, write};
+use crate::support::{Exercise, Sandbox, stderr, stdout, write};
 
 const FIRST: &str = "exercises/01_basics/first";
 

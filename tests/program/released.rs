@@ -1,12 +1,8 @@
 //! What the first release wrote is read whole, whatever has changed since: its files, as they were.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-mod support;
-
 use std::fs;
 
-use support::{Exercise, Sandbox, stderr, stdout, write};
+use crate::support::{Exercise, Sandbox, stderr, stdout, write};
 
 const PROGRESS: &str = r#"# What you did in this workspace; kept by backlings.
 format_version = 1

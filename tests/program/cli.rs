@@ -1,12 +1,8 @@
 //! The commands, as a learner and a script see them.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-mod support;
-
 use std::fs;
 
-use support::{Exercise, Sandbox, stderr, stdout, write};
+use crate::support::{Exercise, Sandbox, stderr, stdout, write};
 
 fn two() -> Sandbox {
     Sandbox::new(&[Exercise::answer("first"), Exercise::answer("second")])

@@ -1,14 +1,10 @@
 //! Watch mode as a learner sees it: the built program on a pseudo-terminal.
-#![cfg(unix)]
-#![allow(clippy::unwrap_used, reason = "a test that cannot go on fails")]
-
-mod pty;
 
 use std::fs;
 use std::process::Command;
 
-use pty::Terminal;
-use pty::workspace::{Workspace, answer, eventually, stub};
+use crate::pty::Terminal;
+use crate::pty::workspace::{Workspace, answer, eventually, stub};
 use rustix::process::Signal;
 
 #[test]

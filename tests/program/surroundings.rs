@@ -1,17 +1,12 @@
 //! What lies around a workspace changes no verdict, and what only the machine can cause is never the learner's fault.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-#![cfg(unix)]
-
-mod support;
-
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+use crate::support::{Exercise, Sandbox, stderr, stdout, write};
 use serde_json::Value;
-use support::{Exercise, Sandbox, stderr, stdout, write};
 
 const TESTS: &str = "use super::*;\n\n#[test]\nfn the_answer_is_known() {\n    assert_eq!(answer(), helper::ANSWER);\n}\n";
 

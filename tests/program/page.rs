@@ -2,16 +2,12 @@
 //!
 //! `BACKLINGS_BROWSER=required` (as in CI) makes its absence a failure.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-mod support;
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::support::{Exercise, Sandbox, stdout, write};
 use serde_json::Value;
-use support::{Exercise, Sandbox, stdout, write};
 
 /// What the page is asked, in the page: the answers are put where `--dump-dom` shows them.
 const QUESTIONS: &str = r#"<script>

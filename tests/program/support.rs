@@ -1,11 +1,5 @@
 //! A small track, a workspace made from it, and the real binary.
 
-#![allow(
-    dead_code,
-    clippy::unwrap_used,
-    reason = "each suite uses its part, and may panic"
-)]
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};

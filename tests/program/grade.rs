@@ -1,18 +1,14 @@
 //! `backlings grade`: a class in, a grade with its reason for each of them out.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-mod support;
-
 use std::fs;
 use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
+use crate::support::{Exercise, Sandbox, stderr, stdout, write};
 use flate2::Compression;
 use flate2::write::{DeflateEncoder, GzEncoder};
 use serde_json::Value;
-use support::{Exercise, Sandbox, stderr, stdout, write};
 
 const FILE: &str = "exercises/01_basics/first/first.rs";
 

@@ -1,14 +1,10 @@
 //! A workspace among the learner's other things: what they add to an exercise, cargo, git, folders around, links.
 
-#![allow(clippy::unwrap_used, reason = "a test that cannot go on fails")]
-
-mod support;
-
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
-use support::{Exercise, Sandbox, stderr, stdout, write};
+use crate::support::{Exercise, Sandbox, stderr, stdout, write};
 
 fn sandbox() -> Sandbox {
     Sandbox::new(&[Exercise::answer("first")])

@@ -1,12 +1,8 @@
 //! Chapters, as a learner and a script read them.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-mod support;
-
 use std::fs;
 
-use support::{Exercise, Sandbox, stderr, stdout, write};
+use crate::support::{Exercise, Sandbox, stderr, stdout, write};
 
 const SECTIONS: &str = r#"
 [[topic.section]]

@@ -1,12 +1,8 @@
 //! A newer track: untouched files follow it, touched ones keep the learner's part, nothing is lost.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-mod support;
-
 use std::fs;
 
-use support::{Exercise, Sandbox, stderr, stdout, write};
+use crate::support::{Exercise, Sandbox, stderr, stdout, write};
 
 const STUB: &str =
     "// one\n\npub fn answer() -> u32 {\n    todo!(\"step 1: give the answer\")\n}\n\n// two";

@@ -1,14 +1,9 @@
 //! Every question at the command line can be cancelled, and leaves the terminal as it was.
-#![cfg(unix)]
-#![allow(clippy::unwrap_used, reason = "a test that cannot go on fails")]
-
-#[allow(dead_code, reason = "each suite uses its part")]
-mod pty;
 
 use std::path::Path;
 
-use pty::Terminal;
-use pty::workspace::eventually;
+use crate::pty::Terminal;
+use crate::pty::workspace::eventually;
 use rustix::process::Signal;
 
 /// Where a question is asked, how, and what stands there then.

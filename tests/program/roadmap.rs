@@ -1,14 +1,10 @@
 //! Roadmaps, calendars, readiness, repetitions and mock interviews, as a learner and a script see them.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-mod support;
-
 use std::fs;
 
+use crate::support::{Exercise, Sandbox, stderr, stdout, write};
 use jiff::civil::Date;
 use jiff::{ToSpan, Zoned};
-use support::{Exercise, Sandbox, stderr, stdout, write};
 
 const ROADMAPS: &str = r#"
 [[topic]]

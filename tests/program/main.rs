@@ -1,0 +1,33 @@
+//! The program as people use it: the real binary, in temporary workspaces.
+//!
+//! These tests share a binary, since cargo builds and runs one binary after the other, and a core would be idle.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+#![cfg_attr(not(unix), allow(dead_code, reason = "some helpers serve Unix alone"))]
+
+mod bad_input;
+mod cli;
+mod courses;
+mod grade;
+mod page;
+mod read;
+mod released;
+mod roadmap;
+mod specification;
+mod support;
+mod update;
+mod workspace;
+
+// These need signals, scripts or a pseudo-terminal.
+#[cfg(unix)]
+mod dev_bench;
+#[cfg(unix)]
+mod faults;
+#[cfg(unix)]
+mod pty;
+#[cfg(unix)]
+mod questions;
+#[cfg(unix)]
+mod surroundings;
+#[cfg(unix)]
+mod watch;
