@@ -37,9 +37,12 @@ fn whoever_has_the_right_answers_gets_on() {
 #[test]
 fn no_absolute_paths_of_a_machine_are_in_the_track() {
     let own = root().to_str().unwrap();
+    // `/tmp/bank.db` says nothing of a clone in `/tmp/b`.
+    let tells = |text: String| {
+        let mut after = text.split(own).skip(1);
+        after.any(|rest| !rest.starts_with(char::is_alphanumeric))
+    };
     let mut telling = course_files();
-    telling.retain(|file| {
-        std::fs::read_to_string(root().join(file)).is_ok_and(|text| text.contains(own))
-    });
+    telling.retain(|file| std::fs::read_to_string(root().join(file)).is_ok_and(tells));
     assert!(telling.is_empty(), "{telling:?}");
 }
