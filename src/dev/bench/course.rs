@@ -111,12 +111,10 @@ pub(super) fn version(mark: u32, right: bool) -> String {
         .replace("/*WRONG*/", wrong)
 }
 
-/// A version whose first test prints before it fails.
+/// A version whose first test prints before it fails: in `count`, which only that test calls, and once.
 pub(super) fn loud(mark: u32, print: &str) -> String {
-    version(mark, false).replace(
-        "        *self.counts.entry",
-        &format!("        {print}\n        *self.counts.entry"),
-    )
+    const COUNT: &str = "        self.counts.get(article)";
+    version(mark, false).replace(COUNT, &format!("        {print}\n{COUNT}"))
 }
 
 /// What a failing version shows.
@@ -165,8 +163,9 @@ fn exercise(dir: &Path, topic: &str, name: &str) -> anyhow::Result<()> {
     );
     fs::create_dir_all(&own)?;
     fs::create_dir_all(&solution)?;
+    // The harness keeps a flood of output in memory, and a virtual machine can take seconds to provide that.
     let spec = format!(
-        "title = \"The title of {name}\"\ndifficulty = \"easy\"\nminutes = 15\nconcepts = [\"hash tables\", \"sorting\"]\ncompanies = [\"google\", \"amazon\"]\ncovers = [\"hash tables\"]\nhints = [\"Look at the test that fails, and at the function that it calls.\", \"Something is counted wrongly.\"]\n"
+        "title = \"The title of {name}\"\ndifficulty = \"easy\"\nminutes = 15\nconcepts = [\"hash tables\", \"sorting\"]\ncompanies = [\"google\", \"amazon\"]\ncovers = [\"hash tables\"]\nhints = [\"Look at the test that fails, and at the function that it calls.\", \"Something is counted wrongly.\"]\nlimits.seconds = 60\n"
     );
     fs::write(own.join("exercise.toml"), spec)?;
     fs::write(own.join("tests.rs"), TESTS)?;
@@ -233,4 +232,24 @@ pub(super) fn history(workspace: &Workspace, track: &Track, lines: usize) -> any
         .create(true)
         .open(path)?;
     Ok(std::io::Write::write_all(&mut file, text.as_bytes())?)
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::super::bare::Bare;
+    use super::*;
+
+    #[test]
+    fn a_loud_version_prints_once_in_all_its_tests() {
+        let dir = tempfile::tempdir().unwrap();
+        let dir = dir.path();
+        let track = track(&dir.join("track"), 1).unwrap();
+        let toolchain = Toolchain::find(dir).unwrap();
+        let bare = Bare::new(&dir.join("bare"), &track, &toolchain).unwrap();
+        let said = dir.join("said");
+        let file = format!("std::fs::File::options().create(true).append(true).open({said:?})");
+        let print = format!("std::io::Write::write_all(&mut {file}.unwrap(), b\"x\").unwrap();");
+        bare.measure(&loud(1, &print)).unwrap();
+        assert_eq!(fs::read_to_string(said).unwrap(), "x");
+    }
 }
