@@ -9,10 +9,19 @@ use serde_json::Value;
 const TESTS: &str = "use super::*;\n\n#[test]\nfn a_harmless_test() {\n    assert_eq!(1 + 1, 2);\n}\n\n#[test]\nfn the_answer_is_known() {\n    assert_eq!(answer(), 42);\n}\n";
 
 fn sandbox() -> Sandbox {
+    limited("seconds = 2\nmemory_mb = 512")
+}
+
+/// For what is to meet another limit than time, however long this machine takes to provide memory.
+fn patient_sandbox() -> Sandbox {
+    limited("seconds = 60\nmemory_mb = 512")
+}
+
+fn limited(limits: &str) -> Sandbox {
     let stub = "pub fn answer() -> u32 {\n    todo!(\"step 1\")\n}";
     let solution = "pub fn answer() -> u32 {\n    42\n}";
     let exercise = Exercise::rust("hostile", stub, solution, TESTS);
-    Sandbox::new(&[exercise.with_toml("[limits]\nseconds = 2\nmemory_mb = 512\n")])
+    Sandbox::new(&[exercise.with_toml(&format!("[limits]\n{limits}\n"))])
 }
 
 /// Judges a body of `answer()`, and sees that nothing is left behind.
@@ -95,7 +104,7 @@ fn endless_output_is_stopped() {
 
 #[test]
 fn much_output_is_cut_and_judged() {
-    let sandbox = sandbox();
+    let sandbox = patient_sandbox();
     let verdict = judge(
         &sandbox,
         r#"for line in 0..60_000 { println!("line {line}"); } 41"#,
@@ -113,7 +122,7 @@ fn much_output_is_cut_and_judged() {
 
 #[test]
 fn a_huge_allocation_is_refused() {
-    let sandbox = sandbox();
+    let sandbox = patient_sandbox();
     let verdict = judge(
         &sandbox,
         "let mut all = vec![1u8; 10 << 30]; all[5 << 30] = 2; all.iter().map(|byte| u32::from(*byte)).sum()",
@@ -135,7 +144,7 @@ fn reserved_memory_is_not_used_memory() {
 
 #[test]
 fn a_test_that_grows_without_end_is_out_of_memory_and_named() {
-    let sandbox = sandbox();
+    let sandbox = patient_sandbox();
     let grow =
         "let mut all = vec![1u8]; loop { all.extend_from_within(..all.len().min(1 << 20)); }";
     let verdict = judge(&sandbox, grow);
