@@ -114,6 +114,30 @@ fn luck_is_hunted_in_the_solution_alone_where_the_rest_is_known() {
     assert_eq!((again, unchanged), (found, after));
 }
 
+#[cfg(target_os = "linux")]
+#[test]
+fn a_wrong_answer_near_the_time_limit_is_named_and_no_finding() {
+    // Field 14 is the processor time in hundredths of a second, 15 that of the system: as much on every machine.
+    let works = r#"while number == 0 && std::fs::read_to_string("/proc/self/stat").unwrap().split(' ').skip(13).take(2).map(|ticks| ticks.parse::<u32>().unwrap()).sum::<u32>() < 320 {} -number"#;
+    let mut files = exercise("one");
+    let diff = wrong(works).replace("NAME", "one");
+    files.insert("solution/wrong/laborious.diff".into(), diff);
+    let spec = files.get_mut("exercise.toml").unwrap();
+    spec.push_str("[limits]\nseconds = 6\n");
+    let track = Track::new(&[("one", files)]);
+    let checked = track.check(&["--format", "json", "--no-agree", "--write"]);
+    assert_eq!(checked.code, Some(0), "{:#}", checked.json);
+    let named = &checked.exercise("one")["near_limit"];
+    assert_eq!(*named, serde_json::json!(["laborious"]));
+
+    let again = backlings(track.dir.path(), &["dev", "check", "--no-agree"]);
+    let said = String::from_utf8(again.stdout).unwrap();
+    assert!(
+        said.contains("1 wrong answer took more than half") && said.contains("one: laborious"),
+        "{said}"
+    );
+}
+
 #[test]
 fn a_test_that_only_the_judge_passes_is_found() {
     let mut files = exercise("one");

@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::{jobs, state_dir, track_dir};
 use crate::commands::options::{Filters, Format, FormatOption, Global};
 use crate::commands::{context, out};
-use crate::dev::check::{self, Extent, Finding, Gate, Report, Rule};
+use crate::dev::check::{self, Checked, Extent, Finding, Gate, Report, Rule};
 use crate::exit::Exit;
 use crate::judge::Judge;
 use crate::track::{Exercise, Fault, Filter, Status, Track, harmless};
@@ -192,6 +192,7 @@ fn print_json(report: &Report, extent: &Extent) -> anyhow::Result<()> {
         wrong_answers: Option<usize>,
         run_ms: Option<u64>,
         unseen_hints: &'a [String],
+        near_limit: &'a [String],
     }
     let exercises = report.exercises.iter().map(|checked| ExerciseJson {
         name: &checked.name,
@@ -203,6 +204,7 @@ fn print_json(report: &Report, extent: &Extent) -> anyhow::Result<()> {
         wrong_answers: checked.signatures.as_ref().map(|known| known.wrong.len()),
         run_ms: checked.run_ms,
         unseen_hints: &checked.unseen_hints,
+        near_limit: &checked.near_limit,
     });
     out::json(&Json {
         findings: report.findings().count(),
@@ -235,11 +237,15 @@ fn notes(report: &Report, extent: &Extent, verbose: bool, track: &Track) -> Vec<
             ));
         }
     }
-    let unseen = report.exercises.iter().flat_map(|each| {
-        let names = each.unseen_hints.iter();
-        names.map(move |name| format!("    {}: {name}", each.name))
-    });
-    let unseen: Vec<String> = unseen.collect();
+    let slow = wrong_answers(report, |each| &each.near_limit);
+    if !slow.is_empty() {
+        notes.push(format!(
+            "{} took more than half of the time limit, and may meet it on a slower machine: let the tests stop sooner, or raise `limits.seconds`",
+            count(slow.len(), "wrong answer")
+        ));
+        notes.extend(slow);
+    }
+    let unseen = wrong_answers(report, |each| &each.unseen_hints);
     if !unseen.is_empty() {
         let more = if verbose {
             ""
@@ -259,6 +265,15 @@ fn notes(report: &Report, extent: &Extent, verbose: bool, track: &Track) -> Vec<
         ));
     }
     notes
+}
+
+/// A line for each of these wrong answers, of all exercises.
+fn wrong_answers(report: &Report, these: fn(&Checked) -> &[String]) -> Vec<String> {
+    let lines = report.exercises.iter().flat_map(|each| {
+        let names = these(each).iter();
+        names.map(move |name| format!("    {}: {name}", each.name))
+    });
+    lines.collect()
 }
 
 fn lines(report: &Report, style: &Style) -> Vec<String> {

@@ -246,6 +246,12 @@ pub(super) fn wrong(place: &str, verdict: &Verdict) -> Option<Finding> {
     Some(Finding::new(Rule::Wrong, place, what))
 }
 
+/// Whether a machine half as fast would end these tests by the judge's limit. It is no finding: the time is this machine's, and
+/// what a test spends until its own deadline is the same on a slower one.
+pub(super) fn near_limit(exercise: &Exercise, verdict: &Verdict) -> bool {
+    verdict.processor > exercise.limits.processor() / 2
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -246,6 +246,7 @@ impl Gate<'_> {
             runs: 0,
             run_ms: None,
             verdict_ms: None,
+            near_limit: false,
         };
         let verdicts = match gave {
             Gave::Verdicts(verdicts) => verdicts,
@@ -271,6 +272,7 @@ impl Gate<'_> {
         let fastest = verdicts.iter().map(|verdict| verdict.run.as_millis()).min();
         fact.run_ms = fastest.and_then(|time| u64::try_from(time).ok());
         fact.verdict_ms = u64::try_from((first.compile + first.run).as_millis()).ok();
+        fact.near_limit = judged::near_limit(exercise, first);
         Some(fact)
     }
 

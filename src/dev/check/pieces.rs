@@ -83,6 +83,9 @@ pub struct Fact {
     pub(super) run_ms: Option<u64>,
     /// Compiling and running it the last time, in milliseconds.
     pub(super) verdict_ms: Option<u64>,
+    /// Whether its tests took so much of their processor time, on this machine, that a slower one may stop them.
+    #[serde(default)]
+    pub(super) near_limit: bool,
 }
 
 impl Fact {

@@ -53,6 +53,7 @@ impl Proof {
             runs: entry.runs,
             run_ms: None,
             verdict_ms: None,
+            near_limit: false,
         })
     }
 }

@@ -33,6 +33,8 @@ pub struct Checked {
     pub run_ms: Option<u64>,
     /// Wrong answers whose hint nobody can see, because another version fails the same tests.
     pub unseen_hints: Vec<String>,
+    /// Wrong answers that took more than half of the limit of processor time on this machine.
+    pub near_limit: Vec<String>,
     /// Whether something is proved that the track does not record yet.
     pub unrecorded: bool,
 }
@@ -112,6 +114,13 @@ impl Gate<'_> {
         findings.sort();
         findings.dedup();
         let solution = subject.facts.get(&Piece::Solution);
+        let near_limit = subject
+            .facts
+            .iter()
+            .filter_map(|(piece, fact)| match piece {
+                Piece::Wrong(name) if fact.near_limit => Some(name.clone()),
+                _ => None,
+            });
         Checked {
             name: exercise.name.clone(),
             topic: self.track.topic(exercise).id.clone(),
@@ -130,6 +139,7 @@ impl Gate<'_> {
                     .filter(|(_, ended)| known.recognise(ended).is_none());
                 unseen.map(|(name, _)| name.clone()).collect()
             }),
+            near_limit: near_limit.collect(),
             signatures,
             unrecorded: self.proof(subject, compiler).is_some_and(|(_, new)| new),
         }
