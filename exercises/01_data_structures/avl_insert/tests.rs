@@ -290,9 +290,16 @@ fn an_operation_follows_one_path() {
         }
     });
     ends(|doing| {
-        doing.note(|| "insert 1, 3, .., 4093, then get the gaps and insert the keys again".into());
+        doing.note(|| {
+            "insert the odd keys to 4093, then get the gaps and insert the keys again".into()
+        });
+        // Level by level: the tree is full without any rotation.
+        let mut places = Vec::from_iter(1..2_048_u32);
+        places.sort_by_key(|place| std::cmp::Reverse(place.trailing_zeros()));
         let mut map = OrderedMap::new();
-        (0..2_047_u32).for_each(|i| _ = map.insert(Probe::new(2 * i + 1), ()));
+        for place in places {
+            map.insert(Probe::new(2 * place - 1), ());
+        }
         let most = 2 * map.height() as u64 + 2;
         for key in (1..4_094).step_by(2) {
             let get = counts(|| map.get(&Probe::new(key + 1))).1.comparisons;

@@ -87,8 +87,13 @@ fn growth_is_geometric() {
 #[test]
 fn capacity_is_at_most_about_twice_the_length() {
     with_array(|array| {
+        let mut moves = 0;
         for n in 1..=20_000 {
-            array.push(n);
+            moves += counts(|| array.push(n)).1.moves;
+            if moves > 50 * n as u64 {
+                // `growth_is_geometric` refuses this, and going on would take very long.
+                break;
+            }
             let (capacity, limit) = (array.capacity(), 2 * n + 8);
             assert!(
                 capacity >= n && capacity <= limit,

@@ -220,9 +220,15 @@ fn the_table_is_not_far_larger_than_its_content() {
 #[test]
 fn growth_is_geometric() {
     let mut map = new::<Sip>();
-    let mut moves = 0;
+    let (mut moves, mut reads) = (0, 0);
     for n in 1..=20_000 {
-        moves += counts(|| insert(&mut map, n)).1.moves;
+        let did = counts(|| insert(&mut map, n)).1;
+        moves += did.moves;
+        reads += did.reads;
+        assert!(
+            reads <= 300 * u64::from(n),
+            "{n} inserts read {reads} slots: a search must stay short as the table grows"
+        );
         let most = 6 * u64::from(n);
         assert!(
             moves <= most,

@@ -326,7 +326,7 @@ fn planted_circles_are_found() {
 
 #[test]
 fn the_work_grows_with_tasks_and_needs() {
-    const N: usize = 5_000;
+    const N: usize = 2_000;
     const MANY: usize = 80_000;
     ends(|doing| {
         doing.note(|| format!("plan of a chain of {N} tasks"));

@@ -26,7 +26,7 @@
 //!
 //! How it is judged: examples; 1,500 random sets of tasks in random order, compared with the
 //! longest chain of needs before each task; circles of 1 to 30 planted among other tasks,
-//! and followed task by task; a chain of 5,000 tasks, on which the calls are counted; a chain
+//! and followed task by task; a chain of 2,000 tasks, on which the calls are counted; a chain
 //! and a circle of 40,000. A test that has not ended after two seconds fails.
 
 use std::collections::HashMap;

@@ -445,6 +445,8 @@ fn no_operation_panics_on_a_page_that_open_accepts() {
                 use_it(&mut page);
             }
         }
+    });
+    ends(|doing| {
         seeded::cases(500, |rng| {
             doing.note(|| format!("a page of random bytes, seed {}", rng.seed()));
             let slots = rng.below(6) as u16;

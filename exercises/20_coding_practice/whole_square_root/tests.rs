@@ -83,11 +83,11 @@ fn nothing_overflows_on_the_way() {
 #[test]
 fn just_below_a_large_square_the_root_is_not_rounded_up() {
     ends(|doing| {
-        doing.note(|| "whole_root(2^54 - 1)".into());
+        doing.note(|| "whole_root(2^62 - 1)".into());
         assert_eq!(
-            whole_root((1 << 54) - 1),
-            (1 << 27) - 1,
-            "whole_root(2^54 - 1) (left is yours)"
+            whole_root((1 << 62) - 1),
+            (1 << 31) - 1,
+            "whole_root(2^62 - 1) (left is yours)"
         );
     });
 }
