@@ -1,6 +1,6 @@
 //! The tests that a pass needs are those that the compiled `tests.rs` holds, in whatever form they stand there.
 
-use crate::support::{Exercise, Sandbox};
+use crate::support::{Exercise, Sandbox, stderr, write};
 
 /// Two of five are only what they seem.
 const TESTS: &str = r##"use super::answer;
@@ -140,13 +140,13 @@ fn a_given_file_takes_in_the_solution_of_another_exercise() {
     let given = sandbox
         .track_dir()
         .join("exercises/01_basics/second/earlier.rs");
-    crate::support::write(&given, "solution_of!(firts);\n");
-    let said = crate::support::stderr(&sandbox.init(&[]));
+    write(&given, "solution_of!(firts);\n");
+    let said = stderr(&sandbox.init(&[]));
     assert!(
         said.contains("earlier.rs") && said.contains("did you mean \"first\"?"),
         "{said}"
     );
-    crate::support::write(&given, "solution_of!(first);\r\n");
+    write(&given, "solution_of!(first);\r\n");
     assert!(sandbox.run(&["update"]).status.success());
     sandbox.save("second", "mod earlier;\npub use earlier::answer;");
     let (code, verdict) = sandbox.verdict("second");
@@ -158,8 +158,8 @@ fn a_given_file_may_be_that_of_another_exercise() {
     let given = |name| Exercise::answer(name).with_toml("given = [\"tools.rs\"]\n");
     let sandbox = Sandbox::track(&["first", "second"].map(given));
     let topic = sandbox.track_dir().join("exercises/01_basics");
-    crate::support::write(&topic.join("first/tools.rs"), "solution_of!(first);\n");
-    crate::support::write(&topic.join("second/tools.rs"), "same_as!(first);\r\n");
+    write(&topic.join("first/tools.rs"), "solution_of!(first);\n");
+    write(&topic.join("second/tools.rs"), "same_as!(first);\r\n");
     assert!(sandbox.init(&[]).status.success());
     sandbox.save("second", "mod tools;\npub use tools::answer;");
     let (code, verdict) = sandbox.verdict("second");

@@ -13,7 +13,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::dev::check::Progress;
-use crate::judge::{Toolchain, clean_env};
+use crate::judge::{Toolchain, clean_env, set};
 use crate::supervise::{Cancel, Ended, Job, Limits, Supervisor, in_lanes};
 use crate::track::{ContentHash, Exercise, ExerciseKind, Track};
 
@@ -238,10 +238,9 @@ impl Nursery<'_> {
             args.extend(["--exclude".into(), format!("src/{given}").into()]);
         }
         let mut env = clean_env();
-        env.retain(|(name, _)| name != "CARGO_TARGET_DIR");
-        env.push(("CARGO_TARGET_DIR".into(), Some(target.into())));
-        env.push(("CARGO".into(), Some(self.toolchain.cargo.clone().into())));
-        env.push(("RUST_BACKTRACE".into(), Some("0".into())));
+        set(&mut env, "CARGO_TARGET_DIR", target);
+        set(&mut env, "CARGO", &self.toolchain.cargo);
+        set(&mut env, "RUST_BACKTRACE", "0");
         Job {
             program: tool.into(),
             args,
