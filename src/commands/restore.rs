@@ -14,17 +14,19 @@ pub(crate) fn list(global: &Global, word: &str) -> anyhow::Result<Exit> {
         .workspace
         .restorable_snapshots(exercise, &context.store)?;
     let style = Style::stdout();
-    let mut lines: Vec<String> = versions
-        .iter()
-        .enumerate()
-        .map(|(index, version)| {
+    let edited_tests = context
+        .workspace
+        .edited_test_snapshots(exercise, &context.store)?;
+    let numbers = (1..=versions.len()).map(|number| number.to_string());
+    let mut lines: Vec<String> = (versions.iter().chain(&edited_tests))
+        .zip(numbers.chain(std::iter::repeat("-".into())))
+        .map(|(version, number)| {
             let at = version
                 .at
                 .to_zoned(jiff::tz::TimeZone::system())
                 .strftime("%Y-%m-%d %H:%M:%S");
             format!(
-                "{:>3}  {at}  {:<10} {}",
-                index + 1,
+                "{number:>3}  {at}  {:<10} {}",
                 version.why,
                 style.paint(Tone::Dim, version.path.display().to_string())
             )

@@ -36,9 +36,17 @@ pub(crate) fn run(global: &Global, dry_run: bool) -> anyhow::Result<Exit> {
         ));
     }
     if !dry_run {
-        context
-            .workspace
-            .update(&context.course, &plan, &mut context.store)?;
+        let mut notes = Vec::new();
+        let result =
+            context
+                .workspace
+                .update(&context.course, &plan, &mut context.store, &mut notes);
+        let notes = notes.iter().map(|note| escape_controls(note).into_owned());
+        if let Err(error) = result {
+            output::lines(notes)?;
+            return Err(error);
+        }
+        lines.extend(notes);
         if !plan.changes.is_empty() {
             lines.insert(0, "Applied these changes:".into());
         }

@@ -30,6 +30,18 @@ pub struct Snapshot {
     pub hash: String,
 }
 
+impl Snapshot {
+    /// The size of the largest file that is read into memory to save or restore it.
+    pub(crate) const MAX_FILE_BYTES: u64 = 16 << 20;
+
+    /// Returns whether a file can't be saved under this relative path, because the metadata uses
+    /// it. Some file systems are case-insensitive.
+    pub(crate) fn reserves(path: &str) -> bool {
+        let first = path.split('/').next().unwrap_or_default();
+        first.eq_ignore_ascii_case(META)
+    }
+}
+
 #[derive(Default, Serialize, Deserialize)]
 struct Meta {
     #[serde(default)]
@@ -116,7 +128,8 @@ pub(super) fn list(
     Ok(snapshots.collect())
 }
 
-/// Returns a snapshot's files as `(relative path, contents)` pairs, sorted by path.
+/// Returns a snapshot's files as `(relative path, contents)` pairs, sorted by path. Earlier
+/// releases copied files of any size, so those above [`Snapshot::MAX_FILE_BYTES`] are left out.
 pub(super) fn load(disk: &dyn Disk, snapshot: &Path) -> Result<Vec<(String, Vec<u8>)>, StateError> {
     let mut files = Vec::new();
     collect(disk, snapshot, "", &mut files).map_err(StateError::io("read", snapshot))?;
@@ -140,8 +153,8 @@ fn collect(
         let path = dir.join(name);
         if item.folder {
             collect(disk, &path, &format!("{prefix}{name}/"), files)?;
-        } else {
-            let bytes = atomic_write::read(disk, &path, u64::MAX - 1)?;
+        } else if disk.stat(&path)?.len <= Snapshot::MAX_FILE_BYTES {
+            let bytes = atomic_write::read(disk, &path, Snapshot::MAX_FILE_BYTES)?;
             files.push((format!("{prefix}{name}"), bytes));
         }
     }

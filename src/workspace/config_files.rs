@@ -1,11 +1,10 @@
 //! The configuration files at the root of a workspace, for cargo, VS Code and git. The learner may
 //! edit them.
 
-use std::fs;
-
 use super::Workspace;
+use super::files::Contents;
 use super::update::merge::merge_config;
-use crate::progress::write_atomically;
+use crate::course::File;
 
 const MANIFEST: &str = concat!(
     r#"# Made by backlings, so that `cargo test --test NAME` and rust-analyzer work on the exercises.
@@ -57,23 +56,35 @@ impl Workspace {
     }
 
     /// Adds `exercises` to the members in a root manifest from an earlier release, however the
-    /// learner has formatted it.
-    pub(super) fn add_exercises_member(&self) -> anyhow::Result<()> {
-        let path = self.root.join("Cargo.toml");
-        let text = fs::read_to_string(&path).unwrap_or_default();
+    /// learner has formatted it. Returns notes about the files that were saved.
+    pub(super) fn add_exercises_member(&self) -> anyhow::Result<Vec<String>> {
+        let name = "Cargo.toml";
+        let text = Contents::of(&self.root.join(name))
+            .text()
+            .unwrap_or_default();
         let members = || {
             let manifest: toml::Table = text.trim_start_matches('\u{feff}').parse().ok()?;
             let members = manifest.get("workspace")?.get("members")?;
             members.as_array().cloned()
         };
         if members().is_none_or(|members| members.contains(&"exercises".into())) {
-            return Ok(());
+            return Ok(Vec::new());
         }
         let globs = ["\".backlings/packages/*\"", "'.backlings/packages/*'"];
         let text = globs.iter().fold(text, |text, glob| {
             text.replace(glob, &format!("\"exercises\", {glob}"))
         });
-        Ok(write_atomically(&path, text.as_bytes())?)
+        self.write_config_file(File {
+            name: name.into(),
+            bytes: text.into(),
+        })
+    }
+
+    /// Writes a configuration file. Returns notes about the learner's version, if it was saved.
+    pub(super) fn write_config_file(&self, file: File) -> anyhow::Result<Vec<String>> {
+        let base = Contents::of(&self.base_dir(&file.name));
+        let is_base = |_: &str, current: &Contents| base.bytes().is_some_and(|it| current.is(it));
+        Ok(self.write_from_root(&[file], "update", &is_base)?)
     }
 }
 

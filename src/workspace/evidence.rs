@@ -1,27 +1,28 @@
 //! Saves an incident's evidence where the learner's own tools can read it.
 
 use std::fs;
+use std::time::SystemTime;
 
 use anyhow::Context as _;
 
 use super::Workspace;
-use crate::course::{Course, Exercise};
+use crate::course::{Course, Exercise, File};
 use crate::evidence::{Evidence, PAGE};
-use crate::progress::write_atomically;
 
 fn evidence_dir(exercise: &Exercise) -> String {
     format!("evidence/{}", exercise.name)
 }
 
 impl Workspace {
-    /// Replaces the files in `evidence/NAME`, each atomically, and returns that relative path. The
-    /// directory is outside `exercises`, so it is neither watched nor judged.
+    /// Replaces the files in `evidence/NAME`, each atomically, and returns that relative path and
+    /// notes about the edited files that were saved. The directory is outside `exercises`, so it is
+    /// neither watched nor judged.
     pub(crate) fn save_evidence(
         &self,
         exercise: &Exercise,
         evidence: &Evidence,
         page: &str,
-    ) -> anyhow::Result<String> {
+    ) -> anyhow::Result<(String, Vec<String>)> {
         let relative = evidence_dir(exercise);
         let dir = self.root.join(&relative);
         fs::create_dir_all(&dir).with_context(|| {
@@ -32,10 +33,16 @@ impl Workspace {
         })?;
         // The directory ignores itself, because the learner may have edited the root's .gitignore.
         let own = [(".gitignore", b"*\n".as_slice()), (PAGE, page.as_bytes())];
-        for (name, bytes) in own.into_iter().chain(evidence.files()) {
-            write_atomically(&dir.join(name), bytes)?;
-        }
-        Ok(relative)
+        let files = own.into_iter().chain(evidence.files());
+        let files = files.map(|(name, bytes)| File {
+            name: format!("{relative}/{name}"),
+            bytes: bytes.into(),
+        });
+        let notes = self.write_generated(&files.collect::<Vec<_>>(), "inspect")?;
+        // `last_inspected` relies on the page's modification time, even if the page is unchanged.
+        let page = fs::File::options().write(true).open(dir.join(PAGE));
+        let _ = page.and_then(|page| page.set_modified(SystemTime::now()));
+        Ok((relative, notes))
     }
 
     /// Returns the incident whose evidence was saved most recently.

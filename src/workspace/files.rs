@@ -7,10 +7,54 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
+use super::formatting::is_equivalent;
+use super::overwrite::{Overwrite, Saved};
 use super::{STATE, Workspace};
 use crate::course::{Exercise, File};
 use crate::judge::{Sources, all_files};
-use crate::progress::{StateError, locks_work, write_atomically};
+use crate::progress::{Snapshot, StateError, Store, locks_work};
+
+/// What is at a path in the workspace.
+pub(super) enum Contents {
+    /// Nothing, or a broken symbolic link.
+    Missing,
+    /// A file with these contents.
+    Bytes(Vec<u8>),
+    /// Something that can't or mustn't be read: a large or unreadable file, a directory or a pipe.
+    Opaque,
+}
+
+impl Contents {
+    /// Reads a file that the learner may have replaced with anything.
+    pub(super) fn of(path: &Path) -> Self {
+        let absent = [io::ErrorKind::NotFound, io::ErrorKind::NotADirectory];
+        match fs::metadata(path) {
+            Ok(found) if found.is_file() && found.len() <= Snapshot::MAX_FILE_BYTES => {
+                fs::read(path).map_or(Self::Opaque, Self::Bytes)
+            }
+            Err(error) if absent.contains(&error.kind()) => Self::Missing,
+            _ => Self::Opaque,
+        }
+    }
+
+    /// Returns the contents of a file that could be read.
+    pub(super) fn bytes(&self) -> Option<&[u8]> {
+        match self {
+            Self::Bytes(bytes) => Some(bytes),
+            Self::Missing | Self::Opaque => None,
+        }
+    }
+
+    /// Returns whether this is a file with exactly these contents.
+    pub(super) fn is(&self, bytes: &[u8]) -> bool {
+        self.bytes() == Some(bytes)
+    }
+
+    /// Returns the contents of a UTF-8 file.
+    pub(super) fn text(&self) -> Option<String> {
+        String::from_utf8(self.bytes()?.into()).ok()
+    }
+}
 
 impl Workspace {
     /// Returns an exercise's directory.
@@ -23,7 +67,7 @@ impl Workspace {
         self.root.join(STATE).join("laid").join(exercise_dir)
     }
 
-    /// Writes a course file into an exercise's directory and saves it as the base version.
+    /// Writes a course file into a new workspace and saves it as the base version.
     pub(super) fn install_file(&self, exercise: &Exercise, file: &File) -> io::Result<()> {
         write(&self.dir(exercise).join(&file.name), &file.bytes)?;
         self.save_base_version(exercise, file)
@@ -42,14 +86,15 @@ impl Workspace {
         fs::read(self.base_dir(&exercise.dir()).join(name)).ok()
     }
 
-    /// Reads every file in an exercise's directory that the learner may have written.
-    pub(super) fn current_files(&self, exercise: &Exercise) -> Vec<File> {
-        all_files(&self.dir(exercise))
+    /// Returns whether `bytes` is the base version of an exercise's file, apart from formatting.
+    pub(super) fn matches_base(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
+        let base = self.base_version(exercise, name);
+        base.is_some_and(|base| is_equivalent(name, &base, bytes))
     }
 
     /// Returns the learner's files that differ from `stub`, excluding the tests and provided files.
     pub(super) fn edited_files(&self, exercise: &Exercise, stub: &[File]) -> Vec<File> {
-        let mut files = self.current_files(exercise);
+        let mut files = all_files(&self.dir(exercise));
         files.retain(|file| !stub.contains(file));
         files.retain(|file| file.name != "tests.rs" && !exercise.given.contains(&file.name));
         files
@@ -61,22 +106,29 @@ impl Workspace {
         sources.map_or(String::new(), |sources| sources.hash.to_string())
     }
 
-    /// Atomically writes a file in an exercise's directory, creating parent directories as needed.
-    pub(super) fn write_exercise_file(
+    /// Writes files into an exercise's directory with [`Self::overwrite`].
+    pub(super) fn write_exercise_files(
         &self,
         exercise: &Exercise,
-        name: &str,
-        bytes: &[u8],
-    ) -> Result<(), StateError> {
-        let path = self.dir(exercise).join(name);
-        if let Some(parent) = path.parent() {
-            fs::create_dir_all(parent).map_err(|source| StateError::Io {
-                action: "create",
-                path: parent.into(),
-                source,
-            })?;
-        }
-        write_atomically(&path, bytes)
+        files: &[File],
+        also_save: &[File],
+        why: &str,
+        store: &mut Store,
+    ) -> Result<Saved, StateError> {
+        let change = Overwrite {
+            dir: &exercise.dir(),
+            folder: &exercise.short_dir(),
+            why,
+            write: files,
+            delete: &[],
+            also_save,
+            is_untouched: &|name, current| {
+                // An earlier update may have written the base version next to the learner's file.
+                let name = name.strip_suffix(".new").unwrap_or(name);
+                (current.bytes()).is_some_and(|bytes| self.matches_base(exercise, name, bytes))
+            },
+        };
+        self.overwrite(&change, store)
     }
 
     /// Returns a one-time warning if the file system doesn't support locks.
@@ -94,8 +146,8 @@ impl Workspace {
     }
 }
 
-/// Writes a file, creating parent directories as needed. Only use this for files that can be
-/// regenerated. The learner's files must go through [`crate::progress::write_atomically`].
+/// Writes a file, creating parent directories as needed. Only use this in the state directory or
+/// in a new workspace. All other files must go through [`Workspace::overwrite`].
 pub(super) fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
     if let Some(parent) = path.parent() {
         fs::create_dir_all(parent)?;
@@ -105,11 +157,10 @@ pub(super) fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
 
 /// Converts files to the `(name, contents)` pairs that a snapshot stores.
 pub(super) fn snapshot_entries(files: &[File]) -> Vec<(&str, &[u8])> {
-    // Snapshots reserve this name. Skipping the file is safe because resets and restores never
-    // touch it.
+    // Skipping a reserved name is safe, because such a file is moved before it is replaced.
     files
         .iter()
-        .filter(|file| file.name != "attempt.toml")
+        .filter(|file| !Snapshot::reserves(&file.name))
         .map(|file| (file.name.as_str(), file.bytes.as_slice()))
         .collect()
 }

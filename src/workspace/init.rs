@@ -9,7 +9,7 @@ use super::cargo::parent_workspace;
 use super::cargo::parent_workspace::InsideCargoWorkspace;
 use super::files::write;
 use super::{STATE, Workspace, resolved};
-use crate::course::Course;
+use crate::course::{Course, File};
 use crate::progress::Store;
 
 /// Options for [`Workspace::init`].
@@ -169,15 +169,14 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
 }
 
 impl Workspace {
-    /// Installs each topic's README.
-    pub(super) fn install_topic_readmes(&self, course: &Course) -> Result<(), anyhow::Error> {
-        for topic in course.topics() {
-            let path = format!("exercises/{}/README.md", topic.dir());
-            if let Ok(text) = course.bundle().read(&path) {
-                write(&self.root.join(&path), &text)?;
-            }
-        }
-        Ok(())
+    /// Installs each topic's README. Returns notes about the files that were saved.
+    pub(super) fn install_topic_readmes(&self, course: &Course) -> anyhow::Result<Vec<String>> {
+        let readmes = course.topics().iter().filter_map(|topic| {
+            let name = format!("exercises/{}/README.md", topic.dir());
+            let bytes = course.bundle().read(&name).ok()?.to_vec();
+            Some(File { name, bytes })
+        });
+        Ok(self.write_generated(&readmes.collect::<Vec<_>>(), "update")?)
     }
 }
 

@@ -3,9 +3,9 @@
 use jiff::Timestamp;
 
 use super::Workspace;
-use super::files::{snapshot_entries, write};
+use super::files::snapshot_entries;
 use super::update::renames::{current_names, hashes};
-use crate::course::{Course, Exercise};
+use crate::course::{Course, Exercise, File};
 use crate::judge::{Sources, Verdict};
 use crate::progress::{Entry, Passed, StateError, Store};
 
@@ -22,7 +22,8 @@ impl Workspace {
         sources: &Sources,
         store: &mut Store,
     ) -> bool {
-        self.join_group(course, exercise, verdict);
+        let notes = self.join_group(course, exercise, verdict);
+        verdict.notes.extend(notes);
         let started = verdict.passed() || !self.is_untouched(course, exercise, sources);
         if !verdict.counts() || !started {
             return true;
@@ -48,24 +49,32 @@ impl Workspace {
                 .notes
                 .push(format!("this result could not be recorded: {error}"));
         }
-        if verdict.passed()
-            && let Err(error) = self.write_solution(course, exercise)
-        {
-            verdict.notes.push(format!(
-                "the solution could not be written to {}: {error:#}",
-                exercise.solution_dir()
-            ));
+        if verdict.passed() {
+            match self.write_solution(course, exercise) {
+                Ok(notes) => verdict.notes.extend(notes),
+                Err(error) => verdict.notes.push(format!(
+                    "the solution could not be written to {}: {error:#}",
+                    exercise.solution_dir()
+                )),
+            }
         }
         recorded
     }
 
     /// Makes an exercise's dependency group available to rust-analyzer, if the verdict shows that
-    /// it was built.
-    pub fn join_group(&self, course: &Course, exercise: &Exercise, verdict: &Verdict) {
-        if verdict.counts() {
-            // A failure only affects the editor, and the next verdict tries again.
-            let _ = self.activate(course, course.group(exercise));
+    /// it was built. Returns notes about the files that were saved.
+    pub fn join_group(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        verdict: &Verdict,
+    ) -> Vec<String> {
+        if !verdict.counts() {
+            return Vec::new();
         }
+        // A failure only affects the editor, and the next verdict tries again.
+        self.activate(course, course.group(exercise))
+            .unwrap_or_default()
     }
 
     fn pass(
@@ -113,16 +122,21 @@ impl Workspace {
         })
     }
 
-    /// Writes the solution and its explanation to the `solutions` directory.
-    fn write_solution(&self, course: &Course, exercise: &Exercise) -> anyhow::Result<()> {
-        let dir = self.root().join(exercise.solution_dir());
-        if dir.exists() && self.is_newer_than(course) {
-            return Ok(());
+    /// Writes the solution and its explanation to the `solutions` directory. Returns notes about
+    /// the files that were saved.
+    fn write_solution(&self, course: &Course, exercise: &Exercise) -> anyhow::Result<Vec<String>> {
+        let dir = exercise.solution_dir();
+        if self.root().join(&dir).exists() && self.is_newer_than(course) {
+            return Ok(Vec::new());
         }
-        for file in course.solution(exercise)? {
-            write(&dir.join(&file.name), &file.bytes)?;
+        let mut files = course.solution(exercise)?;
+        files.push(File {
+            name: "after.md".into(),
+            bytes: course.after(exercise).as_bytes().into(),
+        });
+        for file in &mut files {
+            file.name = format!("{dir}/{}", file.name);
         }
-        write(&dir.join("after.md"), course.after(exercise).as_bytes())?;
-        Ok(())
+        Ok(self.write_generated(&files, "solution")?)
     }
 }

@@ -3,7 +3,9 @@
 use jiff::Timestamp;
 
 use super::Workspace;
-use super::reset::{CreateDirError, EDITED_TESTS, Saved};
+use super::files::Contents;
+use super::overwrite::Saved;
+use super::reset::EDITED_TESTS;
 use super::update::renames::{current_file_name, current_names, hashes};
 use crate::course::{Course, Exercise, File};
 use crate::judge::Sources;
@@ -33,9 +35,6 @@ pub enum RestoreError {
     /// The progress or a snapshot couldn't be read or written.
     #[error(transparent)]
     State(#[from] StateError),
-    /// The exercise's directory couldn't be created.
-    #[error(transparent)]
-    Folder(#[from] CreateDirError),
 }
 
 impl Workspace {
@@ -48,13 +47,28 @@ impl Workspace {
         exercise: &Exercise,
         store: &Store,
     ) -> Result<Vec<Snapshot>, StateError> {
-        let current = self.current_files(exercise);
+        let dir = self.dir(exercise);
+        let differs = |file: &File| !Contents::of(&dir.join(&file.name)).is(&file.bytes);
         let mut snapshots = self.all_snapshots(exercise, store)?;
         snapshots.retain(|snapshot| {
             snapshot.why != EDITED_TESTS
-                && files(exercise, snapshot, store)
-                    .is_ok_and(|files| files.iter().any(|file| !current.contains(file)))
+                && files(exercise, snapshot, store).is_ok_and(|files| files.iter().any(differs))
         });
+        Ok(snapshots)
+    }
+
+    /// Returns the snapshots of edited tests and provided files, newest first. They can't be
+    /// restored, because the next run would replace them again.
+    ///
+    /// # Errors
+    /// Fails if the snapshots are unreadable.
+    pub fn edited_test_snapshots(
+        &self,
+        exercise: &Exercise,
+        store: &Store,
+    ) -> Result<Vec<Snapshot>, StateError> {
+        let mut snapshots = self.all_snapshots(exercise, store)?;
+        snapshots.retain(|snapshot| snapshot.why == EDITED_TESTS);
         Ok(snapshots)
     }
 
@@ -124,11 +138,8 @@ impl Workspace {
                 there: snapshots.len(),
             })?;
         let files = files(exercise, snapshot, store)?;
-        let path = self.back_up(exercise, &self.base_files(exercise), "restore", store)?;
-        self.create_exercise_dir(exercise)?;
-        for file in &files {
-            self.write_exercise_file(exercise, &file.name, &file.bytes)?;
-        }
+        let edited = self.edited_files(exercise, &self.base_files(exercise));
+        let saved = self.write_exercise_files(exercise, &files, &edited, "restore", store)?;
         let done = match Sources::read(self.root(), exercise) {
             Ok(sources) => {
                 let hashes = hashes(exercise, &sources);
@@ -139,7 +150,7 @@ impl Workspace {
             Err(_) => None,
         };
         store.restore(&exercise.name, done.as_ref(), Timestamp::now())?;
-        Ok(Saved { path })
+        Ok(saved)
     }
 
     /// Returns the base versions of the files that the learner edits.

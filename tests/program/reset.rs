@@ -1,5 +1,8 @@
 //! Tests resetting several exercises, and exercises with added files.
 
+mod nothing_lost;
+mod saved_files;
+
 use std::fs;
 
 use crate::support::{Exercise, TestProject, stderr, stdout, write};

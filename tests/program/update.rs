@@ -1,6 +1,8 @@
 //! Tests `backlings update`. Unmodified files are replaced, modified files keep the learner's
 //! changes, and no work is lost.
 
+mod reformatted;
+
 use std::fs;
 
 use crate::support::{Exercise, TestProject, stderr, stdout, write};

@@ -16,7 +16,7 @@ const MAX_ENTRIES: usize = 256;
 /// The maximum directory nesting depth.
 const MAX_DEPTH: usize = 8;
 /// The maximum total size, in bytes.
-const MAX_BYTES: u64 = 16 << 20;
+pub(super) const MAX_BYTES: u64 = 16 << 20;
 
 /// Returns the source files in `dir`, sorted by name, except those that `known` matches.
 ///
@@ -27,8 +27,8 @@ pub(crate) fn sources(dir: &Path, known: &dyn Fn(&str) -> bool) -> Result<Vec<Fi
     Walk::new(true, Vec::new()).files(dir, known)
 }
 
-/// Returns every readable file in `dir`, sorted by name, for callers that are about to overwrite
-/// some of them.
+/// Returns the readable files in `dir`, sorted by name, for a snapshot. Files that would exceed
+/// the size limit are left out without being read.
 pub fn all_files(dir: &Path) -> Vec<File> {
     let found = Walk::new(false, Vec::new()).files(dir, &|_| false);
     found.unwrap_or_default()
@@ -113,23 +113,35 @@ impl Walk {
                 // A symlink could point to an entire disk, so follow it only within the limits that
                 // apply to judging.
                 let linked = Self::new(true, self.ancestors.clone()).files(path, &|_| false);
-                self.files
-                    .extend(linked.into_iter().flatten().map(|file| File {
-                        name: format!("{full}/{}", file.name),
-                        ..file
-                    }));
+                for file in linked.into_iter().flatten() {
+                    let size = file.bytes.len() as u64;
+                    if self.has_room_for(size) {
+                        self.count(path, size)?;
+                        let name = format!("{full}/{}", file.name);
+                        self.files.push(File { name, ..file });
+                    }
+                }
                 return Ok(());
             }
             return self.visit_dir(path, &format!("{full}/"), known);
         }
+        let is_skipped = if self.strict {
+            hidden || is_editor_temp_file(name)
+        } else {
+            !self.has_room_for(found.len())
+        };
         // Skip pipes and devices, because reading them might block forever.
-        if found.is_file() && !(self.strict && (hidden || is_editor_temp_file(name))) {
+        if found.is_file() && !is_skipped {
             self.count(path, found.len())?;
             if let Some(bytes) = self.if_present(path, fs::read(path))? {
                 self.files.push(File { name: full, bytes });
             }
         }
         Ok(())
+    }
+
+    fn has_room_for(&self, size: u64) -> bool {
+        self.size.saturating_add(size) <= MAX_BYTES
     }
 
     fn count(&mut self, path: &Path, size: u64) -> Result<(), Unreadable> {

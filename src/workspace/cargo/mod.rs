@@ -11,6 +11,7 @@
 //! Once the judge has built a group, its package *joins* the learner's workspace. Joined packages
 //! use absolute paths and are ignored by git, because another machine may not have their crates.
 
+mod lock_file;
 pub(super) mod packages;
 pub(super) mod parent_workspace;
 
@@ -19,9 +20,9 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 
 use super::Workspace;
-use super::files::write;
-use super::update::renames::entries;
-use crate::course::{Course, Exercise, Group};
+use super::files::{Contents, write};
+use super::update::renames::{entries, move_to};
+use crate::course::{Course, Exercise, File, Group};
 use packages::{GENERATED, LOCAL, Package, header, needs_registry, packages};
 
 /// The directory of the workspace members other than `exercises`.
@@ -31,6 +32,8 @@ const PACKAGES: &str = "packages";
 const APART: &str = "apart";
 /// The `exercises` directory, relative to a package in [`PACKAGES`] or [`APART`].
 const RELATIVE_EXERCISES: &str = "../../../exercises";
+/// The manifest of the exercises that need no registry, relative to the workspace root.
+const LOCAL_MANIFEST: &str = "exercises/Cargo.toml";
 /// The lock file for all registry crates.
 const GROUPS_LOCK: &str = "kit/groups/Cargo.lock";
 /// Overrides the root `.gitignore`, which excludes the kit, because clones of the workspace need
@@ -47,8 +50,8 @@ impl Workspace {
     }
 
     /// Writes all packages. Joined packages are removed, because a newer course may need crates
-    /// that aren't on this machine.
-    pub(super) fn write_packages(&self, course: &Course) -> anyhow::Result<()> {
+    /// that aren't on this machine. Returns notes about the files that were saved.
+    pub(super) fn write_packages(&self, course: &Course) -> anyhow::Result<Vec<String>> {
         let (apart, offline): (Vec<_>, Vec<_>) = packages(course)
             .into_iter()
             .partition(|package| package.needs_registry);
@@ -57,10 +60,12 @@ impl Workspace {
         let _ = fs::remove_dir_all(self.state().join(PACKAGES));
         let _ = fs::remove_dir_all(self.state().join(APART));
         write(&self.state().join(PLACEHOLDER), b"")?;
+        let mut notes = Vec::new();
         for package in &offline {
-            match package.name == LOCAL {
-                true => self.write_local_package(course, package)?,
-                false => self.write_package(course, package, PACKAGES, RELATIVE_EXERCISES)?,
+            if package.name == LOCAL {
+                notes = self.write_local_package(course, package)?;
+            } else {
+                self.write_package(course, package, PACKAGES, RELATIVE_EXERCISES)?;
             }
         }
         let mut ignored = STATE_GITIGNORE.to_string();
@@ -71,7 +76,8 @@ impl Workspace {
                 let _ = writeln!(ignored, "/{PACKAGES}/{}", package.name);
             }
         }
-        Ok(write(&self.state_gitignore(), ignored.as_bytes())?)
+        write(&self.state_gitignore(), ignored.as_bytes())?;
+        Ok(notes)
     }
 
     fn state_gitignore(&self) -> PathBuf {
@@ -79,7 +85,7 @@ impl Workspace {
     }
 
     fn local_manifest(&self) -> PathBuf {
-        self.root.join("exercises").join("Cargo.toml")
+        self.root.join(LOCAL_MANIFEST)
     }
 
     /// Returns the manifests of all members of the learner's cargo workspace.
@@ -91,7 +97,24 @@ impl Workspace {
             .filter(|manifest| manifest.is_file())
     }
 
-    fn write_local_package(&self, course: &Course, package: &Package<'_>) -> anyhow::Result<()> {
+    /// Replaces one of [`Self::manifests`]. Returns notes about the files that were saved.
+    pub(super) fn write_manifest(&self, path: &Path, text: String) -> anyhow::Result<Vec<String>> {
+        if path != self.local_manifest() {
+            write(path, text.as_bytes())?;
+            return Ok(Vec::new());
+        }
+        let file = File {
+            name: LOCAL_MANIFEST.into(),
+            bytes: text.into(),
+        };
+        Ok(self.write_generated(&[file], "update")?)
+    }
+
+    fn write_local_package(
+        &self,
+        course: &Course,
+        package: &Package<'_>,
+    ) -> anyhow::Result<Vec<String>> {
         let mut manifest = package.manifest(course, ".", "../.backlings/kit")?;
         if package.exercises.is_empty() {
             let _ = write!(
@@ -100,12 +123,19 @@ impl Workspace {
             );
         }
         let path = self.local_manifest();
-        if fs::read(&path).is_ok_and(|text| !String::from_utf8_lossy(&text).contains(GENERATED)) {
-            // Earlier releases had no manifest here, so this one is the learner's.
-            fs::rename(&path, path.with_extension("toml.orig"))?;
+        let mut notes = Vec::new();
+        // Earlier releases had no manifest here, so one that we didn't generate is the learner's.
+        let current = Contents::of(&path).text();
+        if current.is_some_and(|text| !text.contains(GENERATED))
+            && move_to(&path, &path.with_extension("toml.orig"))?
+        {
+            notes.push(format!(
+                "Your {LOCAL_MANIFEST} was renamed to {LOCAL_MANIFEST}.orig"
+            ));
         }
-        write(&path, manifest.as_bytes())?;
-        self.add_exercises_member()
+        notes.extend(self.write_manifest(&path, manifest)?);
+        notes.extend(self.add_exercises_member()?);
+        Ok(notes)
     }
 
     /// Writes a package into `.backlings/{parent}`. Its manifest refers to the `exercises`
@@ -167,17 +197,18 @@ impl Workspace {
     }
 
     /// Adds a dependency group to the learner's cargo workspace, so that rust-analyzer sees it. Its
-    /// crates must already be on this machine.
+    /// crates must already be on this machine. Returns notes about the files that were saved.
     ///
     /// # Errors
     /// Fails if the group's files are missing from the course, or the workspace isn't writable.
-    pub fn activate(&self, course: &Course, group: &Group) -> anyhow::Result<()> {
+    pub fn activate(&self, course: &Course, group: &Group) -> anyhow::Result<Vec<String>> {
+        let mut notes = Vec::new();
         if self.is_newer_than(course) {
-            return Ok(());
+            return Ok(notes);
         }
         if !self.state_gitignore().is_file() {
             // The first release had no `.backlings/apart`.
-            self.write_packages(course)?;
+            notes = self.write_packages(course)?;
         }
         let in_group = |exercise: &Exercise| course.group(exercise).name == group.name;
         let member = course
@@ -185,20 +216,27 @@ impl Workspace {
             .iter()
             .find(|exercise| in_group(exercise));
         if !member.is_some_and(|exercise| needs_registry(course, exercise)) {
-            return Ok(());
+            return Ok(notes);
         }
         let mut joining = packages(course);
         joining.retain(|package| {
             package.needs_registry && in_group(package.exercises[0]) && !self.has_joined(package)
         });
         if joining.is_empty() {
-            return Ok(());
+            return Ok(notes);
         }
         // cargo prunes unused entries from a lock file, so each new group needs the complete file
         // again.
-        let lock = course.bundle().read(GROUPS_LOCK)?;
-        write(&self.root.join("Cargo.lock"), &lock)?;
-        self.write_joined(course, &joining)
+        let lock = [File {
+            name: "Cargo.lock".into(),
+            bytes: course.bundle().read(GROUPS_LOCK)?.to_vec(),
+        }];
+        let is_untouched = |_: &str, current: &Contents| {
+            (current.bytes()).is_some_and(|bytes| lock_file::is_subset(bytes, &lock[0].bytes))
+        };
+        notes.extend(self.write_from_root(&lock, "dependencies", &is_untouched)?);
+        self.write_joined(course, &joining)?;
+        Ok(notes)
     }
 
     /// Rewrites the absolute paths of the joined packages if the workspace has been moved or
@@ -280,7 +318,7 @@ impl Workspace {
                     *path = kit.join(name).display().to_string();
                 }
             }
-            write(&file, manifest.to_string().as_bytes())?;
+            self.write_manifest(&file, manifest.to_string())?;
         }
         Ok(())
     }

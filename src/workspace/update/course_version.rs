@@ -13,6 +13,7 @@ use crate::course::{Bundle, Course, CourseError, Exercise, File};
 use crate::judge::{Sources, Unreadable};
 use crate::workspace::Workspace;
 use crate::workspace::files::write;
+use crate::workspace::formatting::is_equivalent;
 
 /// The course is older than the one installed in the workspace.
 #[derive(Debug, thiserror::Error)]
@@ -143,14 +144,15 @@ impl Workspace {
         }
     }
 
-    /// Returns whether `sources` is the unmodified stub.
+    /// Returns whether `sources` is the stub, apart from line endings and formatting.
     pub fn is_untouched(&self, course: &Course, exercise: &Exercise, sources: &Sources) -> bool {
         let start = self
             .starting_files(course, exercise)
             .map_or(Vec::new(), |start| start.files);
         sources.files.iter().all(|file| {
-            start.contains(file)
-                || self.base_version(exercise, &file.name).as_ref() == Some(&file.bytes)
+            let stub = start.iter().find(|stub| stub.name == file.name);
+            stub.is_some_and(|stub| is_equivalent(&file.name, &stub.bytes, &file.bytes))
+                || self.matches_base(exercise, &file.name, &file.bytes)
         })
     }
 

@@ -79,6 +79,14 @@ pub(crate) fn merge_config(base: &[u8], learner: &[u8], new: &[u8]) -> Option<St
     Some(learner.encode(&merged[1..]))
 }
 
+/// Converts `new` to the line endings and byte order mark of the learner's file.
+pub(crate) fn encode_like(learner: &[u8], new: Vec<u8>) -> Vec<u8> {
+    match (Text::new(learner), Text::new(&new)) {
+        (Some(learner), Some(text)) => learner.encode(&text.lf).into_bytes(),
+        _ => new,
+    }
+}
+
 /// A text file normalized to LF line endings without a byte order mark, plus its original format.
 struct Text {
     lf: String,

@@ -5,18 +5,18 @@ pub(super) mod merge;
 mod relocate_course;
 pub(super) mod renames;
 
-use std::collections::BTreeSet;
 use std::fmt;
 use std::fs;
 
 use jiff::Timestamp;
 
 use super::Workspace;
-use super::files::{snapshot_entries, write};
+use super::files::{Contents, write};
+use super::formatting::is_equivalent;
 use super::{STATE, config_files};
 use crate::course::{Course, Exercise, File};
-use crate::progress::{Entry, Event, Store, write_atomically};
-use merge::{Merged, merge_exercise};
+use crate::progress::{Entry, Event, Store};
+use merge::{Merged, encode_like, merge_exercise};
 use renames::exercise_name;
 
 /// The changes that an update will make.
@@ -31,7 +31,7 @@ pub struct Plan {
 pub enum Change {
     /// Adds a new or missing file.
     Add(Target),
-    /// Replaces a file that the learner hasn't edited.
+    /// Replaces a file that the learner hasn't edited, apart from its formatting.
     Replace(Target),
     /// Replaces a test or provided file that the learner has edited, after saving a snapshot.
     ReplaceEdited(Target),
@@ -77,6 +77,17 @@ impl Change {
             | Self::WriteAlongside(target) => Some(target),
             Self::Rename { .. } | Self::Retire { .. } => None,
         }
+    }
+
+    /// Returns the file that this change writes, with its name relative to `dir`.
+    fn file(&self, dir: &str) -> Option<File> {
+        let target = self.target()?;
+        let name = target.path.strip_prefix(dir)?.trim_start_matches('/');
+        let is_alongside = matches!(self, Self::WriteAlongside(_));
+        Some(File {
+            name: format!("{name}{}", if is_alongside { ".new" } else { "" }),
+            bytes: target.bytes.clone(),
+        })
     }
 }
 
@@ -146,25 +157,24 @@ impl Workspace {
         Ok(plan)
     }
 
-    /// Applies an update plan.
+    /// Applies an update plan, and adds to `notes` where the learner's files were saved.
     ///
     /// # Errors
     /// Fails if a file can't be written. Earlier changes remain, and running the update again
     /// resumes it.
-    pub fn update(&self, course: &Course, plan: &Plan, store: &mut Store) -> anyhow::Result<()> {
-        let merged = plan.changes.iter().filter_map(|change| match change {
-            Change::Merge(target) | Change::MergeText(target) => Some(target.exercise.as_str()),
-            _ => None,
-        });
-        let mut unsaved: BTreeSet<&str> = merged.collect();
-        for change in &plan.changes {
-            if let Some(target) = change.target()
-                && unsaved.remove(target.exercise.as_str())
-                && let Some(exercise) = course.exercise(&target.exercise)
-            {
-                self.snapshot(exercise, store)?;
-            }
-            self.apply(course, change, store)?;
+    pub fn update(
+        &self,
+        course: &Course,
+        plan: &Plan,
+        store: &mut Store,
+        notes: &mut Vec<String>,
+    ) -> anyhow::Result<()> {
+        let same_exercise = |one: &Change, other: &Change| {
+            let targets = one.target().zip(other.target());
+            targets.is_some_and(|(one, other)| one.exercise == other.exercise)
+        };
+        for changes in plan.changes.chunk_by(same_exercise) {
+            self.apply(course, changes, store, notes)?;
         }
         for (path, text) in Self::config_files() {
             write(&self.state().join("laid").join(path), text.as_bytes())?;
@@ -175,26 +185,10 @@ impl Workspace {
                 self.save_base_version(exercise, &file)?;
             }
         }
-        self.install_topic_readmes(course)?;
+        notes.extend(self.install_topic_readmes(course)?);
         self.install_kit(course)?;
-        self.write_packages(course)?;
+        notes.extend(self.write_packages(course)?);
         self.record_installed(course)
-    }
-
-    /// Saves all of the learner's files together, so that restoring them also restores the
-    /// exercise's pass.
-    fn snapshot(&self, exercise: &Exercise, store: &mut Store) -> anyhow::Result<()> {
-        let (files, now) = (self.edited_files(exercise, &[]), Timestamp::now());
-        store.save_snapshot(
-            &exercise.short_dir(),
-            &snapshot_entries(&files),
-            "update",
-            now,
-            "",
-        )?;
-        let mut entry = Entry::event(now, &exercise.name, Event::Update);
-        entry.hash = self.current_hash(exercise).into();
-        Ok(store.record(&entry)?)
     }
 
     fn plan_config_file(&self, path: &str, new: &[u8]) -> Option<Change> {
@@ -203,8 +197,10 @@ impl Workspace {
             path: path.into(),
             bytes: bytes.to_vec(),
         };
-        let Ok(current) = fs::read(self.root().join(path)) else {
-            return Some(Change::Add(target(new)));
+        let current = match Contents::of(&self.root().join(path)) {
+            Contents::Missing => return Some(Change::Add(target(new))),
+            Contents::Bytes(current) => current,
+            Contents::Opaque => return None,
         };
         let base = fs::read(self.state().join("laid").join(path)).ok()?;
         if current == new || base == new {
@@ -219,7 +215,7 @@ impl Workspace {
 
     fn plan_file(&self, exercise: &Exercise, old_dir: &str, new: File) -> Option<Change> {
         let old_name = former_name(exercise, old_dir, &new.name);
-        let current = fs::read(self.root().join(old_dir).join(&old_name)).ok();
+        let current = Contents::of(&self.root().join(old_dir).join(&old_name));
         let base = fs::read(self.base_dir(old_dir).join(&old_name)).ok();
         let path = format!("{}/{}", exercise.dir(), new.name);
         let target = |bytes: Vec<u8>| Target {
@@ -227,19 +223,29 @@ impl Workspace {
             path: path.clone(),
             bytes,
         };
-        let Some(current) = current else {
-            return Some(Change::Add(target(new.bytes)));
+        let is_editable = exercise.files.contains(&new.name);
+        let is_revised = base.as_ref() != Some(&new.bytes);
+        let current = match current {
+            Contents::Missing => return Some(Change::Add(target(new.bytes))),
+            Contents::Bytes(current) => current,
+            Contents::Opaque if is_editable => {
+                return is_revised.then(|| Change::WriteAlongside(target(new.bytes)));
+            }
+            Contents::Opaque => return Some(Change::ReplaceEdited(target(new.bytes))),
         };
-        if current == new.bytes {
+        if base.as_ref() == Some(&current) {
+            return is_revised.then(|| Change::Replace(target(new.bytes)));
+        }
+        if is_equivalent(&new.name, &current, &new.bytes) {
             return None;
         }
-        if base.as_ref() == Some(&current) {
-            return Some(Change::Replace(target(new.bytes)));
+        if (base.as_ref()).is_some_and(|base| is_equivalent(&new.name, base, &current)) {
+            return Some(Change::Replace(target(encode_like(&current, new.bytes))));
         }
-        if !exercise.files.contains(&new.name) {
+        if !is_editable {
             return Some(Change::ReplaceEdited(target(new.bytes)));
         }
-        if base.as_ref() == Some(&new.bytes) {
+        if !is_revised {
             return None;
         }
         match base.and_then(|base| merge_exercise(&new.name, &base, &current, &new.bytes)) {
@@ -263,53 +269,66 @@ impl Workspace {
             .collect()
     }
 
-    fn apply(&self, course: &Course, change: &Change, store: &mut Store) -> anyhow::Result<()> {
-        match change {
-            Change::Add(target)
-            | Change::Replace(target)
-            | Change::Merge(target)
-            | Change::MergeText(target) => {
-                self.write_target(target, &target.path)?;
-            }
-            Change::ReplaceEdited(target) => {
-                if let Some(exercise) = course.exercise(&target.exercise) {
-                    let name = &target.path[exercise.dir().len() + 1..];
-                    let current = fs::read(self.root().join(&target.path))?;
-                    store.save_snapshot(
-                        &exercise.short_dir(),
-                        &[(name, current)],
-                        "update",
-                        Timestamp::now(),
-                        "",
-                    )?;
-                }
-                self.write_target(target, &target.path)?;
-            }
-            Change::WriteAlongside(target) => {
-                self.write_target(target, &format!("{}.new", target.path))?;
-            }
-            Change::Rename { from, to } => {
+    /// Applies a rename, a retirement, or all changes to the files of one exercise or to the
+    /// configuration files.
+    fn apply(
+        &self,
+        course: &Course,
+        changes: &[Change],
+        store: &mut Store,
+        notes: &mut Vec<String>,
+    ) -> anyhow::Result<()> {
+        match changes {
+            [Change::Rename { from, to }] => {
                 if let Some(exercise) = course.exercise(exercise_name(to)) {
-                    self.rename(from, exercise, store)?;
+                    notes.extend(self.rename(from, exercise, store)?);
+                    store.record(&Entry::event(
+                        Timestamp::now(),
+                        &exercise.name,
+                        Event::Update,
+                    ))?;
                 }
             }
-            Change::Retire { dir } => fs::remove_dir_all(self.base_dir(dir))?,
+            [Change::Retire { dir }] => fs::remove_dir_all(self.base_dir(dir))?,
+            _ => {
+                let target = changes.iter().find_map(Change::target);
+                if let Some(exercise) = target.and_then(|target| course.exercise(&target.exercise))
+                {
+                    return self.update_exercise(exercise, changes, store, notes);
+                }
+                for file in changes.iter().filter_map(|change| change.file("")) {
+                    notes.extend(self.write_config_file(file)?);
+                }
+            }
         }
-        let name = match change {
-            Change::Rename { to, .. } => exercise_name(to),
-            Change::WriteAlongside(target) | Change::ReplaceEdited(target) => &target.exercise,
-            _ => return Ok(()),
-        };
-        store.record(&Entry::event(Timestamp::now(), name, Event::Update))?;
         Ok(())
     }
 
-    fn write_target(&self, target: &Target, path: &str) -> anyhow::Result<()> {
-        let path = self.root().join(path);
-        if let Some(folder) = path.parent() {
-            fs::create_dir_all(folder)?;
+    fn update_exercise(
+        &self,
+        exercise: &Exercise,
+        changes: &[Change],
+        store: &mut Store,
+        notes: &mut Vec<String>,
+    ) -> anyhow::Result<()> {
+        let is_merge = |change: &Change| matches!(change, Change::Merge(_) | Change::MergeText(_));
+        let is_routine = |change: &Change| matches!(change, Change::Add(_) | Change::Replace(_));
+        let mut entry = Entry::event(Timestamp::now(), &exercise.name, Event::Update);
+        let mut own_files = Vec::new();
+        if changes.iter().any(is_merge) {
+            // Save all of the learner's files together, so that restoring them also restores the
+            // exercise's pass.
+            own_files = self.edited_files(exercise, &[]);
+            entry.hash = self.current_hash(exercise).into();
         }
-        Ok(write_atomically(&path, &target.bytes)?)
+        if !changes.iter().all(is_routine) {
+            store.record(&entry)?;
+        }
+        let dir = exercise.dir();
+        let files: Vec<File> = changes.iter().filter_map(|it| it.file(&dir)).collect();
+        let saved = self.write_exercise_files(exercise, &files, &own_files, "update", store)?;
+        notes.extend(saved.notes(self));
+        Ok(())
     }
 }
 

@@ -9,7 +9,7 @@ use crate::course::{Course, Exercise, File};
 use crate::judge::Sources;
 use crate::progress::{Names, Store};
 use crate::workspace::Workspace;
-use crate::workspace::files::write;
+use crate::workspace::files::Contents;
 
 /// Returns a map from former exercise names to current ones.
 pub fn current_names(course: &Course) -> Names {
@@ -88,29 +88,36 @@ impl Workspace {
     pub fn follow_renames(&self, course: &Course, store: &mut Store) -> Vec<String> {
         let follow = |(from, exercise): (String, &Exercise)| {
             let renamed = self.rename(&from, exercise, store);
-            match renamed.and_then(|()| self.record_installed(course)) {
-                Ok(()) => format!("{from} has moved to {}: open it there", exercise.dir()),
-                Err(error) => format!("{error:#}"),
+            match renamed.and_then(|notes| self.record_installed(course).map(|()| notes)) {
+                Ok(notes) => {
+                    let moved = format!("{from} has moved to {}: open it there", exercise.dir());
+                    [vec![moved], notes].concat()
+                }
+                Err(error) => vec![format!("{error:#}")],
             }
         };
-        self.renamed(course).into_iter().map(follow).collect()
+        self.renamed(course).into_iter().flat_map(follow).collect()
     }
 
     /// Moves an exercise's files and progress to its current name. Snapshots stay where they are,
-    /// because they are looked up under every name.
+    /// because they are looked up under every name. Returns notes about the files that were saved.
     pub(crate) fn rename(
         &self,
         from: &str,
         exercise: &Exercise,
         store: &mut Store,
-    ) -> anyhow::Result<()> {
+    ) -> anyhow::Result<Vec<String>> {
         let (old, new) = (exercise_name(from), &exercise.name);
         let solution = from.replacen("exercises", "solutions", 1);
         let pairs = [
             (self.root().join(from), self.dir(exercise)),
             (
-                self.root().join(solution),
+                self.root().join(&solution),
                 self.root().join(exercise.solution_dir()),
+            ),
+            (
+                self.checksum_path(&solution),
+                self.checksum_path(&exercise.solution_dir()),
             ),
             // Move the base versions last, so that an interrupted rename is detected and retried.
             (self.base_dir(from), self.base_dir(&exercise.dir())),
@@ -122,16 +129,16 @@ impl Workspace {
             move_to(&from, &to)?;
             move_to(&to.join(format!("{old}.rs")), &to.join(format!("{new}.rs")))?;
         }
-        self.rename_in_packages(from, exercise)?;
+        let notes = self.rename_in_packages(from, exercise)?;
         if old != new {
             store.rename(&Names::from([(old.to_string(), new.clone())]))?;
         }
-        Ok(())
+        Ok(notes)
     }
 
     /// Updates the paths in the generated manifests, because cargo rejects a package with a missing
     /// file.
-    fn rename_in_packages(&self, from: &str, exercise: &Exercise) -> anyhow::Result<()> {
+    fn rename_in_packages(&self, from: &str, exercise: &Exercise) -> anyhow::Result<Vec<String>> {
         let old = exercise_name(from);
         // Manifests differ in how they refer to the `exercises` directory.
         let below = |path: &str| path.trim_start_matches("exercises").to_string();
@@ -146,18 +153,19 @@ impl Workspace {
                 format!("name = \"{}\"\n", exercise.name),
             ),
         ];
+        let mut notes = Vec::new();
         for path in self.manifests() {
-            let Ok(text) = fs::read_to_string(&path) else {
+            let Some(text) = Contents::of(&path).text() else {
                 continue;
             };
             let now = pairs
                 .iter()
                 .fold(text.clone(), |text, (old, new)| text.replace(old, new));
             if now != text {
-                write(&path, now.as_bytes())?;
+                notes.extend(self.write_manifest(&path, now)?);
             }
         }
-        Ok(())
+        Ok(notes)
     }
 
     /// Returns the directories of all installed exercises, sorted.
@@ -194,12 +202,13 @@ pub(crate) fn entries(dir: &Path) -> Vec<PathBuf> {
     entries.flatten().map(|entry| entry.path()).collect()
 }
 
-/// Renames `from` to `to`, unless `from` is missing or `to` already exists.
-fn move_to(from: &Path, to: &Path) -> anyhow::Result<()> {
-    if !from.exists() || to.exists() {
-        return Ok(());
+/// Renames `from` to `to` and returns `true`, unless `from` is missing or `to` already exists. It
+/// never replaces anything.
+pub(crate) fn move_to(from: &Path, to: &Path) -> anyhow::Result<bool> {
+    if !from.exists() || to.symlink_metadata().is_ok() {
+        return Ok(false);
     }
-    fs::rename(from, to).with_context(|| {
+    fs::rename(from, to).map(|()| true).with_context(|| {
         format!(
             "cannot rename {} to {}; check their permissions",
             from.display(),

@@ -1,0 +1,130 @@
+//! Decides whether two versions of a file differ only in line endings or formatting.
+//!
+//! When in doubt, they count as different, because `update` replaces a file that was only
+//! reformatted without saving it.
+
+mod rust;
+
+/// Returns whether two versions of the file `name` have the same code and comments.
+pub(super) fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
+    if one == other {
+        return true;
+    }
+    let (Some(one), Some(other)) = (text(one), text(other)) else {
+        return false;
+    };
+    one == other
+        || match name.rsplit(['.', '/']).next().unwrap_or_default() {
+            "rs" => rust::is_equivalent(&one, &other),
+            "yaml" | "yml" => outline(&one) == outline(&other),
+            "sql" | "tf" | "tfvars" | "toml" | "json" | "proto" | "graphql" | "Dockerfile" => {
+                lines(&one).map(squeeze).eq(lines(&other).map(squeeze))
+            }
+            _ => false,
+        }
+}
+
+/// Decodes a file, with LF line endings and without a byte order mark or final newlines.
+fn text(bytes: &[u8]) -> Option<String> {
+    let text = str::from_utf8(bytes).ok()?.trim_start_matches('\u{feff}');
+    Some(text.trim_end_matches(['\r', '\n']).replace("\r\n", "\n"))
+}
+
+fn lines(text: &str) -> impl Iterator<Item = &str> {
+    let lines = text.lines().map(str::trim_end);
+    lines.filter(|line| !line.is_empty())
+}
+
+/// Removes a line's indentation, and collapses the whitespace before its first quote.
+fn squeeze(line: &str) -> (Vec<&str>, &str) {
+    let (plain, quoted) = line.split_at(line.find(['"', '\'']).unwrap_or(line.len()));
+    (plain.split_whitespace().collect(), quoted)
+}
+
+/// Returns each line with its nesting depth, which doesn't depend on the width of an indent.
+fn outline(text: &str) -> Vec<(usize, &str)> {
+    let mut indents = Vec::new();
+    let mut outline = Vec::new();
+    for line in lines(text) {
+        let content = line.trim_start_matches(' ');
+        let indent = line.len() - content.len();
+        indents.truncate(indents.partition_point(|outer| *outer < indent));
+        outline.push((indents.len(), content));
+        indents.push(indent);
+    }
+    outline
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn equivalent([name, one, other]: [&str; 3]) -> bool {
+        is_equivalent(name, one.as_bytes(), other.as_bytes())
+    }
+
+    #[test]
+    fn formatting_is_not_an_edit() {
+        for case in [
+            ["a.txt", "a\nb\n", "\u{feff}a\r\nb"],
+            ["a.yml", "a:\n  b: 1\nc: 2\n", "a:\n    b: 1 \n\nc: 2\n"],
+            ["a.tf", "a {\n  b = \"c\"\n}", "a {\n\tb   = \"c\"\n}"],
+            [
+                "a.rs",
+                "/// A.\nf(\"a\nb\");",
+                "/// A.\r\nf(\r\n\t\"a\r\nb\",\r\n);",
+            ],
+            [
+                "a.rs",
+                "{\n  /* é\n  b */\n  c // d\n}",
+                "{\n\t/* é\n\tb */\n\tc // d\n}",
+            ],
+            [
+                "a.rs",
+                "use b::{C, a};\nuse a::B;",
+                "use a::B;\nuse b::{a, C};",
+            ],
+            ["a.rs", "f(|a| a + 1, 2)", "f(|a| {\n a + 1\n}, 2)"],
+            [
+                "a.rs",
+                "{ A => f(), B => g(), }",
+                "{ A => { f() } B => { g() } }",
+            ],
+            ["a.rs", "{ A => return 1, }", "{ A => { return 1; } }"],
+            [
+                "a.rs",
+                "let A = a else { return };",
+                "let A = a else {\n return;\n};",
+            ],
+            ["a.rs", "a: Map<K, V>", "a: Map<\n K,\n V,\n>"],
+        ] {
+            assert!(equivalent(case), "{case:?}");
+        }
+    }
+
+    #[test]
+    fn comments_and_meaningful_whitespace_are_edits() {
+        let nested = "{".repeat(100_000) + &"}".repeat(100_000);
+        for case in [
+            ["a.txt", "a b", "a  b"],
+            ["a.yml", "a:\n  b: 1\nc: 2\n", "a:\n  b: 1\n  c: 2\n"],
+            ["a.sql", "SELECT 'a b';", "SELECT 'a  b';"],
+            ["a.sql", "SELECT 1;", "SELECT 1; -- mine"],
+            ["a.rs", "f();", "f(); // mine"],
+            ["a.rs", "f(); // no", "f(); // on"],
+            ["a.rs", "/// no\nfn f() {}", "/// on\nfn f() {}"],
+            ["a.rs", "//! a, b\n", "//! a b\n"],
+            ["a.rs", "f(); // a\ng();", "f();\ng(); // a"],
+            ["a.rs", "// f();\ng();", "f();\n// g();"],
+            ["a.rs", "f(\"a b\")", "f(\"a  b\")"],
+            ["a.rs", "let a = (1,);", "let a = (1);"],
+            ["a.rs", "fn f() { a }", "fn f() { a; }"],
+            ["a.rs", "f(|| a)", "f(|| { a; })"],
+            ["a.rs", "f(); g();", "g(); f();"],
+            ["a.rs", "fn f() {}", "fn f() {"],
+            ["a.rs", "{}", &nested],
+        ] {
+            assert!(!equivalent(case), "{:?}", case[1]);
+        }
+    }
+}
