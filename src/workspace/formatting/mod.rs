@@ -96,6 +96,8 @@ mod tests {
                 "let A = a else { return };",
                 "let A = a else {\n return;\n};",
             ],
+            ["a.rs", "fn f<T>(a: T) {}", "fn f<T>(\n a: T,\n) {}"],
+            ["a.rs", "a.0.1", "a.0 .1"],
             ["a.rs", "a: Map<K, V>", "a: Map<\n K,\n V,\n>"],
         ] {
             assert!(equivalent(case), "{case:?}");
@@ -118,6 +120,7 @@ mod tests {
             ["a.rs", "// f();\ng();", "f();\n// g();"],
             ["a.rs", "f(\"a b\")", "f(\"a  b\")"],
             ["a.rs", "let a = (1,);", "let a = (1);"],
+            ["a.rs", "fn f() -> (T,) {}", "fn f() -> (T) {}"],
             ["a.rs", "fn f() { a }", "fn f() { a; }"],
             ["a.rs", "f(|| a)", "f(|| { a; })"],
             ["a.rs", "f(); g();", "g(); f();"],

@@ -4,6 +4,9 @@ use proc_macro2::{Delimiter, Group, Punct, Spacing, Span, TokenStream, TokenTree
 
 use crate::judge::fingerprint;
 
+/// How many blocks a formatter may have added or removed.
+const MAX_EXTRA_BRACES: usize = 200;
+
 /// Returns whether two sources with LF line endings have the same code and comments.
 pub(super) fn is_equivalent(one: &str, other: &str) -> bool {
     // Almost every edit fails this cheap check, which also bounds the recursion below.
@@ -17,9 +20,6 @@ pub(super) fn is_equivalent(one: &str, other: &str) -> bool {
     proc_macro2::extra::invalidate_current_thread_spans();
     one.is_some() && one == other
 }
-
-/// How many blocks a formatter may have added or removed.
-const MAX_EXTRA_BRACES: usize = 200;
 
 /// Counts each byte value that formatting preserves, and the opening braces.
 fn census(source: &str) -> ([usize; 256], usize) {
@@ -54,7 +54,7 @@ struct Comments<'a> {
     source: &'a str,
     /// The byte offset of the end of the last token.
     position: usize,
-    /// The number of identifiers and literals so far.
+    /// The number of identifiers and keywords so far.
     words: usize,
     /// Each line of a comment, with the number of words before it.
     lines: Vec<(usize, &'a str)>,
@@ -74,7 +74,7 @@ impl Comments<'_> {
                 self.skip(group.span_close());
             } else {
                 self.skip(token.span());
-                self.words += usize::from(!matches!(token, TokenTree::Punct(_)));
+                self.words += usize::from(matches!(token, TokenTree::Ident(_)));
             }
         }
     }
@@ -108,23 +108,36 @@ fn normalize(tokens: TokenStream) -> TokenStream {
                 }
                 out.extend([word.into(), sorted_list(imports)]);
             }
-            TokenTree::Group(group) => {
-                let inner = normalize(group.stream());
-                if group.delimiter() != Delimiter::Brace {
-                    out.push(Group::new(group.delimiter(), inner).into());
-                    continue;
-                }
-                let is_arm = matches!(&out[..], [.., equals, arrow]
-                    if is_punct(Some(equals), '=') && is_punct(Some(arrow), '>'));
-                let is_body = is_arm || is_punct(out.last(), '|');
-                let inner = without_optional_semicolon(inner);
-                if is_body && !inner.iter().any(|token| is_punct(Some(token), ';')) {
+            TokenTree::Group(block) if block.delimiter() == Delimiter::Brace => {
+                let is_arm = ends_with(&out, "=>");
+                let inner = without_optional_semicolon(normalize(block.stream()));
+                let is_expression = !inner.iter().any(|token| is_punct(Some(token), ';'));
+                if is_expression && (is_arm || ends_with(&out, "|")) {
                     out.extend(inner);
                 } else {
                     out.push(Group::new(Delimiter::Brace, inner.into_iter().collect()).into());
                 }
                 if is_arm && !is_punct(tokens.peek(), ',') {
                     out.push(comma());
+                }
+            }
+            TokenTree::Group(group) => {
+                let mut inner: Vec<TokenTree> = normalize(group.stream()).into_iter().collect();
+                // After generics, `(a,)` is a list of parameters or arguments rather than a tuple.
+                if ends_with(&out, ">") && !ends_with(&out, "->") && !ends_with(&out, "=>") {
+                    inner.pop_if(|last| is_punct(Some(last), ','));
+                }
+                out.push(Group::new(group.delimiter(), inner.into_iter().collect()).into());
+            }
+            // Older style editions write `pair.0.1`, which ends in a float, as `pair.0 .1`.
+            TokenTree::Literal(fields) if ends_with(&out, ".") => {
+                let spaced = fields.to_string().replace('.', " .");
+                let is_fields = spaced
+                    .chars()
+                    .all(|it| it.is_ascii_digit() || " .".contains(it));
+                match spaced.parse::<TokenStream>() {
+                    Ok(tokens) if is_fields => out.extend(tokens),
+                    _ => out.push(fields.into()),
                 }
             }
             token if is_punct(Some(&token), ',') && is_punct(tokens.peek(), '>') => {}
@@ -170,6 +183,11 @@ fn comma() -> TokenTree {
 
 fn is_punct(token: Option<&TokenTree>, wanted: char) -> bool {
     matches!(token, Some(TokenTree::Punct(punct)) if punct.as_char() == wanted)
+}
+
+fn ends_with(tokens: &[TokenTree], punctuation: &str) -> bool {
+    let mut tokens = tokens.iter().rev();
+    (punctuation.chars().rev()).all(|wanted| is_punct(tokens.next(), wanted))
 }
 
 fn is_word(token: &TokenTree, wanted: &str) -> bool {
