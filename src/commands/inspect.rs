@@ -69,9 +69,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         Err(error) => return Err(error.into()),
     };
     let page = html::page(&evidence.dashboard);
-    let dir = context
+    let (dir, notes) = context
         .workspace
         .save_evidence(exercise, &evidence, &page)?;
+    notes.iter().for_each(output::note);
     let report = Report {
         name: &exercise.name,
         evidence: &evidence,

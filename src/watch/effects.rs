@@ -255,7 +255,12 @@ impl EffectRunner {
     pub(super) fn join_group(&self, verdict: &Verdict) {
         let course = self.exercise_list.course();
         if let Some(exercise) = course.exercise(&verdict.exercise) {
-            self.workspace.join_group(course, exercise, verdict);
+            let notes = self.workspace.join_group(course, exercise, verdict);
+            if !notes.is_empty() {
+                let _ = self
+                    .tx
+                    .send(Message::DeferredNotice(Notice::warn(notes.join("; "))));
+            }
         }
     }
 
@@ -376,11 +381,13 @@ impl EffectRunner {
     }
 
     fn backup_note(&self, saved: &Saved) -> String {
+        let moved = saved.moved_notes(&self.workspace).into_iter();
+        let moved: String = moved.map(|note| format!(" {note}.")).collect();
         let Some(path) = &saved.path else {
-            return String::new();
+            return moved;
         };
         format!(
-            " The replaced version is saved in {}. Press u to restore it.",
+            " The replaced version is saved in {}. Press u to restore it.{moved}",
             self.workspace.display_path(path)
         )
     }

@@ -1,11 +1,12 @@
 //! Collects an incident's evidence in the background.
 
 use std::sync::Arc;
+use std::sync::mpsc::Sender;
 
 use super::Message;
 use super::background::BackgroundTask;
 use super::effects::EffectRunner;
-use super::session::{Event, Inspection};
+use super::session::{Event, Inspection, Notice};
 use crate::course::{Course, Exercise};
 use crate::evidence::{CollectError, Request};
 use crate::judge::{Judge, Sources};
@@ -26,6 +27,7 @@ impl EffectRunner {
                 list.exercise(item),
                 &judge,
                 cancel,
+                &tx,
             );
             if !cancel.is_cancelled() {
                 let result =
@@ -53,6 +55,7 @@ fn inspect(
     exercise: &Exercise,
     judge: &Judge,
     cancel: &Cancel,
+    tx: &Sender<Message>,
 ) -> anyhow::Result<Inspection> {
     let request = Request {
         course,
@@ -64,6 +67,10 @@ fn inspect(
         Err(error @ CollectError::Build(_)) => anyhow::bail!("{error}; press q to see why"),
         other => other?,
     };
-    let dir = workspace.save_evidence(exercise, &evidence, &html::page(&evidence.dashboard))?;
+    let (dir, notes) =
+        workspace.save_evidence(exercise, &evidence, &html::page(&evidence.dashboard))?;
+    if !notes.is_empty() {
+        let _ = tx.send(Message::DeferredNotice(Notice::warn(notes.join("; "))));
+    }
     Ok(Inspection::Ready(Box::new(evidence.dashboard), dir))
 }

@@ -99,6 +99,12 @@ impl Sources {
 fn read(path: &Path, exercise: &Exercise) -> Result<Vec<u8>, Unreadable> {
     let name = || exercise.name.clone();
     match std::fs::metadata(path) {
+        Ok(found) if found.is_file() && found.len() > walk::MAX_BYTES => {
+            return Err(Unreadable::TooLarge {
+                path: path.into(),
+                limit: format!("{} MiB in total", walk::MAX_BYTES >> 20),
+            });
+        }
         Ok(found) if found.is_file() => {}
         Ok(_) => {
             return Err(Unreadable::NotAFile {

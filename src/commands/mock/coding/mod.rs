@@ -95,6 +95,10 @@ fn reset_if_attempted(
     } else {
         return Ok(None);
     };
+    saved
+        .moved_notes(&context.workspace)
+        .iter()
+        .for_each(output::note);
     let root = context.workspace.root();
     let relative = |path: PathBuf| path.strip_prefix(root).unwrap_or(&path).to_path_buf();
     Ok(saved.path.map(relative))
