@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use serde::Deserialize;
 
 use super::error::CourseError;
+use super::project::Project;
 use super::roadmap::Roadmap;
 use super::topic::Topic;
 use super::{Bundle, FULL_ROADMAP, Group, HouseRule, names, toml_reader};
@@ -28,6 +29,8 @@ pub(super) struct Manifest {
     pub(super) lints: Lints,
     #[serde(default, rename = "group")]
     pub(super) groups: Vec<Group>,
+    #[serde(default, rename = "project")]
+    pub(super) projects: Vec<Project>,
     #[serde(rename = "topic")]
     pub(super) topics: Vec<Topic>,
     #[serde(default, rename = "roadmap")]
@@ -155,6 +158,18 @@ impl Manifest {
                     .iter()
                     .flat_map(|name| check_name("crate name", name)),
             );
+        }
+        let mut projects = HashSet::new();
+        for project in &self.projects {
+            errors.extend(insert_unique("project name", &project.name, &mut projects));
+            let languages = project.languages.iter();
+            errors.extend(languages.flat_map(|name| check_name("language", name)));
+            if project.languages.is_empty() {
+                errors.push(format!(
+                    "project \"{}\": `languages` must name at least one language",
+                    project.name
+                ));
+            }
         }
         for (at, roadmap) in self.roadmaps.iter().enumerate() {
             errors.extend(check_name("roadmap name", &roadmap.name));

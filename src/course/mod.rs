@@ -17,6 +17,7 @@ mod manifest;
 mod names;
 mod placement;
 mod plan_guide;
+pub(crate) mod project;
 mod roadmap;
 mod section;
 mod term_search;
@@ -237,6 +238,16 @@ impl Course {
         own.chain(given).chain([read("tests.rs")]).collect()
     }
 
+    /// Returns the code that the learner starts from. For a stage, that is the reference as of the
+    /// previous stage.
+    pub(crate) fn stub(&self, exercise: &Exercise) -> Result<Vec<File>, CourseError> {
+        if let Some(project) = self.project_of(exercise) {
+            return self.reference_before(exercise, project.default_language());
+        }
+        let read = |name: &String| self.bundle.file(&exercise.dir(), name);
+        exercise.files.iter().map(read).collect()
+    }
+
     /// Returns an exercise's test names in source order, for display only. The judge gets the
     /// authoritative list from the test binary.
     ///
@@ -250,11 +261,14 @@ impl Course {
     }
 
     /// Returns the solution's version of each file that the learner edits, including the problem
-    /// statement.
+    /// statement. For a stage, that is the whole reference in the project's default language.
     ///
     /// # Errors
     /// Fails if a course file is unreadable.
     pub fn solution(&self, exercise: &Exercise) -> Result<Vec<File>, CourseError> {
+        if let Some(project) = self.project_of(exercise) {
+            return self.reference_after(exercise, project.default_language());
+        }
         let files = exercise.files.iter();
         let mut files: Vec<File> = files
             .map(|name| {

@@ -31,7 +31,7 @@ impl Course {
                 continue;
             };
             let other = find(other)?;
-            let path = format!("{}/{}", other.solution_dir(), other.files[0]);
+            let path = format!("{}/{}", other.solution_dir(), other.main_file());
             whole.push_str(code(&path, &self.bundle.text(&path)?));
             whole.push('\n');
         }

@@ -19,6 +19,7 @@ use serde::Deserialize;
 
 use super::error::CourseError;
 use super::manifest::Manifest;
+use super::project::STATEMENT;
 use super::{Bundle, Complexity, LabServer, RealCheck, names};
 
 /// An exercise's difficulty level.
@@ -58,6 +59,8 @@ pub enum ExerciseKind {
     Files,
     /// A complete Rust service with a fault to find. `NAME.rs` is the crate root.
     Incident,
+    /// A stage of a project. The learner edits the project, and `tests.rs` is the crate root.
+    Stage,
 }
 
 impl ExerciseKind {
@@ -67,6 +70,7 @@ impl ExerciseKind {
             Self::Rust => "rust",
             Self::Files => "files",
             Self::Incident => "incident",
+            Self::Stage => "stage",
         }
     }
 }
@@ -146,7 +150,8 @@ pub struct Exercise {
     pub prerequisites: Vec<String>,
     /// The kind of files that the learner edits.
     pub kind: ExerciseKind,
-    /// The files that the learner edits, starting with the main one.
+    /// The files that the learner edits, starting with the main one. A stage has none, because the
+    /// learner edits its project.
     pub files: Vec<String>,
     /// Provided files that the tests rely on and the learner doesn't edit.
     pub given: Vec<String>,
@@ -177,6 +182,8 @@ pub struct Exercise {
     pub real: Option<RealCheck>,
     /// The server that the tests need, if the exercise is a lab.
     pub server: Option<LabServer>,
+    /// The name of the project, if the exercise is a stage.
+    pub project: Option<String>,
 }
 
 impl Exercise {
@@ -192,6 +199,14 @@ impl Exercise {
         format!("solutions/{}/{}", self.topic_dir, self.name)
     }
 
+    /// Returns the path of the solution's main file or, for a stage, of the solution directory.
+    pub(crate) fn solution_path(&self) -> String {
+        match self.files.first() {
+            Some(main) => format!("{}/{main}", self.solution_dir()),
+            None => self.solution_dir(),
+        }
+    }
+
     /// Returns the directories to search for a solution file, in order. An incident's solution
     /// omits the files that the fix doesn't change.
     pub(crate) fn solution_dirs(&self) -> Vec<String> {
@@ -199,14 +214,25 @@ impl Exercise {
         [self.solution_dir()].into_iter().chain(unchanged).collect()
     }
 
+    /// Returns whether the exercise can be done on its own, without a server or a project. Only
+    /// these exercises are used in interview plans and mock interviews.
+    pub(crate) fn is_self_contained(&self) -> bool {
+        self.server.is_none() && !self.is_stage()
+    }
+
     /// Returns the topic directory and the name, such as `01_data_structures/two_sum`.
     pub(crate) fn short_dir(&self) -> String {
         format!("{}/{}", self.topic_dir, self.name)
     }
 
+    /// Returns the name of the file that holds the problem statement.
+    pub(crate) fn main_file(&self) -> &str {
+        self.files.first().map_or(STATEMENT, String::as_str)
+    }
+
     /// Returns the file to open first, relative to the workspace root.
     pub(crate) fn main_path(&self) -> String {
-        format!("{}/{}", self.dir(), self.files[0])
+        format!("{}/{}", self.dir(), self.main_file())
     }
 
     /// Returns the crate root, relative to the workspace root.
@@ -218,7 +244,7 @@ impl Exercise {
     pub(crate) fn root_file(&self) -> &str {
         match self.kind {
             ExerciseKind::Rust | ExerciseKind::Incident => &self.files[0],
-            ExerciseKind::Files => "tests.rs",
+            ExerciseKind::Files | ExerciseKind::Stage => "tests.rs",
         }
     }
 
@@ -226,7 +252,7 @@ impl Exercise {
     pub(crate) fn test_prefix(&self) -> &'static str {
         match self.kind {
             ExerciseKind::Rust | ExerciseKind::Incident => "tests::",
-            ExerciseKind::Files => "",
+            ExerciseKind::Files | ExerciseKind::Stage => "",
         }
     }
 }
@@ -275,6 +301,7 @@ struct Spec {
     complexity: Option<Complexity>,
     real: Option<RealCheck>,
     server: Option<LabServer>,
+    project: Option<String>,
 }
 
 /// An exercise that is listed in the manifest but failed to load.
@@ -347,6 +374,13 @@ fn read(
     let mut spec: Spec = bundle.toml(&path)?;
     let invalid = |what: String| bundle.wrong(&path, what);
 
+    if let Some(what) = stage_error(&spec, manifest) {
+        return Err(invalid(what));
+    }
+    if spec.kind == ExerciseKind::Stage {
+        spec.given.retain(|name| name != STATEMENT);
+        spec.given.insert(0, STATEMENT.into());
+    }
     let files = match (spec.kind, spec.files.is_empty()) {
         (ExerciseKind::Rust | ExerciseKind::Incident, true) => vec![format!("{name}.rs")],
         (ExerciseKind::Files, true) => {
@@ -363,7 +397,7 @@ fn read(
                 "the first entry in `files` must be the crate root, \"{name}.rs\""
             )));
         }
-        (_, false) => spec.files,
+        (ExerciseKind::Stage, _) | (_, false) => spec.files,
     };
     for file in files.iter().chain(&spec.given) {
         if !names::is_file_name(file) || file == "tests.rs" || file == "exercise.toml" {
@@ -450,7 +484,29 @@ fn read(
         complexity: spec.complexity,
         real: spec.real,
         server: spec.server,
+        project: spec.project,
     })
+}
+
+/// Checks that `kind = "stage"` and `project` agree with each other and with the other keys.
+fn stage_error(spec: &Spec, manifest: &Manifest) -> Option<String> {
+    let project = match (spec.kind, &spec.project) {
+        (ExerciseKind::Stage, Some(project)) => project,
+        (ExerciseKind::Stage, None) | (_, Some(_)) => {
+            return Some("`kind = \"stage\"` and `project` must be used together".into());
+        }
+        (_, None) => return None,
+    };
+    let known = || manifest.projects.iter().map(|known| known.name.as_str());
+    if !known().any(|name| name == project) {
+        let hint = names::hint(project, known());
+        return Some(format!(
+            "there is no project \"{project}\" in info.toml{hint}"
+        ));
+    }
+    let plain = spec.files.is_empty() && spec.data.is_empty();
+    (!plain || spec.server.is_some() || spec.real.is_some())
+        .then(|| "a stage can't have `files`, `data`, `server` or `real`".into())
 }
 
 /// Expands a `data` entry into file paths relative to the exercise directory.
