@@ -17,6 +17,10 @@ impl Judge {
         sources: &Sources,
         cancel: &Cancel,
     ) -> Option<Vec<Diagnostic>> {
+        // Checking a project would mean compiling all of its dependencies a second time.
+        if exercise.is_stage() {
+            return None;
+        }
         let messages = self.lints(course, exercise, sources, cancel).ok()?;
         let own = |message: &Diagnostic| {
             let place = message.location.as_deref().unwrap_or_default();
@@ -51,7 +55,12 @@ impl Judge {
             self.groups
                 .ready(group, course.bundle(), toolchain, cancel, &mut |_| {})?;
         let original_files = course.original_files(exercise)?;
-        let files = &sources.files;
+        let mut project = Vec::new();
+        let mut files = sources.files.as_slice();
+        if exercise.is_stage() {
+            project = self.project_lints(exercise, sources, cancel)?;
+            files = &[];
+        }
         let stage = Stage::create(
             &self.cache,
             exercise,
@@ -65,7 +74,9 @@ impl Judge {
         };
         let compilation = self.compilation(clippy, &stage, course, exercise, &artifacts, output);
         match rustc::compile(&self.supervisor, &compilation, cancel)?.0 {
-            Compiled::Done(messages) | Compiled::Rejected(messages) => Ok(messages),
+            Compiled::Done(messages) | Compiled::Rejected(messages) => {
+                Ok([messages, project].concat())
+            }
             Compiled::EnvironmentError(environment) => Err(environment.into()),
             Compiled::Stale => Err(EnvironmentError::new(
                 "the dependencies were built by a different compiler",

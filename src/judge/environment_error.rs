@@ -96,6 +96,19 @@ pub(super) fn remedy(text: &str) -> Option<&'static str> {
     known.map(|(_, remedy)| *remedy)
 }
 
+/// Returns whether cargo's output says that it couldn't reach a registry.
+pub(super) fn is_offline(text: &str) -> bool {
+    const SIGNS: [&str; 6] = [
+        "Could not resolve host",
+        "failed to download",
+        "failed to get",
+        "Unable to update",
+        "network",
+        "offline mode",
+    ];
+    SIGNS.iter().any(|sign| text.contains(sign))
+}
+
 /// How to install the linker that rustc needs.
 pub(crate) const INSTALL_C_TOOLCHAIN: &str = if cfg!(windows) {
     "install the Visual Studio Build Tools with the \"Desktop development with C++\" workload, from \

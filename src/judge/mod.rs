@@ -14,6 +14,7 @@ pub(crate) mod labs;
 mod line_buffer;
 mod mistakes;
 mod pass_cache;
+mod project;
 mod runner;
 mod rustc;
 mod server;
@@ -29,9 +30,13 @@ pub(crate) use evidence::MAX_EVIDENCE_SIZE;
 pub(crate) use fingerprint::Fingerprints;
 pub(crate) use pass_cache::PassCache;
 pub(crate) use pass_cache::recheck::Rechecked;
+pub(crate) use project::Service;
 pub(crate) use runner::failure::BACKTRACE_NOTE;
 pub(crate) use runner::plan::{TestFilter, TestPlan};
 pub(crate) use server::ServerBuild;
+pub(crate) use sources::project::{
+    is_source as is_project_source, list as list_project, read as read_project,
+};
 pub(crate) use sources::walk::all_files;
 pub(crate) use sources::{Sources, Unreadable};
 pub use toolchain::Toolchain;
@@ -51,6 +56,7 @@ use std::time::Duration;
 use deps::Groups;
 use deps::artifacts::Artifacts;
 use labs::{Lease, Servers};
+use project::FirstBuilds;
 use runner::TestRunner;
 use runner::libtest::Format;
 use runner::plan::COMPLETE;
@@ -95,6 +101,15 @@ pub(crate) enum JudgeStep {
         /// The total number of tests.
         total: usize,
     },
+    /// A stage's own tests have passed, and the earlier stages' tests are running.
+    Regressions {
+        /// The number of the stage's own tests.
+        passed: usize,
+        /// The number of earlier stages that have been tested.
+        done: usize,
+        /// The number of earlier stages.
+        total: usize,
+    },
     /// A test failed while others may still be running. Only interactive runs report this.
     Failed(Failure),
 }
@@ -107,6 +122,7 @@ pub(crate) struct Judge {
     cache: PathBuf,
     groups: Arc<Groups>,
     servers: Arc<Servers>,
+    first_builds: Arc<FirstBuilds>,
     toolchain: Arc<OnceLock<Toolchain>>,
     /// The terminal width in columns, or 0 if there is no terminal.
     width: Arc<AtomicU16>,
@@ -129,6 +145,22 @@ struct Built {
     compile: Duration,
 }
 
+/// A test binary and what it needs to run.
+struct TestBinary<'a> {
+    path: &'a Path,
+    original_files: &'a [File],
+    /// Additional environment variables.
+    env: &'a [(String, String)],
+    /// The build that produced it, if it contains the learner's code.
+    built: Option<&'a Built>,
+}
+
+/// Returns the reason that an exercise can't run on this machine: it is a lab without a server, or
+/// a stage on a platform that doesn't support projects.
+pub(crate) fn unavailable(exercise: &Exercise) -> Option<EnvironmentError> {
+    project::unsupported(exercise).or_else(|| labs::missing_server(exercise))
+}
+
 impl Judge {
     /// Creates a judge that stores its cache under `state` and uses the toolchain that is active in
     /// `dir`.
@@ -141,6 +173,7 @@ impl Judge {
             dir: dir.into(),
             cache,
             groups: Arc::new(groups),
+            first_builds: Arc::default(),
             toolchain: Arc::default(),
             width: Arc::default(),
             seed: None,
@@ -252,6 +285,9 @@ impl Judge {
         cancel: &Cancel,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Vec<Verdict>, Cancelled> {
+        if exercise.is_stage() {
+            return self.attempt_stage(course, exercise, sources, times, cancel, on);
+        }
         let mut verdict = Verdict::new(exercise, sources);
         verdict.filter.clone_from(&self.plan.filter);
         // A lab's server starts while the code is being compiled.
@@ -267,10 +303,16 @@ impl Judge {
             Ok(built) => {
                 verdict.compile = built.compile;
                 verdict.diagnostics = built.warnings.clone();
+                let binary = TestBinary {
+                    path: &built.binary,
+                    original_files: &built.original_files,
+                    env: &[],
+                    built: Some(&built),
+                };
                 let mut run = || {
                     let mut verdict = verdict.clone();
                     let test = |on: &mut dyn FnMut(JudgeStep), verdict: &mut Verdict| {
-                        self.test(course, exercise, &built, cancel, on, verdict)
+                        self.test(course, exercise, &binary, cancel, on, verdict)
                     };
                     match &mut lease {
                         Some(lease) => with_server(lease, cancel, on, &mut verdict, test)?,
@@ -296,10 +338,13 @@ impl Judge {
     /// Starts building an upcoming exercise's dependencies in the background. Returns whether they
     /// are already built.
     pub(crate) fn prepare(&self, course: &Course, exercise: &Exercise) -> bool {
-        self.toolchain().is_ok_and(|toolchain| {
+        let group = self.toolchain().is_ok_and(|toolchain| {
             self.groups
                 .prepare(course.group(exercise), course.bundle(), toolchain)
-        })
+        });
+        // A project takes much longer to build than its tests' crates, so it doesn't wait for them.
+        let project = !exercise.is_stage() || self.prepare_project(exercise);
+        group && project
     }
 
     /// Returns the toolchain. A successful lookup is cached, and a failed one is retried on the
@@ -461,7 +506,7 @@ impl Judge {
         &self,
         course: &Course,
         exercise: &Exercise,
-        built: &Built,
+        binary: &TestBinary<'_>,
         cancel: &Cancel,
         on: &mut dyn FnMut(JudgeStep),
         verdict: &mut Verdict,
@@ -475,18 +520,20 @@ impl Judge {
         };
         let format = self.workarounds().format;
         let endpoints = verdict.endpoints.clone();
+        let data = binary.built.and_then(|built| built.stage.data.as_deref());
         cancel.with_child(|stop| {
             let tests = TestRunner {
-                supervisor: &self.test_supervisor(built.stage.data.as_deref()),
-                binary: built.binary.clone(),
+                supervisor: &self.test_supervisor(data),
+                binary: binary.path.into(),
                 exercise,
                 endpoints: &endpoints,
+                env: binary.env,
                 seed: self.seed,
                 own: self.trust == Trust::Trusted,
                 backtrace: false,
                 format,
                 scratch: &scratch,
-                data: built.stage.data.as_deref(),
+                data,
                 plan: &self.plan,
                 cancel,
                 stop,
@@ -494,12 +541,12 @@ impl Judge {
             on(JudgeStep::Testing { done: 0, total: 0 });
             let expected = || match format {
                 Format::Json => tests.list_required_tests(),
-                Format::Plain => Ok(tests_from_source(exercise, &built.original_files)),
+                Format::Plain => Ok(tests_from_source(exercise, binary.original_files)),
             };
             match tests.run(&expected, on) {
                 Ok((results, expected)) => {
                     verdict.fill(results, &expected, &self.plan, exercise);
-                    if self.trust == Trust::Trusted {
+                    if let Some(built) = binary.built.filter(|_| self.trust == Trust::Trusted) {
                         self.trace(course, exercise, built, &tests, verdict)?;
                     }
                 }

@@ -203,7 +203,7 @@ fn arguments(compilation: &Compilation<'_>) -> Vec<OsString> {
 }
 
 #[derive(Deserialize)]
-struct Message {
+pub(super) struct Message {
     message: String,
     level: String,
     code: Option<Code>,
@@ -212,6 +212,12 @@ struct Message {
     rendered: Option<String>,
     #[serde(default)]
     children: Vec<Note>,
+}
+
+impl Message {
+    pub(super) fn is_error(&self) -> bool {
+        self.level.starts_with("error")
+    }
 }
 
 /// A note attached to a diagnostic, such as the linker's output.
@@ -242,7 +248,7 @@ fn message(line: &Line) -> Option<Message> {
     serde_json::from_slice(&line.head).ok()
 }
 
-fn interpret(ended: &Termination, messages: Vec<Message>, raw: &str) -> Compiled {
+pub(super) fn interpret(ended: &Termination, messages: Vec<Message>, raw: &str) -> Compiled {
     match ended {
         Termination::Cancelled => Compiled::Cancelled,
         Termination::Exited(ExitKind::Code(0)) => Compiled::Done(diagnostics(messages)),
@@ -278,11 +284,7 @@ fn interpret(ended: &Termination, messages: Vec<Message>, raw: &str) -> Compiled
 const STALE: [&str; 5] = ["E0460", "E0461", "E0462", "E0514", "E0786"];
 
 fn failed(exit: ExitKind, messages: Vec<Message>, raw: &str) -> Compiled {
-    let errors = || {
-        messages
-            .iter()
-            .filter(|message| message.level.starts_with("error"))
-    };
+    let errors = || messages.iter().filter(|message| message.is_error());
     if errors().any(|error| {
         error
             .code

@@ -98,14 +98,7 @@ impl Judge {
             dir: data.unwrap_or_else(|| self.dir.clone()),
             env,
             scratch: Some(self.cache_dir("tmp")?),
-            limits: Limits {
-                wall: NO_TIME_LIMIT,
-                cpu: None,
-                memory: Some(exercise.limits.memory()),
-                file_size: None,
-                kept_output: 1 << 10,
-                max_output: u64::MAX,
-            },
+            limits: limits(exercise),
         };
         let mut output = ServerOutput::new(&path);
         let outcome = self.supervisor.run(&job, cancel, &mut |stream, bytes| {
@@ -114,6 +107,18 @@ impl Judge {
         output.finish(print);
         let _ = fs::remove_file(&job.program);
         Ok(outcome?.termination)
+    }
+}
+
+/// Returns the limits for a server that runs until the learner stops it.
+pub(super) fn limits(exercise: &Exercise) -> Limits {
+    Limits {
+        wall: NO_TIME_LIMIT,
+        cpu: None,
+        memory: Some(exercise.limits.memory()),
+        file_size: None,
+        kept_output: 1 << 10,
+        max_output: u64::MAX,
     }
 }
 

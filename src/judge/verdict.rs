@@ -250,6 +250,8 @@ pub struct Failure {
     pub location: Option<String>,
     /// The test's output without the panic, possibly truncated.
     pub output: String,
+    /// What a stage's test printed to explain the failure, such as the request and the response.
+    pub details: String,
 }
 
 impl Failure {

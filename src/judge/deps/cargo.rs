@@ -11,7 +11,7 @@ use super::cargo_config;
 use super::cargo_config::Place;
 use crate::judge::EnvironmentError;
 use crate::judge::Toolchain;
-use crate::judge::environment_error::{INSTALL_C_TOOLCHAIN, remedy};
+use crate::judge::environment_error::{INSTALL_C_TOOLCHAIN, is_offline, remedy};
 use crate::judge::line_buffer::LineBuffer;
 use crate::supervise::{Cancel, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination};
 
@@ -221,13 +221,7 @@ fn failure(build: &Build, outcome: &Outcome) -> EnvironmentError {
         known
     } else if mentions("could not parse TOML") || mentions("could not load Cargo configuration") {
         "fix the cargo config file named above; no cargo command will work until you do"
-    } else if mentions("Could not resolve host")
-        || mentions("failed to download")
-        || mentions("failed to get")
-        || mentions("Unable to update")
-        || mentions("network")
-        || mentions("offline mode")
-    {
+    } else if is_offline(&text) {
         "these crates must be downloaded once: connect to the network, then save again \
          (exercises in other dependency groups still work)"
     } else if mentions("linker") || mentions("failed to run custom build command") {

@@ -28,7 +28,7 @@ pub(super) struct Groups {
     supervisor: Supervisor,
     /// The directory where the course's kit is installed for cargo.
     kit: PathBuf,
-    cache: PathBuf,
+    pub(super) cache: PathBuf,
     /// `cache/groups`, which holds a record of each finished build.
     records: PathBuf,
     /// `cache/deps`, cargo's target directory.
@@ -379,7 +379,11 @@ fn kit_files(bundle: &Bundle) -> Result<Vec<KitFile>, CourseError> {
 }
 
 /// Returns a cache key that covers all inputs of a group's build.
-fn key(bundle: &Bundle, group: &Group, toolchain: &Toolchain) -> Result<String, CourseError> {
+pub(super) fn key(
+    bundle: &Bundle,
+    group: &Group,
+    toolchain: &Toolchain,
+) -> Result<String, CourseError> {
     let kit = match bundle.embedded_kit_fingerprint() {
         Some(hash) => format!("{hash:016x}"),
         None => {

@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
 use super::{Sources, Toolchain};
+use crate::course::project::STATEMENT;
 use crate::course::{ContentHash, Course, CourseError, Exercise, Group};
 
 /// The version of the judge's behavior. Increment it when a verdict in
@@ -55,9 +56,19 @@ impl<'a> Fingerprints<'a> {
         if let (Some(server), Some(settings)) = (exercise.server, settings.as_array_mut()) {
             settings.push(server.name().into());
         }
+        if let (Some(project), Some(settings)) =
+            (self.course.project_of(exercise), settings.as_array_mut())
+        {
+            // The previous stage's fingerprint covers all of the regression tests.
+            let previous = self.course.previous_stage(exercise);
+            let previous = previous.map(|stage| self.exercise(stage)).transpose()?;
+            let previous = previous.map(|hash| hash.to_string());
+            settings.push(serde_json::json!([project.env, previous]));
+        }
         let given = self.course.original_files(exercise)?.into_iter();
         let given = given
             .filter(|file| !exercise.files.contains(&file.name))
+            .filter(|file| !(exercise.is_stage() && file.name == STATEMENT))
             .map(|file| {
                 let content = match exercise.data.contains(&file.name) {
                     true => text(&file.bytes),

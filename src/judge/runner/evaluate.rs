@@ -4,7 +4,7 @@ use super::failure;
 use super::libtest::TestResult;
 use super::plan::TestPlan;
 use super::{MAX_SIMULATOR_NOTES, Results};
-use crate::course::{Exercise, ExerciseKind};
+use crate::course::Exercise;
 use crate::judge::{Failure, TestOutput, Verdict, VerdictKind};
 
 impl Verdict {
@@ -96,7 +96,7 @@ impl Verdict {
                 _ => VerdictKind::Passed,
             },
             // In this kind of exercise, the learner has no control over the crate root.
-            None if expected.is_empty() && exercise.kind == ExerciseKind::Files => {
+            None if expected.is_empty() && exercise.root_file() == "tests.rs" => {
                 VerdictKind::Environment {
                     what: "tests.rs contains no tests".into(),
                     help: "this is an error in the course; report it to the course's author".into(),
@@ -124,7 +124,11 @@ pub(super) fn failure(
     exercise: &Exercise,
 ) -> Failure {
     let test = name.strip_prefix(exercise.test_prefix()).unwrap_or(name);
-    with_exercise_name(failure::failure(test.into(), output, reason), exercise)
+    let mut failure = with_exercise_name(failure::failure(test.into(), output, reason), exercise);
+    if exercise.is_stage() {
+        failure.details = std::mem::take(&mut failure.output);
+    }
+    failure
 }
 
 /// Completes the kit's hint for replaying a random case. The hint uses a placeholder, because the
@@ -145,5 +149,6 @@ fn panic_before_exit(test: &str, text: &str) -> Option<Failure> {
         message: panic.message,
         location: Some(panic.location),
         output: panic.rest,
+        details: String::new(),
     })
 }

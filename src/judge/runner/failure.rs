@@ -151,6 +151,7 @@ pub(crate) fn failure(test: String, output: &str, reason: Option<String>) -> Fai
             message: panic.message,
             location: Some(panic.location),
             output: without_library_notices(&panic.rest),
+            details: String::new(),
         },
         None => match reason {
             Some(reason) => Failure {
@@ -158,6 +159,7 @@ pub(crate) fn failure(test: String, output: &str, reason: Option<String>) -> Fai
                 message: reason,
                 location: None,
                 output: output.trim().to_string(),
+                details: String::new(),
             },
             // When a test returns `Err`, the error is in its output.
             None => Failure {

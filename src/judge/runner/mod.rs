@@ -45,6 +45,8 @@ pub(super) struct TestRunner<'a> {
     pub(super) exercise: &'a Exercise,
     /// The URLs of a lab's server.
     pub(super) endpoints: &'a [Endpoint],
+    /// Additional environment variables.
+    pub(super) env: &'a [(String, String)],
     /// If set, randomized tests run only the case with this seed.
     pub(super) seed: Option<u64>,
     /// Whether to also run tests that the learner wrote.
@@ -425,6 +427,9 @@ impl TestRunner<'_> {
         let backtrace = if self.backtrace { "1" } else { "0" };
         set_env(&mut env, "RUST_BACKTRACE", backtrace);
         labs::set_urls(&mut env, self.endpoints);
+        for (name, value) in self.env {
+            set_env(&mut env, name, value);
+        }
         if let Some(seed) = self.seed {
             set_env(&mut env, SEED, seed.to_string());
         }

@@ -27,6 +27,14 @@ impl TestFilter {
         }
     }
 
+    /// Returns the filter without `prefix`, if it starts with that.
+    pub(in crate::judge) fn strip_prefix(&self, prefix: &str) -> Option<Self> {
+        Some(match self {
+            Self::Contains(part) => Self::Contains(part.strip_prefix(prefix)?.into()),
+            Self::Exact(test) => Self::Exact(test.strip_prefix(prefix)?.into()),
+        })
+    }
+
     /// Returns the libtest arguments that apply the filter.
     pub(super) fn arguments(&self, prefix: &str) -> Vec<String> {
         match self {

@@ -1,6 +1,7 @@
 //! Reads the learner's files for an exercise. They are read once, so that a verdict reflects a
 //! consistent set of files.
 
+pub(super) mod project;
 pub(super) mod staging;
 pub(super) mod walk;
 
@@ -52,6 +53,14 @@ pub enum Unreadable {
         /// A description of the limit.
         limit: String,
     },
+    /// A project exceeds a limit.
+    #[error("{} exceeds the limit of {limit} for a project; move what isn't source code somewhere else", path.display())]
+    ProjectTooLarge {
+        /// The file or directory that exceeds the limit.
+        path: PathBuf,
+        /// A description of the limit.
+        limit: String,
+    },
     /// The operating system reported an error.
     #[error("cannot read {}: {source}; check its permissions", path.display())]
     Io {
@@ -62,13 +71,23 @@ pub enum Unreadable {
 }
 
 impl Sources {
-    /// Reads an exercise's directory in a workspace.
+    /// Reads an exercise's directory in a workspace or, for a stage, the whole project.
     ///
     /// # Errors
     /// Fails if one of the exercise's files is missing, a file cannot be read, or the added files
     /// exceed a limit.
     pub fn read(workspace: &Path, exercise: &Exercise) -> Result<Self, Unreadable> {
-        let dir = workspace.join(exercise.dir());
+        let dir = workspace.join(exercise.code_dir());
+        if exercise.is_stage() {
+            let files = project::read(&dir)?;
+            if files.is_empty() {
+                return Err(Unreadable::Missing {
+                    path: dir,
+                    exercise: exercise.name.clone(),
+                });
+            }
+            return Ok(Self::from_files(files));
+        }
         let mut files = Vec::new();
         for name in &exercise.files {
             files.push(File {

@@ -104,7 +104,7 @@ pub(crate) fn clean(dir: &Path, prefix: &str, files: &[&str]) -> io::Result<()> 
 }
 
 /// Opens and locks the lock file. Returns the file and whether locking is supported.
-fn lock(
+pub(in crate::judge) fn lock(
     path: &Path,
     cancel: &Cancel,
     waiting: &mut dyn FnMut(),

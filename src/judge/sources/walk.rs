@@ -189,7 +189,7 @@ fn is_missing(error: &io::Error) -> bool {
 
 /// Returns whether `name` is a temporary file that an editor creates while saving. Including it
 /// would make one save look like two changes.
-fn is_editor_temp_file(name: &str) -> bool {
+pub(super) fn is_editor_temp_file(name: &str) -> bool {
     // Vim creates `4913` to test whether a directory is writable.
     name == "4913"
         || name.ends_with('~')

@@ -1,0 +1,216 @@
+//! Judges the stages of a project: builds the learner's service, and runs the course's tests
+//! against it.
+//!
+//! The tests start the service themselves, because they also restart it, signal it and change its
+//! configuration. It is therefore part of the supervised process tree, and ends with the tests.
+
+mod build;
+mod build_dir;
+mod first_build;
+mod serve;
+mod stage_tests;
+
+pub(super) use first_build::FirstBuilds;
+
+use std::path::PathBuf;
+use std::time::Instant;
+
+use super::{
+    Diagnostic, EnvironmentError, Judge, JudgeError, JudgeStep, Sources, Verdict, VerdictKind,
+    mistakes,
+};
+use crate::course::project::config::{CONFIG, ProjectConfig};
+use crate::course::{Course, Exercise, is_name};
+use crate::supervise::{Cancel, Cancelled};
+use build::Build;
+use build_dir::BuildDir;
+
+/// A project that has been built. Until it is dropped, nobody else can build the project.
+pub(crate) struct Service {
+    dir: BuildDir,
+    program: PathBuf,
+    args: Vec<String>,
+}
+
+/// Returns the reason that `exercise` can't run, if it is a stage and this platform has no support
+/// for stages.
+pub(crate) fn unsupported(exercise: &Exercise) -> Option<EnvironmentError> {
+    (cfg!(windows) && exercise.is_stage()).then(|| {
+        EnvironmentError::new(
+            "a project's tests send Unix signals, which Windows doesn't have",
+            "Run backlings in WSL to do the project.",
+        )
+    })
+}
+
+impl Judge {
+    /// Builds the project once and runs the stage's tests `times` times. The earlier stages' tests
+    /// follow the first run, if it passes.
+    pub(super) fn attempt_stage(
+        &self,
+        course: &Course,
+        stage: &Exercise,
+        sources: &Sources,
+        times: u32,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Vec<Verdict>, Cancelled> {
+        let mut built = Verdict::new(stage, sources);
+        built.filter.clone_from(&self.plan.filter);
+        let Some(service) = self.build_service(course, stage, sources, &mut built, cancel, on)?
+        else {
+            return Ok(vec![built]);
+        };
+        let run = |run| {
+            let mut verdict = built.clone();
+            self.test_service(course, stage, &service, &mut verdict, cancel, on)?;
+            verdict.known_mistake = mistakes::recognize_mistake(course, stage, sources, &verdict);
+            if run == 0 && verdict.passed() && verdict.filter.is_none() {
+                self.test_earlier_stages(course, stage, &service, &mut verdict, cancel, on)?;
+            }
+            Ok(verdict)
+        };
+        (0..times).map(run).collect()
+    }
+
+    /// Builds the project, and adds the compiler's messages to `verdict`. If the result is `None`,
+    /// the verdict says why.
+    fn build_service(
+        &self,
+        course: &Course,
+        stage: &Exercise,
+        sources: &Sources,
+        verdict: &mut Verdict,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Option<Service>, Cancelled> {
+        let started = Instant::now();
+        let built =
+            self.try_build_service(course, stage, sources, &mut verdict.diagnostics, cancel, on);
+        verdict.compile = started.elapsed();
+        match built {
+            Ok(Some(service)) => return Ok(Some(service)),
+            Ok(None) => verdict.kind = VerdictKind::CompileFailed,
+            Err(JudgeError::Environment(error)) => verdict.blame(error),
+            Err(JudgeError::Cancelled) => return Err(Cancelled),
+        }
+        Ok(None)
+    }
+
+    fn try_build_service(
+        &self,
+        course: &Course,
+        stage: &Exercise,
+        sources: &Sources,
+        diagnostics: &mut Vec<Diagnostic>,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Option<Service>, JudgeError> {
+        if let Some(error) = unsupported(stage) {
+            return Err(error.into());
+        }
+        let config = match ProjectConfig::among(&sources.files) {
+            Ok(config) => config,
+            Err(error) => {
+                let example = "language = \"rust\"\nbuild = [\"cargo\", \"build\"]\n\
+                    start = [\"target/debug/NAME\"]";
+                let text = format!("{error}\n\nA typical {CONFIG} looks like this:\n{example}");
+                diagnostics.push(build::error(text, Some(&stage.code_dir())));
+                return Ok(None);
+            }
+        };
+        // Building the tests' crates first also finds a linker that works.
+        self.groups.ready(
+            course.group(stage),
+            course.bundle(),
+            self.toolchain()?,
+            cancel,
+            on,
+        )?;
+        let build = self.project_build(stage, sources, config)?;
+        let dir = self.fill_build_dir(stage, &build, cancel, on)?;
+        on(JudgeStep::Compiling);
+        let built = build.run(&dir, cancel)?;
+        diagnostics.extend(built.diagnostics);
+        if !built.succeeded {
+            return Ok(None);
+        }
+        let (name, args) = (&build.config.start[0], build.config.start[1..].to_vec());
+        let Some(program) = build::find_program(name, &dir.path)? else {
+            diagnostics.insert(0, build.no_such_file("start", name));
+            return Ok(None);
+        };
+        Ok(Some(Service { dir, program, args }))
+    }
+
+    /// Waits for the dependencies, then locks the build directory and copies the project there.
+    fn fill_build_dir(
+        &self,
+        stage: &Exercise,
+        build: &Build,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<BuildDir, JudgeError> {
+        let project = stage.project.as_deref().unwrap_or_default();
+        self.first_builds.wait(build, project, cancel, on)?;
+        let dir = BuildDir::lock(&build.dir, cancel, &mut || on(JudgeStep::Waiting))?;
+        dir.sync(&build.files)?;
+        dir.link_packages(&self.dir.join(stage.code_dir()));
+        Ok(dir)
+    }
+
+    fn project_build(
+        &self,
+        stage: &Exercise,
+        sources: &Sources,
+        config: ProjectConfig,
+    ) -> Result<Build, EnvironmentError> {
+        // Each language has its own directory, so that trying another one costs no rebuild.
+        let language = Some(&*config.language).filter(|name| is_name(name));
+        let dir = self.project_cache(stage).join("build");
+        Ok(Build {
+            supervisor: self.supervisor.clone(),
+            toolchain: self.toolchain()?.clone(),
+            linker: self.linker(),
+            shown_dir: stage.code_dir(),
+            dir: dir.join(language.unwrap_or("other")),
+            config,
+            files: sources.files.clone(),
+        })
+    }
+
+    /// Returns the project's part of the cache. All workers share it, because each copy would need
+    /// its own build of the dependencies.
+    fn project_cache(&self, stage: &Exercise) -> PathBuf {
+        self.groups.cache.join(stage.code_dir())
+    }
+
+    /// Starts building the dependencies of the learner's project in the background. Returns whether
+    /// there is nothing left to do.
+    pub(super) fn prepare_project(&self, stage: &Exercise) -> bool {
+        let build = || {
+            let sources = Sources::read(&self.dir, stage).ok()?;
+            let config = ProjectConfig::among(&sources.files).ok()?;
+            self.project_build(stage, &sources, config).ok()
+        };
+        // A problem is reported when the learner gets to the stage.
+        build().is_none_or(|build| self.first_builds.prepare(&build))
+    }
+
+    /// Returns Clippy's messages about a project, or none if cargo doesn't build it.
+    pub(super) fn project_lints(
+        &self,
+        stage: &Exercise,
+        sources: &Sources,
+        cancel: &Cancel,
+    ) -> Result<Vec<Diagnostic>, JudgeError> {
+        let config = ProjectConfig::among(&sources.files).ok();
+        let Some(config) = config.filter(ProjectConfig::uses_cargo) else {
+            return Ok(Vec::new());
+        };
+        let build = self.project_build(stage, sources, config)?;
+        let dir = self.fill_build_dir(stage, &build, cancel, &mut |_| {})?;
+        let checked = build.cargo(&dir, &["clippy".into()], cancel, &mut |_, _| {})?;
+        Ok(checked.diagnostics)
+    }
+}
