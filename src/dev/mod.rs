@@ -9,6 +9,7 @@ pub(crate) mod mutants;
 #[cfg(unix)]
 mod pty;
 pub(crate) mod rebase;
+pub(crate) mod reference;
 pub(crate) mod stats;
 #[cfg(unix)]
 pub(crate) mod walk;

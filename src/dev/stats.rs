@@ -142,8 +142,7 @@ fn count_exercise(course: &Course, cache: &LocalCache, exercise: &Exercise) -> C
 }
 
 fn lines(course: &Course, exercise: &Exercise) -> usize {
-    let (Ok(stub), Ok(solution)) = (course.original_files(exercise), course.solution(exercise))
-    else {
+    let (Ok(stub), Ok(solution)) = (course.stub(exercise), course.solution(exercise)) else {
         return 0;
     };
     let written = |solved: &crate::course::File| {

@@ -8,7 +8,7 @@ use anyhow::Context as _;
 
 use super::pty::Terminal;
 use crate::course::{Course, Exercise};
-use crate::judge::labs::missing_server;
+use crate::judge::unavailable;
 use crate::workspace::{InitOptions, Workspace};
 
 /// The timeout for a verdict. It is long because the first exercise of a dependency group has to
@@ -69,7 +69,7 @@ pub fn walk(
 ) -> anyhow::Result<WalkReport> {
     let mut exercises = course.exercises_in_order(&walk_options.roadmap);
     exercises.sort_by_key(|exercise| !course.is_warm_up(exercise));
-    exercises.retain(|exercise| missing_server(exercise).is_none());
+    exercises.retain(|exercise| unavailable(exercise).is_none());
     let start = match &walk_options.from {
         Some(name) => {
             let at = exercises.iter().position(|exercise| exercise.name == *name);
@@ -164,8 +164,9 @@ fn step(
     }
     terminal.clear();
     for file in course.solution(exercise)? {
-        let path = workspace.dir(exercise).join(&file.name);
-        std::fs::write(&path, &file.bytes)
+        let path = workspace.root().join(exercise.code_dir()).join(&file.name);
+        std::fs::create_dir_all(path.parent().unwrap_or(&path))
+            .and_then(|()| std::fs::write(&path, &file.bytes))
             .with_context(|| format!("cannot write {}", path.display()))?;
     }
     terminal.wait_for_within(&["Passed:"], VERDICT_TIMEOUT)?;

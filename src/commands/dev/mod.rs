@@ -5,6 +5,7 @@ pub(crate) mod check;
 mod mutants;
 mod new;
 mod rebase;
+mod reference;
 mod stats;
 #[cfg(unix)]
 mod walk;
@@ -35,6 +36,8 @@ pub enum Command {
     /// Update wrong-answer diffs that no longer apply because a solution changed
     #[command(after_help = crate::commands::shared::options::FILTERS)]
     Rebase(rebase::Options),
+    /// Edit a project's reference as a Git repository with one commit per stage
+    Reference(reference::Options),
     /// Show course statistics and study guide coverage
     Stats(stats::Options),
     /// Test a roadmap end to end by saving each solution in watch mode
@@ -51,6 +54,7 @@ pub(crate) fn run(global: &Global, command: &Command) -> anyhow::Result<Exit> {
         Command::Mutants(options) => mutants::run(global, options),
         Command::New(options) => new::run(global, options),
         Command::Rebase(options) => rebase::run(global, options),
+        Command::Reference(options) => reference::run(global, options),
         Command::Stats(options) => stats::run(global, options),
         #[cfg(unix)]
         Command::Walk(options) => walk::run(global, options),

@@ -15,6 +15,8 @@ mod stats;
 #[cfg(unix)]
 mod baseline;
 #[cfg(unix)]
+pub(crate) mod project;
+#[cfg(unix)]
 mod rustlings;
 #[cfg(unix)]
 mod watch;

@@ -124,8 +124,8 @@ fn choose<'c>(
     contenders: &[Contender],
 ) -> Vec<&'c Exercise> {
     let mut sample: Vec<&Exercise> = course.exercises().iter().collect();
-    // `run` starts a lab's server every time, so its time says nothing about backlings.
-    sample.retain(|exercise| exercise.server.is_none());
+    // `run` starts a lab's server every time, and stages have a benchmark of their own.
+    sample.retain(|exercise| exercise.is_self_contained());
     sample.retain(|exercise| !(plan.offline && needs_registry(course, exercise)));
     sample.retain(|exercise| contenders.iter().all(|each| each.has(&exercise.name)));
     let seed = plan.seed.to_le_bytes();

@@ -77,16 +77,8 @@ impl WatchProcess {
         Ok(process)
     }
 
-    /// Waits for the background work that follows a pass, which would skew the next measurement.
     fn settle(&self) {
-        const QUIET_PERIOD: Duration = Duration::from_millis(40);
-        const TIMEOUT: Duration = Duration::from_secs(5);
-        let end = Instant::now() + TIMEOUT;
-        std::thread::sleep(QUIET_PERIOD);
-        while Instant::now() < end && has_children(self.terminal.pid()) {
-            std::thread::sleep(QUIET_PERIOD / 4);
-        }
-        std::thread::sleep(QUIET_PERIOD);
+        settle(&self.terminal, Duration::from_secs(5));
     }
 
     /// Saves a unique version of the source file and returns the time until its verdict appears.
@@ -253,6 +245,17 @@ fn floods(
         );
     }
     Ok(rows)
+}
+
+/// Waits for the background work that follows a pass, which would skew the next measurement.
+pub(super) fn settle(terminal: &Terminal, timeout: Duration) {
+    const QUIET_PERIOD: Duration = Duration::from_millis(40);
+    let end = Instant::now() + timeout;
+    std::thread::sleep(QUIET_PERIOD);
+    while Instant::now() < end && has_children(terminal.pid()) {
+        std::thread::sleep(QUIET_PERIOD / 4);
+    }
+    std::thread::sleep(QUIET_PERIOD);
 }
 
 fn has_children(pid: u32) -> bool {

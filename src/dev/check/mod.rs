@@ -33,7 +33,7 @@ use verify::cargo_parity::{CargoParity, ParityJob};
 use verify::run::{Item, RunOutput};
 
 use crate::course::{BrokenExercise, Course, CourseError, Exercise, ExpectedFailure};
-use crate::judge::labs::missing_server;
+use crate::judge::unavailable;
 use crate::judge::{EnvironmentError, Judge};
 use crate::supervise::Supervisor;
 use verify::cpu_load::Load;
@@ -300,6 +300,8 @@ impl Checker<'_> {
         });
         let parity_jobs: Vec<ParityJob<'_>> = parity_jobs
             .filter(|job| !job.versions.is_empty() && can_run(job.exercise))
+            // `cargo test` can't run a stage, because nothing would build the project.
+            .filter(|job| !job.exercise.is_stage())
             .collect();
         if parity_jobs.is_empty() {
             return;
@@ -339,5 +341,5 @@ impl Checker<'_> {
 
 /// A lab that has no server gets only the static checks, and its records are left as they are.
 fn can_run(exercise: &Exercise) -> bool {
-    missing_server(exercise).is_none()
+    unavailable(exercise).is_none()
 }

@@ -205,9 +205,9 @@ fn targets(
     names: bool,
 ) -> Result<Vec<Target>, CourseError> {
     let solution = course.solution(exercise)?;
-    let mut stub = course.original_files(exercise)?;
-    let sources = stub.iter().chain(&solution).cloned().collect();
-    stub.retain(|file| exercise.files.contains(&file.name));
+    let stub = course.stub(exercise)?;
+    let mut sources = course.original_files(exercise)?;
+    sources.extend_from_slice(&solution);
     let mut targets = Vec::new();
     let mut add = |kind: TargetKind, files: Vec<File>| {
         targets.push(Target {

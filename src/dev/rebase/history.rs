@@ -49,6 +49,10 @@ impl<'a> History<'a> {
     /// Returns the solution at a commit with that commit's problem statement, so that line numbers
     /// match.
     fn solution(&self, exercise: &Exercise, commit: &str) -> anyhow::Result<Option<Vec<File>>> {
+        if exercise.is_stage() {
+            // A stage's solution isn't stored as files, so there is no earlier version to read.
+            return Ok(None);
+        }
         let read = |dir: String, name: &String| -> anyhow::Result<Option<File>> {
             let bytes = git(
                 self.dir,

@@ -273,7 +273,8 @@ fn list_contains(text: &str, list: &List<'_>, name: &str) -> bool {
 fn files(own: &str, solution: &str, name: &str, kind: ExerciseKind) -> Vec<(String, String)> {
     let (file, keys, stub, solved, tests) = match kind {
         ExerciseKind::Rust => ("NAME.rs", "", RUST_STUB, RUST_SOLUTION, RUST_TESTS),
-        ExerciseKind::Files => (
+        // `dev new` doesn't offer stages.
+        ExerciseKind::Files | ExerciseKind::Stage => (
             "NAME.txt",
             FILES_KEYS,
             FILES_STUB,

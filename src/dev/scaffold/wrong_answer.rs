@@ -85,10 +85,10 @@ impl<'a> Draft<'a> {
         let only = self.answer.len() == 1;
         for path in paths {
             let bytes = read(path)?;
-            let name = path.file_name().unwrap_or_default();
-            let matches = |file: &&mut File| only || name == file.name.as_str();
+            let matches = |file: &&mut File| only || path.ends_with(&file.name);
             let Some(file) = self.answer.iter_mut().find(matches) else {
-                let names = self.exercise.files.join(", ");
+                let names: Vec<&str> = self.solution.iter().map(|it| &*it.name).collect();
+                let names = names.join(", ");
                 let what = format!(
                     "{} is not one of the solution's files ({names})",
                     path.display()
@@ -97,7 +97,9 @@ impl<'a> Draft<'a> {
             };
             file.bytes = bytes;
         }
-        problem_text::copy_header(&self.solution[0], &mut self.answer[0]);
+        if !self.exercise.is_stage() {
+            problem_text::copy_header(&self.solution[0], &mut self.answer[0]);
+        }
         Ok(())
     }
 
@@ -121,7 +123,7 @@ impl<'a> Draft<'a> {
             return Ok((self.answer == before).then_some(paths));
         }
         for (file, path) in self.answer.iter().zip(&paths) {
-            std::fs::create_dir_all(edit_dir)
+            std::fs::create_dir_all(path.parent().unwrap_or(edit_dir))
                 .and_then(|()| std::fs::write(path, &file.bytes))
                 .map_err(failed(path))?;
         }

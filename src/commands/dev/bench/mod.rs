@@ -2,6 +2,8 @@
 
 mod sample;
 
+use std::path::Path;
+
 use serde::Serialize;
 
 use crate::commands::shared::options::{Format, FormatOption, Global};
@@ -18,6 +20,9 @@ pub struct Options {
     /// Collect fewer samples, for a faster run
     #[arg(long)]
     quick: bool,
+    /// Time each stage of this project in watch mode, next to a plain `cargo build`
+    #[arg(long, value_name = "NAME", conflicts_with = "sample")]
+    project: Option<String>,
     #[command(flatten)]
     sample: sample::SampleOptions,
     #[command(flatten)]
@@ -57,14 +62,15 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 fn measure(global: &Global, options: &Options, on: &mut dyn FnMut(&str)) -> anyhow::Result<Bench> {
     // Benchmark the running executable, so the results describe this exact build.
     let program = std::env::current_exe()?;
-    let (rows, sample) = match options.sample.plan(options.quick) {
-        Some(plan) => {
+    let (rows, sample) = match (options.sample.plan(options.quick), &options.project) {
+        (_, Some(name)) => (measure_project(global, &program, name, options, on)?, None),
+        (Some(plan), None) => {
             let course = load_course::from_options(global)?;
             let report = bench::sample::measure(&program, &course, &plan, on)?;
             (Vec::new(), Some(report))
         }
-        None if options.quick => (bench::run(&program, &Plan::QUICK, on)?, None),
-        None => (bench::run(&program, &Plan::FULL, on)?, None),
+        (None, None) if options.quick => (bench::run(&program, &Plan::QUICK, on)?, None),
+        (None, None) => (bench::run(&program, &Plan::FULL, on)?, None),
     };
     Ok(Bench {
         held: rows.iter().all(|row| row.holds != Some(false)),
@@ -73,6 +79,31 @@ fn measure(global: &Global, options: &Options, on: &mut dyn FnMut(&str)) -> anyh
         rows,
         sample,
     })
+}
+
+#[cfg(unix)]
+fn measure_project(
+    global: &Global,
+    program: &Path,
+    name: &str,
+    options: &Options,
+    on: &mut dyn FnMut(&str),
+) -> anyhow::Result<Vec<Row>> {
+    let course = load_course::from_options(global)?;
+    let (_, stages) = crate::commands::shared::project::named(&course, name)?;
+    let runs = if options.quick { 1 } else { 3 };
+    bench::project::measure(program, &course, &stages, runs, on)
+}
+
+#[cfg(not(unix))]
+fn measure_project(
+    _: &Global,
+    _: &Path,
+    _: &str,
+    _: &Options,
+    _: &mut dyn FnMut(&str),
+) -> anyhow::Result<Vec<Row>> {
+    anyhow::bail!("projects don't run on Windows; run this benchmark in WSL")
 }
 
 fn lines(rows: &[Row], style: &Style) -> Vec<String> {

@@ -79,12 +79,15 @@ pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
 pub(crate) fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let own = exercise.files.iter().map(String::as_str);
     let given = exercise.given.iter().map(String::as_str);
+    let [starters, references] = super::stage::diffs(course, exercise);
     let exercise_files: Vec<&str> = own
         .clone()
         .chain(given)
+        .chain(starters.iter().map(String::as_str))
         .chain(["tests.rs", "exercise.toml"])
         .collect();
     let solved = own.filter(|name| course.solution_dir_of(exercise, name) != exercise.dir());
+    let solved = solved.chain(references.iter().map(String::as_str));
     let solution_files: Vec<&str> = solved.chain(["after.md"]).collect();
     let mut found = directory(course, &exercise.dir(), &exercise_files);
     found.extend(directory(course, &exercise.solution_dir(), &solution_files));

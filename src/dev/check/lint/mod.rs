@@ -5,4 +5,5 @@ mod incident;
 pub(crate) mod layout;
 pub(crate) mod metadata;
 pub(crate) mod prose;
+mod stage;
 pub(crate) mod terms;

@@ -1,6 +1,6 @@
 //! Checks an exercise's text: the problem statement, steps, `after.md` and wrong-answer diffs.
 
-use super::{imports, incident, layout, metadata};
+use super::{imports, incident, layout, metadata, stage};
 use crate::course::problem_text;
 use crate::course::steps;
 use crate::course::{Course, Exercise, ExerciseKind, HouseRule};
@@ -46,7 +46,7 @@ pub(crate) fn too_short(place: &str, text: &str, minimum: usize) -> Vec<Finding>
 fn test_imports(course: &Course, exercise: &Exercise, named: bool) -> Option<Finding> {
     let place = format!("{}/tests.rs", exercise.dir());
     let text = |path: &str| course.bundle().text(path).ok();
-    if exercise.kind == ExerciseKind::Files {
+    if exercise.root_file() == "tests.rs" {
         return None;
     }
     let tests = text(&place)?;
@@ -69,6 +69,9 @@ fn test_imports(course: &Course, exercise: &Exercise, named: bool) -> Option<Fin
 /// Checks the problem statement and the stub's steps. If the solution repeats the statement, the
 /// two must be identical.
 fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+    if exercise.is_stage() {
+        return stage::exercise(course, exercise);
+    }
     let main = &exercise.files[0];
     let (place, solved) = (
         exercise.main_path(),
@@ -124,7 +127,7 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     if steps == 0 {
         let how = match exercise.kind {
             ExerciseKind::Rust | ExerciseKind::Incident => "`todo!(\"step 1: …\")`",
-            ExerciseKind::Files => "a `TODO step 1: …` comment",
+            ExerciseKind::Files | ExerciseKind::Stage => "a `TODO step 1: …` comment",
         };
         found.push(Finding::new(
             Rule::Steps,

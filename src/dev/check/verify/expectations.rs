@@ -9,6 +9,8 @@ use crate::judge::{Diagnostic, Failure, Level, Verdict, VerdictKind};
 
 /// The maximum CPU time for a solution's tests on the reference machine.
 pub(crate) const MAX_CPU_TIME: Duration = Duration::from_secs(2);
+/// The same for a stage, where it includes the service but not the earlier stages' tests.
+const MAX_STAGE_CPU_TIME: Duration = Duration::from_secs(5);
 /// The panic message of `todo!`.
 pub(crate) const TODO: &str = "not yet implemented";
 
@@ -88,17 +90,20 @@ pub(crate) fn environment(verdict: &Verdict, place: &str) -> Option<Finding> {
 }
 
 /// Checks that the stub compiles without warnings and that every test fails at a `todo!`. An
-/// incident only has to fail one test.
+/// incident, and the code that a stage starts from, only have to fail one test.
 pub(crate) fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
     let place = exercise.main_path();
     if let Some(finding) = environment(verdict, &place) {
         return vec![finding];
     }
     let finding = |what: String| Finding::new(Rule::Stub, &place, what);
+    let has_steps = !exercise.is_incident() && !exercise.is_stage();
     if verdict.kind == VerdictKind::CompileFailed {
-        return vec![match exercise.is_incident() {
-            true => finding(describe(verdict)),
-            false => finding(describe(verdict)).under(HouseRule::Steps),
+        let finding = finding(describe(verdict));
+        return vec![if has_steps {
+            finding.under(HouseRule::Steps)
+        } else {
+            finding
         }];
     }
     let mut found: Vec<Finding> = verdict
@@ -115,6 +120,7 @@ pub(crate) fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
             ExerciseKind::Rust => "the stub must fail the tests at a `todo!`",
             ExerciseKind::Files => "the stub must fail the tests",
             ExerciseKind::Incident => "an incident's starting code must fail at least one test",
+            ExerciseKind::Stage => "the code that a stage starts from must fail at least one test",
         };
         found.push(finding(format!("{how}, but {}", describe(verdict))));
         return found;
@@ -135,7 +141,7 @@ pub(crate) fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
                 }),
         );
     }
-    if !verdict.passed.is_empty() && !exercise.is_incident() {
+    if !verdict.passed.is_empty() && has_steps {
         found.push(
             finding(format!(
                 "these tests pass before the learner has written anything: {}",
@@ -160,7 +166,7 @@ pub(crate) fn solution(
     verdicts: &[Verdict],
     slowdown: &dyn Fn() -> Option<f64>,
 ) -> Vec<Finding> {
-    let place = format!("{}/{}", exercise.solution_dir(), exercise.files[0]);
+    let place = exercise.solution_path();
     let finding = |what: String| Finding::new(Rule::Solution, &place, what);
     let mut found = Vec::new();
     let failed: Vec<&Verdict> = verdicts
@@ -192,14 +198,19 @@ pub(crate) fn solution(
     let fastest = verdicts.iter().map(|verdict| verdict.cpu).min();
     // Calibration takes time, so skip it unless the run would be too slow on a machine four times
     // slower than this one.
-    let maybe_slow = fastest.filter(|time| *time > MAX_CPU_TIME / 4);
+    let limit = if exercise.is_stage() {
+        MAX_STAGE_CPU_TIME
+    } else {
+        MAX_CPU_TIME
+    };
+    let maybe_slow = fastest.filter(|time| *time > limit / 4);
     let took = maybe_slow.and_then(|time| Some(time.div_f64(slowdown()?)));
-    if let Some(time) = took.filter(|time| *time > MAX_CPU_TIME) {
+    if let Some(time) = took.filter(|time| *time > limit) {
         found.push(
             finding(format!(
                 "the tests take {:.1} s of CPU time, but the limit is {} s",
                 time.as_secs_f64(),
-                MAX_CPU_TIME.as_secs()
+                limit.as_secs()
             ))
             .under(HouseRule::Speed),
         );

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::course::{Course, Exercise, ExerciseKind, File};
+use crate::course::{Course, Exercise, File};
 
 /// The names of the prelude's types, traits, variants and functions.
 const PRELUDE_NAMES: [&str; 38] = [
@@ -61,7 +61,7 @@ pub(crate) fn with_shadowed_prelude(
     exercise: &Exercise,
     mut solution: Vec<File>,
 ) -> Option<Vec<File>> {
-    if exercise.kind == ExerciseKind::Files {
+    if exercise.root_file() == "tests.rs" {
         return None;
     }
     let texts: Vec<String> = solution

@@ -45,11 +45,17 @@ fn formatting(course: &Course, exercise: &Exercise) -> Result<Vec<Finding>, Cour
     for name in rust(&exercise.files) {
         paths.push(format!("{}/{name}", exercise.solution_dir()));
     }
+    let read = |path: String| Some((course.bundle().text(&path).ok()?.into_owned(), path));
+    let mut sources: Vec<(String, String)> = paths.into_iter().filter_map(read).collect();
+    if exercise.is_stage() {
+        let reference = course.solution(exercise)?.into_iter();
+        for file in reference.filter(|file| file.name.ends_with(".rs")) {
+            let path = format!("{} ({})", exercise.solution_dir(), file.name);
+            sources.push((String::from_utf8_lossy(&file.bytes).into_owned(), path));
+        }
+    }
     let mut found = Vec::new();
-    for path in paths {
-        let Ok(source) = course.bundle().text(&path) else {
-            continue;
-        };
+    for (source, path) in sources {
         let course_dir = course.bundle().dir().unwrap_or(Path::new("."));
         found.extend(match formatted(&rustfmt, course_dir, &source) {
             Err(what) => Some(Finding::new(Rule::Layout, path, what)),
@@ -109,7 +115,7 @@ fn clippy(
     judge: &Judge,
 ) -> Result<Vec<Finding>, CourseError> {
     let solution = Sources::from_files(course.solution(exercise)?);
-    let place = format!("{}/{}", exercise.solution_dir(), exercise.files[0]);
+    let place = exercise.solution_path();
     let messages = match judge.lints(course, exercise, &solution, &Cancel::new()) {
         Err(JudgeError::Cancelled) => return Ok(Vec::new()),
         Ok(messages) => messages,

@@ -1,0 +1,54 @@
+//! `backlings dev reference`: turns a project's reference into a Git repository, and back.
+
+use std::path::PathBuf;
+
+use super::course_dir;
+use crate::commands::shared::options::Global;
+use crate::commands::shared::{output, project};
+use crate::course::Course;
+use crate::dev::reference::Reference;
+use crate::exit::Exit;
+use crate::ui::text::count;
+
+/// Options for `dev reference`.
+#[derive(Debug, clap::Args)]
+pub struct Options {
+    /// Project name
+    project: String,
+    /// Directory of the repository
+    #[arg(value_hint = clap::ValueHint::DirPath)]
+    dir: PathBuf,
+    /// Language of the reference [default: the project's first]
+    #[arg(long, value_name = "NAME")]
+    language: Option<String>,
+    /// Write the repository's commits to the course, instead of creating the repository
+    #[arg(long)]
+    write: bool,
+}
+
+pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
+    let dir = course_dir(global)?;
+    let course = Course::from_dir(&dir)?;
+    let (project, stages) = project::named(&course, &options.project)?;
+    let language = match &options.language {
+        Some(name) => project::language(project, name)?,
+        None => project.default_language(),
+    };
+    let reference = Reference {
+        course: &course,
+        stages,
+        language,
+    };
+    output::lines([if options.write {
+        let stages = count(reference.write(&options.dir, &dir)?, "stage");
+        format!("Wrote the starter and {stages}. Run `backlings dev check` to test them.")
+    } else {
+        let stages = count(reference.check_out(&options.dir)?, "stage");
+        format!(
+            "Created {} with the starter and {stages}. Edit its commits, then run this command \
+             again with `--write`.",
+            options.dir.display()
+        )
+    }])?;
+    Ok(Exit::Passed)
+}

@@ -1,0 +1,146 @@
+//! Benchmarks the stages of a project in watch mode, against a plain `cargo build` of the same edit.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use anyhow::{Context as _, ensure};
+
+use super::Row;
+use super::stats::{Samples, millis};
+use super::watch::settle;
+use crate::course::{Course, Exercise, FULL_ROADMAP};
+use crate::dev::pty::Terminal;
+use crate::judge::Toolchain;
+use crate::progress::Store;
+use crate::workspace::{InitOptions, Workspace};
+
+/// The target for how much later than a plain build the median stage's result appears, in
+/// milliseconds.
+const MAX_DELAY_MS: f64 = 750.0;
+/// How long the dependencies may take to build.
+const FIRST_BUILD: Duration = Duration::from_secs(30 * 60);
+/// The file to edit.
+const MAIN: &str = "src/main.rs";
+const STAGE_PASSED: &str = "This stage passes";
+const PASSED: &str = "Passed:";
+
+/// The times of one stage's saves, in milliseconds.
+#[derive(Default)]
+struct Times {
+    cargo: Samples,
+    stage: Samples,
+    regressions: Samples,
+}
+
+/// Measures `runs` saves in each of `stages`, with the reference solution.
+///
+/// # Errors
+/// Fails if the reference isn't a cargo project or doesn't pass.
+pub(crate) fn measure(
+    program: &Path,
+    course: &Course,
+    stages: &[&Exercise],
+    runs: usize,
+    on: &mut dyn FnMut(&str),
+) -> anyhow::Result<Vec<Row>> {
+    let temp_dir = tempfile::TempDir::with_prefix("backlings-bench-")?;
+    let options = InitOptions {
+        roadmap: FULL_ROADMAP.into(),
+        git: false,
+    };
+    let workspace =
+        Workspace::init(&temp_dir.path().join("workspace"), course, &options)?.workspace;
+    let (mut store, _) = Store::open(&workspace.state())?;
+    // Otherwise, watch mode would build the next exercises' dependencies during the measurement.
+    let others = course.exercises().iter().filter(|it| !it.is_stage());
+    store.update(|progress| others.for_each(|it| progress.set_skipped(&it.name, true)))?;
+
+    let (mut rows, mut all, mut delay) = (Vec::new(), Times::default(), Samples::default());
+    for stage in stages {
+        on(&stage.name);
+        let language = workspace.reference_language(course, stage);
+        workspace.take_reference(course, stage, &language, &mut store)?;
+        let plain = temp_dir.path().join("plain");
+        let _ = fs::remove_dir_all(plain.join("src"));
+        for file in course.solution(stage)? {
+            let path = plain.join(&file.name);
+            fs::create_dir_all(path.parent().unwrap_or(&plain))?;
+            fs::write(path, file.bytes)?;
+        }
+        let times = time_saves(program, &workspace, stage, &plain, runs)?;
+        let later = times.stage.median() - times.cargo.median();
+        let name = format!("{}, later than cargo build", stage.name);
+        rows.push(Row::number(&name, "ms", later));
+        delay.push(later);
+        all.cargo.push(times.cargo.median());
+        all.stage.push(times.stage.median());
+        all.regressions.push(times.regressions.median());
+    }
+    rows.extend([
+        Row::samples("cargo build alone", "ms", &all.cargo),
+        Row::samples("save to the stage's result", "ms", &all.stage),
+        Row::samples("  later than cargo build", "ms", &delay).at_most(MAX_DELAY_MS),
+        Row::samples(
+            "save to the regression tests' result",
+            "ms",
+            &all.regressions,
+        ),
+    ]);
+    Ok(rows)
+}
+
+/// Makes the same edits in the workspace's project and in its copy at `plain`, in turns.
+fn time_saves(
+    program: &Path,
+    workspace: &Workspace,
+    stage: &Exercise,
+    plain: &Path,
+    runs: usize,
+) -> anyhow::Result<Times> {
+    let source = fs::read_to_string(plain.join(MAIN))
+        .with_context(|| format!("the reference for {} has no {MAIN}", stage.name))?;
+    let mut cargo = Command::new(Toolchain::find(plain)?.cargo);
+    cargo.arg("build").current_dir(plain);
+    cargo.env("CARGO_TARGET_DIR", plain.join("target"));
+    let mut terminal = Terminal::spawn(
+        program,
+        workspace.root(),
+        &["watch", &stage.name, "--no-advance"],
+    )?;
+    terminal.wait_for_within(&[PASSED], FIRST_BUILD)?;
+    let mut times = Times::default();
+    for run in 0..=runs {
+        let edited = edited(&source, run).with_context(|| format!("{MAIN} has no `fn main`"))?;
+        settle(&terminal, FIRST_BUILD);
+        fs::write(plain.join(MAIN), &edited)?;
+        let start = Instant::now();
+        let built = cargo.output()?;
+        let cargo_time = millis(start.elapsed());
+        let errors = String::from_utf8_lossy(&built.stderr);
+        ensure!(built.status.success(), "`cargo build` failed: {errors}");
+
+        terminal.clear();
+        let start = Instant::now();
+        fs::write(workspace.root().join(stage.code_dir()).join(MAIN), edited)?;
+        terminal.wait_for(&[STAGE_PASSED, PASSED])?;
+        let stage_time = millis(start.elapsed());
+        terminal.wait_for(&[PASSED])?;
+        // The first round fills the incremental caches.
+        if run > 0 {
+            times.regressions.push_time(start.elapsed());
+            times.stage.push(stage_time);
+            times.cargo.push(cargo_time);
+        }
+    }
+    terminal.send("q")?;
+    Ok(times)
+}
+
+/// Adds a statement to `main` that is different for each `run`.
+fn edited(source: &str, run: usize) -> Option<String> {
+    let main = source.find("fn main(")?;
+    let (before, after) = source.split_at(main + source[main..].find('{')? + 1);
+    Some(format!("{before} let _edit = {run};{after}"))
+}

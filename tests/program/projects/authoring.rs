@@ -1,0 +1,113 @@
+//! Tests the tools for the author of a project.
+
+use std::fs;
+use std::process::Command;
+
+use super::assert_has;
+use super::fixture::{diff, rust, script};
+use crate::support::{TestProject, write};
+
+fn course() -> (TestProject, String) {
+    let project = TestProject::course(&[]);
+    project.write_project_course();
+    let dir = project.course_dir().display().to_string();
+    (project, dir)
+}
+
+#[test]
+fn dev_check_verifies_a_stage_and_learners_get_its_known_mistakes() {
+    let (project, dir) = course();
+    let wrong = project.course_dir().join("solutions/01_basics/two/wrong");
+    let answer = |names| {
+        let changes = diff("src/main.rs", &rust("one two"), &rust(names));
+        format!("why: A typo.\nhint: Check the spelling.\n{changes}")
+    };
+    let check = [
+        "--track",
+        &dir,
+        "dev",
+        "check",
+        "two",
+        "--repeat=1",
+        "--write",
+    ];
+    write(&wrong.join("typo.diff"), &answer("one two!"));
+    assert_has(
+        &project.fail(1, &check),
+        "this wrong answer passes all tests",
+    );
+    write(&wrong.join("typo.diff"), &answer("one too"));
+    project.succeed(&check);
+
+    // The mistake is recognized in any language.
+    assert!(project.init(&[]).status.success());
+    project.succeed(&["reset", "one", "--language", "sh"]);
+    write(&project.own("main.sh"), &script("one 2"));
+    assert_eq!(
+        project.verdict("two").1["misconception"],
+        "Check the spelling."
+    );
+
+    // The record covers the earlier stages' tests, but not the statement's wording.
+    let records = ["--track", &dir, "dev", "check", "two", "--records"];
+    let first = project.course_dir().join("exercises/01_basics/one");
+    write(&first.join("README.md"), "# Reworded\n");
+    project.succeed(&records);
+    write(&first.join("tests.rs"), "#[test]\nfn other() {}\n");
+    project.fail(1, &records);
+}
+
+#[test]
+fn a_reference_survives_the_round_trip_through_git() {
+    let (project, dir) = course();
+    let reference = [
+        "--track",
+        &dir,
+        "dev",
+        "reference",
+        "counter",
+        "repo",
+        "--language=sh",
+    ];
+    assert_has(&project.succeed(&reference), "the starter and 2 stages");
+    assert_has(&project.fail(3, &reference), "already exists");
+
+    let repo = project.path().join("repo");
+    let commit = |subject: &str| {
+        let mut git = Command::new("git");
+        git.args(["-c", "user.name=author", "-c", "user.email="]);
+        git.args(["commit", "-qa", "--no-gpg-sign", "--amend", "-m", subject]);
+        assert!(git.current_dir(&repo).status().unwrap().success());
+    };
+    write(&repo.join("main.sh"), &script("one, two"));
+    let write_back = [&reference[..], &["--write"]].concat();
+    commit("second");
+    assert_has(
+        &project.fail(3, &write_back),
+        "subject \"two\", found \"second\"",
+    );
+    commit("two");
+    project.succeed(&write_back);
+    let changes = project.course_dir().join("solutions/01_basics/two/sh.diff");
+    let expected = diff("main.sh", &script("one"), &script("one, two"));
+    assert_eq!(fs::read_to_string(changes).unwrap(), expected);
+}
+
+#[test]
+fn errors_in_a_project_are_reported_with_their_file() {
+    let (project, dir) = course();
+    let check = ["--track", &dir, "dev", "check", "two", "--records"];
+    let changes = project.course_dir().join("solutions/01_basics/two/sh.diff");
+    write(&changes, &diff("main.sh", "other\n", "code\n"));
+    let output = project.fail(1, &check);
+    assert_has(&output, "two/sh.diff");
+    assert_has(&output, "apply to the previous stage");
+
+    let settings = project
+        .course_dir()
+        .join("exercises/01_basics/two/exercise.toml");
+    let text = fs::read_to_string(&settings).unwrap();
+    write(&settings, &text.replace("\"counter\"", "\"countr\""));
+    let output = crate::support::stdout(&project.run(&check));
+    assert_has(&output, "there is no project \"countr\"");
+}
