@@ -52,7 +52,7 @@ enum Command {
     Watch(commands::watch::Options),
     /// Run an exercise's tests once
     Run(commands::run::Options),
-    /// Run an exercise that is a server and restart it on every save, or start a lab's server
+    /// Run a project or an exercise that is a server and restart it on every save, or start a lab's server
     Serve(commands::serve::Options),
     /// Show a production incident's dashboard, logs and traces
     Inspect(commands::inspect::Options),
@@ -98,17 +98,7 @@ enum Command {
         again: bool,
     },
     /// Show the solution to an exercise you have completed
-    Solution {
-        /// Exercise name or path [default: the current exercise]
-        #[arg(add = exercises())]
-        exercise: Option<String>,
-        /// Show a diff between your code and the solution
-        #[arg(long)]
-        diff: bool,
-        /// Show the solution even if you haven't completed the exercise
-        #[arg(long)]
-        spoil: bool,
-    },
+    Solution(commands::solution::Options),
     /// Reset exercises to their starting code, saving a snapshot of your work
     Reset(commands::reset::Options),
     /// Restore your code from a snapshot taken before a reset, update or restore
@@ -263,11 +253,7 @@ fn run(cli: Cli) -> anyhow::Result<Exit> {
         Some(Command::Hint { exercise, again }) => {
             commands::hint::run(global, exercise.as_deref(), again)
         }
-        Some(Command::Solution {
-            exercise,
-            diff,
-            spoil,
-        }) => commands::solution::run(global, exercise.as_deref(), diff, spoil),
+        Some(Command::Solution(options)) => commands::solution::run(global, &options),
         Some(Command::Reset(options)) => commands::reset::run(global, &options),
         Some(Command::Restore {
             exercise,

@@ -5,12 +5,12 @@ use serde::Serialize;
 use super::run::exit;
 use super::shared::context::{Context, no_match};
 use super::shared::json::VerdictJson;
-use super::shared::labs::SkippedLabs;
+use super::shared::labs::{self, SkippedLabs};
 use super::shared::output;
 use crate::commands::shared::options::{Format, Global};
 use crate::course::Exercise;
 use crate::exit::Exit;
-use crate::judge::labs::missing_server;
+use crate::judge::unavailable;
 use crate::judge::{Fingerprints, PassCache, Rechecked};
 use crate::supervise::{Cancel, cores, run_parallel};
 use crate::ui::style::{Mark, Style, Tone};
@@ -29,16 +29,19 @@ pub(crate) fn run(global: &Global, filters: &[String], options: &Options) -> any
     let mut selected = context.select(filters)?;
     if selected.is_empty() && is_usage_error(&context, filters)? {
         if options.format == Format::Json {
-            print_json(&[], &[], &[])?;
+            print_json(&[], &[], &[], &[])?;
         }
         return Err(no_match(filters).into());
     }
+    // A project is built only on request, because that can take minutes and need the network.
+    let stages = labs::remove_unless_requested(&mut selected, filters, Exercise::is_stage);
+    let stages: Vec<String> = stages.iter().map(|stage| stage.name.clone()).collect();
     let skipped = SkippedLabs::remove(&mut selected, filters);
     let selected: Vec<Exercise> = selected.into_iter().cloned().collect();
     let results = check(&mut context, &selected, options)?;
     match options.format {
-        Format::Json => print_json(&selected, &results, &skipped)?,
-        Format::Text => print(&selected, &results, &skipped)?,
+        Format::Json => print_json(&selected, &results, &skipped, &stages)?,
+        Format::Text => print(&selected, &results, &skipped, &stages)?,
     }
     if filters.is_empty() && !context.course.broken_exercises().is_empty() {
         return Ok(Exit::Environment);
@@ -132,12 +135,15 @@ fn print_json(
     selected: &[Exercise],
     results: &[Rechecked],
     skipped: &[SkippedLabs],
+    stages: &[String],
 ) -> anyhow::Result<()> {
     #[derive(Serialize)]
     struct Check<'a> {
         results: Vec<VerdictJson>,
         #[serde(skip_serializing_if = "<[_]>::is_empty")]
         skipped_labs: &'a [SkippedLabs],
+        #[serde(skip_serializing_if = "<[_]>::is_empty")]
+        skipped_stages: &'a [String],
     }
     let results = selected
         .iter()
@@ -158,6 +164,7 @@ fn print_json(
     output::json(&Check {
         results,
         skipped_labs: skipped,
+        skipped_stages: stages,
     })
 }
 
@@ -165,6 +172,7 @@ fn print(
     selected: &[Exercise],
     results: &[Rechecked],
     skipped: &[SkippedLabs],
+    stages: &[String],
 ) -> anyhow::Result<()> {
     let style = Style::stdout();
     let mut lines = Vec::new();
@@ -173,7 +181,7 @@ fn print(
         let failure = match checked {
             Rechecked::Unchanged(_) => None,
             Rechecked::Judged { verdict, .. } if verdict.passed() => None,
-            Rechecked::Judged { verdict, .. } => Some(match missing_server(exercise) {
+            Rechecked::Judged { verdict, .. } => Some(match unavailable(exercise) {
                 Some(error) => format!("{}. {}", error.what, error.help),
                 None => verdict::summary(verdict),
             }),
@@ -196,6 +204,13 @@ fn print(
             .iter()
             .map(|labs| format!("{} {}", style.sign(Mark::Pending), labs.note())),
     );
+    if !stages.is_empty() {
+        lines.push(format!(
+            "{} Skipped {}. Run `backlings check kind=stage` to test them.",
+            style.sign(Mark::Pending),
+            count(stages.len(), "project stage")
+        ));
+    }
     if !lines.is_empty() {
         lines.push(String::new());
     }

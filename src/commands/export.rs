@@ -30,6 +30,15 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
     let project = Project::new(&context.course, exercise, &context.sources(exercise)?)?;
     project.write(dir)?;
+    let (name, done) = (&exercise.name, Style::stdout().sign(Mark::Passed));
+    if exercise.is_stage() {
+        let (from, to) = (exercise.code_dir(), invocation::quoted(dir));
+        output::lines([
+            format!("{done} Copied {from} to {to}. Its README says how to run it."),
+            "Editing the copy doesn't change your workspace.".into(),
+        ])?;
+        return Ok(Exit::Passed);
+    }
     let judge = context.judge()?;
     if !judge
         .toolchain()
@@ -38,7 +47,6 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         output::note("cargo will finish writing Cargo.lock the first time you build the project");
     }
 
-    let (name, done) = (&exercise.name, Style::stdout().sign(Mark::Passed));
     let mut lines = vec![
         format!("{done} Exported {name}. To try it, run:"),
         String::new(),

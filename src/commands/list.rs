@@ -7,11 +7,11 @@ use serde::Serialize;
 use super::mock;
 use super::shared::context::{Context, today};
 use super::shared::json::ExerciseJson;
-use super::shared::labs::SkippedLabs;
 use super::shared::{load_course, output};
 use crate::commands::shared::options::{Format, Global};
 use crate::course::{Course, Exercise, Filter, Level, Status};
 use crate::exit::Exit;
+use crate::judge::labs::missing_server;
 use crate::study::plan::rank;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::table::{Column, Table};
@@ -70,6 +70,7 @@ pub(crate) fn run(global: &Global, filters: &[String], format: Format) -> anyhow
             format!("{} {}", style.sign(mark), exercise.name),
             match exercise.server {
                 Some(_) => format!("[lab] {}", exercise.title),
+                None if exercise.is_stage() => format!("[project] {}", exercise.title),
                 None => exercise.title.clone(),
             },
             exercise.difficulty.name().to_string(),
@@ -100,7 +101,7 @@ pub(crate) fn run(global: &Global, filters: &[String], format: Format) -> anyhow
         summary += &format!(", {skipped} skipped");
     }
     lines.push(summary);
-    if !SkippedLabs::among(&selected).is_empty() {
+    if selected.iter().any(|it| missing_server(it).is_some()) {
         let note = "A lab is skipped until its server is installed. `backlings doctor` shows the \
                     install commands.";
         lines.extend(text::wrap(note, output::page(), "", ""));

@@ -3,9 +3,9 @@
 use clap_complete::engine::ArgValueCandidates;
 
 use super::shared::context::{Context, UsageError, no_match};
-use super::shared::{candidates, output};
+use super::shared::{candidates, output, project};
 use crate::commands::shared::options::Global;
-use crate::course::Exercise;
+use crate::course::{Course, Exercise};
 use crate::exit::Exit;
 use crate::ui::prompt;
 use crate::ui::text::{self, count};
@@ -19,12 +19,18 @@ pub struct Options {
     /// Reset several exercises without asking for confirmation
     #[arg(long, short)]
     yes: bool,
+    /// Start a project's stage from the starter or reference in this language, instead of your code
+    #[arg(long, value_name = "NAME")]
+    language: Option<String>,
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let mut context = Context::open_for_editing(global)?;
     let exercises = match options.exercises.as_slice() {
         [word] if !is_filter(&context, word) => vec![context.exercise(Some(word))?.clone()],
+        _ if options.language.is_some() => {
+            return Err(UsageError("`--language` needs the name of one stage".into()).into());
+        }
         words => {
             let exercises = select_started(&context, words)?;
             if exercises.is_empty() {
@@ -38,16 +44,61 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             exercises
         }
     };
-    for exercise in &exercises {
-        let saved = context
-            .workspace
-            .reset(&context.course, exercise, &mut context.store)?;
-        let mut lines = vec![format!("Reset {} to its starting code.", exercise.name)];
-        lines.extend(saved.describe(&context.workspace, exercise));
-        lines.extend(context.workspace.added_files_note(exercise));
+    let Context {
+        workspace,
+        course,
+        store,
+        ..
+    } = &mut context;
+    // Resetting a stage also undoes the later ones, so their own starting code doesn't apply.
+    let is_selected = |stage: &&Exercise| exercises.iter().any(|it| it.name == stage.name);
+    let (later, exercises): (Vec<_>, Vec<_>) =
+        (exercises.iter()).partition(|it| course.earlier_stages(it).iter().any(is_selected));
+    for stage in later {
+        workspace.reopen_stage(stage, store)?;
+    }
+    for exercise in exercises {
+        let (name, dir) = (&exercise.name, exercise.code_dir());
+        let (saved, what) = match &options.language {
+            Some(language) => {
+                let language = starting_language(course, exercise, language)?;
+                let saved = workspace.reset_to_language(course, exercise, language, store)?;
+                (
+                    saved,
+                    format!("{dir} to the {language} starting code for {name}"),
+                )
+            }
+            None if exercise.is_stage() => {
+                let saved = workspace.reset(course, exercise, store)?;
+                (saved, format!("{dir} to the code that {name} began from"))
+            }
+            None => {
+                let saved = workspace.reset(course, exercise, store)?;
+                (saved, format!("{name} to its starting code"))
+            }
+        };
+        let mut lines = vec![format!("Reset {what}.")];
+        lines.extend(saved.describe(workspace, exercise));
+        lines.extend(workspace.added_files_note(exercise));
         output::lines(lines)?;
     }
     Ok(Exit::Passed)
+}
+
+/// Finds the language that the user named, and checks that it has code to start `stage` from.
+fn starting_language<'c>(
+    course: &'c Course,
+    stage: &Exercise,
+    name: &str,
+) -> Result<&'c str, UsageError> {
+    let language = project::language(project::required_for(course, stage, "--language")?, name)?;
+    match course.previous_stage(stage) {
+        Some(previous) if !course.has_reference(previous, language) => Err(UsageError(format!(
+            "the {language} reference ends before {}; choose an earlier stage or another language",
+            stage.name
+        ))),
+        _ => Ok(language),
+    }
 }
 
 /// Unlike in other commands, part of a name isn't a filter here, because a typo must not reset

@@ -9,7 +9,7 @@ use super::shared::{labs, output};
 use crate::commands::shared::options::{Format, Global};
 use crate::course::Exercise;
 use crate::exit::Exit;
-use crate::judge::labs::missing_server;
+use crate::judge::unavailable;
 use crate::progress::{Due, due};
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::table::{Column, Table};
@@ -34,7 +34,8 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
     let progress = context.store.progress();
     let is_reviewable = |due: &&Due<'_>| {
         let exercise = context.course.exercise(due.exercise);
-        progress.is_done(due.exercise) && exercise.is_some_and(|it| missing_server(it).is_none())
+        progress.is_done(due.exercise)
+            && exercise.is_some_and(|it| !it.is_stage() && unavailable(it).is_none())
     };
     let every = due(&activity, &zone);
     let (open, rest): (Vec<&Due<'_>>, Vec<&Due<'_>>) = every
@@ -153,6 +154,10 @@ pub(super) fn reset_for_review(
 ) -> anyhow::Result<crate::workspace::Saved> {
     let progress = context.store.progress();
     let name = &exercise.name;
+    if exercise.is_stage() {
+        let what = format!("{name} can't be reviewed, because your project builds on it");
+        return Err(UsageError(what).into());
+    }
     if !progress.is_done(name) {
         let what = format!("you haven't passed {name} yet, so it can't be reviewed");
         return Err(UsageError(what).into());

@@ -85,6 +85,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if verdict.passed() && format == Format::Text {
         let note = crate::study::skipped_lab_note(&context.course, &exercise);
         verdict.notes.extend(note);
+        let progress = context.store.progress();
+        let note = crate::study::passed_over_stage_note(&context.course, progress, &exercise);
+        verdict.notes.extend(note);
     }
     let real = real.as_ref();
     match format {
@@ -258,11 +261,13 @@ fn print(
         ));
     } else if failed && workspace.is_untouched(course, exercise, sources) {
         // Don't present an untouched stub as a failure.
-        lines[0] = format!(
-            "{} Not started. Fill in the missing code in {}, then run it again.",
-            style.sign(Mark::Current),
-            exercise.main_path()
-        );
+        let (sign, main) = (style.sign(Mark::Current), exercise.main_path());
+        lines[0] = if exercise.is_stage() {
+            let project = exercise.code_dir();
+            format!("{sign} Not started. Read {main}, then write your code in {project}.")
+        } else {
+            format!("{sign} Not started. Fill in the missing code in {main}, then run it again.")
+        };
         if let Some(section) = course.section_of(exercise)
             && !interview_help::unsolved(context).contains(&exercise.name)
         {

@@ -109,6 +109,11 @@ pub(crate) fn run(global: &Global, word: Option<&str>, format: Format) -> anyhow
         let (first, rest) = (row("lab", String::new()), row("", String::new()));
         lines.extend(text::wrap(&value, output::page(), &first, &rest));
     }
+    if exercise.is_stage() {
+        lines.push(row("project", exercise.code_dir()));
+        let previous = context.course.previous_stage(exercise);
+        lines.extend(previous.map(|stage| row("follows", stage.name.clone())));
+    }
     if exercise.is_incident() {
         lines.push(row("runbook", exercise.runbook_path()));
         let command = format!("run `backlings inspect {}`", exercise.name);

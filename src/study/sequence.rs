@@ -3,6 +3,7 @@
 use super::today;
 use crate::course::{BlockExercises, Course, Exercise, ScheduledBlock, calendar};
 use crate::judge::labs::missing_server;
+use crate::judge::unavailable;
 use crate::progress::Progress;
 
 /// Returns the learner's exercises in order, without the skipped ones and the labs that have no
@@ -15,7 +16,7 @@ pub(crate) fn sequence<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c E
     if exercises.is_empty() {
         exercises = roadmap_exercises(course, progress);
     }
-    exercises.retain(|it| !progress.is_skipped(&it.name) && missing_server(it).is_none());
+    exercises.retain(|it| !progress.is_skipped(&it.name) && unavailable(it).is_none());
     exercises
 }
 
@@ -23,7 +24,7 @@ pub(crate) fn sequence<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c E
 /// is a lab that has no server.
 pub(crate) fn is_skipped(progress: &Progress, exercise: &Exercise) -> bool {
     let name = &exercise.name;
-    progress.is_skipped(name) || (!progress.is_done(name) && missing_server(exercise).is_some())
+    progress.is_skipped(name) || (!progress.is_done(name) && unavailable(exercise).is_some())
 }
 
 /// Returns the note that follows a pass if the course continues with a lab that has no server.
@@ -79,7 +80,8 @@ pub(crate) fn schedule<'c>(
 }
 
 /// Returns the first pending exercise in the sequence that follows `after`, wrapping around at the
-/// end. If `after` is `None` or not in the sequence, the search starts at the beginning.
+/// end. If `after` is `None` or not in the sequence, the search starts at the beginning. A stage
+/// whose predecessor is pending comes last, so that an unfinished project holds nobody up.
 pub(crate) fn next_pending<'c>(
     course: &'c Course,
     progress: &Progress,
@@ -89,9 +91,44 @@ pub(crate) fn next_pending<'c>(
     let is_after = |exercise: &&Exercise| Some(exercise.name.as_str()) == after;
     let start = exercises.iter().position(is_after).map_or(0, |at| at + 1);
     exercises.rotate_left(start);
-    exercises
-        .into_iter()
-        .find(|exercise| !progress.is_done(&exercise.name))
+    exercises.retain(|exercise| !progress.is_done(&exercise.name));
+    let is_blocked = |it: &&Exercise| pending_previous_stage(course, progress, it).is_some();
+    let ready = exercises.iter().copied().find(|it| !is_blocked(it));
+    ready.or(exercises.first().copied())
+}
+
+/// Returns the stage that `exercise` builds on, if that is still pending.
+fn pending_previous_stage<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    exercise: &Exercise,
+) -> Option<&'c Exercise> {
+    let previous = course.previous_stage(exercise);
+    previous.filter(|stage| !progress.is_done(&stage.name))
+}
+
+/// Returns the note that follows a pass if the sequence continues with a stage that the learner
+/// isn't ready for, because they joined the project late or put a stage off.
+pub(crate) fn passed_over_stage_note(
+    course: &Course,
+    progress: &Progress,
+    passed: &Exercise,
+) -> Option<String> {
+    let sequence = sequence(course, progress);
+    let next = sequence
+        .iter()
+        .skip_while(|it| it.name != passed.name)
+        .nth(1)?;
+    let is_open = |it: &&Exercise| !progress.is_done(&it.name) && it.name != passed.name;
+    pending_previous_stage(course, progress, next).filter(is_open)?;
+    let first = course.earlier_stages(next).into_iter().find(is_open)?;
+    (is_open(next) && !progress.is_skipped(&first.name)).then(|| {
+        format!(
+            "The project's stage {} would come next, but it builds on earlier stages. Run \
+             `backlings watch {}` to catch up.",
+            next.name, first.name
+        )
+    })
 }
 
 /// Makes the first pending exercise of the sequence the current one.

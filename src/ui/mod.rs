@@ -5,6 +5,7 @@
 pub mod bar;
 pub mod complexity;
 pub mod dashboard;
+pub mod diff;
 pub mod html;
 pub mod invocation;
 pub mod markdown;

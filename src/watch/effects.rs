@@ -64,9 +64,12 @@ impl EffectRunner {
             }
             Effect::Check(id, mut items) => {
                 // An exercise under review was reset to its stub but still counts as done, so skip
-                // it.
+                // it. Skip the stages too, or a project in the middle of an edit would fail them all.
                 let progress = self.store.progress();
-                items.retain(|&item| !progress.in_review(&self.exercise_list.exercise(item).name));
+                items.retain(|&item| {
+                    let exercise = self.exercise_list.exercise(item);
+                    !progress.in_review(&exercise.name) && !exercise.is_stage()
+                });
                 self.worker.submit(Job::Check { id, items });
             }
             Effect::FindDue => return vec![self.due()],
@@ -182,7 +185,8 @@ impl EffectRunner {
             let item = self
                 .exercise_list
                 .item(due.exercise)
-                .filter(|_| open && due.day <= today)?;
+                .filter(|_| open && due.day <= today)
+                .filter(|&item| !self.exercise_list.exercise(item).is_stage())?;
             let last = zone.to_datetime(due.last).date();
             let days = today.duration_since(last).as_hours() / 24;
             let days = count(usize::try_from(days).unwrap_or(0), "day");
@@ -293,6 +297,12 @@ impl EffectRunner {
         self.workspace
             .record(course, exercise, &mut record, sources, &mut self.store);
         let mut events: Vec<Event> = self.notices().collect();
+        if verdict.passed() {
+            let (course, progress) = (self.exercise_list.course(), self.store.progress());
+            let exercise = self.exercise_list.exercise(item);
+            let note = study::passed_over_stage_note(course, progress, exercise);
+            events.extend(note.map(|note| Event::DeferredNotice(Notice::info(note))));
+        }
         if !record.notes.is_empty() {
             events.push(Event::Notice(Notice::warn(record.notes.join("; "))));
         }
@@ -315,11 +325,18 @@ impl EffectRunner {
     }
 
     fn solution(&self, item: usize) -> Event {
-        match self
-            .exercise_list
-            .course()
-            .changed_by_solution(self.exercise_list.exercise(item))
-        {
+        let (course, exercise) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        if exercise.is_stage() {
+            let language = self.workspace.reference_language(course, exercise);
+            return match course.changes(exercise, &language) {
+                Ok(diff) => Event::Solution(item, vec![(format!("{language}.diff"), diff)]),
+                Err(error) => Event::Notice(Notice::warn(error.to_string())),
+            };
+        }
+        match course.changed_by_solution(exercise) {
             Ok(files) => {
                 let code = |file: File| {
                     let text = String::from_utf8_lossy(&file.bytes);
@@ -355,7 +372,10 @@ impl EffectRunner {
     /// Undoes a reset. Asks for confirmation first if that would replace newer work.
     fn undo(&mut self, item: usize) -> Vec<Event> {
         let exercise = self.exercise_list.exercise(item);
-        match self.workspace.is_newest(exercise, &self.store) {
+        match self
+            .workspace
+            .is_newest(self.exercise_list.course(), exercise, &self.store)
+        {
             Ok(true) => vec![Event::ConfirmRestore],
             Ok(false) => self.restore(item),
             Err(error) => vec![Event::Notice(Notice::warn(error.to_string()))],
@@ -411,7 +431,9 @@ impl EffectRunner {
         };
         let location = location_or_start(
             self.workspace.root(),
-            &self.exercise_list.exercise(item).main_path(),
+            &self
+                .workspace
+                .file_to_open(self.exercise_list.exercise(item)),
             location,
         );
         if editor.needs_terminal() {

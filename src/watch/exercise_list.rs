@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use super::session::{Chapter, Item};
+use super::session::{Chapter, Item, Stage};
 use crate::course::{Course, Exercise, FULL_ROADMAP};
 use crate::progress::Progress;
 use crate::workspace::Mock;
@@ -130,6 +130,19 @@ impl ExerciseList {
         })
     }
 
+    fn stage(&self, exercise: &Exercise) -> Option<Stage> {
+        let project = exercise.project.clone()?;
+        let earlier = self.course.earlier_stages(exercise);
+        let statement = self.course.statement(exercise);
+        Some(Stage {
+            number: earlier.len() + 1,
+            total: self.course.stages(&project).len(),
+            previous: earlier.last().map(|stage| stage.name.clone()),
+            statement: statement.unwrap_or_else(|error| error.to_string()),
+            project,
+        })
+    }
+
     /// Returns the display data for every item.
     pub(super) fn items(&self, progress: &Progress) -> Vec<Item> {
         let items = 0..self.len();
@@ -152,8 +165,9 @@ impl ExerciseList {
             chapter: self.chapter(exercise).filter(|_| !self.interview),
             difficulty: exercise.difficulty,
             minutes: exercise.minutes,
-            path: exercise.main_path(),
+            path: exercise.edit_path(),
             is_incident: exercise.is_incident(),
+            stage: self.stage(exercise),
             hints: exercise.hints.clone(),
             done: self.is_done(progress, item),
         }

@@ -354,6 +354,7 @@ impl Watch {
                 Change::Saved => self.event(Event::Saved),
                 Change::Elsewhere(item) => self.event(Event::SavedElsewhere(item)),
                 Change::Unlisted(name) => self.event(Event::SavedUnlisted(name)),
+                Change::Project(name) => self.event(Event::SavedProject(name)),
                 Change::Unreadable(why) => self.event(Event::Unreadable(why)),
                 Change::Polling(how) => self.event(Event::Watching(Some(how))),
                 Change::TestsTouched => {

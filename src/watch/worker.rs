@@ -250,6 +250,7 @@ impl WorkerThread {
             verdict,
             sources,
             finished_hints,
+            is_stage: exercise.is_stage(),
         })
     }
 
@@ -257,7 +258,13 @@ impl WorkerThread {
     fn prepare(&self, item: usize) {
         /// Roughly the number of exercises in a topic.
         const AHEAD: usize = 16;
+        /// A project's build is much larger, so it waits until the learner is about an hour away.
+        const PROJECT_AHEAD: usize = 4;
+        let current = item;
         for item in (item + 1..self.exercise_list.len()).take(AHEAD) {
+            if self.exercise_list.exercise(item).is_stage() && item - current > PROJECT_AHEAD {
+                continue;
+            }
             // Build one group at a time, because a learner who jumps elsewhere has to wait for that
             // build.
             if !self.judge.prepare(

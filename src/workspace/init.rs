@@ -9,6 +9,7 @@ use super::cargo::parent_workspace;
 use super::cargo::parent_workspace::InsideCargoWorkspace;
 use super::files::write;
 use super::{STATE, Workspace, resolved};
+use crate::course::project::PROJECTS;
 use crate::course::{Course, File};
 use crate::progress::Store;
 
@@ -125,7 +126,7 @@ fn check(dir: &Path) -> Result<(), InitError> {
 
 /// Removes the files that [`populate`] creates in a previously empty directory.
 fn clean_up(dir: &Path) {
-    for name in [STATE, "exercises", "solutions", ".vscode"] {
+    for name in [STATE, "exercises", "solutions", PROJECTS, ".vscode"] {
         let _ = fs::remove_dir_all(dir.join(name));
     }
     for name in ["Cargo.toml", ".gitignore", "Cargo.lock"] {
@@ -139,6 +140,9 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
         for file in course.original_files(exercise)? {
             workspace.install_file(exercise, &file)?;
         }
+    }
+    for file in workspace.missing_starters(course)? {
+        write(&dir.join(&file.name), &file.bytes)?;
     }
     workspace.install_topic_readmes(course)?;
     fs::create_dir_all(dir.join("exercises"))?;

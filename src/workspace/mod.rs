@@ -16,6 +16,7 @@ mod last_mistake;
 mod learner_speed;
 mod overwrite;
 mod plan;
+mod project;
 mod record;
 mod reset;
 mod restore;

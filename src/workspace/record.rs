@@ -69,7 +69,7 @@ impl Workspace {
         exercise: &Exercise,
         verdict: &Verdict,
     ) -> Vec<String> {
-        if !verdict.counts() {
+        if !verdict.counts() || exercise.is_stage() {
             return Vec::new();
         }
         // A failure only affects the editor, and the next verdict tries again.
@@ -85,6 +85,11 @@ impl Workspace {
         sources: &Sources,
         store: &mut Store,
     ) -> Result<(), StateError> {
+        if let Some(next) = course.next_stage(exercise)
+            && !store.progress().is_done(&exercise.name)
+        {
+            self.begin_stage(next, &sources.files)?;
+        }
         let mut hash = verdict.hash.to_string();
         let known = hashes(exercise, sources);
         // The learner may have undone a reset in the editor, so restore the earlier pass.
@@ -129,7 +134,15 @@ impl Workspace {
         if self.root().join(&dir).exists() && self.is_newer_than(course) {
             return Ok(Vec::new());
         }
-        let mut files = course.solution(exercise)?;
+        let mut files = if exercise.is_stage() {
+            let language = self.reference_language(course, exercise);
+            vec![File {
+                bytes: course.changes(exercise, &language)?.into_bytes(),
+                name: format!("{language}.diff"),
+            }]
+        } else {
+            course.solution(exercise)?
+        };
         files.push(File {
             name: "after.md".into(),
             bytes: course.after(exercise).as_bytes().into(),

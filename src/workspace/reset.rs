@@ -9,7 +9,7 @@ use super::formatting::is_equivalent;
 use super::overwrite::Saved;
 use super::update::course_version::{StartingFiles, older_course_warning};
 use crate::course::{Course, CourseError, Exercise};
-use crate::judge::Sources;
+use crate::judge::{Sources, Unreadable};
 use crate::progress::{Entry, Event, StateError, Store};
 
 /// The reason stored in a snapshot of edited tests. Existing snapshots contain this exact string.
@@ -25,6 +25,9 @@ pub enum ResetError {
     /// The course couldn't be read.
     #[error(transparent)]
     Course(#[from] CourseError),
+    /// The learner's project couldn't be read, so it couldn't be saved.
+    #[error(transparent)]
+    Project(#[from] Unreadable),
 }
 
 impl Workspace {
@@ -85,7 +88,8 @@ impl Workspace {
         Ok(notes)
     }
 
-    /// Resets an exercise to its stub, after saving a snapshot of the learner's files.
+    /// Resets an exercise to its stub, after saving a snapshot of the learner's files. For a stage,
+    /// it resets the project to the code that the stage began from.
     ///
     /// # Errors
     /// Fails if a file can't be written. No file is replaced without a snapshot.
@@ -97,21 +101,24 @@ impl Workspace {
     ) -> Result<Saved, ResetError> {
         let before = self.current_hash(exercise);
         let saved = self.reset_files(course, exercise, "reset", store)?;
-        let now = Timestamp::now();
-        let mut reset = Entry::event(now, &exercise.name, Event::Reset);
-        reset.hash = before.into();
-        store.record(&reset)?;
-        let progress = store.progress();
-        // A reset during a review only restarts the review, so the exercise stays done.
-        if progress.is_done(&exercise.name) && !progress.in_review(&exercise.name) {
-            store.reopen(&exercise.name, now)?;
-        }
+        record_reset(exercise, before, store)?;
         Ok(saved)
+    }
+
+    /// Marks a stage as pending without changing any file, because an earlier stage was reset too.
+    ///
+    /// # Errors
+    /// Fails if the progress can't be written.
+    pub fn reopen_stage(&self, stage: &Exercise, store: &mut Store) -> Result<(), StateError> {
+        record_reset(stage, self.current_hash(stage), store)
     }
 
     /// Returns a note about the files that the learner added to an exercise, because a reset leaves
     /// them in place.
     pub fn added_files_note(&self, exercise: &Exercise) -> Option<String> {
+        if exercise.is_stage() {
+            return None;
+        }
         match Sources::read(self.root(), exercise) {
             Ok(sources) => (sources.files.len() > exercise.files.len())
                 .then(|| format!("The files that you added to {} were kept.", exercise.dir())),
@@ -145,6 +152,10 @@ impl Workspace {
         why: &str,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
+        if exercise.is_stage() {
+            let start = self.stage_start(course, exercise)?;
+            return self.replace_project(course, exercise, &start, why, store);
+        }
         let original_files = self.starting_files(course, exercise)?.files;
         let edited = self.edited_files(exercise, &original_files);
         let saved = self.write_exercise_files(exercise, &original_files, &edited, why, store)?;
@@ -154,4 +165,18 @@ impl Workspace {
         }
         Ok(saved)
     }
+}
+
+/// Records the reset of code that had the hash `before`.
+fn record_reset(exercise: &Exercise, before: String, store: &mut Store) -> Result<(), StateError> {
+    let now = Timestamp::now();
+    let mut reset = Entry::event(now, &exercise.name, Event::Reset);
+    reset.hash = before.into();
+    store.record(&reset)?;
+    let progress = store.progress();
+    // A reset during a review only restarts the review, so the exercise stays done.
+    if progress.is_done(&exercise.name) && !progress.in_review(&exercise.name) {
+        store.reopen(&exercise.name, now)?;
+    }
+    Ok(())
 }

@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use super::Workspace;
 use super::files::Contents;
 use super::overwrite::Saved;
-use super::reset::EDITED_TESTS;
+use super::reset::{EDITED_TESTS, ResetError};
 use super::update::renames::{current_file_name, current_names, hashes};
 use crate::course::{Course, Exercise, File};
 use crate::judge::Sources;
@@ -35,6 +35,9 @@ pub enum RestoreError {
     /// The progress or a snapshot couldn't be read or written.
     #[error(transparent)]
     State(#[from] StateError),
+    /// The learner's project couldn't be replaced.
+    #[error(transparent)]
+    Project(#[from] ResetError),
 }
 
 impl Workspace {
@@ -49,10 +52,16 @@ impl Workspace {
     ) -> Result<Vec<Snapshot>, StateError> {
         let dir = self.dir(exercise);
         let differs = |file: &File| !Contents::of(&dir.join(&file.name)).is(&file.bytes);
+        // A project's snapshot is restored as a whole, so an additional file is a difference too.
+        let project = exercise.is_stage().then(|| self.project_files(exercise));
+        let is_different = |files: Vec<File>| match &project {
+            Some(Ok(project)) => files != *project,
+            Some(Err(_)) => true,
+            None => files.iter().any(differs),
+        };
         let mut snapshots = self.all_snapshots(exercise, store)?;
         snapshots.retain(|snapshot| {
-            snapshot.why != EDITED_TESTS
-                && files(exercise, snapshot, store).is_ok_and(|files| files.iter().any(differs))
+            snapshot.why != EDITED_TESTS && files(exercise, snapshot, store).is_ok_and(is_different)
         });
         Ok(snapshots)
     }
@@ -79,7 +88,8 @@ impl Workspace {
         store: &Store,
     ) -> Result<Vec<Snapshot>, StateError> {
         let mut snapshots = Vec::new();
-        for folder in self.snapshot_dirs(exercise) {
+        let of_project = exercise.is_stage().then(|| exercise.code_dir());
+        for folder in self.snapshot_dirs(exercise).into_iter().chain(of_project) {
             snapshots.extend(store.snapshots(&folder)?);
         }
         snapshots.sort_by(|one, two| two.at.cmp(&one.at).then_with(|| two.path.cmp(&one.path)));
@@ -91,8 +101,19 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if the snapshots are unreadable.
-    pub fn is_newest(&self, exercise: &Exercise, store: &Store) -> Result<bool, StateError> {
-        let current = self.edited_files(exercise, &self.base_files(exercise));
+    pub fn is_newest(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        store: &Store,
+    ) -> Result<bool, StateError> {
+        let current = if exercise.is_stage() {
+            let sources = Sources::read(self.root(), exercise).ok();
+            let edited = sources.filter(|it| !self.is_untouched(course, exercise, it));
+            edited.map_or_else(Vec::new, |sources| sources.files)
+        } else {
+            self.edited_files(exercise, &self.base_files(exercise))
+        };
         let Some(first) = self
             .restorable_snapshots(exercise, store)?
             .into_iter()
@@ -138,8 +159,12 @@ impl Workspace {
                 there: snapshots.len(),
             })?;
         let files = files(exercise, snapshot, store)?;
-        let edited = self.edited_files(exercise, &self.base_files(exercise));
-        let saved = self.write_exercise_files(exercise, &files, &edited, "restore", store)?;
+        let saved = if exercise.is_stage() {
+            self.replace_project(course, exercise, &files, "restore", store)?
+        } else {
+            let edited = self.edited_files(exercise, &self.base_files(exercise));
+            self.write_exercise_files(exercise, &files, &edited, "restore", store)?
+        };
         let done = match Sources::read(self.root(), exercise) {
             Ok(sources) => {
                 let hashes = hashes(exercise, &sources);

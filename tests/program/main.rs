@@ -45,6 +45,8 @@ mod labs;
 #[cfg(unix)]
 mod misbehaving_code;
 #[cfg(unix)]
+mod projects;
+#[cfg(unix)]
 mod prompts;
 #[cfg(unix)]
 mod pty;

@@ -176,7 +176,7 @@ pub(super) fn exercise(
             escape(&exercise.other_titles.join(", "))
         );
     }
-    let (name, main) = (&exercise.name, escape(&exercise.main_path()));
+    let (name, main) = (&exercise.name, escape(&exercise.edit_path()));
     let how = match exercise.is_incident() {
         true => format!(
             "<p>To investigate this incident, read <code>{}</code> in your workspace, then look at \

@@ -4,7 +4,10 @@ use crate::course::{Course, CourseError, Exercise, escape_controls, problem_text
 
 /// Returns the leading comment of the exercise's stub, without its comment markers.
 pub(super) fn markdown(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
-    let file = &exercise.files[0];
+    if exercise.is_stage() {
+        return course.statement(exercise);
+    }
+    let file = exercise.main_file();
     let stub = course.bundle().text(&exercise.main_path())?;
     let header = escape_controls(problem_text::header(file, &stub));
     let mut markers = problem_text::markers(file).iter();

@@ -142,24 +142,43 @@ fn assigned<'a>(course: &'a Course, filters: &[String]) -> anyhow::Result<Vec<&'
     if exercises.is_empty() {
         return Err(no_match(filters).into());
     }
-    const WHY: &str = "a submission could escape the sandbox through the lab's server";
     let is_lab = |exercise: &Exercise| exercise.server.is_some();
-    if let Some(lab) = labs::requested(&exercises, filters, is_lab).first() {
+    let why = "a submission could escape the sandbox through the lab's server";
+    leave_out(&mut exercises, filters, is_lab, "lab", why)?;
+    let why = "a project chooses its own build commands and dependencies";
+    leave_out(
+        &mut exercises,
+        filters,
+        Exercise::is_stage,
+        "project stage",
+        why,
+    )?;
+    Ok(exercises)
+}
+
+/// Removes the exercises of a kind that can't be graded, and says so. Fails if the filters ask for
+/// one.
+fn leave_out(
+    exercises: &mut Vec<&Exercise>,
+    filters: &[String],
+    is_of_kind: impl Fn(&Exercise) -> bool,
+    kind: &str,
+    why: &str,
+) -> anyhow::Result<()> {
+    if let Some(requested) = labs::requested(exercises, filters, &is_of_kind).first() {
         anyhow::bail!(
-            "the lab {0} can't be graded, because {WHY}; have students run `backlings run {0}` \
+            "the {kind} {0} can't be graded, because {why}; have students run `backlings run {0}` \
              themselves",
-            lab.name
+            requested.name
         );
     }
-    let skipped = exercises.extract_if(.., |exercise| is_lab(exercise));
-    let skipped: Vec<&str> = skipped.map(|lab| lab.name.as_str()).collect();
+    let skipped = exercises.extract_if(.., |exercise| is_of_kind(exercise));
+    let skipped: Vec<&str> = skipped.map(|exercise| exercise.name.as_str()).collect();
     if !skipped.is_empty() {
-        output::note(format!(
-            "labs are not graded, because {WHY}: {}",
-            skipped.join(", ")
-        ));
+        let names = skipped.join(", ");
+        output::note(format!("{kind}s are not graded, because {why}: {names}"));
     }
-    Ok(exercises)
+    Ok(())
 }
 
 /// Lists the submissions, and tells the teacher how the class was interpreted.

@@ -14,7 +14,7 @@ use crate::commands::shared::output;
 use crate::commands::shared::status_line::StepLine;
 use crate::course::{Course, Exercise, PORT_VARIABLE, ServerTest};
 use crate::exit::Exit;
-use crate::judge::{Judge, JudgeError, ServerBuild, Sources};
+use crate::judge::{Judge, JudgeError, ServerBuild, Service, Sources};
 use crate::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
 use crate::ui::style::{Mark, Style};
 use crate::ui::verdict::{self, Viewport};
@@ -43,7 +43,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if let Some(server) = exercise.server {
         return lab::run(&context, &exercise, server);
     }
-    if !context.course.is_server(&exercise)? {
+    if !exercise.is_stage() && !context.course.is_server(&exercise)? {
         return Err(not_a_server(&context.course, &exercise).into());
     }
     let session = Session {
@@ -132,6 +132,12 @@ struct Session {
     style: Style,
 }
 
+/// What to run.
+enum Server {
+    Exercise(ServerBuild, ServerTest),
+    Project(Service),
+}
+
 /// The thread that supervises a server. Dropping this stops the server and waits until it is gone.
 struct Running<'scope> {
     stop: Cancel,
@@ -162,18 +168,16 @@ impl Session {
             let mut running: Option<Running<'_>> = None;
             while !self.quit.is_cancelled() {
                 match self.build() {
-                    Some((build, test)) => {
+                    Some(server) => {
                         // The old server has to release the port first.
                         let verb = match running.take() {
                             Some(_) => "Restarted",
                             None => "Serving",
                         };
-                        let name = &self.exercise.name;
-                        let keys = "Save to restart it, or press Ctrl-C to stop.";
-                        self.status(Mark::Passed, &format!("{verb} {name}. {keys}"));
+                        self.status(Mark::Passed, &self.announcement(verb));
                         let stop = Cancel::new();
                         let token = stop.clone();
-                        let thread = scope.spawn(move || self.supervise(build, &test, &token));
+                        let thread = scope.spawn(move || self.supervise(server, &token));
                         running = Some(Running {
                             stop,
                             thread: Some(thread),
@@ -195,24 +199,42 @@ impl Session {
         self.print("\nStopped.");
     }
 
+    fn announcement(&self, verb: &str) -> String {
+        let keys = "Save to restart it, or press Ctrl-C to stop.";
+        let Some(project) = &self.exercise.project else {
+            return format!("{verb} {}. {keys}", self.exercise.name);
+        };
+        let url = format!("http://127.0.0.1:{}", self.port);
+        let data = self.judge.temporary_data_dir(&self.exercise, self.port);
+        let data = data.map_or_else(String::new, |dir| {
+            format!(
+                " DATA_DIR is {}, which starts empty.",
+                self.workspace.display_path(&dir)
+            )
+        });
+        format!("{verb} {project} at {url}. {keys}{data}")
+    }
+
     /// Compiles the files that are on disk now. If that fails, prints the reason.
-    fn build(&self) -> Option<(ServerBuild, ServerTest)> {
+    fn build(&self) -> Option<Server> {
         let (course, exercise) = (&*self.course, &self.exercise);
         let sources = Sources::read(self.workspace.root(), exercise)
             .map_err(|error| output::error(&self.workspace.explain_missing(exercise, error).into()))
             .ok()?;
         let line = StepLine::stderr();
-        let built = self
-            .judge
-            .build_server(course, exercise, &sources, &self.quit, &mut |step| {
-                line.show(&step);
-            });
+        let (judge, on) = (&self.judge, &mut |step| line.show(&step));
+        let built = if exercise.is_stage() {
+            let built = judge.build_project(course, exercise, &sources, &self.quit, on);
+            built.ok()?.map(|service| Ok(Server::Project(service)))
+        } else {
+            let built = judge.build_server(course, exercise, &sources, &self.quit, on);
+            line.clear();
+            let server = |build| Ok(Server::Exercise(build, self.server_test(&sources)?));
+            built.ok()?.map(server)
+        };
         line.clear();
-        match built.ok()? {
-            Ok(build) => {
-                let test = self.server_test(&sources);
-                Some((build, test.map_err(|error| output::error(&error)).ok()?))
-            }
+        match built {
+            Ok(server) => server.map_err(|error| output::error(&error)).ok(),
             Err(failure) => {
                 let viewport = Viewport {
                     width: output::columns(),
@@ -251,14 +273,20 @@ impl Session {
     }
 
     /// Runs the server and prints its output. Explains why it ended, unless we stopped it.
-    fn supervise(&self, build: ServerBuild, test: &ServerTest, stop: &Cancel) {
+    fn supervise(&self, server: Server, stop: &Cancel) {
         let mut print = |line: &str| {
             let line = sanitize::lines(line, &self.style).next();
             self.print(&line.unwrap_or_default());
         };
-        let ended = self
-            .judge
-            .run_server(&self.exercise, build, test, self.port, stop, &mut print);
+        let (judge, exercise, port) = (&self.judge, &self.exercise, self.port);
+        let ended = match server {
+            Server::Exercise(build, test) => {
+                judge.run_server(exercise, build, &test, port, stop, &mut print)
+            }
+            Server::Project(service) => {
+                judge.run_service(&self.course, exercise, service, port, stop, &mut print)
+            }
+        };
         let what = match ended {
             Ok(Termination::Cancelled) | Err(JudgeError::Cancelled) => return,
             Ok(Termination::Exited(ExitKind::Code(0))) => "exited".into(),

@@ -12,7 +12,7 @@ use crate::course::{
     BlockExercises, Course, Exercise, FULL_ROADMAP, Filter, ScheduleStatus, ScheduledBlock, Status,
     did_you_mean, schedule_status,
 };
-use crate::judge::labs::missing_server;
+use crate::judge::unavailable;
 use crate::judge::{Judge, Sources, Unreadable};
 use crate::progress::{Activity, Store};
 use crate::study;
@@ -162,7 +162,7 @@ impl Context {
             .as_deref()
             .and_then(|name| self.course.exercise(name));
         current
-            .filter(|exercise| missing_server(exercise).is_none())
+            .filter(|exercise| unavailable(exercise).is_none())
             .or_else(|| study::next_pending(&self.course, progress, progress.current.as_deref()))
             .or_else(|| study::sequence(&self.course, progress).first().copied())
     }

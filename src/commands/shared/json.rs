@@ -24,6 +24,8 @@ pub(crate) struct ExerciseJson<'a> {
     skipped: bool,
     /// The server that the exercise needs, if it is a lab.
     server: Option<&'a str>,
+    /// The project's directory, relative to the workspace root, if the exercise is a stage.
+    project: Option<String>,
     current: bool,
     concepts: &'a [String],
     companies: &'a [String],
@@ -48,6 +50,7 @@ impl<'a> ExerciseJson<'a> {
             status: context.status(exercise).name(),
             skipped: context.is_skipped(exercise),
             server: exercise.server.map(LabServer::name),
+            project: exercise.is_stage().then(|| exercise.code_dir()),
             current,
             concepts: &exercise.concepts,
             companies: &exercise.companies,
@@ -81,6 +84,9 @@ struct FailureJson {
     test: String,
     message: String,
     location: Option<String>,
+    /// For a stage: the request, the response, the service's log and how to reproduce the failure.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    details: String,
 }
 
 impl VerdictJson {
@@ -116,6 +122,7 @@ impl VerdictJson {
             test: failure.test.clone(),
             message: failure.message.clone(),
             location: failure.location.clone(),
+            details: failure.details.clone(),
         };
         let mut messages = Vec::new();
         if !verdict.passed() && verdict.failures.is_empty() && verdict.diagnostics.is_empty() {

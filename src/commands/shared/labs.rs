@@ -2,7 +2,7 @@
 
 use crate::course::Exercise;
 use crate::judge::EnvironmentError;
-use crate::judge::labs::missing_server;
+use crate::judge::unavailable;
 
 /// Labs that are skipped for the same reason.
 #[derive(serde::Serialize)]
@@ -17,7 +17,7 @@ impl SkippedLabs {
     pub(crate) fn among(exercises: &[&Exercise]) -> Vec<Self> {
         let mut groups: Vec<Self> = Vec::new();
         for exercise in exercises {
-            let Some(EnvironmentError { what, help }) = missing_server(exercise) else {
+            let Some(EnvironmentError { what, help }) = unavailable(exercise) else {
                 continue;
             };
             let name = exercise.name.clone();
@@ -35,19 +35,26 @@ impl SkippedLabs {
 
     /// Removes the labs that have no usable server, unless the filters ask for them.
     pub(crate) fn remove(selected: &mut Vec<&Exercise>, filters: &[String]) -> Vec<Self> {
-        let is_missing = |exercise: &Exercise| missing_server(exercise).is_some();
-        let requested = requested(selected, filters, is_missing);
-        let (skipped, kept): (Vec<_>, Vec<_>) = selected.iter().partition(|exercise| {
-            is_missing(exercise) && requested.iter().all(|it| it.name != exercise.name)
-        });
-        *selected = kept;
-        Self::among(&skipped)
+        let is_missing = |exercise: &Exercise| unavailable(exercise).is_some();
+        Self::among(&remove_unless_requested(selected, filters, is_missing))
     }
 
     pub(crate) fn note(&self) -> String {
         let names = self.exercises.join(", ");
         format!("Skipped {names}: {}. {}", self.reason, self.help)
     }
+}
+
+/// Removes and returns the exercises that `leave_out` matches, unless the filters ask for them.
+pub(crate) fn remove_unless_requested<'c>(
+    selected: &mut Vec<&'c Exercise>,
+    filters: &[String],
+    leave_out: impl Fn(&Exercise) -> bool,
+) -> Vec<&'c Exercise> {
+    let requested = requested(selected, filters, &leave_out);
+    let is_requested = |name: &str| requested.iter().any(|it| it.name == name);
+    let removed = selected.extract_if(.., |it| leave_out(it) && !is_requested(&it.name));
+    removed.collect()
 }
 
 /// Returns the exercises that can't run but that the filters ask for, so skipping them would hide a
@@ -70,14 +77,15 @@ pub(crate) fn require_requested(
     selected: &[&Exercise],
     filters: &[String],
 ) -> Result<(), EnvironmentError> {
-    let requested = requested(selected, filters, |it| missing_server(it).is_some());
+    let requested = requested(selected, filters, |it| unavailable(it).is_some());
     requested.into_iter().try_for_each(require_server)
 }
 
 /// Fails if `exercise` is a lab that has no usable server.
 pub(crate) fn require_server(exercise: &Exercise) -> Result<(), EnvironmentError> {
-    missing_server(exercise).map_or(Ok(()), |EnvironmentError { what, help }| {
-        let what = format!("the lab {} can't run: {what}", exercise.name);
+    unavailable(exercise).map_or(Ok(()), |EnvironmentError { what, help }| {
+        let kind = if exercise.is_stage() { "stage" } else { "lab" };
+        let what = format!("the {kind} {} can't run: {what}", exercise.name);
         Err(EnvironmentError { what, help })
     })
 }

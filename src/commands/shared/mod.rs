@@ -12,5 +12,6 @@ pub(crate) mod load_course;
 pub mod options;
 pub(crate) mod output;
 pub(crate) mod pager;
+pub(crate) mod project;
 pub(crate) mod real_json;
 pub(crate) mod status_line;

@@ -64,6 +64,9 @@ pub(crate) fn describe(step: &JudgeStep) -> String {
         JudgeStep::StartingServer(server) => format!("starting {}", server.product()),
         JudgeStep::Testing { total: 0, .. } => "testing".into(),
         JudgeStep::Testing { done, total } => format!("testing: {done} of {total}"),
+        JudgeStep::Regressions { done, total, .. } => {
+            format!("this stage's tests passed; testing the earlier stages: {done} of {total}")
+        }
         JudgeStep::Failed(_) => "testing: a test failed".into(),
     }
 }

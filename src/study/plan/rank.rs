@@ -75,8 +75,10 @@ pub(crate) fn rank<'c>(
     let factor = |applies: bool, factor: f64| if applies { factor } else { 1.0 };
     let candidates = |material: &Syllabus, weight: &dyn Fn(&Exercise) -> f64| {
         let items = checklist_items(course, guide, material);
-        // Labs are optional, so a plan never depends on one.
-        let exercises = course.exercises().iter().filter(|it| it.server.is_none());
+        let exercises = course
+            .exercises()
+            .iter()
+            .filter(|it| it.is_self_contained());
         let exercises = exercises.filter(|exercise| includes(course, material, exercise));
         let each = exercises.map(|exercise| {
             let is_tagged = exercise.companies.iter().any(|tag| Some(&**tag) == company);

@@ -37,6 +37,8 @@ impl Viewport {
 
 /// The maximum number of rows for failed tests. Nobody reads more than that before saving again.
 const MAX_FAILURE_ROWS: usize = 20;
+/// The maximum number of rows for the first failure of a project's stage.
+const MAX_DETAIL_ROWS: usize = 60;
 /// How many lines of a failed test's output are shown in the brief view.
 const OUTPUT_LINES: usize = 4;
 
@@ -68,6 +70,13 @@ pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String
     }
     let max_rows = match verdict.kind {
         VerdictKind::CompileFailed => usize::MAX,
+        // A stage's first failure is only useful as a whole.
+        _ if verdict.failures.iter().any(|it| !it.details.is_empty()) => {
+            let first = blocks(verdict, brief, viewport.width, style).next();
+            let first = first.into_iter().flat_map(|block| block.lines);
+            let rows = first.flat_map(|line| wrapped(line, viewport.width)).count();
+            MAX_FAILURE_ROWS.max(lines.len() + rows.min(MAX_DETAIL_ROWS) + 2)
+        }
         _ => MAX_FAILURE_ROWS.max(lines.len() + 2),
     };
     let height = viewport.height.map(|height| height.min(max_rows));
@@ -107,6 +116,17 @@ pub fn failure(failure: &Failure, width: usize, style: &Style) -> Vec<String> {
     failure_lines(failure, Vec::new(), true, Some(width), style)
         .flat_map(|line| wrapped(line, Some(width)))
         .collect()
+}
+
+/// Renders the news that a stage's own tests have passed, while the earlier stages are still being
+/// tested.
+pub fn stage_passed(tests: usize, style: &Style) -> String {
+    let what = format!("This stage passes its {}", count(tests, "test"));
+    format!(
+        "{} {}",
+        style.sign(Mark::Passed),
+        style.strong(Tone::Good, what)
+    )
 }
 
 /// Renders the outcome as one line, followed by a second line if there is advice.
@@ -379,9 +399,22 @@ fn failure_lines<'a>(
     titles
         .into_iter()
         .chain(message)
+        .chain(details(&failure.details, style))
         .chain(location)
         .chain(output_title)
         .chain(excerpt(printed, brief, width, "      ", style).map(adapt_replay_hint))
+}
+
+/// Renders what a stage's test printed about its failure. Commands in it must stay on their lines,
+/// so that they can be copied.
+fn details<'a>(details: &'a str, style: &'a Style) -> impl Iterator<Item = String> + 'a {
+    sanitize::lines(details.trim_end(), style).map(|line| {
+        if line.contains("backlings serve ") {
+            format!("    {}", invocation::message(&line))
+        } else {
+            format!("    {line}")
+        }
+    })
 }
 
 /// Adapts the command that the `seeded` crate suggests for replaying a failed case. All other test

@@ -79,7 +79,7 @@ pub enum Action {
     Everything,
     /// Checks the exercise with the real tool.
     RealCheck,
-    /// Shows an incident's dashboard.
+    /// Shows a stage's instructions or an incident's dashboard.
     Inspect,
     /// Shows the solution.
     Solution,
@@ -146,7 +146,7 @@ pub const MAIN: &[Binding] = &[
         &[Key::Char('i')],
         Action::Inspect,
         "inspect",
-        "show the dashboard of a production incident",
+        "show a stage's instructions or an incident's dashboard",
     ),
     binding(
         &[Key::Char('t')],

@@ -37,10 +37,12 @@ pub struct Item {
     pub difficulty: Difficulty,
     /// The estimated time to solve it.
     pub minutes: u32,
-    /// The path of its main file, relative to the workspace.
+    /// The path of its main file or, for a stage, of its project, relative to the workspace.
     pub path: String,
     /// Whether it is a production incident.
     pub is_incident: bool,
+    /// Its place in a project, if it is a stage.
+    pub stage: Option<super::Stage>,
     /// Its hints.
     pub hints: Vec<String>,
     /// Whether it has passed.
@@ -71,6 +73,8 @@ pub struct Judged {
     pub sources: Sources,
     /// The indices of the hints that are only about finished steps.
     pub finished_hints: Vec<usize>,
+    /// Whether the sources are a project.
+    pub is_stage: bool,
 }
 
 /// An input to the session.
@@ -82,6 +86,8 @@ pub enum Event {
     SavedElsewhere(usize),
     /// A file of the named exercise, which isn't in the list, was saved.
     SavedUnlisted(String),
+    /// The named project was saved, but the current exercise isn't one of its stages.
+    SavedProject(String),
     /// An exercise was added to the end of the list.
     Added(Box<Item>),
     /// The current exercise's files can't be read, for the given reason.
@@ -280,10 +286,12 @@ impl Effect {
     /// Whether the effect blocks on a disk write and can be deferred until the screen has been
     /// drawn.
     pub fn can_wait(&self) -> bool {
-        matches!(
-            self,
-            Self::SetCurrent(_) | Self::Record(..) | Self::SetPending(_) | Self::ShowHint(..)
-        )
+        match self {
+            // Passing a stage decides what the next one starts from.
+            Self::Record(_, judged) => !(judged.is_stage && judged.verdict.passed()),
+            Self::SetCurrent(_) | Self::SetPending(_) | Self::ShowHint(..) => true,
+            _ => false,
+        }
     }
 }
 

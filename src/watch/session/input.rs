@@ -61,7 +61,7 @@ impl Session {
             Source::Everything | Source::After => Action::Everything,
             Source::Solution(_) => Action::Solution,
             Source::RealCheck(_) => Action::RealCheck,
-            Source::Dashboard(..) => Action::Inspect,
+            Source::Dashboard(..) | Source::Statement(_) => Action::Inspect,
         };
         match keybindings::action(key) {
             None | Some(Action::Quit | Action::Continue) => Vec::new(),
@@ -173,7 +173,7 @@ impl Session {
                 | Action::Reset
                 | Action::Restore
                 | Action::Open
-        );
+        ) || (action == Action::Inspect && self.item().stage.is_some());
         if moved && about_current {
             self.go_on()
         } else {
@@ -261,9 +261,12 @@ impl Session {
             return vec![Effect::LoadSolution(item)];
         }
         let name = &self.items[item].name;
-        self.notice = Some(Notice::info(format!(
-            "The solution to {name} unlocks when you pass. Press h for a hint."
-        )));
+        let mut text = format!("The solution to {name} unlocks when you pass. Press h for a hint.");
+        if self.items[item].stage.is_some() {
+            text += " If you are stuck, `backlings solution --spoil` shows it, and adding `--take` \
+                continues from its code.";
+        }
+        self.notice = Some(Notice::info(text));
         Vec::new()
     }
 
@@ -289,7 +292,8 @@ impl Session {
             .into_iter()
             .chain(&verdict.failures)
             .filter_map(|one| one.location.as_ref())
-            // An incident's tests only report symptoms, so their location is no help.
+            // Tests that only see the symptoms don't know where the cause is.
+            .filter(|_| self.item().stage.is_none())
             .filter(|place| !(self.item().is_incident && place.contains("/tests.rs:")));
         errors.chain(failures).next().cloned()
     }

@@ -24,6 +24,9 @@ impl Session {
 
     /// Opens the pager and starts collecting the evidence.
     pub(super) fn inspect(&mut self) -> Option<Effect> {
+        if self.show_statement() {
+            return None;
+        }
         let Some(item) = self.shown_incident() else {
             self.notice = Some(Notice::info("Only production incidents have a dashboard."));
             return None;

@@ -11,6 +11,7 @@ mod interview;
 mod list;
 mod pager;
 mod real_check;
+mod stage;
 #[cfg(test)]
 pub(in crate::watch) mod tests;
 mod verdicts;
@@ -24,6 +25,7 @@ pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
 pub use list::{List, Picked, Show};
 pub use pager::{Pager, Source};
+pub use stage::Stage;
 
 use crate::judge::{Failure, JudgeStep, VerdictKind};
 use crate::ui::verdict;
@@ -227,6 +229,7 @@ impl Session {
             Event::Saved => return self.saved(),
             Event::SavedElsewhere(item) => return self.saved_elsewhere(item),
             Event::SavedUnlisted(name) => self.offer_switch(Elsewhere::Unlisted(name)),
+            Event::SavedProject(name) => return self.saved_project(&name),
             Event::Added(item) => {
                 self.items.push(*item);
                 return self.go(self.items.len() - 1);
@@ -394,10 +397,12 @@ impl Session {
         vec![Effect::Judge(self.last_id, self.current, self.test_plan())]
     }
 
-    /// Returns the next pending item after `item`, wrapping around if necessary.
+    /// Returns the next pending item after `item`, wrapping around if necessary. A stage whose
+    /// predecessor is pending comes last.
     fn pending_after(&self, item: usize) -> Option<usize> {
         let after = item + 1..self.items.len();
-        after.chain(0..item).find(|&index| !self.items[index].done)
+        let pending = after.chain(0..item).filter(|&it| !self.items[it].done);
+        pending.min_by_key(|&it| self.pending_previous_stage(it).is_some())
     }
 
     fn open_pager(&mut self, source: Source, title: String) {
@@ -428,7 +433,9 @@ impl Session {
         let width = self.size.width;
         let lines = match source {
             Source::Help => crate::watch::input::keybindings::help(&self.style),
-            Source::Chapter(text) => markdown::lines(text, width, &self.style),
+            Source::Chapter(text) | Source::Statement(text) => {
+                markdown::lines(text, width, &self.style)
+            }
             Source::After => {
                 let pass = self.passed.as_ref();
                 let mut lines = pass.map_or_else(Vec::new, |pass| pass.lines.clone());

@@ -11,6 +11,8 @@ pub enum Source {
     Help,
     /// A chapter, as Markdown.
     Chapter(String),
+    /// A stage's statement, as Markdown.
+    Statement(String),
     /// The full verdict and the hints shown so far.
     Everything,
     /// The explanation shown after a pass.
@@ -78,7 +80,11 @@ pub(super) fn solution(
         if files.len() > 1 || is_incident {
             lines.push(style.paint(Tone::Strong, name));
         }
-        lines.extend(sanitize::lines(source, &Style::plain()));
+        if name.ends_with(".diff") {
+            lines.extend(crate::ui::diff::lines(source, style));
+        } else {
+            lines.extend(sanitize::lines(source, &Style::plain()));
+        }
     }
     lines
 }

@@ -118,11 +118,18 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
     let (style, width, item) = (&session.style, session.size.width, session.item());
     let wrapped =
         |mark, message: &str| text::wrap(message, width, &format!("{} ", style.sign(mark)), "  ");
-    let mut parts = vec![wrapped(
-        Mark::Current,
-        "Not started. Open the file below and fill in the missing code. The tests run every \
-         time you save.",
-    )];
+    let introduction = match &item.stage {
+        Some(stage) => format!(
+            "Not started. This is stage {} of {} of your own project, which is in {}. Press i for \
+             the instructions. The tests run every time you save.",
+            stage.number, stage.total, item.path
+        ),
+        None => "Not started. Open the file below and fill in the missing code. The tests run \
+            every time you save."
+            .into(),
+    };
+    let mut parts = vec![wrapped(Mark::Current, &introduction)];
+    parts.extend(previous_stage_warning(session));
     if let Some(chapter) = &item.chapter {
         let first = match session.is_new_chapter(session.current) {
             true => "This exercise starts the chapter",
@@ -134,7 +141,12 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
     }
     parts.push(wrapped(
         Mark::Bullet,
-        "Press o to open the file in your editor.",
+        match item.stage {
+            Some(_) => {
+                "Open the project's directory in your editor, or press n to come back to it later."
+            }
+            None => "Press o to open the file in your editor.",
+        },
     ));
     if let Some(status) = status(session) {
         parts.push(text::fold_hanging(&style.paint(Tone::Dim, status), width));
@@ -149,6 +161,16 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
     }
     lines.truncate(rows);
     lines
+}
+
+/// Renders a warning if the current item is a stage whose predecessor is pending.
+fn previous_stage_warning(session: &Session) -> Option<Vec<String>> {
+    let previous = session.pending_previous_stage(session.current)?;
+    let warning = Notice::warn(format!(
+        "This stage builds on {previous}. Pass that first, or continue from the reference's code \
+         with `backlings solution {previous} --spoil --take`."
+    ));
+    Some(notice_lines(&warning, session.size.width, &session.style))
 }
 
 /// Renders the instructions for an incident that hasn't been started, above its failing tests.
@@ -179,6 +201,15 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
         Work::Judging { failure, .. } => failure.as_ref(),
         _ => None,
     };
+    if let Work::Judging {
+        step: Some(JudgeStep::Regressions { passed, .. }),
+        ..
+    } = session.work
+    {
+        lines.extend([verdict::stage_passed(passed, style), String::new()]);
+        lines.extend(status(session).map(|status| style.strong(Tone::Info, status)));
+        return lines;
+    }
     if let Some(mut status) = status(session) {
         if session.verdict.is_some() && early_failure.is_none() {
             status.push_str(" (previous result below)");
@@ -194,6 +225,8 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
         lines.extend(text::wrap(&read_error, width, &sign, "  "));
         return lines;
     }
+    let is_idle = lines.is_empty();
+    lines.extend(previous_stage_warning(session).into_iter().flatten());
     if let Some(failure) = early_failure {
         lines.extend(verdict::failure(failure, width, style));
     } else if let Some(judged) = &session.verdict {
@@ -203,7 +236,7 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
             height: Some(rows.saturating_sub(lines.len())),
             more: "press a to see everything",
         };
-        if lines.is_empty() {
+        if is_idle {
             lines.extend(verdict::lines(verdict, room, style));
         } else {
             // Dim the previous verdict so that it isn't mistaken for the result of this save.
@@ -327,6 +360,9 @@ fn describe_step(step: Option<&JudgeStep>) -> String {
         }
         Some(JudgeStep::Compiling) => "Compiling".into(),
         Some(JudgeStep::StartingServer(server)) => format!("Starting {}", server.product()),
+        Some(JudgeStep::Regressions { done, total, .. }) => {
+            format!("Testing the earlier stages: {done} of {total}")
+        }
         Some(JudgeStep::Testing { total: 0, .. } | JudgeStep::Failed(_)) => "Testing".into(),
         Some(JudgeStep::Testing { done, total }) => format!("Testing: {done} of {total}"),
     }

@@ -140,7 +140,7 @@ fn key_line(session: &Session) -> String {
     }
     let is_available = |action| match action {
         Action::Chapter if session.item().chapter.is_none() => false,
-        Action::Inspect => session.shown_incident().is_some(),
+        Action::Inspect => session.shown_incident().is_some() || session.item().stage.is_some(),
         Action::Focus => session.focus.is_some() || session.failure_to_focus().is_some(),
         action => !session.is_disabled(action),
     };
@@ -150,6 +150,7 @@ fn key_line(session: &Session) -> String {
         .map(|binding| {
             let short = match binding.action {
                 Action::Focus if session.focus.is_some() => "unfocus",
+                Action::Inspect if session.item().stage.is_some() => "instructions",
                 _ => binding.short,
             };
             (keybindings::name(binding.keys[0]), short)
@@ -176,8 +177,9 @@ fn key_line(session: &Session) -> String {
         (_, Some(pass)) => {
             let on = pass.next.map(|_| ("Enter".to_string(), "continue"));
             let solution = ("s".to_string(), "solution");
-            let kept = shorts
-                .filter(|(_, short)| !["hint", "chapter", "next", "previous"].contains(short));
+            let kept = shorts.filter(|(_, short)| {
+                !["hint", "instructions", "chapter", "next", "previous"].contains(short)
+            });
             on.into_iter().chain([solution]).chain(kept).collect()
         }
         _ => shorts.collect(),

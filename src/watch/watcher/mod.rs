@@ -5,6 +5,7 @@
 //! polling.
 
 mod events;
+mod projects;
 mod stamps;
 
 use std::io;
@@ -14,11 +15,12 @@ use std::time::{Duration, Instant};
 
 pub(super) use events::{EventSink, FsEvent, TouchKind, Touched};
 
+use projects::ProjectDirs;
 use stamps::{Identity, Stamps, identity};
 
 use super::exercise_list::ExerciseList;
 use crate::course::{ContentHash, Exercise};
-use crate::judge::{Sources, Unreadable};
+use crate::judge::{Sources, Unreadable, is_project_source};
 
 /// The interval between scans while file system events are working.
 const SCAN_INTERVAL: Duration = Duration::from_secs(1);
@@ -43,6 +45,8 @@ pub(super) enum Change {
     Elsewhere(usize),
     /// The named exercise, which isn't in the list, was saved.
     Unlisted(String),
+    /// The named project was saved, but the current exercise isn't one of its stages.
+    Project(String),
     /// The current exercise can't be read, for the given reason.
     Unreadable(String),
     /// The current exercise's tests or provided files were touched.
@@ -64,7 +68,8 @@ enum WatchMethod {
     /// The file system watcher is still starting.
     Starting,
     Events {
-        _watcher: notify::RecommendedWatcher,
+        watcher: notify::RecommendedWatcher,
+        projects: ProjectDirs,
         prefix: PathBuf,
         since: Instant,
     },
@@ -173,11 +178,13 @@ impl FileWatcher {
             FsEvent::Ready(Ok((watcher, prefix))) => {
                 if !matches!(self.method, WatchMethod::Polling) {
                     self.method = WatchMethod::Events {
-                        _watcher: watcher,
+                        watcher,
+                        projects: ProjectDirs::default(),
                         prefix,
                         since: now,
                     };
                 }
+                self.follow_projects();
                 // Catch saves that happened while the watcher was starting.
                 self.check(now).into_iter().collect()
             }
@@ -215,6 +222,7 @@ impl FileWatcher {
             changes.extend(found);
         }
         self.follow_dir();
+        self.follow_projects();
         changes
     }
 
@@ -237,6 +245,13 @@ impl FileWatcher {
         let mut changes = Vec::new();
         let mut affects_current = false;
         for path in &touched.paths {
+            if let Some(project) = self.touched_project(path) {
+                if self.exercise().project.as_ref() == Some(&project) {
+                    affects_current = true;
+                } else if touched.kind != TouchKind::Other && is_project_source(path) {
+                    changes.push(Change::Project(project));
+                }
+            }
             let Ok(inner) = path.strip_prefix(&prefix) else {
                 continue;
             };
@@ -280,6 +295,23 @@ impl FileWatcher {
         changes
     }
 
+    fn touched_project(&mut self, path: &Path) -> Option<String> {
+        match &mut self.method {
+            WatchMethod::Events { projects, .. } => projects.touched(path),
+            WatchMethod::Starting | WatchMethod::Polling => None,
+        }
+    }
+
+    /// Watches the directories that have appeared in the projects.
+    fn follow_projects(&mut self) {
+        if let WatchMethod::Events {
+            watcher, projects, ..
+        } = &mut self.method
+        {
+            projects.refresh(watcher, &self.root, self.exercise_list.course());
+        }
+    }
+
     fn is_test_file(&self, file: &str) -> bool {
         file == "tests.rs" || self.exercise().given.iter().any(|given| given == file)
     }
@@ -306,6 +338,10 @@ impl FileWatcher {
     /// Reads the current exercise and compares it with the last known content.
     fn check(&mut self, now: Instant) -> Option<Change> {
         self.due = None;
+        if self.exercise().is_stage() {
+            // Do this before reading, so that no write falls between the two.
+            self.follow_projects();
+        }
         self.stamps = self.stamps_now();
         let own = self.exercise().files.len();
         let sources = Sources::read(&self.root, self.exercise());
@@ -370,7 +406,12 @@ impl FileWatcher {
     }
 
     fn stamps_now(&self) -> Stamps {
-        stamps::of(&self.root.join(self.exercise().dir()))
+        let dir = self.root.join(self.exercise().code_dir());
+        if self.exercise().is_stage() {
+            stamps::of_project(&dir)
+        } else {
+            stamps::of(&dir)
+        }
     }
 }
 

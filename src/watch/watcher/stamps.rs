@@ -21,6 +21,15 @@ pub(super) fn of(dir: &Path) -> Stamps {
     stamps
 }
 
+/// Collects the stamps of a project's files.
+pub(super) fn of_project(dir: &Path) -> Stamps {
+    let listing = crate::judge::list_project(dir).unwrap_or_default();
+    let files = listing.files.into_iter();
+    files
+        .map(|(name, found)| (name.into(), stamp(&found)))
+        .collect()
+}
+
 /// The maximum number of entries to scan, which is more than a valid exercise can have. The limit
 /// also guards against symlink cycles.
 const MAX_ENTRIES: usize = 512;

@@ -20,7 +20,8 @@ pub(crate) struct Package<'t> {
 /// Returns all packages of a course, starting with [`LOCAL`].
 pub(crate) fn packages(course: &Course) -> Vec<Package<'_>> {
     let mut by_name: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for exercise in course.exercises() {
+    // `cargo test` can't run a stage, because nothing would build the project.
+    for exercise in course.exercises().iter().filter(|it| !it.is_stage()) {
         let name = package_of(course, exercise);
         by_name.entry(name).or_default().push(exercise);
     }

@@ -69,6 +69,13 @@ impl Project {
         exercise: &Exercise,
         sources: &Sources,
     ) -> anyhow::Result<Self> {
+        if exercise.is_stage() {
+            // The learner's project is already standalone.
+            return Ok(Self {
+                files: sources.files.clone(),
+                is_server: true,
+            });
+        }
         let mut code = course.original_files(exercise)?;
         code.retain(|file| !exercise.files.contains(&file.name));
         code.extend(sources.files.iter().cloned());

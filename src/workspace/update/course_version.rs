@@ -135,9 +135,10 @@ impl Workspace {
 
     /// Replaces a "file is missing" error with advice to update if the workspace predates the file.
     pub fn explain_missing(&self, exercise: &Exercise, error: Unreadable) -> Unreadable {
-        let is_new = |name: &String| self.base_version(exercise, name).is_none();
+        let is_new = |name: &str| self.base_version(exercise, name).is_none();
+        let is_new = is_new(exercise.main_file()) || exercise.files.iter().any(|it| is_new(it));
         match error {
-            Unreadable::Missing { exercise: name, .. } if exercise.files.iter().any(is_new) => {
+            Unreadable::Missing { exercise: name, .. } if is_new => {
                 Unreadable::NeedsUpdate { exercise: name }
             }
             error => error,
@@ -146,6 +147,9 @@ impl Workspace {
 
     /// Returns whether `sources` is the stub, apart from line endings and formatting.
     pub fn is_untouched(&self, course: &Course, exercise: &Exercise, sources: &Sources) -> bool {
+        if exercise.is_stage() {
+            return self.is_stage_untouched(course, exercise, sources);
+        }
         let start = self
             .starting_files(course, exercise)
             .map_or(Vec::new(), |start| start.files);

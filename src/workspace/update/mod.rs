@@ -59,7 +59,7 @@ pub enum Change {
 /// A file to write during an update, and its new contents.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {
-    /// The exercise's name, or an empty string for configuration files.
+    /// The exercise's name, or an empty string for configuration files and starters.
     exercise: String,
     /// The path relative to the workspace root.
     path: String,
@@ -148,6 +148,13 @@ impl Workspace {
                 plan.changes
                     .extend(self.plan_file(exercise, &old_dir, file));
             }
+        }
+        for File { name: path, bytes } in self.missing_starters(course)? {
+            plan.changes.push(Change::Add(Target {
+                exercise: String::new(),
+                path,
+                bytes,
+            }));
         }
         plan.changes.extend(
             self.retired(course)

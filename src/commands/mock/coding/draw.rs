@@ -31,12 +31,11 @@ pub(super) fn draw<'c>(
     let fits_company = |exercise: &&Exercise| {
         company.is_none_or(|company| exercise.companies.iter().any(|name| name == company))
     };
-    let is_not_lab = |exercise: &&Exercise| exercise.server.is_none();
     let all = || {
         course
             .exercises()
             .iter()
-            .filter(is_not_lab)
+            .filter(|exercise| exercise.is_self_contained())
             .filter(fits_company)
     };
     let mut exercises: Vec<&Exercise> = all().filter(|e| course.topic(e).id == POOL).collect();

@@ -30,6 +30,7 @@ pub(crate) fn item(name: &str, done: bool) -> Item {
         minutes: 30,
         path: format!("exercises/01_data_structures/{name}/{name}.rs"),
         is_incident: false,
+        stage: None,
         hints: vec![
             "Look at `get`.".into(),
             "Think of **tombstones**: what stops a probe?".into(),
@@ -96,6 +97,7 @@ fn judged(verdict: Verdict) -> Arc<Judged> {
         verdict,
         sources: sources("v"),
         finished_hints: Vec::new(),
+        is_stage: false,
     })
 }
 

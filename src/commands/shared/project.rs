@@ -1,0 +1,47 @@
+//! Validates the arguments that name a project or one of its languages.
+
+use super::context::UsageError;
+use crate::course::project::Project;
+use crate::course::{Course, Exercise};
+
+/// Finds a project and its stages by the project's name.
+pub(crate) fn named<'c>(
+    course: &'c Course,
+    name: &str,
+) -> Result<(&'c Project, Vec<&'c Exercise>), UsageError> {
+    let stages = course.stages(name);
+    match stages.first().and_then(|stage| course.project_of(stage)) {
+        Some(project) => Ok((project, stages)),
+        None => Err(UsageError(format!(
+            "unknown project \"{name}\"; `backlings list kind=stage` lists the stages of all projects"
+        ))),
+    }
+}
+
+/// Returns the project of an exercise that `option` was used with.
+pub(crate) fn required_for<'c>(
+    course: &'c Course,
+    exercise: &Exercise,
+    option: &str,
+) -> Result<&'c Project, UsageError> {
+    course.project_of(exercise).ok_or_else(|| {
+        UsageError(format!(
+            "`{option}` only applies to the stages of a project, and {} is not one",
+            exercise.name
+        ))
+    })
+}
+
+/// Finds the language that the user named among those of a project.
+pub(crate) fn language<'p>(project: &'p Project, name: &str) -> Result<&'p str, UsageError> {
+    let mut known = project.languages.iter().map(String::as_str);
+    known
+        .find(|it| it.eq_ignore_ascii_case(name))
+        .ok_or_else(|| {
+            UsageError(format!(
+                "{} has no starter in \"{name}\"; choose one of: {}",
+                project.name,
+                project.languages.join(", ")
+            ))
+        })
+}

@@ -1,0 +1,162 @@
+//! `backlings solution`: prints an exercise's solution, optionally as a diff.
+
+mod stage;
+
+use jiff::Timestamp;
+
+use super::shared::context::{Context, UsageError};
+use super::shared::{interview_help, output, project};
+use crate::commands::shared::options::Global;
+use crate::course::{Exercise, File, escape_controls};
+use crate::exit::Exit;
+use crate::judge::Sources;
+use crate::progress::{Entry, Event};
+use crate::ui::style::{Style, Tone};
+use crate::ui::{diff, markdown};
+use crate::workspace::Help;
+
+/// The column at which the explanation is wrapped.
+const COLUMNS: usize = 80;
+/// Computing a minimal diff takes quadratic time, so longer files are shown as a full replacement.
+const MAX_DIFF_LINES: usize = 3_000;
+
+/// Options for `backlings solution`.
+#[derive(Clone, Debug, clap::Args)]
+pub struct Options {
+    /// Exercise name or path [default: the current exercise]
+    #[arg(add = clap_complete::engine::ArgValueCandidates::new(super::shared::candidates::exercises))]
+    exercise: Option<String>,
+    /// Show a diff between your code and the solution
+    #[arg(long)]
+    diff: bool,
+    /// Show the solution even if you haven't completed the exercise
+    #[arg(long)]
+    spoil: bool,
+    /// Replace your project with the reference's code as of this stage, saving a snapshot first
+    #[arg(long, conflicts_with = "diff")]
+    take: bool,
+    /// Language of a project's reference [default: your project's]
+    #[arg(long, value_name = "NAME")]
+    language: Option<String>,
+}
+
+pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
+    let mut context = if options.diff || options.take {
+        Context::open_for_editing(global)?
+    } else {
+        Context::open(global)?
+    };
+    let exercise = context.exercise(options.exercise.as_deref())?.clone();
+    for (option, used) in [
+        ("--take", options.take),
+        ("--language", options.language.is_some()),
+    ] {
+        if used {
+            project::required_for(&context.course, &exercise, option)?;
+        }
+    }
+    let done = context.store.progress().is_done(&exercise.name);
+    if !done && !options.spoil {
+        return Err(UsageError(format!(
+            "you haven't completed {} yet; run `backlings hint {0}` for a hint, or use \
+             `--spoil` to see the solution anyway",
+            exercise.name
+        ))
+        .into());
+    }
+    if !interview_help::allow(&context, &exercise, Help::Solution)? {
+        return Ok(Exit::Passed);
+    }
+    let language = exercise
+        .is_stage()
+        .then(|| stage::language(&context, &exercise, options));
+    let language = language.transpose()?;
+    if !done {
+        context.store.record(&Entry::event(
+            Timestamp::now(),
+            &exercise.name,
+            Event::Solution,
+        ))?;
+    }
+    let mut text = match language {
+        Some(language) if options.take => {
+            stage::take(&mut context, &exercise, &language)?;
+            return Ok(Exit::Passed);
+        }
+        Some(language) => stage::text(&context, &exercise, &language, options)?,
+        None => text(&context, &exercise, options.diff)?,
+    };
+    let style = Style::stdout();
+    if done && !options.diff {
+        text.push('\n');
+        for line in markdown::lines(&context.course.after(&exercise), COLUMNS, &style) {
+            text.push_str(&line);
+            text.push('\n');
+        }
+    }
+    output::text(&text)?;
+    Ok(Exit::Passed)
+}
+
+/// Returns the solution's files or, with `diff`, their differences from the learner's.
+fn text(context: &Context, exercise: &Exercise, diff: bool) -> anyhow::Result<String> {
+    let style = Style::stdout();
+    if diff {
+        let (yours, solution) = (
+            context.sources(exercise)?,
+            context.course.solution(exercise)?,
+        );
+        let differences = solution.iter().map(|it| difference(&yours, it, &style));
+        return Ok(differences.collect());
+    }
+    let mut text = String::new();
+    for file in context.course.changed_by_solution(exercise)? {
+        if exercise.files.len() > 1 {
+            text.push_str(&format!("{}\n", style.paint(Tone::Dim, &file.name)));
+        }
+        text.push_str(&escape_controls(&String::from_utf8_lossy(&file.bytes)));
+    }
+    Ok(text)
+}
+
+fn difference(yours: &Sources, solution: &File, style: &Style) -> String {
+    let own = yours.files.iter().find(|file| file.name == solution.name);
+    let own = own
+        .map(|file| String::from_utf8_lossy(&file.bytes).replace("\r\n", "\n"))
+        .unwrap_or_default();
+    let theirs = String::from_utf8_lossy(&solution.bytes).into_owned();
+    if own == theirs {
+        return format!(
+            "{}: your code is identical to the solution\n",
+            solution.name
+        );
+    }
+    let mut text = format!("--- yours/{0}\n+++ solution/{0}\n", solution.name);
+    let patch = match own.lines().count() > MAX_DIFF_LINES {
+        true => replacement(&own, &theirs),
+        false => diffy::create_patch(&own, &theirs).to_string(),
+    };
+    // Skip the patch's own file headers.
+    let hunks = patch.find("@@").map_or("", |start| &patch[start..]);
+    for line in diff::lines(hunks, style) {
+        text.push_str(&line);
+        text.push('\n');
+    }
+    text
+}
+
+/// Returns a unified diff hunk that removes all of `old` and adds all of `new`.
+fn replacement(old: &str, new: &str) -> String {
+    let (removed, added) = (old.lines().count(), new.lines().count());
+    let mut hunk = format!("@@ -1,{removed} +1,{added} @@\n");
+    for (sign, text) in [('-', old), ('+', new)] {
+        for line in text.split_inclusive('\n') {
+            hunk.push(sign);
+            hunk.push_str(line);
+        }
+        if !hunk.ends_with('\n') {
+            hunk.push_str("\n\\ No newline at end of file\n");
+        }
+    }
+    hunk
+}

@@ -1,0 +1,79 @@
+//! `backlings solution STAGE`: shows the reference's changes for a stage, or takes its code.
+
+use super::{Options, difference};
+use crate::commands::shared::context::{Context, UsageError};
+use crate::commands::shared::{output, project};
+use crate::course::Exercise;
+use crate::ui::diff;
+use crate::ui::style::Style;
+
+/// Returns the language of the reference to use. Showing another language than the learner's only
+/// needs a note, but their code is never replaced by one unless they ask for it.
+pub(super) fn language(
+    context: &Context,
+    stage: &Exercise,
+    options: &Options,
+) -> anyhow::Result<String> {
+    let course = &context.course;
+    let fallback = context.workspace.reference_language(course, stage);
+    let wanted = match &options.language {
+        Some(name) => {
+            let project = project::required_for(course, stage, "--language")?;
+            project::language(project, name)?.to_string()
+        }
+        None => match context.workspace.project_language(stage) {
+            Some(own) if own != fallback => own,
+            _ => return Ok(fallback),
+        },
+    };
+    if options.language.is_some() && course.has_reference(stage, &wanted) {
+        return Ok(wanted);
+    }
+    let missing = format!("there is no {wanted} reference for {}", stage.name);
+    if options.take || options.language.is_some() {
+        let advice = format!("use `--language {fallback}` for the one in that language");
+        return Err(UsageError(format!("{missing}; {advice}")).into());
+    }
+    output::note(format!("{missing}, so this is the {fallback} one"));
+    Ok(fallback)
+}
+
+/// Returns the reference's changes or, with `--diff`, its differences from the learner's project.
+pub(super) fn text(
+    context: &Context,
+    stage: &Exercise,
+    language: &str,
+    options: &Options,
+) -> anyhow::Result<String> {
+    let style = Style::stdout();
+    if !options.diff {
+        let changes = context.course.changes(stage, language)?;
+        return Ok(diff::lines(&changes, &style).join("\n") + "\n");
+    }
+    let yours = context.sources(stage)?;
+    let mut reference = context.course.reference_after(stage, language)?;
+    reference.retain(|file| !file.name.ends_with(".lock"));
+    let differences = reference.iter().map(|it| difference(&yours, it, &style));
+    Ok(differences.collect())
+}
+
+pub(super) fn take(context: &mut Context, stage: &Exercise, language: &str) -> anyhow::Result<()> {
+    let Context {
+        workspace,
+        course,
+        store,
+        ..
+    } = context;
+    let saved = workspace.take_reference(course, stage, language, store)?;
+    let mut lines = vec![format!(
+        "{} now has the {language} reference's code as of the end of {}.",
+        stage.code_dir(),
+        stage.name
+    )];
+    lines.extend(saved.describe(workspace, stage));
+    if !store.progress().is_done(&stage.name) {
+        let name = &stage.name;
+        lines.push(format!("Run `backlings run {name}` to complete the stage."));
+    }
+    output::lines(lines)
+}

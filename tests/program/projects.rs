@@ -1,0 +1,13 @@
+//! Tests projects: one codebase that the learner owns, with stages that test it from outside.
+
+mod authoring;
+mod deep;
+mod fixture;
+mod judging;
+mod own_code;
+mod watching;
+
+#[track_caller]
+fn assert_has(text: &str, part: &str) {
+    assert!(text.contains(part), "expected {part:?} in:\n{text}");
+}

@@ -1,0 +1,113 @@
+//! Tests a project in watch mode and with `serve`.
+
+use std::io::{Read, Write};
+use std::net::TcpStream;
+
+use rustix::process::Signal;
+
+use super::assert_has;
+use super::fixture::{rust, script};
+use crate::pty::workspace::eventually;
+use crate::pty::{DEADLINE, Terminal};
+use crate::support::{TestProject, write};
+
+fn start(project: &TestProject, args: &[&str]) -> Terminal {
+    Terminal::run(&project.workspace(), project.command(args))
+}
+
+/// Returns a script that, in the tests of `stage`, first waits for the named pipe `gate`.
+fn gated(names: &str, stage: &str, gate: &std::path::Path) -> String {
+    let gate = gate.display();
+    format!(
+        "#!/bin/sh\n[ $BACKLINGS_STAGE = {stage} ] && cat {gate} > /dev/null\n{}",
+        script(names)
+    )
+}
+
+#[test]
+fn watch_mode_follows_a_project_from_stage_to_stage() {
+    let project = TestProject::with_script_project();
+    let terminal = start(&project, &["watch"]);
+    terminal.wait_for_text("This is stage 1 of 3");
+    terminal.send("i");
+    terminal.wait_for_text("Mention one.");
+    terminal.send("q");
+
+    // The second save is in a directory that didn't exist when watch mode started.
+    write(&project.own("lib/names.sh"), &script("zero"));
+    write(&project.own("main.sh"), "#!/bin/sh\n. lib/names.sh\n");
+    terminal.wait_for_text("one is missing");
+    write(&project.own("lib/names.sh"), &script("one"));
+    terminal.wait_for_text("Passed: 1 test");
+    terminal.send("s");
+    terminal.wait_for_text("+echo \"$GREETING one\"");
+    terminal.send("q");
+    terminal.wait_for_text("Next: two");
+    terminal.send("\r");
+    terminal.wait_for_text("Not started. This is stage 2 of 3");
+
+    // The stage's own result appears while the first stage's test is still blocked on a pipe.
+    let gate = project.path().join("gate");
+    let made = std::process::Command::new("mkfifo").arg(&gate).status();
+    assert!(made.unwrap().success());
+    write(&project.own("main.sh"), &gated("one two", "one", &gate));
+    terminal.wait_for_text("This stage passes its 1 test");
+    assert!(!project.is_done("two"));
+    write(&gate, "");
+    terminal.wait_for_text("Passed: 2 tests");
+    terminal.send("\r");
+    terminal.wait_for_text("· plain");
+    assert!(!terminal.raw().contains("Polling"));
+
+    write(&project.own("main.sh"), &script("one two and more"));
+    terminal.wait_for_text("You saved three");
+}
+
+fn fetch(address: &str) -> std::io::Result<String> {
+    let mut stream = TcpStream::connect(address)?;
+    stream.set_read_timeout(Some(DEADLINE))?;
+    stream.write_all(b"GET / HTTP/1.0\r\n\r\n")?;
+    let mut response = String::new();
+    stream.read_to_string(&mut response)?;
+    Ok(response)
+}
+
+#[test]
+fn serve_restarts_the_project_on_a_save_and_leaves_nothing_running() {
+    let project = TestProject::with_project();
+    let mut serve = project.command(&["serve", "one", "--port", "0"]);
+    serve.env("GREETING", "mine");
+    let mut terminal = Terminal::run(&project.workspace(), serve);
+    let screen = terminal.wait_for_text("listening on ");
+    let (_, rest) = screen.split_once("Serving counter at http://").unwrap();
+    let (address, _) = rest.split_once(". ").unwrap();
+    assert_has(&fetch(address).unwrap(), "\r\n\r\nmine");
+
+    write(&project.own("src/main.rs"), &rust("one"));
+    eventually("the new version", || {
+        fetch(address).is_ok_and(|response| response.ends_with("mine one"))
+    });
+    // The tests can run while the service does.
+    project.succeed(&["run", "one"]);
+
+    terminal.signal(Signal::KILL);
+    terminal.wait_for_exit();
+    eventually("the service to end", || fetch(address).is_err());
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_hanging_service_ends_when_backlings_is_killed() {
+    use crate::support::processes_of;
+
+    let project = TestProject::with_script_project();
+    let marker = project.path().join("hanging");
+    write(&marker, "");
+    let hang = format!("#!/bin/sh\nexec tail -f {}\n", marker.display());
+    write(&project.own("main.sh"), &hang);
+    let mut terminal = start(&project, &["run", "one"]);
+    eventually("the service to start", || !processes_of(&marker).is_empty());
+    terminal.signal(Signal::KILL);
+    terminal.wait_for_exit();
+    eventually("the service to end", || processes_of(&marker).is_empty());
+}
