@@ -1,0 +1,100 @@
+//! Black-box tests for an HTTP service that runs as a separate process, in any language.
+//!
+//! ```no_run
+//! use blackbox::{Service, json};
+//!
+//! let service = Service::start();
+//! let created = service.post("/notes").json(json!({"text": "Hi"})).send();
+//! let id = created.expect_status(201).capture("/id", "ID");
+//! service.restart();
+//! let note = service.get(&format!("/notes/{id}")).about("after a restart").send();
+//! note.expect_status(200).expect_json("/text", "Hi");
+//! ```
+//!
+//! # The service
+//!
+//! backlings describes the service in three environment variables:
+//!
+//! - `BACKLINGS_PROJECT_DIR` is its working directory.
+//! - `BACKLINGS_PROJECT_START` is its start command, with one argument per line.
+//! - `BACKLINGS_STAGE` is the name of the stage, for the `backlings serve` command.
+//!
+//! Each [`Service`] is a new process with its own `PORT` and an empty `DATA_DIR`. It inherits all
+//! other variables. It's ready once it sends any HTTP response to `GET /health`.
+//!
+//! # Failures
+//!
+//! A failed check panics with a short message, such as `GET /notes/ID after a restart: expected
+//! status 200, got 404`. backlings recognizes known mistakes by that message, so it must be the same
+//! in every run: keep ports, tokens, IDs and times out of your own messages, and use
+//! [`Response::capture`] for values that the service generates. The request, the response, the log
+//! and `curl` commands that reproduce the failure are printed to stdout, also when an ordinary
+//! assertion fails.
+//!
+//! # Limitations
+//!
+//! The client speaks HTTP/1.1 without TLS and opens one connection per request. The crate compiles on
+//! Windows, but there every signal kills the process. Only on Linux can it tell which port a
+//! misconfigured service listens on.
+
+mod curl;
+mod http;
+mod launch;
+mod log;
+mod os;
+mod port;
+mod process;
+mod report;
+mod reproduce;
+mod request;
+mod response;
+mod service;
+mod temp_dir;
+mod transcript;
+
+use std::panic::resume_unwind;
+use std::path::PathBuf;
+use std::sync::{Barrier, Mutex, MutexGuard, PoisonError};
+use std::{env, thread};
+
+pub use launch::Launch;
+pub use os::Signal;
+pub use request::{Pending, Request};
+pub use response::Response;
+pub use serde_json::{Value, json};
+pub use service::Service;
+pub use temp_dir::TempDir;
+
+/// Returns the project's directory, which is also the service's working directory.
+pub fn project_dir() -> PathBuf {
+    setting("BACKLINGS_PROJECT_DIR").into()
+}
+
+/// Calls `work(0)` to `work(threads - 1)` at the same time, and returns the results in that order.
+///
+/// Return the responses and check them afterward, so that the first failure is always the same one.
+pub fn concurrently<T: Send>(threads: usize, work: impl Fn(usize) -> T + Sync) -> Vec<T> {
+    let (barrier, work) = (&Barrier::new(threads), &work);
+    thread::scope(|scope| {
+        let spawn = |index| {
+            scope.spawn(move || {
+                barrier.wait();
+                work(index)
+            })
+        };
+        let handles: Vec<_> = (0..threads).map(spawn).collect();
+        let results = handles.into_iter().map(|handle| handle.join());
+        results
+            .map(|result| result.unwrap_or_else(|panic| resume_unwind(panic)))
+            .collect()
+    })
+}
+
+fn setting(name: &str) -> String {
+    env::var(name).unwrap_or_else(|_| panic!("{name} is not set. Run these tests with backlings."))
+}
+
+/// Locks a mutex even if it's poisoned, because failures are reported during a panic.
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}

@@ -1,0 +1,88 @@
+//! Collects a service's stdout and stderr.
+
+use std::collections::VecDeque;
+use std::io::{BufRead, BufReader, Read};
+use std::sync::{Arc, Mutex};
+use std::thread::{self, JoinHandle};
+
+use crate::lock;
+
+/// Longer lines are split.
+const MAX_LINE_BYTES: u64 = 64 * 1024;
+
+/// The oldest lines are dropped to stay below this size.
+const MAX_BYTES: usize = 4 * 1024 * 1024;
+
+#[derive(Clone, Default)]
+pub(crate) struct Log(Arc<Mutex<Lines>>);
+
+#[derive(Default)]
+struct Lines {
+    lines: VecDeque<String>,
+    bytes: usize,
+}
+
+impl Log {
+    /// Reads `pipe` until it's closed, because a service blocks once an unread pipe is full.
+    pub(crate) fn drain(&self, pipe: impl Read + Send + 'static) -> JoinHandle<()> {
+        let log = self.clone();
+        thread::spawn(move || {
+            let mut pipe = BufReader::new(pipe);
+            loop {
+                let mut line = Vec::new();
+                let mut limited = pipe.by_ref().take(MAX_LINE_BYTES);
+                if !matches!(limited.read_until(b'\n', &mut line), Ok(1..)) {
+                    break;
+                }
+                let line = String::from_utf8_lossy(&line);
+                log.push(without_colors(line.trim_end_matches(['\r', '\n'])));
+            }
+        })
+    }
+
+    pub(crate) fn lines(&self) -> Vec<String> {
+        lock(&self.0).lines.iter().cloned().collect()
+    }
+
+    fn push(&self, line: String) {
+        let size = |line: &String| line.len() + size_of::<String>();
+        let mut log = lock(&self.0);
+        log.bytes += size(&line);
+        log.lines.push_back(line);
+        while log.bytes > MAX_BYTES {
+            log.bytes -= log.lines.pop_front().as_ref().map_or(0, size);
+        }
+    }
+}
+
+/// Removes ANSI control sequences.
+fn without_colors(line: &str) -> String {
+    let mut parts = line.split("\x1b[");
+    let first = parts.next().unwrap_or_default();
+    let is_final_byte = |c| ('@'..='~').contains(&c);
+    let rest = parts.map(|part| part.split_once(is_final_byte).unwrap_or_default().1);
+    [first].into_iter().chain(rest).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::io;
+
+    #[test]
+    fn colors_and_line_endings_are_removed() {
+        let log = Log::default();
+        let output = b"\x1b[1;32mINFO\x1b[0m ready\r\nlast";
+        log.drain(&output[..]).join().unwrap();
+        assert_eq!(log.lines(), ["INFO ready", "last"]);
+    }
+
+    #[test]
+    fn a_flood_keeps_only_the_newest_output() {
+        let log = Log::default();
+        let flood = io::repeat(b'x').take(2 * MAX_BYTES as u64);
+        log.drain(flood.chain(&b"last"[..])).join().unwrap();
+        assert!(log.lines().concat().len() <= MAX_BYTES);
+        assert_eq!(log.lines().last().unwrap(), "last");
+    }
+}

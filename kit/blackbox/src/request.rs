@@ -1,0 +1,190 @@
+//! Builds and sends requests.
+
+use std::io::Write;
+use std::net::TcpStream;
+use std::sync::{Arc, OnceLock};
+use std::thread;
+use std::time::Duration;
+
+use crate::http::{self, Incoming, Outgoing};
+use crate::process::{describe_exit, poll};
+use crate::transcript::{Exchange, Step};
+use crate::{Response, Service, Value};
+
+/// A request that hasn't been sent yet.
+#[derive(Clone)]
+#[must_use = "a request does nothing until it's sent"]
+pub struct Request<'a> {
+    service: &'a Service,
+    outgoing: Outgoing,
+    about: String,
+}
+
+/// A request whose body has only partly been sent. Dropping it closes the connection.
+pub struct Pending<'a> {
+    service: &'a Service,
+    exchange: Arc<Exchange>,
+    stream: TcpStream,
+    sent: usize,
+}
+
+impl<'a> Request<'a> {
+    pub(crate) fn new(service: &'a Service, method: &str, path: &str) -> Self {
+        Self {
+            service,
+            outgoing: Outgoing::new(method, path),
+            about: String::new(),
+        }
+    }
+
+    /// Describes the request for failure messages, in words that follow the method and path, such as
+    /// "with a blank email".
+    pub fn about(mut self, about: &str) -> Self {
+        self.about = about.into();
+        self
+    }
+
+    /// Adds a header. `Host`, `Connection` and `Content-Length` are sent automatically unless you set
+    /// them. If you set `Transfer-Encoding`, encode the body yourself.
+    pub fn header(mut self, name: &str, value: &str) -> Self {
+        self.outgoing.headers.push((name.into(), value.into()));
+        self
+    }
+
+    /// Sets a JSON body and its `Content-Type`.
+    pub fn json(self, body: Value) -> Self {
+        self.body("application/json", body.to_string())
+    }
+
+    /// Sets the body and its `Content-Type`.
+    pub fn body(mut self, content_type: &str, body: impl Into<Vec<u8>>) -> Self {
+        self.outgoing.body = body.into();
+        let headers = &mut self.outgoing.headers;
+        headers.retain(|(name, _)| !name.eq_ignore_ascii_case("Content-Type"));
+        self.header("Content-Type", content_type)
+    }
+
+    /// Sends the request. Fails the test unless a response arrives within 10 seconds.
+    #[track_caller]
+    pub fn send(self) -> Response {
+        let (service, exchange) = self.record(false);
+        let outcome = exchange.request.send(service.address());
+        conclude(service, exchange, outcome)
+    }
+
+    /// Sends the request to a service that may be shutting down. Returns `None` if the connection is
+    /// refused or closed.
+    #[track_caller]
+    pub fn try_send(self) -> Option<Response> {
+        let (service, exchange) = self.record(false);
+        match exchange.request.send(service.address()) {
+            Err(error @ (http::Error::Refused | http::Error::Closed | http::Error::Truncated)) => {
+                exchange.outcome.get_or_init(|| Err(error));
+                None
+            }
+            outcome => Some(conclude(service, exchange, outcome)),
+        }
+    }
+
+    /// Sends the headers and the first `body_bytes` bytes of the body, and gives the service time to
+    /// read them.
+    #[track_caller]
+    pub fn send_partly(self, body_bytes: usize) -> Pending<'a> {
+        let sent = body_bytes.min(self.outgoing.body.len());
+        let (service, exchange) = self.record(true);
+        service.note("The test held back the end of that body, which curl cannot do.");
+        let stream = match exchange.request.begin(service.address(), sent) {
+            Ok(stream) => stream,
+            Err(error) => fail(service, &exchange, error),
+        };
+        wait_until_read(service, &stream);
+        Pending {
+            service,
+            exchange,
+            stream,
+            sent,
+        }
+    }
+
+    fn record(self, is_held: bool) -> (&'a Service, Arc<Exchange>) {
+        let exchange = Arc::new(Exchange {
+            request: self.outgoing,
+            about: self.about,
+            is_held,
+            outcome: OnceLock::new(),
+            expected_status: OnceLock::new(),
+        });
+        let step = Step::Request(exchange.clone());
+        self.service.reporter.record(step);
+        (self.service, exchange)
+    }
+}
+
+impl Pending<'_> {
+    /// Sends the rest of the body and waits for the response.
+    #[track_caller]
+    pub fn finish(mut self) -> Response {
+        // If the service has closed the connection, reading reports that.
+        let rest = &self.exchange.request.body[self.sent..];
+        self.stream.write_all(rest).ok();
+        self.response()
+    }
+
+    /// Waits for the response without sending the rest of the body.
+    #[track_caller]
+    pub fn response(self) -> Response {
+        let outcome = self.exchange.request.receive(&self.stream);
+        conclude(self.service, self.exchange, outcome)
+    }
+}
+
+/// Waits until the service has accepted the connection and read what was sent, or has responded.
+fn wait_until_read(service: &Service, stream: &TcpStream) {
+    let (process, client) = (service.process(), stream.local_addr().ok());
+    poll(Duration::from_secs(3), || {
+        let Some(sockets) = process.sockets() else {
+            thread::sleep(Duration::from_millis(250));
+            return Some(());
+        };
+        let socket = sockets.iter().find(|it| Some(it.remote) == client);
+        (socket.is_some_and(|it| it.unread == 0) || is_readable(stream)).then_some(())
+    });
+}
+
+fn is_readable(stream: &TcpStream) -> bool {
+    let peeked = stream
+        .set_nonblocking(true)
+        .and_then(|()| stream.peek(&mut [0]));
+    stream.set_nonblocking(false).ok();
+    !peeked.is_err_and(|error| error.kind() == std::io::ErrorKind::WouldBlock)
+}
+
+#[track_caller]
+fn conclude(
+    service: &Service,
+    exchange: Arc<Exchange>,
+    outcome: Result<Incoming, http::Error>,
+) -> Response {
+    match outcome {
+        Ok(incoming) => {
+            exchange.outcome.get_or_init(|| Ok(incoming));
+            Response::new(service.reporter.clone(), exchange)
+        }
+        Err(error) => fail(service, &exchange, error),
+    }
+}
+
+#[track_caller]
+fn fail(service: &Service, exchange: &Arc<Exchange>, error: http::Error) -> ! {
+    let subject = service.reporter.subject(exchange);
+    // A process closes its sockets shortly before it can be seen to have exited.
+    let message = match service.wait_for_exit(Duration::from_millis(500)) {
+        Some(status) => {
+            let exit = describe_exit(status);
+            format!("{subject}: expected a response, but the service {exit}")
+        }
+        None => error.message(&subject),
+    };
+    exchange.outcome.get_or_init(|| Err(error));
+    service.reporter.fail(Some(exchange), &message)
+}

@@ -1,0 +1,165 @@
+//! A running service.
+
+use std::net::{SocketAddr, TcpStream};
+use std::path::PathBuf;
+use std::process::ExitStatus;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+use std::{io, thread};
+
+use crate::launch::Started;
+use crate::process::{Process, poll};
+use crate::report::Reporter;
+use crate::transcript::Step;
+use crate::{Launch, Request, Signal, TempDir, http, lock};
+
+/// The service under test. Threads can share it, and it's killed on drop.
+pub struct Service {
+    process: Mutex<Arc<Process>>,
+    launch: Mutex<Launch>,
+    pub(crate) reporter: Arc<Reporter>,
+    temp_dir: TempDir,
+}
+
+impl Service {
+    /// Starts the service with the default configuration. See [`Launch`] for other configurations.
+    #[track_caller]
+    pub fn start() -> Self {
+        Launch::new().start()
+    }
+
+    pub(crate) fn new(launch: Launch, started: Started) -> Self {
+        Self {
+            process: Mutex::new(Arc::new(started.process)),
+            reporter: Arc::new(Reporter::new(launch.clone(), started.log)),
+            launch: Mutex::new(launch),
+            temp_dir: started.temp_dir,
+        }
+    }
+
+    /// Begins a request. `path` may include a query string, and is sent exactly as it's written.
+    pub fn request(&self, method: &str, path: &str) -> Request<'_> {
+        Request::new(self, method, path)
+    }
+
+    /// Begins a GET request.
+    pub fn get(&self, path: &str) -> Request<'_> {
+        self.request("GET", path)
+    }
+
+    /// Begins a POST request.
+    pub fn post(&self, path: &str) -> Request<'_> {
+        self.request("POST", path)
+    }
+
+    /// Begins a PUT request.
+    pub fn put(&self, path: &str) -> Request<'_> {
+        self.request("PUT", path)
+    }
+
+    /// Begins a DELETE request.
+    pub fn delete(&self, path: &str) -> Request<'_> {
+        self.request("DELETE", path)
+    }
+
+    /// Opens a raw connection, whose reads and writes time out after 10 seconds.
+    pub fn connect(&self) -> io::Result<TcpStream> {
+        let stream = TcpStream::connect_timeout(&self.address(), http::TIMEOUT)?;
+        stream.set_read_timeout(Some(http::TIMEOUT))?;
+        stream.set_write_timeout(Some(http::TIMEOUT))?;
+        Ok(stream)
+    }
+
+    /// Returns the address that requests go to. It changes with each restart.
+    pub fn address(&self) -> SocketAddr {
+        self.process().address
+    }
+
+    /// Returns the addresses that the service listens on, or `None` if the system doesn't list them.
+    /// Only Linux does.
+    pub fn listeners(&self) -> Option<Vec<SocketAddr>> {
+        self.process().listeners()
+    }
+
+    /// Returns the service's `DATA_DIR`.
+    pub fn data_dir(&self) -> PathBuf {
+        lock(&self.launch).data_dir(self.temp_dir.path())
+    }
+
+    /// Sends a signal to the process and its descendants. After [`Signal::Kill`], the process has
+    /// exited and [`Service::logs`] is complete.
+    pub fn signal(&self, signal: Signal) {
+        self.reporter.record(Step::Signal(signal));
+        self.process().signal(signal);
+        if signal == Signal::Kill {
+            self.wait_for_exit(Duration::ZERO);
+        }
+    }
+
+    /// Waits for the process to exit. Returns `None` if it's still running after `limit`.
+    pub fn wait_for_exit(&self, limit: Duration) -> Option<ExitStatus> {
+        self.process().wait(limit)
+    }
+
+    /// Kills the process if it's still running, and starts it with the same configuration and data.
+    #[track_caller]
+    pub fn restart(&self) {
+        let launch = lock(&self.launch).clone();
+        self.restart_with(launch);
+    }
+
+    /// Restarts the service with `launch` instead of its previous configuration. Unless `launch`
+    /// sets `DATA_DIR`, the service gets the directory that was created for it.
+    #[track_caller]
+    pub fn restart_with(&self, launch: Launch) {
+        self.process().signal(Signal::Kill);
+        self.wait_for_exit(Duration::ZERO);
+        self.reporter.record(Step::Restart(launch.clone()));
+        match launch.spawn(self.temp_dir.path(), &self.reporter.log) {
+            Ok(process) => *lock(&self.process) = Arc::new(process),
+            Err(reason) => self.fail(&reason.message("a restart")),
+        }
+        *lock(&self.launch) = launch;
+    }
+
+    /// Returns the lines that have arrived on stdout and stderr since the first start, without color
+    /// codes. Only the last 4 MiB are kept.
+    pub fn logs(&self) -> Vec<String> {
+        self.reporter.log.lines()
+    }
+
+    /// Returns the first log line that `matches`, or `None` if there is none within a few seconds.
+    pub fn wait_for_log(&self, matches: impl Fn(&str) -> bool) -> Option<String> {
+        // Once one test has waited in vain, the others probably will too.
+        static HAS_TIMED_OUT: AtomicBool = AtomicBool::new(false);
+        let is_hurried = HAS_TIMED_OUT.load(Ordering::Relaxed);
+        let limit = Duration::from_secs(if is_hurried { 1 } else { 4 });
+        let line = poll(limit, || self.logs().into_iter().find(|line| matches(line)));
+        HAS_TIMED_OUT.fetch_or(line.is_none(), Ordering::Relaxed);
+        line
+    }
+
+    /// Adds a sentence to the instructions for reproducing a failure, for a step that isn't a request.
+    pub fn note(&self, sentence: &str) {
+        self.reporter.record(Step::Note(sentence.into()));
+    }
+
+    /// Fails the test with `message`, and prints the log and the steps so far.
+    #[track_caller]
+    pub fn fail(&self, message: &str) -> ! {
+        self.reporter.fail(None, message)
+    }
+
+    pub(crate) fn process(&self) -> Arc<Process> {
+        lock(&self.process).clone()
+    }
+}
+
+impl Drop for Service {
+    fn drop(&mut self) {
+        if thread::panicking() {
+            self.reporter.explain_panic();
+        }
+    }
+}
