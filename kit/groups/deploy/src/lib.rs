@@ -1,0 +1,1 @@
+//! Black-box tests of an HTTP service, with Dockerfile and Kubernetes parsers.
