@@ -1,0 +1,408 @@
+mod conduit;
+
+use blackbox::{Request, Response, Service, json};
+use conduit::{Authenticate, ExpectError, User, create_article, register, user_update};
+
+fn start() -> (Service, [User; 3]) {
+    let service = Service::start();
+    let users = ["alice", "bob", "carol"].map(|name| register(&service, name));
+    (service, users)
+}
+
+fn list<'a>(service: &'a Service, query: &str) -> Request<'a> {
+    service.get(format!("/api/articles?{query}").trim_end_matches('?'))
+}
+
+fn feed<'a>(service: &'a Service, user: &User, query: &str) -> Request<'a> {
+    let request = service.get(format!("/api/articles/feed?{query}").trim_end_matches('?'));
+    request.by(user).about(&format!("as {}", user.username))
+}
+
+#[track_caller]
+fn follow(service: &Service, user: &User, name: &str) {
+    service
+        .post(&format!("/api/profiles/{name}/follow"))
+        .by(user)
+        .send()
+        .expect_status(200);
+}
+
+#[track_caller]
+fn favorite(service: &Service, user: &User, slug: &str) {
+    service
+        .post(&format!("/api/articles/{slug}/favorite"))
+        .by(user)
+        .send()
+        .expect_status(200);
+}
+
+/// Sends the request, and checks the titles on the page and `articlesCount`.
+#[track_caller]
+fn expect_page(request: Request<'_>, expected: &[&str], total: usize) -> Response {
+    let response = request.send().expect_status(200);
+    let articles = response.array("/articles").iter();
+    let titles: Vec<&str> = articles
+        .map(|article| article["title"].as_str().unwrap_or_default())
+        .collect();
+    let message = format!(
+        "expected the titles [{}], got [{}]",
+        expected.join(" "),
+        titles.join(" ")
+    );
+    response
+        .expect(titles == expected, &message)
+        .expect_json("/articlesCount", total)
+}
+
+#[test]
+fn articles_are_listed_newest_first() {
+    let (service, [alice, bob, _]) = start();
+    expect_page(list(&service, ""), &[], 0).expect_content_type("application/json");
+    let oldest = create_article(&service, &alice, "One", &["sql", "go"]);
+    let deleted = create_article(&service, &bob, "Two", &[]);
+    create_article(&service, &alice, "Three", &[]);
+    expect_page(list(&service, ""), &["Three", "Two", "One"], 3);
+
+    let edit = service
+        .put(&format!("/api/articles/{oldest}"))
+        .json(json!({"article": {"title": "First"}}));
+    edit.by(&alice).send().expect_status(200);
+    service
+        .delete(&format!("/api/articles/{deleted}"))
+        .by(&bob)
+        .send()
+        .expect_status(204);
+    create_article(&service, &bob, "Four", &[]);
+    expect_page(
+        list(&service, "").about("after an edit and a deletion"),
+        &["Four", "Three", "First"],
+        3,
+    );
+}
+
+#[test]
+fn limit_and_offset_select_a_page() {
+    let (service, [alice, bob, _]) = start();
+    for (title, tags) in [("One", &["sql"][..]), ("Two", &[]), ("Three", &["sql"])] {
+        create_article(&service, &alice, title, tags);
+    }
+    follow(&service, &bob, "alice");
+    expect_page(list(&service, "limit=2"), &["Three", "Two"], 3);
+    expect_page(list(&service, "limit=2&offset=2"), &["One"], 3);
+    expect_page(list(&service, "offset=1&limit=1"), &["Two"], 3);
+    expect_page(
+        list(&service, "offset=0&page=2"),
+        &["Three", "Two", "One"],
+        3,
+    );
+    for query in ["offset=3", "offset=65536", "offset=1000000000"] {
+        expect_page(list(&service, query), &[], 3);
+    }
+    expect_page(list(&service, "tag=sql&author=alice&offset=1"), &["One"], 2);
+    expect_page(feed(&service, &bob, "limit=1"), &["Three"], 3);
+}
+
+#[test]
+fn a_page_has_20_articles_by_default() {
+    let (service, [alice, bob, _]) = start();
+    follow(&service, &bob, "alice");
+    // Neither the titles nor the slugs sort in the order of creation.
+    let titles: Vec<String> = (0..22)
+        .map(|number| (number * 7 % 22).to_string())
+        .collect();
+    for title in titles.iter().rev() {
+        create_article(&service, &alice, title, &["sql", "go"]);
+    }
+    let titles: Vec<&str> = titles.iter().map(String::as_str).collect();
+    for (query, range) in [
+        ("", 0..20),
+        ("offset=1", 1..21),
+        ("offset=20", 20..22),
+        ("limit=100", 0..22),
+    ] {
+        expect_page(list(&service, query), &titles[range.clone()], 22);
+        expect_page(feed(&service, &bob, query), &titles[range], 22);
+    }
+}
+
+#[test]
+fn an_invalid_limit_or_offset_is_422() {
+    let (service, [alice, bob, _]) = start();
+    follow(&service, &bob, "alice");
+    create_article(&service, &alice, "One", &[]);
+    let huge = "99999999999999999999";
+    let both = |query: &str| [list(&service, query), feed(&service, &bob, query)];
+    for (name, values) in [
+        (
+            "limit",
+            &["0", "101", "-1", "ten", "1.5", "4294967297", huge][..],
+        ),
+        ("offset", &["-1", "ten", "1.5"]),
+    ] {
+        for request in values
+            .iter()
+            .flat_map(|value| both(&format!("{name}={value}")))
+        {
+            request.send().expect_error(422, name);
+        }
+    }
+    for request in both("limit=0&offset=-1") {
+        request.send().expect_errors(422, &["limit", "offset"]);
+    }
+    for offset in ["4294967296", huge] {
+        let response = list(&service, &format!("offset={offset}")).send();
+        let is_empty = || response.status() == 200 && response.array("/articles").is_empty();
+        response.expect(
+            response.status() == 422 || is_empty(),
+            "expected an empty page or status 422",
+        );
+    }
+}
+
+#[test]
+fn an_entry_is_the_article_without_its_body() {
+    let (service, [alice, bob, carol]) = start();
+    user_update(&service, &alice, json!({"bio": "Writer"}))
+        .send()
+        .expect_status(200);
+    let one = create_article(&service, &alice, "One", &["sql", "a, b"]);
+    let two = create_article(&service, &carol, "Two", &[]);
+    favorite(&service, &bob, &one);
+    favorite(&service, &carol, &one);
+    favorite(&service, &carol, &two);
+    follow(&service, &bob, "alice");
+    let as_bob = |query| list(&service, query).by(&bob).about("as bob");
+    let views = [
+        (
+            list(&service, "").about("without a token"),
+            None,
+            vec![&two, &one],
+        ),
+        (as_bob(""), Some(&bob), vec![&two, &one]),
+        (as_bob("tag=sql"), Some(&bob), vec![&one]),
+        (as_bob("favorited=carol"), Some(&bob), vec![&two, &one]),
+        (feed(&service, &bob, ""), Some(&bob), vec![&one]),
+    ];
+    for (request, viewer, slugs) in views {
+        let page = request.send().expect_status(200);
+        for (index, slug) in slugs.into_iter().enumerate() {
+            let mut single = service.get(&format!("/api/articles/{slug}"));
+            if let Some(user) = viewer {
+                single = single.by(user);
+            }
+            expect_entry(&page, index, &single.send().expect_status(200));
+        }
+    }
+}
+
+/// Compares an entry of a list with the response for the single article.
+#[track_caller]
+fn expect_entry(page: &Response, index: usize, single: &Response) {
+    let entry = format!("/articles/{index}");
+    for name in [
+        "title",
+        "slug",
+        "description",
+        "favorited",
+        "favoritesCount",
+        "author/username",
+        "author/bio",
+        "author/image",
+        "author/following",
+    ] {
+        page.expect_json(
+            &format!("{entry}/{name}"),
+            single.at(&format!("/article/{name}")).clone(),
+        );
+    }
+    for name in ["createdAt", "updatedAt"] {
+        let is_same = page.at(&format!("{entry}/{name}")) == single.at(&format!("/article/{name}"));
+        page.expect(
+            is_same,
+            &format!("expected the same {name} as in the single article"),
+        );
+    }
+    let (tags, all) = (
+        page.array(&format!("{entry}/tagList")),
+        single.array("/article/tagList"),
+    );
+    let has_all = tags.len() == all.len() && all.iter().all(|tag| tags.contains(tag));
+    page.expect(
+        has_all,
+        "expected each article's tagList to have all of its tags, once each",
+    )
+    .expect(
+        page.at(&entry).get("body").is_none(),
+        "expected the articles to have no body",
+    );
+}
+
+#[test]
+fn filters_work_alone_and_in_every_combination() {
+    let (service, [alice, bob, carol]) = start();
+    // There is one article for each subset of the three filters, and its title says which ones match.
+    let titles = ["taf", "none", "t", "af", "a", "tf", "f", "ta"];
+    for title in titles.into_iter().rev() {
+        let author = if title.contains('a') { &alice } else { &bob };
+        let tag = if title.contains('t') { "sql" } else { "go" };
+        let slug = create_article(&service, author, title, &["all", tag]);
+        favorite(&service, &bob, &slug);
+        if title.contains('f') {
+            favorite(&service, &carol, &slug);
+        }
+    }
+    let filters = [
+        ('t', "tag=sql"),
+        ('a', "author=alice"),
+        ('f', "favorited=carol"),
+    ];
+    for letters in ["t", "a", "f", "ta", "tf", "af", "taf"] {
+        let chosen = filters
+            .iter()
+            .filter(|(letter, _)| letters.contains(*letter));
+        let query = chosen
+            .map(|(_, filter)| *filter)
+            .collect::<Vec<_>>()
+            .join("&");
+        let mut expected = titles.to_vec();
+        expected.retain(|title| letters.chars().all(|letter| title.contains(letter)));
+        expect_page(list(&service, &query), &expected, expected.len());
+        let second: Vec<&str> = expected.iter().copied().skip(1).take(1).collect();
+        expect_page(
+            list(&service, &format!("{query}&limit=1&offset=1")),
+            &second,
+            expected.len(),
+        );
+    }
+}
+
+#[test]
+fn a_filter_matches_whole_tags_and_current_usernames() {
+    let (service, [alice, bob, _]) = start();
+    let slug = create_article(&service, &alice, "One", &["sql"]);
+    create_article(&service, &bob, "Two", &["sqlite", "SQL"]);
+    favorite(&service, &bob, &slug);
+    for query in ["tag=sql", "author=ALICE", "favorited=Bob"] {
+        expect_page(list(&service, query), &["One"], 1);
+    }
+    for query in [
+        "tag=sq",
+        "tag=rust",
+        "author=ali",
+        "author=nobody",
+        "author=carol",
+        "favorited=nobody",
+        "favorited=alice",
+    ] {
+        expect_page(list(&service, query), &[], 0);
+    }
+    user_update(&service, &alice, json!({"username": "alicia"}))
+        .send()
+        .expect_status(200);
+    expect_page(
+        list(&service, "author=alicia").about("after a rename"),
+        &["One"],
+        1,
+    );
+    expect_page(
+        list(&service, "author=alice").about("after a rename"),
+        &[],
+        0,
+    );
+}
+
+#[test]
+fn filter_values_are_url_decoded() {
+    let (service, [alice, ..]) = start();
+    create_article(
+        &service,
+        &alice,
+        "One",
+        &["c++", "web dev", "café", "a&b=c", "%41"],
+    );
+    create_article(&service, &alice, "Two", &["c", "a", "A"]);
+    for tag in [
+        "c%2B%2B",
+        "web%20dev",
+        "web+dev",
+        "caf%C3%A9",
+        "a%26b%3Dc",
+        "%2541",
+    ] {
+        expect_page(list(&service, &format!("tag={tag}")), &["One"], 1);
+    }
+}
+
+#[test]
+fn filter_values_are_data_and_not_sql() {
+    let (service, [alice, bob, _]) = start();
+    let slug = create_article(&service, &alice, "One", &["alice", "it's"]);
+    favorite(&service, &alice, &slug);
+    create_article(&service, &bob, "Two", &[]);
+    // Decoded, these are: '   ' OR '1'='1   " OR ""="   alice' --   %   al_ce
+    let values = [
+        "%27",
+        "%27+OR+%271%27%3D%271",
+        "%22+OR+%22%22%3D%22",
+        "alice%27+--",
+        "%25",
+        "al_ce",
+    ];
+    for name in ["tag", "author", "favorited"] {
+        for value in values {
+            expect_page(list(&service, &format!("{name}={value}")), &[], 0);
+        }
+    }
+    expect_page(list(&service, "tag=it%27s"), &["One"], 1);
+}
+
+#[test]
+fn the_feed_has_the_articles_of_followed_authors() {
+    let (service, [alice, bob, carol]) = start();
+    let dave = register(&service, "dave");
+    for (author, title) in [(&alice, "A1"), (&carol, "C1"), (&bob, "B1"), (&dave, "D1")] {
+        create_article(&service, author, title, &[]);
+    }
+    expect_page(feed(&service, &bob, ""), &[], 0);
+    for (user, name) in [
+        (&bob, "alice"),
+        (&bob, "carol"),
+        (&dave, "bob"),
+        (&carol, "alice"),
+        (&alice, "dave"),
+    ] {
+        follow(&service, user, name);
+    }
+    create_article(&service, &alice, "A2", &[]);
+    expect_page(feed(&service, &bob, ""), &["A2", "C1", "A1"], 3);
+    expect_page(feed(&service, &bob, "limit=1&offset=1"), &["C1"], 3);
+    expect_page(feed(&service, &dave, ""), &["B1"], 1);
+    service
+        .delete("/api/profiles/alice/follow")
+        .by(&bob)
+        .send()
+        .expect_status(200);
+    expect_page(
+        feed(&service, &bob, "").about("after an unfollow"),
+        &["C1"],
+        1,
+    );
+}
+
+#[test]
+fn the_feed_needs_a_token_and_an_invalid_one_is_always_401() {
+    let service = Service::start();
+    service
+        .get("/api/articles/feed")
+        .about("without a token")
+        .send()
+        .expect_error(401, "token");
+    for path in ["/api/articles/feed", "/api/articles"] {
+        service
+            .get(path)
+            .token("invalid")
+            .about("with an invalid token")
+            .send()
+            .expect_error(401, "token");
+    }
+}

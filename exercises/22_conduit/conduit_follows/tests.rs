@@ -1,0 +1,320 @@
+mod conduit;
+
+use std::thread;
+use std::time::Duration;
+
+use blackbox::{Request, Response, Service, Value, json};
+use conduit::{
+    Authenticate, ExpectError, User, create_article, create_comment, register, register_with,
+    user_fields, user_update, with,
+};
+
+fn start() -> (Service, [User; 3]) {
+    let service = Service::start();
+    let users = ["alice", "bob", "carol"].map(|name| register(&service, name));
+    (service, users)
+}
+
+/// Sends a request as `viewer`, or without a token, and expects 200.
+#[track_caller]
+fn send_as(request: Request<'_>, viewer: Option<&User>) -> Response {
+    let request = match viewer {
+        Some(user) => request.by(user).about(&format!("as {}", user.username)),
+        None => request.about("without a token"),
+    };
+    request.send().expect_status(200)
+}
+
+/// Follows with POST or unfollows with DELETE, and checks the response.
+#[track_caller]
+fn follow(service: &Service, method: &str, user: &User, name: &str) -> Response {
+    let request = service.request(method, &format!("/api/profiles/{name}/follow"));
+    send_as(request, Some(user)).expect_json("/profile/following", method == "POST")
+}
+
+/// Adds a favorite with POST or removes it with DELETE, and checks the response.
+#[track_caller]
+fn favorite(service: &Service, method: &str, user: &User, slug: &str, count: u32) -> Response {
+    let request = service.request(method, &format!("/api/articles/{slug}/favorite"));
+    send_as(request, Some(user))
+        .expect_json("/article/favorited", method == "POST")
+        .expect_json("/article/favoritesCount", count)
+}
+
+#[track_caller]
+fn expect_following(
+    service: &Service,
+    viewer: Option<&User>,
+    name: &str,
+    expected: bool,
+) -> Response {
+    send_as(service.get(&format!("/api/profiles/{name}")), viewer)
+        .expect_json("/profile/following", expected)
+}
+
+#[track_caller]
+fn expect_favorited(
+    service: &Service,
+    viewer: Option<&User>,
+    slug: &str,
+    expected: bool,
+    count: u32,
+) -> Response {
+    send_as(service.get(&format!("/api/articles/{slug}")), viewer)
+        .expect_json("/article/favorited", expected)
+        .expect_json("/article/favoritesCount", count)
+}
+
+#[test]
+fn a_profile_is_public_and_has_no_email_address() {
+    let service = Service::start();
+    let (alice, bob) = (register(&service, "Alice.B"), register(&service, "bob"));
+    user_update(
+        &service,
+        &alice,
+        json!({"bio": "Writer", "image": "https://example.com/a.png"}),
+    )
+    .send()
+    .expect_status(200);
+    for (viewer, name) in [
+        (None, "Alice.B"),
+        (Some(&bob), "aLICE.b"),
+        (Some(&alice), "Alice.B"),
+    ] {
+        let response = expect_following(&service, viewer, name, false)
+            .expect_content_type("application/json")
+            .expect_json("/profile/username", "Alice.B")
+            .expect_json("/profile/bio", "Writer")
+            .expect_json("/profile/image", "https://example.com/a.png");
+        response.expect(
+            !response.text().contains("@example.com"),
+            "expected no email address",
+        );
+    }
+}
+
+#[test]
+fn following_and_unfollowing_are_idempotent() {
+    let (service, [_, bob, _]) = start();
+    for method in ["DELETE", "POST", "POST", "POST", "DELETE", "DELETE", "POST"] {
+        follow(&service, method, &bob, "alice")
+            .expect_json("/profile/username", "alice")
+            .expect_json("/profile/bio", Value::Null)
+            .expect_json("/profile/image", Value::Null);
+        expect_following(&service, Some(&bob), "alice", method == "POST");
+    }
+}
+
+#[test]
+fn a_follow_is_one_way_and_between_two_users() {
+    let (service, [alice, bob, carol]) = start();
+    follow(&service, "POST", &bob, "ALICE").expect_json("/profile/username", "alice");
+    expect_following(&service, Some(&bob), "alice", true);
+    expect_following(&service, Some(&alice), "bob", false);
+    expect_following(&service, Some(&bob), "carol", false);
+    expect_following(&service, Some(&carol), "alice", false);
+    expect_following(&service, None, "alice", false);
+
+    let others = [(&alice, "bob"), (&bob, "carol"), (&carol, "alice")];
+    for (user, name) in others {
+        follow(&service, "POST", user, name);
+    }
+    follow(&service, "DELETE", &bob, "Alice");
+    expect_following(&service, Some(&bob), "alice", false);
+    for (user, name) in others {
+        expect_following(&service, Some(user), name, true);
+    }
+}
+
+#[test]
+fn users_cannot_follow_themselves() {
+    let (service, [alice, ..]) = start();
+    for name in ["alice", "ALICE"] {
+        let request = service.post(&format!("/api/profiles/{name}/follow"));
+        request
+            .by(&alice)
+            .about("as alice")
+            .send()
+            .expect_error(422, "profile");
+    }
+    expect_following(&service, Some(&alice), "alice", false);
+}
+
+#[test]
+fn favoriting_is_idempotent_and_is_not_an_edit() {
+    let (service, [alice, bob, _]) = start();
+    let slug = create_article(&service, &alice, "Hello", &["sql"]);
+    let original = expect_favorited(&service, None, &slug, false, 0);
+    // Timestamps may have a resolution of one millisecond.
+    thread::sleep(Duration::from_millis(2));
+    for method in ["DELETE", "POST", "POST", "POST", "DELETE", "DELETE", "POST"] {
+        let is_favorite = method == "POST";
+        let changed = favorite(&service, method, &bob, &slug, is_favorite.into());
+        let read = expect_favorited(&service, Some(&bob), &slug, is_favorite, is_favorite.into());
+        for response in [changed, read] {
+            for name in ["slug", "title", "body", "tagList", "updatedAt", "author"] {
+                let pointer = format!("/article/{name}");
+                response.expect(
+                    response.at(&pointer) == original.at(&pointer),
+                    &format!("expected {name} to be unchanged"),
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn favorited_is_personal_but_the_count_is_shared() {
+    let (service, [alice, bob, carol]) = start();
+    let slug = create_article(&service, &alice, "Hello", &["sql", "go"]);
+    let other = create_article(&service, &alice, "Other", &[]);
+    favorite(&service, "POST", &bob, &slug, 1);
+    expect_favorited(&service, Some(&carol), &slug, false, 1);
+    expect_favorited(&service, None, &slug, false, 1);
+    expect_favorited(&service, Some(&bob), &other, false, 0);
+    favorite(&service, "DELETE", &carol, &slug, 1);
+    favorite(&service, "POST", &carol, &slug, 2);
+    let response = favorite(&service, "POST", &alice, &slug, 3);
+    response.expect(
+        response.array("/article/tagList").len() == 2,
+        "expected the article's two tags",
+    );
+    favorite(&service, "POST", &bob, &other, 1);
+    favorite(&service, "DELETE", &bob, &slug, 2);
+    expect_favorited(&service, Some(&carol), &slug, true, 2);
+    expect_favorited(&service, Some(&bob), &other, true, 1);
+}
+
+#[test]
+fn the_token_is_checked_before_the_name_or_slug() {
+    let (service, [alice, bob, _]) = start();
+    let slug = create_article(&service, &alice, "Hello", &[]);
+    for method in ["POST", "DELETE"] {
+        let follow = |name: &str| service.request(method, &format!("/api/profiles/{name}/follow"));
+        let favorite =
+            |slug: &str| service.request(method, &format!("/api/articles/{slug}/favorite"));
+        for request in [
+            follow("alice"),
+            follow("nobody"),
+            favorite(&slug),
+            favorite("unknown"),
+        ] {
+            request
+                .clone()
+                .about("without a token")
+                .send()
+                .expect_error(401, "token");
+            request
+                .token("invalid")
+                .about("with an invalid token")
+                .send()
+                .expect_error(401, "token");
+        }
+        follow("nobody")
+            .by(&bob)
+            .send()
+            .expect_error(404, "profile");
+        favorite("unknown")
+            .by(&bob)
+            .send()
+            .expect_error(404, "article");
+    }
+    for name in ["alice", "nobody"] {
+        let request = service
+            .get(&format!("/api/profiles/{name}"))
+            .token("invalid");
+        request
+            .about("with an invalid token")
+            .send()
+            .expect_error(401, "token");
+    }
+    for name in ["nobody", "ali", "al_ce"] {
+        service
+            .get(&format!("/api/profiles/{name}"))
+            .send()
+            .expect_error(404, "profile");
+    }
+}
+
+#[test]
+fn every_article_response_depends_on_who_asks() {
+    let (service, [alice, bob, carol]) = start();
+    let slug = create_article(&service, &alice, "Indexes in SQLite", &[]);
+    let following = "/article/author/following";
+    follow(&service, "POST", &bob, "alice");
+    favorite(&service, "POST", &bob, &slug, 1).expect_json(following, true);
+    expect_favorited(&service, None, &slug, false, 1).expect_json(following, false);
+    expect_favorited(&service, Some(&bob), &slug, true, 1).expect_json(following, true);
+    follow(&service, "POST", &alice, "carol");
+    expect_favorited(&service, Some(&carol), &slug, false, 1).expect_json(following, false);
+    favorite(&service, "POST", &alice, &slug, 2);
+    let edit = service
+        .put(&format!("/api/articles/{slug}"))
+        .json(json!({"article": {"body": "New"}}));
+    send_as(edit, Some(&alice))
+        .expect_json("/article/favorited", true)
+        .expect_json("/article/favoritesCount", 2)
+        .expect_json(following, false);
+    favorite(&service, "DELETE", &bob, &slug, 1).expect_json(following, true);
+}
+
+#[test]
+fn the_author_of_each_comment_depends_on_who_asks() {
+    let (service, [alice, bob, carol]) = start();
+    let slug = create_article(&service, &alice, "Hello", &[]);
+    for author in [&alice, &bob, &carol] {
+        create_comment(&service, author, &slug, "Hi");
+    }
+    follow(&service, "POST", &bob, "carol");
+    follow(&service, "POST", &carol, "alice");
+    let views = [
+        (Some(&bob), [false, false, true]),
+        (Some(&carol), [true, false, false]),
+        (None, [false; 3]),
+    ];
+    for (viewer, expected) in views {
+        let response = send_as(
+            service.get(&format!("/api/articles/{slug}/comments")),
+            viewer,
+        );
+        for (index, following) in expected.into_iter().enumerate() {
+            response.expect_json(&format!("/comments/{index}/author/following"), following);
+        }
+    }
+}
+
+#[test]
+fn follows_and_favorites_survive_renames_and_a_restart() {
+    let (service, [alice, bob, _]) = start();
+    let slug = create_article(&service, &alice, "Hello", &[]);
+    follow(&service, "POST", &bob, "alice");
+    favorite(&service, "POST", &bob, &slug, 1);
+    for (user, name) in [(&alice, "alicia"), (&bob, "robert")] {
+        user_update(&service, user, json!({"username": name}))
+            .send()
+            .expect_status(200);
+    }
+    let edit = service
+        .put(&format!("/api/articles/{slug}"))
+        .json(json!({"article": {"title": "Goodbye"}}));
+    let slug = send_as(edit, Some(&alice)).capture("/article/slug", "SLUG");
+    let newcomer = register_with(&service, with(user_fields("newcomer"), "username", "alice"));
+    service.restart();
+    expect_following(&service, Some(&bob), "alicia", true);
+    expect_following(&service, Some(&bob), &newcomer.username, false);
+    expect_favorited(&service, Some(&bob), &slug, true, 1);
+}
+
+#[test]
+fn deleting_an_article_deletes_its_favorites() {
+    let (service, [alice, bob, _]) = start();
+    let slug = create_article(&service, &alice, "Hello", &[]);
+    favorite(&service, "POST", &bob, &slug, 1);
+    let delete = service.delete(&format!("/api/articles/{slug}")).by(&alice);
+    delete
+        .about("for an article with a favorite")
+        .send()
+        .expect_status(204);
+    let slug = create_article(&service, &alice, "Hello", &[]);
+    expect_favorited(&service, Some(&bob), &slug, false, 0);
+}
