@@ -1,0 +1,249 @@
+mod conduit;
+
+use std::fs;
+use std::path::Path;
+
+use blackbox::{Launch, Request, Service, Signal, TempDir, Value, json};
+use conduit::{
+    ExpectError, User, current_user, login, register, register_with, registration, user_fields,
+    user_update, with,
+};
+
+#[track_caller]
+fn expect_user(request: Request<'_>, username: &str) {
+    request
+        .send()
+        .expect_status(200)
+        .expect_json("/user/username", username);
+}
+
+#[track_caller]
+fn expect_login(service: &Service, user: &User, about: &str) {
+    expect_user(
+        login(service, &user.email, &user.password).about(about),
+        &user.username,
+    );
+}
+
+fn copy_directory(from: &Path, to: &Path) {
+    fs::create_dir_all(to).unwrap();
+    for entry in fs::read_dir(from).into_iter().flatten().flatten() {
+        let target = to.join(entry.file_name());
+        if entry.path().is_dir() {
+            copy_directory(&entry.path(), &target);
+        } else {
+            fs::copy(entry.path(), target).unwrap();
+        }
+    }
+}
+
+#[test]
+fn a_user_can_log_in_after_a_restart() {
+    let service = Service::start();
+    let ada = register_with(
+        &service,
+        with(user_fields("ada"), "password", "correct horse"),
+    );
+    service.restart();
+    expect_login(&service, &ada, "after a restart");
+    let wrong = login(&service, &ada.email, "wrong password")
+        .about("with a wrong password, after a restart");
+    wrong.send().expect_error(401, "credentials");
+}
+
+#[test]
+fn users_accumulate_across_restarts_and_keep_their_tokens() {
+    let service = Service::start();
+    let mut users = Vec::new();
+    for username in ["ada", "bob", "eve"] {
+        users.push(register(&service, username));
+        service.restart();
+    }
+    users.push(register(&service, "joe"));
+    for user in &users {
+        let about = format!("as {}, after restarts between registrations", user.username);
+        expect_user(current_user(&service, user).about(&about), &user.username);
+    }
+}
+
+#[test]
+fn updates_survive_a_restart() {
+    let service = Service::start();
+    let (ada, bob) = (register(&service, "ada"), register(&service, "bob"));
+    let changes = with(
+        with(user_fields("Countess"), "bio", "Hello"),
+        "image",
+        "ada.png",
+    );
+    user_update(&service, &bob, json!({"bio": "Hi", "image": "bob.png"}))
+        .send()
+        .expect_status(200);
+    user_update(&service, &bob, json!({"bio": ""}))
+        .send()
+        .expect_status(200);
+    user_update(&service, &ada, changes)
+        .send()
+        .expect_status(200);
+    service.restart();
+    login(&service, "Countess@example.com", "Countess-secret-1")
+        .about("with the new email and password, after a restart")
+        .send()
+        .expect_status(200)
+        .expect_json("/user/username", "Countess")
+        .expect_json("/user/email", "Countess@example.com")
+        .expect_json("/user/bio", "Hello")
+        .expect_json("/user/image", "ada.png");
+    current_user(&service, &bob)
+        .about("after resetting the bio and a restart")
+        .send()
+        .expect_status(200)
+        .expect_json("/user/username", "bob")
+        .expect_json("/user/bio", Value::Null)
+        .expect_json("/user/image", "bob.png");
+}
+
+#[test]
+fn usernames_and_emails_are_still_taken_after_a_restart() {
+    let service = Service::start();
+    register(&service, "Ada");
+    service.restart();
+    for (field, value) in [
+        ("username", "Ada"),
+        ("username", "aDA"),
+        ("email", "Ada@example.com"),
+        ("email", "ada@EXAMPLE.com"),
+    ] {
+        let request = registration(&service, with(user_fields("bob"), field, value));
+        request
+            .about(&format!("with the taken {field} {value}, after a restart"))
+            .send()
+            .expect_error(409, field);
+    }
+    let bob = register(&service, "bob");
+    service.restart();
+    expect_login(
+        &service,
+        &bob,
+        "for a user who registered after a conflict, after a restart",
+    );
+}
+
+#[test]
+fn a_copy_of_the_directory_has_the_same_users() {
+    let copy = TempDir::create();
+    let service = Service::start();
+    let ada = register(&service, "ada");
+    service.signal(Signal::Kill);
+    copy_directory(&service.data_dir(), copy.path());
+    service.note("Copy the data directory to the DATA_DIR in the next step.");
+    service.restart_with(Launch::new().env("DATA_DIR", copy.path()));
+    expect_login(&service, &ada, "on a copy of DATA_DIR");
+    expect_user(
+        current_user(&service, &ada).about("on a copy of DATA_DIR"),
+        "ada",
+    );
+}
+
+#[test]
+fn an_empty_directory_has_no_users() {
+    let empty = TempDir::create();
+    let service = Service::start();
+    let ada = register(&service, "ada");
+    service.restart_with(Launch::new().env("DATA_DIR", empty.path()));
+    let request = login(&service, &ada.email, &ada.password).about("on an empty DATA_DIR");
+    request.send().expect_error(401, "credentials");
+    current_user(&service, &ada)
+        .about("on an empty DATA_DIR")
+        .send()
+        .expect_error(401, "token");
+    service.restart_with(Launch::new());
+    expect_login(&service, &ada, "back on the first DATA_DIR");
+}
+
+#[test]
+fn a_missing_directory_is_created() {
+    let parent = TempDir::create();
+    let directory = parent.path().join("new").join("conduit data");
+    let service = Launch::new().env("DATA_DIR", &directory).start();
+    let ada = register(&service, "ada");
+    if fs::read_dir(&directory).map_or(0, Iterator::count) == 0 {
+        service.fail("expected the service to create DATA_DIR and a database in it, but it didn't");
+    }
+    service.restart();
+    expect_login(
+        &service,
+        &ada,
+        "after a restart on a DATA_DIR that the service created",
+    );
+}
+
+#[test]
+fn quotes_and_sql_are_just_text() {
+    let service = Service::start();
+    let fields =
+        json!({"username": "ada", "email": "o'hara@example.com", "password": "it's a \"secret\""});
+    let ada = register_with(&service, fields);
+    let (bio, image) = ("'; DROP TABLE users; --", "a\"b\\c ?1 %s 🦀");
+    let update = user_update(&service, &ada, json!({"bio": bio, "image": image}));
+    update
+        .about("with quotes in the bio and the image")
+        .send()
+        .expect_status(200);
+    service.restart();
+    login(&service, &ada.email, &ada.password)
+        .about("with quotes in the email and the password, after a restart")
+        .send()
+        .expect_status(200)
+        .expect_json("/user/email", ada.email.as_str())
+        .expect_json("/user/bio", bio)
+        .expect_json("/user/image", image);
+}
+
+#[test]
+fn sql_and_wildcards_in_a_login_match_nothing() {
+    let service = Service::start();
+    let ada = register(&service, "ada");
+    for email in [
+        "ada@example.com'--",
+        "x@x'OR'1'='1",
+        "%@example.com",
+        "a_a@example.com",
+    ] {
+        let request =
+            login(&service, email, &ada.password).about(&format!("with the email {email}"));
+        request.send().expect_error(401, "credentials");
+    }
+    let request = login(&service, &ada.email, "' OR '1'='1").about("with SQL as the password");
+    request.send().expect_error(401, "credentials");
+}
+
+#[test]
+fn strings_that_look_like_numbers_stay_strings() {
+    let service = Service::start();
+    let bond = register(&service, "007");
+    register(&service, "7");
+    user_update(&service, &bond, json!({"bio": "1.50", "image": "1e3"}))
+        .send()
+        .expect_status(200);
+    current_user(&service, &bond)
+        .about("for a user whose fields look like numbers")
+        .send()
+        .expect_status(200)
+        .expect_json("/user/username", "007")
+        .expect_json("/user/bio", "1.50")
+        .expect_json("/user/image", "1e3");
+}
+
+#[test]
+fn an_unusable_directory_is_a_configuration_error() {
+    let name = "DATA_DIR";
+    Launch::new()
+        .env(name, "/dev/null/data")
+        .expect_config_error(name, "with a DATA_DIR that can't be created");
+    let parent = TempDir::create();
+    let file = parent.path().join("file");
+    fs::write(&file, "not a directory").unwrap();
+    Launch::new()
+        .env(name, file)
+        .expect_config_error(name, "with a regular file as DATA_DIR");
+}
