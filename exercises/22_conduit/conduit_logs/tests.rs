@@ -110,9 +110,12 @@ fn mixed_requests(service: &Service) -> Vec<(Response, &'static str, &'static st
         ("GET", "/nowhere", None, 404),
         ("DELETE", "/no/such/path", None, 404),
     ] {
-        let mut request = service
-            .request(method, path)
-            .about(&format!("(status {status})"));
+        let about = if status == 409 {
+            "for the second time"
+        } else {
+            ""
+        };
+        let mut request = service.request(method, path).about(about);
         if let Some(body) = body {
             request = request.json(body);
         }

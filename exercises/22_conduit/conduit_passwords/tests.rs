@@ -78,7 +78,7 @@ fn expect_not_stored(service: &Service, user: &User, password: &str, what: &str)
         for (place, text) in [("a file in DATA_DIR", &data), ("the log", &log)] {
             if text.contains(&needle) {
                 service.note(&format!(
-                    "Then search {place} for {}.",
+                    "Then search DATA_DIR and the log for \"{}\".",
                     bytes.escape_ascii()
                 ));
                 service.fail(&format!("{place} contains {form}{what}"));

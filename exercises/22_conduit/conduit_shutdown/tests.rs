@@ -18,6 +18,15 @@ fn start() -> Service {
     Launch::new().env(GRACE, "60").start()
 }
 
+/// Signals the service at a quiet moment. A thread that is just starting or ending can take the
+/// signal, and Python then doesn't wake a main thread that is waiting without a timeout.
+fn send(service: &Service, signal: Signal) {
+    let quiet = Duration::from_millis(30);
+    service.wait_for_exit(quiet);
+    service.signal(signal);
+    service.wait_for_exit(quiet);
+}
+
 /// Starts a registration, and holds back the end of its body.
 #[track_caller]
 fn begin_registration<'a>(service: &'a Service, username: &str) -> Pending<'a> {
@@ -71,14 +80,14 @@ fn expect_clean_exit(service: &Service, about: &str) {
 #[test]
 fn an_idle_service_exits_on_sigterm() {
     let service = start();
-    service.signal(Signal::Term);
+    send(&service, Signal::Term);
     expect_clean_exit(&service, "after SIGTERM");
 }
 
 #[test]
 fn an_idle_service_exits_on_sigint() {
     let service = start();
-    service.signal(Signal::Int);
+    send(&service, Signal::Int);
     expect_clean_exit(&service, "after SIGINT");
 }
 
@@ -93,7 +102,7 @@ fn finished_requests_do_not_delay_the_exit() {
         .expect_status(409);
     service.get("/api/user").send().expect_status(401);
     service.get("/nowhere").send().expect_status(404);
-    service.signal(Signal::Term);
+    send(&service, Signal::Term);
     expect_clean_exit(&service, "after a few requests and SIGTERM");
 }
 
@@ -101,7 +110,7 @@ fn finished_requests_do_not_delay_the_exit() {
 fn a_request_in_flight_finishes_after_sigterm() {
     let service = Launch::new().env_remove(GRACE).start();
     let pending = begin_registration(&service, "ada");
-    service.signal(Signal::Term);
+    send(&service, Signal::Term);
     expect_refused(&service);
     expect_registered(pending, "ada");
     expect_clean_exit(&service, "after the last request finished");
@@ -117,7 +126,7 @@ fn a_request_in_flight_finishes_after_sigterm() {
 fn a_request_in_flight_finishes_after_sigint() {
     let service = start();
     let pending = begin_registration(&service, "ada");
-    service.signal(Signal::Int);
+    send(&service, Signal::Int);
     expect_refused(&service);
     expect_registered(pending, "ada");
     expect_clean_exit(&service, "after the last request finished");
@@ -127,7 +136,7 @@ fn a_request_in_flight_finishes_after_sigint() {
 fn the_service_waits_for_every_request_in_flight() {
     let service = start();
     let [ada, bob, eve] = ["ada", "bob", "eve"].map(|name| begin_registration(&service, name));
-    service.signal(Signal::Term);
+    send(&service, Signal::Term);
     expect_refused(&service);
     expect_registered(bob, "bob");
     expect_registered(eve, "eve");
@@ -151,7 +160,7 @@ fn an_idle_keep_alive_connection_does_not_delay_the_exit() {
         "GET /health on a keep-alive connection: expected a response"
     );
     service.note("The test sent GET /health and kept the connection open, which curl cannot do.");
-    service.signal(Signal::Term);
+    send(&service, Signal::Term);
     expect_clean_exit(
         &service,
         "after SIGTERM, with an idle keep-alive connection",
@@ -167,7 +176,7 @@ fn a_stalled_request_is_abandoned_after_the_grace_period() {
         service.fail("the service exited before it got a signal");
     }
     let signaled = Instant::now();
-    service.signal(Signal::Term);
+    send(&service, Signal::Term);
     let about = "with a stalled request and SHUTDOWN_GRACE_SECONDS=1";
     if service
         .wait_for_exit(Duration::from_secs(1) + PROMPTLY)

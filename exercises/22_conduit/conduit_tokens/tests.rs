@@ -152,7 +152,7 @@ fn expect_rejected(service: &Service, token: &str, about: &str) {
 fn register_for_signing(service: &Service, username: &str) -> Token {
     let token = Token::register(service, username);
     service.note(
-        "The test signed the token below. If your IDs are random, its sub will differ from yours.",
+        "The test built the next token from its own run's claims. If your IDs are random, build one from yours.",
     );
     token
 }

@@ -10,6 +10,9 @@ use crate::log::Log;
 use crate::transcript::{Capture, Exchange, Step, Transcript, join};
 use crate::{Launch, http, lock, reproduce};
 
+/// The number of rows that backlings shows without scrolling.
+const ROWS: usize = 14;
+
 const LABEL_WIDTH: usize = 10;
 const TEXT_WIDTH: usize = 76 - LABEL_WIDTH;
 
@@ -71,7 +74,14 @@ impl Reporter {
 
     #[track_caller]
     pub(crate) fn fail(&self, exchange: Option<&Arc<Exchange>>, message: &str) -> ! {
-        self.once.print(|| self.details(exchange));
+        self.once.print(|| self.details(exchange, false));
+        panic!("{message}")
+    }
+
+    /// Fails because the service has crashed, so that the log is the best evidence.
+    #[track_caller]
+    pub(crate) fn fail_with_log(&self, message: &str) -> ! {
+        self.once.print(|| self.details(None, true));
         panic!("{message}")
     }
 
@@ -81,7 +91,7 @@ impl Reporter {
             let transcript = lock(&self.transcript);
             let last = transcript.steps.last().and_then(Step::exchange).cloned();
             drop(transcript);
-            let details = self.details(last.as_ref());
+            let details = self.details(last.as_ref(), false);
             // For backlings, a line that starts with "thread '" ends the panic message before it.
             let thread = thread::current();
             let test = thread.name().unwrap_or("test");
@@ -89,7 +99,7 @@ impl Reporter {
         });
     }
 
-    fn details(&self, exchange: Option<&Arc<Exchange>>) -> String {
+    fn details(&self, exchange: Option<&Arc<Exchange>>, has_crashed: bool) -> String {
         // A service often logs a request just after it has responded.
         thread::sleep(Duration::from_millis(20));
         let transcript = lock(&self.transcript);
@@ -99,16 +109,21 @@ impl Reporter {
             details += &labeled("Request:", &request_rows(&transcript, exchange));
             details += &labeled("Response:", &response_rows(exchange));
         }
-        // After a crash or a server error, the log is the best evidence.
-        let status = exchange.and_then(|exchange| exchange.status());
-        details += &log_section(&self.log, status.is_none_or(|status| status >= 500));
-        details + &reproduce::instructions(&self.launch, &transcript, step)
+        let instructions = reproduce::instructions(&self.launch, &transcript, step);
+        let is_broken = |it: &Arc<Exchange>| it.status().is_none_or(|status| status >= 500);
+        let log = if has_crashed || exchange.is_some_and(is_broken) {
+            detailed_log(&self.log)
+        } else {
+            let used = details.lines().count() + instructions.lines().count();
+            brief_log(&self.log, ROWS.saturating_sub(used).clamp(1, 3))
+        };
+        details + &log + &instructions
     }
 }
 
 /// Returns the details for a service that didn't start as expected.
 pub(crate) fn startup(launch: &Launch, log: &Log) -> String {
-    log_section(log, true) + &reproduce::instructions(launch, &Transcript::default(), None)
+    detailed_log(log) + &reproduce::instructions(launch, &Transcript::default(), None)
 }
 
 fn request_rows(transcript: &Transcript, exchange: &Arc<Exchange>) -> Vec<String> {
@@ -137,33 +152,58 @@ fn response_rows(exchange: &Exchange) -> Vec<String> {
     }
 }
 
-fn log_section(log: &Log, is_detailed: bool) -> String {
-    let (rows_per_line, total_rows) = if is_detailed { (4, 10) } else { (1, 2) };
+/// Shows the end of the log, with enough room for a short stack trace.
+fn detailed_log(log: &Log) -> String {
     let mut rows = Vec::new();
     for line in log.lines().iter().rev() {
-        let line = wrap(line.trim_end(), rows_per_line);
-        if rows.len() + line.len() > total_rows {
+        let line = wrap(line.trim_end(), 4);
+        if rows.len() + line.len() > 10 {
             break;
         }
         rows.splice(0..0, line);
     }
-    if rows.is_empty() && is_detailed {
+    if rows.is_empty() {
         rows.push("(the service printed nothing)".into());
     }
     labeled("Log:", &rows)
 }
 
-/// Splits `text` into at most `max_rows` rows. An ellipsis marks where it was cut off.
+/// Shows the last lines in one row each. A long line loses its start, which is usually a timestamp.
+fn brief_log(log: &Log, count: usize) -> String {
+    let lines = log.lines();
+    let row = |line: &String| match line.chars().count().saturating_sub(TEXT_WIDTH) {
+        0 => printable(line).collect(),
+        excess => "…"
+            .chars()
+            .chain(printable(line).skip(excess + 1))
+            .collect(),
+    };
+    let last = &lines[lines.len().saturating_sub(count)..];
+    labeled("Log:", &last.iter().map(row).collect::<Vec<String>>())
+}
+
+fn printable(text: &str) -> impl Iterator<Item = char> {
+    text.chars().map(|c| if c.is_control() { ' ' } else { c })
+}
+
+/// Splits `text` into at most `max_rows` rows, after a comma or a space where possible. An ellipsis
+/// marks where it was cut off.
 fn wrap(text: &str, max_rows: usize) -> Vec<String> {
-    let limit = max_rows * TEXT_WIDTH;
-    let printable = text.chars().map(|c| if c.is_control() { ' ' } else { c });
-    let mut characters: Vec<char> = printable.take(limit + 1).collect();
-    if characters.len() > limit {
-        characters.truncate(limit - 1);
-        characters.push('…');
+    let characters: Vec<char> = printable(text).take(max_rows * TEXT_WIDTH + 1).collect();
+    let (mut rest, mut rows) = (&characters[..], Vec::new());
+    while rest.len() > TEXT_WIDTH {
+        if rows.len() + 1 == max_rows {
+            rows.push(rest[..TEXT_WIDTH - 1].iter().chain(&['…']).collect());
+            return rows;
+        }
+        let is_break = |end: &usize| matches!(rest[end - 1], ',' | ' ');
+        let end = (TEXT_WIDTH - 20..=TEXT_WIDTH).rfind(is_break);
+        let (row, remainder) = rest.split_at(end.unwrap_or(TEXT_WIDTH));
+        rows.push(row.iter().collect());
+        rest = remainder;
     }
-    let rows = characters.chunks(TEXT_WIDTH);
-    rows.map(|row| row.iter().collect()).collect()
+    rows.extend((!rest.is_empty()).then(|| rest.iter().collect()));
+    rows
 }
 
 fn labeled(label: &str, rows: &[String]) -> String {

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 use std::env;
+use std::hash::{BuildHasher, RandomState};
 use std::path::Path;
 
 use crate::transcript::{Capture, Exchange, Step, Transcript};
-use crate::{Launch, curl};
+use crate::{Launch, Signal, curl};
 
 /// If more requests than this precede the failure, those in the middle are summarized.
 const MAX_SETUP: usize = 8;
@@ -17,7 +18,9 @@ pub(crate) fn instructions(
     failed: Option<usize>,
 ) -> String {
     let steps = &transcript.steps[..shown_steps(transcript, failed)];
-    let restarts = steps.iter().any(|step| matches!(step, Step::Restart(_)));
+    let needs_data = |step: &Step| matches!(step, Step::Restart(_) | Step::Signal(Signal::Kill));
+    // A new name each time, so that the directory starts out empty.
+    let data_dir = format!("/tmp/data-{:04x}", RandomState::new().hash_one(0) as u16);
     let (mut kept, omitted) = select(transcript, steps, failed);
     let used = add_sources(transcript, &mut kept);
     let mut blocks = Vec::new();
@@ -41,7 +44,7 @@ pub(crate) fn instructions(
                 format!("Send {name} to the service: `kill -{option} PID`.\n")
             }
             Step::Restart(launch) => {
-                let command = serve_command(launch, true);
+                let command = serve_command(launch, &data_dir, true);
                 prose(&[
                     "Kill the service, and run",
                     &format!("`{command}`."),
@@ -51,7 +54,8 @@ pub(crate) fn instructions(
             Step::Note(sentence) => prose(&sentence.split(' ').collect::<Vec<_>>()),
         });
     }
-    let command = format!("`{}`", serve_command(launch, restarts));
+    let keeps_data = steps.iter().any(needs_data);
+    let command = format!("`{}`", serve_command(launch, &data_dir, keeps_data));
     let mut text = if blocks.is_empty() {
         prose(&["To reproduce, run", &format!("{command}."), &unset(launch)])
     } else {
@@ -136,13 +140,13 @@ fn add_sources<'a>(transcript: &'a Transcript, kept: &mut BTreeSet<usize>) -> Ve
     used
 }
 
-/// Returns the `backlings serve` command. With `keeps_data`, it names a data directory, so that the
+/// Returns the `backlings serve` command. With `keeps_data`, it names `data_dir`, so that the
 /// data is still there when the command runs again.
-fn serve_command(launch: &Launch, keeps_data: bool) -> String {
+fn serve_command(launch: &Launch, data_dir: &str, keeps_data: bool) -> String {
     let stage = env::var("BACKLINGS_STAGE").unwrap_or_else(|_| "STAGE".into());
     let mut command = String::new();
     if keeps_data && !launch.variables.contains_key("DATA_DIR") {
-        command += &format!("DATA_DIR=/tmp/{stage} ");
+        command += &format!("DATA_DIR={data_dir} ");
     }
     for (name, value) in &launch.variables {
         let Some(value) = value else { continue };
@@ -150,7 +154,7 @@ fn serve_command(launch: &Launch, keeps_data: bool) -> String {
         let value = match Path::new(value).strip_prefix(env::temp_dir()) {
             Ok(path) => {
                 let inside = path.iter().skip(1).map(|it| format!("/{}", it.display()));
-                format!("/tmp/{stage}-2{}", inside.collect::<String>())
+                format!("{data_dir}-2{}", inside.collect::<String>())
             }
             Err(_) => value.to_string_lossy().into(),
         };
@@ -179,4 +183,127 @@ fn prose(phrases: &[&str]) -> String {
         }
     }
     lines.into_iter().map(|line| line + "\n").collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::http::{Incoming, Outgoing};
+    use std::sync::{Arc, OnceLock};
+
+    fn add(
+        transcript: &mut Transcript,
+        request: Outgoing,
+        status: u16,
+        body: &str,
+    ) -> Arc<Exchange> {
+        let response = Incoming {
+            status,
+            headers: Vec::new(),
+            body: body.into(),
+        };
+        let exchange = Arc::new(Exchange {
+            request,
+            about: String::new(),
+            is_held: false,
+            outcome: OnceLock::from(Ok(response)),
+            expected_status: OnceLock::new(),
+        });
+        transcript.steps.push(Step::Request(exchange.clone()));
+        exchange
+    }
+
+    /// Returns the commands that reproduce the last request.
+    fn commands(transcript: &Transcript) -> String {
+        let text = instructions(&Launch::new(), transcript, Some(transcript.steps.len() - 1));
+        text.split_once("and then:\n").unwrap().1.into()
+    }
+
+    /// Runs `script` with a `curl` that prints `response`, and returns the arguments of all calls.
+    #[cfg(unix)]
+    fn curl_arguments(script: &str, response: &str) -> Vec<String> {
+        assert!(
+            script.lines().all(|line| line.chars().count() <= 72),
+            "{script}"
+        );
+        let curl = r#"curl() { printf '%s\0' "$@" >&2; echo "$RESPONSE"; }"#;
+        let indented = script.replace('\n', "\n    ");
+        let mut bash = std::process::Command::new("bash");
+        bash.args(["-ec", &format!("{curl}\n{indented}")]);
+        let output = bash.env("RESPONSE", response).output().unwrap();
+        assert!(output.status.success(), "{script}");
+        let arguments = String::from_utf8(output.stderr).unwrap();
+        arguments.split_terminator('\0').map(Into::into).collect()
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn captured_values_come_from_the_new_response() {
+        let mut transcript = Transcript::default();
+        let response = r#"{"owner":{"id":7},"id":12,"token":"abc"}"#;
+        let created = add(
+            &mut transcript,
+            Outgoing::new("POST", "/notes"),
+            201,
+            response,
+        );
+        transcript.capture(&created, "id", "ID", "12");
+        transcript.capture(&created, "token", "TOKEN", "abc");
+        let mut request = Outgoing::new("GET", "/notes/12?a=1&b=!");
+        request.headers.push(("Key".into(), "Token abc".into()));
+        add(&mut transcript, request, 404, "");
+
+        let response = r#"{"owner": {"id": 1}, "id": 345, "token": "xyz"}"#;
+        let arguments = curl_arguments(&commands(&transcript), response);
+        let expected = [
+            "-i",
+            "http://127.0.0.1:8080/notes/345?a=1&b=!",
+            "-H",
+            "Key: Token xyz",
+        ];
+        assert_eq!(arguments[arguments.len() - 4..], expected);
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn bodies_survive_quoting_and_line_breaks() {
+        let json =
+            crate::json!({"a": "it's, $HOME `id` \\\"", "b": "é', ".repeat(50), "c": [1, 2]});
+        let sent = |body: &str| {
+            let mut transcript = Transcript::default();
+            let request = Outgoing {
+                body: body.into(),
+                ..Outgoing::new("PUT", "/")
+            };
+            add(&mut transcript, request, 200, "");
+            curl_arguments(&commands(&transcript), "").pop().unwrap()
+        };
+        assert_eq!(
+            sent(&json.to_string()).parse::<crate::Value>().unwrap(),
+            json
+        );
+        for text in ["@file", "it's\ntwo lines", &"{x ".repeat(60)] {
+            assert_eq!(sent(text), text);
+        }
+    }
+
+    #[test]
+    fn repeated_and_bulk_setup_is_summarized() {
+        let mut transcript = Transcript::default();
+        for _ in 0..5 {
+            add(&mut transcript, Outgoing::new("POST", "/same"), 401, "");
+        }
+        add(&mut transcript, Outgoing::new("GET", "/"), 200, "");
+        assert!(commands(&transcript).starts_with("for i in $(seq 5); do\n"));
+
+        for number in 0..20 {
+            add(
+                &mut transcript,
+                Outgoing::new("POST", &format!("/{number}")),
+                201,
+                "",
+            );
+        }
+        assert!(commands(&transcript).contains("Not shown: 20 more"));
+    }
 }

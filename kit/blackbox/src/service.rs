@@ -118,7 +118,7 @@ impl Service {
         self.reporter.record(Step::Restart(launch.clone()));
         match launch.spawn(self.temp_dir.path(), &self.reporter.log) {
             Ok(process) => *lock(&self.process) = Arc::new(process),
-            Err(reason) => self.fail(&reason.message("a restart")),
+            Err(reason) => self.reporter.fail_with_log(&reason.message("a restart")),
         }
         *lock(&self.launch) = launch;
     }
@@ -148,6 +148,10 @@ impl Service {
     /// Fails the test with `message`, and prints the log and the steps so far.
     #[track_caller]
     pub fn fail(&self, message: &str) -> ! {
+        let exit = self.wait_for_exit(Duration::ZERO);
+        if exit.and_then(|status| status.code()).unwrap_or(0) != 0 {
+            self.reporter.fail_with_log(message)
+        }
         self.reporter.fail(None, message)
     }
 
