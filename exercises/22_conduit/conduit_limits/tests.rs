@@ -223,6 +223,14 @@ fn a_body_over_the_limit_is_413_on_every_endpoint() {
 
 #[test]
 fn the_default_limit_is_checked_before_the_body_arrives() {
+    // A service without any limit fails here at once, instead of waiting for a body below.
+    let small = Launch::new().env("MAX_BODY_BYTES", "1").start();
+    registration(&small, user_fields("alice"))
+        .about("with MAX_BODY_BYTES=1")
+        .send()
+        .expect_error(413, "body");
+    drop(small);
+
     let service = Launch::new().env_remove("MAX_BODY_BYTES").start();
     for length in ["1048577", "2000000", "4294967297"] {
         let request = service
@@ -236,16 +244,18 @@ fn the_default_limit_is_checked_before_the_body_arrives() {
             .send()
             .expect_error(413, "body");
     }
-    // A higher limit has to replace any limit that the framework has of its own.
-    let raised = Launch::new().env("MAX_BODY_BYTES", "2200000").start();
-    for (service, bytes) in [(service, 1_048_576), (raised, 2_200_000)] {
-        let body = padded(json!({"user": user_fields("alice")}), bytes);
+    let fill = |username, bytes| {
+        let body = padded(json!({"user": user_fields(username)}), bytes);
         let request = service.post("/api/users").body("application/json", body);
         request
             .about(&format!("with a body of {bytes} bytes, which is the limit"))
             .send()
             .expect_status(201);
-    }
+    };
+    fill("alice", 1_048_576);
+    // A higher limit has to replace any limit that the framework has of its own.
+    service.restart_with(Launch::new().env("MAX_BODY_BYTES", "2200000"));
+    fill("bob", 2_200_000);
 }
 
 #[test]

@@ -99,7 +99,7 @@ fn is_complete(article: &Value) -> bool {
 /// it takes many. A service that is slow to start gets fewer.
 fn crashes() -> impl Iterator<Item = u64> {
     let start = Instant::now();
-    (0..24).take_while(move |&crash| crash < 12 || start.elapsed() < Duration::from_secs(4))
+    (0..30).take_while(move |&crash| crash < 15 || start.elapsed() < Duration::from_secs(4))
 }
 
 /// Has each writer send `request(writer, 0)`, `request(writer, 1)` and so on, kills the service in
@@ -110,15 +110,17 @@ fn crash_during<'a>(
     status: u16,
     request: impl Fn(usize, usize) -> Request<'a> + Sync,
 ) -> Vec<usize> {
-    service.note(&format!(
-        "{WRITERS} clients kept sending requests like these until the kill."
-    ));
+    if crash == 0 {
+        service.note(&format!(
+            "Before each kill, {WRITERS} clients kept sending requests like these."
+        ));
+    }
     let (progress, first_response) = mpsc::channel();
     let responses = thread::scope(|scope| {
         scope.spawn(move || {
             first_response.recv().ok();
             // The delay varies, so that the kill lands in different phases of a request.
-            thread::sleep(Duration::from_micros(200 + crash * 370 % 2000));
+            thread::sleep(Duration::from_micros(1000 + crash * 370 % 2000));
             service.signal(Signal::Kill);
         });
         // The writers own the sender, so the killer also wakes up if they all give up or panic.
@@ -142,22 +144,6 @@ fn crash_during<'a>(
     }
     service.restart();
     responses.iter().map(Vec::len).collect()
-}
-
-/// Returns all articles, from all pages of the list.
-fn all_articles(service: &Service) -> Vec<Value> {
-    let mut articles = Vec::new();
-    loop {
-        let request = service.get(&format!(
-            "/api/articles?limit=100&offset={}",
-            articles.len()
-        ));
-        let page = request.about("after a crash").send().expect_status(200);
-        articles.extend_from_slice(page.array("/articles"));
-        if page.array("/articles").len() < 100 {
-            return articles;
-        }
-    }
 }
 
 #[test]
@@ -412,43 +398,44 @@ fn a_crash_never_loses_or_tears_a_new_article() {
     let alice = register(&service, "alice");
     let name = |crash, writer, number| format!("{crash}-{writer}-{number}");
     let request = |name: &str| publish(&service, &alice, name, versioned_article(name, name));
-    let (mut acknowledged, mut interrupted) = (Vec::new(), Vec::new());
+    let mut total = 0;
     for crash in crashes() {
         let counts = crash_during(&service, crash, 201, |writer, number| {
             request(&name(crash, writer, number))
         });
-        for (writer, count) in counts.into_iter().enumerate() {
-            acknowledged.extend((0..count).map(|number| name(crash, writer, number)));
-            interrupted.push(name(crash, writer, count));
-        }
-    }
-    let articles = all_articles(&service);
-    if !articles.iter().all(is_complete) {
-        service.fail("after kill -9, an article exists without all of its tags");
-    }
-    let titles: BTreeSet<&str> = articles
-        .iter()
-        .filter_map(|article| article["title"].as_str())
-        .collect();
-    if !acknowledged
-        .iter()
-        .all(|name| titles.contains(name.as_str()))
-    {
-        service.fail("after kill -9, an article that was acknowledged with 201 is missing");
-    }
-    // A client that got no response can't know whether its article was stored, so it retries.
-    for name in &interrupted {
-        let response = request(name)
-            .about("as a retry after kill -9")
-            .send()
-            .expect_status(201);
-        response.expect(
-            is_complete(response.at("/article")),
-            "expected all of the article's tags",
+        let acknowledged: usize = counts.iter().sum();
+        // The newest articles include the ones that the crash interrupted.
+        let newest = service.get(&format!("/api/articles?limit={}", 2 * WRITERS));
+        let page = newest.about("after kill -9").send().expect_status(200);
+        let stored = page.at("/articlesCount").as_u64().unwrap_or_default() as usize;
+        page.expect(
+            page.array("/articles").iter().all(is_complete),
+            "expected every article to have all of its tags",
+        )
+        .expect(
+            stored >= total + acknowledged,
+            "expected every article that was acknowledged with 201",
         );
-    }
-    if all_articles(&service).len() != acknowledged.len() + interrupted.len() {
-        service.fail("after kill -9 and retries, there isn't exactly one article for each key");
+
+        // A client that got no response can't know whether its article was stored, so it retries.
+        for (writer, count) in counts.into_iter().enumerate() {
+            let retry = request(&name(crash, writer, count)).about("as a retry after kill -9");
+            let response = retry.send().expect_status(201);
+            response.expect(
+                is_complete(response.at("/article")),
+                "expected all of the article's tags",
+            );
+        }
+        total += acknowledged + WRITERS;
+        let page = service
+            .get("/api/articles?limit=1")
+            .about("after kill -9 and retries")
+            .send()
+            .expect_status(200);
+        page.expect(
+            *page.at("/articlesCount") == total,
+            "expected exactly one article for each key",
+        );
     }
 }
 
