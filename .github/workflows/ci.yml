@@ -35,7 +35,7 @@ jobs:
       - name: Check formatting
         run: |
           cargo fmt --all --check
-          rustfmt --edition 2024 --check kit/*/src/lib.rs kit/book/src/main.rs
+          rustfmt --edition 2024 --check kit/*/src/lib.rs
 
   # The deep tier runs clippy on the kit crates that are outside the workspace.
   lint:

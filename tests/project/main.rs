@@ -7,6 +7,7 @@
 mod course;
 #[cfg(target_os = "linux")]
 mod cross;
+mod install;
 mod kit;
 mod package;
 

@@ -14,6 +14,8 @@ use crate::judge::{Toolchain, clean_env};
 
 /// The driver crate in the official course. A third-party course can't replace it.
 const DRIVER: &str = "kit/book";
+/// Turns the driver, which is a library, into a program.
+const DRIVER_MAIN: &str = "fn main() -> std::process::ExitCode {\n    backlings_book::run()\n}\n";
 
 /// Builds the mdBook project that consists of `files`, unless `cache` already holds the result.
 /// Returns the website's directory.
@@ -58,7 +60,11 @@ fn driver_files() -> anyhow::Result<Vec<File>> {
     let files = paths
         .iter()
         .map(|path| bundle.file(DRIVER, &path[DRIVER.len() + 1..]));
-    Ok(files.collect::<Result<_, _>>()?)
+    let main = File {
+        name: "src/main.rs".into(),
+        bytes: DRIVER_MAIN.into(),
+    };
+    Ok(files.chain([Ok(main)]).collect::<Result<_, _>>()?)
 }
 
 /// Compiles the driver, showing cargo's progress, and returns the path of its executable.
