@@ -16,7 +16,7 @@ pub struct Options {
     /// Exercise name or path
     #[arg(add = clap_complete::engine::ArgValueCandidates::new(super::shared::candidates::exercises))]
     exercise: String,
-    /// Directory for the project; it must be empty or not exist yet
+    /// Directory for the project; it must be new, empty or an empty Git repository
     #[arg(value_hint = clap::ValueHint::DirPath)]
     dir: PathBuf,
 }

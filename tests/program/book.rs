@@ -203,6 +203,15 @@ fn someone_elses_directory_is_left_alone() {
     assert_eq!(fs::read_to_string(page).unwrap(), "mine");
 }
 
+#[test]
+fn a_new_repository_counts_as_an_empty_directory() {
+    let project = course();
+    for clutter in ["site/.git/HEAD", "site/.DS_Store"] {
+        write(&project.path().join(clutter), "");
+    }
+    assert!(sources(&project, &["--track", "track", "site"]).contains_key("index"));
+}
+
 /// Uses the website in a frame as narrow as a phone, and stores the results where `--dump-dom` prints
 /// them.
 const PROBE: &str = r##"<body><iframe style="width: 390px; height: 700px; border: 0"></iframe><script>

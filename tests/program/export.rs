@@ -82,3 +82,30 @@ fn never_writes_into_a_directory_that_is_in_use() {
     assert!(!notes.with_file_name("Cargo.toml").exists());
     assert!(!project.folder("first").join("out").exists());
 }
+
+#[test]
+fn a_new_repository_gets_the_project_and_the_official_license() {
+    let project = TestProject::course(&[]);
+    assert!(project.run(&["init", "mine", "--no-git"]).status.success());
+    let dir = project.path().join("portfolio");
+    for clutter in [".git/HEAD", ".DS_Store", "Thumbs.db"] {
+        write(&dir.join(clutter), "kept");
+    }
+    let output = project.run(&["-C", "mine", "export", "two_sum", dir.to_str().unwrap()]);
+    assert!(output.status.success(), "{}", stderr(&output));
+    let read = |name| fs::read_to_string(dir.join(name)).unwrap();
+    assert_eq!(read(".git/HEAD"), "kept");
+    assert_eq!(read("LICENSE-MIT"), include_str!("../../LICENSE-MIT"));
+    assert_eq!(read("LICENSE-APACHE"), include_str!("../../LICENSE-APACHE"));
+    assert!(read("README.md").contains("- `LICENSE-MIT`"));
+}
+
+#[test]
+fn a_third_party_course_exports_its_own_license() {
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    write(&project.course_dir().join("License.md"), "For students.");
+    export(&project, "first", "../out");
+    let dir = project.path().join("out");
+    assert_eq!(fs::read(dir.join("License.md")).unwrap(), b"For students.");
+    assert!(!dir.join("LICENSE-MIT").exists());
+}

@@ -8,6 +8,7 @@ use anyhow::Context as _;
 
 use super::mdbook::cannot_write;
 use crate::commands::UsageError;
+use crate::workspace::is_new_or_empty;
 
 const MANIFEST: &str = ".backlings-book";
 
@@ -22,14 +23,11 @@ impl OutputDir {
     /// Accepts a directory that doesn't exist, is empty or holds an earlier build.
     pub(super) fn check(path: &Path) -> anyhow::Result<Self> {
         let shown = path.display();
-        let is_empty = match fs::read_dir(path) {
-            Ok(mut entries) => entries.next().is_none(),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => true,
-            Err(error) => {
-                let message = format!("cannot use {shown}: {error}; choose another directory");
-                return Err(UsageError(message).into());
-            }
-        };
+        let is_empty = is_new_or_empty(path).map_err(|error| {
+            UsageError(format!(
+                "cannot use {shown}: {error}; choose another directory"
+            ))
+        })?;
         let manifest = match is_empty {
             true => String::new(),
             false => fs::read_to_string(path.join(MANIFEST)).map_err(|_| {

@@ -4,6 +4,7 @@
 //! crates that they use go into `kit`, and data files go where cargo runs the tests.
 
 mod dependencies;
+mod licenses;
 mod main_function;
 mod readme;
 
@@ -41,7 +42,7 @@ impl Workspace {
         if dir.exists() && !dir.is_dir() {
             return Err(UnsuitableDir::NotADirectory(dir.into()));
         }
-        if fs::read_dir(dir).is_ok_and(|mut entries| entries.next().is_some()) {
+        if super::is_new_or_empty(dir).is_ok_and(|is_empty| !is_empty) {
             return Err(UnsuitableDir::NotEmpty(dir.into()));
         }
         let existing = super::nearest_existing(dir);
@@ -84,7 +85,9 @@ impl Project {
             bytes: text.into_bytes(),
         };
         let manifest = manifest(course, exercise, &dependencies.table, is_server);
-        let readme = readme::render(course, exercise, is_server, !dependencies.kit.is_empty());
+        let licenses = licenses::of(course, &dependencies.kit)?;
+        let has_kit = !dependencies.kit.is_empty();
+        let readme = readme::render(course, exercise, is_server, has_kit, &licenses);
         let mut files = vec![
             text_file("Cargo.toml", manifest),
             text_file("README.md", readme),
@@ -94,6 +97,7 @@ impl Project {
             // Start from the versions that the course was tested with.
             files.extend(course.bundle().file("kit/groups", "Cargo.lock"));
         }
+        files.extend(licenses);
         files.extend(dependencies.kit);
         let data = code
             .iter()

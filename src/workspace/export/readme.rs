@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use crate::course::incident::{EVIDENCE_TEST, EVIDENCE_VARIABLE};
-use crate::course::{Course, Exercise, PORT_VARIABLE};
+use crate::course::{Course, Exercise, File, PORT_VARIABLE};
 
 /// Explains how to run the project, and which parts are the learner's own work.
 pub(super) fn render(
@@ -11,6 +11,7 @@ pub(super) fn render(
     exercise: &Exercise,
     is_server: bool,
     has_kit: bool,
+    licenses: &[File],
 ) -> String {
     let Exercise { name, title, .. } = exercise;
     let main = &exercise.files[0];
@@ -60,6 +61,17 @@ pub(super) fn render(
     text.push_str("| `src/tests.rs` | The course's tests |\n");
     if has_kit {
         text.push_str("| `kit` | The course's supporting crates |\n");
+    }
+    if !licenses.is_empty() {
+        text.push_str(
+            "\n## License\n\nThese files state the license for the parts that come from the course:\n\n",
+        );
+    }
+    for File { name, .. } in licenses {
+        let _ = writeln!(text, "- `{name}`");
+    }
+    if course.bundle().dir().is_none() {
+        text.push_str("\nYou may use those parts under either license.\n");
     }
     text
 }
