@@ -11,7 +11,7 @@ use crate::progress::Store;
 use crate::study;
 use crate::ui::style::{Style, Tone};
 use crate::ui::table::{Column, Table};
-use crate::ui::terminal::Terminal;
+use crate::ui::terminal::{self, Terminal};
 use crate::ui::text::{self, count};
 use crate::ui::{invocation, markdown, prompt};
 use crate::workspace::{Created, InitError, InitOptions, Workspace};
@@ -72,16 +72,18 @@ pub(crate) fn run(
     Ok(Exit::Passed)
 }
 
-/// Returns the commands that start watch mode in a new workspace.
+/// Returns the commands that start watch mode in a new workspace, or that run the first exercise if
+/// the terminal doesn't support watch mode.
 fn next_commands(dir: &Path) -> Vec<String> {
+    let run = if terminal::is_dumb() { " run" } else { "" };
     let shown = invocation::quoted(dir);
     if !invocation::is_cargo_run() {
-        return vec![format!("cd {shown}"), "backlings".into()];
+        return vec![format!("cd {shown}"), format!("backlings{run}")];
     }
     // After a `cd`, cargo would use the workspace's manifest instead of ours.
     let line = match dir == Path::new(DEFAULT_WORKSPACE_DIR) {
-        true => "backlings".into(),
-        false => format!("backlings -C {shown}"),
+        true => format!("backlings{run}"),
+        false => format!("backlings -C {shown}{run}"),
     };
     vec![invocation::command(&line).into_owned()]
 }
@@ -139,8 +141,7 @@ pub(super) fn prompt_choices(
         "Yes, start with the warm-up",
         "No, go straight to my roadmap",
     ];
-    let question = "Take the warm-up? (arrow keys, Enter selects, Esc cancels)";
-    let picked = prompt::pick(question, &answers.map(String::from))?;
+    let picked = prompt::pick("Take the warm-up?", &answers.map(String::from))?;
     Ok(picked.map(|index| Choices {
         roadmap,
         warm_up: index == 0,
@@ -185,8 +186,7 @@ fn prompt_roadmap(course: &Course) -> anyhow::Result<Option<&str>> {
     // Leave room for the selection marker.
     let columns = Terminal::size().width.saturating_sub(3);
     let lines = table.lines(Some(columns), &Style::plain());
-    let question = "Which roadmap? (arrow keys or type to search, Enter selects, Esc cancels)";
-    let picked = prompt::pick(question, &lines[1..])?;
+    let picked = prompt::pick("Which roadmap?", &lines[1..])?;
     Ok(picked.map(|index| roadmaps[index].name.as_str()))
 }
 

@@ -1,14 +1,17 @@
 //! Interactive prompts. Esc cancels a prompt, and Ctrl-C restores the terminal and exits.
+//!
+//! A dumb terminal, such as an Emacs shell, can't redraw a menu and may send only whole lines. There,
+//! every prompt reads a line, and `q` cancels.
 
 use std::io::{self, IsTerminal};
 
 use console::{Key, Term};
 
-use super::terminal::Terminal;
+use super::terminal;
 
-/// Whether prompts can be shown. Scripts and dumb terminals are never prompted.
+/// Whether prompts can be shown. Scripts are never prompted.
 pub fn possible() -> bool {
-    io::stderr().is_terminal() && Terminal::unsupported_reason().is_none()
+    io::stdin().is_terminal() && io::stdout().is_terminal() && io::stderr().is_terminal()
 }
 
 /// Asks the user to pick one of `lines`. Returns `None` if they cancel.
@@ -16,15 +19,52 @@ pub fn possible() -> bool {
 /// # Errors
 /// Fails if the terminal is closed.
 pub fn pick(question: &str, lines: &[String]) -> io::Result<Option<usize>> {
+    if terminal::is_dumb() {
+        return pick_by_number(question, lines);
+    }
     let ask = || {
         dialoguer::FuzzySelect::new()
-            .with_prompt(question)
+            .with_prompt(format!(
+                "{question} (arrow keys or type to search, Enter selects, Esc cancels)"
+            ))
             .items(lines)
             .default(0)
             .report(false)
             .interact_opt()
     };
     with_restore_on_signal(ask).map_err(into_io_error)
+}
+
+/// Prints a numbered list, and accepts a number or the start of an item. As in the menu, Enter alone
+/// selects the first item.
+fn pick_by_number(question: &str, lines: &[String]) -> io::Result<Option<usize>> {
+    for (number, line) in (1..).zip(lines) {
+        Term::stderr().write_line(&format!("{number}. {line}"))?;
+    }
+    let question = format!("{question} (1-{}, Enter for 1, q to cancel):", lines.len());
+    ask_until_valid(&question, |reply| {
+        let mut indexes = 0..lines.len();
+        match reply.parse::<usize>() {
+            Ok(number) => indexes.find(|index| index + 1 == number),
+            Err(_) => indexes.find(|&index| lines[index].to_lowercase().starts_with(reply)),
+        }
+    })
+}
+
+/// Repeats a question until `parse` accepts the lowercase reply. Returns `None` if the user cancels
+/// or the input ends.
+fn ask_until_valid<T>(question: &str, parse: impl Fn(&str) -> Option<T>) -> io::Result<Option<T>> {
+    const ESC: &str = "\x1b";
+    loop {
+        let line = line(question)?;
+        let reply = line.trim().to_lowercase();
+        if line.is_empty() || matches!(reply.as_str(), "q" | "quit" | ESC) {
+            return Ok(None);
+        }
+        if let Some(answer) = parse(&reply) {
+            return Ok(Some(answer));
+        }
+    }
 }
 
 /// Asks the user to type a line.
@@ -53,6 +93,10 @@ pub fn confirm(question: &str) -> io::Result<bool> {
 /// Fails if the terminal is closed.
 pub fn enter() -> io::Result<bool> {
     const END_OF_INPUT: char = '\u{4}';
+    if terminal::is_dumb() {
+        let reply = ask_until_valid("(Enter to continue, q to leave):", |_| Some(()))?;
+        return Ok(reply.is_some());
+    }
     let term = Term::stderr();
     with_restore_on_signal(|| {
         loop {
@@ -70,6 +114,16 @@ pub fn enter() -> io::Result<bool> {
 /// # Errors
 /// Fails if the terminal is closed.
 pub fn yes_or_no(question: &str) -> io::Result<Option<bool>> {
+    if terminal::is_dumb() {
+        return ask_until_valid(
+            &format!("{question} (y, n, q to cancel):"),
+            |reply| match reply {
+                "y" | "yes" => Some(true),
+                "n" | "no" => Some(false),
+                _ => None,
+            },
+        );
+    }
     let ask = || {
         dialoguer::Confirm::new()
             .with_prompt(question)

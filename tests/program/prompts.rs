@@ -1,5 +1,7 @@
 //! Tests the interactive prompts. Each one can be canceled and restores the terminal on exit.
 
+mod dumb;
+
 use std::path::Path;
 
 use crate::pty::Terminal;

@@ -22,6 +22,11 @@ const DEFAULT_SIZE: Size = Size {
     height: 24,
 };
 
+/// Returns whether the terminal can't move the cursor, as in an Emacs shell.
+pub fn is_dumb() -> bool {
+    std::env::var("TERM").is_ok_and(|term| term == "dumb")
+}
+
 /// Controls raw mode and the alternate screen. Dropping it restores the terminal.
 #[derive(Debug)]
 pub struct Terminal {
@@ -40,7 +45,7 @@ impl Terminal {
         if !io::stdin().is_terminal() || !io::stdout().is_terminal() {
             return Some("stdin or stdout is not a terminal".into());
         }
-        if std::env::var("TERM").is_ok_and(|term| term == "dumb") {
+        if is_dumb() {
             return Some("this terminal doesn't support full-screen mode (TERM=dumb)".into());
         }
         None
