@@ -10,6 +10,7 @@ mod merge;
 mod record;
 mod source;
 mod verdict;
+mod zip_path;
 
 pub use answer::{Doubt, Finder, Finding};
 pub use class::{Class, Layout, Partition, Submission};

@@ -13,7 +13,9 @@ use anyhow::{Context as _, Result, bail, ensure};
 use flate2::read::DeflateDecoder;
 use rawzip::{CompressionMethod, FileReader, ZipArchive, ZipArchiveEntryWayfinder};
 
-/// Zip entries with longer paths are ignored.
+use super::zip_path;
+
+/// A longer path in a zip is truncated, so that the entry can be reported but not opened.
 const MAX_PATH_LEN: usize = 1024;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -51,7 +53,7 @@ struct ZipEntry {
     path: Box<[u8]>,
     position: ZipArchiveEntryWayfinder,
     method: CompressionMethod,
-    is_link: bool,
+    can_open: bool,
 }
 
 impl Source {
@@ -89,15 +91,18 @@ impl Source {
                 count <= max_entries,
                 "the archive has more than {max_entries} files and directories"
             );
-            let path = index_path(record.file_path().as_bytes());
+            let mut path = zip_path::of(&record);
+            let fits = path.len() <= MAX_PATH_LEN;
+            path.truncate(path.floor_char_boundary(MAX_PATH_LEN));
+            let path = path.into_bytes();
             let repeated =
                 path.ends_with(b"/") && entries.last().is_some_and(|last| *last.path == *path);
-            if !repeated && (1..=MAX_PATH_LEN).contains(&path.len()) {
+            if !repeated && !path.is_empty() {
                 entries.push(ZipEntry {
                     path: path.into(),
                     position: record.wayfinder(),
                     method: record.compression_method(),
-                    is_link: record.mode().value() & TYPE == LINK,
+                    can_open: fits && record.mode().value() & TYPE != LINK,
                 });
             }
         }
@@ -133,7 +138,8 @@ impl Source {
                 prefix,
             } => (index, entries, *prefix),
             Location::Disk(dir) => {
-                for entry in fs::read_dir(dir)? {
+                let name = dir.file_name().unwrap_or_default().display();
+                for entry in fs::read_dir(dir).with_context(|| format!("cannot list {name}"))? {
                     let entry = entry?;
                     let child = Self::on_disk(entry.path(), Some(entry.file_type()?));
                     visit(entry.file_name().as_encoded_bytes(), child)?;
@@ -153,7 +159,7 @@ impl Source {
                         1 + rest.partition_point(inside),
                     )
                 }
-                None if first.is_link => (path, Kind::Other, 1),
+                None if !first.can_open => (path, Kind::Other, 1),
                 None => (path, Kind::File, 1),
             };
             // The directory's own entry has no name.
@@ -197,24 +203,4 @@ impl Source {
         };
         Ok(Box::new(local.verifying_reader(content)))
     }
-}
-
-/// Normalizes the path of a zip entry. Everything in a `.git` directory gets the path of that
-/// directory, which keeps its many files out of the index.
-fn index_path(raw: &[u8]) -> Vec<u8> {
-    let mut path = Vec::with_capacity(raw.len());
-    for part in raw.split_inclusive(|byte| matches!(byte, b'/' | b'\\')) {
-        match part {
-            [b'/' | b'\\'] | [b'.', b'/' | b'\\'] => {}
-            [name @ .., b'/' | b'\\'] => {
-                path.extend(name);
-                path.push(b'/');
-                if name == b".git" {
-                    break;
-                }
-            }
-            name => path.extend(name),
-        }
-    }
-    path
 }

@@ -1,6 +1,6 @@
 //! Chooses among the files of a submission that could be the answer to an exercise.
 
-use super::names::{canonical, directories, extension, split};
+use super::names::{canonical, directories, extension, is_portable, split};
 use super::snapshot::{self, Reviews};
 use super::target::{Target, text, under};
 use super::text::declares_module;
@@ -77,10 +77,30 @@ impl<'f> Attempt<'f> {
         {
             finding.note(Doubt::UnlessPassed, format!("did not use {others}"));
         }
-        for warning in &self.contents.warnings {
-            finding.note(Doubt::UnlessPassed, warning.clone());
+        if let Ok(answer) = &finding.answer
+            && let Some(files) = self.left_out(target, answer)
+        {
+            let note = format!("skipped {files} (a colon isn't allowed in an exercise's files)");
+            finding.note(Doubt::UnlessPassed, note);
+        }
+        if let Some(warnings) = self.contents.describe_warnings() {
+            finding.note(Doubt::UnlessPassed, warnings);
+        }
+        if let Some(hidden) = self.contents.describe_hidden() {
+            finding.note(Doubt::None, hidden);
         }
         finding
+    }
+
+    /// Lists the files in an answer's directory that were left out because of their names.
+    fn left_out(&self, target: &Target<'_>, answer: &Answer) -> Option<String> {
+        let dir = split(&answer.path).0;
+        let files = under(&self.contents.found, dir).iter().filter(|file| {
+            file.path != answer.path
+                && target.encloses(&file.path)
+                && !is_portable(&file.path[dir.len()..])
+        });
+        Some(paths(files)).filter(|paths| !paths.is_empty())
     }
 
     fn by_name(&self, index: usize) -> Vec<Candidate<'f>> {
@@ -294,7 +314,7 @@ impl<'f> Attempt<'f> {
                 Doubt::Always,
                 format!("did not recognize {}", paths(unknown.into_iter())),
             );
-        } else if self.contents.count > 0 && self.claimed.iter().all(Vec::is_empty) {
+        } else if !self.contents.is_empty() && self.claimed.iter().all(Vec::is_empty) {
             finding.doubt = Doubt::Always;
         }
         let saved = stubs

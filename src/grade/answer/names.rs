@@ -31,6 +31,12 @@ pub(super) fn is_under_topic(path: &str, top: &str) -> bool {
     pairs.any(|(topic, above)| above == top && is_topic(topic))
 }
 
+/// Returns whether a file can be staged under this relative path on every system. On Windows, a
+/// colon selects a drive or an alternate data stream.
+pub(super) fn is_portable(path: &str) -> bool {
+    !path.contains(':')
+}
+
 /// Returns the extension of a file name, or an empty string.
 pub(super) fn extension(name: &str) -> &str {
     name.rsplit_once('.').unwrap_or_default().1

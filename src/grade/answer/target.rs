@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use super::names::{canonical, directories, names, split};
+use super::names::{canonical, directories, is_portable, names, split};
 use super::text::{Signature, modules, normalize};
 use crate::course::{Course, CourseError, Exercise, File};
 use crate::grade::extract::{Found, INSIDE};
@@ -114,8 +114,9 @@ impl<'a> Target<'a> {
     }
 
     /// Converts the files to sources, checking that none are missing and that their paths don't
-    /// conflict.
-    pub(super) fn check(&self, files: BTreeMap<String, Vec<u8>>) -> Result<Sources, String> {
+    /// conflict. Files with names that aren't portable are left out.
+    pub(super) fn check(&self, mut files: BTreeMap<String, Vec<u8>>) -> Result<Sources, String> {
+        files.retain(|name, _| is_portable(name));
         let exercise = self.exercise;
         if let Some(file) = exercise
             .files

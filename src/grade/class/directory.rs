@@ -18,6 +18,8 @@ pub(super) struct Directory {
     pub(super) name: String,
     /// The entries, sorted by name. Hidden files, journals and caches are left out.
     pub(super) items: Vec<Item>,
+    /// The names of the entries that were left out.
+    pub(super) skipped: Vec<String>,
     /// Whether the directory is a learner's workspace.
     pub(super) is_workspace: bool,
 }
@@ -76,13 +78,16 @@ impl Item {
         let mut dir = Directory {
             name: name.into(),
             items: Vec::new(),
+            skipped: Vec::new(),
             is_workspace: false,
         };
         root.each_child(&mut |name, source| {
             let name = display_name(name);
             dir.is_workspace |= name == crate::workspace::STATE;
             let ours = name.ends_with(".jsonl") || name.ends_with(".cache");
-            if !(ours || name.starts_with('.') || name == "__MACOSX") {
+            if ours || name.starts_with('.') || name == "__MACOSX" {
+                dir.skipped.push(name);
+            } else {
                 dir.items.push(Item { name, source });
             }
             Ok(())

@@ -74,7 +74,7 @@ fn scalar(text: &str) -> String {
     }
 }
 
-/// Reads the first line of a Blackboard receipt, such as `Name: Ana Ruiz (aruiz)`.
+/// Reads the first line of a Blackboard receipt, such as `Name: Ana Ruiz (aruiz)`, in any language.
 pub(super) fn blackboard(receipt: &Source) -> Option<Student> {
     let mut start = Vec::new();
     receipt
@@ -84,10 +84,12 @@ pub(super) fn blackboard(receipt: &Source) -> Option<Student> {
         .read_to_end(&mut start)
         .ok()?;
     let start = String::from_utf8_lossy(&start);
-    let (_, student) = start.lines().next()?.split_once(": ")?;
-    let (name, id) = student.trim_end().strip_suffix(')')?.rsplit_once(" (")?;
+    // Chinese and Japanese use full-width punctuation.
+    let (_, student) = start.lines().next()?.split_once([':', '：'])?;
+    let student = student.trim_end().strip_suffix([')', '）'])?;
+    let (name, id) = student.rsplit_once(['(', '（'])?;
     Some(Student {
-        name: name.into(),
+        name: name.trim().into(),
         id: id.into(),
     })
 }

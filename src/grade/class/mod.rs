@@ -1,6 +1,9 @@
 //! Finds the submissions in a class directory or in a learning platform's export.
 
+mod blackboard;
+mod canvas;
 mod directory;
+mod label;
 mod layout;
 mod metadata;
 mod partition;
@@ -9,7 +12,7 @@ mod submission;
 use std::collections::{BTreeMap, HashSet};
 use std::path::Path;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 use jiff::Timestamp;
 
 pub use layout::Layout;
@@ -17,7 +20,7 @@ pub use partition::Partition;
 pub use submission::Submission;
 
 use self::directory::{Directory, Item};
-use self::layout::{Label, Role};
+use self::label::{Label, Role};
 use super::Finder;
 use super::extract::{Part, is_archive};
 use crate::course::ContentHash;
@@ -33,7 +36,7 @@ pub struct Class {
     pub layout: Layout,
     /// The names that lead from the specified path to the submissions, if they are further down.
     pub wrappers: Vec<String>,
-    /// The files that aren't submissions, such as spreadsheets.
+    /// The entries that aren't submissions, such as spreadsheets and hidden files.
     pub ignored: Vec<String>,
     /// The submissions in this partition, sorted by name.
     pub submissions: Vec<Submission>,
@@ -52,9 +55,9 @@ impl Class {
         ensure!(!top.is_workspace, "is a single workspace");
         let (dir, layout, wrappers) = locate(top, layout, finder)?;
         let mut groups: BTreeMap<String, Vec<_>> = BTreeMap::new();
-        let mut ignored = Vec::new();
-        for item in &dir.items {
-            let label = match layout.label(&dir, item) {
+        let mut ignored = dir.skipped.clone();
+        for (item, label) in dir.items.iter().zip(layout.labels(&dir)) {
+            let label = match label {
                 Some(label) => label,
                 None if item.is_stray() => {
                     ignored.push(item.name.clone());
@@ -70,7 +73,11 @@ impl Class {
                 .or_default()
                 .push((label, item));
         }
-        ensure!(!groups.is_empty(), "is empty");
+        ignored.sort();
+        if groups.is_empty() {
+            ensure!(!ignored.is_empty(), "is empty");
+            bail!("has no submissions, only {}", ignored.join(", "));
+        }
         let groups: BTreeMap<String, Vec<_>> = groups
             .into_iter()
             .map(|(name, entries)| (submission_name(name, &entries), entries))
@@ -134,11 +141,7 @@ fn locate(
     let detect = |dir: &Directory| match given {
         None => Layout::detect(dir),
         Some(Layout::Folders) => given,
-        Some(layout) => given.filter(|_| {
-            dir.items
-                .iter()
-                .any(|item| layout.label(dir, item).is_some())
-        }),
+        Some(layout) => given.filter(|_| layout.labels(dir).iter().any(Option::is_some)),
     };
     if let Some(layout) = detect(&top) {
         return Ok((top, layout, Vec::new()));
@@ -165,7 +168,12 @@ fn locate(
 fn only_entry(dir: &Directory) -> Option<(String, Directory)> {
     let mut items = dir.submissions();
     let only = items.next().filter(|_| items.next().is_none())?;
-    let inner = only.open().ok().filter(|inner| !inner.is_workspace)?;
+    let mut inner = only.open().ok().filter(|inner| !inner.is_workspace)?;
+    let strays = dir.items.iter().filter(|item| item.is_stray());
+    let beside = strays.map(|item| &item.name).chain(&dir.skipped);
+    inner
+        .skipped
+        .extend(beside.map(|name| format!("../{name}")));
     Some((only.name.clone(), inner))
 }
 

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
 use super::directory::Item;
-use super::layout::{Label, Role, is_number};
+use super::label::{Label, Role, is_number};
 use super::metadata;
 use crate::grade::extract::Part;
 use crate::grade::record::Student;

@@ -17,7 +17,7 @@ impl Reader<'_> {
             Err(error) => {
                 let branch = default_branch(dir, supervisor)?.ok_or(error)?;
                 let note = format!("HEAD has no commits, so the branch {branch} was used");
-                self.contents.warnings.insert(note);
+                self.contents.warn(note);
                 list(&format!("refs/heads/{branch}"))?
             }
         };

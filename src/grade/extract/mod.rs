@@ -2,16 +2,19 @@
 //! never unpacked, and links inside a submission are never followed.
 
 mod archive;
+mod contents;
 mod git;
+mod ignore;
 
-use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::Read;
 
 use anyhow::{Context as _, Result, ensure};
 
 pub(super) use archive::{INSIDE, is_archive};
+pub(super) use contents::{Contents, Found};
 
+use self::ignore::Ignored;
 use super::source::{Kind, Source};
 use crate::supervise::{Sandbox, SuperviseError, Supervisor};
 use crate::workspace::STATE;
@@ -25,10 +28,6 @@ const MAX_BYTES: u64 = 64 << 20;
 const MAX_OPTIONAL_BYTES: u64 = 1 << 20;
 /// The maximum number of bytes to decompress or copy from archives.
 const MAX_UNPACKED_BYTES: u64 = 1 << 30;
-/// Longer paths are ignored.
-const MAX_PATH_LEN: usize = 512;
-/// How many file names and warnings are kept for messages.
-const MAX_LISTED: usize = 10;
 
 /// The entries of a workspace's state directory that say which answers `review` has set aside.
 pub(super) const SNAPSHOTS: &str = "attempts";
@@ -49,38 +48,6 @@ pub(super) enum Need {
     /// The file might be an answer. If it can't be read, it is skipped.
     Optional,
     Required,
-}
-
-pub(super) struct Found {
-    /// A `/`-separated path.
-    pub(super) path: String,
-    /// The file's contents, or `None` for a link or device.
-    pub(super) bytes: Option<Vec<u8>>,
-}
-
-/// What a submission contains.
-#[derive(Default)]
-pub(super) struct Contents {
-    /// The files that were read, sorted by path.
-    pub(super) found: Vec<Found>,
-    /// The number of files, including those that weren't read.
-    pub(super) count: usize,
-    /// The first few paths, ordered by depth.
-    listed: BTreeSet<(usize, String)>,
-    /// Reasons why an answer may have been overlooked, such as an archive that couldn't be read.
-    pub(super) warnings: BTreeSet<String>,
-}
-
-impl Contents {
-    /// Describes the files for a message.
-    pub(super) fn describe(&self) -> String {
-        let paths: Vec<&str> = self.listed.iter().map(|(_, path)| path.as_str()).collect();
-        match (paths.join(", "), self.count - paths.len()) {
-            _ if paths.is_empty() => "the submission has no files".into(),
-            (paths, 0) => format!("the submission contains {paths}"),
-            (paths, more) => format!("the submission contains {paths} and {more} more"),
-        }
-    }
 }
 
 /// Reads the files that `need` asks for.
@@ -134,14 +101,6 @@ pub(super) fn is_environment_error(error: &anyhow::Error) -> bool {
     error.is::<which::Error>()
         || error.is::<SuperviseError>()
         || error.is::<archive::TempFileError>()
-}
-
-/// Returns whether `name` is ignored inside the directory `parent`. This also covers `..`.
-fn is_ignored(parent: &str, name: &str) -> bool {
-    name.starts_with('.') && name != STATE
-        || parent == STATE && ![SNAPSHOTS, PROGRESS].contains(&name)
-        || name.contains([':', '\0'])
-        || ["target", "__MACOSX"].contains(&name)
 }
 
 /// How much of each limit has been used.
@@ -200,12 +159,18 @@ impl Reader<'_> {
         let parts = path
             .split(['/', '\\'])
             .filter(|part| !["", "."].contains(part));
-        let parents = [""].into_iter().chain(parts.clone());
-        let ignored = path.len() > MAX_PATH_LEN
-            || parents
-                .zip(parts.clone())
-                .any(|(parent, name)| is_ignored(parent, name));
-        Ok((!ignored).then(|| parts.collect::<Vec<_>>().join("/")))
+        let path = parts.collect::<Vec<_>>().join("/");
+        match ignore::check(&path) {
+            None => return Ok(Some(path)),
+            Some(Ignored::Routine(name)) => self.contents.routine.insert(name.into()),
+            Some(Ignored::Hidden(name)) => self.contents.hidden.insert(name.into()),
+            Some(Ignored::Invalid(reason)) => {
+                const SHOWN: usize = 60;
+                let shown = console::truncate_str(&path, SHOWN, "...");
+                self.contents.warn(format!("skipped {shown} ({reason})"));
+            }
+        }
+        Ok(None)
     }
 
     fn directory(&mut self, dir: &Source, prefix: &str) -> Result<()> {
@@ -235,20 +200,17 @@ impl Reader<'_> {
     /// Adds a file to the listing, and returns whether it has to be opened.
     fn lists_and_needs(&mut self, path: &str) -> bool {
         if !path.split('/').any(|part| part == STATE) {
-            let Contents { count, listed, .. } = &mut self.contents;
-            *count += 1;
-            listed.insert((path.matches('/').count(), path.into()));
-            if listed.len() > MAX_LISTED {
-                listed.pop_last();
-            }
+            self.contents.list(path);
         }
         is_archive(path) || (self.need)(path) != Need::No
     }
 
     fn link(&mut self, path: String) -> Result<()> {
         if self.lists_and_needs(&path) && (self.need)(&path) == Need::Required {
-            self.keep(path, None)?;
+            return self.keep(path, None);
         }
+        let reason = "links, devices and submodules aren't followed";
+        self.contents.warn(format!("skipped {path} ({reason})"));
         Ok(())
     }
 
@@ -319,11 +281,7 @@ impl Reader<'_> {
     }
 
     fn report(&mut self, path: &str, error: &anyhow::Error) {
-        let warnings = &mut self.contents.warnings;
-        warnings.insert(format!("skipped {path} ({error})"));
-        if warnings.len() > MAX_LISTED {
-            warnings.pop_last();
-        }
+        self.contents.warn(format!("skipped {path} ({error})"));
     }
 }
 

@@ -1,0 +1,68 @@
+//! Parses the file names in a Blackboard export.
+//!
+//! A name is `ASSIGNMENT_USERNAME_attempt_TIME`, followed by `_FILE`, or by `.txt` for the receipt.
+//! Blackboard translates the word `attempt`, so the export itself has to show which word it uses.
+
+use std::collections::{BTreeMap, HashSet};
+
+use jiff::civil::DateTime;
+
+use super::directory::Directory;
+use super::label::{Label, Role};
+
+const ENGLISH: &str = "attempt";
+
+/// Parses the name of each entry in `dir`.
+pub(super) fn labels(dir: &Directory) -> Vec<Option<Label<'_>>> {
+    let mut words = HashSet::from([ENGLISH]);
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for (word, label) in dir.items.iter().filter_map(|it| readings(&it.name).next()) {
+        *counts.entry(word).or_default() += 1;
+        words.extend((label.role == Role::Receipt).then_some(word));
+    }
+    let most_common = counts.into_iter().max_by_key(|(_, count)| *count);
+    words.extend(most_common.map(|(word, _)| word));
+    let labels = dir.items.iter().map(|item| {
+        readings(&item.name).find_map(|(word, label)| words.contains(word).then_some(label))
+    });
+    labels.collect()
+}
+
+/// Returns whether any entry has the English word, which is enough to recognize an export.
+pub(super) fn is_english(dir: &Directory) -> bool {
+    let mut all = dir.items.iter().flat_map(|item| readings(&item.name));
+    all.any(|(word, _)| word == ENGLISH)
+}
+
+/// Tells an export from other names with a time, such as `cs_hw_ana_TIME` and `cs_hw_ben_TIME`, in
+/// which the word before the time is the student.
+pub(super) fn is_plausible(labels: &[Label<'_>]) -> bool {
+    labels
+        .iter()
+        .any(|it| it.role == Role::Receipt || it.submission != labels[0].submission)
+}
+
+/// Parses a name at each time in it, and returns the label along with the word before that time.
+fn readings(name: &str) -> impl Iterator<Item = (&str, Label<'_>)> {
+    name.match_indices('_').filter_map(|(at, _)| {
+        let (time, rest) = name[at + 1..].split_at_checked("2030-01-02-12-00-00".len())?;
+        let role = match rest {
+            "" => Role::Container,
+            ".txt" => Role::Receipt,
+            _ => Role::File(rest.strip_prefix('_')?),
+        };
+        let attempt = DateTime::strptime("%Y-%m-%d-%H-%M-%S", time).ok()?;
+        let (submission, word) = name[..at].rsplit_once('_')?;
+        // Both names can contain `_`, so the username in the receipt takes precedence.
+        let (_, username) = submission.split_once('_')?;
+        let label = Label {
+            submission: submission.into(),
+            student: username,
+            id: username,
+            role,
+            attempt: Some(attempt),
+            ..Label::default()
+        };
+        (!word.contains(|it: char| it.is_ascii_digit())).then_some((word, label))
+    })
+}
