@@ -4,8 +4,10 @@ mod answers;
 mod exports;
 mod faked_results;
 mod gradebook;
+mod imports;
 #[cfg(target_os = "linux")]
 mod network;
+mod skipped;
 
 use std::fs;
 use std::io::Write as _;

@@ -67,7 +67,7 @@ pub(super) fn print(
                 "\n]}\n",
             )
         }
-        GradeFormat::Junit | GradeFormat::Gradebook => {
+        GradeFormat::Junit | GradeFormat::Gradebook | GradeFormat::Canvas | GradeFormat::Moodle => {
             let what = "--dry-run has no grades to report; use --format table, csv or json";
             return Err(UsageError(what.into()).into());
         }

@@ -6,10 +6,11 @@ use std::path::Path;
 
 use anyhow::Context as _;
 
+use super::moodle;
 use crate::commands::UsageError;
 use crate::commands::shared::output;
 use crate::course::{ContentHash, escape_controls};
-use crate::grade::{Record, Results};
+use crate::grade::{Layout, Record, Results};
 use crate::ui::text::count;
 use crate::workspace::nearest_existing;
 
@@ -28,25 +29,54 @@ pub(super) fn check_location(dir: &Path, class: &Path) -> anyhow::Result<()> {
 }
 
 pub(super) fn write(results: &Results<'_>, dir: &Path) -> anyhow::Result<()> {
-    let failed = |path: &Path| {
-        format!(
-            "cannot write {} (use --feedback to choose another directory)",
-            path.display()
-        )
-    };
-    fs::create_dir_all(dir).with_context(|| failed(dir))?;
     let mut used = HashSet::new();
+    fs::create_dir_all(dir).with_context(|| cannot_write(dir))?;
     for record in results.records() {
         let record = record?;
-        let path = dir.join(file_name(&record.submission, &mut used));
-        fs::write(&path, text(&record)).with_context(|| failed(&path))?;
+        save(&dir.join(file_name(&record.submission, &mut used)), &record)?;
     }
     output::note(format!(
         "wrote {} to {}",
         count(used.len(), "feedback file"),
         dir.display()
     ));
+    if results.layout == Some(Layout::Moodle) {
+        write_for_moodle(results, &dir.join("moodle"))?;
+    }
     Ok(())
+}
+
+/// Writes the feedback to `dir` under the names that Moodle expects, and zips it.
+fn write_for_moodle(results: &Results<'_>, dir: &Path) -> anyhow::Result<()> {
+    let mut paths = Vec::new();
+    for record in results.records() {
+        let record = record?;
+        if let Some(path) = moodle::feedback_path(&record) {
+            save(&dir.join(&path), &record)?;
+            paths.push(path);
+        }
+    }
+    let zip = dir.with_extension("zip");
+    moodle::pack(dir, &paths, &zip).with_context(|| cannot_write(&zip))?;
+    output::note(format!(
+        "to return the feedback, upload {} to Moodle",
+        zip.display()
+    ));
+    Ok(())
+}
+
+fn save(path: &Path, record: &Record) -> anyhow::Result<()> {
+    let parent = path.parent().map_or(Ok(()), fs::create_dir_all);
+    parent
+        .and_then(|()| fs::write(path, text(record)))
+        .with_context(|| cannot_write(path))
+}
+
+fn cannot_write(path: &Path) -> String {
+    format!(
+        "cannot write {} (use --feedback to choose another directory)",
+        path.display()
+    )
 }
 
 /// Returns a file name that is safe and unique, even on a case-insensitive file system.

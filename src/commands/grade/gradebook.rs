@@ -19,30 +19,34 @@ pub(super) fn rows(record: &Record) -> String {
     let notes: Vec<String> = record.results.iter().filter_map(note).collect();
     let columns = format!(
         "{}{},{},{},{},{},{}",
-        points
-            .clone()
-            .map(|it| number(it) + ",")
-            .collect::<String>(),
-        number(points.sum()),
+        points.map(|it| number(it) + ",").collect::<String>(),
+        number(total(record)),
         record.results.len(),
         yes(record.late),
         yes(record.is_flagged()),
         cell(&record.submission),
         cell(&notes.join(" | "))
     );
-    let unnamed = [Student {
-        name: record.submission.clone(),
-        id: String::new(),
-    }];
-    let students = if record.students.is_empty() {
-        &unnamed[..]
-    } else {
-        &record.students
-    };
-    let rows = students
-        .iter()
+    let rows = authors(record)
+        .into_iter()
         .map(|it| format!("{},{},{columns}\r\n", cell(&it.name), cell(&it.id)));
     rows.collect()
+}
+
+/// Returns a submission's authors. If the platform names none, the submission's name is used.
+pub(super) fn authors(record: &Record) -> Vec<Student> {
+    if !record.students.is_empty() {
+        return record.students.clone();
+    }
+    vec![Student {
+        name: record.submission.clone(),
+        id: String::new(),
+    }]
+}
+
+/// Returns a submission's points, or `None` if this machine couldn't grade all of it.
+pub(super) fn total(record: &Record) -> Option<usize> {
+    record.results.iter().map(points).sum()
 }
 
 /// Returns the points for an exercise, or `None` if this machine couldn't grade it.

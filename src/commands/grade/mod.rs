@@ -1,9 +1,12 @@
 //! `backlings grade`: grades student submissions, or merges the results of several partitions.
 
+mod assignment;
+mod canvas;
 mod csv;
 mod dry_run;
 mod feedback;
 mod gradebook;
+mod moodle;
 mod report;
 
 use std::path::{Path, PathBuf};
@@ -37,10 +40,13 @@ pub struct Options {
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: report::GradeFormat,
+    #[command(flatten)]
+    assignment: assignment::Assignment,
     /// Show which file would be graded for each student, without running any tests
     #[arg(long, conflicts_with_all = ["merge", "feedback"])]
     dry_run: bool,
-    /// Write one feedback file per submission to this directory
+    /// Write one feedback file per submission to this directory, and a zip to upload if the class
+    /// is from Moodle
     #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
     feedback: Option<PathBuf>,
     /// How the submissions are arranged [default: detected from the file names]
@@ -90,7 +96,9 @@ fn parse_due(text: &str) -> Result<Timestamp, &'static str> {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let Some(path) = &options.class else {
-        return publish(&Results::merge(&options.merge)?, options);
+        let results = Results::merge(&options.merge)?;
+        check_format(results.layout, options)?;
+        return publish(&results, options);
     };
     if let Some(dir) = &options.feedback {
         feedback::check_location(dir, path)?;
@@ -110,6 +118,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if options.dry_run {
         return dry_run::print(&class, &exercises, &finder, options.format);
     }
+    check_format(Some(class.layout), options)?;
     grade(
         &course,
         &exercises,
@@ -124,12 +133,20 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     Ok(if incomplete { Exit::Environment } else { exit })
 }
 
+/// Rejects a format that can't represent the class.
+fn check_format(layout: Option<Layout>, options: &Options) -> Result<(), UsageError> {
+    if options.format == report::GradeFormat::Moodle {
+        moodle::require_export(layout)?;
+    }
+    Ok(())
+}
+
 /// Writes the feedback files, if requested, and prints the report.
 fn publish(results: &Results<'_>, options: &Options) -> anyhow::Result<Exit> {
     if let Some(dir) = &options.feedback {
         feedback::write(results, dir)?;
     }
-    report::print(results, options.format)
+    report::print(results, options.format, &options.assignment)
 }
 
 fn assigned<'a>(course: &'a Course, filters: &[String]) -> anyhow::Result<Vec<&'a Exercise>> {

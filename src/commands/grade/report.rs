@@ -3,8 +3,9 @@
 
 use std::io::{self, Write as _};
 
+use super::assignment::Assignment;
 use super::csv::cell;
-use super::gradebook;
+use super::{canvas, gradebook, moodle};
 use crate::commands::shared::output;
 use crate::course::escape_controls;
 use crate::exit::Exit;
@@ -13,7 +14,7 @@ use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text::{self, count};
 
 /// The output format for grades.
-#[derive(Clone, Copy, Debug, Default, clap::ValueEnum)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub(super) enum GradeFormat {
     /// Human-readable text
     #[default]
@@ -27,15 +28,24 @@ pub(super) enum GradeFormat {
     Junit,
     /// CSV for spreadsheets, with one row per student, points per exercise and a total
     Gradebook,
+    /// CSV for Canvas's gradebook import
+    Canvas,
+    /// CSV for Moodle's grading worksheet upload
+    Moodle,
 }
 
-pub(super) fn print(results: &Results<'_>, format: GradeFormat) -> anyhow::Result<Exit> {
+pub(super) fn print(
+    results: &Results<'_>,
+    format: GradeFormat,
+    assignment: &Assignment,
+) -> anyhow::Result<Exit> {
     const MAX_NAME_WIDTH: usize = 32;
     let style = Style::stdout();
     let width = results.names().map(|name| text::width(name)).max();
     let width = width.unwrap_or(0).clamp("submission".len(), MAX_NAME_WIDTH);
     let mut out = io::BufWriter::new(io::stdout().lock());
     let mut write = |text: String| out.write_all(text.as_bytes());
+    let first = results.records().next().transpose()?;
     write(match format {
         GradeFormat::Table => {
             style.paint(Tone::Dim, format!("  {:width$}  passed", "submission")) + "\n"
@@ -49,7 +59,9 @@ pub(super) fn print(results: &Results<'_>, format: GradeFormat) -> anyhow::Resul
             let layout = layout.map_or(String::new(), |it| format!(r#""layout": {it}, "#));
             format!(r#"{{"format_version": 1, {layout}"submissions": ["#)
         }
-        GradeFormat::Gradebook => gradebook::header(results.records().next().transpose()?.as_ref()),
+        GradeFormat::Gradebook => gradebook::header(first.as_ref()),
+        GradeFormat::Canvas => canvas::header(first.as_ref(), assignment),
+        GradeFormat::Moodle => moodle::HEADER.into(),
         GradeFormat::Junit => "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n".into(),
     })?;
     let (mut perfect, mut flagged, mut environment_error) = (0, 0, false);
@@ -68,6 +80,8 @@ pub(super) fn print(results: &Results<'_>, format: GradeFormat) -> anyhow::Resul
             ),
             GradeFormat::Junit => suite(&record),
             GradeFormat::Gradebook => gradebook::rows(&record),
+            GradeFormat::Canvas => canvas::rows(&record, results.layout, assignment),
+            GradeFormat::Moodle => moodle::row(&record, assignment),
         })?;
     }
     let all = results.names().len();
@@ -79,7 +93,9 @@ pub(super) fn print(results: &Results<'_>, format: GradeFormat) -> anyhow::Resul
                 .layout
                 .map_or(String::new(), |it| format!(" ({it} export)"))
         ),
-        GradeFormat::Csv | GradeFormat::Gradebook => String::new(),
+        GradeFormat::Csv | GradeFormat::Gradebook | GradeFormat::Canvas | GradeFormat::Moodle => {
+            String::new()
+        }
         GradeFormat::Json => "\n]}\n".into(),
         GradeFormat::Junit => "</testsuites>\n".into(),
     })?;
