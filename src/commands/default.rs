@@ -10,7 +10,7 @@ use super::{init, watch};
 use crate::commands::shared::options::Global;
 use crate::exit::Exit;
 use crate::ui::style::{Style, Tone};
-use crate::ui::{markdown, prompt};
+use crate::ui::{markdown, prompt, terminal};
 
 pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
     let cwd = std::env::current_dir()
@@ -24,6 +24,9 @@ pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
              {DEFAULT_WORKSPACE_DIR}`, then run `backlings` again"
         ))
         .into());
+    }
+    if terminal::is_dumb() {
+        return init::run(global, Path::new(DEFAULT_WORKSPACE_DIR), None, false, true);
     }
     let course = super::shared::load_course::from_options(global)?;
     let style = Style::stdout();

@@ -1,6 +1,5 @@
 //! Creates a new workspace.
 
-use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -106,15 +105,9 @@ fn check(dir: &Path) -> Result<(), InitError> {
         });
     }
     parent_workspace::check(&real)?;
-    match fs::read_dir(dir) {
-        Ok(mut entries) => {
-            let is_ignorable = |name: &OsStr| name == ".git" || name == ".DS_Store";
-            match entries.all(|entry| entry.is_ok_and(|entry| is_ignorable(&entry.file_name()))) {
-                true => Ok(()),
-                false => Err(InitError::NotEmpty(dir.into())),
-            }
-        }
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(()),
+    match super::is_new_or_empty(dir) {
+        Ok(true) => Ok(()),
+        Ok(false) => Err(InitError::NotEmpty(dir.into())),
         Err(_) if dir.is_dir() => Err(InitError::Failed {
             dir: dir.into(),
             source: anyhow::anyhow!("the directory is not readable; check its permissions"),

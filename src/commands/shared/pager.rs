@@ -4,12 +4,16 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 
 use super::output;
+use crate::ui::terminal;
 
-/// Prints `lines`, using a pager if they don't fit on the screen.
+/// Prints `lines`, using a pager if they don't fit on the screen. A dumb terminal can't run one.
 pub(crate) fn page(lines: &[String]) -> anyhow::Result<()> {
     let rows = console::Term::stdout().size_checked();
     let fits = rows.is_none_or(|(rows, _)| lines.len() < usize::from(rows));
-    if !fits && let Some(mut pager) = pager() {
+    if !fits
+        && !terminal::is_dumb()
+        && let Some(mut pager) = pager()
+    {
         let text = lines.join("\n") + "\n";
         if let Some(mut input) = pager.stdin.take() {
             // The write fails if the user quits the pager early, which is not an error.
