@@ -220,6 +220,14 @@ struct Cache {
     activity: Activity,
 }
 
+const CACHE_FILE: &str = "activity.json";
+
+/// Removes the cached statistics, after entries were inserted into the history.
+pub(super) fn discard_cache(disk: &dyn Disk, cache_dir: &Path) {
+    // There may be no cache.
+    let _ = disk.remove(&cache_dir.join(CACHE_FILE));
+}
+
 /// The number of bytes in [`Cache::tail`].
 const TAIL: u64 = 120;
 
@@ -231,7 +239,7 @@ pub(super) fn read(
     zone: &TimeZone,
     names: &Names,
 ) -> io::Result<Activity> {
-    let cache_path = cache_dir.join("activity.json");
+    let cache_path = cache_dir.join(CACHE_FILE);
     let len = history::length(disk, path)?;
     let zone_name = zone_key(zone);
     let known = std::fs::read(&cache_path).ok();

@@ -80,6 +80,7 @@ fn help(error: &io::Error) -> &'static str {
         io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => {
             "; free up some space and try again (your existing data is intact)"
         }
+        io::ErrorKind::InvalidData => "; run `backlings doctor` to repair it",
         io::ErrorKind::ReadOnlyFilesystem => "; copy the workspace to a writable file system",
         io::ErrorKind::NotADirectory => {
             "; a file is in the way of a directory, so move the file elsewhere"

@@ -19,6 +19,9 @@ pub struct InterviewPlan {
     pub company: Option<String>,
     /// The level of the position.
     pub level: Level,
+    /// The day on which the pending tasks were scheduled. Earlier releases didn't record it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub scheduled_on: Option<Date>,
     /// The most recent automatic adjustment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub adjustment: Option<Adjustment>,
@@ -106,6 +109,16 @@ impl Task {
 }
 
 impl InterviewPlan {
+    /// The longest plan, in days.
+    pub const MAX_DAYS: i32 = 365;
+
+    /// Returns the plan's first day. It precedes `start` if the clock was ahead when the plan was
+    /// created.
+    pub fn first_day(&self) -> Date {
+        let dates = self.tasks.iter().map(|task| task.date);
+        dates.fold(self.start, Date::min)
+    }
+
     /// Returns the names of the plan's exercises, in order.
     pub fn exercises(&self) -> impl Iterator<Item = &str> {
         self.tasks.iter().filter_map(Task::exercise)

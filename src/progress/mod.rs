@@ -15,6 +15,9 @@
 //! they see the pass even if the writer crashed before the last step. A corrupted `progress.toml`
 //! is renamed and then rebuilt from its backup and the history.
 //!
+//! Smaller state, such as the record of a mock interview, is kept in a `StateFile`, which shares the
+//! lock. A sync program's conflict copy of any of these files is merged and then renamed.
+//!
 //! This module identifies exercises only by name and directory. It never loads the course.
 
 mod storage;
@@ -46,4 +49,5 @@ pub(crate) use state::Progress;
 pub use storage::atomic_write::{replace, write_atomically};
 pub use storage::disk::{Disk, Item, Lock, Stat};
 pub(crate) use storage::lock::locks_work;
+pub(crate) use storage::state_file::{StateData, StateDir, StateFile, dir_copy_notices};
 pub use store::{Passed, Store};

@@ -1,6 +1,6 @@
 //! `quiz.jsonl`: an append-only log of the ratings that the learner gave in the quiz.
 //!
-//! Lines are never rewritten, so the ratings of cards that have left the course are preserved.
+//! Lines are never removed, so the ratings of cards that have left the course are preserved.
 //! Schedules aren't stored, because they follow from the ratings.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
@@ -12,16 +12,13 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
-use super::error::StateError;
+use super::error::{Notice, StateError};
 use super::spaced_repetition::{Rating, next_due};
 use super::storage::disk::{Disk, RealDisk};
-use super::storage::recover::Paths;
-use super::storage::{atomic_write, lock};
+use super::storage::state_file::StateDir;
+use super::storage::{atomic_write, conflict_copies, merge_logs};
 
 const FILE: &str = "quiz.jsonl";
-
-/// The size limit of the log, which is enough for about two million ratings.
-const MAX_BYTES: u64 = 256 * 1024 * 1024;
 
 #[derive(Serialize, Deserialize)]
 struct Line {
@@ -33,8 +30,9 @@ struct Line {
 /// The learner's quiz ratings.
 pub(crate) struct QuizLog {
     dir: PathBuf,
-    /// The ratings, keyed by card ID.
-    ratings: HashMap<String, Vec<(Timestamp, Rating)>>,
+    /// The ratings, keyed by card ID. Each has its position in the log.
+    ratings: HashMap<String, Vec<(usize, Timestamp, Rating)>>,
+    len: usize,
     malformed_lines: usize,
 }
 
@@ -57,13 +55,10 @@ impl QuizLog {
         let mut log = Self {
             dir: dir.into(),
             ratings: HashMap::new(),
+            len: 0,
             malformed_lines: 0,
         };
-        let path = log.path();
-        let bytes = match atomic_write::read(&RealDisk, &path, MAX_BYTES) {
-            Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
-            read => read.map_err(StateError::io("read", &path))?,
-        };
+        let bytes = merge_logs::read(&RealDisk, &log.path())?;
         let text = String::from_utf8_lossy(&bytes);
         let lines = text.trim_start_matches('\u{feff}').lines();
         for line in lines.filter(|line| !line.trim().is_empty()) {
@@ -73,6 +68,25 @@ impl QuizLog {
             }
         }
         Ok(log)
+    }
+
+    /// Merges the log's conflict copies, and returns a notice for each one.
+    pub(crate) fn merge_conflict_copies(state: &StateDir) -> Vec<Notice> {
+        let path = state.0.join(FILE);
+        let merge = |copy: &Path| {
+            let _lock = state.lock()?;
+            // Another process may have merged it.
+            if !copy.exists() {
+                return Ok(None);
+            }
+            merge_logs::merge(&RealDisk, &path, copy)?;
+            conflict_copies::retire(&RealDisk, copy, &path).map(Some)
+        };
+        let copies = conflict_copies::of_file(&RealDisk, &path);
+        let notices = copies.iter().filter_map(|copy| {
+            merge(copy).unwrap_or_else(|error| Some(conflict_copies::not_merged(copy, &error)))
+        });
+        notices.collect()
     }
 
     pub(crate) fn path(&self) -> PathBuf {
@@ -98,11 +112,12 @@ impl QuizLog {
         // A rename that only changes case repeats an ID.
         let ids: BTreeSet<&String> = ids.into_iter().collect();
         let ratings = ids.into_iter().filter_map(|id| self.ratings.get(id));
-        let mut ratings: Vec<(Timestamp, Rating)> = ratings.flatten().copied().collect();
-        ratings.sort_by_key(|(at, _)| *at);
+        let mut lines: Vec<_> = ratings.flatten().collect();
+        lines.sort_by_key(|(position, ..)| *position);
+        let ratings: Vec<_> = lines.iter().map(|&&(_, at, rating)| (at, rating)).collect();
         let &(last_rated, last_rating) = ratings.last()?;
         Some(CardSchedule {
-            due: next_due(&ratings, zone)?.date(),
+            due: next_due(&ratings, zone, Timestamp::now())?.date(),
             last_rated,
             last_rating,
             times_rated: ratings.len(),
@@ -122,7 +137,7 @@ impl QuizLog {
     ) -> Result<(), StateError> {
         let card = card.to_string();
         let (line, path) = (Line { at, card, rating }, self.path());
-        let _lock = lock::acquire(&RealDisk, &Paths::of(&self.dir).lock, lock::DEFAULT_TIMEOUT)?;
+        let _lock = StateDir(self.dir.clone()).lock()?;
         append(&RealDisk, &path, &line).map_err(StateError::io("write", &path))?;
         self.insert(line);
         Ok(())
@@ -130,7 +145,8 @@ impl QuizLog {
 
     fn insert(&mut self, line: Line) {
         let ratings = self.ratings.entry(line.card).or_default();
-        ratings.push((line.at, line.rating));
+        ratings.push((self.len, line.at, line.rating));
+        self.len += 1;
     }
 }
 

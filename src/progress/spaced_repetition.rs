@@ -8,7 +8,7 @@
 use chrono::{DateTime, Utc};
 use jiff::civil::{self, Date};
 use jiff::tz::TimeZone;
-use jiff::{Timestamp, ToSpan};
+use jiff::{SignedDuration, Timestamp, ToSpan};
 use rs_fsrs::{Card, FSRS, Parameters};
 use serde::{Deserialize, Serialize};
 
@@ -33,6 +33,9 @@ pub enum Rating {
 const HARD_ATTEMPTS: u32 = 8;
 /// A round with at most this many attempts can be rated easy.
 const EASY_ATTEMPTS: u32 = 2;
+
+/// How far in the future a rating may be, because two machines' clocks or time zones differ.
+const MAX_SKEW: SignedDuration = SignedDuration::from_hours(24);
 
 impl Rating {
     /// Rates a round.
@@ -100,7 +103,7 @@ fn next_review<'a>(name: &'a str, effort: &Effort, zone: &TimeZone) -> Option<Du
     let last = effort.rounds.last()?;
     let rounds = effort.rounds.iter();
     let ratings: Vec<_> = rounds.map(|round| (round.at, Rating::of(round))).collect();
-    let at = next_due(&ratings, zone)?;
+    let at = next_due(&ratings, zone, Timestamp::now())?;
     Some(Due {
         exercise: name,
         day: at.date(),
@@ -111,37 +114,66 @@ fn next_review<'a>(name: &'a str, effort: &Effort, zone: &TimeZone) -> Option<Du
     })
 }
 
-/// Replays ratings in order and returns the due date in `zone`, combined with the time of day of
-/// the last rating. Returns `None` if there are no ratings.
+/// Replays ratings in the order they were given and returns the due date in `zone`, combined with
+/// the time of day of the last rating. Returns `None` if there are no ratings.
 pub(super) fn next_due(
     ratings: &[(Timestamp, Rating)],
     zone: &TimeZone,
+    now: Timestamp,
 ) -> Option<civil::DateTime> {
+    let times: Vec<Timestamp> = ratings.iter().map(|(at, _)| *at).collect();
+    let trusted = trusted_times(&times, now);
+    let Some(&first) = trusted.iter().flatten().next() else {
+        // There is no telling how long ago the ratings were given.
+        return ratings.first().map(|_| zone.to_datetime(now));
+    };
     let scheduler = FSRS::new(Parameters {
         enable_short_term: false,
         enable_fuzz: false,
         ..Parameters::default()
     });
     let noon_of = |at: Timestamp| noon(zone.to_datetime(at).date());
-    let (mut now, last) = (noon_of(ratings.first()?.0), ratings.last()?.0);
+    let mut last = first;
     let mut card = Card {
-        due: now,
-        last_review: now,
+        due: noon_of(first),
+        last_review: noon_of(first),
         ..Card::default()
     };
-    for &(at, rating) in ratings {
-        // If the clock was set back, the time between two ratings would otherwise be negative.
-        now = now.max(noon_of(at));
+    for (&(_, rating), at) in ratings.iter().zip(trusted) {
+        // A rating with a wrong time counts as given together with the one before it.
+        last = at.unwrap_or(last);
         let rating = match rating {
             Rating::Again => rs_fsrs::Rating::Again,
             Rating::Hard => rs_fsrs::Rating::Hard,
             Rating::Good => rs_fsrs::Rating::Good,
             Rating::Easy => rs_fsrs::Rating::Easy,
         };
-        card = scheduler.next(card, now, rating).card;
+        card = scheduler.next(card, noon_of(last), rating).card;
     }
     let interval = card.due.signed_duration_since(noon_of(last)).num_days();
     Some(zone.to_datetime(last).saturating_add(interval.days()))
+}
+
+/// Replaces the times that a wrong clock produced with `None`. What remains is the longest
+/// nondecreasing subsequence of the times that aren't in the future.
+fn trusted_times(times: &[Timestamp], now: Timestamp) -> Vec<Option<Timestamp>> {
+    let candidates = (0..times.len()).filter(|&index| times[index].duration_since(now) <= MAX_SKEW);
+    // `heads[n]` is the index of the latest time that starts a subsequence of length `n + 1`.
+    let mut heads: Vec<usize> = Vec::new();
+    let mut successors = vec![None; times.len()];
+    for index in candidates.rev() {
+        let length = heads.partition_point(|&head| times[head] >= times[index]);
+        successors[index] = heads[..length].last().copied();
+        match heads.get_mut(length) {
+            Some(head) => *head = index,
+            None => heads.push(index),
+        }
+    }
+    let mut trusted = vec![None; times.len()];
+    for index in std::iter::successors(heads.last().copied(), |&index| successors[index]) {
+        trusted[index] = Some(times[index]);
+    }
+    trusted
 }
 
 /// Converts a date to noon UTC, because the scheduler works with timestamps.

@@ -1,5 +1,6 @@
 //! The learner's progress as plain data, without any I/O.
 
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
@@ -190,36 +191,18 @@ impl Progress {
         }
     }
 
-    /// Applies a history entry, unless it has been superseded by newer data. Replaying is
-    /// idempotent.
-    pub(super) fn replay(&mut self, entry: &Entry<'_>) {
-        let name: &str = &entry.exercise;
-        let known = self.done.get(name).map(|done| done.at);
-        if entry.passed() {
-            if let Some(at) = entry
-                .time()
-                .filter(|at| known.is_none_or(|done| done < *at))
-            {
-                self.pass(name, at, &entry.hash);
-            }
-        } else if entry.is(Event::Review) {
-            if let (Some(at), Some(done)) = (entry.time(), known)
-                && at > done
-            {
-                self.begin_review(name, at);
-            }
-        } else if entry.is(Event::Reopen) {
-            if entry.time() > known {
-                self.reopen(name);
-            }
-        } else if let Some(done) = entry.restored_pass() {
-            self.restore_pass(name, done);
-        } else if entry.is(Event::Hint) {
-            let shown = entry.shown.unwrap_or(0);
-            if shown > self.hints_shown(name) {
-                self.hints.insert(name.to_string(), shown);
+    /// Merges in a version of the progress from another machine. Nothing is removed. The later of
+    /// two passes wins, and for any other value that both have, ours does.
+    pub(super) fn merge_copy(&mut self, mut copy: Progress) {
+        for (name, theirs) in &copy.done {
+            match self.done.get(name).map(|ours| ours.at.cmp(&theirs.at)) {
+                Some(Ordering::Less) => self.reopen(name),
+                Some(Ordering::Greater) => drop(copy.review.remove(name)),
+                _ => {}
             }
         }
+        copy.merge(std::mem::take(self));
+        *self = copy;
     }
 
     /// Merges in a later version of the same progress. Nothing is removed, and `later` wins if both
@@ -244,5 +227,45 @@ impl Progress {
             *shown = hints.max(*shown);
         }
         self.other.extend(later.other);
+    }
+}
+
+/// Applies history entries in order, skipping those that the progress has superseded. Replaying is
+/// idempotent.
+#[derive(Default)]
+pub(super) struct Replay {
+    /// The exercises whose recorded pass has been reached. Their remaining entries are newer, even
+    /// if the clock was set back in between.
+    caught_up: BTreeSet<String>,
+}
+
+impl Replay {
+    pub(super) fn apply(&mut self, progress: &mut Progress, entry: &Entry<'_>) {
+        let name: &str = &entry.exercise;
+        if entry.is(Event::Hint) {
+            let shown = entry.shown.unwrap_or(0);
+            if shown > progress.hints_shown(name) {
+                progress.hints.insert(name.to_string(), shown);
+            }
+        } else if let Some(done) = entry.restored_pass() {
+            progress.restore_pass(name, done);
+        } else if entry.affects_progress()
+            && let Some(at) = entry.time()
+        {
+            let known = progress.done.get(name).map(|done| done.at);
+            let is_new = Some(at) > known || self.caught_up.contains(name);
+            if entry.passed() {
+                if Some(at) >= known {
+                    self.caught_up.insert(name.to_string());
+                }
+                if is_new {
+                    progress.pass(name, at, &entry.hash);
+                }
+            } else if is_new && entry.is(Event::Review) && known.is_some() {
+                progress.begin_review(name, at);
+            } else if is_new && entry.is(Event::Reopen) {
+                progress.reopen(name);
+            }
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! The [`Store`], through which all progress is read and written.
 
+mod conflicts;
+
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{io, mem};
@@ -202,8 +204,24 @@ impl Store {
     /// # Errors
     /// See [`Self::update`].
     pub fn show_hint(&mut self, exercise: &str, at: Timestamp) -> Result<u32, StateError> {
-        let _lock = self.lock()?;
+        self.show_hint_if(exercise, at, |_, _| Ok(true))
+    }
+
+    /// Like [`Self::show_hint`], but only counts the hint if `is_new` returns `true`. It is called
+    /// with the lock and the current count.
+    pub(crate) fn show_hint_if(
+        &mut self,
+        exercise: &str,
+        at: Timestamp,
+        is_new: impl FnOnce(&Lock, u32) -> Result<bool, StateError>,
+    ) -> Result<u32, StateError> {
+        let lock = self.lock()?;
         let mut loaded = self.load_to_write()?;
+        let before = loaded.progress.hints_shown(exercise);
+        if !is_new(&lock, before)? {
+            self.write(loaded)?;
+            return Ok(before);
+        }
         let shown = loaded.progress.show_hint(exercise);
         self.write(loaded)?;
         let mut entry = Entry::event(at, exercise, Event::Hint);
@@ -248,7 +266,7 @@ impl Store {
     /// # Errors
     /// Fails if the history is unreadable.
     pub(crate) fn activity(&self, zone: &TimeZone, names: &Names) -> Result<Activity, StateError> {
-        let (path, cache) = (&self.paths.history, self.paths.dir.join("cache"));
+        let (path, cache) = (&self.paths.history, self.cache_dir());
         activity::read(&*self.disk, path, &cache, zone, names).map_err(StateError::io("read", path))
     }
 
@@ -294,7 +312,17 @@ impl Store {
         snapshots::load(&*self.disk, &attempt.path)
     }
 
+    fn cache_dir(&self) -> PathBuf {
+        self.paths.dir.join("cache")
+    }
+
     fn reload(&mut self) -> Result<(), StateError> {
+        self.read_and_recover()?;
+        self.merge_conflict_copies();
+        Ok(())
+    }
+
+    fn read_and_recover(&mut self) -> Result<(), StateError> {
         let loaded = recover::load(&*self.disk, &self.paths, self.on_disk.as_ref())?;
         if !loaded.is_broken() {
             if let Health::Newer(version) = loaded.health {

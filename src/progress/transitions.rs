@@ -5,7 +5,7 @@ use jiff::Timestamp;
 
 use super::error::StateError;
 use super::history::{Entry, Event, Names};
-use super::state::{Done, Progress};
+use super::state::{Done, Progress, Replay};
 use super::store::Store;
 
 impl Store {
@@ -77,7 +77,7 @@ impl Store {
         hashes: &[String],
         names: &Names,
     ) -> Result<Option<Done>, StateError> {
-        let mut replayed = Progress::default();
+        let (mut replayed, mut replay) = (Progress::default(), Replay::default());
         let mut found = None;
         self.history(|entry| {
             let entry = entry.with_current_name(names);
@@ -94,7 +94,7 @@ impl Store {
             if entry.is(Event::Reset) || entry.is(Event::Review) || entry.is(Event::Update) {
                 check(&replayed);
             }
-            replayed.replay(&entry);
+            replay.apply(&mut replayed, &entry);
             if entry.passed() {
                 check(&replayed);
             }

@@ -8,6 +8,7 @@ mod fuzz;
 mod kill;
 mod learner;
 mod machine;
+mod merge;
 mod random;
 
 use learner::{EXERCISES, Learner, Step};

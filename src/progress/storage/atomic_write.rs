@@ -129,12 +129,17 @@ pub(crate) fn is_dir(disk: &dyn Disk, path: &Path) -> bool {
 
 /// Moves an unusable file or directory to an unused name and returns the new path.
 pub(crate) fn move_aside(disk: &dyn Disk, path: &Path) -> io::Result<PathBuf> {
+    rename_with(disk, path, "damaged")
+}
+
+/// Appends `label` and the time to a file's name, and returns the new path.
+pub(crate) fn rename_with(disk: &dyn Disk, path: &Path, label: &str) -> io::Result<PathBuf> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let time = file_time(Timestamp::now());
-    let mut aside = path.with_file_name(format!("{name}.damaged-{time}"));
+    let mut aside = path.with_file_name(format!("{name}.{label}-{time}"));
     let mut number = 2;
     while find(disk, &aside)?.is_some() {
-        aside = path.with_file_name(format!("{name}.damaged-{time}-{number}"));
+        aside = path.with_file_name(format!("{name}.{label}-{time}-{number}"));
         number += 1;
     }
     disk.rename(path, &aside)?;

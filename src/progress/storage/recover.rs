@@ -8,7 +8,7 @@ use super::disk::{Disk, Stat};
 use super::format::{self, Parsed};
 use crate::progress::error::StateError;
 use crate::progress::history;
-use crate::progress::state::Progress;
+use crate::progress::state::{Progress, Replay};
 
 /// A larger progress file is treated as corrupted. For comparison, 100 exercises take 10 kB.
 const MAX_FILE_BYTES: u64 = 16 * 1024 * 1024;
@@ -127,9 +127,10 @@ pub(crate) fn load(
     let mut from_history = false;
     if seen.history > 0 {
         let from = progress.history_bytes;
+        let mut replay = Replay::default();
         history::read_from(disk, &paths.history, from, |entry| {
             from_history |= entry.affects_progress();
-            progress.replay(entry);
+            replay.apply(&mut progress, entry);
         })
         .map_err(StateError::io("read", &paths.history))?;
     }
@@ -143,6 +144,20 @@ pub(crate) fn load(
         from_backup,
         from_history,
     })
+}
+
+/// Reads a conflict copy of the progress file, or as much of it as can be salvaged.
+pub(crate) fn read_copy(disk: &dyn Disk, path: &Path) -> Result<Progress, StateError> {
+    let stat = atomic_write::find(disk, path).map_err(StateError::io("read", path))?;
+    match read(disk, path, stat, None)? {
+        Read::Nothing => Ok(Progress::default()),
+        Read::Good(file) => Ok(file.parsed),
+        Read::Damaged(_, salvage) => Ok(salvage),
+        Read::Newer(version, _) => Err(StateError::Newer {
+            path: path.to_path_buf(),
+            version,
+        }),
+    }
 }
 
 enum Read {
