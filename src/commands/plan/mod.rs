@@ -17,8 +17,7 @@ use crate::study;
 use crate::ui::text::wrap;
 use report::Report;
 
-/// The longest plan, in days.
-const MAX_DAYS: i32 = 365;
+const MAX_DAYS: i32 = InterviewPlan::MAX_DAYS;
 /// The `--company` value that removes the company from a plan.
 const NO_COMPANY: &str = "none";
 
@@ -130,6 +129,7 @@ fn settings(
         hours,
         company,
         level: level.unwrap_or_else(|| Level::of_roadmap(context.roadmap())),
+        scheduled_on: known.and_then(|plan| plan.scheduled_on),
         adjustment: None,
         tasks: known.map(|plan| plan.tasks.clone()).unwrap_or_default(),
     }))

@@ -88,7 +88,7 @@ impl<'a> Report<'a> {
         let status = context.workspace.plan_status(course, progress, plan);
         let activity = context.activity()?;
         let company = plan.company.as_deref();
-        let dates = plan.start.series(1.day());
+        let dates = plan.first_day().series(1.day());
         let days = dates.take_while(|date| *date < plan.until).map(|date| {
             let tasks = status.tasks().filter(|(task, _)| task.date == date);
             let tasks: Vec<TaskJson<'_>> = tasks
@@ -110,7 +110,7 @@ impl<'a> Report<'a> {
         let ranking = rank(course, guide, plan.level, company);
         let left_out = left_out(course, progress, plan, &ranking);
         Ok(Self {
-            start: plan.start,
+            start: plan.first_day(),
             until: plan.until,
             today: today(),
             days_left: plan.days_left(today()),
@@ -154,7 +154,7 @@ fn countdown<'a>(guide: &'a Guide, plan: &InterviewPlan, date: Date) -> Vec<Stag
     let left = plan.days_left(date).unsigned_abs();
     let stages = guide.countdowns.iter();
     stages
-        .filter(|stage| stage.days == left || (date == plan.start && stage.days > left))
+        .filter(|stage| stage.days == left || (stage.days > left && date == plan.first_day()))
         .map(|stage| Stage {
             before: &stage.before,
             days: stage.days,

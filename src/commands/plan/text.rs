@@ -317,7 +317,7 @@ fn explanation(group: &LeftOutJson<'_>, in_detail: bool) -> String {
 
 fn adjusted(adjustment: &Adjustment) -> String {
     let mut message = match (adjustment.missed, adjustment.early) {
-        (0, 0) => "The course has changed, so the plan was updated.".to_string(),
+        (0, 0) => "The course or the system date has changed, so the plan was updated.".to_string(),
         (0, early) => format!(
             "You were {} ahead, so the remaining tasks have moved up.",
             count(early, "task")

@@ -24,6 +24,7 @@ use crate::course::{Course, Guide};
 use crate::progress::{Adjustment, InterviewPlan, Progress, Task};
 
 /// Everything that a plan is built from, other than its own settings.
+#[derive(Clone, Copy)]
 pub(crate) struct Planner<'a> {
     pub(crate) course: &'a Course,
     pub(crate) guide: &'a Guide,
@@ -38,11 +39,19 @@ pub(crate) struct Planner<'a> {
 impl Planner<'_> {
     /// Keeps the plan's completed tasks and plans the remaining days from scratch.
     pub(crate) fn rebuild(&self, plan: &InterviewPlan) -> InterviewPlan {
+        if self.is_clock_reset(plan) {
+            let today = scheduled_on(plan).min(plan.until);
+            if today > self.today {
+                return Planner { today, ..*self }.rebuild(plan);
+            }
+        }
         let status = Status::of(plan, self.progress, self.mocks, self.today);
         let mut tasks: Vec<Task> = status
             .tasks()
             .filter_map(|(task, completed)| {
-                let date = completed?.min(self.today);
+                // Either date may come from a wrong clock, so a task completed in the future stays put.
+                let date = Some(completed?).filter(|date| *date <= self.today);
+                let date = date.unwrap_or(task.date);
                 Some(Task {
                     date,
                     ..task.clone()
@@ -54,14 +63,15 @@ impl Planner<'_> {
         tasks.extend(days.assign(pending));
         tasks.sort_by_key(|task| (task.date, task.kind));
         InterviewPlan {
+            scheduled_on: Some(self.today),
             adjustment: None,
             tasks,
             ..plan.clone()
         }
     }
 
-    /// Rebuilds the plan if the learner is behind or ahead, or if an exercise has been removed from
-    /// the course. Returns `None` if the plan can stay as it is.
+    /// Rebuilds the plan if the learner is behind or ahead, if an exercise has been removed from the
+    /// course, or if the clock was set back. Returns `None` if the plan can stay as it is.
     pub(crate) fn adapt(&self, plan: &InterviewPlan) -> Option<InterviewPlan> {
         let status = Status::of(plan, self.progress, self.mocks, self.today);
         let (missed, early) = (status.missed(), status.early());
@@ -70,7 +80,8 @@ impl Planner<'_> {
             !self.progress.is_done(name) && found.is_none_or(|found| found.name != name)
         };
         let is_outdated = missed > 0 || early > 0 || plan.exercises().any(is_removed);
-        if !is_outdated || self.today >= plan.until {
+        let is_outdated = is_outdated || self.today < scheduled_on(plan);
+        if !is_outdated || self.today >= plan.until || self.is_clock_reset(plan) {
             return None;
         }
         let mut new = self.rebuild(plan);
@@ -87,4 +98,15 @@ impl Planner<'_> {
         });
         Some(new)
     }
+
+    /// Returns whether today is too early for this plan to exist, as after a dead clock battery.
+    fn is_clock_reset(&self, plan: &InterviewPlan) -> bool {
+        plan.days_left(self.today) > InterviewPlan::MAX_DAYS
+    }
+}
+
+/// Returns the day on which the pending tasks were scheduled, as far as it is known.
+fn scheduled_on(plan: &InterviewPlan) -> Date {
+    let adjusted = plan.adjustment.as_ref().map(|adjustment| adjustment.date);
+    plan.scheduled_on.max(adjusted).unwrap_or(plan.start)
 }

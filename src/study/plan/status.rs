@@ -32,15 +32,17 @@ impl<'p> Status<'p> {
     ) -> Self {
         let zone = TimeZone::system();
         let mut unmatched: Vec<&FinishedMock> = mocks.iter().collect();
-        unmatched.retain(|mock| mock.date >= plan.start);
+        let first_day = plan.first_day();
+        unmatched.retain(|mock| mock.date >= first_day);
         let completed = plan.tasks.iter().map(|task| {
             if task.kind.is_mock() {
                 let at = unmatched.iter().position(|mock| mock.design == task.name)?;
                 return Some(unmatched.remove(at).date);
             }
             let passed = zone.to_datetime(progress.done.get(task.exercise()?)?.at);
-            // A review updates the time of the pass, but doesn't move the task.
-            Some(passed.date().min(task.date))
+            // A review updates the time of the pass, but doesn't move the task. Only a wrong clock
+            // puts a pass before the plan.
+            Some(passed.date().clamp(first_day, task.date))
         });
         Self {
             plan,

@@ -46,6 +46,7 @@ impl Learner {
             hours,
             company: Some(company.into()),
             level,
+            scheduled_on: None,
             adjustment: None,
             tasks: Vec::new(),
         })
