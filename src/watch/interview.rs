@@ -2,19 +2,29 @@
 
 use std::time::Duration;
 
-use jiff::Timestamp;
+use jiff::SignedDuration;
 
 use super::effects::EffectRunner;
 use super::exercise_list::ExerciseList;
 use super::session::{End, Event, Interview, InterviewProblem, Item, Notice};
-use crate::workspace::{Help, Mock, Problem};
+use crate::workspace::{Help, Mock, Problem, Stopwatch};
 
 /// What watch mode checks on disk in order to follow interviews.
 pub(super) enum Following {
     /// The session runs this interview.
-    Interview(Mock),
+    Interview(Box<Mock>, Stopwatch),
     /// The session runs the course, and has already looked at this many stored interviews.
     Course { mocks_seen: usize },
+}
+
+impl Following {
+    /// Starts timing the interview, if there is one.
+    pub(super) fn new(interview: Option<&Mock>) -> Self {
+        match interview {
+            Some(mock) => Self::Interview(Box::new(mock.clone()), Stopwatch::start(mock)),
+            None => Self::Course { mocks_seen: 0 },
+        }
+    }
 }
 
 /// Returns the session's state for a new or resumed interview.
@@ -30,12 +40,11 @@ pub(super) fn state(mock: &Mock, list: &ExerciseList, items: &[Item]) -> Intervi
             complexity,
         }
     });
-    Interview::new(time_left(mock), problems.collect())
+    Interview::new(time_left(mock, mock.used()), problems.collect())
 }
 
-fn time_left(mock: &Mock) -> Duration {
-    let left = mock.deadline().duration_since(Timestamp::now());
-    Duration::try_from(left).unwrap_or_default()
+fn time_left(mock: &Mock, used: SignedDuration) -> Duration {
+    Duration::try_from(mock.limit().saturating_sub(used)).unwrap_or_default()
 }
 
 impl EffectRunner {
@@ -51,14 +60,15 @@ impl EffectRunner {
                 let started = workspace.live_coding_mock(list.course());
                 started.map(|_| Event::Leave(End::InterviewStarted))
             }
-            Following::Interview(mock) => {
+            Following::Interview(mock, stopwatch) => {
                 let mock = workspace.reload_mock(list.course(), mock);
                 if mock.ended.is_some() {
                     return Some(Event::Leave(End::InterviewOver));
                 }
+                let used = stopwatch.keep_time(workspace, Some(&self.store), &mock);
                 let answered = mock.problems.iter().filter(|one| one.complexity.is_some());
                 Some(Event::Interview {
-                    left: time_left(&mock),
+                    left: time_left(&mock, used),
                     answered: answered.filter_map(|one| list.item(&one.name)).collect(),
                 })
             }
@@ -71,7 +81,7 @@ impl EffectRunner {
         item: usize,
         change: impl FnOnce(&mut Problem),
     ) -> Vec<Event> {
-        let Following::Interview(mock) = &self.following else {
+        let Following::Interview(mock, _) = &self.following else {
             return Vec::new();
         };
         let list = &self.exercise_list;

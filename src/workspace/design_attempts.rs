@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::interviews::MockError;
 use super::{Mock, MockKind, Workspace};
 use crate::course::Course;
-use crate::progress::write_atomically;
+use crate::progress::{StateData, StateError, StateFile, write_atomically};
 
 const ANSWERS: &str = "interviews";
 /// The results have their own file, because an older release would drop unknown fields when it
@@ -49,28 +49,52 @@ pub struct Tally {
     pub total: usize,
 }
 
+impl StateData for DesignAttempt {
+    fn merge(&mut self, copy: Self) {
+        // Prefer the result of an interview that ended with answers.
+        let rank = |one: &Self| (one.capacity_problems.is_some(), !one.blank);
+        if rank(&copy) > rank(self) {
+            (self.blank, self.capacity_problems) = (copy.blank, copy.capacity_problems);
+        }
+        self.folder = self.folder.take().or(copy.folder);
+        self.self_score = self.self_score.or(copy.self_score);
+    }
+}
+
 impl Mock {
     /// Returns whether this is an interview about the given design problem.
     pub fn is_design(&self, name: &str) -> bool {
         self.kind == MockKind::Design && self.problems.iter().any(|problem| problem.name == name)
     }
 
-    /// Loads the details of a design interview. Missing or corrupted details count as empty.
+    /// Loads the details of a design interview. [`Workspace::repair_state`] reports a corrupted
+    /// file.
     pub fn attempt(&self) -> DesignAttempt {
-        let text = std::fs::read_to_string(self.folder().join(RESULTS)).unwrap_or_default();
-        toml::from_str(&text).unwrap_or_default()
+        let attempt = self.attempt_file().read();
+        attempt.ok().flatten().unwrap_or_default()
     }
 
-    /// Saves the details of a design interview.
-    ///
-    /// # Errors
-    /// Fails if the file can't be written. The previous contents are left intact.
-    pub fn save_attempt(&self, attempt: &DesignAttempt) -> Result<(), MockError> {
-        write(&self.folder(), RESULTS, &toml::to_string(attempt)?)
+    pub(super) fn attempt_file(&self) -> StateFile<DesignAttempt> {
+        StateFile::at(self.folder().join(RESULTS))
     }
 }
 
 impl Workspace {
+    /// Changes the latest stored details of a design interview while holding the lock.
+    ///
+    /// # Errors
+    /// Fails if the file is corrupted or can't be written. It is then left as it is.
+    pub fn update_attempt(
+        &self,
+        mock: &Mock,
+        change: impl FnOnce(&mut DesignAttempt),
+    ) -> Result<(), StateError> {
+        let (lock, file) = (self.state_dir().lock()?, mock.attempt_file());
+        let mut attempt = file.read()?.unwrap_or_default();
+        change(&mut attempt);
+        file.write(&lock, &attempt)
+    }
+
     /// Creates a new directory for the answers to a design problem, such as `interviews/uber-2`,
     /// and returns its relative path.
     ///
@@ -109,7 +133,8 @@ impl Workspace {
         if dir.join(name).exists() {
             return Ok(());
         }
-        write(&dir, name, text)
+        create_dir(&dir)?;
+        Ok(write_atomically(&dir.join(name), text.as_bytes())?)
     }
 
     /// Counts the completed interviews about a design problem in which the learner wrote something.
@@ -126,9 +151,4 @@ fn create_dir(dir: &Path) -> Result<(), MockError> {
         path: dir.into(),
         source,
     })
-}
-
-fn write(dir: &Path, name: &str, text: &str) -> Result<(), MockError> {
-    create_dir(dir)?;
-    Ok(write_atomically(&dir.join(name), text.as_bytes())?)
 }

@@ -5,17 +5,44 @@
 
 use std::collections::BTreeMap;
 use std::iter;
-use std::path::PathBuf;
 
 use jiff::Timestamp;
 
 use super::Workspace;
 use crate::course::{Course, Exercise, ExerciseKind, hint_steps};
 use crate::judge::{Failure, Sources, Verdict, VerdictKind};
-use crate::progress::{StateError, Store, write_atomically};
+use crate::progress::{StateData, StateError, StateFile, Store};
 
 /// The indices of the hints shown, oldest first, keyed by exercise name.
 type HintOrder = BTreeMap<String, Vec<usize>>;
+
+impl StateData for HintOrder {
+    fn merge(&mut self, copy: Self) {
+        for (name, theirs) in copy {
+            let ours = self.entry(name).or_default();
+            for index in theirs {
+                if !ours.contains(&index) {
+                    ours.push(index);
+                }
+            }
+        }
+    }
+}
+
+/// Returns the indices of the first `count` hints that were shown.
+fn first_shown(order: &HintOrder, exercise: &Exercise, count: u32) -> Vec<usize> {
+    let mut names = iter::once(&exercise.name).chain(&exercise.aliases);
+    let listed = names.find_map(|name| order.get(name));
+    let total = exercise.hints.len();
+    let mut seen = Vec::new();
+    for index in listed.into_iter().flatten().copied().chain(0..total) {
+        if index < total && !seen.contains(&index) {
+            seen.push(index);
+        }
+    }
+    seen.truncate(count as usize);
+    seen
+}
 
 /// Returns the first of `total` hints that isn't in `seen`. Hints in `skip` come after all others.
 pub fn next_hint(total: usize, seen: &[usize], skip: &[usize]) -> Option<usize> {
@@ -42,18 +69,10 @@ pub fn only_steps_are_missing(exercise: &Exercise, verdict: &Verdict) -> bool {
 impl Workspace {
     /// Returns the indices of the hints that the learner has seen, oldest first.
     pub fn seen_hints(&self, exercise: &Exercise, store: &Store) -> Vec<usize> {
-        let mut order = self.load_hint_order();
-        let mut names = iter::once(&exercise.name).chain(&exercise.aliases);
-        let listed = names.find_map(|name| order.remove(name));
-        let total = exercise.hints.len();
-        let mut seen = Vec::new();
-        for index in listed.into_iter().flatten().chain(0..total) {
-            if index < total && !seen.contains(&index) {
-                seen.push(index);
-            }
-        }
-        seen.truncate(store.progress().hints_shown(&exercise.name) as usize);
-        seen
+        // `repair_state` reports a corrupted file.
+        let order = self.hint_order_file().read().ok().flatten();
+        let count = store.progress().hints_shown(&exercise.name);
+        first_shown(&order.unwrap_or_default(), exercise, count)
     }
 
     /// Counts a hint as shown, unless the learner has seen it before.
@@ -66,28 +85,25 @@ impl Workspace {
         index: usize,
         store: &mut Store,
     ) -> Result<(), StateError> {
-        let mut seen = self.seen_hints(exercise, store);
-        if seen.contains(&index) {
-            return Ok(());
-        }
-        store.show_hint(&exercise.name, Timestamp::now())?;
-        seen.push(index);
-        if seen == self.seen_hints(exercise, store) {
-            return Ok(());
-        }
-        let mut order = self.load_hint_order();
-        order.insert(exercise.name.clone(), seen);
-        let json = serde_json::json!(order).to_string();
-        write_atomically(&self.hint_order_path(), json.as_bytes())
+        let file = self.hint_order_file();
+        // The order is written first. An index that is listed but not counted is ignored.
+        let shown = store.show_hint_if(&exercise.name, Timestamp::now(), |lock, count| {
+            let mut order = file.read()?.unwrap_or_default();
+            let mut seen = first_shown(&order, exercise, count);
+            if seen.contains(&index) {
+                return Ok(false);
+            }
+            seen.push(index);
+            if seen != first_shown(&order, exercise, count.saturating_add(1)) {
+                order.insert(exercise.name.clone(), seen);
+                file.write(lock, &order)?;
+            }
+            Ok(true)
+        });
+        shown.map(drop)
     }
 
-    fn hint_order_path(&self) -> PathBuf {
-        self.state().join("hint_order.json")
-    }
-
-    /// If the file is missing or corrupt, the hints are assumed to have been shown in order.
-    fn load_hint_order(&self) -> HintOrder {
-        let bytes = std::fs::read(self.hint_order_path()).unwrap_or_default();
-        serde_json::from_slice(&bytes).unwrap_or_default()
+    pub(super) fn hint_order_file(&self) -> StateFile<HintOrder> {
+        StateFile::at(self.state().join("hint_order.json"))
     }
 }

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Workspace;
+use super::mock_timer::{Timer, last_entry_time};
+use super::{DesignAttempt, Workspace};
 use crate::course::{ComplexityAnswers, Course};
-use crate::progress::{StateError, write_atomically};
+use crate::progress::{StateError, StateFile, Store};
 
 /// The type of a mock interview.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,6 +48,9 @@ pub struct Mock {
     /// The company whose interview style it simulates.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub company: Option<String>,
+    /// How its times relate to the system clock.
+    #[serde(default)]
+    pub(super) timer: Timer,
     /// The problems that were asked.
     #[serde(rename = "problem")]
     pub problems: Vec<Problem>,
@@ -114,12 +117,23 @@ impl Help {
 }
 
 impl Mock {
-    /// Returns the time at which the interview's time limit expires.
-    pub fn deadline(&self) -> Timestamp {
-        let length = SignedDuration::from_mins(i64::from(self.minutes));
-        self.started
-            .saturating_add(length)
-            .unwrap_or(Timestamp::MAX)
+    /// Creates an interview that starts now. [`Workspace::begin_mock`] saves it.
+    pub fn new(
+        kind: MockKind,
+        minutes: u32,
+        company: Option<&str>,
+        problems: Vec<Problem>,
+    ) -> Self {
+        Self {
+            kind,
+            started: Timestamp::now(),
+            minutes,
+            ended: None,
+            company: company.map(str::to_string),
+            timer: Timer::default(),
+            problems,
+            path: PathBuf::new(),
+        }
     }
 
     /// Returns the directory next to the TOML file. It holds the results of a design interview and,
@@ -127,14 +141,47 @@ impl Mock {
     pub fn folder(&self) -> PathBuf {
         self.path.with_extension("")
     }
+
+    /// Reads the record again, or returns a copy of `self` if its file has become unreadable.
+    pub fn reloaded(&self) -> Self {
+        read(&self.path).unwrap_or_else(|| self.clone())
+    }
+
+    /// Returns the stem of its file name, which starts with a timestamp. A number is appended if
+    /// the name is taken.
+    fn file_stem(&self) -> String {
+        let time = self.started.strftime("%Y%m%dT%H%M%SZ");
+        match (self.kind, self.problems.first()) {
+            (MockKind::Design, Some(problem)) => format!("{time}-design-{}", problem.name),
+            (kind, _) => format!("{time}-{}", kind.name()),
+        }
+    }
+
+    /// Returns the path of the original if this record is a conflict copy. The original may be
+    /// missing.
+    pub(super) fn original(&self) -> Option<PathBuf> {
+        let (own, stem) = (self.path.file_stem()?.to_str()?, self.file_stem());
+        let rest = own.strip_prefix(&stem)?;
+        let first_part = rest.strip_prefix('-').unwrap_or_default();
+        let first_part = first_part.split(|c: char| !c.is_alphanumeric()).next()?;
+        let stem = match first_part.parse::<u8>() {
+            Ok(number) => format!("{stem}-{number}"),
+            Err(_) => stem,
+        };
+        (own != stem).then(|| self.path.with_file_name(format!("{stem}.toml")))
+    }
+
+    fn sort_time(&self) -> Timestamp {
+        self.timer.sort_time.unwrap_or(self.started)
+    }
 }
 
 impl Workspace {
-    fn mocks_dir(&self) -> PathBuf {
+    pub(super) fn mocks_dir(&self) -> PathBuf {
         self.state().join("mocks")
     }
 
-    fn mock_paths(&self) -> io::Result<Vec<PathBuf>> {
+    pub(super) fn mock_paths(&self) -> io::Result<Vec<PathBuf>> {
         let entries = match std::fs::read_dir(self.mocks_dir()) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
             entries => entries?,
@@ -153,14 +200,24 @@ impl Workspace {
     }
 
     /// Returns all readable mock interviews, oldest first. Renamed exercises appear under their
-    /// current names.
+    /// current names. [`Self::repair_state`] reports corrupted records and conflict copies, which
+    /// are left out here.
     ///
     /// # Errors
     /// Fails if the directory is unreadable.
     pub fn mocks(&self, course: &Course) -> io::Result<Vec<Mock>> {
+        let mut mocks = self.records()?;
+        mocks
+            .iter_mut()
+            .for_each(|mock| rename_problems(mock, course));
+        Ok(mocks)
+    }
+
+    fn records(&self) -> io::Result<Vec<Mock>> {
         let paths = self.mock_paths()?;
-        let mut mocks: Vec<Mock> = paths.iter().filter_map(|path| read(path, course)).collect();
-        mocks.sort_by_key(|mock| mock.started);
+        let mut mocks: Vec<Mock> = paths.iter().filter_map(|path| read(path)).collect();
+        mocks.retain(|mock| mock.original().is_none());
+        mocks.sort_by_key(Mock::sort_time);
         Ok(mocks)
     }
 
@@ -178,14 +235,16 @@ impl Workspace {
     pub fn live_coding_mock(&self, course: &Course) -> Option<Mock> {
         let mock = self.running_mock(course).ok()??;
         let exists = |problem: &Problem| course.exercise(&problem.name).is_some();
-        let is_live = mock.kind == MockKind::Coding && Timestamp::now() <= mock.deadline();
+        let is_live = mock.kind == MockKind::Coding && !mock.left().is_negative();
         (is_live && mock.problems.iter().any(exists)).then_some(mock)
     }
 
     /// Reads an interview again to pick up changes from other processes. Returns a copy of `mock`
     /// if its file has become unreadable.
     pub fn reload_mock(&self, course: &Course, mock: &Mock) -> Mock {
-        read(&mock.path, course).unwrap_or_else(|| mock.clone())
+        let mut mock = mock.reloaded();
+        rename_problems(&mut mock, course);
+        mock
     }
 
     /// Changes one problem in the latest stored version of an interview.
@@ -198,45 +257,82 @@ impl Workspace {
         mock: &Mock,
         name: &str,
         change: impl FnOnce(&mut Problem),
-    ) -> Result<(), MockError> {
-        let mut mock = self.reload_mock(course, mock);
-        if let Some(problem) = mock.problems.iter_mut().find(|one| one.name == name) {
-            change(problem);
-        }
-        self.save_mock(&mock)
+    ) -> Result<(), StateError> {
+        let updated = self.update_mock(course, mock, |mock| {
+            if let Some(problem) = mock.problems.iter_mut().find(|one| one.name == name) {
+                change(problem);
+            }
+            Ok(())
+        });
+        updated.map(drop)
     }
 
-    /// Saves a new mock interview. Its file name starts with a timestamp, so the files sort
-    /// chronologically.
+    /// Changes the latest stored version of an interview while holding the lock, and returns the
+    /// result. `change` must not write any other state.
     ///
     /// # Errors
-    /// Fails if the file can't be written.
-    pub fn begin_mock(&self, mut mock: Mock, about: &str) -> Result<Mock, MockError> {
-        let dir = self.mocks_dir();
-        std::fs::create_dir_all(&dir).map_err(|source| MockError::Folder {
+    /// Fails if `change` fails, or the file is corrupted or can't be written. The file is then left
+    /// as it is.
+    pub fn update_mock(
+        &self,
+        course: &Course,
+        mock: &Mock,
+        change: impl FnOnce(&mut Mock) -> Result<(), StateError>,
+    ) -> Result<Mock, StateError> {
+        self.update_record(mock, |mock| {
+            rename_problems(mock, course);
+            change(mock)
+        })
+    }
+
+    pub(super) fn update_record(
+        &self,
+        mock: &Mock,
+        change: impl FnOnce(&mut Mock) -> Result<(), StateError>,
+    ) -> Result<Mock, StateError> {
+        let (lock, file) = (self.state_dir().lock()?, StateFile::at(&mock.path));
+        let mut latest = file.read()?.unwrap_or_else(|| mock.clone());
+        latest.path.clone_from(&mock.path);
+        change(&mut latest)?;
+        file.write(&lock, &latest)?;
+        Ok(latest)
+    }
+
+    /// Saves a new mock interview, along with the details of a design interview.
+    ///
+    /// # Errors
+    /// Fails if another interview is in progress or a file can't be written.
+    pub fn begin_mock(
+        &self,
+        store: &Store,
+        mut mock: Mock,
+        attempt: Option<&DesignAttempt>,
+    ) -> Result<Mock, MockError> {
+        let (lock, dir) = (self.state_dir().lock()?, self.mocks_dir());
+        let earlier = std::fs::create_dir_all(&dir).and_then(|()| self.records());
+        let earlier = earlier.map_err(|source| MockError::Folder {
             path: dir.clone(),
             source,
         })?;
-        let time = mock
-            .started
-            .to_zoned(TimeZone::UTC)
-            .strftime("%Y%m%dT%H%M%SZ");
-        let name = format!("{time}-{about}");
+        if earlier.iter().any(|other| other.ended.is_none()) {
+            return Err(MockError::InProgress);
+        }
+        mock.timer.after = last_entry_time(store)?;
+        let latest = earlier.last().map(Mock::sort_time);
+        let latest = latest.filter(|latest| *latest >= mock.started);
+        mock.timer.sort_time =
+            latest.and_then(|latest| latest.checked_add(SignedDuration::from_nanos(1)).ok());
+        let name = mock.file_stem();
         let free = |name: &String| !dir.join(format!("{name}.toml")).exists();
         let names = std::iter::once(name.clone()).chain((2..).map(|n| format!("{name}-{n}")));
         let name = names.into_iter().find(free).unwrap_or(name);
         mock.path = dir.join(format!("{name}.toml"));
-        self.save_mock(&mock)?;
+        // The record goes last, so that a crash can't leave an interview without its details.
+        if let Some(attempt) = attempt {
+            mock.attempt_file().write(&lock, attempt)?;
+        }
+        StateFile::at(&mock.path).write(&lock, &mock)?;
         Ok(mock)
-    }
-
-    /// Saves changes to a mock interview.
-    ///
-    /// # Errors
-    /// Fails if the file can't be written. The previous contents are left intact.
-    pub fn save_mock(&self, mock: &Mock) -> Result<(), MockError> {
-        let text = toml::to_string(mock)?;
-        Ok(write_atomically(&mock.path, text.as_bytes())?)
     }
 }
 
@@ -250,19 +346,23 @@ pub enum MockError {
         path: PathBuf,
         source: io::Error,
     },
-    /// Serialization failed, which indicates a bug in backlings.
-    #[error("cannot serialize the mock interview: {0}")]
-    Serialize(#[from] toml::ser::Error),
+    /// Another process started an interview first.
+    #[error("another mock interview was just started; run `backlings mock end` to end it")]
+    InProgress,
     /// The file couldn't be written.
     #[error(transparent)]
     State(#[from] StateError),
 }
 
-/// Reads a mock interview. A corrupted file is ignored and left in place.
-fn read(path: &Path, course: &Course) -> Option<Mock> {
-    let text = std::fs::read_to_string(path).ok()?;
-    let mut mock: Mock = toml::from_str(&text).ok()?;
+/// Reads a mock interview, unless its file is missing or corrupted.
+pub(super) fn read(path: &Path) -> Option<Mock> {
+    let mut mock: Mock = StateFile::at(path).read().ok()??;
     mock.path = path.to_path_buf();
+    Some(mock)
+}
+
+/// Replaces former exercise names with the current ones.
+fn rename_problems(mock: &mut Mock, course: &Course) {
     if mock.kind == MockKind::Coding {
         for problem in &mut mock.problems {
             if let Some(exercise) = course.exercise(&problem.name) {
@@ -270,5 +370,4 @@ fn read(path: &Path, course: &Course) -> Option<Mock> {
             }
         }
     }
-    Some(mock)
 }

@@ -83,7 +83,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             };
             let ended = match mock.kind {
                 MockKind::Coding => interview_result::end(&context, &mock)?,
-                MockKind::Design => design::end(&context, mock)?,
+                MockKind::Design => design::end(&context, &mock)?,
             };
             output::lines(ended)?;
             Ok(Exit::Passed)
@@ -101,7 +101,7 @@ fn ensure_none_running(context: &Context) -> anyhow::Result<()> {
         return Err(UsageError(format!(
             "a coding interview is still in progress, with {}; run `backlings` to resume it, or \
              `backlings mock end` to end it",
-            time_left(&mock, Timestamp::now())
+            time_left(&mock)
         ))
         .into());
     }
@@ -179,7 +179,7 @@ fn list(context: &Context, format: Format) -> anyhow::Result<Exit> {
         .iter()
         .flat_map(|mock| {
             let state = match (mock.kind, mock.ended) {
-                (_, None) => format!("in progress, {}", time_left(mock, Timestamp::now())),
+                (_, None) => format!("in progress, {}", time_left(mock)),
                 (MockKind::Design, Some(_)) => "completed".to_string(),
                 (MockKind::Coding, Some(_)) => {
                     let passed = mock
@@ -237,8 +237,8 @@ fn list(context: &Context, format: Format) -> anyhow::Result<Exit> {
 }
 
 /// Describes the remaining time, such as "12 minutes left" or "time ran out 3 minutes ago".
-fn time_left(mock: &Mock, now: Timestamp) -> String {
-    let left = mock.deadline().duration_since(now).as_secs();
+fn time_left(mock: &Mock) -> String {
+    let left = mock.left().as_secs();
     let minutes = usize::try_from(left.unsigned_abs().div_ceil(60)).unwrap_or(usize::MAX);
     match left {
         0.. => format!("{} left", count(minutes, "minute")),

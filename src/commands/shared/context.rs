@@ -76,6 +76,8 @@ impl Context {
         let (mut store, notices) = Store::open(&workspace.state())?;
         notices.iter().for_each(output::note);
         let course = load_course::for_workspace(&workspace, &mut store, global)?;
+        let notices = workspace.repair_state(&course, &store);
+        notices.iter().for_each(output::note);
         let mut context = Self {
             workspace,
             store,

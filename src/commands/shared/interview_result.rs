@@ -1,11 +1,11 @@
 //! Ends a mock coding interview and formats its result.
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::context::Context;
 use super::output;
 use crate::course::Resource;
-use crate::progress::Event;
+use crate::progress::{Activity, Event, StateError};
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text::{self, count};
 use crate::ui::{complexity, invocation};
@@ -14,57 +14,54 @@ use crate::workspace::{Mock, Problem, current_names};
 /// Ends the interview, unless it has already ended, and returns its summary. Only problems solved
 /// before the deadline count.
 pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>> {
-    let mut mock = context.workspace.reload_mock(&context.course, mock);
-    if mock.ended.is_none() {
-        let now = Timestamp::now();
-        score(context, &mut mock, now)?;
-        mock.ended = Some(now);
-        context.workspace.save_mock(&mock)?;
-    }
+    let activity = context.activity()?;
+    let mock = context
+        .workspace
+        .update_mock(&context.course, mock, |mock| {
+            if mock.ended.is_none() {
+                mock.ended = Some(Timestamp::now());
+                score(context, &activity, mock)?;
+            }
+            Ok(())
+        })?;
     Ok(summary(&mock))
 }
 
 /// Fills in each problem's pass, time and attempts from the history.
-fn score(context: &Context, mock: &mut Mock, now: Timestamp) -> anyhow::Result<()> {
-    let end = now.min(mock.deadline());
-    let window = mock.started..=end;
-    let (activity, names) = (context.activity()?, current_names(&context.course));
-    let problems = &mut mock.problems;
-    for problem in problems.iter_mut() {
-        let effort = activity.exercises.get(&problem.name);
-        let rounds = effort.into_iter().flat_map(|effort| &effort.rounds);
-        problem.passed = rounds.map(|round| round.at).find(|at| window.contains(at));
-    }
+fn score(context: &Context, activity: &Activity, mock: &mut Mock) -> Result<(), StateError> {
+    let (names, limit) = (current_names(&context.course), mock.limit());
+    let mut problems = mock.problems.clone();
     let mut seconds = vec![0; problems.len()];
     let mut versions: Vec<Vec<String>> = vec![Vec::new(); problems.len()];
-    let is_open = |index: usize, at| problems[index].passed.is_none_or(|passed| at <= passed);
-    let (mut active, mut since) = (0, mock.started);
-    let mut spend = |index: usize, until: Timestamp| {
-        if is_open(index, until) {
-            seconds[index] += (until.as_second() - since.as_second())
-                .max(0)
-                .unsigned_abs();
+    let (mut active, mut since) = (0, 0);
+    let mut spend = |index: usize, problem: &Problem, until: SignedDuration| {
+        if is_unsolved(problem) {
+            seconds[index] += (until.as_secs() - since).max(0).unsigned_abs();
         }
-        since = until;
+        since = until.as_secs();
     };
-    context.store.history(|entry| {
+    mock.history(&context.store, |entry, used| {
         let entry = entry.with_current_name(&names);
         let index = problems.iter().position(|one| one.name == entry.exercise);
-        let (Some(index), Some(at)) = (index, entry.time().filter(|at| window.contains(at))) else {
+        let Some(index) = index.filter(|_| used <= limit) else {
             return;
         };
         if entry.is(Event::Open) {
-            spend(active, at);
+            spend(active, &problems[active], used);
             active = index;
-        } else if entry.event.is_empty() && is_open(index, at) {
-            spend(index, at);
+        } else if entry.event.is_empty() && is_unsolved(&problems[index]) {
+            spend(index, &problems[index], used);
             active = index;
             versions[index].push(entry.hash.to_string());
+            let effort = activity.exercises.get(&*entry.exercise);
+            let rounds = effort.into_iter().flat_map(|effort| &effort.rounds);
+            let mut passes = rounds.map(|round| round.at);
+            problems[index].passed = passes.find(|at| Some(*at) == entry.time());
         }
     })?;
     let mut unsolved = std::iter::once(active).chain(0..problems.len());
     if let Some(index) = unsolved.find(|&index| problems.get(index).is_some_and(is_unsolved)) {
-        spend(index, end);
+        spend(index, &problems[index], mock.used().min(limit));
     }
     for ((problem, seconds), mut versions) in problems.iter_mut().zip(seconds).zip(versions) {
         // Testing the same code again, for example from a second terminal, isn't a new attempt.
@@ -72,6 +69,7 @@ fn score(context: &Context, mock: &mut Mock, now: Timestamp) -> anyhow::Result<(
         problem.seconds = Some(seconds);
         problem.attempts = Some(versions.len());
     }
+    mock.problems = problems;
     Ok(())
 }
 
@@ -82,8 +80,7 @@ fn is_unsolved(problem: &Problem) -> bool {
 fn summary(mock: &Mock) -> Vec<String> {
     let style = Style::stdout();
     let solved = mock.problems.iter().filter(|one| !is_unsolved(one));
-    let end = mock.ended.unwrap_or(mock.started).min(mock.deadline());
-    let took = end.duration_since(mock.started).as_secs().unsigned_abs();
+    let took = mock.used().min(mock.limit()).as_secs().unsigned_abs();
     let mut lines = vec![
         format!(
             "{} of {} solved in {} of {}",

@@ -4,8 +4,6 @@ mod draw;
 
 use std::path::PathBuf;
 
-use jiff::Timestamp;
-
 use super::ensure_none_running;
 use crate::commands::shared::context::{Context, UsageError, unknown};
 use crate::commands::shared::options::Global;
@@ -45,16 +43,8 @@ pub(super) fn run(
             ..Problem::new(&exercise.name)
         });
     }
-    let mock = Mock {
-        kind: MockKind::Coding,
-        started: Timestamp::now(),
-        minutes,
-        ended: None,
-        company: company.map(str::to_string),
-        problems,
-        path: Default::default(),
-    };
-    let mock = context.workspace.begin_mock(mock, "coding")?;
+    let mock = Mock::new(MockKind::Coding, minutes, company, problems);
+    let mock = context.workspace.begin_mock(&context.store, mock, None)?;
     if Terminal::unsupported_reason().is_some() {
         output::lines(announcement(&drawn, &mock))?;
         return Ok(Exit::Passed);

@@ -106,11 +106,13 @@ pub(super) fn report_lines(report: &Report, mock: &Mock) -> Vec<String> {
 }
 
 /// Ends the interview, records the result and returns the feedback.
-pub(crate) fn end(context: &Context, mut mock: Mock) -> anyhow::Result<Vec<String>> {
-    let now = Timestamp::now();
-    mock.ended = Some(now);
-    context.workspace.save_mock(&mock)?;
-    let took = now.duration_since(mock.started).as_secs();
+pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>> {
+    let workspace = &context.workspace;
+    let mock = workspace.update_mock(&context.course, mock, |mock| {
+        mock.ended.get_or_insert_with(Timestamp::now);
+        Ok(())
+    })?;
+    let took = mock.used().as_secs();
     let mut lines = vec![format!(
         "You took {} (target: {}).",
         text::hours(u64::try_from(took).unwrap_or(0)),
@@ -125,14 +127,14 @@ pub(crate) fn end(context: &Context, mut mock: Mock) -> anyhow::Result<Vec<Strin
     let report = material
         .filter(|_| has_sheet(&mock))
         .map(|material| check_sheet(context, &mock, material, Scope::All));
-    let mut attempt = mock.attempt();
-    attempt.blank = is_blank(context, &mock, &problem);
-    attempt.capacity_problems = report.as_ref().map(|report| report.findings.len());
-    mock.save_attempt(&attempt)?;
-    let workspace = &context.workspace;
+    let blank = is_blank(context, &mock, &problem);
+    workspace.update_attempt(&mock, |attempt| {
+        attempt.blank = blank;
+        attempt.capacity_problems = report.as_ref().map(|report| report.findings.len());
+    })?;
     let review = review_file(&problem, report.as_ref(), &mock);
     workspace.add_answer_file(&mock, REVIEW, &review)?;
-    if attempt.blank {
+    if blank {
         lines.push("You didn't write anything, so this doesn't count as an attempt.".into());
     } else if let Some(report) = &report {
         lines.push(String::new());

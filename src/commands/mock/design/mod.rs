@@ -8,10 +8,11 @@ mod review;
 pub(super) use feedback::{check, end, summary};
 pub(super) use review::review;
 
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread;
 use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
-use jiff::Timestamp;
 
 use super::{ensure_none_running, running};
 use crate::commands::shared::context::{Context, UsageError};
@@ -21,8 +22,11 @@ use crate::exit::Exit;
 use crate::ui::prompt;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text::{self, count};
-use crate::workspace::{self, DesignAttempt, Mock, MockKind};
+use crate::workspace::{self, DesignAttempt, Mock, MockKind, Stopwatch, Workspace};
 use problem::{Problem, step_file};
+
+/// How often the timer is redrawn.
+const TICK: Duration = Duration::from_secs(1);
 
 pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
     let problem = Problem::load(context, name)?;
@@ -41,9 +45,10 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
         output::lines(schedule(context, &mock, &problem))?;
         return Ok(Exit::Passed);
     }
+    let mut stopwatch = Stopwatch::start(&mock);
     for (index, step) in problem.steps.iter().enumerate() {
         output::lines(step_lines(context, &mock, &problem, index))?;
-        if !wait_with_timer(step)? {
+        if !wait_with_timer(&context.workspace, &mock, &mut stopwatch, step)? {
             output::lines(paragraph(
                 "The interview is still in progress. Run `backlings mock end` to finish it.",
             ))?;
@@ -65,7 +70,7 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
         }
     }
     output::lines([""])?;
-    output::lines(end(context, mock)?)?;
+    output::lines(end(context, &mock)?)?;
     if problem.material.is_some() {
         output::lines(["Press Enter to do that now, or Esc to do it later."])?;
         if prompt::enter()? {
@@ -79,20 +84,14 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
 fn begin(context: &Context, problem: &Problem) -> anyhow::Result<Mock> {
     let (workspace, name) = (&context.workspace, &problem.design.name);
     let folder = workspace.create_answers_dir(&context.course, name)?;
-    let mock = Mock {
-        kind: MockKind::Design,
-        started: Timestamp::now(),
-        minutes: problem.steps.iter().map(|step| step.minutes).sum(),
-        ended: None,
-        company: None,
-        problems: vec![workspace::Problem::new(name)],
-        path: Default::default(),
-    };
-    let mock = workspace.begin_mock(mock, &format!("design-{name}"))?;
-    mock.save_attempt(&DesignAttempt {
+    let minutes = problem.steps.iter().map(|step| step.minutes).sum();
+    let problems = vec![workspace::Problem::new(name)];
+    let mock = Mock::new(MockKind::Design, minutes, None, problems);
+    let attempt = DesignAttempt {
         folder: Some(folder),
         ..DesignAttempt::default()
-    })?;
+    };
+    let mock = workspace.begin_mock(&context.store, mock, Some(&attempt))?;
     for (file, text) in problem.blank_files() {
         workspace.add_answer_file(&mock, &file, &text)?;
     }
@@ -135,7 +134,12 @@ fn step_lines(context: &Context, mock: &Mock, problem: &Problem, index: usize) -
 }
 
 /// Shows a step's timer until the learner presses Enter. Returns `false` if they cancel.
-fn wait_with_timer(step: &Step) -> anyhow::Result<bool> {
+fn wait_with_timer(
+    workspace: &Workspace,
+    mock: &Mock,
+    stopwatch: &mut Stopwatch,
+    step: &Step,
+) -> anyhow::Result<bool> {
     let bar = ProgressBar::with_draw_target(
         Some(u64::from(step.minutes) * 60),
         ProgressDrawTarget::stderr(),
@@ -148,8 +152,21 @@ fn wait_with_timer(step: &Step) -> anyhow::Result<bool> {
         step.minutes / 60,
         step.minutes % 60
     ));
-    bar.enable_steady_tick(Duration::from_secs(1));
-    let done = prompt::enter();
+    let (stop, stopped) = mpsc::channel::<()>();
+    let done = thread::scope(|scope| {
+        let bar = &bar;
+        scope.spawn(move || {
+            let mut waiting = true;
+            while waiting {
+                bar.tick();
+                waiting = stopped.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout);
+                stopwatch.keep_time(workspace, None, &mock.reloaded());
+            }
+        });
+        let done = prompt::enter();
+        drop(stop);
+        done
+    });
     bar.finish_and_clear();
     Ok(done?)
 }

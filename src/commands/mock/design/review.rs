@@ -29,7 +29,7 @@ pub(crate) fn review(
     };
     let rubric = &material.rubric;
     if let Some(covered) = covered {
-        return record(&mock, rubric, covered);
+        return record(context, &mock, rubric, covered);
     }
     let answer = model_answer(&material);
     let workspace = &context.workspace;
@@ -49,7 +49,7 @@ pub(crate) fn review(
         return Ok(Exit::Passed);
     }
     match ask(rubric)? {
-        Some(covered) => record(&mock, rubric, &covered),
+        Some(covered) => record(context, &mock, rubric, &covered),
         None => {
             output::lines(["No score was recorded. Run `backlings mock review` to start over."])?;
             Ok(Exit::Passed)
@@ -129,7 +129,12 @@ fn ask(rubric: &Rubric) -> anyhow::Result<Option<Vec<usize>>> {
     Ok(Some(covered))
 }
 
-fn record(mock: &Mock, rubric: &Rubric, covered: &[usize]) -> anyhow::Result<Exit> {
+fn record(
+    context: &Context,
+    mock: &Mock,
+    rubric: &Rubric,
+    covered: &[usize],
+) -> anyhow::Result<Exit> {
     let (mid, senior) = (rubric.mid.len(), rubric.senior.len());
     let last = mid + senior;
     if let Some(number) = covered.iter().find(|number| !(1..=last).contains(*number)) {
@@ -147,9 +152,8 @@ fn record(mock: &Mock, rubric: &Rubric, covered: &[usize]) -> anyhow::Result<Exi
         mid: tally(0, mid),
         senior: tally(mid, senior),
     };
-    let mut attempt = mock.attempt();
-    attempt.self_score = Some(score);
-    mock.save_attempt(&attempt)?;
+    let workspace = &context.workspace;
+    workspace.update_attempt(mock, |attempt| attempt.self_score = Some(score))?;
     let mut lines = vec![format!("Recorded your self-score: {}.", score_text(score))];
     let points = (1..).zip(rubric.mid.iter().chain(&rubric.senior));
     let mut missed = points.filter(|(number, _)| !covered.contains(number));
