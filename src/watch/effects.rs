@@ -92,7 +92,7 @@ impl EffectRunner {
             Effect::Inspect(item) => return Vec::from_iter(self.start_inspection(item)),
             Effect::SetCurrent(item) => {
                 // An interview's time per problem is measured between these entries.
-                if matches!(self.following, Following::Interview(_)) {
+                if matches!(self.following, Following::Interview(..)) {
                     self.record_open(item);
                 }
                 let name = self.exercise_list.exercise(item).name.clone();

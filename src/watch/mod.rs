@@ -118,6 +118,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         true => PLAN_FINISHED.to_string(),
         false => exercise_list.course().messages().farewell.clone(),
     };
+    let following = Following::new(options.interview.as_ref());
     let (session, mut effects) = Session::new(Start {
         course_name: exercise_list.course().name().to_string(),
         root: workspace.root().to_path_buf(),
@@ -176,10 +177,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         tx,
         last_schedule_status: None,
         speed: LearnerSpeed::default(),
-        following: match options.interview {
-            Some(mock) => Following::Interview(mock),
-            None => Following::Course { mocks_seen: 0 },
-        },
+        following,
     };
     let mut watch = Watch {
         compiler_width,

@@ -29,6 +29,7 @@ mod reset;
 mod reworded;
 mod roadmap;
 mod search;
+mod state;
 mod study;
 mod support;
 mod time_zone;
