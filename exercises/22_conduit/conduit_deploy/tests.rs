@@ -74,7 +74,7 @@ fn every_base_image_is_pinned() {
 }
 
 #[test]
-fn the_image_starts_the_service_directly_and_not_as_project_dir() {
+fn the_image_starts_the_service_directly_and_not_as_root() {
     let image = Dockerfile::read().image;
     assert!(
         !is_root(without_group(&image.user)),
@@ -127,7 +127,7 @@ fn the_build_gets_the_source_code_but_no_data_or_secrets() {
 }
 
 #[test]
-fn the_manifest_runs_a_pinned_image_directly_and_not_as_project_dir() {
+fn the_manifest_runs_a_pinned_image_directly_and_not_as_root() {
     let manifest = Manifest::read();
     assert!(
         docker::is_pinned(text(&manifest.container()["image"])),
