@@ -10,7 +10,7 @@ use super::checklist::ItemJson;
 use super::shared::context::{Context, unknown};
 use super::shared::output;
 use crate::commands::shared::options::{CalendarFormat, Global, parse_date};
-use crate::course::{BlockExercises, ScheduleStatus, ScheduledBlock, Status};
+use crate::course::{BlockExercises, DaysOff, Hours, ScheduleStatus, ScheduledBlock, Status};
 use crate::exit::Exit;
 use crate::progress::Plan;
 use crate::study;
@@ -25,16 +25,19 @@ pub struct Options {
     #[arg(add = clap_complete::engine::ArgValueCandidates::new(super::shared::candidates::roadmaps))]
     name: Option<String>,
     /// Show the roadmap without switching to it
-    #[arg(long, requires = "name", conflicts_with_all = ["start", "hours", "no_plan", "warm_up", "no_warm_up"])]
+    #[arg(long, requires = "name", conflicts_with_all = ["start", "hours", "days_off", "no_plan", "warm_up", "no_warm_up"])]
     show: bool,
     /// Schedule the roadmap to start on this date (YYYY-MM-DD)
     #[arg(long, value_name = "DATE", value_parser = parse_date)]
     start: Option<Date>,
     /// Hours you can study per week, which determines the length of the schedule
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=100))]
-    hours: Option<u32>,
+    #[arg(long, value_name = "N")]
+    hours: Option<Hours>,
+    /// Days of the week on which you don't study, such as sat,sun, or none
+    #[arg(long, value_name = "DAYS")]
+    days_off: Option<DaysOff>,
     /// Clear the schedule
-    #[arg(long, conflicts_with_all = ["start", "hours"])]
+    #[arg(long, conflicts_with_all = ["start", "hours", "days_off"])]
     no_plan: bool,
     /// Take the course's warm-up exercises before the rest of your roadmap
     #[arg(long)]
@@ -174,7 +177,10 @@ fn apply_changes(
     options: &Options,
 ) -> anyhow::Result<Option<String>> {
     let choose = options.name.is_some() && name != context.store.progress().roadmap;
-    let plan = options.start.is_some() || options.hours.is_some() || options.no_plan;
+    let plan = options.start.is_some()
+        || options.hours.is_some()
+        || options.days_off.is_some()
+        || options.no_plan;
     if !choose && !plan {
         return Ok(None);
     }
@@ -188,12 +194,18 @@ fn apply_changes(
             progress.plan = None;
         } else if plan {
             let known = progress.plan.take();
+            let hours = options.hours.or(known.as_ref().and_then(Plan::weekly));
+            let days_off = options.days_off.clone();
             progress.plan = Some(Plan {
                 start: options
                     .start
                     .or(known.as_ref().map(|plan| plan.start))
                     .unwrap_or_else(super::shared::context::today),
-                hours: options.hours.or(known.and_then(|plan| plan.hours)),
+                hours: hours.map(|hours| hours.whole),
+                extra_minutes: hours.map(|hours| hours.extra_minutes).filter(|it| *it > 0),
+                days_off: days_off
+                    .or(known.map(|plan| plan.days_off))
+                    .unwrap_or_default(),
             });
         }
     })?;

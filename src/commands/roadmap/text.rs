@@ -3,11 +3,13 @@
 use jiff::civil::Date;
 
 use super::{BlockJson, ONGOING_PHASE, RoadmapJson};
+use crate::commands::plan::time_difference;
 use crate::commands::shared::context::{Context, today};
 use crate::commands::shared::output;
 use crate::ui::bar::bar;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text;
+use crate::workspace::LearnerSpeed;
 
 pub(super) fn lines(
     context: &Context,
@@ -46,11 +48,17 @@ pub(super) fn lines(
         .plan
         .as_ref()
         .filter(|_| roadmap.chosen);
-    if let Some(hours) = plan.and_then(|plan| plan.hours) {
-        let how = format!(
-            "scheduled for {hours} h per week; adjusts to your pace after you pass three exercises"
-        );
+    if let Some(hours) = plan.and_then(|plan| plan.weekly()) {
+        let speed = LearnerSpeed::of(&context.course, &context.activity().unwrap_or_default());
+        let pace = match speed.adjustment() {
+            Some(percent) => format!("your pace: {} than estimated", time_difference(percent)),
+            None => "the course's pace; adjusts slowly to yours".into(),
+        };
+        let how = format!("scheduled for {hours} per week at {pace}");
         lines.extend(text::wrap(&how, page, "  ", "    "));
+    }
+    if let Some(plan) = plan.filter(|plan| !plan.days_off.is_empty()) {
+        lines.push(format!("  days off: {}", plan.days_off));
     }
     if roadmap.chosen {
         lines.extend(warm_up(context, &style, page));
@@ -161,8 +169,7 @@ fn block_lines(block: &BlockJson<'_>, style: &Style, page: usize) -> Vec<String>
         week => format!("week {week}"),
     };
     if let (Some(first), Some(last)) = (block.first_day, block.last_day) {
-        heading = format!("{}, {}", day(first, Some(last)), day(last, None));
-        heading = heading.replacen(", ", " - ", 1);
+        heading = format!("{} - {}", day(first, Some(last)), day(last, None));
         if !block.weeks.is_empty() {
             heading = format!(
                 "{heading} {}",

@@ -3,9 +3,8 @@
 use std::fmt;
 
 use jiff::civil::Date;
-use jiff::{Span, ToSpan};
 
-use crate::course::{BlockExercises, Exercise};
+use crate::course::{BlockExercises, Calendar, Exercise};
 
 /// A block with its scheduled dates.
 #[derive(Clone, Debug)]
@@ -24,9 +23,9 @@ pub struct ScheduledBlock<'t> {
 ///
 /// If `minutes_per_week` is set, each block takes as many days as its exercises need.
 /// Otherwise it takes the number of weeks that the roadmap specifies.
-pub fn calendar<'t>(
+pub(crate) fn schedule_blocks<'t>(
     blocks: &[BlockExercises<'t>],
-    start: Date,
+    calendar: Calendar<'_>,
     minutes_per_week: Option<u32>,
 ) -> Vec<ScheduledBlock<'t>> {
     let mut schedule: Vec<ScheduledBlock<'t>> = Vec::new();
@@ -44,32 +43,26 @@ pub fn calendar<'t>(
             .map(|exercise| exercise.minutes)
             .sum();
         let given = span.end() - span.start() + 1;
-        let length = minutes_per_week.map_or(given * 7, |minutes_per_week| {
-            (minutes * 7).div_ceil(minutes_per_week.max(1)).max(1)
+        let length = minutes_per_week.map_or(given * calendar.days_per_week(), |weekly| {
+            calendar.days_for(minutes, weekly)
         });
-        let days = |days: u32| start.saturating_add(days_span(days));
         let mut so_far = 0;
         let due = entry.exercises.iter().map(|&exercise| {
             so_far += exercise.minutes;
             // Round up, so that the last exercise is due on the last day.
             let day = (u64::from(so_far) * u64::from(length)).div_ceil(u64::from(minutes.max(1)));
             let day = u32::try_from(day).unwrap_or(length).clamp(1, length);
-            (exercise, days(first + day - 1))
+            (exercise, calendar.day(first + day - 1))
         });
         schedule.push(ScheduledBlock {
             block_index: index,
-            first: days(first),
-            last: days(first + length - 1),
+            first: calendar.day(first),
+            last: calendar.day(first + length - 1),
             due: due.collect(),
         });
         first += length;
     }
     schedule
-}
-
-fn days_span(days: u32) -> Span {
-    // A number too large for a `Span` is past the maximum date anyway.
-    Span::new().try_days(days).unwrap_or_else(|_| 0.days())
 }
 
 /// The learner's position in the schedule.
@@ -181,6 +174,16 @@ mod tests {
     use super::*;
     use crate::course::Course;
     use jiff::civil::date;
+
+    /// Schedules the blocks without any days off.
+    fn calendar<'t>(
+        blocks: &[BlockExercises<'t>],
+        start: Date,
+        minutes_per_week: Option<u32>,
+    ) -> Vec<ScheduledBlock<'t>> {
+        let days_off = &Default::default();
+        schedule_blocks(blocks, Calendar { start, days_off }, minutes_per_week)
+    }
 
     /// Returns the junior roadmap, cut down to its first eight weeks.
     fn junior(course: &Course) -> Vec<BlockExercises<'_>> {
