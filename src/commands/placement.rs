@@ -39,6 +39,8 @@ struct Score<'a> {
     sections: &'a [String],
     /// The exercises to suggest skipping, without those that are already done or skipped.
     suggested: Vec<String>,
+    /// The frequently asked problems that stay even if the subject is skipped.
+    kept: Vec<String>,
 }
 
 /// What the learner typed in response to a question.
@@ -75,7 +77,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
     let mut accepted = Vec::new();
     for score in scores.iter().filter(|score| !score.suggested.is_empty()) {
-        if options.apply || (is_interactive && confirm(score)?) {
+        if options.apply || (is_interactive && confirm(&context, score)?) {
             accepted.extend(score.suggested.iter().cloned());
         }
     }
@@ -83,6 +85,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if is_json {
         output::json(&serde_json::json!({ "subjects": scores, "skipped": skipped }))?;
     } else if !skipped.is_empty() {
+        let kept: Vec<String> = scores.iter().flat_map(|it| it.kept.clone()).collect();
+        output::lines(kept_note(&context, &kept, ""))?;
         output::lines(skip::confirmation(&context, &skipped))?;
     } else {
         output::lines(paragraph(next_step(&scores, is_interactive)))?;
@@ -112,10 +116,12 @@ fn score<'a>(context: &Context, subject: &'a Subject) -> Score<'a> {
     let correct = answers.iter().filter(|correct| **correct).count();
     let is_known = correct > 0 && correct == subject.questions.len();
     let sections = subject.sections.iter().filter(|_| is_known);
-    let suggested = sections
+    let (kept, suggested) = sections
         .filter_map(|id| context.course.section(id))
         .flat_map(|(_, section)| section.exercises())
-        .filter(|name| !progress.is_done(name) && !progress.is_skipped(name));
+        .filter(|name| !progress.is_done(name) && !progress.is_skipped(name))
+        .cloned()
+        .partition(|name| subject.keep.contains(name));
     Score {
         subject: &subject.id,
         title: &subject.title,
@@ -123,7 +129,8 @@ fn score<'a>(context: &Context, subject: &'a Subject) -> Score<'a> {
         answered: answers.len(),
         correct,
         sections: &subject.sections,
-        suggested: suggested.cloned().collect(),
+        suggested,
+        kept,
     }
 }
 
@@ -226,11 +233,22 @@ fn results(scores: &[Score<'_>]) -> Vec<String> {
     lines
 }
 
+/// Names the problems that aren't skipped along with their subjects.
+fn kept_note(context: &Context, kept: &[String], indent: &str) -> Vec<String> {
+    if kept.is_empty() {
+        return Vec::new();
+    }
+    let titles = skip::titles(context, kept);
+    let note = format!("Kept because interviewers often ask them: {titles}.");
+    text::wrap(&note, output::page(), indent, "  ")
+}
+
 /// Asks whether to skip a subject. Anything but yes means no.
-fn confirm(score: &Score<'_>) -> anyhow::Result<bool> {
+fn confirm(context: &Context, score: &Score<'_>) -> anyhow::Result<bool> {
     let first = format!("{}: ", Style::stdout().strong(Tone::Strong, score.title));
-    let sections = score.sections.join(", ");
-    output::lines(text::wrap(&sections, output::page(), &first, "  "))?;
+    let titles = skip::titles(context, &score.suggested);
+    output::lines(text::wrap(&titles, output::page(), &first, "  "))?;
+    output::lines(kept_note(context, &score.kept, "  "))?;
     let exercises = count(score.suggested.len(), "exercise");
     Ok(prompt::confirm(&format!("  Skip {exercises}?"))?)
 }

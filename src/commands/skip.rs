@@ -146,6 +146,15 @@ fn skipped(context: &Context) -> Vec<String> {
     skipped.map(|exercise| exercise.name.clone()).collect()
 }
 
+/// Joins the titles of exercises with semicolons, because a title may contain commas.
+pub(super) fn titles(context: &Context, names: &[String]) -> String {
+    let exercises = names
+        .iter()
+        .filter_map(|name| context.course.exercise(name));
+    let titles: Vec<&str> = exercises.map(|exercise| exercise.title.as_str()).collect();
+    titles.join("; ")
+}
+
 /// Describes the exercises that were just skipped, and how to undo that.
 pub(super) fn confirmation(context: &Context, changed: &[String]) -> Vec<String> {
     /// Longer lists are left to `backlings skip`.
@@ -153,7 +162,7 @@ pub(super) fn confirmation(context: &Context, changed: &[String]) -> Vec<String>
     let (style, page) = (Style::stdout(), output::page());
     let what = count(changed.len(), "exercise");
     let summary = match changed.len() {
-        ..=MAX_NAMED => format!("Skipped {what}: {}.", changed.join(", ")),
+        ..=MAX_NAMED => format!("Skipped {what}: {}.", titles(context, changed)),
         _ => format!("Skipped {what}. `backlings skip` lists them."),
     };
     let mut lines = text::wrap(&summary, page, "", "  ");
@@ -177,16 +186,18 @@ fn list(context: &Context, skipped: &[String]) -> Vec<String> {
                        skip it, or run `backlings placement` for suggestions.";
         return text::wrap(&invocation::message(message), page, "", "");
     }
-    let group = |name: &String| {
-        let exercise = course.exercise(name)?;
-        let section = course.section_of(exercise);
-        Some(section.map_or(&course.topic(exercise).id, |section| &section.id))
-    };
+    let style = Style::stdout();
     let mut lines = Vec::new();
-    for names in skipped.chunk_by(|one, other| group(one) == group(other)) {
-        let id = group(&names[0]).map_or("", String::as_str);
-        let first = format!("{}: ", Style::stdout().strong(Tone::Strong, id));
-        lines.extend(text::wrap(&names.join(", "), page, &first, "  "));
+    let mut previous = None;
+    for exercise in skipped.iter().filter_map(|name| course.exercise(name)) {
+        let (topic, section) = (course.topic(exercise), course.section_of(exercise));
+        let (title, id) = section.map_or((&topic.title, &topic.id), |it| (&it.title, &it.id));
+        if previous.replace(id) != Some(id) {
+            let heading = text::wrap(&format!("{title} ({id})"), page, "", "");
+            lines.extend(heading.iter().map(|line| style.strong(Tone::Strong, line)));
+        }
+        let row = format!("{} ({})", exercise.title, exercise.name);
+        lines.extend(text::wrap(&row, page, "  ", "    "));
     }
     lines.push(String::new());
     lines.push(format!("{} skipped", count(skipped.len(), "exercise")));

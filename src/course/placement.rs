@@ -27,6 +27,9 @@ pub struct Subject {
     pub title: String,
     /// The ids of the sections to suggest skipping if every answer is correct.
     pub sections: Vec<String>,
+    /// The names of the frequently asked problems in those sections, which are never suggested.
+    #[serde(default)]
+    pub keep: Vec<String>,
     /// The questions, in order.
     #[serde(rename = "question")]
     pub questions: Vec<Question>,
@@ -90,6 +93,11 @@ impl Course {
                     report(&format!("the section \"{id}\" does not exist"));
                 }
             }
+            for name in &subject.keep {
+                if self.exercise(name).is_none_or(|found| found.name != *name) {
+                    report(&format!("the exercise \"{name}\" does not exist"));
+                }
+            }
             for (number, question) in (1..).zip(&subject.questions) {
                 if !(1..=MAX_DISTRACTORS).contains(&question.distractors.len()) {
                     report(&format!(
@@ -110,6 +118,17 @@ impl Course {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn official_placement_test_keeps_the_essential_coding_problems() {
+        let course = Course::official().unwrap();
+        let essential = course.guide().unwrap().plan.unwrap().coding.exercises;
+        let subjects = course.placement().unwrap();
+        for name in &essential {
+            let is_kept = subjects.iter().any(|subject| subject.keep.contains(name));
+            assert!(is_kept, "{name}");
+        }
+    }
 
     #[test]
     fn official_placement_test_is_valid_and_cannot_be_passed_with_one_letter() {
