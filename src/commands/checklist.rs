@@ -25,6 +25,32 @@ pub(super) struct ItemJson<'a> {
     pub(super) exercises: Vec<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     mocks: Option<MocksJson<'a>>,
+    /// The exercises and project stages that no others can substitute for.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    requires: Vec<RequiredJson<'a>>,
+}
+
+/// An exercise or a project stage that a readiness metric requires.
+#[derive(Serialize)]
+struct RequiredJson<'a> {
+    exercise: &'a str,
+    title: &'a str,
+    stage: bool,
+    done: bool,
+}
+
+impl RequiredJson<'_> {
+    fn lines(&self, style: &Style) -> Vec<String> {
+        let mark = if self.done {
+            Mark::Passed
+        } else {
+            Mark::Pending
+        };
+        let first = format!("      {} ", style.sign(mark));
+        let kind = if self.stage { "project stage " } else { "" };
+        let row = format!("{} ({kind}{})", self.title, self.exercise);
+        text::wrap(&row, output::page(), &first, "        ")
+    }
 }
 
 /// The learner's progress on the mock design interviews that an item requires.
@@ -72,6 +98,7 @@ impl<'a> ItemJson<'a> {
                 .map(|exercise| exercise.name.as_str())
                 .collect(),
             mocks: None,
+            requires: Vec::new(),
         }
     }
 
@@ -135,9 +162,32 @@ impl<'a> ItemJson<'a> {
 /// Returns the learner's progress on each interview readiness metric.
 pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJson<'a>> {
     let each = guide.metrics.iter().map(|metric| {
-        let found = context.course.matching_exercises(&metric.filters);
-        let needed = metric.needed(found.len());
-        ItemJson::of(context, &metric.line, &found, needed, found.is_empty())
+        let course = &context.course;
+        let required = metric
+            .requires
+            .iter()
+            .filter_map(|name| course.exercise(name));
+        let mut found = course.matching_exercises(&metric.filters);
+        let mut requires = Vec::new();
+        for exercise in required {
+            if found.iter().all(|other| other.name != exercise.name) {
+                found.push(exercise);
+            }
+            requires.push(RequiredJson {
+                exercise: &exercise.name,
+                title: &exercise.title,
+                stage: exercise.is_stage(),
+                done: context.status(exercise) == Status::Done,
+            });
+        }
+        let needed = metric.needed(found.len()).max(requires.len());
+        let mut item = ItemJson::of(context, &metric.line, &found, needed, found.is_empty());
+        // Each pending requirement holds one of the needed places, which nothing else can fill.
+        let pending = requires.iter().filter(|required| !required.done).count();
+        if pending > 0 {
+            item.done = item.done.min(needed - pending);
+        }
+        ItemJson { requires, ..item }
     });
     each.collect()
 }
@@ -231,8 +281,19 @@ fn lines(all: &Checklists<'_>, full: bool, style: &Style) -> Vec<String> {
                 let command = format!("      `backlings mock design {}`", mocks.design);
                 lines.push(style.paint(Tone::Dim, command));
             }
-            if full && !item.exercises.is_empty() {
-                let names = item.exercises.join(", ");
+            if !item.requires.is_empty() {
+                lines.push(style.paint(Tone::Dim, "      Requires:"));
+                lines.extend(item.requires.iter().flat_map(|it| it.lines(style)));
+            }
+            let mut others = item.exercises.clone();
+            others.retain(|name| item.requires.iter().all(|it| it.exercise != *name));
+            if full && !others.is_empty() {
+                let mut names = others.join(", ");
+                if let more @ 1.. = item.needed.saturating_sub(item.requires.len())
+                    && !item.requires.is_empty()
+                {
+                    names = format!("And any {more} of: {names}");
+                }
                 let wrapped = text::wrap(&names, output::page(), "      ", "      ");
                 lines.extend(wrapped.iter().map(|line| style.paint(Tone::Dim, line)));
             }

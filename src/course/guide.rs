@@ -71,7 +71,8 @@ pub struct Checklist {
     pub items: Vec<Practice>,
 }
 
-/// A readiness metric, which is met by completing a fraction of a set of exercises.
+/// A readiness metric, which is met by completing its required exercises and a fraction of all
+/// of its exercises.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Metric {
@@ -79,6 +80,9 @@ pub struct Metric {
     pub line: String,
     /// An exercise counts if it matches any of these filters.
     pub filters: Vec<String>,
+    /// The names of the exercises and project stages that no others can substitute for.
+    #[serde(default)]
+    pub requires: Vec<String>,
     /// The fraction that must be done, from 0 to 1.
     pub share: f64,
 }
@@ -236,6 +240,13 @@ impl Course {
                 .iter()
                 .filter_map(|filter| Filter::from_course_file(filter, self).err());
             errors.extend(invalid.map(|error| format!("metric \"{}\": {error}", metric.line)));
+            let is_unknown = |name: &&String| self.exercise(name).is_none();
+            errors.extend(metric.requires.iter().filter(is_unknown).map(|name| {
+                format!(
+                    "metric \"{}\" requires the exercise \"{name}\", which does not exist",
+                    metric.line
+                )
+            }));
             if !(metric.share > 0.0 && metric.share <= 1.0) {
                 errors.push(format!(
                     "metric \"{}\": `share` must be greater than 0 and at most 1",
@@ -277,6 +288,7 @@ mod tests {
         let metric = |share| Metric {
             line: String::new(),
             filters: Vec::new(),
+            requires: Vec::new(),
             share,
         };
         assert_eq!(metric(0.8).needed(100), 80);
