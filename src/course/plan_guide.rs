@@ -14,9 +14,9 @@ use super::{Course, Guide};
 pub enum Level {
     /// Entry-level positions
     Junior,
-    /// Mid-level positions (L4, E4)
+    /// Mid-level positions
     Mid,
-    /// Senior positions and above (L5, E5)
+    /// Senior positions and above
     Senior,
 }
 
@@ -52,6 +52,8 @@ pub struct PlanGuide {
     pub behavioral: Syllabus,
     /// The instructions for the weekly behavioral rehearsal. If empty, there is none.
     pub rehearsal: String,
+    /// The ids of the sections whose chapters precede a mock interview, keyed by design problem.
+    pub before_design: BTreeMap<String, Vec<String>>,
     /// Adjustments, keyed by company name.
     #[serde(rename = "company")]
     pub companies: BTreeMap<String, Emphasis>,
@@ -77,6 +79,10 @@ pub struct Syllabus {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Emphasis {
+    /// The id of the section whose chapter describes the company's interviews.
+    pub chapter: Option<String>,
+    /// The company's names for each level, starting with the one to display.
+    pub levels: BTreeMap<Level, Vec<String>>,
     /// The ids of more sections that are essential for system design.
     pub sections: Vec<String>,
     /// The names of the design problems to practice first.
@@ -85,6 +91,21 @@ pub struct Emphasis {
     pub coding_shift: i8,
     /// The instructions for a second weekly rehearsal. If empty, there is none.
     pub rehearsal: String,
+}
+
+impl Emphasis {
+    /// Returns what the company calls a level.
+    pub(crate) fn level_name(&self, level: Level) -> Option<&str> {
+        self.levels.get(&level)?.first().map(String::as_str)
+    }
+
+    /// Finds a level by one of the company's names for it, ignoring case and spaces.
+    pub(crate) fn level(&self, name: &str) -> Option<Level> {
+        let key = |name: &str| name.replace(' ', "").to_lowercase();
+        let mut levels = self.levels.iter();
+        let found = levels.find(|(_, names)| names.iter().any(|known| key(known) == key(name)));
+        found.map(|(level, _)| *level)
+    }
 }
 
 impl Guide {
@@ -121,7 +142,14 @@ impl Course {
                 guide.checklists.iter().any(|list| list.name == name)
             });
         }
+        for (name, sections) in &plan.before_design {
+            check("design problem", std::slice::from_ref(name), &|name| {
+                guide.design(name).is_some()
+            });
+            check("section", sections, &is_section);
+        }
         for (name, emphasis) in &plan.companies {
+            check("section", emphasis.chapter.as_slice(), &is_section);
             check("company", std::slice::from_ref(name), &|name| {
                 guide.company(name).is_some()
             });

@@ -1,9 +1,11 @@
 //! The learner's interview plan as plain data. `study::plan` decides what goes into it.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use crate::course::Level;
+use crate::course::{Calendar, DaysOff, Hours, Level};
 
 /// A day-by-day plan that leads up to an interview.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -14,6 +16,12 @@ pub struct InterviewPlan {
     pub until: Date,
     /// Hours of study per week.
     pub hours: u32,
+    /// Minutes per week in addition to `hours`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub extra_minutes: Option<u32>,
+    /// The days of the week that get no work.
+    #[serde(default, skip_serializing_if = "DaysOff::is_empty")]
+    pub days_off: DaysOff,
     /// The company whose emphasis the plan follows.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub company: Option<String>,
@@ -22,6 +30,16 @@ pub struct InterviewPlan {
     /// The day on which the pending tasks were scheduled. Earlier releases didn't record it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub scheduled_on: Option<Date>,
+    /// The ids of the sections whose chapters the learner has opened during the plan.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub read: BTreeSet<String>,
+    /// The day on which `pace` last changed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pace_changed: Option<Date>,
+    /// The time that each kind of task gets, as a percentage of the course's estimates. A kind that
+    /// isn't listed gets 100.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub pace: BTreeMap<TaskKind, u32>,
     /// The most recent automatic adjustment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub adjustment: Option<Adjustment>,
@@ -82,6 +100,9 @@ pub struct Adjustment {
     pub dropped: Vec<String>,
     /// The exercises that fit now.
     pub added: Vec<String>,
+    /// The problems that came back because the learner failed them in a mock interview.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub retries: Vec<String>,
 }
 
 impl TaskKind {
@@ -112,6 +133,41 @@ impl InterviewPlan {
     /// The longest plan, in days.
     pub const MAX_DAYS: i32 = 365;
 
+    /// Creates a plan that has no tasks yet, no company and no days off.
+    pub fn new(start: Date, until: Date, hours: u32, level: Level) -> Self {
+        Self {
+            start,
+            until,
+            hours,
+            extra_minutes: None,
+            days_off: DaysOff::default(),
+            company: None,
+            level,
+            scheduled_on: None,
+            read: BTreeSet::new(),
+            pace_changed: None,
+            pace: BTreeMap::new(),
+            adjustment: None,
+            tasks: Vec::new(),
+        }
+    }
+
+    /// Returns the study time per week.
+    pub(crate) fn weekly(&self) -> Hours {
+        Hours {
+            whole: self.hours,
+            extra_minutes: self.extra_minutes.unwrap_or(0),
+        }
+    }
+
+    /// Returns the study days from the day that the plan was created.
+    pub(crate) fn calendar(&self) -> Calendar<'_> {
+        Calendar {
+            start: self.start,
+            days_off: &self.days_off,
+        }
+    }
+
     /// Returns the plan's first day. It precedes `start` if the clock was ahead when the plan was
     /// created.
     pub fn first_day(&self) -> Date {
@@ -137,7 +193,8 @@ impl InterviewPlan {
     /// Updates the tasks that refer to a renamed exercise.
     pub(super) fn rename(&mut self, old: &str, new: &str) {
         for task in &mut self.tasks {
-            if task.exercise() == Some(old) {
+            let names_exercise = task.kind.is_exercise() || task.kind == TaskKind::Review;
+            if names_exercise && task.name.as_deref() == Some(old) {
                 task.name = Some(new.to_string());
             }
         }

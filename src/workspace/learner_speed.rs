@@ -1,57 +1,66 @@
 //! Estimates the learner's speed relative to the course's time estimates.
 
-use crate::course::Course;
+use crate::course::{Course, Exercise, Hours};
 use crate::progress::Activity;
 
-/// The number of passed exercises needed for a meaningful estimate.
-const MIN_PASSES: usize = 3;
-/// The largest factor by which the schedule can change, which limits the effect of outliers.
-const MAX_FACTOR: u64 = 3;
+/// The number of timed passes needed for a meaningful estimate.
+const MIN_PASSES: u64 = 3;
+/// The course's own estimates weigh as much as this many passes, so the speed changes slowly.
+const PRIOR_PASSES: u64 = 8;
+/// A shorter time means that the work wasn't measured, as when it is done without saving.
+const MIN_SECONDS: u64 = 60;
+/// The least and the most that one pass counts for, as a percentage of its estimate.
+const LIMITS: (u64, u64) = (50, 300);
+/// The speed changes in steps of this many percentage points.
+const STEP: u64 = 5;
 
-/// The estimated and the actual time for the exercises that have passed.
+/// How long the learner takes, compared with the course's estimates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LearnerSpeed {
-    planned: u64,
-    taken: u64,
+    percent: u32,
 }
 
 impl Default for LearnerSpeed {
     /// Assumes that the course's estimates are accurate.
     fn default() -> Self {
-        Self {
-            planned: 1,
-            taken: 1,
-        }
+        Self { percent: 100 }
     }
 }
 
 impl LearnerSpeed {
-    /// Measures the learner's speed. Returns the default until enough exercises have passed.
+    /// Measures the learner's speed on the whole course.
     pub fn of(course: &Course, activity: &Activity) -> Self {
-        let passed: Vec<(u64, u64)> = course
-            .exercises()
-            .iter()
-            .filter_map(|exercise| {
-                let effort = activity.exercises.get(&exercise.name)?;
-                effort.first_pass?;
-                Some((u64::from(exercise.minutes) * 60, effort.seconds))
-            })
-            .collect();
-        let planned: u64 = passed.iter().map(|each| each.0).sum();
-        let taken: u64 = passed.iter().map(|each| each.1).sum();
-        match passed.len() < MIN_PASSES {
-            true => Self::default(),
-            false => Self {
-                planned,
-                taken: taken.clamp(planned.div_ceil(MAX_FACTOR), planned * MAX_FACTOR),
-            },
+        Self::on(course.exercises(), activity)
+    }
+
+    /// Measures the learner's speed on some exercises. Returns the default until enough of them
+    /// have passed.
+    pub fn on<'c>(exercises: impl IntoIterator<Item = &'c Exercise>, activity: &Activity) -> Self {
+        let percents = exercises.into_iter().filter_map(|exercise| {
+            let effort = activity.exercises.get(&exercise.name)?;
+            effort.first_pass?;
+            let seconds = effort.seconds / effort.rounds.len().max(1) as u64;
+            let percent = seconds * 100 / (u64::from(exercise.minutes.max(1)) * 60);
+            (seconds >= MIN_SECONDS).then(|| percent.clamp(LIMITS.0, LIMITS.1))
+        });
+        let (passes, sum) = percents.fold((0, 0), |(n, sum), percent| (n + 1, sum + percent));
+        if passes < MIN_PASSES {
+            return Self::default();
+        }
+        let mean = (sum + 100 * PRIOR_PASSES) / (passes + PRIOR_PASSES);
+        Self {
+            percent: ((mean + STEP / 2) / STEP * STEP) as u32,
         }
     }
 
+    /// Returns the learner's time as a percentage of the estimates, unless the two agree.
+    pub fn adjustment(self) -> Option<u32> {
+        (self != Self::default()).then_some(self.percent)
+    }
+
     /// Returns how many minutes of estimated work the learner completes in `hours`.
-    pub fn minutes_in(self, hours: u32) -> u32 {
-        let minutes = u64::from(hours) * 60 * self.planned / self.taken.max(1);
-        u32::try_from(minutes).unwrap_or(u32::MAX).max(1)
+    pub(crate) fn minutes_in(self, hours: Hours) -> u32 {
+        (hours.minutes().saturating_mul(100) / self.percent).max(1)
     }
 }
 
@@ -59,31 +68,24 @@ impl LearnerSpeed {
 mod tests {
     use super::*;
 
-    fn after(exercises: usize, factor: u64) -> LearnerSpeed {
-        let course = Course::official().unwrap();
-        let mut activity = Activity::default();
-        for exercise in course.exercises().iter().take(exercises) {
-            let effort = activity.exercises.entry(exercise.name.clone()).or_default();
-            effort.seconds = u64::from(exercise.minutes) * 60 * factor;
-            effort.first_pass = Some(jiff::Timestamp::UNIX_EPOCH);
-        }
-        LearnerSpeed::of(&course, &activity)
-    }
-
     #[test]
-    fn speed_is_measured_after_a_few_passes_and_clamped() {
-        assert_eq!(
-            after(2, 2).minutes_in(8),
-            480,
-            "too few passes for an estimate"
-        );
-        assert_eq!(after(3, 2).minutes_in(8), 240);
-        assert_eq!(after(5, 1).minutes_in(8), 480);
-        assert_eq!(
-            after(5, 50).minutes_in(8),
-            160,
-            "the slowdown should be capped at a factor of 3"
-        );
-        assert_eq!(after(5, 0).minutes_in(8), 1440);
+    fn speed_changes_slowly_and_ignores_unmeasured_passes() {
+        let course = Course::official().unwrap();
+        let after = |passes: usize, percent: u64| {
+            let mut activity = Activity::default();
+            let long = course.exercises().iter().filter(|it| it.minutes >= 10);
+            for exercise in long.take(passes) {
+                let effort = activity.exercises.entry(exercise.name.clone()).or_default();
+                effort.seconds = u64::from(exercise.minutes) * 60 * percent / 100;
+                effort.first_pass = Some(jiff::Timestamp::UNIX_EPOCH);
+            }
+            LearnerSpeed::of(&course, &activity).adjustment()
+        };
+        assert_eq!(after(2, 200), None, "too few passes for an estimate");
+        assert_eq!(after(9, 100), None);
+        assert_eq!(after(9, 0), None);
+        assert_eq!(after(4, 10), Some(85));
+        assert_eq!(after(4, 5000), Some(165));
+        assert_eq!(after(72, 200), Some(190));
     }
 }

@@ -1,12 +1,17 @@
 //! Loads what an interview plan depends on, and saves the plan.
 
+use std::collections::BTreeMap;
+
 use jiff::tz::TimeZone;
 
-use super::{LearnerSpeed, MockKind, Workspace, current_names};
-use crate::course::Course;
-use crate::progress::{InterviewPlan, Progress, Store};
-use crate::study::plan::{FinishedMock, Planner, Status};
+use super::{LearnerSpeed, MockKind, Problem, Workspace, current_names};
+use crate::course::{Course, Exercise, Guide};
+use crate::progress::{Activity, InterviewPlan, Progress, Store, TaskKind};
+use crate::study::plan::{FinishedMock, Planner, Status, kind_of};
 use crate::study::{self, today};
+
+/// Spending this long on a problem in a mock interview counts as trying it, even without a test run.
+const TRIED_SECONDS: u64 = 5 * 60;
 
 impl Workspace {
     /// Plans the days that are left and saves the result. `plan` supplies the settings and the
@@ -57,12 +62,13 @@ impl Workspace {
         change: impl FnOnce(&Planner<'_>) -> Option<InterviewPlan>,
     ) -> anyhow::Result<()> {
         let activity = store.activity(&TimeZone::system(), &current_names(course))?;
+        let guide = &course.guide()?;
         let planner = Planner {
             course,
-            guide: &course.guide()?,
+            guide,
             progress: store.progress(),
             mocks: &self.finished_mocks(course),
-            pace: LearnerSpeed::of(course, &activity).minutes_in(1),
+            pace: &pace(course, guide, &activity),
             today: today(),
         };
         let Some(plan) = change(&planner) else {
@@ -84,6 +90,19 @@ impl Workspace {
         Ok(())
     }
 
+    /// Records in the active plan, if there is one, that the learner has opened a chapter.
+    pub(crate) fn record_reading(&self, store: &mut Store, section: &str) {
+        let plan = store.progress().active_interview_plan(today());
+        if plan.is_some_and(|plan| !plan.read.contains(section)) {
+            // Reading must work even if the progress can't be written. Other operations report that.
+            let _ = store.update(|progress| {
+                if let Some(plan) = &mut progress.interview_plan {
+                    plan.read.insert(section.to_string());
+                }
+            });
+        }
+    }
+
     /// Compares a plan with the learner's passes and mock interviews.
     pub(crate) fn plan_status<'p>(
         &self,
@@ -99,14 +118,53 @@ impl Workspace {
         // `backlings mock` reports an unreadable directory. The plan works without it.
         let mocks = self.mocks(course).unwrap_or_default().into_iter();
         let finished = mocks.filter_map(|mock| {
-            let design = match mock.kind {
-                MockKind::Coding => None,
-                MockKind::Design if mock.attempt().blank => return None,
-                MockKind::Design => Some(mock.problems.first()?.name.clone()),
+            let ended = mock.ended?;
+            let mut finished = FinishedMock {
+                date: zone.to_datetime(ended).date(),
+                ended,
+                attempted: mock.problems.iter().any(was_attempted),
+                failed: Vec::new(),
+                design: None,
             };
-            let date = zone.to_datetime(mock.ended?).date();
-            Some(FinishedMock { date, design })
+            match mock.kind {
+                MockKind::Coding => {
+                    let failed = mock.problems.iter().filter(|problem| was_failed(problem));
+                    finished.failed = failed.map(|problem| problem.name.clone()).collect();
+                }
+                MockKind::Design => {
+                    finished.attempted = !mock.attempt().blank;
+                    finished.design = Some(mock.problems.first()?.name.clone());
+                }
+            }
+            Some(finished)
         });
         finished.collect()
     }
+}
+
+/// Early releases didn't record attempts, so their problems count as attempted.
+fn was_attempted(problem: &Problem) -> bool {
+    problem.attempts != Some(0)
+}
+
+fn was_failed(problem: &Problem) -> bool {
+    problem.passed.is_none() && (was_attempted(problem) || problem.seconds >= Some(TRIED_SECONDS))
+}
+
+/// Measures the learner's pace for each kind of exercise on its own.
+fn pace(course: &Course, guide: &Guide, activity: &Activity) -> BTreeMap<TaskKind, u32> {
+    let mut by_kind: BTreeMap<TaskKind, Vec<&Exercise>> = BTreeMap::new();
+    for exercise in activity
+        .exercises
+        .keys()
+        .filter_map(|name| course.exercise(name))
+    {
+        if let Some(kind) = kind_of(course, guide, exercise) {
+            by_kind.entry(kind).or_default().push(exercise);
+        }
+    }
+    let each = by_kind.into_iter().filter_map(|(kind, exercises)| {
+        Some((kind, LearnerSpeed::on(exercises, activity).adjustment()?))
+    });
+    each.collect()
 }

@@ -12,6 +12,8 @@ use serde_json::{Value, json};
 use crate::pty::Terminal;
 use crate::support::{Exercise, TestProject, stderr, stdout, write};
 
+mod plan;
+
 const INFO: &str = r#"
 format_version = 1
 name = "sandbox"
@@ -44,6 +46,9 @@ countdown = [{ before = "the day before", days = 1, items = ["sleep"] }]
 [plan.coding]
 topics = ["basics"]
 exercises = ["fourth"]
+
+[plan.company.google]
+levels = { junior = ["L3"], mid = ["L4"], senior = ["L5", "Level 6"] }
 "#;
 
 const PLACEMENT: &str = r#"
@@ -294,18 +299,6 @@ fn a_plan_adapts_when_the_learner_falls_behind_and_then_ends() {
 }
 
 #[test]
-fn a_finished_mock_interview_completes_its_task() {
-    let project = workspace(&[]);
-    let until = day(4).to_string();
-    run(&project, &["plan", "--until", &until, "--hours", "7"]);
-    let done = || project.json(&["plan"]).1["plan"]["done"].clone();
-    run(&project, &["mock", "coding"]);
-    assert_eq!(done(), 0);
-    run(&project, &["mock", "end"]);
-    assert_eq!(done(), 1);
-}
-
-#[test]
 fn a_plan_for_tomorrow_has_exercises_today() {
     let project = course();
     let init = project.init(&[]);
@@ -315,7 +308,7 @@ fn a_plan_for_tomorrow_has_exercises_today() {
     let (_, report) = project.json(&["plan"]);
     let tasks = report["plan"]["days"][0]["tasks"].as_array().unwrap();
     assert!(
-        tasks.iter().any(|task| task["kind"] == "coding"),
+        !tasks.is_empty() && tasks.iter().all(|task| task["kind"] == "coding"),
         "{report}"
     );
 }
@@ -367,6 +360,13 @@ fn invalid_plan_settings_are_usage_errors() {
         (
             &["--until", &soon, "--hours", "5", "--company", "gogle"],
             "did you mean",
+        ),
+        (&["--hours", "many"], "such as 10 or 7.5"),
+        (&["--days-off", "s"], "not a day of the week"),
+        (&["--days-off", "mo,tu,we,th,fr,sa,su"], "at least one day"),
+        (
+            &["--until", &soon, "--hours", "5", "--level", "L4"],
+            "--company",
         ),
         (&["--format", "ics"], "don't have a plan yet"),
     ] {

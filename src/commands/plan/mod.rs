@@ -4,18 +4,20 @@ mod ics;
 mod report;
 mod text;
 
+use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 use jiff::ToSpan;
 use jiff::civil::Date;
 
 use super::shared::context::{Context, UsageError, today, unknown};
 use super::shared::options::{CalendarFormat, Global, parse_date};
 use super::shared::output;
-use crate::course::{Guide, Level};
+use crate::course::{Calendar, DaysOff, Guide, Hours, Level};
 use crate::exit::Exit;
 use crate::progress::InterviewPlan;
 use crate::study;
 use crate::ui::text::wrap;
 use report::Report;
+pub(super) use text::time_difference;
 
 const MAX_DAYS: i32 = InterviewPlan::MAX_DAYS;
 /// The `--company` value that removes the company from a plan.
@@ -28,23 +30,31 @@ pub struct Options {
     #[arg(long, value_name = "DATE", value_parser = parse_date)]
     until: Option<Date>,
     /// Hours you can study per week
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=100))]
-    hours: Option<u32>,
+    #[arg(long, value_name = "N")]
+    hours: Option<Hours>,
+    /// Days of the week on which you don't study, such as sat,sun, or none
+    #[arg(long, value_name = "DAYS")]
+    days_off: Option<DaysOff>,
     /// Favor what this company emphasizes: google, meta, amazon, apple, netflix or none
     #[arg(long, value_name = "NAME")]
     company: Option<String>,
-    /// Level of the position [default: your roadmap's level, or mid]
-    #[arg(long, value_enum)]
-    level: Option<Level>,
+    /// Level of the position: junior, mid, senior or the company's own name for it, such as L5
+    /// [default: your roadmap's level, or mid]
+    #[arg(long, add = ArgValueCandidates::new(level_candidates))]
+    level: Option<String>,
     /// Show every day of the plan and what it leaves out
     #[arg(long)]
     all: bool,
     /// Delete the plan and return to your roadmap
-    #[arg(long, conflicts_with_all = ["until", "hours", "company", "level", "all", "format"])]
+    #[arg(long, conflicts_with_all = ["until", "hours", "days_off", "company", "level", "all", "format"])]
     clear: bool,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: CalendarFormat,
+}
+
+fn level_candidates() -> Vec<CompletionCandidate> {
+    Vec::from(Level::ALL.map(|level| CompletionCandidate::new(level.name())))
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
@@ -90,19 +100,15 @@ fn settings(
     guide: &Guide,
     options: &Options,
 ) -> Result<Option<InterviewPlan>, UsageError> {
-    let Options {
-        until,
-        hours,
-        level,
-        ..
-    } = *options;
-    if until.is_none() && hours.is_none() && level.is_none() && options.company.is_none() {
+    let Options { until, hours, .. } = *options;
+    let has_time = until.is_some() || hours.is_some() || options.days_off.is_some();
+    if !has_time && options.level.is_none() && options.company.is_none() {
         return Ok(None);
     }
     let today = today();
     let known = context.store.progress().active_interview_plan(today);
     let until = until.or(known.map(|plan| plan.until));
-    let (Some(until), Some(hours)) = (until, hours.or(known.map(|plan| plan.hours))) else {
+    let (Some(until), Some(hours)) = (until, hours.or(known.map(InterviewPlan::weekly))) else {
         return Err(UsageError(format!(
             "a new plan needs the date of the interview and your hours per week, as in {}",
             example()
@@ -122,17 +128,54 @@ fn settings(
             return Err(unknown("company", &name, names.chain([NO_COMPANY])));
         }
     };
-    let level = level.or(known.map(|plan| plan.level));
+    let mut plan = known.cloned().unwrap_or_else(|| {
+        InterviewPlan::new(
+            today,
+            until,
+            hours.whole,
+            Level::of_roadmap(context.roadmap()),
+        )
+    });
+    if let Some(name) = &options.level {
+        plan.level = level(guide, company.as_deref(), name)?;
+    }
+    if let Some(days_off) = &options.days_off {
+        let start = today;
+        if (Calendar { start, days_off }).day(0) >= until {
+            let what = "every day before the interview is a day off; choose fewer with --days-off";
+            return Err(UsageError(what.into()));
+        }
+        plan.days_off = days_off.clone();
+    }
     Ok(Some(InterviewPlan {
-        start: known.map_or(today, |plan| plan.start),
         until,
-        hours,
+        hours: hours.whole,
+        extra_minutes: Some(hours.extra_minutes).filter(|minutes| *minutes > 0),
         company,
-        level: level.unwrap_or_else(|| Level::of_roadmap(context.roadmap())),
-        scheduled_on: known.and_then(|plan| plan.scheduled_on),
         adjustment: None,
-        tasks: known.map(|plan| plan.tasks.clone()).unwrap_or_default(),
+        ..plan
     }))
+}
+
+/// Finds a level by its general name or by the company's name for it.
+fn level(guide: &Guide, company: Option<&str>, name: &str) -> Result<Level, UsageError> {
+    let emphasis = guide.emphasis(company);
+    let mut levels = Level::ALL.into_iter();
+    let general = levels.find(|level| level.name().eq_ignore_ascii_case(name));
+    general.or_else(|| emphasis?.level(name)).ok_or_else(|| {
+        let choices = Level::ALL.map(|level| match emphasis.and_then(|it| it.level_name(level)) {
+            Some(own) => format!("{} ({own})", level.name()),
+            None => level.name().into(),
+        });
+        let note = match company {
+            Some(_) => "",
+            None => ", or add --company to use that company's names",
+        };
+        let choices = choices.join(", ");
+        UsageError(format!(
+            "unknown level {name:?}; choose one of {choices}{note}"
+        ))
+    })
 }
 
 /// Returns a command, in backticks, that creates a four-week plan.
@@ -150,7 +193,8 @@ fn no_plan(format: CalendarFormat) -> anyhow::Result<Exit> {
         }
         CalendarFormat::Text => {
             let intro = "You don't have an interview plan. To create one, give the date of the \
-                         interview and your hours per week, and optionally --company and --level:";
+                         interview and your hours per week, and optionally --company, --level and \
+                         --days-off:";
             output::lines(wrap(intro, output::page(), "", ""))?;
             output::lines([format!("  {}", example())])?;
         }

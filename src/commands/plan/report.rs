@@ -1,12 +1,14 @@
 //! Gathers the description of a plan that all output formats render.
 
+use std::collections::BTreeMap;
+
 use jiff::ToSpan;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use serde::Serialize;
 
 use crate::commands::shared::context::{Context, today};
-use crate::course::{Course, Guide, Level};
+use crate::course::{Course, DaysOff, Guide, Hours, Level};
 use crate::progress::{Activity, Adjustment, InterviewPlan, Task, TaskKind, due};
 use crate::study::plan::{LeftOut, Reason, left_out, rank};
 
@@ -17,10 +19,20 @@ pub(super) struct Report<'a> {
     pub(super) until: Date,
     pub(super) today: Date,
     pub(super) days_left: i32,
+    /// The whole hours per week.
     pub(super) hours: u32,
+    pub(super) minutes_per_week: u32,
+    #[serde(skip)]
+    pub(super) weekly: Hours,
+    pub(super) days_off: &'a DaysOff,
     pub(super) company: Option<&'a str>,
     pub(super) emphasis: &'a [String],
     pub(super) level: Level,
+    /// What the company calls the level.
+    pub(super) company_level: Option<&'a str>,
+    /// The time that each kind of task gets, as a percentage of the course's estimates.
+    pub(super) pace: &'a BTreeMap<TaskKind, u32>,
+    pub(super) pace_changed: Option<Date>,
     /// The number of exercises and mock interviews that are done.
     pub(super) done: usize,
     pub(super) total: usize,
@@ -28,6 +40,8 @@ pub(super) struct Report<'a> {
     /// Every day from the start to the day before the interview.
     pub(super) days: Vec<Day<'a>>,
     pub(super) left_out: Vec<LeftOutJson<'a>>,
+    #[serde(skip)]
+    pub(super) course: &'a Course,
 }
 
 #[derive(Serialize)]
@@ -66,6 +80,8 @@ pub(super) struct Chapter<'a> {
     pub(super) section: &'a str,
     pub(super) title: &'a str,
     pub(super) minutes: u32,
+    /// Whether the learner has opened the chapter.
+    pub(super) read: bool,
 }
 
 #[derive(Serialize)]
@@ -96,7 +112,7 @@ impl<'a> Report<'a> {
                     TaskKind::Review => review(context, &activity, task),
                     _ => TaskJson {
                         done: completed.is_some(),
-                        ..describe(course, guide, company, task)
+                        ..describe(course, guide, plan, task)
                     },
                 })
                 .collect();
@@ -115,11 +131,20 @@ impl<'a> Report<'a> {
             today: today(),
             days_left: plan.days_left(today()),
             hours: plan.hours,
+            minutes_per_week: plan.weekly().minutes(),
+            weekly: plan.weekly(),
+            days_off: &plan.days_off,
             company,
             emphasis: company
                 .and_then(|name| guide.company(name))
                 .map_or(&[], |company| &company.emphasis),
             level: plan.level,
+            company_level: guide
+                .emphasis(company)
+                .and_then(|it| it.level_name(plan.level)),
+            pace: &plan.pace,
+            pace_changed: plan.pace_changed,
+            course,
             done: status.done(),
             total: status.total(),
             adjustment: plan.adjustment.as_ref(),
@@ -166,14 +191,17 @@ fn countdown<'a>(guide: &'a Guide, plan: &InterviewPlan, date: Date) -> Vec<Stag
 fn describe<'a>(
     course: &'a Course,
     guide: &Guide,
-    company: Option<&str>,
+    plan: &InterviewPlan,
     task: &'a Task,
 ) -> TaskJson<'a> {
     let name = task.name.as_deref().unwrap_or_default();
     let exercise = task.exercise().and_then(|name| course.exercise(name));
     let (title, command) = match task.kind {
         TaskKind::MockCoding => {
-            let option = company.map(|company| format!(" --company {company}"));
+            let option = plan
+                .company
+                .as_ref()
+                .map(|company| format!(" --company {company}"));
             let command = format!("backlings mock coding{}", option.unwrap_or_default());
             ("Mock coding interview".into(), Some(command))
         }
@@ -199,6 +227,7 @@ fn describe<'a>(
         section: &section.id,
         title: &section.title,
         minutes: section.minutes,
+        read: plan.read.contains(&section.id),
     });
     TaskJson {
         kind: task.kind,
@@ -212,13 +241,18 @@ fn describe<'a>(
     }
 }
 
-/// Describes a review. Its exercise is only chosen on the day: the one that is due first, among
-/// those that are short enough. The plan's coding problems take precedence.
+/// Describes a review. Unless it is a retry, its exercise is only chosen on the day: the one that is
+/// due first, among those that are short enough. The plan's coding problems take precedence.
 fn review<'a>(context: &'a Context, activity: &Activity, task: &Task) -> TaskJson<'a> {
     let (zone, progress) = (TimeZone::system(), context.store.progress());
-    let reviewed = activity.exercises.iter().find(|(_, effort)| {
+    let retry = task
+        .name
+        .as_ref()
+        .and_then(|name| context.course.exercise(name));
+    let reviewed = activity.exercises.iter().find(|(name, effort)| {
         let mut reviews = effort.rounds.iter().skip(1);
-        reviews.any(|round| zone.to_datetime(round.at).date() == task.date)
+        retry.is_none_or(|retry| retry.name == **name)
+            && reviews.any(|round| zone.to_datetime(round.at).date() == task.date)
     });
     let reviewed = reviewed.and_then(|(name, _)| context.course.exercise(name));
     let next = || {
@@ -232,7 +266,9 @@ fn review<'a>(context: &'a Context, activity: &Activity, task: &Task) -> TaskJso
             .filter(|exercise| exercise.minutes <= 2 * task.minutes)
             .min_by_key(|exercise| !is_planned_coding(&exercise.name))
     };
-    let exercise = reviewed.or_else(|| (task.date == today()).then(next).flatten());
+    let exercise = retry
+        .or(reviewed)
+        .or_else(|| (task.date == today()).then(next).flatten());
     let (title, command) = match exercise {
         Some(exercise) => (
             format!("Solve again: {}", exercise.title),

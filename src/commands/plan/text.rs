@@ -2,6 +2,7 @@
 
 use super::report::{Day, LeftOutJson, Report, Stage, TaskJson};
 use crate::commands::shared::output;
+use crate::course::Course;
 use crate::progress::{Adjustment, TaskKind};
 use crate::study::plan::Reason;
 use crate::ui::bar::bar;
@@ -36,7 +37,10 @@ pub(super) fn today(report: &Report<'_>) -> Vec<String> {
     let adjustment = report.adjustment.filter(|made| made.date == report.today);
     if let Some(adjustment) = adjustment {
         page.blank();
-        page.paragraph(&adjusted(adjustment));
+        page.paragraph(&adjusted(report.course, adjustment));
+    }
+    if report.pace_changed == Some(report.today) {
+        page.pace();
     }
     page.day(today);
     let begun = report.days.iter().filter(|day| day.date <= report.today);
@@ -84,6 +88,17 @@ pub(super) fn all(report: &Report<'_>) -> Vec<String> {
 
 const DAY: &str = "%a, %b %-d";
 
+const NOUNS: [(TaskKind, &str); 8] = [
+    (TaskKind::WarmUp, "warm-up exercise"),
+    (TaskKind::Coding, "coding problem"),
+    (TaskKind::Design, "system design exercise"),
+    (TaskKind::Behavioral, "behavioral exercise"),
+    (TaskKind::MockCoding, "coding mock"),
+    (TaskKind::MockDesign, "design mock"),
+    (TaskKind::Review, "review"),
+    (TaskKind::Rehearsal, "story rehearsal"),
+];
+
 struct Page<'r> {
     report: &'r Report<'r>,
     style: Style,
@@ -107,11 +122,13 @@ impl<'r> Page<'r> {
             Ok(0) | Err(_) => String::new(),
             Ok(days) => format!(", in {}", count(days, "day")),
         };
+        let own_name = report.company_level.map(|name| format!(" {name},"));
         page.heading(&format!(
-            "{subject} on {}{when} ({} level, {} h per week)",
+            "{subject} on {}{when} ({} level,{} {} per week)",
             report.until.strftime(DAY),
             report.level.name(),
-            report.hours
+            own_name.unwrap_or_default(),
+            report.weekly
         ));
         page
     }
@@ -161,18 +178,8 @@ impl<'r> Page<'r> {
         self.painted(Tone::Dim, hint, "");
     }
 
-    /// Adds the number of tasks of each kind.
+    /// Adds the number of tasks of each kind, the days off and the pace.
     fn contents(&mut self) {
-        const NOUNS: [(TaskKind, &str); 8] = [
-            (TaskKind::WarmUp, "warm-up exercise"),
-            (TaskKind::Coding, "coding problem"),
-            (TaskKind::Design, "system design exercise"),
-            (TaskKind::Behavioral, "behavioral exercise"),
-            (TaskKind::MockCoding, "coding mock"),
-            (TaskKind::MockDesign, "design mock"),
-            (TaskKind::Review, "review"),
-            (TaskKind::Rehearsal, "story rehearsal"),
-        ];
         let days = self.report.days.iter();
         let tasks = days.clone().flat_map(|day| &day.tasks);
         let parts = NOUNS.iter().filter_map(|&(kind, noun)| {
@@ -182,6 +189,26 @@ impl<'r> Page<'r> {
         let parts: Vec<String> = parts.collect();
         let minutes = days.map(|day| day.minutes).sum();
         self.paragraph(&format!("{}: {}.", duration(minutes), parts.join(", ")));
+        if !self.report.days_off.is_empty() {
+            self.paragraph(&format!("Days off: {}.", self.report.days_off));
+        }
+        if self.report.pace_changed.is_some() {
+            self.pace();
+        }
+    }
+
+    /// Says how the learner's pace has changed the estimates.
+    fn pace(&mut self) {
+        let changes = NOUNS.iter().filter_map(|(kind, noun)| {
+            let percent = self.report.pace.get(kind)?;
+            Some(format!("{noun}s get {}", time_difference(*percent)))
+        });
+        let changes: Vec<String> = changes.collect();
+        if changes.is_empty() {
+            self.paragraph("Your pace matches the course's estimates again.");
+        } else {
+            self.paragraph(&format!("Adjusted to your pace: {}.", changes.join(", ")));
+        }
     }
 
     fn day(&mut self, day: &Day<'_>) {
@@ -213,17 +240,22 @@ impl<'r> Page<'r> {
     }
 
     /// Adds a task below its chapters. Today's tasks come with their commands, except for
-    /// exercises, which watch mode opens by itself.
+    /// pending exercises and their own chapters, which watch mode offers by itself.
     fn task(&mut self, task: &TaskJson<'_>, is_today: bool) {
         let command = |page: &mut Self, command: &str| {
-            if is_today && !task.done && !task.kind.is_exercise() {
+            if is_today {
                 page.painted(Tone::Info, &format!("`{command}`"), &" ".repeat(INDENT));
             }
         };
+        let course = self.report.course;
+        let exercise = task.name.filter(|_| task.kind.is_exercise() && !task.done);
+        let offered = exercise.and_then(|name| course.section_of(course.exercise(name)?));
         let mut minutes = task.minutes;
         for chapter in &task.chapters {
-            self.row(task.done, "read", chapter.title, "", chapter.minutes);
-            command(self, &format!("backlings read {}", chapter.section));
+            self.row(chapter.read, "read", chapter.title, "", chapter.minutes);
+            if !chapter.read && offered.is_none_or(|section| section.id != chapter.section) {
+                command(self, &format!("backlings read {}", chapter.section));
+            }
             minutes = minutes.saturating_sub(chapter.minutes);
         }
         let label = match task.kind {
@@ -237,7 +269,10 @@ impl<'r> Page<'r> {
         let difficulty = task.difficulty.filter(|_| task.kind == TaskKind::Coding);
         let difficulty = difficulty.unwrap_or_default();
         self.row(task.done, label, &task.title, difficulty, minutes);
-        if let Some(text) = &task.command {
+        if let Some(text) = &task.command
+            && !task.done
+            && !task.kind.is_exercise()
+        {
             command(self, text);
         }
     }
@@ -276,12 +311,12 @@ impl<'r> Page<'r> {
             self.heading("Left out");
         }
         for group in &self.report.left_out {
-            self.bullet(&explanation(group, in_detail));
+            self.bullet(&explanation(self.report.course, group, in_detail));
         }
     }
 }
 
-fn explanation(group: &LeftOutJson<'_>, in_detail: bool) -> String {
+fn explanation(course: &Course, group: &LeftOutJson<'_>, in_detail: bool) -> String {
     let noun = match group.kind {
         Some(TaskKind::Coding) => "coding problem",
         Some(TaskKind::Design) => "system design exercise",
@@ -295,7 +330,7 @@ fn explanation(group: &LeftOutJson<'_>, in_detail: bool) -> String {
                 "lower priority (would take another {})",
                 duration(group.minutes)
             ),
-            format!("Next in line: {}.", examples(&group.exercises)),
+            format!("Next in line: {}.", examples(course, &group.exercises)),
         ),
         Reason::Skipped => (
             "marked as known".into(),
@@ -315,8 +350,15 @@ fn explanation(group: &LeftOutJson<'_>, in_detail: bool) -> String {
     }
 }
 
-fn adjusted(adjustment: &Adjustment) -> String {
+/// Describes a percentage of the estimated time, as in "15% less time".
+pub(in crate::commands) fn time_difference(percent: u32) -> String {
+    let direction = if percent < 100 { "less" } else { "more" };
+    format!("{}% {direction} time", percent.abs_diff(100))
+}
+
+fn adjusted(course: &Course, adjustment: &Adjustment) -> String {
     let mut message = match (adjustment.missed, adjustment.early) {
+        (0, 0) if !adjustment.retries.is_empty() => "The plan was updated.".to_string(),
         (0, 0) => "The course or the system date has changed, so the plan was updated.".to_string(),
         (0, early) => format!(
             "You were {} ahead, so the remaining tasks have moved up.",
@@ -327,22 +369,31 @@ fn adjusted(adjustment: &Adjustment) -> String {
             count(missed, "task")
         ),
     };
+    let mut added = adjustment.added.clone();
+    added.retain(|name| !adjustment.retries.contains(name));
     for (label, names) in [
+        (
+            "Unsolved in a mock interview, so coming back",
+            &adjustment.retries,
+        ),
         ("Dropped (lowest priority)", &adjustment.dropped),
-        ("Added", &adjustment.added),
+        ("Added", &added),
     ] {
         if !names.is_empty() {
-            message += &format!(" {label}: {}.", examples(names));
+            message += &format!(" {label}: {}.", examples(course, names));
         }
     }
     message
 }
 
-fn examples<S: AsRef<str>>(names: &[S]) -> String {
-    let shown: Vec<&str> = names.iter().take(EXAMPLES).map(AsRef::as_ref).collect();
+/// Lists the titles of the first few exercises.
+fn examples<S: AsRef<str>>(course: &Course, names: &[S]) -> String {
+    let shown = names.iter().take(EXAMPLES).map(AsRef::as_ref);
+    let shown = shown.map(|name| course.exercise(name).map_or(name, |it| &it.title));
+    let shown: Vec<&str> = shown.collect();
     match names.len() - shown.len() {
-        0 => shown.join(", "),
-        more => format!("{} and {more} more", shown.join(", ")),
+        0 => shown.join("; "),
+        more => format!("{}; and {more} more", shown.join("; ")),
     }
 }
 

@@ -1,9 +1,9 @@
 //! Assigns tasks to days, around the recurring reviews and rehearsals.
 
-use jiff::ToSpan;
 use jiff::civil::Date;
 
 use super::Planner;
+use crate::course::Calendar;
 use crate::progress::{InterviewPlan, Task, TaskKind};
 
 const REVIEW_MINUTES: u32 = 20;
@@ -15,7 +15,7 @@ const REHEARSAL_MINUTES: u32 = 15;
 /// How many tasks ahead to look for a shorter one that still fits a day.
 const LOOKAHEAD: usize = 4;
 
-/// The days from today until the interview.
+/// The study days from today until the interview.
 pub(super) struct Days {
     /// Each day that can have new material, with its free minutes. The day before the interview
     /// only has a review.
@@ -25,16 +25,20 @@ pub(super) struct Days {
 
 impl Days {
     pub(super) fn new(planner: &Planner<'_>, plan: &InterviewPlan, completed: &[Task]) -> Self {
-        let daily = plan.hours * 60 / 7;
-        let dates = planner.today.series(1.day());
+        let calendar = Calendar {
+            start: planner.today,
+            ..plan.calendar()
+        };
+        let daily = calendar.minutes_per_day(plan.weekly().minutes());
+        let dates = calendar.days_before(plan.until);
         let mut days = Self {
             free: Vec::new(),
             recurring: Vec::new(),
         };
         // With very few hours, the recurring tasks of one day take time from the following days.
         let mut debt = 0;
-        for date in dates.take_while(|date| *date < plan.until) {
-            let recurring = recurring(planner, plan, date, daily);
+        for (&date, study_days) in dates.iter().zip((1..=dates.len() as u32).rev()) {
+            let recurring = recurring(planner, plan, date, study_days);
             let tasks = completed.iter().chain(&recurring);
             let tasks = tasks.filter(|task| task.date == date);
             let (extra, own): (Vec<&Task>, Vec<&Task>) =
@@ -44,7 +48,7 @@ impl Days {
             let available = daily.saturating_sub(minutes(own));
             debt += minutes(extra);
             // The last day is for rest, unless the plan has no other day.
-            if plan.days_left(date) > 1 || date == plan.start {
+            if plan.days_left(date) > 1 || date == plan.calendar().day(0) {
                 days.free.push((date, available.saturating_sub(debt)));
             }
             debt = debt.saturating_sub(available);
@@ -82,11 +86,9 @@ impl Days {
                     let has_room = used == 0 || used + task.minutes <= free + free / 4;
                     is_last || starts_today || (is_due && has_room)
                 };
-                // A task may only overtake tasks of other kinds, and never the warm-up.
                 let may_start = |index: usize| {
-                    pending[..index].iter().all(|earlier| {
-                        earlier.kind != pending[index].kind && earlier.kind != TaskKind::WarmUp
-                    })
+                    let mut earlier = pending[..index].iter();
+                    earlier.all(|earlier| may_overtake(&pending[index], earlier))
                 };
                 // On an empty day, wait for the first task, so that a long one isn't starved.
                 let reach = if used == 0 { 1 } else { LOOKAHEAD };
@@ -105,9 +107,23 @@ impl Days {
     }
 }
 
-/// Returns the reviews and rehearsals of a day. They are counted back from the interview, so
-/// rebuilding the plan never moves them.
-fn recurring(planner: &Planner<'_>, plan: &InterviewPlan, date: Date, daily: u32) -> Vec<Task> {
+/// A task may only overtake tasks of other kinds, and never the warm-up. Mock interviews share
+/// chapters with other tasks, so they stay in order with any task that has chapters.
+fn may_overtake(task: &Task, earlier: &Task) -> bool {
+    let involves_mock = task.kind.is_mock() || earlier.kind.is_mock();
+    let may_need_chapter = involves_mock && !earlier.chapters.is_empty();
+    earlier.kind != task.kind && earlier.kind != TaskKind::WarmUp && !may_need_chapter
+}
+
+/// Returns the reviews and rehearsals of a day on which `study_days` are left, including that day.
+/// They are counted back from the interview, so rebuilding the plan never moves them.
+fn recurring(
+    planner: &Planner<'_>,
+    plan: &InterviewPlan,
+    date: Date,
+    study_days: u32,
+) -> Vec<Task> {
+    let daily = plan.calendar().minutes_per_day(plan.weekly().minutes());
     let (left, length) = (plan.days_left(date), plan.days_left(plan.start));
     let task = |kind, name, minutes| Task {
         date,
@@ -118,8 +134,9 @@ fn recurring(planner: &Planner<'_>, plan: &InterviewPlan, date: Date, daily: u32
     };
     let mut tasks = Vec::new();
     let interval = (REVIEW_MINUTES * 100).div_ceil((daily * REVIEW_PERCENT).max(1));
-    let is_review_day = (left - 1).unsigned_abs().is_multiple_of(interval);
-    if left == 1 || (is_review_day && length - left >= DAYS_BEFORE_FIRST_REVIEW) {
+    let is_review_day = (study_days - 1).is_multiple_of(interval);
+    let is_due = left == 1 || (is_review_day && length - left >= DAYS_BEFORE_FIRST_REVIEW);
+    if is_due && (date > planner.today || !planner.progress.done.is_empty()) {
         tasks.push(task(TaskKind::Review, None, REVIEW_MINUTES));
     }
     // The stories are written in the first half of the plan.
@@ -128,13 +145,13 @@ fn recurring(planner: &Planner<'_>, plan: &InterviewPlan, date: Date, daily: u32
         let emphasis = guide.emphasis(plan.company.as_deref());
         let has_general = (guide.plan.as_ref()).is_some_and(|plan| !plan.rehearsal.is_empty());
         let has_specific = emphasis.is_some_and(|emphasis| !emphasis.rehearsal.is_empty());
-        match left % 7 {
-            2 if has_general => tasks.push(task(TaskKind::Rehearsal, None, REHEARSAL_MINUTES)),
-            5 if has_specific => {
-                let company = plan.company.clone();
-                tasks.push(task(TaskKind::Rehearsal, company, REHEARSAL_MINUTES));
-            }
-            _ => {}
+        let week = plan.calendar().days_per_week();
+        if has_general && study_days % week == 2 % week {
+            tasks.push(task(TaskKind::Rehearsal, None, REHEARSAL_MINUTES));
+        }
+        if has_specific && study_days % week == 5 % week {
+            let company = plan.company.clone();
+            tasks.push(task(TaskKind::Rehearsal, company, REHEARSAL_MINUTES));
         }
     }
     tasks

@@ -3,25 +3,29 @@
 //! [`rank`] orders the exercises by their value for the interview, [`select`] takes as many as fit
 //! the time and mixes them with mock interviews, [`order`] puts the basics first, and [`layout`]
 //! assigns them to days. The ranking doesn't depend on the learner's progress, so rebuilding a plan
-//! only changes its least valuable part.
+//! only changes its least valuable part. [`retry`] adds the problems that were failed in mock
+//! interviews.
 
 mod layout;
 mod left_out;
 mod order;
 mod rank;
+mod retry;
 mod select;
 mod status;
 #[cfg(test)]
 mod tests;
 
 pub(crate) use left_out::{LeftOut, Reason, left_out};
-pub(crate) use rank::{Ranking, rank};
+pub(crate) use rank::{Ranking, kind_of, rank};
 pub(crate) use status::{FinishedMock, Status};
+
+use std::collections::BTreeMap;
 
 use jiff::civil::Date;
 
-use crate::course::{Course, Guide};
-use crate::progress::{Adjustment, InterviewPlan, Progress, Task};
+use crate::course::{Course, Exercise, Guide};
+use crate::progress::{Adjustment, InterviewPlan, Progress, Task, TaskKind};
 
 /// Everything that a plan is built from, other than its own settings.
 #[derive(Clone, Copy)]
@@ -31,8 +35,8 @@ pub(crate) struct Planner<'a> {
     pub(crate) progress: &'a Progress,
     /// The mock interviews that the learner has finished, oldest first.
     pub(crate) mocks: &'a [FinishedMock],
-    /// The minutes of estimated work that the learner completes in an hour.
-    pub(crate) pace: u32,
+    /// The learner's time for each kind of task, as a percentage of the course's estimates.
+    pub(crate) pace: &'a BTreeMap<TaskKind, u32>,
     pub(crate) today: Date,
 }
 
@@ -58,20 +62,26 @@ impl Planner<'_> {
                 })
             })
             .collect();
+        tasks.extend(retry::retries(self, plan));
         let days = layout::Days::new(self, plan, &tasks);
         let pending = select::select(self, plan, &tasks, days.free_minutes());
         tasks.extend(days.assign(pending));
         tasks.sort_by_key(|task| (task.date, task.kind));
         InterviewPlan {
             scheduled_on: Some(self.today),
+            pace: self.pace.clone(),
+            pace_changed: (*self.pace != plan.pace)
+                .then_some(self.today)
+                .or(plan.pace_changed),
             adjustment: None,
             tasks,
             ..plan.clone()
         }
     }
 
-    /// Rebuilds the plan if the learner is behind or ahead, if an exercise has been removed from the
-    /// course, or if the clock was set back. Returns `None` if the plan can stay as it is.
+    /// Rebuilds the plan if the learner is behind or ahead, has failed a problem in a mock
+    /// interview, if an exercise has been removed from the course, or if the clock was set back.
+    /// Returns `None` if the plan can stay as it is.
     pub(crate) fn adapt(&self, plan: &InterviewPlan) -> Option<InterviewPlan> {
         let status = Status::of(plan, self.progress, self.mocks, self.today);
         let (missed, early) = (status.missed(), status.early());
@@ -80,7 +90,13 @@ impl Planner<'_> {
             !self.progress.is_done(name) && found.is_none_or(|found| found.name != name)
         };
         let is_outdated = missed > 0 || early > 0 || plan.exercises().any(is_removed);
-        let is_outdated = is_outdated || self.today < scheduled_on(plan);
+        let mut retries = retry::retries(self, plan);
+        retries.retain(|retry| {
+            let is_same = |task: &Task| task.kind == retry.kind && task.name == retry.name;
+            let mut upcoming = plan.tasks.iter().filter(|task| task.date >= self.today);
+            !upcoming.any(is_same)
+        });
+        let is_outdated = is_outdated || !retries.is_empty() || self.today < scheduled_on(plan);
         if !is_outdated || self.today >= plan.until || self.is_clock_reset(plan) {
             return None;
         }
@@ -95,8 +111,14 @@ impl Planner<'_> {
             early,
             dropped: only_in(plan, &new),
             added: only_in(&new, plan),
+            retries: retries.into_iter().filter_map(|task| task.name).collect(),
         });
         Some(new)
+    }
+
+    /// Returns the time that an exercise takes at the learner's pace.
+    fn minutes(&self, kind: TaskKind, exercise: &Exercise) -> u32 {
+        (exercise.minutes * self.pace.get(&kind).unwrap_or(&100)).div_ceil(100)
     }
 
     /// Returns whether today is too early for this plan to exist, as after a dead clock battery.

@@ -113,6 +113,22 @@ pub(crate) fn rank<'c>(
     }
 }
 
+/// Returns the kind of task that an exercise is, if every plan can draw on it.
+pub(crate) fn kind_of(course: &Course, guide: &Guide, exercise: &Exercise) -> Option<TaskKind> {
+    if course.is_warm_up(exercise) {
+        return Some(TaskKind::WarmUp);
+    }
+    let plan = guide.plan.as_ref()?;
+    let kinds = [
+        (TaskKind::Coding, &plan.coding),
+        (TaskKind::Behavioral, &plan.behavioral),
+        (TaskKind::Design, &plan.design),
+    ];
+    let mut kinds = kinds.into_iter();
+    let found = kinds.find(|(_, material)| includes(course, material, exercise));
+    found.map(|(kind, _)| kind)
+}
+
 /// Returns the exercises of each item on the material's checklists.
 pub(super) fn checklist_items<'c>(
     course: &'c Course,

@@ -7,7 +7,7 @@ use std::collections::HashSet;
 
 use super::order::teaching_order;
 use super::{Planner, rank};
-use crate::course::{Exercise, Level, Syllabus};
+use crate::course::{Exercise, Level};
 use crate::progress::{InterviewPlan, Task, TaskKind};
 
 /// A 45-minute mock interview, plus time to go over it afterward.
@@ -21,7 +21,7 @@ const MAX_BEHAVIORAL_PERCENT: u32 = 25;
 type Placed = (f64, Task);
 
 /// Returns the pending tasks in order. Together they take at most `minutes`. Their dates are
-/// placeholders.
+/// placeholders. `completed` also holds the retries, which already have their dates.
 pub(super) fn select(
     planner: &Planner<'_>,
     plan: &InterviewPlan,
@@ -33,13 +33,19 @@ pub(super) fn select(
     let exercises = course.exercises().iter();
     let started = exercises.filter(|exercise| planner.progress.is_done(&exercise.name));
     let sections = started.filter_map(|exercise| course.section_of(exercise));
-    let read: HashSet<String> = sections.map(|section| section.id.clone()).collect();
+    let mut read: HashSet<String> = sections.map(|section| section.id.clone()).collect();
+    read.extend(plan.read.iter().cloned());
+    let company_chapter = guide
+        .emphasis(plan.company.as_deref())
+        .and_then(|emphasis| course.section(emphasis.chapter.as_ref()?))
+        .map(|(_, section)| section)
+        .filter(|section| read.insert(section.id.clone()));
     let mut selection = Selection {
         planner,
         plan,
         completed,
         tasks: Vec::new(),
-        left: minutes,
+        left: minutes.saturating_sub(company_chapter.map_or(0, |section| section.minutes)),
         read: read.clone(),
     };
     let total = minutes + completed.iter().map(|task| task.minutes).sum::<u32>();
@@ -68,7 +74,14 @@ pub(super) fn select(
     placed.sort_by(|one, other| one.0.total_cmp(&other.0));
     selection.read = read;
     let tasks = placed.into_iter().map(|(_, task)| task);
-    tasks.map(|task| selection.with_chapters(task)).collect()
+    let mut tasks: Vec<Task> = tasks.map(|task| selection.with_chapters(task)).collect();
+    // The company's chapter comes first, because it says what the rest of the plan prepares for.
+    let first = tasks.iter_mut().find(|task| task.kind != TaskKind::WarmUp);
+    if let Some((task, section)) = first.zip(company_chapter) {
+        task.chapters.insert(0, section.id.clone());
+        task.minutes += section.minutes;
+    }
+    tasks
 }
 
 struct Selection<'a> {
@@ -111,7 +124,7 @@ impl Selection<'_> {
         let progress = self.planner.progress;
         for exercise in ranked {
             let name = exercise.name.as_str();
-            let is_chosen = self.tasks.iter().any(|task| task.exercise() == Some(name));
+            let is_chosen = self.all().any(|task| task.exercise() == Some(name));
             if is_chosen || progress.is_done(name) || progress.is_skipped(name) {
                 continue;
             }
@@ -141,24 +154,23 @@ impl Selection<'_> {
         let Planner {
             course,
             guide,
-            pace,
             progress,
             ..
         } = self.planner;
         let (minutes, ids) = match task.exercise().and_then(|name| course.exercise(name)) {
             Some(exercise) => {
                 let section = course.section_of(exercise);
-                let minutes = (exercise.minutes * 60).div_ceil((*pace).max(1));
+                let minutes = self.planner.minutes(task.kind, exercise);
                 (minutes, Vec::from_iter(section.map(|section| &section.id)))
             }
             None => {
-                let is_first = self.completed.iter().all(|done| done.kind != task.kind);
-                let material: Option<&Syllabus> = guide.plan.as_ref().map(|plan| match task.kind {
-                    TaskKind::MockCoding => &plan.coding,
-                    _ => &plan.design,
+                let ids = guide.plan.iter().flat_map(|plan| {
+                    let (material, own) = match &task.name {
+                        Some(design) => (&plan.design, plan.before_design.get(design)),
+                        None => (&plan.coding, None),
+                    };
+                    material.before_mock.iter().chain(own.into_iter().flatten())
                 });
-                let material = material.filter(|_| is_first).into_iter();
-                let ids = material.flat_map(|material| &material.before_mock);
                 (MOCK_MINUTES, ids.collect())
             }
         };
@@ -186,7 +198,7 @@ impl Selection<'_> {
     /// become more frequent toward the end.
     fn mocks(&mut self, total: u32) -> Vec<Placed> {
         let Planner { guide, .. } = self.planner;
-        let days = u32::try_from(self.plan.days_left(self.plan.start)).unwrap_or(0);
+        let days = self.plan.calendar().days_before(self.plan.until).len() as u32;
         // Even a short plan gets one of each kind, as long as they take less than half of it.
         let at_least = (total / 2 / MOCK_MINUTES).min(2);
         let count = (total * MOCK_PERCENT / 100 / MOCK_MINUTES).max(at_least);
@@ -219,11 +231,12 @@ impl Selection<'_> {
                 done.remove(at);
                 continue;
             }
-            let task = self.with_chapters(task);
+            let task = self.estimate(task);
             let Some(left) = self.left.checked_sub(task.minutes) else {
                 break;
             };
             self.left = left;
+            self.read.extend(task.chapters.iter().cloned());
             let share = (f64::from(number) + 0.5) / (f64::from(count) - 0.5);
             placed.push((0.05 + 0.95 * share.powf(0.7), task));
         }

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
@@ -11,6 +12,11 @@ use crate::progress::{InterviewPlan, Progress, Task, TaskKind};
 #[derive(Clone, Debug)]
 pub(crate) struct FinishedMock {
     pub(crate) date: Date,
+    pub(crate) ended: Timestamp,
+    /// Whether the learner tested or wrote anything. Otherwise, it doesn't complete a task.
+    pub(crate) attempted: bool,
+    /// The names of the coding problems that the learner worked on and didn't solve.
+    pub(crate) failed: Vec<String>,
     /// The name of the design problem, or `None` for a coding interview.
     pub(crate) design: Option<String>,
 }
@@ -33,7 +39,7 @@ impl<'p> Status<'p> {
         let zone = TimeZone::system();
         let mut unmatched: Vec<&FinishedMock> = mocks.iter().collect();
         let first_day = plan.first_day();
-        unmatched.retain(|mock| mock.date >= first_day);
+        unmatched.retain(|mock| mock.attempted && mock.date >= first_day);
         let completed = plan.tasks.iter().map(|task| {
             if task.kind.is_mock() {
                 let at = unmatched.iter().position(|mock| mock.design == task.name)?;

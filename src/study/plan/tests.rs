@@ -1,6 +1,6 @@
 //! Checks the plans that the official course produces.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
 use jiff::ToSpan;
 use jiff::civil::{Date, date};
@@ -11,6 +11,7 @@ use crate::course::{Course, Guide, Level};
 use crate::progress::{InterviewPlan, Progress, TaskKind};
 
 const START: Date = date(2026, 3, 2);
+static COURSE_PACE: BTreeMap<TaskKind, u32> = BTreeMap::new();
 
 struct Learner {
     course: Course,
@@ -34,21 +35,15 @@ impl Learner {
             guide: &self.guide,
             progress: &self.progress,
             mocks: &[],
-            pace: 60,
+            pace: &COURSE_PACE,
             today,
         }
     }
 
     fn plan(&self, days: i32, hours: u32, level: Level, company: &str) -> InterviewPlan {
         self.on(START).rebuild(&InterviewPlan {
-            start: START,
-            until: START + days.days(),
-            hours,
             company: Some(company.into()),
-            level,
-            scheduled_on: None,
-            adjustment: None,
-            tasks: Vec::new(),
+            ..InterviewPlan::new(START, START + days.days(), hours, level)
         })
     }
 
@@ -83,6 +78,39 @@ fn plans_fit_the_time_and_keep_the_last_day_light() {
         assert!(planned <= available, "{planned} of {available} minutes");
         let names: HashSet<&str> = plan.exercises().collect();
         assert_eq!(names.len(), plan.exercises().count());
+    }
+}
+
+#[test]
+fn every_mock_follows_its_chapters_and_no_task_is_on_a_day_off() {
+    let learner = Learner::new();
+    let guide = learner.guide.plan.as_ref().unwrap();
+    for (company, days, days_off) in [
+        ("amazon", 28, "none"),
+        ("google", 10, "mon,thu"),
+        ("meta", 90, "sat,sun"),
+    ] {
+        let plan = learner.on(START).rebuild(&InterviewPlan {
+            company: Some(company.into()),
+            days_off: days_off.parse().unwrap(),
+            ..InterviewPlan::new(START, START + days.days(), 10, Level::Mid)
+        });
+        assert!(minutes(&plan, TaskKind::MockDesign) > 0, "{company}");
+        let mut read = HashSet::new();
+        for task in &plan.tasks {
+            let weekday = task.date.strftime("%a").to_string().to_lowercase();
+            assert!(!days_off.contains(&weekday), "{task:?}");
+            read.extend(&task.chapters);
+            let mut needed = match (task.kind, &task.name) {
+                (TaskKind::MockCoding, _) => guide.coding.before_mock.clone(),
+                (TaskKind::MockDesign, Some(name)) => {
+                    [&guide.design.before_mock[..], &guide.before_design[name]].concat()
+                }
+                _ => continue,
+            };
+            needed.push(company.into());
+            assert!(needed.iter().all(|id| read.contains(id)), "{task:?}");
+        }
     }
 }
 
