@@ -1,6 +1,7 @@
 //! The course model: topics, exercises, roadmaps and the original exercise files.
 
 mod bundle;
+mod calendar;
 mod complexity;
 mod design;
 mod error;
@@ -25,6 +26,8 @@ mod toml_reader;
 mod topic;
 
 pub(crate) use bundle::{Bundle, File};
+pub use calendar::DaysOff;
+pub(crate) use calendar::{Calendar, Hours};
 pub(crate) use complexity::{
     Complexity, ComplexityAnswer, ComplexityAnswers, MAX_COMPLEXITY_LENGTH, NotationError, Resource,
 };
@@ -52,7 +55,9 @@ pub(crate) use names::{did_you_mean, is_name};
 pub(crate) use placement::{Question, Subject};
 pub use plan_guide::Level;
 pub(crate) use plan_guide::{PlanGuide, Syllabus};
-pub(crate) use roadmap::schedule::{ScheduleStatus, ScheduledBlock, calendar, schedule_status};
+pub(crate) use roadmap::schedule::{
+    ScheduleStatus, ScheduledBlock, schedule_blocks, schedule_status,
+};
 pub(crate) use roadmap::{BlockExercises, Phase, Practice, Roadmap};
 pub(crate) use topic::{Section, Topic};
 

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::history::{Entry, Event};
 use super::interview_plan::InterviewPlan;
+use crate::course::{DaysOff, Hours};
 
 /// The learner's results and settings. Unknown keys and exercise names are preserved.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -58,6 +59,22 @@ pub struct Plan {
     /// Hours per week. If unset, the roadmap's default schedule applies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hours: Option<u32>,
+    /// Minutes per week in addition to `hours`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub extra_minutes: Option<u32>,
+    /// The days of the week that get no work.
+    #[serde(default, skip_serializing_if = "DaysOff::is_empty")]
+    pub days_off: DaysOff,
+}
+
+impl Plan {
+    /// Returns the study time per week, if the learner has set it.
+    pub(crate) fn weekly(&self) -> Option<Hours> {
+        Some(Hours {
+            whole: self.hours?,
+            extra_minutes: self.extra_minutes.unwrap_or(0),
+        })
+    }
 }
 
 /// The record of a pass.

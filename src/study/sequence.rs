@@ -1,7 +1,9 @@
 //! The learner's sequence: the exercises that watch mode steps through.
 
 use super::today;
-use crate::course::{BlockExercises, Course, Exercise, ScheduledBlock, calendar};
+use crate::course::{
+    BlockExercises, Calendar, Course, Exercise, Hours, ScheduledBlock, schedule_blocks,
+};
 use crate::judge::labs::missing_server;
 use crate::judge::unavailable;
 use crate::progress::Progress;
@@ -65,7 +67,7 @@ pub(crate) fn blocks<'c>(course: &'c Course, roadmap: &str) -> Vec<BlockExercise
 pub(crate) fn schedule<'c>(
     progress: &Progress,
     blocks: &[BlockExercises<'c>],
-    minutes_in: impl Fn(u32) -> u32,
+    minutes_in: impl Fn(Hours) -> u32,
 ) -> Vec<ScheduledBlock<'c>> {
     let Some(plan) = &progress.plan else {
         return Vec::new();
@@ -76,7 +78,11 @@ pub(crate) fn schedule<'c>(
             .exercises
             .retain(|exercise| !is_skipped(progress, exercise));
     }
-    calendar(&blocks, plan.start, plan.hours.map(minutes_in))
+    let calendar = Calendar {
+        start: plan.start,
+        days_off: &plan.days_off,
+    };
+    schedule_blocks(&blocks, calendar, plan.weekly().map(minutes_in))
 }
 
 /// Returns the first pending exercise in the sequence that follows `after`, wrapping around at the

@@ -76,7 +76,13 @@ impl EffectRunner {
             Effect::Review(item) => return self.review(item),
             Effect::Cancel => self.worker.cancel(),
             Effect::Advise(item, judged) => self.worker.advise(item, judged),
-            Effect::LoadChapter(item) => return vec![self.chapter(item)],
+            Effect::LoadChapter(item) => {
+                let list = &self.exercise_list;
+                if let Some(section) = list.course().section_of(list.exercise(item)) {
+                    self.workspace.record_reading(&mut self.store, &section.id);
+                }
+                return vec![self.chapter(item)];
+            }
             Effect::LoadAfter(item) => {
                 let after = self
                     .exercise_list

@@ -36,7 +36,7 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let context = Context::open(global)?;
+    let mut context = Context::open(global)?;
     let course = &context.course;
     let (word, format) = (&*options.what.join(" "), options.format);
     let topic = course.topics().iter().find(|topic| is_topic(topic, word));
@@ -86,6 +86,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let mut lines = markdown::lines(&chapter, output::page(), &style);
     lines.push(String::new());
     lines.extend(exercises(&context, section, &style));
+    let id = section.id.clone();
+    context.workspace.record_reading(&mut context.store, &id);
     page(&lines)?;
     Ok(Exit::Passed)
 }

@@ -223,6 +223,8 @@ mod tests {
         progress.plan = Some(Plan {
             start: jiff::civil::date(2026, 1, 5),
             hours: Some(8),
+            extra_minutes: Some(30),
+            days_off: "sun".parse().unwrap(),
         });
         progress.begin_review("two_sum", at);
         progress.warm_up = true;

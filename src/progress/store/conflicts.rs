@@ -61,7 +61,7 @@ fn have_different_plans(ours: &Progress, theirs: &Progress) -> bool {
     let plans = (ours.interview_plan.as_ref()).zip(theirs.interview_plan.as_ref());
     schedules.is_some_and(|(one, other)| one != other)
         || plans.is_some_and(|(one, other)| {
-            (one.until, one.hours, one.level, &one.company)
-                != (other.until, other.hours, other.level, &other.company)
+            (one.until, one.weekly(), one.level) != (other.until, other.weekly(), other.level)
+                || (&one.company, &one.days_off) != (&other.company, &other.days_off)
         })
 }

@@ -76,6 +76,7 @@ mod tests {
 
     fn failure(test: &str, message: &str, location: &str) -> Failure {
         Failure {
+            details: Default::default(),
             test: test.into(),
             message: message.into(),
             location: Some(location.into()),
