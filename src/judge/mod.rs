@@ -30,7 +30,7 @@ pub(crate) use evidence::MAX_EVIDENCE_SIZE;
 pub(crate) use fingerprint::Fingerprints;
 pub(crate) use pass_cache::PassCache;
 pub(crate) use pass_cache::recheck::Rechecked;
-pub(crate) use project::Service;
+pub(crate) use project::{Service, own_port};
 pub(crate) use runner::failure::BACKTRACE_NOTE;
 pub(crate) use runner::plan::{TestFilter, TestPlan};
 pub(crate) use server::ServerBuild;

@@ -90,17 +90,18 @@ fn deep_every_exercise_is_judged_as_recorded_and_cargo_agrees() {
     }
 }
 
-/// Covers the start of the first roadmap. `backlings dev walk junior` covers all of it.
+/// Covers a part of the first roadmap that needs no registry. `backlings dev walk junior` covers all
+/// of it.
 #[cfg(unix)]
 #[test]
 fn watch_mode_advances_through_a_roadmap_with_the_reference_solutions() {
     let walked = run(
         env!("CARGO_BIN_EXE_backlings"),
-        &["dev", "walk", "junior", "--count", "12"],
+        &["dev", "walk", "junior", "--from", "anagram_check", "--count", "12"],
     );
     let stdout = String::from_utf8(walked.stdout).unwrap();
     assert!(
-        stdout.contains("12 exercises passed in order") && stdout.contains("5 chapters opened"),
+        stdout.contains("12 exercises passed in order") && stdout.contains("4 chapters opened"),
         "{stdout}"
     );
 }

@@ -14,7 +14,7 @@ use crate::commands::shared::output;
 use crate::commands::shared::status_line::StepLine;
 use crate::course::{Course, Exercise, PORT_VARIABLE, ServerTest};
 use crate::exit::Exit;
-use crate::judge::{Judge, JudgeError, ServerBuild, Service, Sources};
+use crate::judge::{Judge, JudgeError, ServerBuild, Service, Sources, own_port};
 use crate::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
 use crate::ui::style::{Mark, Style};
 use crate::ui::verdict::{self, Viewport};
@@ -22,6 +22,7 @@ use crate::ui::{invocation, sanitize};
 use crate::watch::Saves;
 use crate::workspace::Workspace;
 
+const DEFAULT_PORT: u16 = 8080;
 /// How often to check for Ctrl-C while waiting for a save.
 const QUIT_INTERVAL: Duration = Duration::from_millis(50);
 
@@ -32,9 +33,9 @@ pub struct Options {
     #[arg(add = clap_complete::engine::ArgValueCandidates::new(crate::commands::shared::candidates::exercises))]
     exercise: Option<String>,
     /// Port to listen on at 127.0.0.1, or 0 for any free port. A lab's server always picks a free
-    /// port
-    #[arg(long, short, value_name = "PORT", default_value_t = 8080)]
-    port: u16,
+    /// port [default: 8080, or $PORT for a project]
+    #[arg(long, short, value_name = "PORT")]
+    port: Option<u16>,
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
@@ -46,8 +47,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if !exercise.is_stage() && !context.course.is_server(&exercise)? {
         return Err(not_a_server(&context.course, &exercise).into());
     }
+    let port = options.port.or(own_port().filter(|_| exercise.is_stage()));
     let session = Session {
-        port: free_port(options.port, &exercise)?,
+        port: free_port(port.unwrap_or(DEFAULT_PORT), &exercise)?,
         judge: context.judge()?.with_width(columns()),
         workspace: context.workspace,
         course: Arc::new(context.course),

@@ -11,6 +11,7 @@ mod serve;
 mod stage_tests;
 
 pub(super) use first_build::FirstBuilds;
+pub(crate) use serve::own_port;
 
 use std::path::PathBuf;
 use std::time::Instant;

@@ -16,6 +16,12 @@ const PORT_VARIABLE: &str = "PORT";
 /// The environment variable that tells a service where to store its data.
 const DATA_VARIABLE: &str = "DATA_DIR";
 
+/// Returns the port that the learner's own environment asks for.
+pub(crate) fn own_port() -> Option<u16> {
+    let port = env::var(PORT_VARIABLE).ok()?.parse().ok();
+    port.filter(|port| *port > 0)
+}
+
 impl Judge {
     /// Builds a project without running the tests. If that fails, returns a verdict that explains
     /// why.
@@ -57,7 +63,10 @@ impl Judge {
                 set_env(&mut overrides, name, value);
             }
         }
-        set_env(&mut overrides, PORT_VARIABLE, port.to_string());
+        // An invalid port is passed on, so that the learner can see how their service handles it.
+        if env::var_os(PORT_VARIABLE).is_none() || own_port().is_some() {
+            set_env(&mut overrides, PORT_VARIABLE, port.to_string());
+        }
         let data = match self.temporary_data_dir(stage, port) {
             Some(dir) => {
                 let _ = fs::remove_dir_all(&dir);

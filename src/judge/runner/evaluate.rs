@@ -124,10 +124,16 @@ pub(super) fn failure(
     exercise: &Exercise,
 ) -> Failure {
     let test = name.strip_prefix(exercise.test_prefix()).unwrap_or(name);
-    let mut failure = with_exercise_name(failure::failure(test.into(), output, reason), exercise);
-    if exercise.is_stage() {
-        failure.details = std::mem::take(&mut failure.output);
+    if !exercise.is_stage() {
+        return with_exercise_name(failure::failure(test.into(), output, reason), exercise);
     }
+    // The details may quote a panic from the service's log, but only the test's own starts a line.
+    let (before, panic) = output.split_at(output.find("\nthread '").unwrap_or(0));
+    let mut failure = failure::failure(test.into(), panic, reason);
+    let after = std::mem::take(&mut failure.output);
+    // A test that prints details after its panic starts with such a line, to end the message.
+    let after = after.lines().filter(|line| !line.starts_with("thread '"));
+    failure.details = Vec::from_iter(before.trim().lines().chain(after)).join("\n");
     failure
 }
 

@@ -369,7 +369,13 @@ fn failure_lines<'a>(
     width: Option<usize>,
     style: &'a Style,
 ) -> impl Iterator<Item = String> + 'a {
-    let shown = if brief { MAX_NAMES } else { usize::MAX };
+    // A stage's details need the rows more than the other tests' names do.
+    let names = if failure.details.is_empty() {
+        MAX_NAMES
+    } else {
+        1
+    };
+    let shown = if brief { names } else { usize::MAX };
     let title = |name: String| {
         let name = style.paint(Tone::Strong, name);
         format!("{} {name}", style.sign(Mark::Failed))

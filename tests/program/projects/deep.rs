@@ -87,7 +87,10 @@ fn deep_projects_pass_in_python_and_explain_a_broken_service() {
             "timed out after",
         ),
         #[cfg(target_os = "linux")]
-        (listen.replace("PORT", "0"), "but it has to listen on the port"),
+        (
+            listen.replace("PORT", "0"),
+            "but it has to listen on the port",
+        ),
     ] {
         fs::write(&main, code).unwrap();
         assert_has(&learner.run(1, &["run", "conduit_health"]), message);

@@ -37,6 +37,7 @@ fn names_the_number() {
     service.kill().unwrap();
     service.wait().unwrap();
     let stage = std::env::var("BACKLINGS_STAGE").unwrap();
+    println!("Log: thread 'main' panicked at src/main.rs:1:1:\n     the service's own panic");
     (1..=25).for_each(|line| println!("detail {line} of {stage}"));
     assert!(reply.contains("hello"), "the greeting is missing");
     assert!(reply.contains("NAME"), "NAME is missing");

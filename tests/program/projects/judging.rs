@@ -79,8 +79,9 @@ fn a_failure_shows_all_of_its_details_and_skips_the_earlier_stages() {
     for part in ["1 of 1 test failed", "detail 1 of two", "detail 25 of two"] {
         assert_has(&output, part);
     }
-    let details = &project.verdict("two").1["failures"][0]["details"];
-    assert_has(details.as_str().unwrap(), "detail 25 of two");
+    let failure = &project.verdict("two").1["failures"][0];
+    assert_eq!(failure["message"], "two is missing");
+    assert_has(failure["details"].as_str().unwrap(), "service's own panic");
 }
 
 #[test]

@@ -95,6 +95,15 @@ fn serve_restarts_the_project_on_a_save_and_leaves_nothing_running() {
     eventually("the service to end", || fetch(address).is_err());
 }
 
+#[test]
+fn serve_passes_on_an_invalid_port_so_that_the_failure_can_be_reproduced() {
+    let project = TestProject::with_script_project();
+    write(&project.own("main.sh"), &script("on port $PORT"));
+    let mut serve = project.command(&["serve", "one", "--port", "0"]);
+    serve.env("PORT", "http");
+    Terminal::run(&project.workspace(), serve).wait_for_text("hello on port http");
+}
+
 #[cfg(target_os = "linux")]
 #[test]
 fn a_hanging_service_ends_when_backlings_is_killed() {
