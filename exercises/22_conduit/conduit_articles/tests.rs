@@ -185,6 +185,10 @@ fn publishing_needs_a_token_but_reading_does_not() {
         .token("invalid")
         .send()
         .expect_error(401, "token");
+    get("with an invalid token and the scheme Bearer")
+        .header("Authorization", "Bearer invalid")
+        .send()
+        .expect_error(401, "token");
 }
 
 #[test]
@@ -238,7 +242,7 @@ fn each_article_has_its_own_tags() {
         &["sql", "go"],
         &[],
         &["go", "Go", "sql"],
-        &["a, b", "it's", "日本語"],
+        &["a, b", "it's", "日本語", " go "],
     ];
     let mut slugs = Vec::new();
     for (number, tags) in lists.iter().enumerate() {
@@ -266,7 +270,7 @@ fn each_article_has_its_own_tags() {
     expect_all_tags(
         &service,
         "after several articles",
-        &["sql", "go", "Go", "a, b", "it's", "日本語"],
+        &["sql", "go", "Go", "a, b", "it's", "日本語", " go "],
     );
 }
 

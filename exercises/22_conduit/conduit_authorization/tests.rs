@@ -139,6 +139,27 @@ fn an_edit_changes_only_the_fields_that_were_sent() {
 }
 
 #[test]
+fn an_edit_of_only_the_tags_sets_updated_at() {
+    let (service, alice, _, slug) = start();
+    // Timestamps may have a resolution of one millisecond.
+    thread::sleep(Duration::from_millis(2));
+    let edited = edit(&service, &slug, json!({"tagList": ["go"]}))
+        .by(&alice)
+        .about("with only tagList")
+        .send()
+        .expect_status(200);
+    for response in [
+        edited,
+        read(&service, &url(&slug), "after an edit of only the tags"),
+    ] {
+        response.expect(
+            time(&response, "/article/updatedAt") > time(&response, "/article/createdAt"),
+            "expected updatedAt to be later than createdAt",
+        );
+    }
+}
+
+#[test]
 fn an_edit_replaces_the_tags() {
     let (service, alice, bob, slug) = start();
     create_article(&service, &bob, "Other", &["sql"]);

@@ -135,9 +135,9 @@ fn an_invalid_limit_or_offset_is_422() {
     for (name, values) in [
         (
             "limit",
-            &["0", "101", "-1", "ten", "1.5", "4294967297", huge][..],
+            &["0", "101", "-1", "ten", "1.5", "", "4294967297", huge][..],
         ),
-        ("offset", &["-1", "ten", "1.5"]),
+        ("offset", &["-1", "ten", "1.5", ""]),
     ] {
         for request in values
             .iter()
@@ -377,6 +377,11 @@ fn the_feed_has_the_articles_of_followed_authors() {
     expect_page(feed(&service, &bob, ""), &["A2", "C1", "A1"], 3);
     expect_page(feed(&service, &bob, "limit=1&offset=1"), &["C1"], 3);
     expect_page(feed(&service, &dave, ""), &["B1"], 1);
+    for filter in ["tag=sql", "author=alice", "favorited=bob"] {
+        let request =
+            feed(&service, &bob, filter).about("as bob, with a filter that the feed must ignore");
+        expect_page(request, &["A2", "C1", "A1"], 3);
+    }
     service
         .delete("/api/profiles/alice/follow")
         .by(&bob)

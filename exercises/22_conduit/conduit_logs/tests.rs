@@ -160,6 +160,21 @@ fn request_ids_are_unique_even_across_restarts() {
 }
 
 #[test]
+fn a_client_cannot_make_two_requests_share_an_id() {
+    let service = Service::start();
+    let first = service.get("/health").send();
+    let id = request_id(&first);
+    let request = service.get("/health").header("X-Request-Id", id);
+    let second = request
+        .about("with an earlier response's X-Request-Id")
+        .send();
+    second.expect(
+        request_id(&second) != id,
+        "expected a new X-Request-Id, got the one that the client sent",
+    );
+}
+
+#[test]
 fn every_request_is_logged_with_its_method_path_and_status() {
     let service = Service::start();
     for (response, method, path) in mixed_requests(&service) {
@@ -266,12 +281,21 @@ fn tokens_and_the_secret_are_never_logged() {
         .token("not-a-valid-token")
         .send()
         .expect_status(401);
+    service
+        .get("/api/user")
+        .header("Authorization", "Bearer token-with-another-scheme")
+        .send()
+        .expect_status(401);
     let secret = std::env::var("TOKEN_SECRET").expect("backlings sets TOKEN_SECRET");
     expect_not_logged(
         &service,
         &[
             (&ada.token, "a user's token"),
             ("not-a-valid-token", "a rejected token"),
+            (
+                "token-with-another-scheme",
+                "a token from a malformed Authorization header",
+            ),
             (&secret, "TOKEN_SECRET"),
         ],
     );

@@ -155,6 +155,22 @@ fn a_wrong_password_is_not_stored() {
 }
 
 #[test]
+fn the_password_for_an_unknown_email_is_not_stored() {
+    let service = fast().start();
+    let ada = register(&service, "ada");
+    login(&service, "nobody@example.com", "misdirected secret")
+        .about("with an unknown email")
+        .send()
+        .expect_error(401, "credentials");
+    expect_not_stored(
+        &service,
+        &ada,
+        "misdirected secret",
+        "the password of a login with an unknown email",
+    );
+}
+
+#[test]
 fn a_changed_password_works_after_other_updates_and_a_restart() {
     let service = fast().start();
     let ada = register(&service, "ada");

@@ -179,8 +179,13 @@ fn tokens_are_jwts_signed_with_hs256() {
 
 #[test]
 fn the_key_is_the_bytes_of_token_secret() {
-    // Both have exactly 32 bytes. The first is also valid hex and base64, and the second has 16 characters.
-    for secret in ["0123456789abcdef".repeat(2), "äöüß".repeat(4)] {
+    // The first two have exactly 32 bytes. One is also valid hex and base64, and the other has 16 characters.
+    // The spaces around the third are part of the key.
+    for secret in [
+        "0123456789abcdef".repeat(2),
+        "äöüß".repeat(4),
+        format!(" {} ", "x".repeat(32)),
+    ] {
         let service = Launch::new().env("TOKEN_SECRET", &secret).start();
         let ada = Token::register(&service, "ada");
         ada.expect_signed_with(&secret);
