@@ -403,7 +403,7 @@ fn the_window_starts_at_the_first_failure() {
     expect_time_left(&response, HOUR, start);
     response.expect(
         expect_blocked(&response) < HOUR,
-        "expected Retry-After to have counted down",
+        "expected Retry-After to count down from the first failure, not from the latest one",
     );
 }
 

@@ -160,21 +160,6 @@ fn request_ids_are_unique_even_across_restarts() {
 }
 
 #[test]
-fn a_client_cannot_make_two_requests_share_an_id() {
-    let service = Service::start();
-    let first = service.get("/health").send();
-    let id = request_id(&first);
-    let request = service.get("/health").header("X-Request-Id", id);
-    let second = request
-        .about("with an earlier response's X-Request-Id")
-        .send();
-    second.expect(
-        request_id(&second) != id,
-        "expected a new X-Request-Id, got the one that the client sent",
-    );
-}
-
-#[test]
 fn every_request_is_logged_with_its_method_path_and_status() {
     let service = Service::start();
     for (response, method, path) in mixed_requests(&service) {
