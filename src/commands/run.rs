@@ -86,7 +86,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         let note = crate::study::skipped_lab_note(&context.course, &exercise);
         verdict.notes.extend(note);
         let progress = context.store.progress();
-        let note = crate::study::passed_over_stage_note(&context.course, progress, &exercise);
+        let note = crate::study::project_note(&context.course, progress, &exercise);
         verdict.notes.extend(note);
     }
     let real = real.as_ref();

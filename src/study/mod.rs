@@ -6,7 +6,7 @@ pub(crate) mod quiz;
 mod sequence;
 
 pub(crate) use sequence::{
-    blocks, follow_sequence, is_skipped, next_pending, passed_over_stage_note, restart_sequence,
+    blocks, follow_sequence, is_skipped, next_pending, project_note, restart_sequence,
     roadmap_exercises, schedule, sequence, set_warm_up, skipped_lab_note,
 };
 

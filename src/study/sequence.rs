@@ -107,13 +107,25 @@ fn pending_previous_stage<'c>(
     previous.filter(|stage| !progress.is_done(&stage.name))
 }
 
-/// Returns the note that follows a pass if the sequence continues with a stage that the learner
-/// isn't ready for, because they joined the project late or put a stage off.
-pub(crate) fn passed_over_stage_note(
+/// Returns the note that follows a pass if the learner could go on with a project, but the sequence
+/// doesn't take them there.
+pub(crate) fn project_note(
     course: &Course,
     progress: &Progress,
     passed: &Exercise,
 ) -> Option<String> {
+    let Some(stage) = course.next_stage(passed) else {
+        return blocked_stage_note(course, progress, passed);
+    };
+    let next = next_pending(course, progress, Some(&passed.name));
+    let name = &stage.name;
+    (!progress.is_done(name) && next.is_none_or(|next| next.name != *name))
+        .then(|| format!("To go on with the project right away, run `backlings watch {name}`."))
+}
+
+/// Returns a note if the sequence continues with a stage that the learner isn't ready for, because
+/// they joined the project late or put a stage off.
+fn blocked_stage_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<String> {
     let sequence = sequence(course, progress);
     let next = sequence
         .iter()

@@ -300,7 +300,7 @@ impl EffectRunner {
         if verdict.passed() {
             let (course, progress) = (self.exercise_list.course(), self.store.progress());
             let exercise = self.exercise_list.exercise(item);
-            let note = study::passed_over_stage_note(course, progress, exercise);
+            let note = study::project_note(course, progress, exercise);
             events.extend(note.map(|note| Event::DeferredNotice(Notice::info(note))));
         }
         if !record.notes.is_empty() {

@@ -97,7 +97,15 @@ fn deep_every_exercise_is_judged_as_recorded_and_cargo_agrees() {
 fn watch_mode_advances_through_a_roadmap_with_the_reference_solutions() {
     let walked = run(
         env!("CARGO_BIN_EXE_backlings"),
-        &["dev", "walk", "junior", "--from", "anagram_check", "--count", "12"],
+        &[
+            "dev",
+            "walk",
+            "junior",
+            "--from",
+            "anagram_check",
+            "--count",
+            "12",
+        ],
     );
     let stdout = String::from_utf8(walked.stdout).unwrap();
     assert!(

@@ -169,4 +169,10 @@ fn a_stage_whose_predecessor_is_pending_holds_nobody_up() {
     let output = project.succeed(&["run", "plain"]);
     assert_has(&output, "next: one");
     assert_has(&output, "`backlings watch one`");
+
+    project.succeed(&["reset", "plain"]);
+    write(&project.own("main.sh"), &script("one two"));
+    let output = project.succeed(&["run", "two"]);
+    assert_has(&output, "next: plain");
+    assert_has(&output, "`backlings watch three`");
 }
