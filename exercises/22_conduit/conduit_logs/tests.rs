@@ -266,12 +266,21 @@ fn tokens_and_the_secret_are_never_logged() {
         .token("not-a-valid-token")
         .send()
         .expect_status(401);
+    service
+        .get("/api/user")
+        .header("Authorization", "Bearer token-with-another-scheme")
+        .send()
+        .expect_status(401);
     let secret = std::env::var("TOKEN_SECRET").expect("backlings sets TOKEN_SECRET");
     expect_not_logged(
         &service,
         &[
             (&ada.token, "a user's token"),
             ("not-a-valid-token", "a rejected token"),
+            (
+                "token-with-another-scheme",
+                "a token from a malformed Authorization header",
+            ),
             (&secret, "TOKEN_SECRET"),
         ],
     );
