@@ -25,6 +25,19 @@ struct Line {
     at: Timestamp,
     card: String,
     rating: Rating,
+    /// The time of the card's rating that this one corrects. Versions that don't know this field
+    /// count both ratings.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    replaces: Option<Timestamp>,
+}
+
+/// A rating in the log.
+#[derive(Clone)]
+pub(crate) struct RatedCard {
+    /// The card's ID at the time.
+    pub(crate) card: String,
+    pub(crate) at: Timestamp,
+    pub(crate) rating: Rating,
 }
 
 /// The learner's quiz ratings.
@@ -135,8 +148,42 @@ impl QuizLog {
         rating: Rating,
         at: Timestamp,
     ) -> Result<(), StateError> {
-        let card = card.to_string();
-        let (line, path) = (Line { at, card, rating }, self.path());
+        self.write(Line {
+            at,
+            card: card.to_string(),
+            rating,
+            replaces: None,
+        })
+    }
+
+    /// Replaces an earlier rating by appending a correction. The rating keeps its original time.
+    ///
+    /// # Errors
+    /// Fails if the log can't be written.
+    pub(crate) fn correct(
+        &mut self,
+        earlier: &RatedCard,
+        rating: Rating,
+    ) -> Result<(), StateError> {
+        self.write(Line {
+            at: Timestamp::now(),
+            card: earlier.card.clone(),
+            rating,
+            replaces: Some(earlier.at),
+        })
+    }
+
+    /// Returns the most recent rating.
+    pub(crate) fn last(&self) -> Option<RatedCard> {
+        let cards = self.ratings.iter();
+        let latest = cards.filter_map(|(card, ratings)| Some((card, *ratings.last()?)));
+        let (card, (_, at, rating)) = latest.max_by_key(|(_, (position, ..))| *position)?;
+        let card = card.clone();
+        Some(RatedCard { card, at, rating })
+    }
+
+    fn write(&mut self, line: Line) -> Result<(), StateError> {
+        let path = self.path();
         let _lock = StateDir(self.dir.clone()).lock()?;
         append(&RealDisk, &path, &line).map_err(StateError::io("write", &path))?;
         self.insert(line);
@@ -145,7 +192,13 @@ impl QuizLog {
 
     fn insert(&mut self, line: Line) {
         let ratings = self.ratings.entry(line.card).or_default();
-        ratings.push((self.len, line.at, line.rating));
+        let replaced = line
+            .replaces
+            .and_then(|time| ratings.iter().rposition(|(_, at, _)| *at == time));
+        match replaced {
+            Some(index) => ratings[index].2 = line.rating,
+            None => ratings.push((self.len, line.at, line.rating)),
+        }
         self.len += 1;
     }
 }

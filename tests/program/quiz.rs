@@ -212,3 +212,35 @@ fn concurrent_sessions_keep_each_others_ratings() {
     assert_eq!(card(&project, EVICT)["schedule"]["last_rating"], "easy");
     assert_eq!(card(&project, CACHE)["schedule"], Value::Null);
 }
+
+#[test]
+fn a_mistyped_rating_can_be_replaced_during_and_after_the_session() {
+    let project = project(CHAPTER);
+    assert!(stderr(&project.run(&["quiz", "--undo"])).contains("nothing to undo"));
+    let mut terminal = Terminal::spawn(&project.workspace(), &["quiz", "basics", "-n", "2"]);
+    terminal.wait_for_text("Press Enter");
+    terminal.send("\r4\r");
+    terminal.wait_for_text("u to undo");
+    terminal.send("u\r1\r\r4\r");
+    terminal.wait_for_text("You rated 2 cards.");
+    terminal.wait_for_exit();
+    let mut terminal = Terminal::spawn(&project.workspace(), &["quiz", "--undo"]);
+    terminal.wait_for_text("Why evict?\nChoose a rating to replace \"easy\".");
+    terminal.send("2\r");
+    assert!(terminal.wait_for_exit().success());
+
+    for (id, rating) in [(TTL, "again"), (EVICT, "hard")] {
+        let schedule = &card(&project, id)["schedule"];
+        assert_eq!(schedule["last_rating"], rating);
+        assert_eq!(schedule["times_rated"], 1);
+    }
+    // Earlier versions require these fields on every line.
+    for line in fs::read_to_string(log(&project)).unwrap().lines() {
+        let line: Value = serde_json::from_str(line).unwrap();
+        assert!(
+            ["at", "card", "rating"]
+                .iter()
+                .all(|key| line[key].is_string())
+        );
+    }
+}

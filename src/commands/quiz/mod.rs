@@ -28,6 +28,9 @@ pub struct Options {
     /// Number of cards to ask [default: 10, of which at most 5 are new]
     #[arg(long, short = 'n', value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     count: Option<u16>,
+    /// Undo your last rating by choosing another one
+    #[arg(long, conflicts_with_all = ["topic", "count", "format"])]
+    undo: bool,
     #[command(flatten)]
     format: FormatOption,
 }
@@ -47,6 +50,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             context.workspace.display_path(&log.path())
         ));
     }
+    if options.undo {
+        return undo(&flashcards, log);
+    }
     let mut deck = quiz::deck(flashcards, &log);
     let due = quiz::due(&deck, today());
     let new = quiz::new_cards(&deck, &started_exercises(&context)?, topic.is_some());
@@ -63,6 +69,21 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
         report::summary(&deck, rated, topic)?;
     }
+    Ok(Exit::Passed)
+}
+
+/// Asks for a rating to replace the most recent one.
+fn undo(cards: &[Flashcard<'_>], mut log: QuizLog) -> anyhow::Result<Exit> {
+    let error = |message: &str| UsageError(message.into());
+    let mut last = log
+        .last()
+        .ok_or_else(|| error("there is nothing to undo, because you haven't rated a card yet"))?;
+    let card = cards.iter().find(|card| card.id == last.card);
+    let card = card.ok_or_else(|| error("the card that you rated last has left the course"))?;
+    if !prompt::possible() {
+        return Err(error("`--undo` asks for a new rating, so run it in a terminal").into());
+    }
+    session::rate_again(&mut log, card, &mut last)?;
     Ok(Exit::Passed)
 }
 

@@ -94,7 +94,12 @@ pub(super) fn summary(
     if !quiz::due(deck, today()).is_empty() {
         summary.push_str(&format!(" Run `{}` to continue.", command(topic)));
     }
-    output::lines([String::new()].into_iter().chain(paragraph(&summary)))
+    let mut lines = vec![String::new()];
+    lines.extend(paragraph(&summary));
+    if rated > 0 {
+        lines.push("To change your last rating, run `backlings quiz --undo`.".into());
+    }
+    output::lines(lines)
 }
 
 fn due_status(deck: &[Card<'_>]) -> String {

@@ -6,11 +6,19 @@ use super::report::relative_day;
 use crate::commands::shared::context::Context;
 use crate::commands::shared::output::{self, paragraph};
 use crate::course::{Flashcard, FlashcardKind};
-use crate::progress::{QuizLog, Rating};
+use crate::progress::{QuizLog, RatedCard, Rating};
 use crate::study::quiz::{self, Card};
 use crate::ui::style::{Style, Tone};
 use crate::ui::text::{self, count};
 use crate::ui::{markdown, prompt};
+
+/// What the learner typed at a prompt.
+enum Reply {
+    Quit,
+    Undo,
+    /// Anything else, in lowercase.
+    Text(String),
+}
 
 /// Asks the cards until the learner quits, and returns the number that they rated.
 pub(super) fn run(context: &Context, cards: &[&Card<'_>]) -> anyhow::Result<usize> {
@@ -24,7 +32,8 @@ pub(super) fn run(context: &Context, cards: &[&Card<'_>]) -> anyhow::Result<usiz
         cards.len() - new
     )))?;
     let mut rated = 0;
-    for (number, card) in (1..).zip(cards) {
+    let mut previous = None;
+    'cards: for (number, card) in (1..).zip(cards) {
         let mut log = QuizLog::read(&context.workspace.state())?;
         if quiz::schedule(&card.content, &log) != card.schedule {
             let skipped = format!("Skipped card {number}, which you rated in another session.");
@@ -42,23 +51,75 @@ pub(super) fn run(context: &Context, cards: &[&Card<'_>]) -> anyhow::Result<usiz
         );
         let question = paragraph(&card.content.question);
         lines.extend(question.iter().map(|line| style.strong(Tone::Strong, line)));
-        output::lines(lines)?;
-        if read_reply("Press Enter to see the model answer (q to quit):")?.is_none() {
-            break;
+        let keys = match previous {
+            Some(_) => "u to undo your last rating, q to quit",
+            None => "q to quit",
+        };
+        output::lines(lines.clone())?;
+        loop {
+            let reply = read_reply(&format!("Press Enter to see the model answer ({keys}):"))?;
+            match (reply, &mut previous) {
+                (Reply::Quit, _) => break 'cards,
+                (Reply::Undo, Some((card, earlier))) => {
+                    if !rate_again(&mut log, *card, earlier)? {
+                        break 'cards;
+                    }
+                    output::lines(lines.clone())?;
+                }
+                (Reply::Undo, None) => output::lines(["You haven't rated a card yet."])?,
+                (Reply::Text(_), _) => break,
+            }
         }
         output::lines(model_answer(&card.content, &style))?;
         let Some(rating) = read_rating()? else {
             break;
         };
-        log.record(&card.content.id, rating, Timestamp::now())?;
+        let (id, at) = (card.content.id.clone(), Timestamp::now());
+        log.record(&id, rating, at)?;
         rated += 1;
-        if let Some(schedule) = quiz::schedule(&card.content, &log) {
-            let (rating, day) = (rating.name(), relative_day(schedule.due));
-            let saved = format!("You chose \"{rating}\". This card is due {day}.");
-            output::lines([style.paint(Tone::Dim, saved)])?;
-        }
+        previous = Some((
+            &card.content,
+            RatedCard {
+                card: id,
+                at,
+                rating,
+            },
+        ));
+        confirm_rating(&log, &card.content, rating)?;
     }
     Ok(rated)
+}
+
+/// Asks for a rating to replace an earlier one. Returns `false` if the learner quits instead, which
+/// keeps the earlier rating.
+pub(super) fn rate_again(
+    log: &mut QuizLog,
+    card: &Flashcard<'_>,
+    earlier: &mut RatedCard,
+) -> anyhow::Result<bool> {
+    let mut lines = vec![String::new()];
+    lines.extend(paragraph(&card.question));
+    lines.push(format!(
+        "Choose a rating to replace \"{}\".",
+        earlier.rating.name()
+    ));
+    output::lines(lines)?;
+    let Some(rating) = read_rating()? else {
+        return Ok(false);
+    };
+    log.correct(earlier, rating)?;
+    earlier.rating = rating;
+    confirm_rating(log, card, rating)?;
+    Ok(true)
+}
+
+fn confirm_rating(log: &QuizLog, card: &Flashcard<'_>, rating: Rating) -> anyhow::Result<()> {
+    let Some(schedule) = quiz::schedule(card, log) else {
+        return Ok(());
+    };
+    let (rating, day) = (rating.name(), relative_day(schedule.due));
+    let saved = format!("You chose \"{rating}\". This card is due {day}.");
+    output::lines([Style::stdout().paint(Tone::Dim, saved)])
 }
 
 fn model_answer(card: &Flashcard<'_>, style: &Style) -> Vec<String> {
@@ -75,18 +136,30 @@ fn model_answer(card: &Flashcard<'_>, style: &Style) -> Vec<String> {
     lines
 }
 
-/// Reads a lowercase reply. Returns `None` if the learner quits or the input ends.
-fn read_reply(question: &str) -> anyhow::Result<Option<String>> {
+fn read_reply(question: &str) -> anyhow::Result<Reply> {
     let line = prompt::line(question)?;
     let reply = line.trim().to_lowercase();
-    let is_quit = line.is_empty() || matches!(reply.as_str(), "q" | "quit");
-    Ok((!is_quit).then_some(reply))
+    Ok(match reply.as_str() {
+        // The input has ended.
+        _ if line.is_empty() => Reply::Quit,
+        "q" | "quit" => Reply::Quit,
+        "u" | "undo" => Reply::Undo,
+        _ => Reply::Text(reply),
+    })
 }
 
 /// Prompts until the reply is a rating. Returns `None` if the learner quits.
 fn read_rating() -> anyhow::Result<Option<Rating>> {
     const QUESTION: &str = "Rate your answer (1 again, 2 hard, 3 good, 4 easy, q to quit):";
-    while let Some(reply) = read_reply(QUESTION)? {
+    loop {
+        let reply = match read_reply(QUESTION)? {
+            Reply::Quit => return Ok(None),
+            Reply::Undo => {
+                output::lines(["To undo your last rating, quit and run `backlings quiz --undo`."])?;
+                continue;
+            }
+            Reply::Text(reply) => reply,
+        };
         return Ok(Some(match reply.as_str() {
             "1" | "a" | "again" => Rating::Again,
             "2" | "h" | "hard" => Rating::Hard,
@@ -95,5 +168,4 @@ fn read_rating() -> anyhow::Result<Option<Rating>> {
             _ => continue,
         }));
     }
-    Ok(None)
 }
