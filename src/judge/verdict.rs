@@ -259,6 +259,17 @@ impl Failure {
     pub(crate) fn is_todo(&self) -> bool {
         self.message.starts_with(TODO_PREFIX)
     }
+
+    /// Returns the input that the test was checking, such as `max_area([])`, if it reported one.
+    pub(crate) fn context(&self) -> Option<&str> {
+        let in_message = self.message.split_once("? While testing: ");
+        let printed = || {
+            let mut lines = self.output.lines();
+            lines.find_map(|line| line.strip_prefix("while testing: "))
+        };
+        let context = in_message.map(|(_, context)| context).or_else(printed);
+        context.filter(|context| !context.is_empty())
+    }
 }
 
 /// The output of a test that passed.
@@ -288,4 +299,13 @@ pub struct Diagnostic {
     pub rendered: String,
     /// `path:line:column` of the first primary span.
     pub location: Option<String>,
+}
+
+impl Diagnostic {
+    /// Returns rustc's error code, such as `E0308`, if this is an error that has one.
+    pub(crate) fn code(&self) -> Option<String> {
+        let title = console::strip_ansi_codes(self.rendered.lines().next()?);
+        let (code, _) = title.strip_prefix("error[")?.split_once(']')?;
+        Some(code.to_string())
+    }
 }

@@ -84,6 +84,9 @@ struct FailureJson {
     test: String,
     message: String,
     location: Option<String>,
+    /// The input that the test was checking, if it reported one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    context: Option<String>,
     /// For a stage: the request, the response, the service's log and how to reproduce the failure.
     #[serde(skip_serializing_if = "String::is_empty")]
     details: String,
@@ -122,6 +125,7 @@ impl VerdictJson {
             test: failure.test.clone(),
             message: failure.message.clone(),
             location: failure.location.clone(),
+            context: failure.context().map(str::to_string),
             details: failure.details.clone(),
         };
         let mut messages = Vec::new();

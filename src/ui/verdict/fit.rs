@@ -24,8 +24,11 @@ pub(crate) enum BlockKind {
     Output,
 }
 
-/// Appends as many blocks as fit, truncating the first if necessary, and then a line that counts
-/// the rest.
+/// The fewest rows in which part of a failure is worth showing: its name and a line of its message.
+const MIN_FAILURE_ROWS: usize = 2;
+
+/// Appends as many blocks as fit, and then a line that counts the rest. The first block, or a
+/// failure, is truncated to fill the remaining rows.
 pub(crate) fn fill<'a>(
     lines: &mut Vec<String>,
     blocks: impl Iterator<Item = Block<'a>>,
@@ -45,7 +48,8 @@ pub(crate) fn fill<'a>(
         }
         let mut shown: Vec<String> = block.lines.take(available + 1).collect();
         if shown.len() > available {
-            if !first {
+            let is_failure = matches!(block.kind, BlockKind::Failure(_));
+            if !(first || is_failure && available >= MIN_FAILURE_ROWS) {
                 omitted.add(block.kind);
                 continue;
             }

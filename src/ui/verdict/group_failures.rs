@@ -4,13 +4,8 @@ use crate::judge::{Failure, TODO_PREFIX};
 
 /// Tests that failed in the same way.
 pub(crate) enum FailureGroup<'a> {
-    /// Tests that failed with the same message.
-    SameMessage {
-        /// The first such failure.
-        first: &'a Failure,
-        /// The names of the other tests.
-        others: Vec<&'a str>,
-    },
+    /// One or more tests that failed with the same message.
+    SameMessage(Vec<&'a Failure>),
     /// Tests that reached the same unimplemented step.
     Step {
         /// The message passed to `todo!`.
@@ -28,17 +23,12 @@ pub(crate) fn group(failures: &[Failure]) -> Vec<FailureGroup<'_>> {
     for failure in failures {
         let Some(description) = step(failure) else {
             let same = groups.iter_mut().find_map(|one| match one {
-                FailureGroup::SameMessage { first, others } if first.message == failure.message => {
-                    Some(others)
-                }
+                FailureGroup::SameMessage(same) if same[0].message == failure.message => Some(same),
                 _ => None,
             });
             match same.filter(|_| !failure.message.is_empty()) {
-                Some(others) => others.push(&failure.test),
-                None => groups.push(FailureGroup::SameMessage {
-                    first: failure,
-                    others: Vec::new(),
-                }),
+                Some(same) => same.push(failure),
+                None => groups.push(FailureGroup::SameMessage(vec![failure])),
             }
             continue;
         };
@@ -80,6 +70,7 @@ mod tests {
             message: message.into(),
             location: Some(location.into()),
             output: String::new(),
+            details: String::new(),
         }
     }
 
@@ -103,8 +94,8 @@ mod tests {
         let description: Vec<String> = group(&failures)
             .into_iter()
             .map(|one| match one {
-                FailureGroup::SameMessage { first, others } => {
-                    format!("{} {}", first.test, others.join(" "))
+                FailureGroup::SameMessage(same) => {
+                    Vec::from_iter(same.iter().map(|failure| &*failure.test)).join(" ")
                 }
                 FailureGroup::Step { step, tests, .. } => format!("{step} <- {}", tests.join(" ")),
             })
@@ -117,8 +108,8 @@ mod tests {
                 "step 2: write <- d",
                 " <- e",
                 "step 1: look <- f",
-                "h ",
-                "i "
+                "h",
+                "i"
             ]
         );
     }

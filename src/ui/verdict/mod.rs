@@ -1,8 +1,10 @@
 //! Renders a verdict: the headline, any notes, and then the errors or failed tests in the order
 //! they should be fixed.
 
+mod diagnostics;
 mod fit;
 mod group_failures;
+mod timeouts;
 
 use std::collections::VecDeque;
 use std::iter;
@@ -113,7 +115,8 @@ pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String
 
 /// Renders a single failure briefly, for use while the other tests are still running.
 pub fn failure(failure: &Failure, width: usize, style: &Style) -> Vec<String> {
-    failure_lines(failure, Vec::new(), true, Some(width), style)
+    let message = timeouts::message(failure, false);
+    failure_lines(vec![failure], &message, true, Some(width), style)
         .flat_map(|line| wrapped(line, Some(width)))
         .collect()
 }
@@ -281,17 +284,21 @@ fn blocks<'a>(
     style: &'a Style,
 ) -> impl Iterator<Item = Block<'a>> + 'a {
     let diagnostic = move |one: &'a Diagnostic| Block {
-        lines: Box::new(sanitize::lines(one.rendered.trim_end(), style)),
+        lines: Box::new(diagnostics::lines(one, style)),
         kind: if one.level == Level::Error {
             BlockKind::Error
         } else {
             BlockKind::Warning
         },
     };
+    let small_inputs_pass = timeouts::small_inputs_pass(verdict);
     let failure = move |one: FailureGroup<'a>| match one {
-        FailureGroup::SameMessage { first, others } => Block {
-            kind: BlockKind::Failure(1 + others.len()),
-            lines: Box::new(failure_lines(first, others, brief, width, style)),
+        FailureGroup::SameMessage(failures) => Block {
+            kind: BlockKind::Failure(failures.len()),
+            lines: Box::new(iter::once(failures).flat_map(move |failures| {
+                let message = timeouts::message(failures[0], small_inputs_pass);
+                failure_lines(failures, &message, brief, width, style)
+            })),
         },
         FailureGroup::Step {
             step,
@@ -362,47 +369,56 @@ fn output<'a>(
     })
 }
 
+/// Renders one or more tests that failed with `message`.
 fn failure_lines<'a>(
-    failure: &'a Failure,
-    others: Vec<&'a str>,
+    failures: Vec<&'a Failure>,
+    message: &str,
     brief: bool,
     width: Option<usize>,
     style: &'a Style,
-) -> impl Iterator<Item = String> + 'a {
+) -> impl Iterator<Item = String> + use<'a> {
+    let (first, tests) = (failures[0], failures.len());
+    let name = |failure: &Failure| sanitize::one_line(&failure.test, &Style::plain());
     let shown = if brief { MAX_NAMES } else { usize::MAX };
     let title = |name: String| {
         let name = style.paint(Tone::Strong, name);
         format!("{} {name}", style.sign(Mark::Failed))
     };
-    let left = (1 + others.len()).saturating_sub(shown);
-    let names = iter::once(failure.test.as_str()).chain(others).take(shown);
-    let mut titles: Vec<String> = names
-        .map(|name| title(sanitize::one_line(name, &Style::plain())))
-        .collect();
-    if left > 0 {
-        titles.push(title(count(left, "more test")));
+    let names = failures.iter().take(shown);
+    let mut lines: Vec<String> = names.map(|failure| title(name(failure))).collect();
+    if tests > shown {
+        lines.push(title(count(tests - shown, "more test")));
     }
-    let message = message_lines(&failure.message, style)
+    let message = message_lines(message, style)
         .map(adapt_replay_hint)
         .flat_map(move |line| folded(line, "    ", width));
-    let message: Box<dyn Iterator<Item = String>> = match brief {
-        true => Box::new(abridged(message, style)),
-        false => Box::new(message),
-    };
-    let location = failure.location.as_ref().map(|location| {
+    if brief {
+        lines.extend(abridged(message, style));
+    } else {
+        lines.extend(message);
+    }
+    let location = first.location.as_ref().map(|location| {
         let location = sanitize::one_line(location, &Style::plain());
         format!("    {}", style.paint(Tone::Dim, format!("at {location}")))
     });
-    let printed = failure.output.trim_end();
-    let output_title =
-        (!printed.is_empty()).then(|| format!("    {}", style.paint(Tone::Dim, "output:")));
-    titles
+    let output = move |failure: &'a Failure| {
+        let title = match tests {
+            1 => "output:".to_string(),
+            _ => format!("output of {}:", name(failure)),
+        };
+        let printed = excerpt(failure.output.trim_end(), brief, width, "      ", style);
+        iter::once(format!("    {}", style.paint(Tone::Dim, title)))
+            .chain(printed.map(adapt_replay_hint))
+    };
+    let outputs = failures
         .into_iter()
-        .chain(message)
-        .chain(details(&failure.details, style))
+        .filter(|failure| !failure.output.trim_end().is_empty())
+        .take(if brief { 1 } else { usize::MAX });
+    lines
+        .into_iter()
+        .chain(details(&first.details, style))
         .chain(location)
-        .chain(output_title)
-        .chain(excerpt(printed, brief, width, "      ", style).map(adapt_replay_hint))
+        .chain(outputs.flat_map(output))
 }
 
 /// Renders what a stage's test printed about its failure. Commands in it must stay on their lines,
