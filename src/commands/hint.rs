@@ -10,7 +10,9 @@ use crate::judge::TestPlan;
 use crate::supervise::Cancel;
 use crate::ui::style::{Style, Tone};
 use crate::ui::{markdown, text};
-use crate::workspace::{Help, implemented_hints, next_hint, only_steps_are_missing};
+use crate::workspace::{
+    Help, hint_for_error, implemented_hints, next_hint, only_steps_are_missing,
+};
 
 /// The column at which hints are wrapped.
 const COLUMNS: usize = 80;
@@ -51,29 +53,36 @@ pub(crate) fn run(global: &Global, word: Option<&str>, again: bool) -> anyhow::R
     if shows_a_hint && !interview_help::allow(&context, &exercise, Help::Hint)? {
         return Ok(Exit::Passed);
     }
-    let (mut next, mut skipped) = (None, false);
-    if !again && seen.len() < all {
-        next = next_hint(all, &seen, &hints_to_skip(&context, &exercise, &seen)?);
-        skipped = next != next_hint(all, &seen, &[]);
-    }
+    let advice = if again {
+        Advice::default()
+    } else {
+        advice(&context, &exercise, &seen)?
+    };
+    let unseen_for_error = advice.for_error.filter(|index| !seen.contains(index));
+    let next = unseen_for_error.or_else(|| next_hint(all, &seen, &advice.finished));
+    let next = next.filter(|_| !again);
+    let skipped = !advice.finished.is_empty() && next != next_hint(all, &seen, &[]);
     if let Some(index) = next {
         context
             .workspace
             .record_hint(&exercise, index, &mut context.store)?;
         seen.push(index);
     }
+    let mut shown = Vec::from_iter(advice.for_error.into_iter().chain(next));
+    shown.dedup();
+    if again {
+        shown.clone_from(&seen);
+    } else if shown.is_empty() {
+        shown.extend(seen.last());
+    }
     let style = Style::stdout();
     let mut lines = Vec::new();
-    let from = if again {
-        0
-    } else {
-        seen.len().saturating_sub(1)
-    };
-    for &index in &seen[from..] {
-        lines.push(style.strong(
-            Tone::Info,
-            format!("{}, hint {} of {all}", exercise.name, index + 1),
-        ));
+    for index in shown {
+        let mut title = format!("{}, hint {} of {all}", exercise.name, index + 1);
+        if advice.for_error == Some(index) {
+            title += " (about your compiler error)";
+        }
+        lines.push(style.strong(Tone::Info, title));
         let hint = exercise.hints[index].trim();
         lines.extend(markdown::lines(hint, COLUMNS, &style));
     }
@@ -89,36 +98,77 @@ pub(crate) fn run(global: &Global, word: Option<&str>, again: bool) -> anyhow::R
             "{left} left. Hints for the steps that you have finished come last."
         ))),
         Some(_) if seen.len() < all => lines.extend(footer(&format!("{left} left"))),
-        None if !again => lines.extend(footer(
+        _ if !again => lines.extend(footer(
             "That was the last hint. Use `--again` to see them all.",
         )),
         _ => {}
+    }
+    if seen.len() == all {
+        let offer = solution_offer(&context, &exercise);
+        lines.extend(offer.iter().flat_map(|offer| output::paragraph(offer)));
     }
     output::lines(lines)?;
     Ok(Exit::Passed)
 }
 
-/// Returns the hints for steps that the learner has finished. If that affects the next hint, this
-/// runs the tests to find out whether those steps work.
-fn hints_to_skip(
-    context: &Context,
-    exercise: &Exercise,
-    seen: &[usize],
-) -> anyhow::Result<Vec<usize>> {
+/// Says how to see the solution, unless the exercise is done or a mock interview is in progress.
+fn solution_offer(context: &Context, exercise: &Exercise) -> Option<String> {
+    let (name, mock) = (
+        &exercise.name,
+        context.workspace.live_coding_mock(&context.course),
+    );
+    if mock.is_some() || context.store.progress().is_done(name) {
+        return None;
+    }
+    let mut offer = format!(
+        "If you are still stuck, run `backlings solution {name} --spoil`. Your progress will show \
+         that you used the solution."
+    );
+    if exercise.is_stage() {
+        offer +=
+            &format!(" To continue from its code, run `backlings solution {name} --spoil --take`.");
+    }
+    Some(offer)
+}
+
+/// What the learner's code says about the order of the hints.
+#[derive(Default)]
+struct Advice {
+    /// The hint about the current compiler error.
+    for_error: Option<usize>,
+    /// The hints for steps that the learner has finished.
+    finished: Vec<usize>,
+}
+
+/// Judges the learner's code, but only if the verdict can affect which hint comes next.
+fn advice(context: &Context, exercise: &Exercise, seen: &[usize]) -> anyhow::Result<Advice> {
+    let Context {
+        workspace, course, ..
+    } = context;
     let Ok(sources) = context.sources(exercise) else {
-        return Ok(Vec::new());
+        return Ok(Advice::default());
     };
-    let skip = implemented_hints(&context.course, exercise, &sources);
+    let mut finished = implemented_hints(course, exercise, &sources);
     let all = exercise.hints.len();
-    if next_hint(all, seen, &skip) == next_hint(all, seen, &[]) {
-        return Ok(Vec::new());
+    let may_skip = next_hint(all, seen, &finished) != next_hint(all, seen, &[]);
+    let may_match =
+        exercise.has_hints_for_errors() && !workspace.is_untouched(course, exercise, &sources);
+    if !may_skip && !may_match {
+        return Ok(Advice::default());
     }
     let judge = context
         .judge()?
         .with_plan(TestPlan::interactive(None, false));
     let line = StepLine::stderr();
     let mut on = |step| line.show(&step);
-    let verdict = judge.judge(&context.course, exercise, &sources, &Cancel::new(), &mut on);
-    let works = verdict.is_ok_and(|verdict| only_steps_are_missing(exercise, &verdict));
-    Ok(if works { skip } else { Vec::new() })
+    let Ok(verdict) = judge.judge(course, exercise, &sources, &Cancel::new(), &mut on) else {
+        return Ok(Advice::default());
+    };
+    if !only_steps_are_missing(exercise, &verdict) {
+        finished.clear();
+    }
+    Ok(Advice {
+        for_error: hint_for_error(&exercise.hints, &verdict),
+        finished,
+    })
 }

@@ -18,6 +18,7 @@ use crate::supervise::Cancel;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::verdict::Viewport;
 use crate::ui::{invocation, real_report, verdict};
+use crate::workspace::compiler_error_note;
 
 /// Options for `backlings run`.
 #[derive(Clone, Debug, clap::Args)]
@@ -87,6 +88,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         verdict.notes.extend(note);
         let progress = context.store.progress();
         let note = crate::study::passed_over_stage_note(&context.course, progress, &exercise);
+        verdict.notes.extend(note);
+    }
+    if format == Format::Text {
+        let ask = format!("Run `backlings hint {}`", exercise.name);
+        let note = compiler_error_note(&context.course, &exercise, &verdict, &ask);
         verdict.notes.extend(note);
     }
     let real = real.as_ref();

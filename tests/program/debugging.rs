@@ -63,3 +63,58 @@ fn work_in_a_renamed_copy_is_pointed_out() {
     let text = stdout(&project.run(&["run", "first"]));
     assert!(text.contains("\"first (1).rs\""), "{text}");
 }
+
+#[test]
+fn a_timeout_is_called_too_slow_only_if_small_inputs_pass() {
+    let limit = "stopped after 9 operations on elements. Is there an infinite loop?";
+    let test = |name: &str, input: &str| {
+        format!(
+            "#[test]\nfn {name}() {{ println!(\"while testing: {input}\"); panic!(\"{limit}\") }}\n"
+        )
+    };
+    let slow = "#[test]\nfn a() {}\n".to_string() + &test("b", "200,000 keys");
+    let endless = slow.clone() + &test("c", "f([])");
+    let project = TestProject::new(&[
+        Exercise::rust("slow", "", "", &slow),
+        Exercise::rust("endless", "", "", &endless),
+    ]);
+    let text = stdout(&project.run(&["run", "slow"]));
+    assert!(
+        text.contains("probably too slow") && !text.contains("infinite"),
+        "{text}"
+    );
+    let failure = &project.verdict("slow").1["failures"][0];
+    assert_eq!(failure["message"], limit);
+    assert_eq!(failure["context"], "200,000 keys");
+
+    let text = stdout(&project.run(&["run", "endless"]));
+    assert!(text.contains("infinite loop"), "{text}");
+}
+
+#[test]
+fn tests_with_the_same_message_keep_their_own_output() {
+    let tests = "#[test]\nfn a() { println!(\"one\"); panic!(\"same\") }\n#[test]\nfn b() { println!(\"two\"); panic!(\"same\") }\n";
+    let project = TestProject::new(&[Exercise::rust("first", "", "", tests)]);
+    let text = stdout(&project.run(&["run", "first", "--all"]));
+    let expected = "output of a:\n      one\n    output of b:\n      two";
+    assert!(text.contains(expected), "{text}");
+}
+
+#[test]
+fn a_common_compiler_error_is_explained_and_points_to_where_the_course_teaches_it() {
+    let teacher = Exercise::answer("moves").with_toml("teaches_errors = [\"E0382\"]\n");
+    let project = TestProject::new(&[teacher, Exercise::answer("first")]);
+    let run = |body: &str| {
+        project.save("first", &format!("pub fn answer() -> u32 {{ {body} }}"));
+        stdout(&project.run(&["run", "first"]))
+    };
+    let text = run("let s = Some(String::new()); s.unwrap(); s.unwrap(); 1");
+    assert!(text.contains("E0382: Assigning or passing"), "{text}");
+    assert!(text.contains("See the exercise moves."), "{text}");
+    assert!(!text.contains("/rustc/"), "{text}");
+    let text = run("true");
+    assert!(
+        text.contains("E0308: Types must") && !text.contains("See "),
+        "{text}"
+    );
+}

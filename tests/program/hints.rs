@@ -1,5 +1,6 @@
-//! Tests which hint comes next.
+//! Tests which hint comes next, and the offer of the solution after the last one.
 
+use crate::pty::Terminal;
 use crate::support::{Exercise, TestProject, stdout};
 
 const OPEN: &str = "pub fn two() -> u32 { todo!(\"step 2: two\") }";
@@ -38,4 +39,51 @@ fn explicit_steps_apply_only_once_the_earlier_steps_work() {
         let text = stdout(&project.run(&["hint", "first"]));
         assert!(text.contains(expected), "{text}");
     }
+}
+
+const ERROR_HINTS: &str =
+    r#"hints = ["alpha", 'beta: "found `()`" (E0308)', 'gamma: "found `bool`" (E0308)']"#;
+
+fn project_with_a_type_error() -> TestProject {
+    let project = TestProject::new(&[exercise(ERROR_HINTS)]);
+    project.save("first", &format!("pub fn one() -> u32 {{ true }}\n{OPEN}"));
+    project
+}
+
+#[test]
+fn the_hint_for_the_compiler_error_comes_first_and_the_solution_last() {
+    let project = project_with_a_type_error();
+    let hint = || stdout(&project.run(&["hint", "first"]));
+    let text = hint();
+    assert!(text.contains("gamma") && !text.contains("alpha"), "{text}");
+    let text = hint();
+    assert!(
+        text.contains("alpha") && !text.contains("--spoil"),
+        "{text}"
+    );
+    let text = hint();
+    assert!(text.contains("solution first --spoil"), "{text}");
+}
+
+#[test]
+fn watch_mode_matches_the_error_and_records_the_solution_once_confirmed() {
+    let project = project_with_a_type_error();
+    let mut watch = Terminal::spawn(&project.workspace(), &[]);
+    watch.wait_for_text("mismatched types");
+    watch.send("h");
+    watch.wait_for_text("gamma");
+    watch.send("s");
+    watch.wait_for_text("after the last hint");
+    watch.send("hh");
+    watch.wait_for_text("press s for the solution");
+    watch.send("sn");
+    watch.send("h");
+    watch.wait_for_text("Show the solution to first?");
+    watch.send("y");
+    watch.wait_for_text("Solution to first");
+    watch.send("qq");
+    watch.wait_for_exit();
+    let history = project.workspace().join(".backlings/history.jsonl");
+    let history = std::fs::read_to_string(history).unwrap();
+    assert_eq!(history.matches("\"solution\"").count(), 1, "{history}");
 }

@@ -163,6 +163,8 @@ pub struct Exercise {
     pub hints: Vec<String>,
     /// For each hint, the steps that it is about. If empty, they are inferred from the hints' text.
     pub hint_steps: Vec<Vec<u32>>,
+    /// The compiler errors that it teaches, as codes such as `E0382`.
+    pub teaches_errors: Vec<String>,
     /// The resource limits for a test run.
     pub limits: ExerciseLimits,
     /// Whether each test runs in its own process.
@@ -218,6 +220,13 @@ impl Exercise {
     /// these exercises are used in interview plans and mock interviews.
     pub(crate) fn is_self_contained(&self) -> bool {
         self.server.is_none() && !self.is_stage()
+    }
+
+    /// Returns whether any hint mentions one of rustc's error codes.
+    pub(crate) fn has_hints_for_errors(&self) -> bool {
+        let hints = self.hints.iter();
+        let mut words = hints.flat_map(|hint| hint.split(|each: char| !each.is_alphanumeric()));
+        words.any(is_error_code)
     }
 
     /// Returns the topic directory and the name, such as `01_data_structures/two_sum`.
@@ -286,6 +295,8 @@ struct Spec {
     hints: Vec<String>,
     #[serde(default)]
     hint_steps: Vec<Vec<u32>>,
+    #[serde(default)]
+    teaches_errors: Vec<String>,
     #[serde(default)]
     limits: ExerciseLimits,
     #[serde(default)]
@@ -452,6 +463,11 @@ fn read(
             "`hint_steps` must have one list of step numbers for each hint".into(),
         ));
     }
+    if let Some(code) = spec.teaches_errors.iter().find(|it| !is_error_code(it)) {
+        return Err(invalid(format!(
+            "\"{code}\" is not allowed in `teaches_errors`: use rustc's error codes, such as \"E0382\""
+        )));
+    }
     if let Some(real) = &spec.real {
         let known: Vec<&String> = files.iter().chain(&spec.given).collect();
         real.validate(&known).map_err(invalid)?;
@@ -475,6 +491,7 @@ fn read(
         features: spec.features,
         hints: spec.hints,
         hint_steps: spec.hint_steps,
+        teaches_errors: spec.teaches_errors,
         limits: spec.limits,
         isolate: spec.isolate,
         varies: spec.varies,
@@ -486,6 +503,11 @@ fn read(
         server: spec.server,
         project: spec.project,
     })
+}
+
+fn is_error_code(word: &str) -> bool {
+    let digits = word.strip_prefix('E').unwrap_or_default();
+    digits.len() == 4 && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// Checks that `kind = "stage"` and `project` agree with each other and with the other keys.
