@@ -32,7 +32,7 @@ pub(super) fn run(context: &Context, cards: &[&Card<'_>]) -> anyhow::Result<usiz
         cards.len() - new
     )))?;
     let mut rated = 0;
-    let mut previous = None;
+    let mut previous: Option<(&Flashcard<'_>, RatedCard)> = None;
     'cards: for (number, card) in (1..).zip(cards) {
         let mut log = QuizLog::read(&context.workspace.state())?;
         if quiz::schedule(&card.content, &log) != card.schedule {
@@ -61,7 +61,7 @@ pub(super) fn run(context: &Context, cards: &[&Card<'_>]) -> anyhow::Result<usiz
             match (reply, &mut previous) {
                 (Reply::Quit, _) => break 'cards,
                 (Reply::Undo, Some((card, earlier))) => {
-                    if !rate_again(&mut log, *card, earlier)? {
+                    if !rate_again(&mut log, card, earlier)? {
                         break 'cards;
                     }
                     output::lines(lines.clone())?;

@@ -352,3 +352,18 @@ fn a_known_mistake_shows_its_hint() {
     );
     assert!(!shown.contains("breaks the probe sequence"), "{shown}");
 }
+
+#[test]
+fn a_failure_that_does_not_fit_fills_the_remaining_rows() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    let other = Failure {
+        message: "another\nlong\nmessage".into(),
+        ..failure("second_test")
+    };
+    verdict.failures = vec![failure("first_test"), other];
+    let text = plain(&verdict, viewport(80, 11));
+    assert!(
+        text.contains("second_test\n    another\n… more lines"),
+        "{text}"
+    );
+}
