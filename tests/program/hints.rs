@@ -1,5 +1,6 @@
 //! Tests which hint comes next, and the offer of the solution after the last one.
 
+#[cfg(unix)]
 use crate::pty::Terminal;
 use crate::support::{Exercise, TestProject, stdout};
 
@@ -65,6 +66,7 @@ fn the_hint_for_the_compiler_error_comes_first_and_the_solution_last() {
     assert!(text.contains("solution first --spoil"), "{text}");
 }
 
+#[cfg(unix)]
 #[test]
 fn watch_mode_matches_the_error_and_records_the_solution_once_confirmed() {
     let project = project_with_a_type_error();
@@ -86,4 +88,22 @@ fn watch_mode_matches_the_error_and_records_the_solution_once_confirmed() {
     let history = project.workspace().join(".backlings/history.jsonl");
     let history = std::fs::read_to_string(history).unwrap();
     assert_eq!(history.matches("\"solution\"").count(), 1, "{history}");
+}
+
+#[cfg(unix)]
+#[test]
+fn the_solution_is_not_offered_during_a_mock_interview() {
+    let spec = "hints = [\"alpha\"]\nconcepts = [\"numbers\"]\n[complexity]\ntime = \"O(n)\"\n\
+        space = \"O(1)\"\nwhere = \"n is the number of steps\"";
+    let project = TestProject::new(&[exercise(spec)]);
+    assert!(project.run(&["mock", "coding"]).status.success());
+    let text = stdout(&project.run(&["hint", "first"]));
+    assert!(
+        text.contains("alpha") && !text.contains("--spoil"),
+        "{text}"
+    );
+    let watch = Terminal::spawn(&project.workspace(), &[]);
+    watch.wait_for_text("Mock interview");
+    watch.send("hh");
+    watch.wait_for_text("That was the last hint.");
 }
