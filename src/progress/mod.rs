@@ -41,7 +41,7 @@ pub use error::{Notice, StateError};
 pub(crate) use history::Names;
 pub use history::{Entry, Event};
 pub use interview_plan::{Adjustment, InterviewPlan, Task, TaskKind};
-pub(crate) use quiz_log::{CardSchedule, QuizLog};
+pub(crate) use quiz_log::{CardSchedule, QuizLog, RatedCard};
 pub(crate) use snapshots::Snapshot;
 pub(crate) use spaced_repetition::{Due, Rating, due};
 pub use state::Plan;

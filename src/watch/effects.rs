@@ -88,6 +88,11 @@ impl EffectRunner {
             Effect::RecordHintUse(item) => {
                 return self.update_problem(item, |problem| problem.help.extend([Help::Hint]));
             }
+            Effect::RecordSolutionUse(item) => {
+                let name = &self.exercise_list.exercise(item).name;
+                let entry = Entry::event(Timestamp::now(), name, progress::Event::Solution);
+                return error_notice(self.store.record(&entry));
+            }
             Effect::RecordComplexity(item, answers) => {
                 return self.update_problem(item, |problem| problem.complexity = Some(*answers));
             }

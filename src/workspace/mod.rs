@@ -3,6 +3,7 @@
 
 mod cargo;
 mod clutter;
+mod compiler_errors;
 mod config_files;
 mod design_attempts;
 mod evidence;
@@ -30,6 +31,7 @@ mod update;
 pub(crate) use cargo::packages::needs_registry;
 pub use cargo::packages::{features_of, package_of};
 pub(crate) use clutter::{is_clutter, is_new_or_empty};
+pub use compiler_errors::{compiler_error_note, hint_for_error};
 pub use design_attempts::{DesignAttempt, SelfScore, Tally};
 pub(crate) use export::Project;
 pub use hints::{implemented_hints, next_hint, only_steps_are_missing};

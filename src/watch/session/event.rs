@@ -258,6 +258,8 @@ pub enum Effect {
     ShowHint(usize, usize),
     /// Record in the mock interview that this item's hints were used.
     RecordHintUse(usize),
+    /// Record that this item's solution was shown before a pass.
+    RecordSolutionUse(usize),
     /// Record in the mock interview the answers about this item's complexity.
     RecordComplexity(usize, Box<ComplexityAnswers>),
     /// Run Clippy on a passing solution once the judge is idle.

@@ -3,7 +3,6 @@
 use super::{Effect, End, List, Notice, Overlay, Picked, Question, Session, Source, Work};
 use crate::watch::input::keybindings;
 use crate::watch::input::keybindings::{Action, Key};
-use crate::workspace::next_hint;
 
 impl Session {
     pub(super) fn key(&mut self, key: Key) -> Vec<Effect> {
@@ -81,7 +80,8 @@ impl Session {
                 return vec![Effect::Quit(End::Quit)];
             }
             (Question::UnlockHints, true) => return self.unlock_hints(),
-            (Question::Leave | Question::UnlockHints, false) => {}
+            (Question::ShowSolution, true) => return self.reveal_solution(),
+            (Question::Leave | Question::UnlockHints | Question::ShowSolution, false) => {}
             (Question::Restore, false) => {
                 self.notice = Some(Notice::info("Nothing was replaced."));
             }
@@ -189,30 +189,6 @@ impl Session {
         Vec::new()
     }
 
-    /// Shows the dismissed hint again if there is one, and otherwise the next hint.
-    pub(super) fn next_hint(&mut self) -> Vec<Effect> {
-        if std::mem::take(&mut self.hint_dismissed) && !self.hints.is_empty() {
-            return Vec::new();
-        }
-        let hints = self.item().hints.len();
-        let verdict = self.verdict.as_ref();
-        let finished = verdict.map_or(&[][..], |judged| &judged.finished_hints);
-        if let Some(index) = next_hint(hints, &self.hints, finished) {
-            if Some(index) != next_hint(hints, &self.hints, &[]) {
-                self.notice = Some(Notice::info(
-                    "Hints for the steps that you have finished come last.",
-                ));
-            }
-            self.hints.push(index);
-            return vec![Effect::ShowHint(self.current, index)];
-        }
-        self.notice = Some(Notice::info(match hints {
-            0 => "There are no hints for this exercise.",
-            _ => "That was the last hint. Press a to see them all.",
-        }));
-        Vec::new()
-    }
-
     fn next(&mut self) -> Vec<Effect> {
         if self.passed.is_some() {
             return self.go_on();
@@ -253,21 +229,6 @@ impl Session {
                 self.open_pager(Source::Everything, title);
             }
         }
-    }
-
-    fn solution(&mut self) -> Vec<Effect> {
-        let item = self.shown_item();
-        if self.items[item].done {
-            return vec![Effect::LoadSolution(item)];
-        }
-        let name = &self.items[item].name;
-        let mut text = format!("The solution to {name} unlocks when you pass. Press h for a hint.");
-        if self.items[item].stage.is_some() {
-            text += " If you are stuck, `backlings solution --spoil` shows it, and adding `--take` \
-                continues from its code.";
-        }
-        self.notice = Some(Notice::info(text));
-        Vec::new()
     }
 
     /// Starts a recheck, or cancels the one in progress.

@@ -5,6 +5,7 @@
 
 mod event;
 mod focus;
+mod hints;
 mod input;
 mod inspect;
 mod interview;
@@ -96,6 +97,8 @@ pub(super) enum Question {
     Leave,
     /// Show a hint during a mock interview.
     UnlockHints,
+    /// Show the solution to a pending exercise.
+    ShowSolution,
     /// Review this item. The string describes its last pass.
     Review(usize, String),
 }

@@ -51,6 +51,9 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
                  will say that you used a hint. (y/n)"
                     .into()
             }
+            Question::ShowSolution => {
+                invocation::message(&session.solution_question()).into_owned()
+            }
             Question::Restore => format!(
                 "Restore an older version of {}? Your newer version will be saved, and you can \
                  press u again to get it back. (y/n)",

@@ -160,6 +160,7 @@ fn key_line(session: &Session) -> String {
             let yes = match question {
                 Question::Leave => "end interview",
                 Question::UnlockHints => "show hint",
+                Question::ShowSolution => "show solution",
                 Question::Reset => "reset",
                 Question::Restore => "restore",
                 Question::Review(..) => "review",

@@ -14,10 +14,9 @@ fn hints_are_revealed_one_at_a_time() {
     assert_eq!(play.keys("h"), ["ShowHint(0, 2)"]);
     assert!(play.screen().contains("Hint 2 of 2"));
     assert!(play.keys("h").is_empty());
-    assert_eq!(
-        play.notice(),
-        "That was the last hint. Press a to see them all."
-    );
+    assert!(play.screen().contains("Show the solution to a?"));
+    assert!(play.keys("n").is_empty());
+    assert_eq!(play.keys("sy"), ["RecordSolutionUse(0)", "LoadSolution(0)"]);
     play.keys("a");
     assert!(play.screen().contains("Hint 1 of 2"));
     play.keys("an");
@@ -26,6 +25,7 @@ fn hints_are_revealed_one_at_a_time() {
         "switching exercises clears the hints"
     );
     play.session.items[1].hints.clear();
+    play.session.items[1].done = true;
     play.keys("h");
     assert_eq!(play.notice(), "There are no hints for this exercise.");
 }

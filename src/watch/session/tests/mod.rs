@@ -78,6 +78,7 @@ fn failure() -> Failure {
         message: "assertion `left == right` failed: 3 were removed\n  left: 3\n right: 0".into(),
         location: Some("exercises/01_data_structures/b/tests.rs:41:9".into()),
         output: String::new(),
+        details: String::new(),
     }
 }
 
