@@ -1,5 +1,7 @@
-//! Tests which hint comes next.
+//! Tests which hint comes next, and the offer of the solution after the last one.
 
+#[cfg(unix)]
+use crate::pty::Terminal;
 use crate::support::{Exercise, TestProject, stdout};
 
 const OPEN: &str = "pub fn two() -> u32 { todo!(\"step 2: two\") }";
@@ -38,4 +40,70 @@ fn explicit_steps_apply_only_once_the_earlier_steps_work() {
         let text = stdout(&project.run(&["hint", "first"]));
         assert!(text.contains(expected), "{text}");
     }
+}
+
+const ERROR_HINTS: &str =
+    r#"hints = ["alpha", 'beta: "found `()`" (E0308)', 'gamma: "found `bool`" (E0308)']"#;
+
+fn project_with_a_type_error() -> TestProject {
+    let project = TestProject::new(&[exercise(ERROR_HINTS)]);
+    project.save("first", &format!("pub fn one() -> u32 {{ true }}\n{OPEN}"));
+    project
+}
+
+#[test]
+fn the_hint_for_the_compiler_error_comes_first_and_the_solution_last() {
+    let project = project_with_a_type_error();
+    let hint = || stdout(&project.run(&["hint", "first"]));
+    let text = hint();
+    assert!(text.contains("gamma") && !text.contains("alpha"), "{text}");
+    let text = hint();
+    assert!(
+        text.contains("alpha") && !text.contains("--spoil"),
+        "{text}"
+    );
+    let text = hint();
+    assert!(text.contains("solution first --spoil"), "{text}");
+}
+
+#[cfg(unix)]
+#[test]
+fn watch_mode_matches_the_error_and_records_the_solution_once_confirmed() {
+    let project = project_with_a_type_error();
+    let mut watch = Terminal::spawn(&project.workspace(), &[]);
+    watch.wait_for_text("mismatched types");
+    watch.send("h");
+    watch.wait_for_text("gamma");
+    watch.send("s");
+    watch.wait_for_text("after the last hint");
+    watch.send("hh");
+    watch.wait_for_text("press s for the solution");
+    watch.send("sn");
+    watch.send("h");
+    watch.wait_for_text("Show the solution to first?");
+    watch.send("y");
+    watch.wait_for_text("Solution to first");
+    watch.send("qq");
+    watch.wait_for_exit();
+    let history = project.workspace().join(".backlings/history.jsonl");
+    let history = std::fs::read_to_string(history).unwrap();
+    assert_eq!(history.matches("\"solution\"").count(), 1, "{history}");
+}
+
+#[cfg(unix)]
+#[test]
+fn the_solution_is_not_offered_during_a_mock_interview() {
+    let spec = "hints = [\"alpha\"]\nconcepts = [\"numbers\"]\n[complexity]\ntime = \"O(n)\"\n\
+        space = \"O(1)\"\nwhere = \"n is the number of steps\"";
+    let project = TestProject::new(&[exercise(spec)]);
+    assert!(project.run(&["mock", "coding"]).status.success());
+    let text = stdout(&project.run(&["hint", "first"]));
+    assert!(
+        text.contains("alpha") && !text.contains("--spoil"),
+        "{text}"
+    );
+    let watch = Terminal::spawn(&project.workspace(), &[]);
+    watch.wait_for_text("Mock interview");
+    watch.send("hh");
+    watch.wait_for_text("That was the last hint.");
 }

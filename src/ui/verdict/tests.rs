@@ -32,6 +32,7 @@ fn failure(name: &str) -> Failure {
         message: "assertion `left == right` failed: 3 were removed\n  left: 3\n right: 0".into(),
         location: Some("exercises/01_x/y/y.rs:41:9".into()),
         output: String::new(),
+        details: String::new(),
     }
 }
 
@@ -351,4 +352,19 @@ fn a_known_mistake_shows_its_hint() {
         "{shown}"
     );
     assert!(!shown.contains("breaks the probe sequence"), "{shown}");
+}
+
+#[test]
+fn a_failure_that_does_not_fit_fills_the_remaining_rows() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    let other = Failure {
+        message: "another\nlong\nmessage".into(),
+        ..failure("second_test")
+    };
+    verdict.failures = vec![failure("first_test"), other];
+    let text = plain(&verdict, viewport(80, 11));
+    assert!(
+        text.contains("second_test\n    another\n… more lines"),
+        "{text}"
+    );
 }

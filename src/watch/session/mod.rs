@@ -5,6 +5,7 @@
 
 mod event;
 mod focus;
+mod hints;
 mod input;
 mod inspect;
 mod interview;
@@ -42,7 +43,7 @@ pub(super) enum Work {
         step: Option<JudgeStep>,
         saved: bool,
         /// The first failure of this run, not counting unimplemented steps.
-        failure: Option<Failure>,
+        failure: Option<Box<Failure>>,
     },
     Checking {
         id: u64,
@@ -96,6 +97,8 @@ pub(super) enum Question {
     Leave,
     /// Show a hint during a mock interview.
     UnlockHints,
+    /// Show the solution to a pending exercise.
+    ShowSolution,
     /// Review this item. The string describes its last pass.
     Review(usize, String),
 }
