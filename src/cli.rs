@@ -1,10 +1,12 @@
 //! Defines the command-line interface and dispatches each subcommand.
 
+mod help;
+
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::builder::{PossibleValuesParser, Styles};
-use clap::{CommandFactory, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use clap_complete::engine::ArgValueCandidates;
 
 use crate::commands;
@@ -13,16 +15,18 @@ use crate::commands::shared::options::{FILTERS, FormatOption, Global};
 use crate::exit::Exit;
 use crate::supervise::reaper;
 
-const EXIT_CODES: &str = "\
+const AFTER_HELP: &str = "\
 Exit codes:
   0  Success: every exercise that was tested passed
   1  At least one exercise failed
   2  Invalid command-line arguments
-  3  Environment error, such as a missing compiler, a full disk or a corrupt file";
+  3  Environment error, such as a missing compiler, a full disk or a corrupt file
+
+Run `backlings help COMMAND` for a command's options, or just `backlings` to start.";
 
 /// Learn backend engineering through small exercises that are tested every time you save.
 #[derive(Debug, Parser)]
-#[command(name = "backlings", version, styles = Styles::plain(), after_help = EXIT_CODES, max_term_width = 100)]
+#[command(name = "backlings", version, styles = Styles::plain(), after_help = AFTER_HELP, max_term_width = help::MAX_WIDTH)]
 pub struct Cli {
     #[command(subcommand)]
     command: Option<Command>,
@@ -209,7 +213,8 @@ pub fn main() -> ExitCode {
     }
     clap_complete::CompleteEnv::with_factory(Cli::command).complete();
     crate::ui::invocation::detect();
-    let cli = Cli::parse();
+    let matches = help::grouped(Cli::command()).get_matches();
+    let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     match run(cli) {
         Ok(exit) => exit.into(),
         Err(error) => commands::report(&error).into(),
@@ -268,7 +273,9 @@ fn run(cli: Cli) -> anyhow::Result<Exit> {
         Some(Command::Roadmap(options)) => commands::roadmap::run(global, &options),
         Some(Command::Plan(options)) => commands::plan::run(global, &options),
         Some(Command::Skip(options)) => commands::skip::run(global, &options),
-        Some(Command::Placement(options)) => commands::placement::run(global, &options),
+        Some(Command::Placement(options)) => {
+            commands::default::in_workspace(global, || commands::placement::run(global, &options))
+        }
         Some(Command::Checklist { name, format }) => {
             commands::checklist::run(global, name.as_deref(), format.format)
         }

@@ -8,22 +8,17 @@ use super::shared::context::{Context, DEFAULT_WORKSPACE_DIR, UsageError, find_wo
 use super::shared::output;
 use super::{init, watch};
 use crate::commands::shared::options::Global;
+use crate::course::Course;
 use crate::exit::Exit;
 use crate::ui::style::{Style, Tone};
 use crate::ui::{markdown, prompt, terminal};
 
 pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
-    let cwd = std::env::current_dir()
-        .context("the current directory no longer exists; change to another directory")?;
-    if global.workspace.is_some() || find_workspace(global, &cwd).is_some() {
+    if is_workspace_chosen(global)? {
         return watch::start(global, Context::open(global)?, &watch::Options::default());
     }
     if !prompt::possible() {
-        return Err(UsageError(format!(
-            "the current directory is not in a workspace; create one with `backlings init \
-             {DEFAULT_WORKSPACE_DIR}`, then run `backlings` again"
-        ))
-        .into());
+        return Err(no_workspace().into());
     }
     if terminal::is_dumb() {
         return init::run(global, Path::new(DEFAULT_WORKSPACE_DIR), None, false, true);
@@ -40,10 +35,55 @@ pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
     ]);
     lines.extend(init::shortcuts(&course));
     output::lines(lines)?;
-    let Some(choices) = init::prompt_choices(&course, false)? else {
-        output::lines(["Canceled. No workspace was created."])?;
+    if !create_workspace(&course)? {
         return Ok(Exit::Passed);
+    }
+    watch::welcome(global, Context::open(global)?)
+}
+
+/// Runs a command that a new learner may well start with, first creating a workspace if needed.
+pub(crate) fn in_workspace(
+    global: &Global,
+    command: impl FnOnce() -> anyhow::Result<Exit>,
+) -> anyhow::Result<Exit> {
+    if is_workspace_chosen(global)? {
+        return command();
+    }
+    if !prompt::possible() {
+        return Err(no_workspace().into());
+    }
+    let course = super::shared::load_course::from_options(global)?;
+    output::lines(output::paragraph(&format!(
+        "Your results are saved in a workspace, and you don't have one yet. Choose a roadmap to \
+         create one in ./{DEFAULT_WORKSPACE_DIR}. You can switch roadmaps later."
+    )))?;
+    if !create_workspace(&course)? {
+        return Ok(Exit::Passed);
+    }
+    output::lines([&format!("Created ./{DEFAULT_WORKSPACE_DIR}."), ""])?;
+    command()
+}
+
+/// Whether the learner named a workspace or is in one.
+fn is_workspace_chosen(global: &Global) -> anyhow::Result<bool> {
+    let cwd = std::env::current_dir()
+        .context("the current directory no longer exists; change to another directory")?;
+    Ok(global.workspace.is_some() || find_workspace(global, &cwd).is_some())
+}
+
+fn no_workspace() -> UsageError {
+    UsageError(format!(
+        "the current directory is not in a workspace; create one with `backlings init \
+         {DEFAULT_WORKSPACE_DIR}`, then run the same command again"
+    ))
+}
+
+/// Asks for a roadmap and creates the default workspace. Returns `false` if the learner cancels.
+fn create_workspace(course: &Course) -> anyhow::Result<bool> {
+    let Some(choices) = init::prompt_choices(course, false)? else {
+        output::lines(["Canceled. No workspace was created."])?;
+        return Ok(false);
     };
-    let created = init::create(&course, Path::new(DEFAULT_WORKSPACE_DIR), choices, true)?;
-    watch::welcome(global, Context::open_at(created.workspace, global, cwd)?)
+    init::create(course, Path::new(DEFAULT_WORKSPACE_DIR), choices, true)?;
+    Ok(true)
 }

@@ -1,0 +1,69 @@
+//! Lays out `backlings --help`, with the commands grouped by purpose.
+
+use crate::commands::shared::output;
+use crate::ui::{invocation, text};
+
+/// The widest that the help gets.
+pub(super) const MAX_WIDTH: usize = 100;
+
+/// Every command under its heading. clap can only list subcommands under a single heading.
+const GROUPS: [(&str, &[&str]); 6] = [
+    (
+        "Every day",
+        &["watch", "hint", "review", "quiz", "progress"],
+    ),
+    ("Interviews", &["plan", "mock", "placement", "checklist"]),
+    (
+        "The course",
+        &["roadmap", "skip", "list", "read", "book", "glossary"],
+    ),
+    (
+        "Exercises",
+        &[
+            "run", "show", "solution", "check", "serve", "inspect", "export", "reset", "restore",
+        ],
+    ),
+    ("Setup", &["init", "update", "doctor", "completions", "man"]),
+    ("Teaching", &["grade", "dev"]),
+];
+
+const START_HERE: &str = "Run `backlings` without a command to start, or to pick up where you \
+    left off. It shows what is due today, and one key starts each task.";
+
+/// Replaces the list of commands in the top-level help.
+pub(super) fn grouped(command: clap::Command) -> clap::Command {
+    let width = output::columns().map_or(MAX_WIDTH, |columns| columns.min(MAX_WIDTH));
+    let names = GROUPS.iter().flat_map(|(_, names)| *names);
+    let column = names.map(|name| name.len()).max().unwrap_or(0);
+    let mut lines = text::wrap(&invocation::message(START_HERE), width, "", "");
+    for (heading, names) in GROUPS {
+        lines.extend([String::new(), format!("{heading}:")]);
+        for name in names {
+            let about = command.find_subcommand(name).and_then(|it| it.get_about());
+            let about = about.map(ToString::to_string).unwrap_or_default();
+            let label = format!("  {name:column$}  ");
+            lines.extend(text::wrap(&about, width, &label, &" ".repeat(label.len())));
+        }
+    }
+    command.help_template(format!(
+        "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{}\n\nOptions:\n{{options}}{{after-help}}",
+        lines.join("\n")
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::CommandFactory;
+
+    use super::GROUPS;
+
+    #[test]
+    fn every_command_is_in_exactly_one_group() {
+        let command = crate::cli::Cli::command();
+        let mut defined = Vec::from_iter(command.get_subcommands().map(clap::Command::get_name));
+        let mut grouped = GROUPS.map(|(_, names)| names).concat();
+        defined.sort_unstable();
+        grouped.sort_unstable();
+        assert_eq!(grouped, defined);
+    }
+}
