@@ -9,8 +9,8 @@ use super::shared::{labs, output};
 use crate::commands::shared::options::{Format, Global};
 use crate::course::Exercise;
 use crate::exit::Exit;
-use crate::judge::unavailable;
-use crate::progress::{Due, due};
+use crate::progress::Due;
+use crate::study::reviews::Reviews;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::table::{Column, Table};
 use crate::ui::text::count;
@@ -32,21 +32,9 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
     let activity = context.activity()?;
     let (today, zone) = (today(), TimeZone::system());
     let progress = context.store.progress();
-    let is_reviewable = |due: &&Due<'_>| {
-        let exercise = context.course.exercise(due.exercise);
-        progress.is_done(due.exercise)
-            && exercise.is_some_and(|it| !it.is_stage() && unavailable(it).is_none())
-    };
-    let every = due(&activity, &zone);
-    let (open, rest): (Vec<&Due<'_>>, Vec<&Due<'_>>) = every
-        .iter()
-        .filter(is_reviewable)
-        .partition(|due| progress.in_review(due.exercise));
-    let shown: Vec<&Due<'_>> = rest
-        .iter()
-        .copied()
-        .filter(|due| all || due.day <= today)
-        .collect();
+    let reviews = Reviews::of(&context.course, progress, &activity, today);
+    let upcoming = reviews.upcoming.iter().filter(|_| all);
+    let shown: Vec<&Due<'_>> = reviews.due.iter().chain(upcoming).collect();
     let quiz_cards_due = super::quiz::due_count(&context).unwrap_or_else(|error| {
         output::note(output::describe_error(&error));
         0
@@ -67,7 +55,7 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
             repetitions: due.repetitions,
         });
         output::json(&Review {
-            begun: open.iter().map(|due| due.exercise).collect(),
+            begun: reviews.begun.iter().map(|due| due.exercise).collect(),
             exercises: exercises.collect(),
             quiz_cards_due,
         })?;
@@ -75,7 +63,7 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
     }
     let style = Style::stdout();
     let mut lines = Vec::new();
-    for due in &open {
+    for due in &reviews.begun {
         let name = style.strong(Tone::Info, due.exercise);
         lines.push(format!(
             "{} {name}: review in progress",
@@ -102,9 +90,7 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
         lines.extend(table.lines(output::columns(), &style));
     }
     lines.push(String::new());
-    let later = rest.iter().find(|due| due.day > today);
-    let due_now = rest.iter().filter(|due| due.day <= today).count();
-    lines.push(match (due_now, later) {
+    lines.push(match (reviews.due.len(), reviews.upcoming.first()) {
         (0, None) => {
             "No reviews due. Exercises come up for review a few days after you pass them.".into()
         }

@@ -6,6 +6,8 @@ use super::shared::{interview_result, labs, output};
 use super::{Context, UsageError};
 use crate::commands::shared::options::Global;
 use crate::exit::Exit;
+use crate::study::agenda::Agenda;
+use crate::ui::agenda;
 use crate::ui::terminal::Terminal;
 use crate::watch::{self, End, Summary, WatchContext};
 use crate::workspace::{Mock, MockKind};
@@ -83,23 +85,37 @@ pub(crate) fn start(
     session.notice = end_expired_interview(&context);
     let (workspace, mut context) = (context.workspace.clone(), context);
     loop {
-        let summary = run_session(context, session)?;
-        if summary.end != End::InterviewStarted {
+        let summary = run_session(global, context, session)?;
+        if !matches!(summary.end, End::InterviewStarted | End::Practiced) {
             exit_if_interrupted(summary.end);
-            let Summary { done, total, .. } = summary;
-            output::lines([format!(
-                "{done} of {total} done. Run the same command to continue."
-            )])?;
+            output::lines(goodbye(summary.agenda.as_ref()))?;
             return Ok(Exit::Passed);
         }
         context = Context::reopen(&workspace, global)?;
         session = options.session();
         session.welcome = false;
-        if let Some(mock) = context.workspace.live_coding_mock(&context.course) {
-            session.notice = Some("A mock interview was started in another terminal.".into());
-            return run_interview(global, context, mock, Some(summary.current), session);
+        match context.workspace.live_coding_mock(&context.course) {
+            // The learner left the interview to resume it later, and has been told how.
+            Some(_) if summary.end == End::Practiced => return Ok(Exit::Passed),
+            Some(mock) => {
+                session.notice = Some("A mock interview was started in another terminal.".into());
+                return run_interview(global, context, mock, Some(summary.current), session);
+            }
+            None => session.start = Some(summary.current),
         }
     }
+}
+
+/// Says how far the learner is and what is still due.
+fn goodbye(agenda: Option<&Agenda>) -> Vec<String> {
+    let mut lines = Vec::new();
+    if let Some(agenda) = agenda {
+        let due = agenda::due(agenda, |_| String::new()).unwrap_or_default();
+        let standing = agenda::standing(agenda);
+        lines = output::paragraph(format!("{standing}. {due}").trim_end());
+    }
+    lines.push("Run the same command to continue.".into());
+    lines
 }
 
 impl Options {
@@ -137,7 +153,7 @@ fn run_interview(
 ) -> anyhow::Result<Exit> {
     session.interview = Some(mock.clone());
     let workspace = context.workspace.clone();
-    let summary = run_session(context, session)?;
+    let summary = run_session(global, context, session)?;
     let mut context = Context::reopen(&workspace, global)?;
     if let Some(current) = current {
         context
@@ -155,7 +171,12 @@ fn run_interview(
     Ok(Exit::Passed)
 }
 
-fn run_session(context: Context, options: watch::Options) -> anyhow::Result<Summary> {
+fn run_session(
+    global: &Global,
+    context: Context,
+    mut options: watch::Options,
+) -> anyhow::Result<Summary> {
+    options.track.clone_from(&global.track);
     let width = u16::try_from(Terminal::size().width).ok();
     let judge = context.judge()?.with_width(width);
     Ok(watch::run(WatchContext {
@@ -172,6 +193,6 @@ fn exit_if_interrupted(end: End) {
     match end {
         End::Signal(number) => std::process::exit(128 + i32::from(number)),
         End::TerminalClosed => std::process::exit(129),
-        End::Quit | End::InterviewStarted | End::InterviewOver => {}
+        End::Quit | End::Practiced | End::InterviewStarted | End::InterviewOver => {}
     }
 }

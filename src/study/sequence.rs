@@ -16,8 +16,45 @@ pub(crate) fn sequence<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c E
     if exercises.is_empty() {
         exercises = roadmap_exercises(course, progress);
     }
-    exercises.retain(|it| !progress.is_skipped(&it.name) && unavailable(it).is_none());
+    exercises.retain(|it| is_included(progress, it));
     exercises
+}
+
+fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
+    !progress.is_skipped(&exercise.name) && unavailable(exercise).is_none()
+}
+
+/// The count that every screen shows as the learner's progress. It includes the warm-up if they
+/// chose it, but no skipped exercises, labs without a server or mock interviews.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Completion {
+    pub(crate) done: usize,
+    pub(crate) total: usize,
+}
+
+impl Completion {
+    /// Counts the exercises that watch mode steps through.
+    pub(crate) fn of_sequence(course: &Course, progress: &Progress) -> Self {
+        Self::of(progress, sequence(course, progress))
+    }
+
+    /// Counts the learner's roadmap, which is their sequence unless they have an interview plan.
+    pub(crate) fn of_roadmap(course: &Course, progress: &Progress) -> Self {
+        Self::of(progress, roadmap_exercises(course, progress))
+    }
+
+    /// Counts a part of the course.
+    pub(crate) fn of<'c>(
+        progress: &Progress,
+        exercises: impl IntoIterator<Item = &'c Exercise>,
+    ) -> Self {
+        let mut completion = Self { done: 0, total: 0 };
+        for exercise in exercises.into_iter().filter(|it| is_included(progress, it)) {
+            completion.done += usize::from(progress.is_done(&exercise.name));
+            completion.total += 1;
+        }
+        completion
+    }
 }
 
 /// Returns whether an exercise is pending but left out, because the learner skipped it or because it

@@ -1,7 +1,7 @@
 //! Performs the session's effects on the workspace, the progress store, the judge and the editor.
 
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::mpsc::Sender;
 
@@ -13,7 +13,7 @@ use super::background::BackgroundTask;
 use super::exercise_list::ExerciseList;
 use super::input::Signals;
 use super::interview::Following;
-use super::session::{Effect, Event, Judged, Notice};
+use super::session::{Effect, Event, Judged, Notice, Purpose};
 use super::watcher::FileWatcher;
 use super::worker::{Job, Worker};
 use crate::course::problem_text;
@@ -23,7 +23,6 @@ use crate::judge::{Judge, TestPlan, Verdict};
 use crate::progress::{self, Entry, StateError, Store};
 use crate::study;
 use crate::ui::terminal::{Terminal, with_default_stop};
-use crate::ui::text::count;
 use crate::workspace::{Help, LearnerSpeed, Saved, Workspace, current_names};
 
 /// Runs the session's effects and owns the resources they need.
@@ -43,6 +42,7 @@ pub(super) struct EffectRunner {
     pub(super) terminal: Terminal,
     pub(super) signals: Signals,
     pub(super) edit_command: Option<String>,
+    pub(super) track: Option<PathBuf>,
     pub(super) tx: Sender<Message>,
     /// The schedule status that was last reported.
     pub(super) last_schedule_status: Option<String>,
@@ -72,8 +72,8 @@ impl EffectRunner {
                 });
                 self.worker.submit(Job::Check { id, items });
             }
-            Effect::FindDue => return vec![self.due()],
-            Effect::Review(item) => return self.review(item),
+            Effect::LoadAgenda(purpose) => return Vec::from_iter(self.load_agenda(purpose)),
+            Effect::Review(name) => return self.review(&name),
             Effect::Cancel => self.worker.cancel(),
             Effect::Advise(item, judged) => self.worker.advise(item, judged),
             Effect::LoadChapter(item) => return vec![self.chapter(item)],
@@ -120,7 +120,11 @@ impl EffectRunner {
             Effect::Undo(item) => return self.undo(item),
             Effect::Restore(item) => return self.restore(item),
             // The event loop handles these, because they affect the screen.
-            Effect::Open(..) | Effect::Suspend | Effect::Redraw | Effect::Quit(_) => {}
+            Effect::Open(..)
+            | Effect::Practice(_)
+            | Effect::Suspend
+            | Effect::Redraw
+            | Effect::Quit(_) => {}
         }
         Vec::new()
     }
@@ -169,42 +173,16 @@ impl EffectRunner {
         Some(Event::ScheduleStatus(status))
     }
 
-    /// Finds the first exercise in the list that is due for review.
-    fn due(&self) -> Event {
-        let (zone, names) = (
-            TimeZone::system(),
-            current_names(self.exercise_list.course()),
-        );
-        let activity = match self.store.activity(&zone, &names) {
-            Ok(activity) => activity,
-            Err(error) => return Event::Notice(Notice::warn(error.to_string())),
+    fn review(&mut self, name: &str) -> Vec<Event> {
+        let course = self.exercise_list.course();
+        let Some(exercise) = course.exercise(name) else {
+            return Vec::new();
         };
-        let (progress, today) = (self.store.progress(), jiff::Zoned::now().date());
-        let first = progress::due(&activity, &zone).into_iter().find_map(|due| {
-            let open = progress.is_done(due.exercise) && !progress.in_review(due.exercise);
-            let item = self
-                .exercise_list
-                .item(due.exercise)
-                .filter(|_| open && due.day <= today)
-                .filter(|&item| !self.exercise_list.exercise(item).is_stage())?;
-            let last = zone.to_datetime(due.last).date();
-            let days = today.duration_since(last).as_hours() / 24;
-            let days = count(usize::try_from(days).unwrap_or(0), "day");
-            Some((item, format!("You passed it {days} ago.")))
-        });
-        Event::Due(first)
-    }
-
-    fn review(&mut self, item: usize) -> Vec<Event> {
-        let exercise = self.exercise_list.exercise(item);
-        match self
-            .workspace
-            .review(self.exercise_list.course(), exercise, &mut self.store)
-        {
+        match self.workspace.review(course, exercise, &mut self.store) {
             Ok(saved) => {
                 let backup_note = self.backup_note(&saved);
-                let notice = format!("Reset {} for review.{backup_note}", exercise.name);
-                vec![Event::ReviewStarted(item, Notice::good(notice))]
+                let notice = Notice::good(format!("Reset {name} for review.{backup_note}"));
+                vec![Event::ReviewStarted(name.into()), Event::Notice(notice)]
             }
             Err(error) => vec![Event::Notice(Notice::warn(error.to_string()))],
         }
@@ -302,6 +280,7 @@ impl EffectRunner {
             let exercise = self.exercise_list.exercise(item);
             let note = study::passed_over_stage_note(course, progress, exercise);
             events.extend(note.map(|note| Event::DeferredNotice(Notice::info(note))));
+            events.extend(self.load_agenda(Purpose::Refresh));
         }
         if !record.notes.is_empty() {
             events.push(Event::Notice(Notice::warn(record.notes.join("; "))));
@@ -465,7 +444,10 @@ impl EffectRunner {
     }
 
     /// Leaves full-screen mode while `work` runs.
-    fn with_terminal_released<T>(&self, work: impl FnOnce() -> T) -> (T, io::Result<()>) {
+    pub(super) fn with_terminal_released<T>(
+        &self,
+        work: impl FnOnce() -> T,
+    ) -> (T, io::Result<()>) {
         self.terminal.release();
         self.signals.set_editor_active(true);
         let result = with_default_stop(work);

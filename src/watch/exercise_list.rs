@@ -1,6 +1,7 @@
 //! The exercises that watch mode steps through. An *item* is an index into this list.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
+use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use super::session::{Chapter, Item, Stage};
@@ -15,6 +16,8 @@ pub(super) struct ExerciseList {
     /// For each item, the exercise's index in the course. Items are only ever appended, so they
     /// stay valid across threads.
     indices: Mutex<Vec<usize>>,
+    /// The items that count toward the learner's progress. The others are extras.
+    counted: Range<usize>,
     /// Whether this is a mock interview, in which exercises under review count as not done.
     interview: bool,
 }
@@ -27,10 +30,12 @@ impl ExerciseList {
         if names.is_empty() {
             names = self::names(course.exercises_in_order(FULL_ROADMAP));
         }
-        if let Some(start) = start.filter(|start| !names.contains(start)) {
-            names.insert(0, start);
-        }
-        Self::of(&course, &names)
+        let extra =
+            start.filter(|start| !names.contains(start) && course.exercise(start).is_some());
+        names.splice(0..0, extra);
+        let mut list = Self::of(&course, &names);
+        list.counted.start = usize::from(extra.is_some());
+        list
     }
 
     /// Lists only the problems of a mock interview.
@@ -54,6 +59,7 @@ impl ExerciseList {
             .collect();
         Self {
             course: Arc::clone(course),
+            counted: 0..indices.len(),
             indices: Mutex::new(indices),
             interview: false,
         }
@@ -109,15 +115,17 @@ impl ExerciseList {
             .filter(|&item| self.exercise(item).topic_dir == topic)
     }
 
-    fn is_done(&self, progress: &Progress, item: usize) -> bool {
-        let name = &self.exercise(item).name;
+    fn is_done(&self, progress: &Progress, exercise: &Exercise) -> bool {
+        let name = &exercise.name;
         progress.is_done(name) && !(self.interview && progress.in_review(name))
     }
 
     /// Returns whether each item is done.
     pub(super) fn done(&self, progress: &Progress) -> Vec<bool> {
         let items = 0..self.len();
-        items.map(|item| self.is_done(progress, item)).collect()
+        items
+            .map(|item| self.is_done(progress, self.exercise(item)))
+            .collect()
     }
 
     /// Returns the exercise's chapter, if it has one.
@@ -149,8 +157,24 @@ impl ExerciseList {
         items.map(|item| self.describe(item, progress)).collect()
     }
 
+    /// Returns the display data for the rest of the course, which a search also covers.
+    pub(super) fn unlisted(&self, progress: &Progress) -> Vec<Item> {
+        if self.interview {
+            return Vec::new();
+        }
+        let listed: HashSet<usize> = self.indices().iter().copied().collect();
+        let all = self.course.exercises().iter().enumerate();
+        all.filter(|(index, _)| !listed.contains(index))
+            .map(|(_, exercise)| self.describe_exercise(exercise, true, progress))
+            .collect()
+    }
+
     fn describe(&self, item: usize, progress: &Progress) -> Item {
-        let exercise = self.exercise(item);
+        let is_extra = !self.counted.contains(&item);
+        self.describe_exercise(self.exercise(item), is_extra, progress)
+    }
+
+    fn describe_exercise(&self, exercise: &Exercise, is_extra: bool, progress: &Progress) -> Item {
         Item {
             name: exercise.name.clone(),
             title: exercise.title.clone(),
@@ -169,7 +193,8 @@ impl ExerciseList {
             is_incident: exercise.is_incident(),
             stage: self.stage(exercise),
             hints: exercise.hints.clone(),
-            done: self.is_done(progress, item),
+            is_extra,
+            done: self.is_done(progress, exercise),
         }
     }
 }

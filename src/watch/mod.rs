@@ -3,6 +3,7 @@
 //! A single event loop receives messages from the key, signal, file watcher and judge threads. It
 //! passes them to the [`session`] as events, performs the resulting effects and redraws the screen.
 
+mod agenda;
 mod background;
 mod effects;
 mod exercise_list;
@@ -33,10 +34,11 @@ use exercise_list::ExerciseList;
 use input::keybindings::Key;
 use input::{KeyHandled, Signals};
 use interview::Following;
-use session::{Checked, Effect, Event, Judged, Notice, Session, Signal, Start};
+use session::{Checked, Effect, Event, Judged, Notice, Purpose, Session, Signal, Start};
 use watcher::{Change, FileWatcher, FsEvent};
 use worker::Worker;
 
+use crate::editor::Editor;
 use crate::judge::JudgeStep;
 use crate::ui::terminal::Terminal;
 use crate::ui::{Screen, Style};
@@ -128,6 +130,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         items,
         current,
         advance: !options.no_advance,
+        has_editor: Editor::find(options.edit_command.as_deref()).is_ok(),
         notice: renamed.or(options.notice.map(Notice::info)),
         style: Style::stdout(),
         size: Terminal::size(),
@@ -174,6 +177,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         terminal,
         signals,
         edit_command: options.edit_command,
+        track: options.track,
         tx,
         last_schedule_status: None,
         speed: LearnerSpeed::default(),
@@ -236,6 +240,12 @@ impl Watch {
         } else {
             self.runner.files.listen();
         }
+        let unlisted = self
+            .runner
+            .exercise_list
+            .unlisted(self.runner.store.progress());
+        self.event(Event::Unlisted(unlisted));
+        self.perform(vec![Effect::LoadAgenda(Purpose::Greet)]);
     }
 
     fn run(mut self) -> Result<Summary, WatchError> {
@@ -398,6 +408,14 @@ impl Watch {
                         self.resumed(back);
                     }
                 }
+                Effect::Practice(practice) => {
+                    // The command must see a pass that has only just arrived.
+                    let deferred = std::mem::take(&mut self.deferred);
+                    self.perform_now(deferred);
+                    let event = self.runner.practice(&practice);
+                    self.resumed(Ok(()));
+                    self.event(event);
+                }
                 effect => {
                     for event in self.runner.perform(effect) {
                         self.event(event);
@@ -419,8 +437,9 @@ impl Watch {
     fn summary(&self, end: End) -> Summary {
         Summary {
             end,
-            done: self.session.done(),
-            total: self.session.total(),
+            agenda: (end == End::Quit)
+                .then(|| self.runner.agenda().ok())
+                .flatten(),
             current: self.session.item().name.clone(),
         }
     }

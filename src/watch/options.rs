@@ -1,11 +1,13 @@
 //! The inputs and results of watch mode.
 
 use std::io;
+use std::path::PathBuf;
 
 use super::session::End;
 use crate::course::Course;
 use crate::judge::Judge;
 use crate::progress::Store;
+use crate::study::agenda::Agenda;
 use crate::workspace::{Mock, Workspace};
 
 /// Everything that watch mode needs to run.
@@ -33,6 +35,8 @@ pub struct Options {
     pub poll: bool,
     /// The command that opens a file in an editor.
     pub edit_command: Option<String>,
+    /// The `--track` option, to pass on to the commands that watch mode runs.
+    pub track: Option<PathBuf>,
     /// Open the exercise's chapter first, because the workspace was just created.
     pub welcome: bool,
     /// A notice to show at startup.
@@ -59,14 +63,12 @@ pub enum WatchError {
 }
 
 /// The outcome of a session.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct Summary {
     /// Why the session ended.
     pub end: End,
-    /// The number of completed exercises.
-    pub done: usize,
-    /// The total number of exercises.
-    pub total: usize,
+    /// The agenda, if the learner quit and their history is readable.
+    pub agenda: Option<Agenda>,
     /// The name of the exercise that was open.
     pub current: String,
 }

@@ -1,5 +1,7 @@
 //! Tests watch mode end to end by running backlings in a pseudo-terminal.
 
+mod agenda;
+
 use std::fs;
 use std::process::Command;
 

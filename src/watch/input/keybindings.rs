@@ -89,8 +89,16 @@ pub enum Action {
     Restore,
     /// Opens the editor.
     Open,
+    /// Shows or hides today's agenda.
+    Agenda,
     /// Starts a review that is due.
     Review,
+    /// Starts the flashcards.
+    Quiz,
+    /// Starts the interview plan's next task.
+    PlanTask,
+    /// Starts a mock interview.
+    Mock,
     /// Rechecks all completed exercises.
     Check,
     /// Switches to the exercise whose file was just saved.
@@ -185,6 +193,36 @@ pub const MAIN: &[Binding] = &[
         "run only the first failing test until it passes",
     ),
     binding(
+        &[Key::Char('w')],
+        Action::Agenda,
+        "today",
+        "show or hide what is due today",
+    ),
+    binding(
+        &[Key::Char('v')],
+        Action::Review,
+        "",
+        "review an exercise that is due (asks first)",
+    ),
+    binding(
+        &[Key::Char('z')],
+        Action::Quiz,
+        "",
+        "quiz yourself with flashcards",
+    ),
+    binding(
+        &[Key::Char('b')],
+        Action::PlanTask,
+        "",
+        "begin the next task of your interview plan",
+    ),
+    binding(
+        &[Key::Char('m')],
+        Action::Mock,
+        "",
+        "start a mock interview (asks first)",
+    ),
+    binding(
         &[Key::Char('d')],
         Action::ShowOutput,
         "",
@@ -228,12 +266,6 @@ pub const MAIN: &[Binding] = &[
         "check that all completed exercises still pass",
     ),
     binding(
-        &[Key::Char('v')],
-        Action::Review,
-        "",
-        "review an exercise that is due (asks first)",
-    ),
-    binding(
         &[Key::Char('g')],
         Action::GoToSaved,
         "",
@@ -272,6 +304,12 @@ pub fn action(key: Key) -> Option<Action> {
         .map(|binding| binding.action)
 }
 
+/// Returns the display name of the first key for an action.
+pub fn key_name(action: Action) -> String {
+    let binding = MAIN.iter().find(|binding| binding.action == action);
+    binding.map_or_else(String::new, |binding| name(binding.keys[0]))
+}
+
 /// Returns the key's display name.
 pub fn name(key: Key) -> String {
     match key {
@@ -297,10 +335,7 @@ pub const OTHERS: &[(&str, &[(&str, &str)])] = &[
         &[
             ("j k g G", "move (or use the arrow keys, PgUp and PgDn)"),
             ("Enter", "open the selected exercise"),
-            (
-                "/",
-                "search by title, topic, concept or difficulty (Esc cancels)",
-            ),
+            ("/", "search the whole course by title, topic or concept"),
             ("d", "toggle showing only completed exercises"),
             ("p", "toggle showing only pending exercises"),
             ("q, Esc", "back"),
@@ -380,6 +415,6 @@ mod tests {
     #[test]
     fn caps_lock_makes_no_difference() {
         assert_eq!(action(Key::Char('H')), Some(Action::Hint));
-        assert_eq!(action(Key::Char('z')), None);
+        assert_eq!(action(Key::Char('#')), None);
     }
 }

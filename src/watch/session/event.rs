@@ -6,6 +6,7 @@ use std::time::Duration;
 use crate::course::{ComplexityAnswers, ContentHash, Difficulty};
 use crate::judge::{JudgeStep, Sources, TestPlan, Verdict};
 use crate::real_tools::Report;
+use crate::study::agenda::Agenda;
 use crate::ui::{Size, Tone};
 use crate::watch::input::keybindings::Key;
 
@@ -45,6 +46,8 @@ pub struct Item {
     pub stage: Option<super::Stage>,
     /// Its hints.
     pub hints: Vec<String>,
+    /// Whether it is outside the learner's sequence, and so doesn't count toward their progress.
+    pub is_extra: bool,
     /// Whether it has passed.
     pub done: bool,
 }
@@ -88,6 +91,8 @@ pub enum Event {
     SavedUnlisted(String),
     /// The named project was saved, but the current exercise isn't one of its stages.
     SavedProject(String),
+    /// The exercises that are not in the list were loaded.
+    Unlisted(Vec<Item>),
     /// An exercise was added to the end of the list.
     Added(Box<Item>),
     /// The current exercise's files can't be read, for the given reason.
@@ -146,10 +151,10 @@ pub enum Event {
     Resized(Size),
     /// A description of the learner's position in the schedule.
     ScheduleStatus(Option<String>),
-    /// The first item that is due for review, if any, and a sentence about its last pass.
-    Due(Option<(usize, String)>),
-    /// An item was reset for review.
-    ReviewStarted(usize, Notice),
+    /// The agenda was loaded.
+    Agenda(Box<Agenda>, super::Purpose),
+    /// The named exercise was reset for review.
+    ReviewStarted(String),
     /// The stored state of the mock interview.
     Interview {
         /// The time remaining by the wall clock, which keeps running while the machine sleeps.
@@ -157,7 +162,7 @@ pub enum Event {
         /// The items whose complexity questions have been answered.
         answered: Vec<usize>,
     },
-    /// Another terminal started or ended a mock interview.
+    /// The session is over, for example because another terminal started a mock interview.
     Leave(End),
     /// Time passed.
     Tick,
@@ -268,10 +273,12 @@ pub enum Effect {
     Undo(usize),
     /// Undo this item's last reset without asking.
     Restore(usize),
-    /// Find the first item that is due for review.
-    FindDue,
-    /// Reset this item for review.
-    Review(usize),
+    /// Load the agenda.
+    LoadAgenda(super::Purpose),
+    /// Reset the named exercise for review.
+    Review(String),
+    /// Hand the terminal to the quiz or a mock interview.
+    Practice(super::Practice),
     /// Open this item in the editor, at `path:line:column` if given.
     Open(usize, Option<String>),
     /// Suspend the process.
@@ -304,6 +311,8 @@ pub enum End {
     Signal(u8),
     /// The terminal was closed.
     TerminalClosed,
+    /// The learner is back from the quiz or a mock interview, and needs a new session.
+    Practiced,
     /// Another terminal started a mock interview.
     InterviewStarted,
     /// Every problem of the mock interview is solved, time is up, or the learner ended it.

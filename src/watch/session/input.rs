@@ -1,6 +1,8 @@
 //! Handles key presses.
 
-use super::{Effect, End, List, Notice, Overlay, Picked, Question, Session, Source, Work};
+use super::{
+    Effect, End, List, Notice, Overlay, Picked, Practice, Purpose, Question, Session, Source, Work,
+};
 use crate::watch::input::keybindings;
 use crate::watch::input::keybindings::{Action, Key};
 use crate::workspace::next_hint;
@@ -43,11 +45,11 @@ impl Session {
     }
 
     fn list_key(&mut self, mut list: List, key: Key) -> Vec<Effect> {
-        match list.key(key, &self.items, self.page()) {
+        match list.key(key, &[&self.items, &self.unlisted], self.page()) {
             Picked::Nothing => self.overlay = Some(Overlay::List(list)),
             Picked::Back => {}
             Picked::Item(item) if item == self.current => self.passed = None,
-            Picked::Item(item) => return self.go(item),
+            Picked::Item(item) => return self.open_exercise(self.listed(item).name.clone()),
         }
         Vec::new()
     }
@@ -74,7 +76,11 @@ impl Session {
         let yes = matches!(key, Key::Char('y' | 'Y'));
         match (question, yes) {
             (Question::Reset, true) => return vec![Effect::Reset(self.current)],
-            (Question::Review(item, _), true) => return vec![Effect::Review(*item)],
+            (Question::Review(review), true) => return vec![Effect::Review(review.name.clone())],
+            (Question::Mock(mock), true) => {
+                return vec![Effect::Practice(Practice::Mock(mock.clone()))];
+            }
+            (Question::Mock(_), false) => {}
             (Question::Restore, true) => return vec![Effect::Restore(self.current)],
             (Question::Leave, true) => return vec![Effect::Quit(End::InterviewOver)],
             (Question::Leave, false) if matches!(key, Key::Char('q' | 'Q')) => {
@@ -91,28 +97,25 @@ impl Session {
         Vec::new()
     }
 
-    /// Offers to review the first item that is due.
-    pub(super) fn due(&mut self, due: Option<(usize, String)>) {
-        match due {
-            Some((item, words)) => {
-                self.overlay = Some(Overlay::Confirm(Question::Review(item, words)))
-            }
-            None => {
-                self.notice = Some(Notice::info(
-                    "No reviews due. Run `backlings review --all` to see upcoming reviews.",
-                ))
-            }
-        }
-    }
-
     /// Whether the action is disabled during a mock interview. Undoing a reset would bring back the
     /// learner's earlier solution.
     pub(in crate::watch) fn is_disabled(&self, action: Action) -> bool {
-        use Action::{Chapter, Check, Reset, Restore, Review, Solution};
+        use Action::{
+            Agenda, Chapter, Check, Mock, PlanTask, Quiz, Reset, Restore, Review, Solution,
+        };
         self.interview.is_some()
             && matches!(
                 action,
-                Chapter | Solution | Review | Check | Reset | Restore
+                Chapter
+                    | Solution
+                    | Review
+                    | Check
+                    | Reset
+                    | Restore
+                    | Agenda
+                    | PlanTask
+                    | Quiz
+                    | Mock
             )
     }
 
@@ -143,12 +146,19 @@ impl Session {
             Action::RealCheck => effects.push(self.real_check()),
             Action::Inspect => effects.extend(self.inspect()),
             Action::Reset => self.overlay = Some(Overlay::Confirm(Question::Reset)),
-            Action::Review => effects.push(Effect::FindDue),
+            Action::Agenda => effects.extend(self.toggle_agenda()),
+            Action::Review => effects.push(Effect::LoadAgenda(Purpose::Review)),
+            Action::PlanTask => effects.push(Effect::LoadAgenda(Purpose::PlanTask)),
+            Action::Mock => effects.push(Effect::LoadAgenda(Purpose::Mock)),
+            Action::Quiz => effects.push(Effect::Practice(Practice::Quiz)),
             Action::Restore => effects.push(Effect::Undo(self.current)),
             Action::Open => effects.push(Effect::Open(self.current, self.location())),
             Action::Check => effects.extend(self.check_key()),
             Action::GoToSaved => effects.extend(self.go_to_saved()),
-            Action::Continue if self.passed.is_none() => self.hint_dismissed = true,
+            Action::Continue if self.passed.is_none() => {
+                self.hint_dismissed = true;
+                self.is_agenda_open = false;
+            }
             Action::Continue => effects.extend(self.go_on()),
             Action::Help => self.open_pager(Source::Help, "Keys".into()),
             Action::Quit if self.interview.is_some() => {

@@ -3,6 +3,9 @@
 use super::Item;
 use crate::watch::input::keybindings::Key;
 
+/// The session's items, and the rest of the course, which only appears in search results.
+type Searchable<'a> = [&'a [Item]; 2];
+
 /// Which exercises the list shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Show {
@@ -25,7 +28,8 @@ pub struct List {
     pub typing: bool,
     /// The selection, as an index into `visible`.
     pub selected: usize,
-    /// The matching items, in roadmap order.
+    /// The matching items, in roadmap order. Indices past the session's items refer to the rest of
+    /// the course.
     pub visible: Vec<usize>,
 }
 
@@ -50,12 +54,12 @@ impl List {
             selected: 0,
             visible: Vec::new(),
         };
-        list.refresh(items, Some(current));
+        list.refresh(&[items, &[]], Some(current));
         list
     }
 
     /// Handles a key. `page` is the number of visible rows.
-    pub fn key(&mut self, key: Key, items: &[Item], page: usize) -> Picked {
+    pub fn key(&mut self, key: Key, items: &Searchable<'_>, page: usize) -> Picked {
         let last = self.visible.len().saturating_sub(1);
         match key {
             Key::Up => self.selected = self.selected.saturating_sub(1),
@@ -84,7 +88,7 @@ impl List {
         Picked::Nothing
     }
 
-    fn command(&mut self, character: char, items: &[Item], page: usize) -> Picked {
+    fn command(&mut self, character: char, items: &Searchable<'_>, page: usize) -> Picked {
         let same = match character {
             'k' => Key::Up,
             'j' => Key::Down,
@@ -109,13 +113,13 @@ impl List {
         self.key(same, items, page)
     }
 
-    fn toggle(&mut self, show: Show, items: &[Item]) {
+    fn toggle(&mut self, show: Show, items: &Searchable<'_>) {
         let kept = self.chosen();
         self.show = if self.show == show { Show::All } else { show };
         self.refresh(items, kept);
     }
 
-    fn search(&mut self, items: &[Item], change: impl FnOnce(&mut String)) {
+    fn search(&mut self, items: &Searchable<'_>, change: impl FnOnce(&mut String)) {
         let kept = self.chosen();
         change(&mut self.query);
         self.refresh(items, kept);
@@ -127,7 +131,7 @@ impl List {
 
     /// Recomputes the visible items. Selects `kept` if it's still visible, and otherwise the next
     /// item.
-    fn refresh(&mut self, items: &[Item], kept: Option<usize>) {
+    fn refresh(&mut self, items: &Searchable<'_>, kept: Option<usize>) {
         let words: Vec<String> = self
             .query
             .split_whitespace()
@@ -141,12 +145,19 @@ impl List {
             };
             right && words.iter().all(|word| item.mentions(word))
         };
-        let visible = items.iter().enumerate().filter(|(_, item)| shown(item));
+        let [listed, unlisted] = *items;
+        let unlisted = unlisted.iter().filter(|_| !words.is_empty());
+        let visible = listed
+            .iter()
+            .chain(unlisted)
+            .enumerate()
+            .filter(|(_, item)| shown(item));
         self.visible = visible.map(|(index, _)| index).collect();
         let kept = kept.unwrap_or(0);
-        self.selected = self
-            .visible
-            .partition_point(|&index| index < kept)
-            .min(self.visible.len().saturating_sub(1));
+        // Prefer the learner's own exercises to the rest of the course.
+        let own = self.visible.partition_point(|&index| index < listed.len());
+        let rows = if own > 0 { own } else { self.visible.len() };
+        let next = self.visible.partition_point(|&index| index < kept);
+        self.selected = next.min(rows.saturating_sub(1));
     }
 }

@@ -3,6 +3,7 @@
 //! [`Session::update`] takes an event and returns the effects for the event loop to perform.
 //! [`super::view`] renders the state.
 
+mod agenda;
 mod event;
 mod focus;
 mod input;
@@ -20,6 +21,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
+pub use agenda::{Practice, Purpose};
 pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Notice, Signal};
 pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
@@ -28,6 +30,7 @@ pub use pager::{Pager, Source};
 pub use stage::Stage;
 
 use crate::judge::{Failure, JudgeStep, VerdictKind};
+use crate::study::agenda::{Agenda, MockChoice, Review};
 use crate::ui::verdict;
 use crate::ui::verdict::Viewport;
 use crate::ui::{Size, Style, Tone, markdown, sanitize, text};
@@ -74,6 +77,16 @@ pub(super) struct Pass {
     pub(super) next: Option<usize>,
     /// Whether the session has already advanced to the next exercise.
     pub(super) moved: bool,
+    pub(super) milestone: Option<Milestone>,
+}
+
+/// A pass after which the learner is reminded of their agenda.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Milestone {
+    /// It finished a chapter.
+    Chapter,
+    /// The exercise had passed before, as in a review.
+    Repeat,
 }
 
 /// A view shown on top of the main screen.
@@ -96,8 +109,10 @@ pub(super) enum Question {
     Leave,
     /// Show a hint during a mock interview.
     UnlockHints,
-    /// Review this item. The string describes its last pass.
-    Review(usize, String),
+    /// Reset an exercise for review.
+    Review(Review),
+    /// Start a mock interview.
+    Mock(MockChoice),
 }
 
 /// The complete state of watch mode.
@@ -109,7 +124,13 @@ pub struct Session {
     pub(super) interview: Option<Interview>,
     /// A description of the learner's position in the schedule.
     pub(super) schedule_status: Option<String>,
+    /// `None` while it is being loaded, and during a mock interview.
+    pub(super) agenda: Option<Agenda>,
+    pub(super) is_agenda_open: bool,
     pub(super) items: Vec<Item>,
+    /// The rest of the course.
+    pub(super) unlisted: Vec<Item>,
+    pub(super) has_editor: bool,
     pub(super) current: usize,
     pub(super) advance: bool,
     pub(super) style: Style,
@@ -162,6 +183,8 @@ pub struct Start {
     pub current: usize,
     /// Whether to advance automatically after a pass.
     pub advance: bool,
+    /// Whether an editor is configured.
+    pub has_editor: bool,
     /// A notice to show at startup, such as a report of renamed exercises.
     pub notice: Option<Notice>,
     /// The styling that the terminal supports.
@@ -180,7 +203,11 @@ impl Session {
             farewell: start.farewell,
             interview: start.interview,
             schedule_status: None,
+            agenda: None,
+            is_agenda_open: false,
             items: start.items,
+            unlisted: Vec::new(),
+            has_editor: start.has_editor,
             current,
             advance: start.advance,
             style: start.style,
@@ -230,7 +257,9 @@ impl Session {
             Event::SavedElsewhere(item) => return self.saved_elsewhere(item),
             Event::SavedUnlisted(name) => self.offer_switch(Elsewhere::Unlisted(name)),
             Event::SavedProject(name) => return self.saved_project(&name),
+            Event::Unlisted(items) => self.unlisted = items,
             Event::Added(item) => {
+                self.unlisted.retain(|other| other.name != item.name);
                 self.items.push(*item);
                 return self.go(self.items.len() - 1);
             }
@@ -283,12 +312,8 @@ impl Session {
                 self.refresh_pager();
             }
             Event::ScheduleStatus(schedule_status) => self.schedule_status = schedule_status,
-            Event::Due(due) => self.due(due),
-            Event::ReviewStarted(item, notice) => {
-                let effects = self.go(item);
-                self.notice = Some(notice);
-                return effects;
-            }
+            Event::Agenda(agenda, purpose) => return self.agenda_loaded(*agenda, purpose),
+            Event::ReviewStarted(name) => return self.open_exercise(name),
             Event::Interview { left, answered } => return self.sync_interview(left, &answered),
             Event::Leave(end) => return vec![Effect::Quit(end)],
             Event::Tick => {}
@@ -300,14 +325,23 @@ impl Session {
         Vec::new()
     }
 
-    /// Returns the number of completed exercises.
+    /// Returns the number of completed exercises, without the extras.
     pub fn done(&self) -> usize {
-        self.items.iter().filter(|item| item.done).count()
+        self.items
+            .iter()
+            .filter(|it| it.done && !it.is_extra)
+            .count()
     }
 
-    /// Returns the total number of exercises.
+    /// Returns the total number of exercises, without the extras.
     pub fn total(&self) -> usize {
-        self.items.len()
+        self.items.iter().filter(|item| !item.is_extra).count()
+    }
+
+    /// Returns the exercise that a row of the list refers to. See [`List::visible`].
+    pub(super) fn listed(&self, index: usize) -> &Item {
+        let item = self.items.get(index);
+        item.unwrap_or_else(|| &self.unlisted[index - self.items.len()])
     }
 
     /// Returns the last known terminal size.

@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use super::{Checked, Effect, Elsewhere, Judged, Notice, Overlay, Pass, Session, Source, Work};
+use super::{
+    Checked, Effect, Elsewhere, Judged, Milestone, Notice, Overlay, Pass, Session, Source, Work,
+};
 use crate::course::ContentHash;
 use crate::judge::{JudgeStep, TODO_PREFIX, TestPlan, VerdictKind};
 use crate::ui::text::count;
@@ -19,6 +21,7 @@ impl Session {
     /// Judges the saved files and shows the verdict, regardless of what is currently on screen.
     pub(super) fn saved(&mut self) -> Vec<Effect> {
         self.show_verdict();
+        self.is_agenda_open = false;
         self.judge(true)
     }
 
@@ -158,6 +161,7 @@ impl Session {
         if judged.verdict.passed() {
             let is_new = saved || !self.items[item].done;
             if is_new {
+                self.agenda = None;
                 effects.push(Effect::Record(item, Arc::clone(&judged)));
             }
             effects.extend(self.pass(item, judged));
@@ -191,6 +195,11 @@ impl Session {
         };
         let lines = verdict::lines(&judged.verdict, room, &self.style);
         let next = self.pending_after(item);
+        let milestone = if first_time {
+            self.is_chapter_done(item).then_some(Milestone::Chapter)
+        } else {
+            Some(Milestone::Repeat)
+        };
         let mut pass = Pass {
             item,
             lines,
@@ -198,6 +207,7 @@ impl Session {
             advice: Vec::new(),
             next,
             moved: false,
+            milestone,
         };
         let mut effects = vec![Effect::LoadAfter(item)];
         match next {
@@ -327,7 +337,7 @@ impl Session {
             ))
         });
         if failing.is_empty() {
-            self.finished = unknown.is_empty() && self.done() == self.total();
+            self.finished = unknown.is_empty() && self.items.iter().all(|item| item.done);
             return Vec::new();
         }
         if let Some(pass) = &mut self.passed {

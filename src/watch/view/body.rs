@@ -6,14 +6,16 @@ use crate::judge::JudgeStep;
 use crate::ui::text::{self, count};
 use crate::ui::verdict;
 use crate::ui::verdict::Viewport;
-use crate::ui::{Mark, Style, Tone, invocation, markdown, sanitize};
+use crate::ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 use crate::watch::session::{Chapter, Notice, Overlay, Pass, Question, Session, Work};
 
 pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     if let Some(debrief) = session.debrief() {
         return super::debrief::lines(session, debrief, rows);
     }
-    let bottom = bottom(session, rows);
+    let below = bottom(session, rows);
+    let mut bottom = super::agenda::lines(session, (rows / 2).saturating_sub(below.len()));
+    bottom.extend(below);
     let rows = rows.saturating_sub(bottom.len());
     let mut lines = match &session.passed {
         Some(pass) => pass_body(session, pass, rows),
@@ -56,10 +58,18 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
                  press u again to get it back. (y/n)",
                 session.item().name
             ),
-            Question::Review(item, message) => format!(
-                "Review {} from scratch? {message} Your solution will be saved, and the exercise \
-                 stays completed. (y/n)",
-                session.items[*item].name
+            Question::Review(review) => format!(
+                "Review {} from scratch? You passed it {}. Your solution will be saved, and the \
+                 exercise stays completed. (y/n)",
+                review.name,
+                match review.days_since_pass {
+                    0 => "today".into(),
+                    days => format!("{} ago", count(days, "day")),
+                }
+            ),
+            Question::Mock(mock) => format!(
+                "Start a {}? The clock starts right away. (y/n)",
+                agenda::mock(mock)
             ),
         };
         let sign = format!("{} ", style.sign(Mark::Attention));
@@ -139,15 +149,15 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
         let message = format!("{first} \"{title}\" ({minutes} min). Press t to read it.");
         parts.push(wrapped(Mark::Bullet, &message));
     }
-    parts.push(wrapped(
-        Mark::Bullet,
-        match item.stage {
-            Some(_) => {
-                "Open the project's directory in your editor, or press n to come back to it later."
-            }
-            None => "Press o to open the file in your editor.",
-        },
-    ));
+    let how_to_open = match item.stage {
+        Some(_) => Some(
+            "Open the project's directory in your editor, or press n to come back to it later.",
+        ),
+        None => session
+            .has_editor
+            .then_some("Press o to open the file in your editor."),
+    };
+    parts.extend(how_to_open.map(|how| wrapped(Mark::Bullet, how)));
     if let Some(status) = status(session) {
         parts.push(text::fold_hanging(&style.paint(Tone::Dim, status), width));
     }

@@ -1,5 +1,6 @@
 //! Renders the session as a frame of lines, at any terminal size.
 
+mod agenda;
 mod body;
 mod debrief;
 mod overlays;
@@ -14,6 +15,9 @@ use crate::ui::{Mark, Style, Tone, bar, text};
 
 /// An interview's clock changes color when this much time is left.
 const LOW_ON_TIME: Duration = Duration::from_secs(5 * 60);
+
+/// A long title is cut to make room for the facts next to it, but never to less than this.
+const MIN_TITLE_WIDTH: usize = 12;
 
 /// Returns the lines of the screen from top to bottom, clipped to the terminal size.
 pub fn frame(session: &Session) -> Vec<String> {
@@ -60,7 +64,12 @@ fn header(session: &Session, rows: usize) -> Vec<String> {
     let index = passed.or(solved).unwrap_or(session.current);
     let item = &session.items[index];
     let dot = style.mark(Mark::Dot);
-    let position = format!("{}/{}", index + 1, session.total());
+    let position = if item.is_extra {
+        "(extra)".into()
+    } else {
+        let counted = session.items[..=index].iter().filter(|it| !it.is_extra);
+        format!("{}/{}", counted.count(), session.total())
+    };
     let clock = session.left().map(|left| {
         let tone = match left <= LOW_ON_TIME {
             true => Tone::Warn,
@@ -93,6 +102,9 @@ fn header(session: &Session, rows: usize) -> Vec<String> {
     if item.done {
         facts = format!("{} done {dot} {facts}", style.mark(Mark::Passed));
     }
+    let room = width.saturating_sub(text::width(&facts) + 2);
+    let room = if room < MIN_TITLE_WIDTH { width } else { room };
+    let title = text::cut(&title, room, style);
     let mut right = format!("exercise {position}");
     if let Some(schedule_status) = &session.schedule_status {
         let both = format!("{schedule_status} {dot} {right}");
@@ -142,6 +154,7 @@ fn key_line(session: &Session) -> String {
         Action::Chapter if session.item().chapter.is_none() => false,
         Action::Inspect => session.shown_incident().is_some() || session.item().stage.is_some(),
         Action::Focus => session.focus.is_some() || session.failure_to_focus().is_some(),
+        Action::Agenda => session.agenda.is_some() && !session.is_agenda_open,
         action => !session.is_disabled(action),
     };
     let shorts = MAIN
@@ -163,6 +176,7 @@ fn key_line(session: &Session) -> String {
                 Question::Reset => "reset",
                 Question::Restore => "restore",
                 Question::Review(..) => "review",
+                Question::Mock(_) => "start",
             };
             let no = match question {
                 Question::Leave => "continue",

@@ -52,16 +52,20 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
         let query = sanitize::one_line(&list.query, &Style::plain());
         title = format!("{title}  / {query}{cursor}");
     }
-    let found = style.paint(
-        Tone::Dim,
-        format!("{} of {}", list.visible.len(), session.total()),
-    );
+    let listed = session.items.len();
+    let own = list.visible.partition_point(|&index| index < listed);
+    let mut found = format!("{own} of {listed}");
+    if own < list.visible.len() {
+        found += &format!(", and {} elsewhere in the course", list.visible.len() - own);
+    }
+    let found = style.paint(Tone::Dim, found);
     let title = justify(&title, &found, width, style);
     let last_top = list.visible.len().saturating_sub(page);
     let top = list.selected.saturating_sub(page / 2).min(last_top);
     let names = session
         .items
         .iter()
+        .chain(list.visible.iter().map(|&index| session.listed(index)))
         .map(|item| item.name.len())
         .max()
         .unwrap_or(0)
@@ -92,7 +96,7 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
 
 fn list_line(session: &Session, index: usize, selected: bool, names: usize) -> String {
     let (style, width) = (&session.style, session.size.width);
-    let item = &session.items[index];
+    let item = session.listed(index);
     let (mark, word) = if item.done {
         (Mark::Passed, "done")
     } else {

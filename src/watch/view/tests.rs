@@ -165,6 +165,22 @@ fn long_messages_are_wrapped_instead_of_truncated() {
 }
 
 #[test]
+fn a_long_title_leaves_room_for_the_done_mark() {
+    let mut play = TestSession::new(&[true]);
+    play.session.items[0].title = "A very long title, ".repeat(6);
+    assert!(play.screen().contains("✓ done · medium · 30 min"));
+}
+
+#[test]
+fn the_editor_key_is_only_suggested_if_there_is_an_editor() {
+    let mut play = TestSession::new(&[false]);
+    play.event(Event::Untouched);
+    assert!(play.screen().contains("Press o"));
+    play.session.has_editor = false;
+    assert!(!play.screen().contains("Press o"));
+}
+
+#[test]
 fn meaning_never_depends_on_color_alone() {
     let mut play = failed();
     assert!(!play.screen().contains('\x1b'));

@@ -160,8 +160,8 @@ fn signals_become_effects() {
 #[test]
 fn an_unbound_key_shows_a_notice_until_the_next_key() {
     let mut play = TestSession::new(&[false]);
-    play.keys("z");
-    assert_eq!(play.notice(), "z does nothing here. Press ? for help.");
+    play.keys("#");
+    assert_eq!(play.notice(), "# does nothing here. Press ? for help.");
     play.keys("?");
     assert_eq!(play.notice(), "");
 }

@@ -35,6 +35,7 @@ pub(crate) fn item(name: &str, done: bool) -> Item {
             "Look at `get`.".into(),
             "Think of **tombstones**: what stops a probe?".into(),
         ],
+        is_extra: false,
         done,
     }
 }
@@ -78,6 +79,7 @@ fn failure() -> Failure {
         message: "assertion `left == right` failed: 3 were removed\n  left: 3\n right: 0".into(),
         location: Some("exercises/01_data_structures/b/tests.rs:41:9".into()),
         output: String::new(),
+        details: String::new(),
     }
 }
 
@@ -123,6 +125,7 @@ impl TestSession {
             items,
             current,
             advance,
+            has_editor: true,
             notice: None,
             style: Style::plain(),
             size: Size::new(80, 24),

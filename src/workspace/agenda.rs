@@ -1,0 +1,33 @@
+//! Loads what the learner's agenda depends on.
+
+use jiff::tz::TimeZone;
+
+use super::{Workspace, current_names};
+use crate::course::Course;
+use crate::progress::{QuizLog, Store};
+use crate::study::agenda::{Agenda, AgendaSources};
+use crate::study::{quiz, today};
+
+impl Workspace {
+    /// Returns today's agenda.
+    ///
+    /// # Errors
+    /// Fails if the history is unreadable.
+    pub(crate) fn agenda(&self, course: &Course, store: &Store) -> anyhow::Result<Agenda> {
+        let (progress, today) = (store.progress(), today());
+        let plan = progress.active_interview_plan(today);
+        // `backlings quiz` reports an unreadable log or guide. Reviews work without either.
+        let log = QuizLog::read(&self.state()).ok();
+        let cards_due = log.and_then(|log| quiz::due_count(course, &log, today).ok());
+        let sources = AgendaSources {
+            course,
+            guide: &course.guide().unwrap_or_default(),
+            progress,
+            activity: &store.activity(&TimeZone::system(), &current_names(course))?,
+            plan: plan.map(|plan| self.plan_status(course, progress, plan)),
+            cards_due: cards_due.unwrap_or(0),
+            today,
+        };
+        Ok(sources.agenda())
+    }
+}

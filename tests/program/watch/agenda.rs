@@ -1,0 +1,176 @@
+//! Tests what watch mode tells a learner who comes back, and the keys that start each task.
+
+use std::fs;
+
+use crate::pty::Terminal;
+use crate::support::{Exercise, TestProject, stderr, stdout, write};
+
+const INFO: &str = r#"
+format_version = 1
+name = "sandbox"
+
+[[topic]]
+id = "basics"
+number = 1
+title = "Basics"
+category = "Fundamentals"
+weeks = "1"
+section = [
+    { id = "early", title = "Early", minutes = 5, core = ["first", "second"], explains = ["cache"] },
+    { id = "late", title = "Late", minutes = 5, core = ["third"] },
+]
+
+[[roadmap]]
+name = "short"
+title = "Short"
+goal = "Start."
+phase = [{ title = "Start", block = [{ weeks = "1", topics = ["basics"], sections = ["early"] }] }]
+"#;
+
+const GUIDE: &str = r#"
+term = [{ name = "cache", text = "A fast copy.", concepts = [] }]
+
+[plan.coding]
+topics = ["basics"]
+"#;
+
+fn course() -> TestProject {
+    let project = TestProject::course(&["first", "second", "third"].map(Exercise::answer));
+    let course = project.course_dir();
+    write(&course.join("info.toml"), INFO);
+    write(&course.join("guide.toml"), GUIDE);
+    write(&course.join("exercises/01_basics/early.md"), "# Early\n");
+    project
+}
+
+/// Creates a workspace on the short roadmap, in which `name` passed years ago.
+fn workspace_after_a_break(name: &str) -> TestProject {
+    let project = course();
+    let output = project.init(&["--roadmap", "short"]);
+    assert!(output.status.success(), "{}", stderr(&output));
+    project.solve(name);
+    assert!(project.run(&["run", name]).status.success());
+    let pass = serde_json::json!({
+        "at": "2020-01-05T10:00:00Z", "exercise": name, "verdict": "passed",
+        "compile_ms": 1, "run_ms": 1, "hash": "ab",
+    });
+    let state = project.workspace().join(".backlings");
+    fs::write(state.join("history.jsonl"), format!("{pass}\n")).unwrap();
+    project
+}
+
+fn watch(project: &TestProject, args: &[&str]) -> Terminal {
+    Terminal::run(&project.workspace(), project.command(args))
+}
+
+#[test]
+fn due_reviews_are_mentioned_on_return_after_a_chapter_and_on_quitting() {
+    let project = workspace_after_a_break("first");
+    project.save("second", "pub fn answer() -> u32 { 1 }");
+    let mut watch = watch(&project, &["watch", "second"]);
+    watch.wait_for("the verdict and the agenda together", |text| {
+        text.contains("2 of 2 tests failed") && text.contains("v  1 review due: The title of first")
+    });
+    project.solve("second");
+    watch.wait_for_text("You finished the chapter. 2 of 2 done, 1-day streak. Due today: 1 review");
+    watch.send("q");
+    watch.wait_for_text("Run the same command to continue.");
+    let screen = watch.text();
+    assert!(screen.contains("Due today: 1 review."), "{screen}");
+    assert_eq!(watch.wait_for_exit().code(), Some(0));
+}
+
+#[test]
+fn a_review_outside_the_roadmap_starts_without_changing_the_count() {
+    let project = workspace_after_a_break("third");
+    assert!(stdout(&project.run(&["review"])).contains("1 review due"));
+    let watch = watch(&project, &["watch", "first"]);
+    watch.wait_for_text("1 review due: The title of third");
+    watch.send("vy");
+    let screen = watch.wait_for("the review", |text| {
+        text.contains("Reset third for review.") && text.contains("q quit")
+    });
+    assert!(screen.contains("0/2 done"), "{screen}");
+}
+
+#[test]
+fn the_search_covers_the_whole_course() {
+    let project = course();
+    project.init(&["--roadmap", "short"]);
+    let watch = watch(&project, &[]);
+    watch.wait_for_text("Not started");
+    watch.send("l/third");
+    watch.wait_for_text("0 of 2, and 1 elsewhere in the course");
+    watch.send("\r");
+    watch.wait_for("the exercise", |text| {
+        text.contains("exercise (extra)") && text.contains("0/2 done")
+    });
+}
+
+#[test]
+fn the_flashcards_and_a_mock_interview_return_to_watch_mode() {
+    let project = workspace_after_a_break("first");
+    let mut watch = watch(&project, &["watch", "second"]);
+    watch.wait_for_text("z  Learn new flashcards");
+    watch.send("z");
+    watch.wait_for_text("Press Enter to see the model answer");
+    watch.send("\r3\r");
+    let come_back = |watch: &Terminal, result: &str| {
+        watch.wait_for("the prompt below the result", |text| {
+            let below = text.split_once(result).map_or("", |(_, below)| below);
+            below.contains("Press Enter to return to your exercise.")
+        });
+        watch.send("\r");
+        watch.wait_for("the agenda", |text| {
+            text.contains("Today") && text.contains("The title of second")
+        });
+    };
+    come_back(&watch, "You rated 1 card");
+    watch.send("m");
+    watch.wait_for_text("Start a mock coding interview?");
+    watch.send("y");
+    watch.wait_for_text("Mock interview");
+    watch.send("qy");
+    come_back(&watch, " solved in ");
+    watch.send("q");
+    assert_eq!(watch.wait_for_exit().code(), Some(0));
+    watch.assert_restored();
+}
+
+#[test]
+fn one_key_begins_the_next_task_of_the_plan() {
+    let project = course();
+    project.init(&["--roadmap", "short"]);
+    let until = (jiff::Zoned::now().date() + jiff::Span::new().days(3)).to_string();
+    let created = project.run(&["plan", "--until", &until, "--hours", "7"]);
+    assert!(created.status.success(), "{}", stderr(&created));
+    let watch = watch(&project, &["watch", "third"]);
+    watch.wait_for("the agenda", |text| {
+        text.contains("b  Plan: ") && text.contains("0/3 done")
+    });
+    for command in ["plan", "progress"] {
+        assert!(stdout(&project.run(&[command])).contains(" 0/3 done"));
+    }
+    watch.send("b");
+    watch.wait_for_text("exercise 1/3");
+}
+
+#[test]
+fn placement_outside_a_workspace_creates_one() {
+    let project = course();
+    let question =
+        "{ text = '1 + 1?', answer = 'two', distractors = ['one'], explanation = 'Add.' }";
+    write(
+        &project.course_dir().join("placement.toml"),
+        &format!(
+            "[[subject]]\nid = 'sums'\ntitle = 'Sums'\nsections = ['early']\nquestion = [{question}]\n"
+        ),
+    );
+    let track = project.course_dir();
+    let args = ["placement", "--track", track.to_str().unwrap()];
+    let terminal = Terminal::spawn(project.path(), &args);
+    terminal.wait_for_text("Start.");
+    terminal.send("\r");
+    terminal.wait_for_text("1 + 1?");
+    assert!(project.path().join("my-backlings/.backlings").is_dir());
+}
