@@ -457,6 +457,34 @@ fn progress_counts_completed_exercises() {
 }
 
 #[test]
+fn help_starts_with_five_everyday_commands() {
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    let help = stdout(&project.run(&["--help"]));
+    let (introduction, rest) = help.split_once("Every day:\n").unwrap();
+    assert!(introduction.contains("`backlings` without a command"));
+    let group = rest.lines().take_while(|line| !line.is_empty());
+    let names: Vec<&str> = group.flat_map(|it| it.split_whitespace().next()).collect();
+    assert_eq!(names, ["watch", "hint", "review", "quiz", "progress"]);
+    assert_eq!(stdout(&project.run(&["help"])), help);
+}
+
+#[test]
+fn progress_starts_with_what_is_done_and_leaves_out_what_is_not_started() {
+    let project = TestProject::new(&["first", "second", "third"].map(Exercise::answer));
+    assert!(!stdout(&project.run(&["progress"])).contains("Basics"));
+    assert!(stdout(&project.run(&["progress", "--all"])).contains("Basics"));
+    project.solve("first");
+    project.run(&["run", "first"]);
+    project.run(&["skip", "third"]);
+    let text = stdout(&project.run(&["progress"]));
+    let top: Vec<&str> = text.lines().take(3).collect();
+    assert!(top[1].ends_with(" 1/2 done"), "{text}");
+    assert_eq!(top[2], "  Recently passed: The title of first");
+    assert!(stdout(&project.run(&["roadmap"])).contains(" 1/2 done"));
+    assert_eq!(project.json(&["progress"]).1["total"], 3);
+}
+
+#[test]
 fn piped_output_has_no_escape_codes() {
     let project = two_exercises();
     for args in [

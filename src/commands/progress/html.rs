@@ -7,6 +7,7 @@ use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
 
 use super::{DayJson, Progress, Tally};
+use crate::study::Completion;
 use crate::ui::html::{escape as text, head};
 use crate::ui::text::{count, hours};
 
@@ -19,22 +20,17 @@ const WEEKS: i64 = 26;
 pub(super) fn page(progress: &Progress<'_>, today: Date) -> String {
     let title = format!(
         "{}: {} of {} done",
-        progress.title, progress.tally.done, progress.tally.total
+        progress.title, progress.tally.shown.done, progress.tally.shown.total
     );
     let mut html = head(&title, CSS);
     // Writing to a string cannot fail.
     let _ = write!(html, "<header>\n<h1>{}</h1>\n", text(progress.title));
-    html.push_str(&bar("Overall", progress.tally));
+    html.push_str(&bar("Overall", progress.tally.shown));
     if let Some(standing) = &progress.standing {
         let _ = writeln!(html, "<p class=\"standing\">{}</p>", text(standing));
     }
     if let Some(plan) = &progress.plan {
-        let tally = Tally {
-            done: plan.done,
-            skipped: 0,
-            total: plan.total,
-        };
-        html.push_str(&bar(&plan.title(), tally));
+        html.push_str(&bar(&plan.title(), progress.agenda.completion));
     }
     let _ = write!(
         html,
@@ -71,8 +67,7 @@ fn section(id: &str, title: &str, body: &str) -> String {
 }
 
 /// Renders a labeled progress bar. The counts also appear as text, for accessibility.
-fn bar(name: &str, tally: Tally) -> String {
-    let Tally { done, total, .. } = tally;
+fn bar(name: &str, Completion { done, total }: Completion) -> String {
     let name = text(name);
     format!(
         "<div class=\"bar\"><span class=\"name\">{name}</span> <span class=\"count\">{done} of {total}</span>\
@@ -83,8 +78,8 @@ fn bar(name: &str, tally: Tally) -> String {
 
 fn bars<'a>(id: &str, title: &str, rows: impl Iterator<Item = (&'a str, Tally)>) -> String {
     let rows: String = rows
-        .filter(|(_, tally)| tally.total > 0)
-        .map(|(name, tally)| bar(name, tally))
+        .filter(|(_, tally)| tally.shown.total > 0)
+        .map(|(name, tally)| bar(name, tally.shown))
         .collect();
     section(id, title, &rows)
 }
@@ -139,7 +134,7 @@ fn roadmap(progress: &Progress<'_>) -> String {
             text(&weeks),
             text(&topics),
             if block.tally.total > 0 {
-                bar(&weeks, block.tally)
+                bar(&weeks, block.tally.shown)
             } else {
                 String::new()
             }

@@ -15,7 +15,8 @@ use crate::commands::shared::options::{Global, ReportFormat};
 use crate::course::{BlockExercises, Difficulty, Exercise, Guide, Status};
 use crate::exit::Exit;
 use crate::progress::Activity;
-use crate::study;
+use crate::study::agenda::Agenda;
+use crate::study::{self, Completion};
 
 /// Options for `backlings progress`.
 #[derive(Debug, clap::Args)]
@@ -23,28 +24,41 @@ pub struct Options {
     /// Show attempts, hints, time and reviews for each exercise
     #[arg(long)]
     exercises: bool,
+    /// Also show the blocks, topics and readiness goals that you haven't started
+    #[arg(long)]
+    all: bool,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: ReportFormat,
 }
 
+/// How many of the latest passes are named.
+const RECENT_PASSES: usize = 3;
+
 /// The number of completed exercises out of a total.
-#[derive(Clone, Copy, Default, Serialize)]
+#[derive(Clone, Copy, Serialize)]
 struct Tally {
     done: usize,
     skipped: usize,
+    /// Includes the skipped exercises.
     total: usize,
+    /// The count for people to read.
+    #[serde(skip)]
+    shown: Completion,
 }
 
 impl Tally {
     fn count<'a>(context: &Context, exercises: impl IntoIterator<Item = &'a Exercise>) -> Self {
-        exercises
-            .into_iter()
-            .fold(Self::default(), |tally, exercise| Self {
-                done: tally.done + usize::from(context.status(exercise) == Status::Done),
-                skipped: tally.skipped + usize::from(context.is_skipped(exercise)),
-                total: tally.total + 1,
-            })
+        let exercises = Vec::from_iter(exercises);
+        let all = || exercises.iter().copied();
+        Self {
+            done: all()
+                .filter(|it| context.status(it) == Status::Done)
+                .count(),
+            skipped: all().filter(|it| context.is_skipped(it)).count(),
+            total: exercises.len(),
+            shown: Completion::of(context.store.progress(), all()),
+        }
     }
 }
 
@@ -140,6 +154,11 @@ struct Progress<'a> {
     readiness: Vec<ItemJson<'a>>,
     days: Vec<DayJson>,
     exercises: Vec<EffortJson<'a>>,
+    #[serde(skip)]
+    agenda: Agenda,
+    /// The titles of the latest passes, newest first.
+    #[serde(skip)]
+    recent: Vec<&'a str>,
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
@@ -147,17 +166,19 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let activity = context.activity()?;
     let guide = context.course.guide()?;
     let roadmap_blocks = study::blocks(&context.course, context.roadmap());
-    let progress = gather(&context, &activity, &guide, &roadmap_blocks);
+    let agenda = context.workspace.agenda(&context.course, &context.store)?;
+    let progress = gather(&context, agenda, &activity, &guide, &roadmap_blocks);
     match options.format {
         ReportFormat::Json => output::json(&progress)?,
         ReportFormat::Html => output::text(&html::page(&progress, today()))?,
-        ReportFormat::Text => output::lines(text::lines(&progress, options.exercises))?,
+        ReportFormat::Text => output::lines(text::lines(&progress, options))?,
     }
     Ok(Exit::Passed)
 }
 
 fn gather<'a>(
     context: &'a Context,
+    agenda: Agenda,
     activity: &Activity,
     guide: &'a Guide,
     roadmap_blocks: &'a [BlockExercises<'a>],
@@ -221,7 +242,19 @@ fn gather<'a>(
         readiness: readiness(context, guide),
         days: days.collect(),
         exercises: efforts.collect(),
+        agenda,
+        recent: recent_passes(context),
     }
+}
+
+fn recent_passes(context: &Context) -> Vec<&str> {
+    let mut done = Vec::from_iter(&context.store.progress().done);
+    done.sort_by_key(|(_, pass)| std::cmp::Reverse(pass.at));
+    let exercises = done
+        .iter()
+        .filter_map(|(name, _)| context.course.exercise(name));
+    let titles = exercises.map(|exercise| exercise.title.as_str());
+    titles.take(RECENT_PASSES).collect()
 }
 
 fn blocks<'a>(

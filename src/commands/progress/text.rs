@@ -1,8 +1,10 @@
 //! Renders progress as text, with bars sized to fit the terminal.
 
-use super::{EffortJson, Progress, Tally};
+use super::{EffortJson, Options, Progress, Tally};
 use crate::commands::shared::output;
 use crate::course::Difficulty;
+use crate::study::Completion;
+use crate::ui::agenda;
 use crate::ui::bar::bar;
 use crate::ui::style::{Style, Tone};
 use crate::ui::table::{Column, Table};
@@ -11,68 +13,49 @@ use crate::ui::text::{self, count, hours};
 /// The maximum width of a bar's label.
 const MAX_LABEL_WIDTH: usize = 34;
 
-pub(super) fn lines(progress: &Progress<'_>, exercises: bool) -> Vec<String> {
+pub(super) fn lines(progress: &Progress<'_>, options: &Options) -> Vec<String> {
     let (style, page) = (Style::stdout(), output::page());
-    let mut lines = Vec::new();
-    if let Some(plan) = &progress.plan {
-        let bar = bar(plan.done, plan.total, page.saturating_sub(2), &style);
-        let standing = style.paint(Tone::Info, &plan.standing);
-        lines.extend([
-            style.strong(Tone::Strong, plan.title()),
-            format!("  {bar}"),
-            format!("  {standing}; see `backlings plan`"),
-            String::new(),
-        ]);
+    let mut lines = summary(progress, &style, page);
+    let blocks = progress.blocks.iter().map(|block| {
+        let name = format!("weeks {:<5} {}", block.weeks, block.topics.join(", "));
+        (name, block.tally)
+    });
+    let topics = (progress.topics.iter()).map(|topic| (topic.title.to_string(), topic.tally));
+    let levels = Difficulty::ALL.map(|it| (it.name().to_string(), progress.difficulty[it.name()]));
+    let sections: [(&str, Vec<(String, Tally)>); 3] = [
+        ("Topics", topics.collect()),
+        ("Roadmap", blocks.collect()),
+        ("Difficulty", levels.into()),
+    ];
+    let mut hidden = 0;
+    for (title, mut rows) in sections {
+        rows.retain(|(_, tally)| tally.shown.total > 0);
+        hidden += rows.len();
+        rows.retain(|(_, tally)| options.all || tally.shown.done > 0);
+        hidden -= rows.len();
+        section(&mut lines, title, &rows, &style, page);
     }
-    lines.extend([
-        style.strong(Tone::Strong, progress.title),
-        format!(
-            "  {}",
-            bar(
-                progress.tally.done,
-                progress.tally.total,
-                page.saturating_sub(2),
-                &style
-            )
-        ),
-    ]);
-    if let Some(standing) = &progress.standing {
-        let standing = text::wrap(standing, page, "  ", "  ");
-        lines.extend(standing.iter().map(|line| style.paint(Tone::Info, line)));
-    }
-    lines.extend(text::wrap(&statistics(progress), page, "  ", "  "));
 
-    let blocks = progress.blocks.iter().filter(|block| block.tally.total > 0);
-    let rows: Vec<(String, Tally)> = blocks
-        .map(|block| {
-            (
-                format!("weeks {:<5} {}", block.weeks, block.topics.join(", ")),
-                block.tally,
-            )
-        })
-        .collect();
-    section(&mut lines, "Roadmap", &rows, &style, page);
-    let topics = progress.topics.iter();
-    let rows: Vec<(String, Tally)> = topics
-        .map(|topic| (topic.title.to_string(), topic.tally))
-        .collect();
-    section(&mut lines, "Topics", &rows, &style, page);
-    let levels =
-        Difficulty::ALL.map(|level| (level.name().to_string(), progress.difficulty[level.name()]));
-    section(&mut lines, "Difficulty", &levels, &style, page);
-
-    let ready: Vec<_> = progress
-        .readiness
-        .iter()
-        .filter(|line| !line.planned)
-        .collect();
+    let mut ready = Vec::from_iter(progress.readiness.iter().filter(|line| !line.planned));
+    hidden += ready.len();
+    ready.retain(|line| options.all || line.done > 0);
+    hidden -= ready.len();
     if !ready.is_empty() {
         lines.extend([String::new(), style.strong(Tone::Strong, "Readiness")]);
         lines.extend(ready.iter().map(|line| format!("  {}", line.text(&style))));
     }
-    if exercises {
+    if options.exercises {
         lines.push(String::new());
         lines.extend(table(&progress.exercises, &style));
+    }
+    if hidden > 0 {
+        let more = "`backlings progress --all` also shows what you haven't started.";
+        lines.push(String::new());
+        lines.extend(
+            output::paragraph(more)
+                .iter()
+                .map(|it| style.paint(Tone::Dim, it)),
+        );
     }
     if let Some(current) = progress.current {
         lines.extend([
@@ -80,6 +63,45 @@ pub(super) fn lines(progress: &Progress<'_>, exercises: bool) -> Vec<String> {
             format!("current: {}", style.strong(Tone::Info, current)),
         ]);
     }
+    lines
+}
+
+/// Renders what the learner has done and what is due. The first bar is the one in watch mode.
+fn summary(progress: &Progress<'_>, style: &Style, page: usize) -> Vec<String> {
+    let indented = |message: &str| text::wrap(message, page, "  ", "  ");
+    let headline = |title: &str, Completion { done, total }, standing: Option<String>| {
+        let bar = bar(done, total, page.saturating_sub(2), style);
+        let mut lines = vec![style.strong(Tone::Strong, title), format!("  {bar}")];
+        let standing = standing.iter().flat_map(|standing| indented(standing));
+        lines.extend(standing.map(|line| style.paint(Tone::Info, line)));
+        lines
+    };
+    let mut lines = Vec::new();
+    let mut roadmap = headline(
+        progress.title,
+        progress.tally.shown,
+        progress.standing.clone(),
+    );
+    match &progress.plan {
+        Some(plan) => {
+            let standing = format!("{}; see `backlings plan`", plan.standing);
+            lines.extend(headline(
+                &plan.title(),
+                progress.agenda.completion,
+                Some(standing),
+            ));
+            roadmap.insert(0, String::new());
+        }
+        None => lines.append(&mut roadmap),
+    }
+    if !progress.recent.is_empty() {
+        let titles = progress.recent.join("; ");
+        lines.extend(indented(&format!("Recently passed: {titles}")));
+    }
+    lines.extend(indented(&statistics(progress)));
+    let due = agenda::due(&progress.agenda, |_| String::new());
+    lines.extend(due.iter().flat_map(|due| indented(due)));
+    lines.extend(roadmap);
     lines
 }
 
@@ -119,7 +141,7 @@ fn section(
     style: &Style,
     page: usize,
 ) {
-    if rows.iter().all(|(_, tally)| tally.total == 0) {
+    if rows.is_empty() {
         return;
     }
     lines.extend([String::new(), style.strong(Tone::Strong, title)]);
@@ -129,12 +151,12 @@ fn section(
         .max()
         .unwrap_or(0);
     let width = widest.min(MAX_LABEL_WIDTH).min(page / 2);
-    for (name, tally) in rows.iter().filter(|(_, tally)| tally.total > 0) {
+    for (name, tally) in rows {
         let name = text::pad(&text::cut(name, width, style), width);
         let available = page.saturating_sub(width + 4);
         lines.push(format!(
             "  {name}  {}",
-            bar(tally.done, tally.total, available, style)
+            bar(tally.shown.done, tally.shown.total, available, style)
         ));
     }
 }
