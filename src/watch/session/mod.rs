@@ -45,7 +45,7 @@ pub(super) enum Work {
         step: Option<JudgeStep>,
         saved: bool,
         /// The first failure of this run, not counting unimplemented steps.
-        failure: Option<Failure>,
+        failure: Option<Box<Failure>>,
     },
     Checking {
         id: u64,

@@ -99,7 +99,7 @@ impl Session {
         {
             match new {
                 JudgeStep::Failed(new) if failure.is_none() && !new.is_todo() => {
-                    *failure = Some(new);
+                    *failure = Some(Box::new(new));
                 }
                 JudgeStep::Failed(_) => {}
                 new => *step = Some(new),

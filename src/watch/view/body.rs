@@ -208,7 +208,7 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
     let (style, width) = (&session.style, session.size.width);
     let mut lines = Vec::new();
     let early_failure = match &session.work {
-        Work::Judging { failure, .. } => failure.as_ref(),
+        Work::Judging { failure, .. } => failure.as_deref(),
         _ => None,
     };
     if let Work::Judging {
