@@ -1,13 +1,15 @@
 //! Decides which exercises a learner gets, and in which order. It combines the course with the
 //! learner's progress and the installed lab servers, and never writes to the disk.
 
+pub(crate) mod agenda;
 pub(crate) mod plan;
 pub(crate) mod quiz;
+pub(crate) mod reviews;
 mod sequence;
 
 pub(crate) use sequence::{
-    blocks, follow_sequence, is_skipped, next_pending, passed_over_stage_note, restart_sequence,
-    roadmap_exercises, schedule, sequence, set_warm_up, skipped_lab_note,
+    Completion, blocks, follow_sequence, is_skipped, next_pending, passed_over_stage_note,
+    restart_sequence, roadmap_exercises, schedule, sequence, set_warm_up, skipped_lab_note,
 };
 
 use jiff::civil::Date;

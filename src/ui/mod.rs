@@ -2,6 +2,7 @@
 //!
 //! This layer renders verdicts but knows nothing about the workspace or the learner's progress.
 
+pub mod agenda;
 pub mod bar;
 pub mod complexity;
 pub mod dashboard;

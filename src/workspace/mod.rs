@@ -1,6 +1,7 @@
 //! Finds, creates and modifies the learner's workspace. Every change that backlings makes to it
 //! goes through this module.
 
+mod agenda;
 mod cargo;
 mod clutter;
 mod config_files;

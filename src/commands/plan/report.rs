@@ -2,13 +2,14 @@
 
 use jiff::ToSpan;
 use jiff::civil::Date;
-use jiff::tz::TimeZone;
 use serde::Serialize;
 
 use crate::commands::shared::context::{Context, today};
 use crate::course::{Course, Guide, Level};
-use crate::progress::{Activity, Adjustment, InterviewPlan, Task, TaskKind, due};
+use crate::progress::{Activity, Adjustment, InterviewPlan, Task, TaskKind};
+use crate::study::Completion;
 use crate::study::plan::{LeftOut, Reason, left_out, rank};
+use crate::study::reviews::{Reviews, reviewed_for};
 
 /// A plan and the learner's progress on it.
 #[derive(Serialize)]
@@ -24,6 +25,9 @@ pub(super) struct Report<'a> {
     /// The number of exercises and mock interviews that are done.
     pub(super) done: usize,
     pub(super) total: usize,
+    /// The count for people to read, which matches watch mode.
+    #[serde(skip)]
+    pub(super) exercises: Completion,
     pub(super) adjustment: Option<&'a Adjustment>,
     /// Every day from the start to the day before the interview.
     pub(super) days: Vec<Day<'a>>,
@@ -122,6 +126,10 @@ impl<'a> Report<'a> {
             level: plan.level,
             done: status.done(),
             total: status.total(),
+            exercises: Completion::of(
+                progress,
+                plan.exercises().filter_map(|name| course.exercise(name)),
+            ),
             adjustment: plan.adjustment.as_ref(),
             days: days.collect(),
             left_out: left_out
@@ -212,25 +220,13 @@ fn describe<'a>(
     }
 }
 
-/// Describes a review. Its exercise is only chosen on the day: the one that is due first, among
-/// those that are short enough. The plan's coding problems take precedence.
+/// Describes a review. Its exercise is only chosen on the day.
 fn review<'a>(context: &'a Context, activity: &Activity, task: &Task) -> TaskJson<'a> {
-    let (zone, progress) = (TimeZone::system(), context.store.progress());
-    let reviewed = activity.exercises.iter().find(|(_, effort)| {
-        let mut reviews = effort.rounds.iter().skip(1);
-        reviews.any(|round| zone.to_datetime(round.at).date() == task.date)
-    });
-    let reviewed = reviewed.and_then(|(name, _)| context.course.exercise(name));
+    let (course, progress) = (&context.course, context.store.progress());
+    let reviewed = reviewed_for(activity, task).and_then(|name| course.exercise(name));
     let next = || {
-        let is_planned_coding = |name: &str| {
-            let mut tasks = progress.interview_plan.iter().flat_map(|plan| &plan.tasks);
-            tasks.any(|task| task.kind == TaskKind::Coding && task.exercise() == Some(name))
-        };
-        let due = due(activity, &zone).into_iter();
-        due.filter_map(|due| context.course.exercise(due.exercise))
-            .filter(|exercise| progress.is_done(&exercise.name))
-            .filter(|exercise| exercise.minutes <= 2 * task.minutes)
-            .min_by_key(|exercise| !is_planned_coding(&exercise.name))
+        let reviews = Reviews::of(course, progress, activity, task.date);
+        course.exercise(reviews.for_task(course, progress, task)?.exercise)
     };
     let exercise = reviewed.or_else(|| (task.date == today()).then(next).flatten());
     let (title, command) = match exercise {

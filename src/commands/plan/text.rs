@@ -3,6 +3,7 @@
 use super::report::{Day, LeftOutJson, Report, Stage, TaskJson};
 use crate::commands::shared::output;
 use crate::progress::{Adjustment, TaskKind};
+use crate::study::Completion;
 use crate::study::plan::Reason;
 use crate::ui::bar::bar;
 use crate::ui::invocation;
@@ -150,7 +151,7 @@ impl<'r> Page<'r> {
     }
 
     fn progress(&mut self) {
-        let Report { done, total, .. } = *self.report;
+        let Completion { done, total } = self.report.exercises;
         let bar = bar(done, total, self.width.saturating_sub(2), &self.style);
         self.lines.push(format!("  {bar}"));
     }

@@ -5,6 +5,7 @@ use jiff::civil::Date;
 use super::{BlockJson, ONGOING_PHASE, RoadmapJson};
 use crate::commands::shared::context::{Context, today};
 use crate::commands::shared::output;
+use crate::study::Completion;
 use crate::ui::bar::bar;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text;
@@ -30,10 +31,16 @@ pub(super) fn lines(
     if !roadmap.readiness.is_empty() {
         lines.extend(text::wrap(roadmap.readiness, page, "  outcome: ", "    "));
     }
-    lines.push(format!(
-        "  {}",
-        bar(roadmap.done, roadmap.total, page - 2, &style)
-    ));
+    let Completion { done, total } = if roadmap.chosen {
+        Completion::of_roadmap(&context.course, context.store.progress())
+    } else {
+        let exercises = context.course.exercises_in_order(roadmap.name);
+        let counted = exercises
+            .into_iter()
+            .filter(|it| !context.course.is_warm_up(it));
+        Completion::of(context.store.progress(), counted)
+    };
+    lines.push(format!("  {}", bar(done, total, page - 2, &style)));
     if roadmap.skipped > 0 {
         lines.push(format!("  {} skipped", roadmap.skipped));
     }

@@ -80,6 +80,7 @@ mod tests {
             message: message.into(),
             location: Some(location.into()),
             output: String::new(),
+            details: String::new(),
         }
     }
 

@@ -31,6 +31,7 @@ fn failure(name: &str) -> Failure {
         message: "assertion `left == right` failed: 3 were removed\n  left: 3\n right: 0".into(),
         location: Some("exercises/01_x/y/y.rs:41:9".into()),
         output: String::new(),
+        details: String::new(),
     }
 }
 
