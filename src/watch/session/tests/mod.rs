@@ -35,6 +35,7 @@ pub(crate) fn item(name: &str, done: bool) -> Item {
             "Look at `get`.".into(),
             "Think of **tombstones**: what stops a probe?".into(),
         ],
+        is_extra: false,
         done,
     }
 }
@@ -125,6 +126,7 @@ impl TestSession {
             items,
             current,
             advance,
+            has_editor: true,
             notice: None,
             style: Style::plain(),
             size: Size::new(80, 24),
