@@ -137,6 +137,25 @@ impl Workspace {
         Ok(write_atomically(&dir.join(name), text.as_bytes())?)
     }
 
+    /// Returns the path of the capacity sheet for practicing a design problem without a clock.
+    pub fn practice_sheet(&self, design: &str) -> PathBuf {
+        self.root
+            .join(ANSWERS)
+            .join(format!("{design}-practice.ini"))
+    }
+
+    /// Creates the file at [`Self::practice_sheet`].
+    ///
+    /// # Errors
+    /// Fails if the file can't be written.
+    pub fn add_practice_sheet(&self, design: &str, text: &str) -> Result<(), MockError> {
+        create_dir(&self.root.join(ANSWERS))?;
+        Ok(write_atomically(
+            &self.practice_sheet(design),
+            text.as_bytes(),
+        )?)
+    }
+
     /// Counts the completed interviews about a design problem in which the learner wrote something.
     pub fn design_attempts(&self, course: &Course, design: &str) -> usize {
         let mocks = self.mocks(course).unwrap_or_default();

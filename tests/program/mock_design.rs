@@ -124,7 +124,11 @@ fn the_capacity_check_names_each_kind_of_mistake() {
         ("hot -> db", "hot", "`load` must end at `db`"),
         ("save = lb -> api", "save = api", "must start at a balancer"),
         ("save = lb -> api", "save = lb", "must pass through a service"),
-        ("[flows]", "spare = queue\n[flows]", "no flow passes through `spare`"),
+        ("api -> db", "db -> api", "`save` goes from `lb` to `db`"),
+        ("hot -> db", "hot -> hot -> db", "`load` passes through `hot` twice"),
+        ("[flows]", "[flows]\nstats = lb -> db", "`stats` goes from `lb` to `db`"),
+        ("[flows]", "spare = queue replicas=13\n[flows]", "you use 41 machines"),
+        ("load =", "loads =", "`load` has no path. Is `loads` a typo?"),
         ("cache shards=3 replicas=2", "cdn", "`load` can't use a cdn there"),
         ("3 TB", "3000", "line 3: expected a size with a unit"),
         ("2k", "2,0k", "line 2: expected a number"),
@@ -148,13 +152,24 @@ fn a_sheet_can_be_written_and_saved_in_many_ways() {
     let sheet = start(&project, "notes");
     let asynchronous = GOOD
         .replace("[flows]", "jobs = queue replicas=2\n[flows]")
-        .replace("api -> db", "api > jobs > hot > hot > hot > db");
+        .replace("api -> db", "api > jobs > hot > db");
+    let extras = GOOD
+        .replace(
+            "[components]",
+            "load_qps = 20k\n[components]\nspare = cache",
+        )
+        .replace(
+            "[flows]",
+            "events = queue replicas=2\n[flows]\nclicks = api -> events",
+        );
     for text in [
         format!("\u{feff}{}", GOOD.replace('\n', " # a comment\r\n")),
         GOOD.to_uppercase(),
         GOOD.replace("2k", "~2,400/s").replace("2 MB/s", "16Mbps"),
         GOOD.replace("3 TB", "3e3gb").replace("80%", "0.8"),
+        GOOD.replace("2k", "2k requests/s"),
         asynchronous,
+        extras,
     ] {
         write(&sheet, &text);
         assert_contains(&run(&project, &["mock", "check"], 0), "check: passed");
@@ -198,6 +213,73 @@ fn the_answer_is_revealed_after_the_interview_and_the_scores_are_recorded() {
     assert_eq!(recorded()["capacity_problems"], 1);
     run(&project, &["mock", "review", "--covered"], 0);
     assert_contains(&run(&project, &["mock"], 0), "0 of 2 mid-level points");
+}
+
+#[test]
+fn a_sheet_can_be_practiced_without_an_interview() {
+    let project = project();
+    assert_contains(&run(&project, &["mock", "design"], 0), "notes Notes");
+    let practice = ["mock", "practice", "notes"];
+    assert_contains(
+        &run(&project, &practice, 0),
+        "interviews/notes-practice.ini",
+    );
+    let sheet = project.workspace().join("interviews/notes-practice.ini");
+    write(&sheet, &GOOD.replace("2k", "20"));
+    assert!(!run(&project, &practice, 1).contains("86,400"));
+    assert_contains(
+        &run(&project, &["mock", "practice", "notes", "--spoil"], 1),
+        "86,400",
+    );
+    write(&sheet, GOOD);
+    assert_contains(&run(&project, &practice, 0), "check: passed");
+    assert_eq!(project.json(&["mock"]).1["mocks"], json!([]));
+}
+
+#[test]
+fn the_clarifying_questions_are_shown_only_afterward() {
+    let project = project();
+    let course = project.course_dir();
+    write(
+        &course.join("guide.toml"),
+        &GUIDE.replace("\"draw\"", "\"requirements\""),
+    );
+    let interview = INTERVIEW.replace("draw =", "requirements =");
+    write(
+        &course.join("solutions/designs/notes/interview.toml"),
+        &interview,
+    );
+    let step = start(&project, "notes").with_file_name("1-requirements.md");
+    assert!(
+        !fs::read_to_string(step)
+            .unwrap()
+            .contains("Where do notes go?")
+    );
+    run(&project, &["mock", "end"], 0);
+    assert_contains(&run(&project, &["mock", "review"], 0), "Where do notes go?");
+}
+
+#[test]
+fn the_review_quotes_the_answer_and_exports_it_with_the_rubric() {
+    let project = project();
+    let step = start(&project, "notes").with_file_name("1-draw.md");
+    let own = "Two databases store\r\nthem.\r\n\r\n```\r\nThe API is REST.\r\n";
+    write(&step, &(fs::read_to_string(&step).unwrap() + own));
+    run(&project, &["mock", "end"], 0);
+    let review = run(&project, &["mock", "review"], 0);
+    assert_contains(&review, "1. Has a database. > Two databases store them. 2.");
+    assert_contains(&review, "3. Handles hot keys. Nothing that you wrote");
+
+    let file = project.workspace().join("friend.md");
+    let export = ["mock", "review", "--export", file.to_str().unwrap()];
+    run(&project, &export, 0);
+    let text = fs::read_to_string(&file).unwrap();
+    assert_contains(
+        &text,
+        "````text\nTwo databases store\nthem.\n\n```\nThe API is REST.\n````",
+    );
+    assert_contains(&text, "- [ ] Handles hot keys.");
+    assert_contains(&run(&project, &export, 2), "already exists");
 }
 
 #[test]

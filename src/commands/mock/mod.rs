@@ -6,6 +6,7 @@ mod design;
 pub(super) use super::shared::interview_help::unsolved;
 
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 
 use jiff::Timestamp;
 use serde::Serialize;
@@ -42,9 +43,18 @@ enum Command {
     },
     /// Work through a system design problem in writing, step by step
     Design {
-        /// Name of the design problem
+        /// Name of the design problem [default: choose from a list]
         #[arg(add = clap_complete::engine::ArgValueCandidates::new(super::shared::candidates::designs))]
-        problem: String,
+        problem: Option<String>,
+    },
+    /// Fill in a design problem's capacity sheet without a clock; run it again to check the sheet
+    Practice {
+        /// Name of the design problem [default: choose from a list]
+        #[arg(add = clap_complete::engine::ArgValueCandidates::new(super::shared::candidates::designs))]
+        problem: Option<String>,
+        /// Show the calculations for the estimates that are wrong or missing
+        #[arg(long)]
+        spoil: bool,
     },
     /// Check the estimates and architecture of your latest design interview
     Check,
@@ -58,6 +68,9 @@ enum Command {
         /// Record these rubric points as covered instead of asking, as in 1,2,5
         #[arg(long, value_name = "POINTS", value_delimiter = ',', num_args = 0..=1)]
         covered: Option<Vec<usize>>,
+        /// Write your answer and the rubric to a new Markdown file for a friend to critique
+        #[arg(long, value_name = "FILE", conflicts_with = "covered")]
+        export: Option<PathBuf>,
     },
 }
 
@@ -71,11 +84,27 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         Some(Command::Coding { company, minutes }) => {
             coding::run(global, context, company.as_deref(), *minutes)
         }
-        Some(Command::Design { problem }) => design::run(&context, problem),
-        Some(Command::Check) => design::check(&context),
-        Some(Command::Review { problem, covered }) => {
-            design::review(&context, problem.as_deref(), covered.as_deref())
+        Some(Command::Design { problem }) => {
+            match design::choose(&context, problem.as_deref(), "design")? {
+                Some(name) => design::run(&context, &name),
+                None => Ok(Exit::Passed),
+            }
         }
+        Some(Command::Practice { problem, spoil }) => {
+            match design::choose(&context, problem.as_deref(), "practice")? {
+                Some(name) => design::practice(&context, &name, *spoil),
+                None => Ok(Exit::Passed),
+            }
+        }
+        Some(Command::Check) => design::check(&context),
+        Some(Command::Review {
+            problem,
+            export: Some(file),
+            ..
+        }) => design::export(&context, problem.as_deref(), file),
+        Some(Command::Review {
+            problem, covered, ..
+        }) => design::review(&context, problem.as_deref(), covered.as_deref()),
         Some(Command::End) => {
             let running = running(&context)?;
             let Some(mock) = running else {
@@ -227,7 +256,7 @@ fn list(context: &Context, format: Format) -> anyhow::Result<Exit> {
         .collect();
     let how = invocation::message(
         "Run `backlings mock coding` for a coding interview, or `backlings mock design NAME` \
-         for one of these system design problems:",
+         for one of these system design problems (`backlings mock practice NAME` is untimed):",
     );
     let mut footer = text::wrap(&how, output::page(), "", "");
     footer.extend(text::wrap(&designs.join(", "), output::page(), "  ", "  "));

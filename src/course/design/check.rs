@@ -4,11 +4,14 @@ use std::collections::BTreeSet;
 
 use serde::Deserialize;
 
-use super::capacity::{at_most, is_close};
 use super::component::{Component, Kind};
 use super::sheet::{Section, Sheet};
 use super::units::{count, size};
 use super::workload::{Flow, Workload, percent};
+use crate::course::did_you_mean;
+
+/// How far an estimate may be from the exact value, as a fraction of it.
+const TOLERANCE: f64 = 0.2;
 
 /// The part of a capacity sheet to check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -139,15 +142,30 @@ impl Workload {
         report
     }
 
+    /// Returns whether the text of a sheet has nothing but comments and empty entries.
+    pub(crate) fn is_blank(&self, text: &str) -> bool {
+        let sheet = Sheet::parse(text, self);
+        sheet.estimates.is_empty() && sheet.components.is_empty() && sheet.errors.is_empty()
+    }
+
     fn check_estimates(&self, sheet: &Sheet, report: &mut Report) {
         let estimates = self.estimates();
         let mut correct = 0;
         for estimate in &estimates {
             let (name, exact, measure) = (&estimate.name, estimate.exact, estimate.measure);
             let (category, message) = match sheet.estimates.get(name) {
-                None => (Category::Missing, format!("`{name}` has no estimate.")),
+                None => {
+                    let extra = sheet
+                        .estimates
+                        .keys()
+                        .filter(|key| estimates.iter().all(|each| each.name != **key));
+                    (
+                        Category::Missing,
+                        format!("`{name}` has no estimate.{}", misspelling(name, extra)),
+                    )
+                }
                 Some(None) => continue,
-                Some(Some(value)) if is_close(*value, exact) => {
+                Some(Some(value)) if at_most((value / exact - 1.0).abs(), TOLERANCE) => {
                     correct += 1;
                     continue;
                 }
@@ -175,25 +193,41 @@ impl Workload {
     fn check_architecture(&self, sheet: &Sheet, report: &mut Report) {
         let earlier = report.findings.len();
         let mut demands = vec![Demand::default(); sheet.components.len()];
+        let mut extra = sheet.paths.clone();
+        extra.retain(|name, _| self.flows.iter().all(|flow| flow.name != *name));
         for flow in &self.flows {
-            let Some(path) = sheet.paths.get(&flow.name) else {
-                let message = format!("the flow `{}` has no path.", flow.name);
-                report.add(Category::Missing, message);
+            let name = &flow.name;
+            let Some(path) = sheet.paths.get(name) else {
+                let hint = misspelling(name, extra.keys());
+                report.add(
+                    Category::Missing,
+                    format!("the flow `{name}` has no path.{hint}"),
+                );
                 continue;
             };
             route(flow, path, sheet, &mut demands);
-            if let Some(error) = self.path_error(flow, path, sheet) {
-                report.add(Category::Path, format!("`{}` {error}.", flow.name));
+            if flow.reads.is_none() {
+                for at in sheet.stores(self, flow) {
+                    demands[at].gb += flow.stored_gb();
+                }
+            }
+            if let Some(error) = sheet.path_error(self, flow, path) {
+                report.add(Category::Path, format!("`{name}` {error}."));
+            }
+        }
+        for (name, path) in &extra {
+            path.iter().for_each(|at| demands[*at].used = true);
+            if let Some(error) = sheet.extra_path_error(path) {
+                report.add(Category::Path, format!("`{name}` {error}."));
             }
         }
         self.check_targets(sheet, report);
-        let all_routed = sheet.paths.len() == self.flows.len();
+        let mut unchecked: Vec<&String> = extra.keys().collect();
         for (component, demand) in sheet.components.iter().zip(&demands) {
             if demand.used {
                 check_component(component, demand, report);
-            } else if all_routed {
-                let message = format!("no flow passes through `{}`.", component.name);
-                report.add(Category::Path, message);
+            } else {
+                unchecked.push(&component.name);
             }
         }
         let machines: f64 = sheet.components.iter().map(Component::machines).sum();
@@ -203,8 +237,8 @@ impl Workload {
             report.add(Category::Budget, message);
         }
         let usage = sheet.components.iter().zip(&demands).map(|(part, demand)| {
-            let load = part.cluster.load(demand.reads, demand.writes);
-            (&part.name, 100.0 * load / part.cluster.machine.rate)
+            let load = part.load(demand.reads, demand.writes);
+            (&part.name, 100.0 * load / part.kind.limits().rate)
         });
         if report.findings.len() == earlier
             && let Some((name, usage)) = usage.max_by(|one, two| one.1.total_cmp(&two.1))
@@ -213,38 +247,14 @@ impl Workload {
                 "The architecture meets every target with {machines} of {budget} machines. The \
                  busiest component is `{name}`, at {usage:.0}% of its request rate."
             ));
-        }
-    }
-
-    /// Explains why a path can't serve its flow.
-    fn path_error(&self, flow: &Flow, path: &[usize], sheet: &Sheet) -> Option<String> {
-        let kinds: Vec<Kind> = path.iter().map(|at| sheet.components[*at].kind).collect();
-        let mut behind_edge = kinds.iter().skip_while(|kind| **kind == Kind::Cdn);
-        if behind_edge.any(|kind| *kind == Kind::Cdn) || flow.internal && kinds.contains(&Kind::Cdn)
-        {
-            return Some("can't use a cdn there, because a cdn only faces clients".into());
-        }
-        if !flow.internal && !kinds.iter().all(|kind| kind.is_managed()) {
-            if kinds.iter().find(|kind| **kind != Kind::Cdn) != Some(&Kind::Balancer) {
-                return Some("comes from clients, so it must start at a balancer".into());
-            }
-            if !kinds.contains(&Kind::Service) {
-                return Some("comes from clients, so it must pass through a service".into());
+            if !unchecked.is_empty() {
+                let names: Vec<String> = unchecked.iter().map(|name| format!("`{name}`")).collect();
+                report.passed.push(format!(
+                    "The workload has no numbers for {}, so that load isn't checked.",
+                    names.join(", ")
+                ));
             }
         }
-        let Some(source) = &flow.reads else {
-            let error = match flow.volatile {
-                true => "must be stored in a cache, a database or a blob store",
-                false => "must be durable, but it never reaches a database or a blob store",
-            };
-            return store(flow, path, sheet).is_none().then(|| error.into());
-        };
-        let write = self.flows.iter().find(|flow| flow.name == *source)?;
-        let stored = store(write, sheet.paths.get(source)?, sheet)?;
-        (path.last() != Some(&stored)).then(|| {
-            let name = &sheet.components[stored].name;
-            format!("must end at `{name}`, where `{source}` stores its data")
-        })
     }
 
     /// Reports every flow that is too slow, but only the least available one, because one weak
@@ -261,7 +271,7 @@ impl Workload {
                 Some(queue) if flow.reads.is_none() => &path[..=queue],
                 _ => path.as_slice(),
             };
-            let latency = |at: &usize| component(at).cluster.machine.p99_ms;
+            let latency = |at: &usize| component(at).kind.limits().p99_ms;
             let (name, target) = (flow.name.as_str(), flow.p99_ms);
             let p99: f64 = synchronous.iter().map(latency).sum();
             if !at_most(p99, target) {
@@ -273,7 +283,7 @@ impl Workload {
                 .into_iter()
                 .map(component)
                 .filter(|component| !component.kind.is_managed())
-                .map(|component| component.cluster.availability())
+                .map(Component::availability)
                 .product();
             if availability < worst.1 {
                 worst = (name, availability);
@@ -288,20 +298,23 @@ impl Workload {
     }
 }
 
-/// Returns the component that stores a write flow's data.
-fn store(flow: &Flow, path: &[usize], sheet: &Sheet) -> Option<usize> {
-    let last = |kinds: &[Kind]| {
-        let mut path = path.iter().copied();
-        path.rfind(|at| kinds.contains(&sheet.components[*at].kind))
-    };
-    last(&[Kind::Database, Kind::Blob]).or_else(|| last(&[Kind::Cache]).filter(|_| flow.volatile))
+/// Compares a value with its limit, tolerating rounding errors when it is exactly at the limit.
+fn at_most(value: f64, limit: f64) -> bool {
+    value <= limit * (1.0 + 1e-12)
 }
 
-/// Adds a flow's traffic and data to the components on its path.
+/// Asks whether one of the learner's own names was meant to be `name`. Unless it is empty, the
+/// sentence starts with a space.
+fn misspelling<'a>(name: &str, own: impl Iterator<Item = &'a String>) -> String {
+    let similar = did_you_mean(name, own.map(String::as_str));
+    similar.map_or_else(String::new, |similar| format!(" Is `{similar}` a typo?"))
+}
+
+/// Adds a flow's traffic to the components on its path.
 fn route(flow: &Flow, path: &[usize], sheet: &Sheet, demands: &mut [Demand]) {
     let mut share = 1.0;
     for (hop, at) in (1..).zip(path) {
-        let (cluster, demand) = (&sheet.components[*at].cluster, &mut demands[*at]);
+        let (component, demand) = (&sheet.components[*at], &mut demands[*at]);
         demand.used = true;
         if flow.reads.is_none() {
             demand.writes += flow.peak();
@@ -309,24 +322,21 @@ fn route(flow: &Flow, path: &[usize], sheet: &Sheet, demands: &mut [Demand]) {
         }
         demand.reads += flow.peak() * share;
         if hop < path.len() {
-            demand.gb += cluster.working_set_gb(flow.gb_per_day() * share);
+            demand.gb += component.working_set_gb(flow.gb_per_day() * share);
         }
-        share = cluster.misses(share);
-    }
-    if let Some(at) = store(flow, path, sheet) {
-        demands[at].gb += flow.stored_gb();
+        share *= 1.0 - component.hit;
     }
 }
 
 fn check_component(component: &Component, demand: &Demand, report: &mut Report) {
-    let (name, cluster) = (&component.name, &component.cluster);
-    let load = cluster.load(demand.reads, demand.writes);
-    let limit = cluster.machine.safe_rate();
+    let name = &component.name;
+    let load = component.load(demand.reads, demand.writes);
+    let limit = component.safe_load();
     if !at_most(load, limit) {
         let (each, advice) = match component.kind {
             Kind::Balancer | Kind::Service => (" per machine", "Add replicas."),
             Kind::Cdn | Kind::Blob => ("", "Serve more of the reads from a cdn."),
-            _ if at_most(cluster.load(0.0, demand.writes), limit) => {
+            _ if at_most(component.load(0.0, demand.writes), limit) => {
                 (" per machine", "Add shards or read replicas.")
             }
             _ => (
@@ -340,12 +350,12 @@ fn check_component(component: &Component, demand: &Demand, report: &mut Report) 
         );
         report.add(Category::Bottleneck, message);
     }
-    if !component.kind.is_managed() && cluster.replicas < 2.0 {
+    if !component.kind.is_managed() && component.replicas < 2.0 {
         let message = format!("`{name}` has only one replica.");
         report.add(Category::SinglePointOfFailure, message);
     }
-    if !at_most(demand.gb, cluster.gb()) {
-        let (needed, available) = (size(demand.gb * 1e9), size(cluster.gb() * 1e9));
+    if !at_most(demand.gb, component.gb()) {
+        let (needed, available) = (size(demand.gb * 1e9), size(component.gb() * 1e9));
         let message = format!("`{name}` must hold {needed}, but its shards hold {available}.");
         report.add(Category::Storage, message);
     }

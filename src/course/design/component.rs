@@ -1,10 +1,26 @@
 //! The components that an architecture is built from, such as `database shards=4 replicas=3`.
 
-use super::capacity::{Cluster, MAX_HIT, Machine};
 use super::units;
 
 /// The largest accepted number of shards or replicas.
 const MAX_COUNT: u32 = 1_000_000;
+
+/// The highest hit ratio that a design may assume.
+const MAX_HIT: f64 = 0.95;
+/// The share of its request rate that a machine may use at peak.
+const MAX_UTILIZATION: f64 = 0.7;
+/// The probability that a machine is down.
+const DOWNTIME: f64 = 0.001;
+
+/// The limits of one machine. They are made up for practice.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Limits {
+    /// Requests per second.
+    pub(super) rate: f64,
+    pub(super) p99_ms: f64,
+    /// The storage capacity, which is 0 for a stateless machine.
+    gb: f64,
+}
 
 /// The type of a component.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,16 +58,17 @@ impl Kind {
         }
     }
 
-    fn machine(self) -> Machine {
-        match self {
-            Self::Balancer => Machine::BALANCER,
-            Self::Service => Machine::SERVICE,
-            Self::Cache => Machine::CACHE,
-            Self::Database => Machine::DATABASE,
-            Self::Queue => Machine::new(50_000.0, 5.0, 2000.0),
-            Self::Cdn => Machine::new(f64::INFINITY, 10.0, f64::INFINITY),
-            Self::Blob => Machine::new(200_000.0, 100.0, f64::INFINITY),
-        }
+    pub(super) fn limits(self) -> Limits {
+        let (rate, p99_ms, gb) = match self {
+            Self::Balancer => (50_000.0, 1.0, 0.0),
+            Self::Service => (2000.0, 20.0, 0.0),
+            Self::Cache => (50_000.0, 2.0, 64.0),
+            Self::Database => (5000.0, 10.0, 2000.0),
+            Self::Queue => (50_000.0, 5.0, 2000.0),
+            Self::Cdn => (f64::INFINITY, 10.0, f64::INFINITY),
+            Self::Blob => (200_000.0, 100.0, f64::INFINITY),
+        };
+        Limits { rate, p99_ms, gb }
     }
 
     fn options(self) -> &'static [&'static str] {
@@ -82,7 +99,7 @@ impl Kind {
         };
         let mut rows = vec![row(["type", "requests/s", "p99", "holds", "options"])];
         rows.extend(Self::ALL.map(|kind| {
-            let machine = kind.machine();
+            let machine = kind.limits();
             row([
                 kind.name(),
                 &limit(machine.rate, units::count),
@@ -100,22 +117,29 @@ impl Kind {
 pub(super) struct Component {
     pub(super) name: String,
     pub(super) kind: Kind,
-    pub(super) cluster: Cluster,
+    shards: f64,
+    /// The number of machines per shard.
+    pub(super) replicas: f64,
+    /// The fraction of reads that stop here.
+    pub(super) hit: f64,
 }
 
 impl Component {
     /// Parses a lowercase definition. The error says what to write instead.
     pub(super) fn parse(name: &str, definition: &str) -> Result<Self, String> {
+        let definition = definition.replace(" %", "%");
         let mut words = definition
-            .split([' ', '\t', ',', '='])
+            .split([' ', '\t', '='])
+            .flat_map(split_at_commas)
             .filter(|word| !word.is_empty());
         let word = words.next().unwrap_or_default();
         let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.name() == word) else {
             let kinds = Kind::ALL.map(Kind::name).join(", ");
             return Err(format!("expected a type ({kinds}), found `{word}`"));
         };
-        let mut cluster = Cluster {
-            machine: kind.machine(),
+        let mut component = Self {
+            name: name.into(),
+            kind,
             shards: 1.0,
             replicas: 1.0,
             hit: 0.0,
@@ -123,9 +147,9 @@ impl Component {
         while let Some(option) = words.next() {
             let value = words.next().unwrap_or_default();
             match (option, kind.options().contains(&option)) {
-                ("shards", true) => cluster.shards = parse_count(option, value)?,
-                ("replicas", true) => cluster.replicas = parse_count(option, value)?,
-                ("hit", true) => cluster.hit = parse_hit(value)?,
+                ("shards", true) => component.shards = parse_count(option, value)?,
+                ("replicas", true) => component.replicas = parse_count(option, value)?,
+                ("hit", true) => component.hit = parse_hit(value)?,
                 _ if kind.options().is_empty() => {
                     return Err(format!("a {word} has no options, so remove `{option}`"));
                 }
@@ -137,11 +161,34 @@ impl Component {
                 }
             }
         }
-        Ok(Self {
-            name: name.into(),
-            kind,
-            cluster,
-        })
+        Ok(component)
+    }
+
+    /// Returns the requests per second on each machine. If the component is stateful, each write
+    /// goes to every replica of its shard.
+    pub(super) fn load(&self, reads: f64, writes: f64) -> f64 {
+        let copies = if self.gb() > 0.0 { self.replicas } else { 1.0 };
+        (reads + writes * copies) / (self.shards * self.replicas)
+    }
+
+    /// Returns the highest load that leaves enough headroom.
+    pub(super) fn safe_load(&self) -> f64 {
+        self.kind.limits().rate * MAX_UTILIZATION
+    }
+
+    /// Returns the storage capacity, to which replicas add nothing.
+    pub(super) fn gb(&self) -> f64 {
+        self.kind.limits().gb * self.shards
+    }
+
+    /// Returns how much a cache must hold to reach its hit ratio.
+    pub(super) fn working_set_gb(&self, gb_read_per_day: f64) -> f64 {
+        gb_read_per_day * self.hit / 4.0
+    }
+
+    /// Returns the probability that at least one replica is up.
+    pub(super) fn availability(&self) -> f64 {
+        1.0 - DOWNTIME.powf(self.replicas)
     }
 
     /// Returns the number of machines that count toward the budget.
@@ -149,14 +196,24 @@ impl Component {
         if self.kind.is_managed() {
             0.0
         } else {
-            self.cluster.shards * self.cluster.replicas
+            self.shards * self.replicas
         }
     }
 }
 
+/// Splits a word at its commas, unless they are the thousands separators of a number.
+fn split_at_commas(word: &str) -> Vec<&str> {
+    let word = word.trim_matches(',');
+    if units::integer(word).is_some() {
+        vec![word]
+    } else {
+        word.split(',').collect()
+    }
+}
+
 fn parse_count(option: &str, value: &str) -> Result<f64, String> {
-    match value.parse::<u32>() {
-        Ok(count @ 1..=MAX_COUNT) => Ok(count.into()),
+    match units::integer(value) {
+        Some(count) if (1.0..=MAX_COUNT.into()).contains(&count) => Ok(count),
         _ => Err(format!(
             "`{option}` must be an integer from 1 to {MAX_COUNT}, as in `{option}=3`"
         )),
@@ -175,4 +232,22 @@ fn parse_hit(value: &str) -> Result<f64, String> {
             MAX_HIT * 100.0
         )
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_limits_are_those_that_the_design_doc_exercise_teaches() {
+        let course = crate::course::Course::official().unwrap();
+        let exercise = course.exercise("prep_design_doc").unwrap();
+        let path = format!("{}/capacity.rs", exercise.dir());
+        let model = course.bundle().text(&path).unwrap().replace('_', "");
+        for kind in [Kind::Balancer, Kind::Service, Kind::Cache, Kind::Database] {
+            let (name, Limits { rate, p99_ms, gb }) = (kind.name().to_uppercase(), kind.limits());
+            let line = format!("{name}: Self = Self::new({rate:?}, {p99_ms:?}, {gb:?});");
+            assert!(model.contains(&line), "{line}");
+        }
+    }
 }

@@ -1,14 +1,15 @@
 //! The material for a mock design interview: its prompts, workload, rubric and model answer.
 
-#[path = "../../../exercises/19_interview_prep/prep_design_doc/capacity.rs"]
-mod capacity;
 mod check;
 mod component;
+mod passages;
+mod path;
 mod sheet;
 mod units;
 mod workload;
 
 pub(crate) use check::{Finding, Report, Scope};
+pub(crate) use passages::{Answer, closest_passages};
 
 use std::collections::BTreeMap;
 

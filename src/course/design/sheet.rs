@@ -24,10 +24,12 @@ pub(super) struct LineError {
 /// The learner's answers. Entries that were left blank are absent.
 #[derive(Default)]
 pub(super) struct Sheet {
-    /// The estimates by name. A malformed one is `None` and has an entry in `errors`.
+    /// The estimates by name. One is `None` if it wasn't asked for, or if it is malformed and has an
+    /// entry in `errors`.
     pub(super) estimates: BTreeMap<String, Option<f64>>,
     pub(super) components: Vec<Component>,
-    /// The path of each flow, as indexes into `components`.
+    /// The path of each flow, as indexes into `components`. This includes the flows that the
+    /// learner added to those of the workload.
     pub(super) paths: BTreeMap<String, Vec<usize>>,
     pub(super) errors: Vec<LineError>,
 }
@@ -56,7 +58,7 @@ impl Sheet {
                 Section::Estimates => sheet.add_estimate(entry, workload),
                 Section::Components => Component::parse(&entry.name, &entry.value.to_lowercase())
                     .map(|component| sheet.components.push(component)),
-                Section::Flows => sheet.add_path(entry, workload, &declared),
+                Section::Flows => sheet.add_path(entry, &declared),
             };
             if let Err(message) = added {
                 sheet.report(entry.line, Some(entry.section), &message);
@@ -104,8 +106,11 @@ impl Sheet {
 
     fn add_estimate(&mut self, entry: &Entry<'_>, workload: &Workload) -> Result<(), String> {
         let estimates = workload.estimates();
-        let names: Vec<&str> = estimates.iter().map(|each| each.name.as_str()).collect();
-        let measure = estimates[position("estimate", &entry.name, &names)?].measure;
+        let Some(estimate) = estimates.iter().find(|each| each.name == entry.name) else {
+            self.estimates.insert(entry.name.clone(), None);
+            return Ok(());
+        };
+        let measure = estimate.measure;
         let value = measure.parse(entry.value);
         self.estimates.insert(entry.name.clone(), value);
         match value {
@@ -118,20 +123,13 @@ impl Sheet {
         }
     }
 
-    fn add_path(
-        &mut self,
-        entry: &Entry<'_>,
-        workload: &Workload,
-        components: &[&str],
-    ) -> Result<(), String> {
-        let flows = workload.flows.iter();
-        let flows: Vec<&str> = flows.map(|flow| flow.name.as_str()).collect();
-        position("flow", &entry.name, &flows)?;
-        let value = entry.value.to_lowercase().replace("->", " ");
+    fn add_path(&mut self, entry: &Entry<'_>, components: &[&str]) -> Result<(), String> {
+        let value = entry.value.to_lowercase().replace("-->", " ");
+        let value = value.replace("->", " ").replace("=>", " ");
         let path = value
             .split([' ', '\t', '>', ',', '→'])
             .filter(|name| !name.is_empty())
-            .map(|name| position("component", name, components))
+            .map(|name| position(name, components))
             .collect::<Result<Vec<_>, _>>()?;
         if !path.is_empty() {
             self.paths.insert(entry.name.clone(), path);
@@ -160,12 +158,15 @@ impl<'a> Entry<'a> {
     }
 }
 
-/// Finds `name` among the known names, or suggests what the learner may have meant.
-fn position(what: &str, name: &str, known: &[&str]) -> Result<usize, String> {
+/// Finds a component by name, or suggests what the learner may have meant.
+fn position(name: &str, known: &[&str]) -> Result<usize, String> {
     let found = known.iter().position(|each| *each == name);
     found.ok_or_else(|| match did_you_mean(name, known.iter().copied()) {
-        Some(similar) => format!("unknown {what} `{name}`; did you mean `{similar}`?"),
-        None if known.is_empty() => format!("unknown {what} `{name}`; none are defined"),
-        None => format!("unknown {what} `{name}`; use one of {}", known.join(", ")),
+        Some(similar) => format!("unknown component `{name}`; did you mean `{similar}`?"),
+        None if known.is_empty() => format!("unknown component `{name}`; none are defined"),
+        None => format!(
+            "unknown component `{name}`; use one of {}",
+            known.join(", ")
+        ),
     })
 }

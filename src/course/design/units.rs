@@ -5,6 +5,29 @@ use serde::Deserialize;
 const COUNTS: [&str; 4] = ["", "k", "M", "B"];
 const SIZES: [&str; 7] = [" bytes", " KB", " MB", " GB", " TB", " PB", " EB"];
 
+/// Words that don't change an estimate.
+const FILLERS: [&str; 8] = [
+    "about",
+    "approx",
+    "approximately",
+    "around",
+    "roughly",
+    "at",
+    "peak",
+    "total",
+];
+/// The ways to write "per second", without spaces.
+const PER_SECOND: [&str; 6] = ["/s", "/sec", "/second", "persec", "persecond", "ps"];
+/// The words for powers of 1,000, from 1,000 upward.
+const MULTIPLES: [&[&str]; 6] = [
+    &["k", "kilo", "thousand"],
+    &["m", "mega", "million"],
+    &["g", "giga", "billion"],
+    &["t", "tera", "trillion"],
+    &["p", "peta"],
+    &["e", "exa"],
+];
+
 /// A quantity that the learner estimates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -29,7 +52,7 @@ impl Measure {
     /// Describes the values that [`Self::parse`] accepts.
     pub(super) fn expected(self) -> &'static str {
         match self {
-            Self::Qps => "a number such as 800, 12k or 1.5M",
+            Self::Qps => "a number such as 800, 12k or 1.5M requests/s",
             Self::Storage => "a size with a unit, such as 40 GB or 2.5 PB",
             Self::Bandwidth => "a rate with a unit, such as 300 MB/s or 8 Gbps",
         }
@@ -37,21 +60,34 @@ impl Measure {
 
     /// Parses an estimate into requests per second, bytes, or bytes per second.
     pub(super) fn parse(self, text: &str) -> Option<f64> {
-        let (number, unit) = split_number(text)?;
+        // Only the result of a calculation counts, and not a remark after it.
+        let text = text.rsplit(['=', '≈']).next()?.split('(').next()?;
+        let words = text.split_whitespace();
+        let words = words.filter(|word| !FILLERS.contains(&word.to_lowercase().as_str()));
+        let (number, unit) = split_number(&words.collect::<String>())?;
         let lower = unit.to_lowercase();
-        let without = |suffixes: &[&str]| suffixes.iter().find_map(|end| lower.strip_suffix(end));
+        let per_second = PER_SECOND.iter().find_map(|end| lower.strip_suffix(end));
         let factor = match self {
-            Self::Qps => match without(&["/s", "qps", "rps"]).unwrap_or(&lower) {
-                "b" => 1e9,
-                prefix => scale(prefix)?,
-            },
-            Self::Storage => scale(without(&["bytes", "ib", "b"])?)?,
-            Self::Bandwidth => match without(&["bps", "bit/s"]) {
-                Some(prefix) => scale(prefix)? / 8.0,
-                // "Gb/s" means gigabits, but "gb/s" is someone typing in a hurry.
-                None if unit != lower && unit.ends_with("b/s") => scale(without(&["b/s"])?)? / 8.0,
-                None => scale(without(&["bytes/s", "b/s"])?)?,
-            },
+            Self::Qps => requests(per_second.unwrap_or(&lower))?,
+            Self::Storage => bytes(&lower)?,
+            Self::Bandwidth => {
+                let amount = per_second?;
+                // "Gb/s" means gigabits, but "gb/s" is someone typing in a hurry. "GBPS" and
+                // "gbps" mean gigabits too, and only "GBps" means gigabytes.
+                let is_bits = if lower.ends_with("bps") {
+                    !unit.ends_with("Bps")
+                } else {
+                    unit != lower && unit.get(..amount.len())?.ends_with('b')
+                };
+                match ["bits", "bit"]
+                    .iter()
+                    .find_map(|end| amount.strip_suffix(end))
+                {
+                    Some(prefix) => scale(prefix)? / 8.0,
+                    None if is_bits => bytes(amount)? / 8.0,
+                    None => bytes(amount)?,
+                }
+            }
         };
         Some(number * factor)
     }
@@ -67,7 +103,7 @@ impl Measure {
 
 /// Splits text such as "~1,200 GB" into its number and its unit.
 fn split_number(text: &str) -> Option<(f64, String)> {
-    const MAX_LENGTH: usize = 40;
+    const MAX_LENGTH: usize = 60;
     if text.len() > MAX_LENGTH {
         return None;
     }
@@ -76,7 +112,8 @@ fn split_number(text: &str) -> Option<(f64, String)> {
     if text.split(',').skip(1).any(|group| digits(group) != 3) {
         return None;
     }
-    let text = text.replace([',', '_', ' ', '~'], "");
+    let text = text.replace([',', '_', '~'], "");
+    let text = text.replace(['×', '*'], "x").replace("x10^", "e");
     (1..=text.len()).rev().find_map(|end| {
         let (number, unit) = text.split_at_checked(end)?;
         let number: f64 = number.parse().ok()?;
@@ -84,10 +121,45 @@ fn split_number(text: &str) -> Option<(f64, String)> {
     })
 }
 
+/// Parses a whole number such as "12", "1,900" or "2k".
+pub(super) fn integer(text: &str) -> Option<f64> {
+    let (number, unit) = split_number(text)?;
+    let value = number * scale(&unit)?;
+    ((value - value.round()).abs() < 1e-6).then(|| value.round())
+}
+
+/// Returns the value of a unit such as "k", "kq" (from "k QPS") or "millionwrites".
+fn requests(unit: &str) -> Option<f64> {
+    (0..=unit.len()).find_map(|end| {
+        let (prefix, noun) = unit.split_at_checked(end)?;
+        let factor = if prefix == "b" { 1e9 } else { scale(prefix)? };
+        (noun.is_empty() || is_request(noun)).then_some(factor)
+    })
+}
+
+/// Returns whether a word names something that a system handles per second.
+fn is_request(word: &str) -> bool {
+    const NOUNS: &str = "q r t op req request query queries read write call lookup check message \
+        msg event update insert link url redirect post page fetch fetches upload download view \
+        commit change segment search searches trip location connection connect record";
+    let singular = word.strip_suffix('s').unwrap_or(word);
+    NOUNS
+        .split(' ')
+        .any(|noun| noun == word || noun == singular)
+}
+
+/// Returns the value of a unit such as "gb", "tib" or "terabytes".
+fn bytes(unit: &str) -> Option<f64> {
+    let mut suffixes = ["bytes", "byte", "ib", "b"].iter();
+    scale(suffixes.find_map(|end| unit.strip_suffix(end))?)
+}
+
 fn scale(prefix: &str) -> Option<f64> {
-    let mut prefixes = ["", "k", "m", "g", "t", "p", "e"].into_iter().zip(0..);
-    let (_, power) = prefixes.find(|(known, _)| *known == prefix)?;
-    Some(1000f64.powi(power))
+    let mut multiples = MULTIPLES.iter().zip(1..);
+    let power = multiples.find_map(|(names, power)| names.contains(&prefix).then_some(power));
+    power
+        .or(prefix.is_empty().then_some(0))
+        .map(|power| 1000f64.powi(power))
 }
 
 /// Formats a number such as "347", "34.7k" or "2.5M".
@@ -122,5 +194,37 @@ pub(super) fn factor(value: f64) -> String {
         value.to_string()
     } else {
         count(value)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn estimates_are_read_as_people_write_them() {
+        let rates = "35k requests/s|35,000 req/sec|35K QPS|0.035 million writes per second|\
+            about 35 thousand rps at peak|35000 messages/s|35k msgs/s|3.5 x 10^4|35000 tps|\
+            1e9 / 86400 * 3 = 35k (peak)|≈35k/s";
+        let sizes = "2 TB|2 terabytes|2,000 GiB|2e12 bytes|2 trillion bytes";
+        let bandwidths = "1 GB/s|1 GBps|8 Gbps|8 Gb/s|8 gigabits per second|1 gb/s|1000 MiB/sec";
+        for (measure, texts, exact) in [
+            (Measure::Qps, rates, 35e3),
+            (Measure::Storage, sizes, 2e12),
+            (Measure::Bandwidth, bandwidths, 1e9),
+        ] {
+            for text in texts.split('|') {
+                assert_eq!(measure.parse(text).map(f64::round), Some(exact), "{text}");
+            }
+        }
+        for text in [
+            "35k requests/day",
+            "35k per minute",
+            "35 MB/s",
+            "35 ms",
+            "many",
+        ] {
+            assert_eq!(Measure::Qps.parse(text), None, "{text}");
+        }
     }
 }

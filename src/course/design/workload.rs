@@ -2,7 +2,6 @@
 
 use serde::Deserialize;
 
-use super::capacity::peak_per_second;
 use super::component::Kind;
 use super::units::{self, Measure};
 use crate::course::is_name;
@@ -33,12 +32,13 @@ const COMPONENT_HELP: &str = "\
 const FLOW_HELP: &str = "\
 # The path of each flow, such as: lb -> api -> hot -> db
 #
-# - A client's request starts at a balancer and passes through a service,
-#   unless it goes straight to a cdn or a blob store. An internal flow can
-#   start anywhere.
-# - A write is stored in the last database or blob store on its path. Volatile
-#   data may be stored in a cache instead. A read ends where its data is stored.
+# - A client's request goes from a balancer to a service, unless it goes
+#   straight to a cdn or a blob store. An internal flow can start anywhere.
+# - A write must reach a database or a blob store. Volatile data may be stored
+#   in a cache instead. A read ends where its data is stored, and it can't pass
+#   through a queue or visit a store twice.
 # - Latencies add up along the path. A write returns once it reaches a queue.
+# - You can add flows of your own. They carry no load, but their machines count.
 ";
 
 /// The traffic and the targets of a design problem.
@@ -100,7 +100,7 @@ impl Flow {
     }
 
     pub(super) fn peak(&self) -> f64 {
-        peak_per_second(self.per_day(), self.peak_factor)
+        self.per_day() * self.peak_factor / 86_400.0
     }
 
     pub(super) fn gb_per_day(&self) -> f64 {
@@ -187,11 +187,11 @@ impl Workload {
         })
     }
 
-    /// Returns the capacity sheet for the learner to fill in.
-    pub(crate) fn blank_sheet(&self, title: &str) -> String {
+    /// Returns the capacity sheet for the learner to fill in. `check` is the command that checks it.
+    pub(crate) fn blank_sheet(&self, title: &str, check: &str) -> String {
         let mut sheet = format!(
             "# {title}: capacity sheet\n#\n\
-             # Run `backlings mock check` at any time to check this file.\n#\n\
+             # Run `{check}` at any time to check this file.\n#\n\
              # The interviewer gives you these numbers:\n"
         );
         for flow in &self.flows {

@@ -1,17 +1,16 @@
 //! Checks the learner's capacity sheet, and ends a design interview with the result.
 
-use std::fs::{self, File};
-use std::io::{self, Read};
+use std::fs;
 use std::path::Path;
 
 use jiff::Timestamp;
 
-use super::problem::{Problem, markdown_list, name_of};
+use super::problem::{CLARIFYING_TITLE, Problem, markdown_list, name_of, read_answer_file};
 use super::review::{MODEL_ANSWER, model_answer, rubric_lines, score_text};
 use super::{marked, paragraph, shown_path};
 use crate::commands::shared::context::{Context, UsageError};
 use crate::commands::shared::output;
-use crate::course::{Finding, Material, Report, SHEET, Scope};
+use crate::course::{Answer, Finding, Material, Report, SHEET, Scope};
 use crate::exit::Exit;
 use crate::ui::prompt;
 use crate::ui::style::{Mark, Style, Tone};
@@ -19,14 +18,14 @@ use crate::ui::text::{self, count};
 use crate::workspace::{Mock, MockKind};
 
 const REVIEW: &str = "review.md";
-const MAX_SHEET_KB: usize = 64;
 
 /// Checks the capacity sheet of the latest design interview without recording the result.
 pub(crate) fn check(context: &Context) -> anyhow::Result<Exit> {
     let mut mocks = context.workspace.mocks(&context.course)?.into_iter();
     let Some(mock) = mocks.rfind(|mock| mock.kind == MockKind::Design) else {
         return Err(UsageError(
-            "there is no design interview to check; start one with `backlings mock design NAME`"
+            "there is no design interview to check; start one with `backlings mock design`, or \
+             check a practice sheet with `backlings mock practice`"
                 .into(),
         )
         .into());
@@ -40,11 +39,20 @@ pub(crate) fn check(context: &Context) -> anyhow::Result<Exit> {
         .into());
     };
     let report = check_sheet(context, &mock, &material, Scope::All);
-    output::lines([shown_path(context, &mock, SHEET)])?;
-    output::lines(report_lines(&report, &mock))?;
-    Ok(match report.findings.is_empty() {
-        true => Exit::Passed,
-        false => Exit::NotPassed,
+    print_report(
+        &shown_path(context, &mock, SHEET),
+        &report,
+        mock.ended.is_some(),
+    )
+}
+
+pub(super) fn print_report(path: &str, report: &Report, reveal: bool) -> anyhow::Result<Exit> {
+    output::lines([path])?;
+    output::lines(report_lines(report, reveal))?;
+    Ok(if report.findings.is_empty() {
+        Exit::Passed
+    } else {
+        Exit::NotPassed
     })
 }
 
@@ -59,33 +67,31 @@ pub(super) fn check_sheet(
     material: &Material,
     scope: Scope,
 ) -> Report {
-    match read_sheet(&context.workspace.answers_dir(mock).join(SHEET)) {
+    let path = context.workspace.answers_dir(mock).join(SHEET);
+    check_file(context, &path, material, scope)
+}
+
+pub(super) fn check_file(
+    context: &Context,
+    path: &Path,
+    material: &Material,
+    scope: Scope,
+) -> Report {
+    match read_answer_file(path) {
         Ok(text) => material.workload.check(&text, scope),
         Err(error) => {
-            let path = shown_path(context, mock, SHEET);
+            let path = context.workspace.display_path(path);
             Report::unreadable(format!("cannot read {path}: {error}"))
         }
     }
 }
 
-fn read_sheet(path: &Path) -> io::Result<String> {
-    let limit = MAX_SHEET_KB * 1000;
-    let mut bytes = Vec::new();
-    let mut file = File::open(path)?.take(limit as u64 + 1);
-    if file.read_to_end(&mut bytes)? > limit {
-        let error = format!("it is larger than {MAX_SHEET_KB} KB; move your notes elsewhere");
-        return Err(io::Error::other(error));
-    }
-    let text = String::from_utf8(bytes).ok();
-    text.filter(|text| !text.contains('\0'))
-        .ok_or_else(|| io::Error::other("it is not valid UTF-8; save it as UTF-8"))
-}
-
-/// Describes the findings. The correct estimates are only revealed once the interview has ended.
-fn describe(report: &Report, mock: &Mock) -> Vec<String> {
-    let describe = match mock.ended {
-        Some(_) => Finding::with_solution,
-        None => Finding::without_solution,
+/// Describes the findings, and the correct estimates if `reveal` is set.
+fn describe(report: &Report, reveal: bool) -> Vec<String> {
+    let describe = if reveal {
+        Finding::with_solution
+    } else {
+        Finding::without_solution
     };
     report.findings.iter().map(describe).collect()
 }
@@ -97,11 +103,11 @@ fn headline(problems: usize) -> String {
     }
 }
 
-pub(super) fn report_lines(report: &Report, mock: &Mock) -> Vec<String> {
+pub(super) fn report_lines(report: &Report, reveal: bool) -> Vec<String> {
     let heading = format!("Capacity check: {}", headline(report.findings.len()));
     let mut lines = vec![Style::stdout().strong(Tone::Strong, heading)];
     lines.extend(marked(Mark::Passed, &report.passed));
-    lines.extend(marked(Mark::Failed, &describe(report, mock)));
+    lines.extend(marked(Mark::Failed, &describe(report, reveal)));
     lines
 }
 
@@ -132,13 +138,13 @@ pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>>
         attempt.blank = blank;
         attempt.capacity_problems = report.as_ref().map(|report| report.findings.len());
     })?;
-    let review = review_file(&problem, report.as_ref(), &mock);
+    let review = review_file(&problem, report.as_ref());
     workspace.add_answer_file(&mock, REVIEW, &review)?;
     if blank {
         lines.push("You didn't write anything, so this doesn't count as an attempt.".into());
     } else if let Some(report) = &report {
         lines.push(String::new());
-        lines.extend(report_lines(report, &mock));
+        lines.extend(report_lines(report, true));
     }
     let Some(material) = material else {
         lines.extend(checklist_lines(&problem));
@@ -151,7 +157,7 @@ pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>>
     };
     workspace.add_answer_file(&mock, MODEL_ANSWER, &model_answer(material))?;
     if !prompt::possible() {
-        lines.extend(rubric_lines(&material.rubric));
+        lines.extend(rubric_lines(&material.rubric, None));
     }
     lines.push(String::new());
     lines.extend(paragraph(&format!(
@@ -162,19 +168,22 @@ pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>>
     Ok(lines)
 }
 
-/// Returns whether the folder contains nothing but the unmodified files that the interview created.
+/// Returns whether the folder contains nothing but the interview's files, without any answers.
 fn is_blank(context: &Context, mock: &Mock, problem: &Problem) -> bool {
     let dir = context.workspace.answers_dir(mock);
-    let files = problem.blank_files();
-    let unchanged = |(name, blank): &(String, String)| {
-        fs::read(dir.join(name)).is_ok_and(|bytes| bytes == blank.as_bytes())
-    };
-    files.iter().all(unchanged) && fs::read_dir(&dir).is_ok_and(|all| all.count() == files.len())
+    let is_empty = |answer: anyhow::Result<Answer>| answer.is_ok_and(|it| it.text.is_empty());
+    let has_blank_sheet = problem.material.iter().all(|material| {
+        read_answer_file(&dir.join(SHEET)).is_ok_and(|text| material.workload.is_blank(&text))
+    });
+    has_blank_sheet
+        && problem.answers(&dir).into_iter().all(is_empty)
+        && fs::read_dir(&dir).is_ok_and(|all| all.count() == problem.blank_files().len())
 }
 
 /// Returns the titled lists of questions that aren't scored.
-fn checklists(problem: &Problem) -> [(&'static str, &[String]); 2] {
+fn checklists(problem: &Problem) -> [(&'static str, &[String]); 3] {
     [
+        (CLARIFYING_TITLE, problem.clarifying_questions()),
         ("Did you cover these points?", &problem.design.points),
         ("Also ask yourself:", &problem.review),
     ]
@@ -191,7 +200,7 @@ fn checklist_lines(problem: &Problem) -> Vec<String> {
     lines
 }
 
-fn review_file(problem: &Problem, report: Option<&Report>, mock: &Mock) -> String {
+fn review_file(problem: &Problem, report: Option<&Report>) -> String {
     let mut text = format!("# {}: self-review\n", problem.design.title);
     if problem.material.is_some() {
         text += "\nTo record your score, run `backlings mock review`.\n";
@@ -201,7 +210,7 @@ fn review_file(problem: &Problem, report: Option<&Report>, mock: &Mock) -> Strin
             "\n## Capacity check: {}\n\n{}{}",
             headline(report.findings.len()),
             markdown_list("- ", &report.passed),
-            markdown_list("- ", &describe(report, mock))
+            markdown_list("- ", &describe(report, true))
         );
     }
     let rubrics = problem.material.iter();

@@ -1,11 +1,15 @@
 //! Runs a mock system design interview as a series of timed steps, followed by a capacity check
 //! and a self-review.
 
+mod export;
 mod feedback;
+mod practice;
 mod problem;
 mod review;
 
+pub(super) use export::export;
 pub(super) use feedback::{check, end, summary};
+pub(super) use practice::practice;
 pub(super) use review::review;
 
 use std::sync::mpsc::{self, RecvTimeoutError};
@@ -27,6 +31,48 @@ use problem::{Problem, step_file};
 
 /// How often the timer is redrawn.
 const TICK: Duration = Duration::from_secs(1);
+
+/// Returns the problem that the learner named or picks from a menu. Without a terminal, it lists
+/// the problems for the subcommand `command` instead.
+pub(super) fn choose(
+    context: &Context,
+    name: Option<&str>,
+    command: &str,
+) -> anyhow::Result<Option<String>> {
+    if let Some(name) = name {
+        return Ok(Some(name.into()));
+    }
+    let designs = context.course.guide()?.designs;
+    let Some(width) = designs.iter().map(|design| design.name.len()).max() else {
+        return Err(UsageError("this course has no design problems".into()).into());
+    };
+    let rows = designs.iter().map(|design| {
+        let row = format!("{:width$}  {}", design.name, design.title);
+        match context
+            .workspace
+            .design_attempts(&context.course, &design.name)
+        {
+            0 => row,
+            attempts => format!("{row} ({})", count(attempts, "attempt")),
+        }
+    });
+    let rows: Vec<String> = rows.collect();
+    if command == "design" {
+        output::lines(paragraph(
+            "The interview is timed. To learn its capacity sheet without a clock first, run \
+             `backlings mock practice`.",
+        ))?;
+    }
+    if prompt::possible() {
+        let picked = prompt::pick("Problem", &rows)?;
+        return Ok(picked.map(|index| designs[index].name.clone()));
+    }
+    output::lines(paragraph(&format!(
+        "Run `backlings mock {command} NAME` with one of these problems:"
+    )))?;
+    output::lines(rows.iter().map(|row| format!("  {row}")))?;
+    Ok(None)
+}
 
 pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
     let problem = Problem::load(context, name)?;
@@ -58,10 +104,13 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
             output::lines(["This interview has already ended."])?;
             return Ok(Exit::Passed);
         }
+        if problem::is_clarifying(step) {
+            output::lines(problem.clarifying_lines())?;
+        }
         if let (Some(scope), Some(material)) = (step.checks, &problem.material) {
             let report = feedback::check_sheet(context, &mock, material, scope);
             output::lines([""])?;
-            output::lines(feedback::report_lines(&report, &mock))?;
+            output::lines(feedback::report_lines(&report, false))?;
             if !report.findings.is_empty() {
                 output::lines(paragraph(&format!(
                     "You can fix {SHEET} until the interview ends."
@@ -123,7 +172,7 @@ fn step_lines(context: &Context, mock: &Mock, problem: &Problem, index: usize) -
         style.paint(Tone::Dim, count(step.minutes as usize, "minute"))
     );
     let mut lines = vec![String::new(), heading];
-    lines.extend(marked(Mark::Bullet, &step.asks));
+    lines.extend(marked(Mark::Bullet, &problem::prompts(step)));
     let instruction = format!(
         "Write your answer in {}.{} Then press Enter (or Esc to leave).",
         shown_path(context, mock, &step_file(index, step)),

@@ -1,12 +1,26 @@
 //! Loads a design problem and generates the files that the learner fills in.
 
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
+
+use super::marked;
 use crate::commands::shared::context::{Context, unknown};
-use crate::course::{Design, Material, SHEET, Scope, Step};
+use crate::course::{Answer, Design, Material, SHEET, Scope, Step};
+use crate::ui::style::Mark;
 use crate::ui::text;
 use crate::workspace::Mock;
 
 /// The width of the text in generated Markdown files.
 pub(super) const FILE_COLUMNS: usize = 80;
+const MAX_FILE_KB: usize = 64;
+/// The step in which the learner asks the questions. Its `asks` are only shown afterward.
+const CLARIFYING_STEP: &str = "requirements";
+pub(super) const CLARIFYING_TITLE: &str = "Did you ask clarifying questions like these?";
+const CLARIFYING_PROMPTS: [&str; 2] = [
+    "Which questions would you ask the interviewer before you design anything?",
+    "Assume an answer to each, and list the requirements that follow.",
+];
 
 /// Everything that the course has about a design problem.
 pub(super) struct Problem {
@@ -42,21 +56,62 @@ impl Problem {
 
     /// Returns the names and initial contents of the files that the learner fills in.
     pub(super) fn blank_files(&self) -> Vec<(String, String)> {
-        let title = &self.design.title;
-        let task = text::wrap(&self.design.task, FILE_COLUMNS, "", "").join("\n");
-        let steps = self.steps.iter().enumerate().map(|(index, step)| {
-            let text = format!(
-                "# {title}: {}\n\n{task}\n\nYou have {}.{}\n\n{}\n## Your answer\n\n",
-                step.title,
-                text::count(step.minutes as usize, "minute"),
-                self.sheet_instruction(step),
-                markdown_list("- ", &step.asks)
-            );
-            (step_file(index, step), text)
+        let steps = self.steps.iter().enumerate();
+        let steps = steps.map(|(index, step)| (step_file(index, step), self.template(step)));
+        let sheet = self.material.iter().map(|material| {
+            let workload = &material.workload;
+            (
+                SHEET.into(),
+                workload.blank_sheet(&self.design.title, "backlings mock check"),
+            )
         });
-        let sheet = self.material.iter();
-        let sheet = sheet.map(|material| (SHEET.into(), material.workload.blank_sheet(title)));
         steps.chain(sheet).collect()
+    }
+
+    fn template(&self, step: &Step) -> String {
+        format!(
+            "# {}: {}\n\n{}\n\nYou have {}.{}\n\n{}\n## Your answer\n\n",
+            self.design.title,
+            step.title,
+            self.task(),
+            text::count(step.minutes as usize, "minute"),
+            self.sheet_instruction(step),
+            markdown_list("- ", &prompts(step))
+        )
+    }
+
+    /// Returns the task, wrapped for a Markdown file.
+    pub(super) fn task(&self) -> String {
+        text::wrap(&self.design.task, FILE_COLUMNS, "", "").join("\n")
+    }
+
+    /// Reads what the learner wrote in each step. A deleted file counts as an empty answer.
+    pub(super) fn answers(&self, dir: &Path) -> Vec<anyhow::Result<Answer>> {
+        let each = self.steps.iter().enumerate().map(|(index, step)| {
+            let name = step_file(index, step);
+            let file = match read_answer_file(&dir.join(&name)) {
+                Err(error) if error.kind() == io::ErrorKind::NotFound => String::new(),
+                file => file.map_err(|error| anyhow::anyhow!("cannot read {name}: {error}"))?,
+            };
+            // Earlier releases also put the clarifying questions in the file.
+            let template = self.template(step) + &markdown_list("- ", &step.asks);
+            Ok(Answer::new(&step.title, &file, &template))
+        });
+        each.collect()
+    }
+
+    /// Returns the questions that the learner is expected to come up with.
+    pub(super) fn clarifying_questions(&self) -> &[String] {
+        let step = self.steps.iter().find(|step| is_clarifying(step));
+        step.map_or(&[], |step| &step.asks)
+    }
+
+    pub(super) fn clarifying_lines(&self) -> Vec<String> {
+        let mut lines = marked(Mark::Bullet, self.clarifying_questions());
+        if !lines.is_empty() {
+            lines.splice(..0, [String::new(), CLARIFYING_TITLE.into()]);
+        }
+        lines
     }
 
     /// Says which part of the capacity sheet belongs to a step. Unless it is empty, the sentence
@@ -84,4 +139,30 @@ pub(super) fn markdown_list(marker: &str, items: &[String]) -> String {
     let wrap = |item: &String| text::wrap(item, FILE_COLUMNS, marker, "  ");
     let lines = items.iter().flat_map(wrap);
     lines.map(|line| line + "\n").collect()
+}
+
+pub(super) fn is_clarifying(step: &Step) -> bool {
+    step.name == CLARIFYING_STEP
+}
+
+/// Returns the questions that the learner sees during a step.
+pub(super) fn prompts(step: &Step) -> Vec<String> {
+    if is_clarifying(step) {
+        CLARIFYING_PROMPTS.map(String::from).into()
+    } else {
+        step.asks.clone()
+    }
+}
+
+pub(super) fn read_answer_file(path: &Path) -> io::Result<String> {
+    let limit = MAX_FILE_KB * 1000;
+    let mut bytes = Vec::new();
+    let mut file = File::open(path)?.take(limit as u64 + 1);
+    if file.read_to_end(&mut bytes)? > limit {
+        let error = format!("it is larger than {MAX_FILE_KB} KB; move your notes elsewhere");
+        return Err(io::Error::other(error));
+    }
+    let text = String::from_utf8(bytes).ok();
+    text.filter(|text| !text.contains('\0'))
+        .ok_or_else(|| io::Error::other("it is not valid UTF-8; save it as UTF-8"))
 }

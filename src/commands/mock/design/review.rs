@@ -4,13 +4,14 @@ use super::problem::{Problem, name_of};
 use super::{paragraph, shown_path};
 use crate::commands::shared::context::{Context, UsageError};
 use crate::commands::shared::{output, pager};
-use crate::course::{Material, Rubric, SHEET};
+use crate::course::{Answer, Material, Rubric, SHEET, closest_passages};
 use crate::exit::Exit;
 use crate::ui::style::{Style, Tone};
-use crate::ui::{markdown, prompt, text};
+use crate::ui::{markdown, prompt, sanitize, text};
 use crate::workspace::{Mock, MockKind, SelfScore, Tally};
 
 pub(super) const MODEL_ANSWER: &str = "model-answer.md";
+const MAX_QUOTE_LINES: usize = 6;
 
 /// Reviews the latest interview, optionally about a given problem. `covered` lists the numbers of
 /// the rubric points that the answer covers. Without it, the learner is asked about each point.
@@ -21,7 +22,8 @@ pub(crate) fn review(
 ) -> anyhow::Result<Exit> {
     let mock = latest(context, name)?;
     let name = name_of(&mock);
-    let Some(material) = Problem::load(context, name)?.material else {
+    let problem = Problem::load(context, name)?;
+    let Some(material) = &problem.material else {
         return Err(UsageError(format!(
             "this course has no model answer or rubric for \"{name}\""
         ))
@@ -31,7 +33,7 @@ pub(crate) fn review(
     if let Some(covered) = covered {
         return record(context, &mock, rubric, covered);
     }
-    let answer = model_answer(&material);
+    let answer = model_answer(material);
     let workspace = &context.workspace;
     workspace.add_answer_file(&mock, MODEL_ANSWER, &answer)?;
     pager::page(&markdown::lines(&answer, output::page(), &Style::stdout()))?;
@@ -39,8 +41,24 @@ pub(crate) fn review(
         String::new(),
         format!("Your answers are in {}", shown_path(context, &mock, "")),
     ])?;
+    let mut answers = Vec::new();
+    for answer in problem.answers(&workspace.answers_dir(&mock)) {
+        match answer {
+            Ok(answer) => answers.push(answer),
+            Err(error) => output::note(error.to_string()),
+        }
+    }
+    let words = answers
+        .iter()
+        .flat_map(|answer| answer.text.split_whitespace());
+    output::lines(paragraph(&format!(
+        "You wrote {}. Each point below quotes the passages that share the most words with it. For \
+         a second opinion, send a friend the file from `backlings mock review --export FILE`.",
+        text::count(words.count(), "word")
+    )))?;
+    output::lines(problem.clarifying_lines())?;
     if !prompt::possible() {
-        output::lines(rubric_lines(rubric))?;
+        output::lines(rubric_lines(rubric, Some(&answers)))?;
         output::lines([
             String::new(),
             "To record your score, list the points that your answer covers:".into(),
@@ -48,7 +66,7 @@ pub(crate) fn review(
         ])?;
         return Ok(Exit::Passed);
     }
-    match ask(rubric)? {
+    match ask(rubric, &answers)? {
         Some(covered) => record(context, &mock, rubric, &covered),
         None => {
             output::lines(["No score was recorded. Run `backlings mock review` to start over."])?;
@@ -58,7 +76,7 @@ pub(crate) fn review(
 }
 
 /// Finds the interview to review, which must have ended.
-fn latest(context: &Context, name: Option<&str>) -> anyhow::Result<Mock> {
+pub(super) fn latest(context: &Context, name: Option<&str>) -> anyhow::Result<Mock> {
     let mut mocks = context.workspace.mocks(&context.course)?.into_iter();
     let wanted =
         |mock: &Mock| mock.kind == MockKind::Design && name.is_none_or(|name| mock.is_design(name));
@@ -94,20 +112,47 @@ fn point_lines(number: usize, point: &str) -> Vec<String> {
     text::wrap(point, output::page(), &format!("{number:>3}. "), "     ")
 }
 
-/// Lists the rubric's points, numbered consecutively across both levels.
-pub(super) fn rubric_lines(rubric: &Rubric) -> Vec<String> {
+/// Quotes what the learner wrote about a rubric point.
+fn quote_lines(answers: &[Answer], point: &str) -> Vec<String> {
+    const INDENT: &str = "     > ";
+    let style = Style::stdout();
+    let mut lines = Vec::new();
+    for passage in closest_passages(answers, point) {
+        let passage = sanitize::one_line(&passage, &Style::plain());
+        let mut quote = text::wrap(&passage, output::page(), INDENT, INDENT);
+        if quote.len() > MAX_QUOTE_LINES {
+            quote.splice(MAX_QUOTE_LINES.., [format!("{INDENT}...")]);
+        }
+        lines.extend(quote.iter().map(|line| style.paint(Tone::Info, line)));
+    }
+    if lines.is_empty() {
+        lines.push(style.paint(Tone::Dim, "     Nothing that you wrote uses these words."));
+    }
+    lines
+}
+
+/// Lists the rubric's points, numbered consecutively across both levels. With `answers`, each
+/// point is followed by quotes from them.
+pub(super) fn rubric_lines(rubric: &Rubric, answers: Option<&[Answer]>) -> Vec<String> {
     let mut lines = Vec::new();
     let mut numbers = 1..;
     for (title, points) in rubric.levels() {
         lines.extend(heading(title));
-        let points = points.iter().zip(&mut numbers);
-        lines.extend(points.flat_map(|(point, number)| point_lines(number, point)));
+        for (point, number) in points.iter().zip(&mut numbers) {
+            lines.extend(point_lines(number, point));
+            lines.extend(
+                answers
+                    .into_iter()
+                    .flat_map(|answers| quote_lines(answers, point)),
+            );
+        }
     }
     lines
 }
 
 /// Asks about each point and returns the numbers of those covered, or `None` if the learner cancels.
-fn ask(rubric: &Rubric) -> anyhow::Result<Option<Vec<usize>>> {
+fn ask(rubric: &Rubric, answers: &[Answer]) -> anyhow::Result<Option<Vec<usize>>> {
+    output::lines([""])?;
     output::lines(paragraph(
         "Score your own answer. Only count what you wrote down during the interview. Press Esc to \
          stop.",
@@ -118,6 +163,7 @@ fn ask(rubric: &Rubric) -> anyhow::Result<Option<Vec<usize>>> {
         output::lines(heading(title))?;
         for (point, number) in points.iter().zip(&mut numbers) {
             output::lines(point_lines(number, point))?;
+            output::lines(quote_lines(answers, point))?;
             match prompt::yes_or_no("     Did you cover this?")? {
                 Some(true) => covered.push(number),
                 Some(false) => {}

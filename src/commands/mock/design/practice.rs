@@ -1,0 +1,35 @@
+//! Lets the learner fill in and check a capacity sheet without an interview.
+
+use super::feedback::{check_file, print_report};
+use super::problem::Problem;
+use crate::commands::shared::context::{Context, UsageError};
+use crate::commands::shared::output::{self, paragraph};
+use crate::course::Scope;
+use crate::exit::Exit;
+
+/// Creates a problem's practice sheet, or checks it if it exists. Nothing is timed or recorded.
+pub(crate) fn practice(context: &Context, name: &str, spoil: bool) -> anyhow::Result<Exit> {
+    let problem = Problem::load(context, name)?;
+    let Some(material) = &problem.material else {
+        return Err(UsageError(format!("this course has no capacity sheet for \"{name}\"")).into());
+    };
+    let workspace = &context.workspace;
+    let path = workspace.practice_sheet(name);
+    let shown = workspace.display_path(&path);
+    if path.exists() {
+        let report = check_file(context, &path, material, Scope::All);
+        return print_report(&shown, &report, spoil);
+    }
+    let command = format!("backlings mock practice {name}");
+    let sheet = material
+        .workload
+        .blank_sheet(&problem.design.title, &command);
+    workspace.add_practice_sheet(name, &sheet)?;
+    output::lines([format!("Created {shown}")])?;
+    output::lines(paragraph(&format!(
+        "Its comments explain the syntax. Fill it in at your own pace, and run `{command}` to \
+         check it. Add `--spoil` to see how the estimates are calculated. There is no clock, and \
+         this doesn't count as an attempt."
+    )))?;
+    Ok(Exit::Passed)
+}

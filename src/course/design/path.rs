@@ -1,0 +1,162 @@
+//! Decides whether a request can travel along a path, and where a write's data ends up.
+
+use std::collections::BTreeSet;
+
+use super::component::Kind;
+use super::sheet::Sheet;
+use super::workload::{Flow, Workload};
+
+impl Sheet {
+    /// Explains why a path can't serve one of the workload's flows.
+    pub(super) fn path_error(
+        &self,
+        workload: &Workload,
+        flow: &Flow,
+        path: &[usize],
+    ) -> Option<String> {
+        let kinds = self.kinds(path);
+        let origin = if flow.internal {
+            self.internal_error(flow, path)
+        } else {
+            client_error(&kinds)
+                .map(String::from)
+                .or_else(|| self.balancer_error(path))
+        };
+        cdn_error(&kinds)
+            .or(origin)
+            .or_else(|| self.repeat_error(path, flow.reads.is_some()))
+            .or_else(|| self.storage_error(workload, flow, path))
+    }
+
+    /// Explains why a flow that the learner added is impossible, whatever its purpose.
+    pub(super) fn extra_path_error(&self, path: &[usize]) -> Option<String> {
+        cdn_error(&self.kinds(path))
+            .or_else(|| self.balancer_error(path))
+            .or_else(|| self.repeat_error(path, false))
+    }
+
+    /// Returns the components that must hold all of a write flow's data. They are the stores on its
+    /// path that it is read from or, if it is never read, the largest one.
+    pub(super) fn stores(&self, workload: &Workload, write: &Flow) -> BTreeSet<usize> {
+        let candidates = self.possible_stores(write);
+        let flows = workload.flows.iter();
+        let reads = flows.filter(|flow| flow.reads.as_ref() == Some(&write.name));
+        let ends = reads.filter_map(|read| self.paths.get(&read.name)?.last().copied());
+        let mut stores: BTreeSet<usize> = ends.filter(|at| candidates.contains(at)).collect();
+        if stores.is_empty() {
+            let size = |at: &usize| self.components[*at].gb();
+            let candidates = candidates.into_iter();
+            stores.extend(candidates.max_by(|one, two| size(one).total_cmp(&size(two))));
+        }
+        stores
+    }
+
+    /// Returns the components on a write flow's path that may store its data.
+    fn possible_stores(&self, write: &Flow) -> Vec<usize> {
+        let path = self.paths.get(&write.name).into_iter().flatten().copied();
+        let mut stores: Vec<usize> = path
+            .filter(|at| match self.components[*at].kind {
+                Kind::Database | Kind::Blob => true,
+                Kind::Cache => write.volatile,
+                _ => false,
+            })
+            .collect();
+        // A cache with a hit ratio has only a part of the data that is stored behind it.
+        let is_complete = |at: &usize| self.components[*at].hit == 0.0;
+        if stores.iter().any(is_complete) {
+            stores.retain(is_complete);
+        }
+        stores
+    }
+
+    fn kinds(&self, path: &[usize]) -> Vec<Kind> {
+        path.iter().map(|at| self.components[*at].kind).collect()
+    }
+
+    fn internal_error(&self, flow: &Flow, path: &[usize]) -> Option<String> {
+        match self.kinds(path).as_slice() {
+            kinds if kinds.contains(&Kind::Cdn) => Some(MISPLACED_CDN.into()),
+            [
+                Kind::Database | Kind::Cache,
+                ..,
+                Kind::Service | Kind::Balancer,
+            ] if flow.reads.is_none() && !self.kinds(path).contains(&Kind::Queue) => {
+                let store = &self.components[path[0]].name;
+                Some(format!(
+                    "runs backward, because `{store}` can't call a service"
+                ))
+            }
+            _ => None,
+        }
+    }
+
+    fn balancer_error(&self, path: &[usize]) -> Option<String> {
+        path.windows(2).find_map(|pair| {
+            let (from, to) = (&self.components[pair[0]], &self.components[pair[1]]);
+            let forwards = matches!(to.kind, Kind::Service | Kind::Balancer);
+            (from.kind == Kind::Balancer && !forwards).then(|| {
+                format!(
+                    "goes from `{}` to `{}`, but a balancer forwards requests to a service",
+                    from.name, to.name
+                )
+            })
+        })
+    }
+
+    /// A read has no reason to return to a store, but a service may write to one again.
+    fn repeat_error(&self, path: &[usize], is_read: bool) -> Option<String> {
+        let mut seen = BTreeSet::new();
+        for at in path {
+            let component = &self.components[*at];
+            if component.kind != Kind::Service {
+                if !seen.insert(at) && !(is_read && component.kind == Kind::Balancer) {
+                    return Some(format!("passes through `{}` twice", component.name));
+                }
+            } else if !is_read {
+                seen.clear();
+            }
+        }
+        None
+    }
+
+    fn storage_error(&self, workload: &Workload, flow: &Flow, path: &[usize]) -> Option<String> {
+        let Some(source) = &flow.reads else {
+            let error = if flow.volatile {
+                "must be stored in a cache, a database or a blob store"
+            } else {
+                "must be durable, but it never reaches a database or a blob store"
+            };
+            return self.possible_stores(flow).is_empty().then(|| error.into());
+        };
+        if self.kinds(path).contains(&Kind::Queue) {
+            return Some("waits for its data, so it can't pass through a queue".into());
+        }
+        let write = workload.flows.iter().find(|flow| flow.name == *source)?;
+        let stores = self.possible_stores(write);
+        let name = &self.components[*stores.first()?].name;
+        (!stores.contains(path.last()?))
+            .then(|| format!("must end at `{name}`, where `{source}` stores its data"))
+    }
+}
+
+const MISPLACED_CDN: &str = "can't use a cdn there, because a cdn only faces clients";
+
+fn behind_edge(kinds: &[Kind]) -> &[Kind] {
+    &kinds[kinds.iter().take_while(|kind| **kind == Kind::Cdn).count()..]
+}
+
+fn cdn_error(kinds: &[Kind]) -> Option<String> {
+    let misplaced = behind_edge(kinds).contains(&Kind::Cdn);
+    misplaced.then(|| MISPLACED_CDN.into())
+}
+
+fn client_error(kinds: &[Kind]) -> Option<&'static str> {
+    match behind_edge(kinds) {
+        rest if rest.iter().all(|kind| *kind == Kind::Blob) => None,
+        // Object storage can announce an upload on a queue.
+        [Kind::Blob, Kind::Queue, ..] => None,
+        [Kind::Balancer, rest @ ..] if rest.contains(&Kind::Service) => None,
+        [Kind::Balancer, ..] => Some("comes from clients, so it must pass through a service"),
+        _ => Some("comes from clients, so it must start at a balancer"),
+    }
+}
