@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::mock_timer::{Timer, last_entry_time};
 use super::{DesignAttempt, Workspace};
 use crate::course::{ComplexityAnswers, Course};
-use crate::progress::{StateError, StateFile, Store};
+use crate::progress::{Progress, StateError, StateFile, Store};
 
 /// The type of a mock interview.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -237,6 +237,21 @@ impl Workspace {
         let exists = |problem: &Problem| course.exercise(&problem.name).is_some();
         let is_live = mock.kind == MockKind::Coding && !mock.left().is_negative();
         (is_live && mock.problems.iter().any(exists)).then_some(mock)
+    }
+
+    /// Returns the problems that the learner failed in a coding interview and hasn't solved or
+    /// skipped since, oldest first. A problem that they solved earlier is in review instead.
+    pub fn failed_mock_problems(&self, course: &Course, progress: &Progress) -> Vec<String> {
+        let mut mocks = self.mocks(course).unwrap_or_default();
+        mocks.retain(|mock| mock.kind == MockKind::Coding && mock.ended.is_some());
+        let problems = mocks.into_iter().flat_map(|mock| mock.problems);
+        let mut seen = BTreeSet::new();
+        problems
+            .filter(|problem| problem.passed.is_none())
+            .map(|problem| problem.name)
+            .filter(|name| !progress.is_done(name) && !progress.is_skipped(name))
+            .filter(|name| course.exercise(name).is_some() && seen.insert(name.clone()))
+            .collect()
     }
 
     /// Reads an interview again to pick up changes from other processes. Returns a copy of `mock`

@@ -60,6 +60,43 @@ fn the_draw_fits_the_time_and_mixes_difficulties_and_patterns() {
 }
 
 #[test]
+fn a_skipped_problem_is_not_drawn_and_a_failed_one_is_listed_for_review() {
+    let project = project(&[("first", "easy", 5, "a"), ("second", "easy", 5, "b")]);
+    run_ok(&project, &["skip", "first"]);
+    run_ok(&project, &["mock", "coding"]);
+    run_ok(&project, &["mock", "end"]);
+    assert_eq!(problems(&project).len(), 1);
+    let failed = "second: not solved in a mock";
+    assert!(run_ok(&project, &["review"]).contains(failed));
+    project.solve("second");
+    run_ok(&project, &["run", "second"]);
+    assert!(!run_ok(&project, &["review"]).contains(failed));
+}
+
+#[test]
+fn the_stub_is_neutral_during_the_interview_and_counts_as_untouched() {
+    let project = project(&[("first", "easy", 5, "a")]);
+    let file = project
+        .workspace()
+        .join("exercises/01_basics/first/first.rs");
+    let read = || fs::read_to_string(&file).unwrap();
+    let guided = read();
+    assert!(guided.contains("step 1"), "{guided}");
+    fs::write(&file, "// untested work").unwrap();
+    run_ok(&project, &["mock", "coding"]);
+    assert!(read().contains("todo!()") && !read().contains("step 1"));
+    assert_eq!(project.run(&["run", "first"]).status.code(), Some(1));
+    let ended = run_ok(&project, &["mock", "end"]);
+    assert_eq!(problems(&project)[0]["attempts"], 0);
+    assert_eq!(read(), guided);
+    let snapshot = ended
+        .split_whitespace()
+        .find(|word| word.starts_with(".backlings"));
+    let saved = project.workspace().join(snapshot.unwrap()).join("first.rs");
+    assert_eq!(fs::read_to_string(saved).unwrap(), "// untested work");
+}
+
+#[test]
 fn without_a_terminal_help_is_shown_and_recorded() {
     let project = project(&[("first", "easy", 5, "numbers")]);
     run_ok(&project, &["mock", "coding"]);

@@ -5,7 +5,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::context::Context;
 use super::output;
 use crate::course::Resource;
-use crate::progress::{Activity, Event, StateError};
+use crate::progress::{Activity, Event, StateError, Store};
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text::{self, count};
 use crate::ui::{complexity, invocation};
@@ -15,6 +15,7 @@ use crate::workspace::{Mock, Problem, current_names};
 /// before the deadline count.
 pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>> {
     let activity = context.activity()?;
+    let was_running = mock.reloaded().ended.is_none();
     let mock = context
         .workspace
         .update_mock(&context.course, mock, |mock| {
@@ -24,7 +25,26 @@ pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>>
             }
             Ok(())
         })?;
+    if was_running && let Err(error) = restore_stubs(context, &mock) {
+        output::note(format!(
+            "the original stubs could not be restored: {error:#}"
+        ));
+    }
     Ok(summary(&mock))
+}
+
+/// Brings back the steps of the problems that the learner didn't touch.
+fn restore_stubs(context: &Context, mock: &Mock) -> anyhow::Result<()> {
+    let (workspace, course) = (&context.workspace, &context.course);
+    let (mut store, _) = Store::open(&workspace.state())?;
+    for exercise in mock
+        .problems
+        .iter()
+        .filter_map(|problem| course.exercise(&problem.name))
+    {
+        workspace.restore_guided_stub(course, exercise, &mut store)?;
+    }
+    Ok(())
 }
 
 /// Fills in each problem's pass, time and attempts from the history.
@@ -111,7 +131,10 @@ fn summary(mock: &Mock) -> Vec<String> {
         lines.push(String::new());
     }
     lines.extend(wrap(match mock.problems.iter().any(is_unsolved) {
-        true => "Your work is saved. Finish a problem with `backlings watch NAME`.",
+        true => {
+            "Your work is saved. Finish a problem with `backlings watch NAME`. Until you do, \
+                 `backlings review` lists it."
+        }
         false => "Compare your code with `backlings solution NAME`.",
     }));
     lines

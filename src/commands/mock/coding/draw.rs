@@ -42,6 +42,7 @@ pub(super) fn draw<'c>(
     if exercises.is_empty() {
         exercises = all().collect();
     }
+    exercises.retain(|exercise| !progress.is_skipped(&exercise.name));
     fastrand::shuffle(&mut exercises);
     let is_solved = |exercise: &&Exercise| progress.is_done(&exercise.name);
     // The sort is stable, so unattempted problems stay shuffled.

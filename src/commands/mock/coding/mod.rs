@@ -14,7 +14,7 @@ use crate::exit::Exit;
 use crate::progress::Activity;
 use crate::ui::terminal::Terminal;
 use crate::ui::text::count;
-use crate::workspace::{Mock, MockKind, Problem};
+use crate::workspace::{Mock, MockKind, Problem, Saved};
 
 pub(super) fn run(
     global: &Global,
@@ -33,13 +33,13 @@ pub(super) fn run(
     let drawn = draw::draw(&context.course, progress, &activity, company, minutes);
     let drawn: Vec<Exercise> = drawn.into_iter().cloned().collect();
     if drawn.is_empty() {
-        let what = "the course has no matching interview problems";
+        let what = "the course has no matching interview problems that you haven't skipped";
         return Err(UsageError(what.into()).into());
     }
     let mut problems = Vec::new();
     for exercise in &drawn {
         problems.push(Problem {
-            earlier_work: reset_if_attempted(&mut context, &activity, exercise)?,
+            earlier_work: prepare(&mut context, &activity, exercise)?,
             ..Problem::new(&exercise.name)
         });
     }
@@ -68,28 +68,29 @@ fn announcement(drawn: &[Exercise], mock: &Mock) -> Vec<String> {
     lines
 }
 
-/// Resets a previously attempted exercise to its stub. Returns the snapshot of the learner's code,
-/// relative to the workspace.
-fn reset_if_attempted(
+/// Resets an exercise to its neutral stub. Returns the snapshot of the learner's code, if there
+/// was any, relative to the workspace.
+fn prepare(
     context: &mut Context,
     activity: &Activity,
     exercise: &Exercise,
 ) -> anyhow::Result<Option<PathBuf>> {
     let progress = context.store.progress();
-    let saved = if progress.is_done(&exercise.name) && !progress.in_review(&exercise.name) {
+    let reset = if progress.is_done(&exercise.name) && !progress.in_review(&exercise.name) {
         review::reset_for_review(context, exercise)?
     } else if activity.exercises.contains_key(&exercise.name) {
         context
             .workspace
             .reset(&context.course, exercise, &mut context.store)?
     } else {
-        return Ok(None);
+        Saved::default()
     };
-    saved
-        .moved_notes(&context.workspace)
-        .iter()
-        .for_each(output::note);
-    let root = context.workspace.root();
+    let workspace = &context.workspace;
+    let replaced = workspace.write_neutral_stub(&context.course, exercise, &mut context.store)?;
+    for saved in [&reset, &replaced] {
+        saved.moved_notes(workspace).iter().for_each(output::note);
+    }
+    let root = workspace.root();
     let relative = |path: PathBuf| path.strip_prefix(root).unwrap_or(&path).to_path_buf();
-    Ok(saved.path.map(relative))
+    Ok(reset.path.or(replaced.path).map(relative))
 }

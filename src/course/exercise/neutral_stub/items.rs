@@ -1,0 +1,142 @@
+//! Splits Rust source into items, without parsing their contents.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use proc_macro2::{Delimiter, Group, TokenStream, TokenTree};
+
+/// Source that can't be tokenized has no items, so it is left as it is.
+pub(super) fn parse(source: &str) -> TokenStream {
+    source.parse().unwrap_or_default()
+}
+
+/// A function, type, import or `impl` block, including its attributes and documentation.
+pub(super) struct Item {
+    pub(super) range: Range<usize>,
+    keyword: String,
+    /// The item's name. For an `impl` block, it is empty.
+    pub(super) name: String,
+    pub(super) is_private: bool,
+    /// The identifiers before the body.
+    header: Vec<String>,
+    pub(super) body: Option<Group>,
+    /// The identifiers anywhere in the item.
+    pub(super) uses: BTreeSet<String>,
+    /// The items in an `impl` block.
+    pub(super) members: Vec<Item>,
+}
+
+impl Item {
+    fn new(tokens: &[TokenTree]) -> Option<Self> {
+        const NAMED: [&str; 5] = ["fn", "struct", "enum", "type", "trait"];
+        let idents = tokens
+            .iter()
+            .filter(|token| matches!(token, TokenTree::Ident(_)));
+        let header: Vec<String> = idents.map(ToString::to_string).collect();
+        let is_keyword =
+            |word: &String| NAMED.contains(&word.as_str()) || word == "impl" || word == "use";
+        let at = header.iter().position(is_keyword).unwrap_or(0);
+        let keyword = header.get(at)?.clone();
+        let name = header
+            .get(at + 1)
+            .filter(|_| NAMED.contains(&keyword.as_str()));
+        let body = tokens.last().and_then(braces).cloned();
+        let block = body.as_ref().filter(|_| keyword == "impl");
+        let mut members = block.map_or_else(Vec::new, |body| items(body.stream()));
+        if header.iter().any(|word| word == "for") {
+            // A trait's methods are public without saying so.
+            members
+                .iter_mut()
+                .for_each(|member| member.is_private = false);
+        }
+        Some(Self {
+            range: tokens.first()?.span().byte_range().start
+                ..tokens.last()?.span().byte_range().end,
+            name: name.cloned().unwrap_or_default(),
+            is_private: header[0] != "pub",
+            uses: identifiers(tokens.iter().cloned().collect()),
+            keyword,
+            header,
+            body,
+            members,
+        })
+    }
+
+    pub(super) fn functions(&self) -> impl Iterator<Item = &Self> {
+        std::iter::once(self)
+            .chain(&self.members)
+            .filter(|item| item.keyword == "fn")
+    }
+
+    /// Returns whether this is an `impl` block that mentions the struct `other`.
+    pub(super) fn implements(&self, other: &Self) -> bool {
+        self.keyword == "impl" && other.keyword == "struct" && self.header.contains(&other.name)
+    }
+
+    /// Returns the names of a struct's fields, unless one of them is public.
+    pub(super) fn private_fields(&self) -> Vec<String> {
+        let body = self.body.iter().filter(|_| self.keyword == "struct");
+        let tokens: Vec<TokenTree> = body.flat_map(Group::stream).collect();
+        if tokens.iter().any(|token| token.to_string() == "pub") {
+            return Vec::new();
+        }
+        let fields = tokens.windows(3).filter_map(|window| match window {
+            [TokenTree::Ident(name), colon, next]
+                if is_punct(colon, ':') && !is_punct(next, ':') =>
+            {
+                Some(name.to_string())
+            }
+            _ => None,
+        });
+        fields.collect()
+    }
+
+    /// Returns the names that the item provides, if it can be removed once they are unused.
+    pub(super) fn removable_names(&self) -> Vec<&String> {
+        let is_collection = self.uses.contains("collections") || self.uses.contains("Reverse");
+        let is_type = |name: &&String| name.starts_with(char::is_uppercase);
+        match self.keyword.as_str() {
+            _ if !self.is_private || self.uses.contains("cfg") => Vec::new(),
+            "use" if is_collection => self.uses.iter().filter(is_type).collect(),
+            "fn" | "struct" | "enum" | "type" if self.name != "main" => vec![&self.name],
+            _ => Vec::new(),
+        }
+    }
+}
+
+fn braces(token: &TokenTree) -> Option<&Group> {
+    match token {
+        TokenTree::Group(group) if group.delimiter() == Delimiter::Brace => Some(group),
+        _ => None,
+    }
+}
+
+pub(super) fn is_punct(token: &TokenTree, wanted: char) -> bool {
+    matches!(token, TokenTree::Punct(punct) if punct.as_char() == wanted)
+}
+
+/// Splits a file or the body of an `impl` block into items.
+pub(super) fn items(stream: TokenStream) -> Vec<Item> {
+    let tokens: Vec<TokenTree> = stream.into_iter().collect();
+    let mut tokens = tokens.as_slice();
+    // The problem statement consists of inner attributes.
+    while let [hash, bang, _, rest @ ..] = tokens
+        && is_punct(hash, '#')
+        && is_punct(bang, '!')
+    {
+        tokens = rest;
+    }
+    let same_item = |last: &TokenTree, next: &TokenTree| {
+        !is_punct(last, ';') && (braces(last).is_none() || is_punct(next, ';'))
+    };
+    tokens.chunk_by(same_item).filter_map(Item::new).collect()
+}
+
+pub(super) fn identifiers(stream: TokenStream) -> BTreeSet<String> {
+    let each = stream.into_iter().flat_map(|token| match token {
+        TokenTree::Ident(name) => BTreeSet::from([name.to_string()]),
+        TokenTree::Group(group) => identifiers(group.stream()),
+        _ => BTreeSet::new(),
+    });
+    each.collect()
+}
