@@ -337,8 +337,8 @@ fn dev_check_rejects_a_failing_model_answer_and_an_outdated_diagram() {
     assert!(!text.contains("not listed"), "{text}");
 }
 
-#[test]
-fn each_official_model_answer_passes_and_a_careless_answer_fails() {
+/// Creates a workspace with the official design problems, and returns it with their names.
+fn official_designs() -> (TestProject, Vec<String>) {
     // A small course with the official designs loads much faster than the official course.
     let project = project();
     let (root, course) = (Path::new(env!("CARGO_MANIFEST_DIR")), project.course_dir());
@@ -346,14 +346,57 @@ fn each_official_model_answer_passes_and_a_careless_answer_fails() {
     let mut guide: toml::Table = official("guide.toml").parse().unwrap();
     guide.retain(|key, _| key == "design" || key == "step");
     write(&course.join("guide.toml"), &guide.to_string());
+    let mut names = Vec::new();
     for design in guide["design"].as_array().unwrap() {
         let name = design["name"].as_str().unwrap();
         for file in ["interview.toml", "answer.md", "capacity.ini"] {
             let path = format!("solutions/designs/{name}/{file}");
             write(&course.join(&path), &official(&path));
         }
+        names.push(name.to_string());
+    }
+    (project, names)
+}
+
+/// The sheets are model-labelled, and were written without sight of the checker.
+#[test]
+fn sound_sheets_pass_and_unsound_sheets_fail() {
+    let (project, names) = official_designs();
+    let sheets = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/program/capacity_sheets");
+    for name in &names {
+        for file in ["sound-1", "sound-2", "unsound-1", "unsound-2", "unsound-3"] {
+            let text = fs::read_to_string(sheets.join(format!("{name}/{file}.ini"))).unwrap();
+            let check = |text: &str, code| {
+                let sheet = format!("interviews/{name}-practice.ini");
+                write(&project.workspace().join(sheet), text);
+                run(&project, &["mock", "practice", name], code)
+            };
+            // These two overload a store with a flow of their own, without stating its rate.
+            let rate = match (name.as_str(), file) {
+                ("uber", "unsound-3") => "location_history_qps = 2.5M",
+                ("url_shortener", "unsound-3") => "analytics_qps = 35k",
+                _ => {
+                    let report = check(&text, i32::from(file.starts_with("unsound")));
+                    assert!(!report.contains("Syntax error"), "{report}");
+                    continue;
+                }
+            };
+            assert_contains(&check(&text, 0), "isn't checked");
+            assert_contains(
+                &check(&format!("{text}\n[estimates]\n{rate}"), 1),
+                "Bottleneck",
+            );
+        }
+    }
+}
+
+#[test]
+fn each_official_model_answer_passes_and_a_careless_answer_fails() {
+    let (project, names) = official_designs();
+    for name in &names {
         let sheet = start(&project, name);
-        let model = official(&format!("solutions/designs/{name}/capacity.ini"));
+        let model = format!("solutions/designs/{name}/capacity.ini");
+        let model = fs::read_to_string(project.course_dir().join(model)).unwrap();
         write(&sheet, &model);
         run(&project, &["mock", "check"], 0);
 

@@ -7,7 +7,7 @@ use serde::Deserialize;
 use super::component::{Component, Kind};
 use super::sheet::{Section, Sheet};
 use super::units::{count, size};
-use super::workload::{Flow, Workload, percent};
+use super::workload::{Workload, percent};
 use crate::course::did_you_mean;
 
 /// How far an estimate may be from the exact value, as a fraction of it.
@@ -205,8 +205,16 @@ impl Workload {
                 );
                 continue;
             };
-            route(flow, path, sheet, &mut demands);
-            if flow.reads.is_none() {
+            let is_write = flow.reads.is_none();
+            route(
+                is_write,
+                flow.peak(),
+                flow.gb_per_day(),
+                path,
+                sheet,
+                &mut demands,
+            );
+            if is_write {
                 for at in sheet.stores(self, flow) {
                     demands[at].gb += flow.stored_gb();
                 }
@@ -215,19 +223,41 @@ impl Workload {
                 report.add(Category::Path, format!("`{name}` {error}."));
             }
         }
+        let mut unchecked = Vec::new();
         for (name, path) in &extra {
-            path.iter().for_each(|at| demands[*at].used = true);
+            let rate = sheet
+                .estimates
+                .get(&format!("{name}_qps"))
+                .copied()
+                .flatten();
+            if rate.is_none() {
+                unchecked.push(format!("The load of `{name}` isn't checked. To check it, add `{name}_qps` to [estimates]."));
+            }
+            // Only a write can pass through a queue. Anything else may be a read, which costs less.
+            let is_write = path
+                .iter()
+                .any(|at| sheet.components[*at].kind == Kind::Queue);
+            route(
+                is_write,
+                rate.unwrap_or(0.0),
+                0.0,
+                path,
+                sheet,
+                &mut demands,
+            );
             if let Some(error) = sheet.extra_path_error(path) {
                 report.add(Category::Path, format!("`{name}` {error}."));
             }
         }
         self.check_targets(sheet, report);
-        let mut unchecked: Vec<&String> = extra.keys().collect();
         for (component, demand) in sheet.components.iter().zip(&demands) {
             if demand.used {
                 check_component(component, demand, report);
             } else {
-                unchecked.push(&component.name);
+                unchecked.push(format!(
+                    "No flow uses `{}`, so only its machines count.",
+                    component.name
+                ));
             }
         }
         let machines: f64 = sheet.components.iter().map(Component::machines).sum();
@@ -247,13 +277,7 @@ impl Workload {
                 "The architecture meets every target with {machines} of {budget} machines. The \
                  busiest component is `{name}`, at {usage:.0}% of its request rate."
             ));
-            if !unchecked.is_empty() {
-                let names: Vec<String> = unchecked.iter().map(|name| format!("`{name}`")).collect();
-                report.passed.push(format!(
-                    "The workload has no numbers for {}, so that load isn't checked.",
-                    names.join(", ")
-                ));
-            }
+            report.passed.extend(unchecked);
         }
     }
 
@@ -311,18 +335,25 @@ fn misspelling<'a>(name: &str, own: impl Iterator<Item = &'a String>) -> String 
 }
 
 /// Adds a flow's traffic to the components on its path.
-fn route(flow: &Flow, path: &[usize], sheet: &Sheet, demands: &mut [Demand]) {
+fn route(
+    is_write: bool,
+    peak: f64,
+    gb_per_day: f64,
+    path: &[usize],
+    sheet: &Sheet,
+    demands: &mut [Demand],
+) {
     let mut share = 1.0;
     for (hop, at) in (1..).zip(path) {
         let (component, demand) = (&sheet.components[*at], &mut demands[*at]);
         demand.used = true;
-        if flow.reads.is_none() {
-            demand.writes += flow.peak();
+        if is_write {
+            demand.writes += peak;
             continue;
         }
-        demand.reads += flow.peak() * share;
+        demand.reads += peak * share;
         if hop < path.len() {
-            demand.gb += component.working_set_gb(flow.gb_per_day() * share);
+            demand.gb += component.working_set_gb(gb_per_day * share);
         }
         share *= 1.0 - component.hit;
     }

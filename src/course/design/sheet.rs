@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::component::Component;
+use super::units::Measure;
 use super::workload::Workload;
 use crate::course::{did_you_mean, escape_controls};
 
@@ -24,8 +25,8 @@ pub(super) struct LineError {
 /// The learner's answers. Entries that were left blank are absent.
 #[derive(Default)]
 pub(super) struct Sheet {
-    /// The estimates by name. One is `None` if it wasn't asked for, or if it is malformed and has an
-    /// entry in `errors`.
+    /// The estimates by name. One is `None` if it is malformed, which is an error only if the
+    /// workload asks for it.
     pub(super) estimates: BTreeMap<String, Option<f64>>,
     pub(super) components: Vec<Component>,
     /// The path of each flow, as indexes into `components`. This includes the flows that the
@@ -107,7 +108,9 @@ impl Sheet {
     fn add_estimate(&mut self, entry: &Entry<'_>, workload: &Workload) -> Result<(), String> {
         let estimates = workload.estimates();
         let Some(estimate) = estimates.iter().find(|each| each.name == entry.name) else {
-            self.estimates.insert(entry.name.clone(), None);
+            let rate = Measure::Qps.parse(entry.value);
+            let rate = rate.filter(|_| entry.name.ends_with("_qps"));
+            self.estimates.insert(entry.name.clone(), rate);
             return Ok(());
         };
         let measure = estimate.measure;

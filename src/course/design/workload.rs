@@ -38,7 +38,7 @@ const FLOW_HELP: &str = "\
 #   in a cache instead. A read ends where its data is stored, and it can't pass
 #   through a queue or visit a store twice.
 # - Latencies add up along the path. A write returns once it reaches a queue.
-# - You can add flows of your own. They carry no load, but their machines count.
+# - You can add flows of your own. To check one's load, estimate its NAME_qps.
 ";
 
 /// The traffic and the targets of a design problem.
