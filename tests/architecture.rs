@@ -6,11 +6,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The top-level modules of `src`, from the highest layer to the lowest.
-const LAYERS: [&[&str]; 8] = [
+const LAYERS: [&[&str]; 9] = [
     &["cli"],
     &["commands"],
     &["watch", "dev", "grade"],
     &["ui", "workspace", "editor"],
+    &["interview"],
     &["study", "real_tools", "evidence"],
     &["judge", "progress"],
     &["course"],

@@ -1,7 +1,7 @@
 //! Renders the feedback on an answer about time or space complexity.
 
 use super::{Mark, Style, sanitize};
-use crate::course::{ComplexityAnswer, Resource};
+use crate::interview::{ComplexityAnswer, Resource};
 
 /// Explains what the feedback is based on.
 pub const DISCLAIMER: &str = "Complexity answers are compared with the reference solution and \

@@ -7,7 +7,7 @@ use jiff::SignedDuration;
 use super::effects::EffectRunner;
 use super::exercise_list::ExerciseList;
 use super::session::{End, Event, Interview, InterviewProblem, Item, Notice};
-use crate::workspace::{Help, Mock, Problem, Stopwatch};
+use crate::interview::{Help, Mock, Problem, Stopwatch};
 
 /// What watch mode checks on disk in order to follow interviews.
 pub(super) enum Following {
@@ -65,7 +65,7 @@ impl EffectRunner {
                 if mock.ended.is_some() {
                     return Some(Event::Leave(End::InterviewOver));
                 }
-                let used = stopwatch.keep_time(workspace, Some(&self.store), &mock);
+                let used = stopwatch.keep_time(&workspace.state_dir(), Some(&self.store), &mock);
                 let answered = mock.problems.iter().filter(|one| one.complexity.is_some());
                 Some(Event::Interview {
                     left: time_left(&mock, used),

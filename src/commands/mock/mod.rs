@@ -14,12 +14,11 @@ use serde::Serialize;
 use super::shared::context::{Context, UsageError};
 use super::shared::{interview_result, output};
 use crate::commands::shared::options::{Format, FormatOption, Global};
-use crate::course::ComplexityAnswers;
 use crate::exit::Exit;
+use crate::interview::{ComplexityAnswers, DesignAttempt, Help, Mock, MockKind};
 use crate::ui::invocation;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text::{self, count};
-use crate::workspace::{DesignAttempt, Help, Mock, MockKind};
 
 /// Options for `backlings mock`. Without a subcommand, it lists past interviews.
 #[derive(Debug, clap::Args)]

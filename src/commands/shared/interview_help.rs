@@ -4,9 +4,9 @@
 use super::context::Context;
 use super::output;
 use crate::course::{Exercise, Section};
+use crate::interview::{Help, Mock, Problem};
 use crate::judge::Verdict;
 use crate::ui::prompt;
-use crate::workspace::{Help, Mock, Problem};
 
 /// Returns the unsolved problems of the current coding interview, whose pattern must stay hidden.
 pub(crate) fn unsolved(context: &Context) -> Vec<String> {

@@ -1,15 +1,15 @@
 //! Ends a mock coding interview and formats its result.
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use super::context::Context;
 use super::output;
-use crate::course::Resource;
-use crate::progress::{Activity, Event, StateError, Store};
+use crate::interview::{Mock, Problem, Resource};
+use crate::progress::Store;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text::{self, count};
 use crate::ui::{complexity, invocation};
-use crate::workspace::{Mock, Problem, current_names};
+use crate::workspace::current_names;
 
 /// Ends the interview, unless it has already ended, and returns its summary. Only problems solved
 /// before the deadline count.
@@ -21,7 +21,7 @@ pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>>
         .update_mock(&context.course, mock, |mock| {
             if mock.ended.is_none() {
                 mock.ended = Some(Timestamp::now());
-                score(context, &activity, mock)?;
+                mock.score(&context.store, &activity, &current_names(&context.course))?;
             }
             Ok(())
         })?;
@@ -47,59 +47,9 @@ fn restore_stubs(context: &Context, mock: &Mock) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Fills in each problem's pass, time and attempts from the history.
-fn score(context: &Context, activity: &Activity, mock: &mut Mock) -> Result<(), StateError> {
-    let (names, limit) = (current_names(&context.course), mock.limit());
-    let mut problems = mock.problems.clone();
-    let mut seconds = vec![0; problems.len()];
-    let mut versions: Vec<Vec<String>> = vec![Vec::new(); problems.len()];
-    let (mut active, mut since) = (0, 0);
-    let mut spend = |index: usize, problem: &Problem, until: SignedDuration| {
-        if is_unsolved(problem) {
-            seconds[index] += (until.as_secs() - since).max(0).unsigned_abs();
-        }
-        since = until.as_secs();
-    };
-    mock.history(&context.store, |entry, used| {
-        let entry = entry.with_current_name(&names);
-        let index = problems.iter().position(|one| one.name == entry.exercise);
-        let Some(index) = index.filter(|_| used <= limit) else {
-            return;
-        };
-        if entry.is(Event::Open) {
-            spend(active, &problems[active], used);
-            active = index;
-        } else if entry.event.is_empty() && is_unsolved(&problems[index]) {
-            spend(index, &problems[index], used);
-            active = index;
-            versions[index].push(entry.hash.to_string());
-            let effort = activity.exercises.get(&*entry.exercise);
-            let rounds = effort.into_iter().flat_map(|effort| &effort.rounds);
-            let mut passes = rounds.map(|round| round.at);
-            problems[index].passed = passes.find(|at| Some(*at) == entry.time());
-        }
-    })?;
-    let mut unsolved = std::iter::once(active).chain(0..problems.len());
-    if let Some(index) = unsolved.find(|&index| problems.get(index).is_some_and(is_unsolved)) {
-        spend(index, &problems[index], mock.used().min(limit));
-    }
-    for ((problem, seconds), mut versions) in problems.iter_mut().zip(seconds).zip(versions) {
-        // Testing the same code again, for example from a second terminal, isn't a new attempt.
-        versions.dedup();
-        problem.seconds = Some(seconds);
-        problem.attempts = Some(versions.len());
-    }
-    mock.problems = problems;
-    Ok(())
-}
-
-fn is_unsolved(problem: &Problem) -> bool {
-    problem.passed.is_none()
-}
-
 fn summary(mock: &Mock) -> Vec<String> {
     let style = Style::stdout();
-    let solved = mock.problems.iter().filter(|one| !is_unsolved(one));
+    let solved = mock.problems.iter().filter(|one| !one.is_unsolved());
     let took = mock.used().min(mock.limit()).as_secs().unsigned_abs();
     let mut lines = vec![
         format!(
@@ -130,7 +80,7 @@ fn summary(mock: &Mock) -> Vec<String> {
         lines.extend(wrap(complexity::DISCLAIMER));
         lines.push(String::new());
     }
-    lines.extend(wrap(match mock.problems.iter().any(is_unsolved) {
+    lines.extend(wrap(match mock.problems.iter().any(Problem::is_unsolved) {
         true => {
             "Your work is saved. Finish a problem with `backlings watch NAME`. Until you do, \
                  `backlings review` lists it."

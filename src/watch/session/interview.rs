@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use super::{Effect, End, Session};
-use crate::course::{
-    Complexity, ComplexityAnswer, ComplexityAnswers, MAX_COMPLEXITY_LENGTH, NotationError, Resource,
+use crate::course::Complexity;
+use crate::interview::{
+    ComplexityAnswer, ComplexityAnswers, MAX_COMPLEXITY_LENGTH, NotationError, Resource,
 };
 use crate::watch::input::keybindings::Key;
 

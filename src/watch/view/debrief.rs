@@ -1,6 +1,6 @@
 //! Renders the screen that follows a solved problem in a mock interview.
 
-use crate::course::Resource;
+use crate::interview::Resource;
 use crate::ui::{Mark, Style, Tone, complexity, sanitize, text};
 use crate::watch::session::{Debrief, Session};
 

@@ -10,8 +10,8 @@ use super::problem::{Problem, markdown_list, name_of, read_answer_file};
 use super::review::latest;
 use crate::commands::shared::context::{Context, UsageError};
 use crate::commands::shared::output;
-use crate::course::SHEET;
 use crate::exit::Exit;
+use crate::interview::SHEET;
 
 /// Exports the latest interview, optionally about a given problem. It never replaces a file.
 pub(crate) fn export(context: &Context, name: Option<&str>, file: &Path) -> anyhow::Result<Exit> {

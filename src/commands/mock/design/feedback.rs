@@ -10,12 +10,12 @@ use super::review::{MODEL_ANSWER, model_answer, rubric_lines, score_text};
 use super::{marked, paragraph, shown_path};
 use crate::commands::shared::context::{Context, UsageError};
 use crate::commands::shared::output;
-use crate::course::{Answer, Finding, Material, Report, SHEET, Scope};
+use crate::course::Scope;
 use crate::exit::Exit;
+use crate::interview::{Answer, Finding, Material, Mock, MockKind, Report, SHEET};
 use crate::ui::prompt;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text::{self, count};
-use crate::workspace::{Mock, MockKind};
 
 const REVIEW: &str = "review.md";
 

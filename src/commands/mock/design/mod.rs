@@ -21,12 +21,13 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use super::{ensure_none_running, running};
 use crate::commands::shared::context::{Context, UsageError};
 use crate::commands::shared::output::{self, paragraph};
-use crate::course::{SHEET, Step};
+use crate::course::Step;
 use crate::exit::Exit;
+use crate::interview::{DesignAttempt, Mock, MockKind, SHEET, Stopwatch};
 use crate::ui::prompt;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text::{self, count};
-use crate::workspace::{self, DesignAttempt, Mock, MockKind, Stopwatch, Workspace};
+use crate::workspace::Workspace;
 use problem::{Problem, step_file};
 
 /// How often the timer is redrawn.
@@ -134,7 +135,7 @@ fn begin(context: &Context, problem: &Problem) -> anyhow::Result<Mock> {
     let (workspace, name) = (&context.workspace, &problem.design.name);
     let folder = workspace.create_answers_dir(&context.course, name)?;
     let minutes = problem.steps.iter().map(|step| step.minutes).sum();
-    let problems = vec![workspace::Problem::new(name)];
+    let problems = vec![crate::interview::Problem::new(name)];
     let mock = Mock::new(MockKind::Design, minutes, None, problems);
     let attempt = DesignAttempt {
         folder: Some(folder),
@@ -209,7 +210,7 @@ fn wait_with_timer(
             while waiting {
                 bar.tick();
                 waiting = stopped.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout);
-                stopwatch.keep_time(workspace, None, &mock.reloaded());
+                stopwatch.keep_time(&workspace.state_dir(), None, &mock.reloaded());
             }
         });
         let done = prompt::enter();

@@ -6,10 +6,10 @@ use std::path::Path;
 
 use super::marked;
 use crate::commands::shared::context::{Context, unknown};
-use crate::course::{Answer, Design, Material, SHEET, Scope, Step};
+use crate::course::{Design, Scope, Step};
+use crate::interview::{Answer, Material, Mock, SHEET};
 use crate::ui::style::Mark;
 use crate::ui::text;
-use crate::workspace::Mock;
 
 /// The width of the text in generated Markdown files.
 pub(super) const FILE_COLUMNS: usize = 80;

@@ -4,11 +4,12 @@ use super::problem::{Problem, name_of};
 use super::{paragraph, shown_path};
 use crate::commands::shared::context::{Context, UsageError};
 use crate::commands::shared::{output, pager};
-use crate::course::{Answer, Material, Rubric, SHEET, closest_passages};
 use crate::exit::Exit;
+use crate::interview::{
+    Answer, Material, Mock, MockKind, Rubric, SHEET, SelfScore, Tally, closest_passages,
+};
 use crate::ui::style::{Style, Tone};
 use crate::ui::{markdown, prompt, sanitize, text};
-use crate::workspace::{Mock, MockKind, SelfScore, Tally};
 
 pub(super) const MODEL_ANSWER: &str = "model-answer.md";
 const MAX_QUOTE_LINES: usize = 6;

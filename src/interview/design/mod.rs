@@ -8,14 +8,14 @@ mod sheet;
 mod units;
 mod workload;
 
-pub(crate) use check::{Finding, Report, Scope};
+pub(crate) use check::{Finding, Report};
 pub(crate) use passages::{Answer, closest_passages};
 
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use super::{Course, CourseError, Design, Guide};
+use crate::course::{Course, CourseError, Design, Guide, Scope};
 use workload::Workload;
 
 /// The name of the capacity sheet, in which the learner writes estimates and an architecture.
@@ -97,8 +97,17 @@ impl Course {
         Ok(Some(material))
     }
 
-    /// Validates a design's material and returns a message for each error.
-    pub(super) fn design_errors(&self, guide: &Guide, design: &Design) -> Vec<String> {
+    /// Validates the material of every design and returns a message for each error.
+    pub(crate) fn material_errors(&self) -> Vec<String> {
+        // A malformed guide is reported by `guide_errors`.
+        let guide = self.guide().unwrap_or_default();
+        let designs = guide.designs.iter();
+        designs
+            .flat_map(|design| self.design_errors(&guide, design))
+            .collect()
+    }
+
+    fn design_errors(&self, guide: &Guide, design: &Design) -> Vec<String> {
         let material = match self.material(design) {
             Ok(Some(material)) => material,
             Ok(None) => return Vec::new(),
@@ -148,5 +157,15 @@ impl Course {
             )),
             None => Some(format!("the chapter \"{id}\" does not exist")),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn official_material_is_valid() {
+        assert_eq!(Course::official().unwrap().material_errors(), [""; 0]);
     }
 }

@@ -21,7 +21,7 @@ fn mixes(level: Level) -> &'static [&'static [Difficulty]] {
 
 /// Draws problems whose estimated times fit in `minutes`, and returns them easiest first. If no
 /// problem fits, returns the shortest one.
-pub(super) fn draw<'c>(
+pub(crate) fn draw<'c>(
     course: &'c Course,
     progress: &Progress,
     activity: &Activity,

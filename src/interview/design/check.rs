@@ -2,28 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use serde::Deserialize;
-
 use super::component::{Component, Kind};
 use super::sheet::{Section, Sheet};
 use super::units::{count, size};
 use super::workload::{Workload, percent};
-use crate::course::did_you_mean;
+use crate::course::{Scope, did_you_mean};
 
 /// How far an estimate may be from the exact value, as a fraction of it.
 const TOLERANCE: f64 = 0.2;
-
-/// The part of a capacity sheet to check.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Scope {
-    /// The `[estimates]` section.
-    Estimates,
-    /// The `[components]` and `[flows]` sections.
-    Architecture,
-    /// The whole sheet.
-    All,
-}
 
 /// The type of a finding. Findings are reported in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

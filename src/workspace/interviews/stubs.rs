@@ -1,10 +1,11 @@
 //! Replaces an exercise's stub with a neutral one for the duration of a mock coding interview.
 
-use super::formatting::is_equivalent;
-use super::{Saved, Workspace};
-use crate::course::{Course, Exercise, File, neutral_stub};
+use crate::course::{Course, Exercise, File};
+use crate::interview::neutral_stub;
 use crate::judge::Sources;
 use crate::progress::Store;
+use crate::workspace::formatting::is_equivalent;
+use crate::workspace::{Saved, Workspace};
 
 impl Workspace {
     /// Writes an exercise's neutral stub, after saving a snapshot of the learner's files.
@@ -58,7 +59,12 @@ impl Workspace {
     }
 
     /// Returns whether `bytes` is the neutral version of a file as backlings last installed it.
-    pub(super) fn is_neutral_stub(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
+    pub(in crate::workspace) fn is_neutral_stub(
+        &self,
+        exercise: &Exercise,
+        name: &str,
+        bytes: &[u8],
+    ) -> bool {
         // Most files can be ruled out without parsing anything.
         if !str::from_utf8(bytes).is_ok_and(|text| text.contains("todo!()")) {
             return false;

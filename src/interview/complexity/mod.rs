@@ -1,4 +1,4 @@
-//! The time and space complexity of an exercise's solution, and checking an answer against it.
+//! Checks an answer about time or space complexity against that of an exercise's solution.
 
 mod growth;
 mod notation;
@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 pub use notation::{MAX_LENGTH as MAX_COMPLEXITY_LENGTH, NotationError};
 
+use crate::course::Complexity;
 use growth::Growth;
 use notation::Token;
 
@@ -32,21 +33,6 @@ impl Resource {
             Self::Space => "space",
         }
     }
-}
-
-/// The `[complexity]` table of `exercise.toml`, which describes the reference solution.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Complexity {
-    time: String,
-    space: String,
-    /// What the variables mean, such as "n is the number of nodes".
-    #[serde(rename = "where")]
-    pub variables: String,
-    #[serde(default)]
-    also_time: Vec<String>,
-    #[serde(default)]
-    also_space: Vec<String>,
 }
 
 /// A learner's answer to a question about complexity.

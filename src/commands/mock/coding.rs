@@ -1,7 +1,5 @@
 //! Starts a timed mock coding interview.
 
-mod draw;
-
 use std::path::PathBuf;
 
 use super::ensure_none_running;
@@ -11,10 +9,11 @@ use crate::commands::shared::output;
 use crate::commands::{review, watch};
 use crate::course::{COMPANIES, Exercise};
 use crate::exit::Exit;
+use crate::interview::{Mock, MockKind, Problem, draw};
 use crate::progress::Activity;
 use crate::ui::terminal::Terminal;
 use crate::ui::text::count;
-use crate::workspace::{Mock, MockKind, Problem, Saved};
+use crate::workspace::Saved;
 
 pub(super) fn run(
     global: &Global,
@@ -30,7 +29,7 @@ pub(super) fn run(
     }
     let activity = context.activity()?;
     let progress = context.store.progress();
-    let drawn = draw::draw(&context.course, progress, &activity, company, minutes);
+    let drawn = draw(&context.course, progress, &activity, company, minutes);
     let drawn: Vec<Exercise> = drawn.into_iter().cloned().collect();
     if drawn.is_empty() {
         let what = "the course has no matching interview problems that you haven't skipped";

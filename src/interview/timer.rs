@@ -8,8 +8,8 @@ use std::time::Instant;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Mock, Workspace};
-use crate::progress::{Entry, StateError, Store};
+use super::Mock;
+use crate::progress::{Entry, StateDir, StateError, Store};
 
 /// The system clock may deviate from the monotonic clock by this much without a correction.
 const TOLERANCE: SignedDuration = SignedDuration::from_secs(5);
@@ -135,9 +135,9 @@ impl Stopwatch {
 
     /// Returns the time used, and corrects the record if the system clock has jumped since the last
     /// call. That includes a sleep. `store` is needed if the interview is scored from the history.
-    pub fn keep_time(
+    pub(crate) fn keep_time(
         &mut self,
-        workspace: &Workspace,
+        state: &StateDir,
         store: Option<&Store>,
         mock: &Mock,
     ) -> SignedDuration {
@@ -145,10 +145,7 @@ impl Stopwatch {
         let passed = SignedDuration::try_from(now.instant - self.instant).unwrap_or_default();
         if (now.at.duration_since(self.at) - passed).abs() > TOLERANCE {
             now.used = self.used.saturating_add(passed);
-            if workspace
-                .correct_timer(store, mock, now.at, now.used)
-                .is_err()
-            {
+            if mock.correct_timer(state, store, now.at, now.used).is_err() {
                 // The next call tries again, and ending the interview reports an unwritable record.
                 return now.used;
             }
@@ -158,29 +155,45 @@ impl Stopwatch {
     }
 }
 
-impl Workspace {
+impl Mock {
+    /// Places a new interview after the history so far and after the `previous` interview, whatever
+    /// the system clock showed then.
+    pub(crate) fn start_timer(
+        &mut self,
+        store: &Store,
+        previous: Option<&Self>,
+    ) -> Result<(), StateError> {
+        self.timer.after = last_entry_time(store)?;
+        let latest = previous
+            .map(Self::sort_time)
+            .filter(|latest| *latest >= self.started);
+        self.timer.sort_time =
+            latest.and_then(|latest| latest.checked_add(SignedDuration::from_nanos(1)).ok());
+        Ok(())
+    }
+
     /// If the system clock is now before the start of a running interview, resumes its timer from
     /// the last recorded activity.
-    pub(super) fn resume_timer(&self, store: &Store, mock: &Mock) -> Result<(), StateError> {
+    pub(crate) fn resume_timer(&self, state: &StateDir, store: &Store) -> Result<(), StateError> {
         let at = Timestamp::now();
-        if mock.measure(&mock.corrections(), at).is_some() {
+        if self.measure(&self.corrections(), at).is_some() {
             return Ok(());
         }
-        let last = mock.timer.corrections.last();
+        let last = self.timer.corrections.last();
         let mut used = last.map_or(SignedDuration::ZERO, |last| last.used);
-        mock.history(store, |_, so_far| used = used.max(so_far))?;
-        self.correct_timer(Some(store), mock, at, used)
+        self.history(store, |_, so_far| used = used.max(so_far))?;
+        self.correct_timer(state, Some(store), at, used)
     }
 
     fn correct_timer(
         &self,
+        state: &StateDir,
         store: Option<&Store>,
-        mock: &Mock,
         at: Timestamp,
         used: SignedDuration,
     ) -> Result<(), StateError> {
         let after = store.map(last_entry_time).transpose()?.flatten();
-        self.update_record(mock, |mock| {
+        self.update(state, |mock| {
             // Another terminal may have noticed the same jump.
             let known = mock.measure(&mock.corrections(), Timestamp::now());
             let is_known = known.is_some_and(|known| (known - used).abs() <= TOLERANCE);
@@ -193,7 +206,7 @@ impl Workspace {
     }
 }
 
-pub(super) fn last_entry_time(store: &Store) -> Result<Option<Timestamp>, StateError> {
+fn last_entry_time(store: &Store) -> Result<Option<Timestamp>, StateError> {
     let mut last = String::new();
     store.history(|entry| (*entry.at).clone_into(&mut last))?;
     Ok(last.parse().ok())

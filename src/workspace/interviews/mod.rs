@@ -1,187 +1,25 @@
 //! Stores mock interviews in `.backlings/mocks/`. Each has a TOML file, and design interviews also
 //! have a directory for their results.
 
+mod answers;
+mod repair;
+mod stubs;
+
 use std::collections::BTreeSet;
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use jiff::{SignedDuration, Timestamp};
-use serde::{Deserialize, Serialize};
-
-use super::mock_timer::{Timer, last_entry_time};
-use super::{DesignAttempt, Workspace};
-use crate::course::{ComplexityAnswers, Course};
+use super::Workspace;
+use crate::course::Course;
+use crate::interview::{DesignAttempt, Mock, MockKind, Problem};
 use crate::progress::{Progress, StateError, StateFile, Store};
-
-/// The type of a mock interview.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum MockKind {
-    /// Timed coding exercises.
-    Coding,
-    /// A written system design.
-    Design,
-}
-
-impl MockKind {
-    /// Returns the name used in files and output.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Coding => "coding",
-            Self::Design => "design",
-        }
-    }
-}
-
-/// A mock interview.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Mock {
-    /// The type of interview.
-    pub kind: MockKind,
-    /// The start time.
-    pub started: Timestamp,
-    /// The time limit in minutes.
-    pub minutes: u32,
-    /// The end time, or `None` while the interview is in progress.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub ended: Option<Timestamp>,
-    /// The company whose interview style it simulates.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub company: Option<String>,
-    /// How its times relate to the system clock.
-    #[serde(default)]
-    pub(super) timer: Timer,
-    /// The problems that were asked.
-    #[serde(rename = "problem")]
-    pub problems: Vec<Problem>,
-    /// The path of its TOML file.
-    #[serde(skip)]
-    pub path: PathBuf,
-}
-
-/// A problem in a mock interview.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Problem {
-    /// The name of the exercise or design problem.
-    pub name: String,
-    /// When it passed, if that was within the time limit.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub passed: Option<Timestamp>,
-    /// The time spent on it, which is recorded when a coding interview ends.
-    pub seconds: Option<u64>,
-    /// The number of versions that were tested, which is recorded when a coding interview ends.
-    pub attempts: Option<usize>,
-    /// The help that the learner used before solving it.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub help: BTreeSet<Help>,
-    /// The snapshot of the learner's code from before the interview, relative to the workspace.
-    pub earlier_work: Option<PathBuf>,
-    /// The learner's answers about its complexity, if they were asked.
-    pub complexity: Option<ComplexityAnswers>,
-}
-
-impl Problem {
-    /// Creates a problem that hasn't been attempted.
-    pub fn new(name: &str) -> Self {
-        Self {
-            name: name.into(),
-            ..Self::default()
-        }
-    }
-}
-
-/// A kind of help that is locked during a coding interview.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Help {
-    /// One or more of the exercise's hints.
-    Hint,
-    /// The hint for a known mistake.
-    KnownMistake,
-    /// The exercise's chapter.
-    Chapter,
-    /// The reference solution.
-    Solution,
-}
-
-impl Help {
-    /// Returns the name used in messages.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Hint => "hint",
-            Self::KnownMistake => "known-mistake hint",
-            Self::Chapter => "chapter",
-            Self::Solution => "solution",
-        }
-    }
-}
-
-impl Mock {
-    /// Creates an interview that starts now. [`Workspace::begin_mock`] saves it.
-    pub fn new(
-        kind: MockKind,
-        minutes: u32,
-        company: Option<&str>,
-        problems: Vec<Problem>,
-    ) -> Self {
-        Self {
-            kind,
-            started: Timestamp::now(),
-            minutes,
-            ended: None,
-            company: company.map(str::to_string),
-            timer: Timer::default(),
-            problems,
-            path: PathBuf::new(),
-        }
-    }
-
-    /// Returns the directory next to the TOML file. It holds the results of a design interview and,
-    /// if an earlier release started the interview, the written answers.
-    pub fn folder(&self) -> PathBuf {
-        self.path.with_extension("")
-    }
-
-    /// Reads the record again, or returns a copy of `self` if its file has become unreadable.
-    pub fn reloaded(&self) -> Self {
-        read(&self.path).unwrap_or_else(|| self.clone())
-    }
-
-    /// Returns the stem of its file name, which starts with a timestamp. A number is appended if
-    /// the name is taken.
-    fn file_stem(&self) -> String {
-        let time = self.started.strftime("%Y%m%dT%H%M%SZ");
-        match (self.kind, self.problems.first()) {
-            (MockKind::Design, Some(problem)) => format!("{time}-design-{}", problem.name),
-            (kind, _) => format!("{time}-{}", kind.name()),
-        }
-    }
-
-    /// Returns the path of the original if this record is a conflict copy. The original may be
-    /// missing.
-    pub(super) fn original(&self) -> Option<PathBuf> {
-        let (own, stem) = (self.path.file_stem()?.to_str()?, self.file_stem());
-        let rest = own.strip_prefix(&stem)?;
-        let first_part = rest.strip_prefix('-').unwrap_or_default();
-        let first_part = first_part.split(|c: char| !c.is_alphanumeric()).next()?;
-        let stem = match first_part.parse::<u8>() {
-            Ok(number) => format!("{stem}-{number}"),
-            Err(_) => stem,
-        };
-        (own != stem).then(|| self.path.with_file_name(format!("{stem}.toml")))
-    }
-
-    fn sort_time(&self) -> Timestamp {
-        self.timer.sort_time.unwrap_or(self.started)
-    }
-}
 
 impl Workspace {
     pub(super) fn mocks_dir(&self) -> PathBuf {
         self.state().join("mocks")
     }
 
-    pub(super) fn mock_paths(&self) -> io::Result<Vec<PathBuf>> {
+    fn mock_paths(&self) -> io::Result<Vec<PathBuf>> {
         let entries = match std::fs::read_dir(self.mocks_dir()) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
             entries => entries?,
@@ -215,7 +53,7 @@ impl Workspace {
 
     fn records(&self) -> io::Result<Vec<Mock>> {
         let paths = self.mock_paths()?;
-        let mut mocks: Vec<Mock> = paths.iter().filter_map(|path| read(path)).collect();
+        let mut mocks: Vec<Mock> = paths.iter().filter_map(|path| Mock::read(path)).collect();
         mocks.retain(|mock| mock.original().is_none());
         mocks.sort_by_key(Mock::sort_time);
         Ok(mocks)
@@ -294,23 +132,10 @@ impl Workspace {
         mock: &Mock,
         change: impl FnOnce(&mut Mock) -> Result<(), StateError>,
     ) -> Result<Mock, StateError> {
-        self.update_record(mock, |mock| {
+        mock.update(&self.state_dir(), |mock| {
             rename_problems(mock, course);
             change(mock)
         })
-    }
-
-    pub(super) fn update_record(
-        &self,
-        mock: &Mock,
-        change: impl FnOnce(&mut Mock) -> Result<(), StateError>,
-    ) -> Result<Mock, StateError> {
-        let (lock, file) = (self.state_dir().lock()?, StateFile::at(&mock.path));
-        let mut latest = file.read()?.unwrap_or_else(|| mock.clone());
-        latest.path.clone_from(&mock.path);
-        change(&mut latest)?;
-        file.write(&lock, &latest)?;
-        Ok(latest)
     }
 
     /// Saves a new mock interview, along with the details of a design interview.
@@ -332,11 +157,7 @@ impl Workspace {
         if earlier.iter().any(|other| other.ended.is_none()) {
             return Err(MockError::InProgress);
         }
-        mock.timer.after = last_entry_time(store)?;
-        let latest = earlier.last().map(Mock::sort_time);
-        let latest = latest.filter(|latest| *latest >= mock.started);
-        mock.timer.sort_time =
-            latest.and_then(|latest| latest.checked_add(SignedDuration::from_nanos(1)).ok());
+        mock.start_timer(store, earlier.last())?;
         let name = mock.file_stem();
         let free = |name: &String| !dir.join(format!("{name}.toml")).exists();
         let names = std::iter::once(name.clone()).chain((2..).map(|n| format!("{name}-{n}")));
@@ -367,13 +188,6 @@ pub enum MockError {
     /// The file couldn't be written.
     #[error(transparent)]
     State(#[from] StateError),
-}
-
-/// Reads a mock interview, unless its file is missing or corrupted.
-pub(super) fn read(path: &Path) -> Option<Mock> {
-    let mut mock: Mock = StateFile::at(path).read().ok()??;
-    mock.path = path.to_path_buf();
-    Some(mock)
 }
 
 /// Replaces former exercise names with the current ones.
