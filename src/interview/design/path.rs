@@ -109,7 +109,8 @@ impl Sheet {
         for at in path {
             let component = &self.components[*at];
             if component.kind != Kind::Service {
-                if !seen.insert(at) && !(is_read && component.kind == Kind::Balancer) {
+                let may_repeat = is_read && component.kind == Kind::Balancer;
+                if !seen.insert(at) && !may_repeat {
                     return Some(format!("passes through `{}` twice", component.name));
                 }
             } else if !is_read {
