@@ -16,6 +16,7 @@ mod editor;
 mod evidence;
 pub mod exit;
 mod grade;
+mod interview;
 pub mod judge;
 pub mod progress;
 mod real_tools;

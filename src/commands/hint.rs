@@ -6,11 +6,12 @@ use super::shared::{interview_help, output};
 use crate::commands::shared::options::Global;
 use crate::course::Exercise;
 use crate::exit::Exit;
+use crate::interview::Help;
 use crate::judge::TestPlan;
 use crate::supervise::Cancel;
 use crate::ui::style::{Style, Tone};
 use crate::ui::{markdown, text};
-use crate::workspace::{Help, implemented_hints, next_hint, only_steps_are_missing};
+use crate::workspace::{implemented_hints, next_hint, only_steps_are_missing};
 
 /// The column at which hints are wrapped.
 const COLUMNS: usize = 80;

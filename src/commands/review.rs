@@ -82,6 +82,13 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
             style.sign(Mark::Current)
         ));
     }
+    for name in context
+        .workspace
+        .failed_mock_problems(&context.course, progress)
+    {
+        let (mark, shown) = (style.sign(Mark::Failed), style.strong(Tone::Info, &name));
+        lines.push(format!("{mark} {shown}: not solved in a mock interview"));
+    }
     let mut table = Table::new([
         ("exercise", Column::Flexible),
         ("due", Column::Left),

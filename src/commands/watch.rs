@@ -6,9 +6,9 @@ use super::shared::{interview_result, labs, output};
 use super::{Context, UsageError};
 use crate::commands::shared::options::Global;
 use crate::exit::Exit;
+use crate::interview::{Mock, MockKind};
 use crate::ui::terminal::Terminal;
 use crate::watch::{self, End, Summary, WatchContext};
-use crate::workspace::{Mock, MockKind};
 
 /// Options for `backlings watch`.
 #[derive(Clone, Debug, Default, clap::Args)]

@@ -108,7 +108,7 @@ impl Bundle {
     }
 
     /// Reads and deserializes a TOML file.
-    pub(super) fn toml<T: serde::de::DeserializeOwned>(
+    pub(crate) fn toml<T: serde::de::DeserializeOwned>(
         &self,
         path: &str,
     ) -> Result<T, CourseError> {
@@ -118,7 +118,7 @@ impl Bundle {
     }
 
     /// Creates an error that applies to a whole file rather than to one line.
-    pub(super) fn wrong(&self, path: &str, what: String) -> CourseError {
+    pub(crate) fn wrong(&self, path: &str, what: String) -> CourseError {
         let place = self.describe(path);
         CourseError::Content { place, what }
     }

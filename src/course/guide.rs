@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use super::Scope;
 use super::{Course, CourseError, Exercise, Practice, Status, filter::COMPANIES, filter::Filter};
 
 const PATH: &str = "guide.toml";
@@ -110,6 +109,18 @@ pub struct Step {
     /// The part of the capacity sheet that is filled in during this step and checked after it.
     #[serde(default)]
     pub checks: Option<Scope>,
+}
+
+/// The part of a capacity sheet to check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Scope {
+    /// The `[estimates]` section.
+    Estimates,
+    /// The `[components]` and `[flows]` sections.
+    Architecture,
+    /// The whole sheet.
+    All,
 }
 
 /// A problem for a design interview.
@@ -226,9 +237,6 @@ impl Course {
                     list.name, mock.design
                 )
             }));
-        }
-        for design in &guide.designs {
-            errors.extend(self.design_errors(&guide, design));
         }
         for metric in &guide.metrics {
             let invalid = metric

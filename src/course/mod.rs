@@ -2,7 +2,6 @@
 
 mod bundle;
 mod complexity;
-mod design;
 mod error;
 mod escape;
 mod exercise;
@@ -25,10 +24,7 @@ mod toml_reader;
 mod topic;
 
 pub(crate) use bundle::{Bundle, File};
-pub(crate) use complexity::{
-    Complexity, ComplexityAnswer, ComplexityAnswers, MAX_COMPLEXITY_LENGTH, NotationError, Resource,
-};
-pub(crate) use design::{Finding, Material, Report, Rubric, SHEET, Scope};
+pub(crate) use complexity::Complexity;
 pub(crate) use error::CourseError;
 pub(crate) use escape::escape_controls;
 pub(crate) use exercise::expected_failures::{ExpectedFailure, ExpectedFailures};
@@ -44,7 +40,7 @@ pub use filter::{Filter, Status};
 pub(crate) use flashcards::{Flashcard, FlashcardKind};
 pub(crate) use glossary::bare_term;
 pub(crate) use group::Group;
-pub(crate) use guide::{Countdown, Design, Guide, Step, Term};
+pub(crate) use guide::{Countdown, Design, Guide, Scope, Step, Term};
 pub(crate) use hash::ContentHash;
 pub(crate) use house_rules::HouseRule;
 pub(crate) use manifest::Messages;

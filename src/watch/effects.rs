@@ -19,12 +19,13 @@ use super::worker::{Job, Worker};
 use crate::course::problem_text;
 use crate::course::{File, schedule_status};
 use crate::editor::{Editor, Location};
+use crate::interview::Help;
 use crate::judge::{Judge, TestPlan, Verdict};
 use crate::progress::{self, Entry, StateError, Store};
 use crate::study;
 use crate::ui::terminal::{Terminal, with_default_stop};
 use crate::ui::text::count;
-use crate::workspace::{Help, LearnerSpeed, Saved, Workspace, current_names};
+use crate::workspace::{LearnerSpeed, Saved, Workspace, current_names};
 
 /// Runs the session's effects and owns the resources they need.
 pub(super) struct EffectRunner {

@@ -5,8 +5,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use super::session::{Chapter, Item, Stage};
 use crate::course::{Course, Exercise, FULL_ROADMAP};
+use crate::interview::Mock;
 use crate::progress::Progress;
-use crate::workspace::Mock;
 
 /// The exercises on the learner's roadmap, in order, followed by any others that they switched to.
 #[derive(Debug)]

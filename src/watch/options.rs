@@ -4,9 +4,10 @@ use std::io;
 
 use super::session::End;
 use crate::course::Course;
+use crate::interview::Mock;
 use crate::judge::Judge;
 use crate::progress::Store;
-use crate::workspace::{Mock, Workspace};
+use crate::workspace::Workspace;
 
 /// Everything that watch mode needs to run.
 pub struct WatchContext {

@@ -90,6 +90,7 @@ impl Workspace {
     pub(super) fn matches_base(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
         let base = self.base_version(exercise, name);
         base.is_some_and(|base| is_equivalent(name, &base, bytes))
+            || self.is_neutral_stub(exercise, name, bytes)
     }
 
     /// Returns the learner's files that differ from `stub`, excluding the tests and provided files.

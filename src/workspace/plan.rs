@@ -2,8 +2,9 @@
 
 use jiff::tz::TimeZone;
 
-use super::{LearnerSpeed, MockKind, Workspace, current_names};
+use super::{LearnerSpeed, Workspace, current_names};
 use crate::course::Course;
+use crate::interview::MockKind;
 use crate::progress::{InterviewPlan, Progress, Store};
 use crate::study::plan::{FinishedMock, Planner, Status};
 use crate::study::{self, today};

@@ -24,12 +24,12 @@ impl Workspace {
         }
         if let Ok(Some(mock)) = self.running_mock(course) {
             // If this fails, the timer stays at its start until the next command tries again.
-            let _ = self.resume_timer(store, &mock);
+            let _ = mock.resume_timer(&state, store);
         }
         notices
     }
 
-    pub(super) fn state_dir(&self) -> StateDir {
+    pub(crate) fn state_dir(&self) -> StateDir {
         StateDir(self.state())
     }
 }

@@ -9,11 +9,11 @@ use super::shared::{interview_help, output, project};
 use crate::commands::shared::options::Global;
 use crate::course::{Exercise, File, escape_controls};
 use crate::exit::Exit;
+use crate::interview::Help;
 use crate::judge::Sources;
 use crate::progress::{Entry, Event};
 use crate::ui::style::{Style, Tone};
 use crate::ui::{diff, markdown};
-use crate::workspace::Help;
 
 /// The column at which the explanation is wrapped.
 const COLUMNS: usize = 80;

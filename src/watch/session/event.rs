@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::course::{ComplexityAnswers, ContentHash, Difficulty};
+use crate::course::{ContentHash, Difficulty};
+use crate::interview::ComplexityAnswers;
 use crate::judge::{JudgeStep, Sources, TestPlan, Verdict};
 use crate::real_tools::Report;
 use crate::ui::{Size, Tone};

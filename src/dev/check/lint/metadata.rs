@@ -18,6 +18,7 @@ pub(crate) fn roadmaps(course: &Course) -> Vec<Finding> {
     };
     let mut found = of("info.toml", course.roadmap_errors());
     found.extend(of("guide.toml", course.guide_errors()));
+    found.extend(of("guide.toml", course.material_errors()));
     found.extend(of("placement.toml", course.placement_errors()));
     found.extend(of("info.toml", course.synonym_errors()));
     found.extend(of("guide.toml", course.renamed_term_errors()));
