@@ -3,7 +3,6 @@
 mod bundle;
 mod calendar;
 mod complexity;
-mod design;
 mod error;
 mod escape;
 mod exercise;
@@ -28,10 +27,7 @@ mod topic;
 pub(crate) use bundle::{Bundle, File};
 pub use calendar::DaysOff;
 pub(crate) use calendar::{Calendar, Hours};
-pub(crate) use complexity::{
-    Complexity, ComplexityAnswer, ComplexityAnswers, MAX_COMPLEXITY_LENGTH, NotationError, Resource,
-};
-pub(crate) use design::{Finding, Material, Report, Rubric, SHEET, Scope};
+pub(crate) use complexity::Complexity;
 pub(crate) use error::CourseError;
 pub(crate) use escape::escape_controls;
 pub(crate) use exercise::expected_failures::{ExpectedFailure, ExpectedFailures};
@@ -47,7 +43,7 @@ pub use filter::{Filter, Status};
 pub(crate) use flashcards::{Flashcard, FlashcardKind};
 pub(crate) use glossary::bare_term;
 pub(crate) use group::Group;
-pub(crate) use guide::{Countdown, Design, Guide, Step, Term};
+pub(crate) use guide::{Countdown, Design, Guide, Scope, Step, Term};
 pub(crate) use hash::ContentHash;
 pub(crate) use house_rules::HouseRule;
 pub(crate) use manifest::Messages;

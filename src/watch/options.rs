@@ -5,10 +5,11 @@ use std::path::PathBuf;
 
 use super::session::End;
 use crate::course::Course;
+use crate::interview::Mock;
 use crate::judge::Judge;
 use crate::progress::Store;
 use crate::study::agenda::Agenda;
-use crate::workspace::{Mock, Workspace};
+use crate::workspace::Workspace;
 
 /// Everything that watch mode needs to run.
 pub struct WatchContext {

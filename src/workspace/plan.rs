@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use jiff::tz::TimeZone;
 
-use super::{LearnerSpeed, MockKind, Problem, Workspace, current_names};
+use super::{LearnerSpeed, Workspace, current_names};
 use crate::course::{Course, Exercise, Guide};
+use crate::interview::{MockKind, Problem};
 use crate::progress::{Activity, InterviewPlan, Progress, Store, TaskKind};
 use crate::study::plan::{FinishedMock, Planner, Status, kind_of};
 use crate::study::{self, today};

@@ -1,11 +1,15 @@
 //! Runs a mock system design interview as a series of timed steps, followed by a capacity check
 //! and a self-review.
 
+mod export;
 mod feedback;
+mod practice;
 mod problem;
 mod review;
 
+pub(super) use export::export;
 pub(super) use feedback::{check, end, summary};
+pub(super) use practice::practice;
 pub(super) use review::review;
 
 use std::sync::mpsc::{self, RecvTimeoutError};
@@ -17,16 +21,59 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use super::{ensure_none_running, running};
 use crate::commands::shared::context::{Context, UsageError};
 use crate::commands::shared::output::{self, paragraph};
-use crate::course::{SHEET, Step};
+use crate::course::Step;
 use crate::exit::Exit;
+use crate::interview::{DesignAttempt, Mock, MockKind, SHEET, Stopwatch};
 use crate::ui::prompt;
 use crate::ui::style::{Mark, Style, Tone};
 use crate::ui::text::{self, count};
-use crate::workspace::{self, DesignAttempt, Mock, MockKind, Stopwatch, Workspace};
+use crate::workspace::Workspace;
 use problem::{Problem, step_file};
 
 /// How often the timer is redrawn.
 const TICK: Duration = Duration::from_secs(1);
+
+/// Returns the problem that the learner named or picks from a menu. Without a terminal, it lists
+/// the problems for the subcommand `command` instead.
+pub(super) fn choose(
+    context: &Context,
+    name: Option<&str>,
+    command: &str,
+) -> anyhow::Result<Option<String>> {
+    if let Some(name) = name {
+        return Ok(Some(name.into()));
+    }
+    let designs = context.course.guide()?.designs;
+    let Some(width) = designs.iter().map(|design| design.name.len()).max() else {
+        return Err(UsageError("this course has no design problems".into()).into());
+    };
+    let rows = designs.iter().map(|design| {
+        let row = format!("{:width$}  {}", design.name, design.title);
+        match context
+            .workspace
+            .design_attempts(&context.course, &design.name)
+        {
+            0 => row,
+            attempts => format!("{row} ({})", count(attempts, "attempt")),
+        }
+    });
+    let rows: Vec<String> = rows.collect();
+    if command == "design" {
+        output::lines(paragraph(
+            "The interview is timed. To learn its capacity sheet without a clock first, run \
+             `backlings mock practice`.",
+        ))?;
+    }
+    if prompt::possible() {
+        let picked = prompt::pick("Problem", &rows)?;
+        return Ok(picked.map(|index| designs[index].name.clone()));
+    }
+    output::lines(paragraph(&format!(
+        "Run `backlings mock {command} NAME` with one of these problems:"
+    )))?;
+    output::lines(rows.iter().map(|row| format!("  {row}")))?;
+    Ok(None)
+}
 
 pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
     let problem = Problem::load(context, name)?;
@@ -58,10 +105,13 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
             output::lines(["This interview has already ended."])?;
             return Ok(Exit::Passed);
         }
+        if problem::is_clarifying(step) {
+            output::lines(problem.clarifying_lines())?;
+        }
         if let (Some(scope), Some(material)) = (step.checks, &problem.material) {
             let report = feedback::check_sheet(context, &mock, material, scope);
             output::lines([""])?;
-            output::lines(feedback::report_lines(&report, &mock))?;
+            output::lines(feedback::report_lines(&report, false))?;
             if !report.findings.is_empty() {
                 output::lines(paragraph(&format!(
                     "You can fix {SHEET} until the interview ends."
@@ -85,7 +135,7 @@ fn begin(context: &Context, problem: &Problem) -> anyhow::Result<Mock> {
     let (workspace, name) = (&context.workspace, &problem.design.name);
     let folder = workspace.create_answers_dir(&context.course, name)?;
     let minutes = problem.steps.iter().map(|step| step.minutes).sum();
-    let problems = vec![workspace::Problem::new(name)];
+    let problems = vec![crate::interview::Problem::new(name)];
     let mock = Mock::new(MockKind::Design, minutes, None, problems);
     let attempt = DesignAttempt {
         folder: Some(folder),
@@ -123,7 +173,7 @@ fn step_lines(context: &Context, mock: &Mock, problem: &Problem, index: usize) -
         style.paint(Tone::Dim, count(step.minutes as usize, "minute"))
     );
     let mut lines = vec![String::new(), heading];
-    lines.extend(marked(Mark::Bullet, &step.asks));
+    lines.extend(marked(Mark::Bullet, &problem::prompts(step)));
     let instruction = format!(
         "Write your answer in {}.{} Then press Enter (or Esc to leave).",
         shown_path(context, mock, &step_file(index, step)),
@@ -160,7 +210,7 @@ fn wait_with_timer(
             while waiting {
                 bar.tick();
                 waiting = stopped.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout);
-                stopwatch.keep_time(workspace, None, &mock.reloaded());
+                stopwatch.keep_time(&workspace.state_dir(), None, &mock.reloaded());
             }
         });
         let done = prompt::enter();
