@@ -66,7 +66,6 @@ mod tests {
 
     fn failure(test: &str, message: &str, location: &str) -> Failure {
         Failure {
-            details: Default::default(),
             test: test.into(),
             message: message.into(),
             location: Some(location.into()),

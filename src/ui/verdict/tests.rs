@@ -27,7 +27,6 @@ fn verdict(kind: VerdictKind) -> Verdict {
 
 fn failure(name: &str) -> Failure {
     Failure {
-        details: Default::default(),
         test: name.into(),
         message: "assertion `left == right` failed: 3 were removed\n  left: 3\n right: 0".into(),
         location: Some("exercises/01_x/y/y.rs:41:9".into()),

@@ -9,18 +9,23 @@ use crate::pty::Terminal;
 /// Runs a command to completion, answering each expected question with a line. Returns its output.
 #[track_caller]
 fn converse(dir: &Path, args: &str, dialog: &[(&str, &str)]) -> String {
-    let mut command = Command::new("env");
-    command.args(["TERM=dumb", env!("CARGO_BIN_EXE_backlings")]);
+    // Once the last line is on the screen, all of the output has been read.
+    let script = "TERM=dumb \"$0\" \"$@\"; echo \"[exit status $?]\"";
+    let mut command = Command::new("sh");
+    command.args(["-c", script, env!("CARGO_BIN_EXE_backlings")]);
     command.args(args.split_whitespace());
-    let mut terminal = Terminal::run(dir, command);
+    let terminal = Terminal::run(dir, command);
     for (question, reply) in dialog {
         terminal.wait_for_text(question);
         assert!(!terminal.is_raw(), "{question}");
         terminal.send(&format!("{reply}\r"));
     }
-    let status = terminal.wait_for_exit();
+    terminal.wait_for("the exit status", |screen| {
+        screen.contains("[exit status") && screen.trim_end().ends_with(']')
+    });
     let output = terminal.raw();
-    assert!(status.success() && !output.contains('\x1b'), "{output}");
+    let succeeded = output.contains("[exit status 0]");
+    assert!(succeeded && !output.contains('\x1b'), "{output}");
     output
 }
 

@@ -75,7 +75,6 @@ pub(crate) fn verdict(kind: VerdictKind, version: &str) -> Verdict {
 
 fn failure() -> Failure {
     Failure {
-        details: Default::default(),
         test: "deleted_slots_are_reused".into(),
         message: "assertion `left == right` failed: 3 were removed\n  left: 3\n right: 0".into(),
         location: Some("exercises/01_data_structures/b/tests.rs:41:9".into()),
