@@ -5,7 +5,7 @@
 //!
 //! ```text
 //! cli -> commands -> {watch, dev, grade} -> {ui, workspace, editor}
-//!     -> {study, real_tools} -> {judge, progress} -> course -> supervise
+//!     -> interview -> {study, real_tools, evidence} -> {judge, progress} -> course -> supervise
 //! ```
 
 pub mod cli;
