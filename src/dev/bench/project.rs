@@ -24,7 +24,9 @@ const FIRST_BUILD: Duration = Duration::from_secs(30 * 60);
 /// The file to edit.
 const MAIN: &str = "src/main.rs";
 const STAGE_PASSED: &str = "This stage passes";
-const PASSED: &str = "Passed:";
+/// A key that only the pass screen offers. "Passed:" also appears during the next run, as the
+/// previous result.
+const PASSED: &str = "solution";
 
 /// The times of one stage's saves, in milliseconds.
 #[derive(Default)]
