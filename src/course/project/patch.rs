@@ -87,7 +87,10 @@ pub(crate) fn diff(old: &[File], new: &[File]) -> String {
         }
         let (before, after) = (before.unwrap_or_default(), after.unwrap_or_default());
         let patch = diffy::create_patch(&before, &after).to_string();
-        diff += patch.find("@@").map_or("", |start| &patch[start..]);
+        // An empty file needs a hunk too, or its header would run into the next one.
+        diff += patch
+            .find("@@")
+            .map_or("@@ -0,0 +0,0 @@\n", |start| &patch[start..]);
     }
     diff
 }
