@@ -264,7 +264,7 @@ fn control_characters_in_a_course_are_escaped() {
         "list",
         "show",
         "hint",
-        "progress",
+        "progress --all",
         "roadmap full",
         "read basics",
         "solution --spoil",
