@@ -54,6 +54,11 @@ pub(crate) struct NextTask {
 /// What a task consists of.
 #[derive(Clone, Debug)]
 pub(crate) enum Work {
+    /// Reading the chapter of a section, before the task that builds on it.
+    Reading {
+        section: String,
+        title: String,
+    },
     Exercise {
         name: String,
         title: String,
@@ -120,15 +125,34 @@ impl AgendaSources<'_> {
         });
         let mut tasks: Vec<NextTask> = pending
             .filter_map(|(task, _)| {
+                let work = self.work(task, reviews)?;
+                let (work, minutes) = self.reading(task).unwrap_or((work, task.minutes));
                 Some(NextTask {
-                    work: self.work(task, reviews)?,
-                    minutes: task.minutes,
+                    work,
+                    minutes,
                     in_days: days(self.today, task.date),
                 })
             })
             .collect();
         tasks.sort_by_key(|task| (task.in_days, matches!(task.work, Work::Rehearsal(_))));
         tasks
+    }
+
+    /// Returns the task's first unread chapter and its minutes. An exercise's own chapter is left
+    /// out, because watch mode offers it next to the exercise.
+    fn reading(&self, task: &Task) -> Option<(Work, u32)> {
+        let read = &self.progress.active_interview_plan(self.today)?.read;
+        let name = task.name.as_deref().filter(|_| task.kind.is_exercise());
+        let own = name.and_then(|name| self.course.section_of(self.course.exercise(name)?));
+        let is_pending = |id: &&String| !read.contains(*id) && own.is_none_or(|it| it.id != **id);
+        let (_, section) = self
+            .course
+            .section(task.chapters.iter().find(is_pending)?)?;
+        let work = Work::Reading {
+            section: section.id.clone(),
+            title: section.title.clone(),
+        };
+        Some((work, section.minutes))
     }
 
     /// Returns `None` if there is nothing to do for the task.

@@ -84,6 +84,10 @@ impl EffectRunner {
                 }
                 return vec![self.chapter(item)];
             }
+            Effect::LoadReading(section) => {
+                self.workspace.record_reading(&mut self.store, &section);
+                return Vec::from_iter(self.reading(&section));
+            }
             Effect::LoadAfter(item) => {
                 let after = self
                     .exercise_list
@@ -313,6 +317,18 @@ impl EffectRunner {
             Ok(text) => Event::Chapter(item, text.unwrap_or_default()),
             Err(error) => Event::Notice(Notice::warn(error.to_string())),
         }
+    }
+
+    fn reading(&self, section: &str) -> Option<Event> {
+        let course = self.exercise_list.course();
+        let (topic, section) = course.section(section)?;
+        Some(match course.chapter(topic, section) {
+            Ok(text) => Event::Reading {
+                minutes: section.minutes,
+                text: text.unwrap_or_default(),
+            },
+            Err(error) => Event::Notice(Notice::warn(error.to_string())),
+        })
     }
 
     fn solution(&self, item: usize) -> Event {

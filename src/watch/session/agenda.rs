@@ -72,6 +72,12 @@ impl Session {
                 is_begun: true,
                 ..
             }) => return self.open_exercise(name),
+            Work::Reading { section, .. } => {
+                return vec![
+                    Effect::LoadReading(section),
+                    Effect::LoadAgenda(Purpose::Refresh),
+                ];
+            }
             Work::Review(review) => self.overlay = Some(Overlay::Confirm(Question::Review(review))),
             Work::Mock(mock) => self.overlay = Some(Overlay::Confirm(Question::Mock(mock))),
             Work::Rehearsal(instructions) => self.notice = Some(Notice::info(instructions)),

@@ -126,6 +126,8 @@ pub enum Event {
     Checked(u64, Option<Vec<(usize, Checked)>>),
     /// An item's chapter was loaded, as Markdown.
     Chapter(usize, String),
+    /// A chapter of the interview plan was loaded, as Markdown.
+    Reading { minutes: u32, text: String },
     /// An item's explanation (`after.md`) was loaded.
     After(usize, String),
     /// An item's solution was loaded, as file names and contents.
@@ -248,6 +250,8 @@ pub enum Effect {
     LoadAfter(usize),
     /// Load this item's chapter.
     LoadChapter(usize),
+    /// Load the chapter of the section with this id, for the interview plan.
+    LoadReading(String),
     /// Load this item's solution.
     LoadSolution(usize),
     /// Check this item's files on disk with the real tool.

@@ -280,10 +280,9 @@ impl Session {
             Event::After(item, after) => self.after(item, after),
             Event::Chapter(item, text) => {
                 let chapter = self.items[item].chapter.as_ref();
-                let minutes = chapter.map_or(0, |chapter| chapter.minutes);
-                let title = format!("Chapter, {minutes} min read");
-                self.open_pager(Source::Chapter(text), title);
+                self.open_chapter(chapter.map_or(0, |chapter| chapter.minutes), text);
             }
+            Event::Reading { minutes, text } => self.open_chapter(minutes, text),
             Event::Solution(item, files) => {
                 let title = format!("Solution to {}", self.items[item].name);
                 self.open_pager(Source::Solution(files), title);
@@ -451,6 +450,11 @@ impl Session {
         };
         self.overlay = Some(Overlay::Pager(pager));
         self.refresh_pager();
+    }
+
+    fn open_chapter(&mut self, minutes: u32, text: String) {
+        let title = format!("Chapter, {minutes} min read");
+        self.open_pager(Source::Chapter(text), title);
     }
 
     /// Renders the pager's lines again after its content or the terminal width has changed.

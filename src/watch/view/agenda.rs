@@ -56,6 +56,7 @@ fn full(session: &Session, agenda: &Agenda) -> Vec<String> {
 fn plan_task(task: &NextTask, agenda: &Agenda) -> String {
     let what = match &task.work {
         Work::Exercise { title, .. } => title.clone(),
+        Work::Reading { title, .. } => format!("the chapter {title}"),
         Work::Review(review) => format!("a review of {}", review.title),
         Work::Mock(mock) => format!("a {}", words::mock(mock)),
         Work::Rehearsal(_) => "a rehearsal of your stories".into(),

@@ -156,6 +156,29 @@ fn one_key_begins_the_next_task_of_the_plan() {
 }
 
 #[test]
+fn a_plan_for_a_company_begins_with_its_chapter() {
+    let project = course();
+    let company = "company = [{ name = \"acme\", emphasis = [], topics = [] }]";
+    let guide = format!("{company}{GUIDE}[plan.company.acme]\nchapter = \"late\"\n");
+    write(&project.course_dir().join("guide.toml"), &guide);
+    let chapter = project.course_dir().join("exercises/01_basics/late.md");
+    write(&chapter, "# Late\n\nHow Acme interviews.\n");
+    project.init(&["--roadmap", "short"]);
+    let until = (jiff::Zoned::now().date() + jiff::Span::new().days(3)).to_string();
+    let args = ["plan", "--until", &until, "--hours=7", "--company=acme"];
+    let created = project.run(&args);
+    assert!(created.status.success(), "{}", stderr(&created));
+    let watch = watch(&project, &["watch", "first"]);
+    watch.wait_for_text("the chapter Late (5 min)");
+    watch.send("b");
+    watch.wait_for_text("How Acme interviews.");
+    watch.send("q");
+    watch.wait_for("the task itself", |text| {
+        text.contains("b  Plan: ") && !text.contains("the chapter Late")
+    });
+}
+
+#[test]
 fn placement_outside_a_workspace_creates_one() {
     let project = course();
     let question =
