@@ -337,6 +337,8 @@ fn the_service_drains_within_the_grace_period() {
     let service = start(&manifest);
     let request = registration(&service, user_fields("alice")).about("in flight during SIGTERM");
     let pending = request.send_partly(10);
+    // As in the shutdown stage, signal at a quiet moment, when no thread is just starting.
+    service.wait_for_exit(Duration::from_millis(30));
     let signaled = Instant::now();
     service.signal(Signal::Term);
     // The service has begun to shut down once it no longer accepts connections.
