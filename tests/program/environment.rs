@@ -413,9 +413,10 @@ fn deep_nightly_builds_every_kind_of_crate() {
                 .map_or("core", |name| name.as_str().unwrap())
                 == group
         };
+        // A project's stages list no files.
         let files = exercises
             .iter()
-            .map(|each| each["files"][0].as_str().unwrap());
+            .filter_map(|each| each["files"][0].as_str());
         let mut dirs = files.map(|file| file.rsplit_once('/').unwrap().0);
         let dir = dirs.find(|dir| uses_group(&project.join(dir)));
         let dir = dir.unwrap_or_else(|| panic!("no exercise uses the group {group}"));
