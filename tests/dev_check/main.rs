@@ -12,11 +12,20 @@ mod violations;
 use small_course::{
     Course, Files, HEADER, STUB, TESTS, backlings, exercise, format_findings, wrong,
 };
-use violations::{VIOLATIONS, replace_once};
+use violations::{Case, IN_THE_RESULTS, IN_THE_TEXT, replace_once};
 
 #[test]
-fn each_rule_violation_produces_exactly_the_expected_findings() {
-    let exercises: Vec<(&str, Files)> = VIOLATIONS
+fn each_violation_in_the_text_produces_exactly_the_expected_findings() {
+    assert_findings(IN_THE_TEXT, &["--records"]);
+}
+
+#[test]
+fn each_violation_in_the_results_produces_exactly_the_expected_findings() {
+    assert_findings(IN_THE_RESULTS, &["--no-agree", "--write"]);
+}
+
+fn assert_findings(cases: &[Case], options: &[&str]) {
+    let exercises: Vec<(&str, Files)> = cases
         .iter()
         .map(|(name, change, _)| {
             let mut files = exercise(name);
@@ -25,11 +34,13 @@ fn each_rule_violation_produces_exactly_the_expected_findings() {
         })
         .collect();
     let course = Course::new(&exercises);
-    let checked = course.check(&["--format", "json", "--no-agree", "--write"]);
+    let checked = course.check(&[&["--format", "json"], options].concat());
     assert_eq!(checked.code, Some(1));
     let mut wrong = String::new();
-    for (name, _, expected) in VIOLATIONS {
-        let found = checked.findings(name);
+    for (name, _, expected) in cases {
+        let mut found = checked.findings(name);
+        // `--records` also reports that these new exercises have never been verified.
+        found.retain(|finding| !finding.starts_with("record "));
         let matches = found.len() == expected.len()
             && found
                 .iter()

@@ -13,11 +13,10 @@ pub type Break = fn(&mut Files);
 
 /// An exercise name, the edit that breaks the exercise, and a prefix and substring of each expected
 /// finding.
-type Case = (&'static str, Break, &'static [(&'static str, &'static str)]);
+pub type Case = (&'static str, Break, &'static [(&'static str, &'static str)]);
 
-/// At least one case for each rule.
-pub const VIOLATIONS: &[Case] = &[
-    ("good", |_| {}, &[]),
+/// At least one case for each rule that only reads the files.
+pub const IN_THE_TEXT: &[Case] = &[
     (
         "bad_key",
         |files| replace_once(files, "exercise.toml", "minutes", "minuts = 5\nminutes"),
@@ -180,21 +179,6 @@ pub const VIOLATIONS: &[Case] = &[
         &[("layout exercises/01_numbers/wide/wide.rs:18", "111 columns")],
     ),
     (
-        "unformatted",
-        |files| {
-            replace_once(
-                files,
-                "unformatted.rs",
-                "pub fn double(number: i64)",
-                "pub fn double( number: i64 )",
-            )
-        },
-        &[(
-            "layout exercises/01_numbers/unformatted/unformatted.rs:19",
-            "not formatted",
-        )],
-    ),
-    (
         "short_after",
         |files| drop(files.insert("solution/after.md".into(), words(71))),
         &[("words solutions/", "words, found 71")],
@@ -257,6 +241,26 @@ pub const VIOLATIONS: &[Case] = &[
             )
         },
         &[("wrong ", "duplicate of same.diff")],
+    ),
+];
+
+/// At least one case for each rule that needs the toolchain.
+pub const IN_THE_RESULTS: &[Case] = &[
+    ("good", |_| {}, &[]),
+    (
+        "unformatted",
+        |files| {
+            replace_once(
+                files,
+                "unformatted.rs",
+                "pub fn double(number: i64)",
+                "pub fn double( number: i64 )",
+            )
+        },
+        &[(
+            "layout exercises/01_numbers/unformatted/unformatted.rs:19",
+            "not formatted",
+        )],
     ),
     (
         "warns",
