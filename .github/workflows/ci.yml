@@ -115,7 +115,7 @@ jobs:
         with:
           init-shell: none
       - name: Install the servers
-        run: micromamba create -y -p "$BACKLINGS_LAB_SERVERS" -c conda-forge postgresql redis-server rabbitmq-server
+        run: tests/common/lab-servers.sh
       - name: Install Wine
         run: |
           sudo apt-get update

@@ -1,7 +1,6 @@
 //! Installs the real servers and runs labs against them. This needs micromamba.
 
 use std::fs;
-use std::os::unix::fs::MetadataExt as _;
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::LazyLock;
@@ -11,28 +10,14 @@ use backlings::course::Course;
 use super::{lab, result, save_answer};
 use crate::pty::Terminal;
 use crate::real_tools::Decoy;
-use crate::support::{TestProject, stderr};
+use crate::support::{TestProject, stderr, stdout};
 
-/// The directory that contains the servers and their clients. It isn't under `target`, which the
-/// user `nobody` may be unable to reach.
+/// The directory that contains the servers and their clients.
 pub static SERVERS: LazyLock<PathBuf> = LazyLock::new(|| {
-    let default = || {
-        let user = rustix::process::geteuid().as_raw();
-        PathBuf::from(format!("/var/tmp/backlings-lab-servers-{user}"))
-    };
-    let prefix = std::env::var_os("BACKLINGS_LAB_SERVERS").map_or_else(default, PathBuf::from);
-    if !prefix.exists() {
-        let mut install = Command::new("micromamba");
-        install
-            .args(["create", "-y", "-c", "conda-forge", "-p"])
-            .arg(&prefix);
-        install.args(["postgresql", "redis-server", "rabbitmq-server"]);
-        let output = install.output().unwrap();
-        assert!(output.status.success(), "{}", stderr(&output));
-    }
-    let owner = fs::metadata(&prefix).unwrap().uid();
-    assert!([0, rustix::process::geteuid().as_raw()].contains(&owner));
-    prefix.join("bin")
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/common/lab-servers.sh");
+    let output = Command::new(script).output().unwrap();
+    assert!(output.status.success(), "{}", stderr(&output));
+    stdout(&output).trim_end().into()
 });
 
 pub fn command(project: &TestProject, args: &[&str]) -> Command {

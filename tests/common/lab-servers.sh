@@ -1,0 +1,16 @@
+#!/usr/bin/env bash
+# Prints the directory that contains the labs' servers and their clients. Installs them on first use.
+#
+# They aren't stored under `target`, which the user `nobody` may be unable to reach. Set BACKLINGS_LAB_SERVERS to
+# choose the location.
+set -euo pipefail
+prefix=${BACKLINGS_LAB_SERVERS:-/var/tmp/backlings-lab-servers-$(id -u)}
+
+if [ ! -e "$prefix" ]; then
+    micromamba create -y -q -p "$prefix" -c conda-forge postgresql redis-server rabbitmq-server >&2
+fi
+if [ ! -O "$prefix" ] && [ "$(stat -c %u "$prefix")" != 0 ]; then
+    echo "$prefix belongs to another user. Set BACKLINGS_LAB_SERVERS to a directory of your own." >&2
+    exit 1
+fi
+echo "$prefix/bin"
