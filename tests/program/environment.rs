@@ -1,13 +1,16 @@
 //! Tests that configuration outside the workspace doesn't affect verdicts, and that problems with
 //! the machine are reported as environment errors instead of being blamed on the learner.
 
+use std::collections::HashSet;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use crate::support::{Exercise, TestProject, stderr, stdout, write};
+use backlings::course::Course;
 use serde_json::Value;
+
+use crate::support::{Exercise, TestProject, stderr, stdout, write};
 
 const TESTS: &str = "use super::*;\n\n#[test]\nfn the_answer_is_known() {\n    assert_eq!(answer(), helper::ANSWER);\n}\n";
 
@@ -374,7 +377,6 @@ fn an_unsupported_test_harness_is_an_environment_error() {
 #[ignore = "deep tier"]
 fn deep_nightly_builds_every_kind_of_crate() {
     require_nightly();
-    let project = Path::new(env!("CARGO_MANIFEST_DIR"));
     // Reuse the compiled dependencies across runs of this test.
     let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("every-group");
     let backlings = |args: &[&str]| -> Output {
@@ -393,48 +395,36 @@ fn deep_nightly_builds_every_kind_of_crate() {
         backlings(&["init", ".", "--no-git", "--roadmap", "full"])
     };
     assert!(output.status.success(), "{}", stderr(&output));
-    write(&workspace.join(".cargo/config.toml"), SETTINGS);
-    let info: toml::Table = fs::read_to_string(project.join("info.toml"))
-        .unwrap()
-        .parse()
-        .unwrap();
-    let list = stdout(&backlings(&["list", "--format", "json"]));
-    let list: Value = serde_json::from_str(&list).unwrap();
-    let exercises = list["exercises"].as_array().unwrap();
-    for group in info["group"].as_array().unwrap() {
-        let group = group["name"].as_str().unwrap();
-        let all = std::env::var("BACKLINGS_GROUPS").is_ok_and(|which| which == "all");
-        if !all && !["core", "stores"].contains(&group) {
+    let settings = workspace.join(".cargo/config.toml");
+    let course = Course::official().unwrap();
+    let all = std::env::var("BACKLINGS_GROUPS").is_ok_and(|which| which == "all");
+    let mut seen = HashSet::new();
+    for exercise in course.exercises() {
+        let (name, group) = (exercise.name.as_str(), course.group(exercise).name.as_str());
+        if !(all || ["core", "stores"].contains(&group)) || !seen.insert(group) {
             continue;
         }
-        let uses_group = |dir: &Path| {
-            let text = fs::read_to_string(dir.join("exercise.toml")).unwrap();
-            let toml: toml::Table = text.parse().unwrap();
-            toml.get("group")
-                .map_or("core", |name| name.as_str().unwrap())
-                == group
-        };
-        // A project's stages list no files.
-        let files = exercises
-            .iter()
-            .filter_map(|each| each["files"][0].as_str());
-        let mut dirs = files.map(|file| file.rsplit_once('/').unwrap().0);
-        let dir = dirs.find(|dir| uses_group(&project.join(dir)));
-        let dir = dir.unwrap_or_else(|| panic!("no exercise uses the group {group}"));
-        let solution = project.join(dir.replacen("exercises", "solutions", 1));
-        for entry in fs::read_dir(solution).unwrap() {
-            let path = entry.unwrap().path();
-            if path.is_file() && path.file_name().unwrap() != "after.md" {
-                let name = path.file_name().unwrap();
-                fs::copy(&path, workspace.join(dir).join(name)).unwrap();
+        let judged = if exercise.is_stage() {
+            // The learner's service is built by a plain `cargo build`, which obeys their settings.
+            write(&settings, "");
+            let taken = backlings(&["solution", name, "--spoil", "--take"]);
+            assert!(taken.status.success(), "{name}: {}", stderr(&taken));
+            // The filter leaves out the earlier stages' tests.
+            backlings(&["run", name, "--test", ""])
+        } else {
+            write(&settings, SETTINGS);
+            for file in course.solution(exercise).unwrap() {
+                let path = workspace.join(exercise.dir()).join(&file.name);
+                fs::write(path, &file.bytes).unwrap();
             }
-        }
-        let judged = backlings(&["run", dir]);
+            backlings(&["run", name])
+        };
         assert!(
             judged.status.success(),
-            "{group}, {dir}: {}{}",
+            "{group}, {name}: {}{}",
             stdout(&judged),
             stderr(&judged)
         );
     }
+    assert!(seen.contains("core") && seen.contains("stores"), "{seen:?}");
 }
