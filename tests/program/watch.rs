@@ -416,6 +416,7 @@ fn without_a_terminal_the_error_suggests_run() {
     let workspace = Workspace::new();
     let output = Command::new(env!("CARGO_BIN_EXE_backlings"))
         .arg("watch")
+        .env_remove("CARGO_PKG_NAME")
         .current_dir(workspace.root())
         .output()
         .unwrap();
