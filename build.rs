@@ -1,8 +1,6 @@
-//! Embeds the official course in the executable. The files are stored uncompressed with a sorted
-//! index, so nothing has to be unpacked at startup. They are concatenated because one
-//! `include_bytes!` compiles several times faster than thousands of them.
+//! Embeds the official course in the executable, in the format that `backlings_course::Embedded`
+//! reads. Two binary files compile much faster than thousands of `include_bytes!` or a large array.
 
-use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
@@ -13,6 +11,15 @@ const PACKAGED_KIT: &str = ".package/kit";
 const PACKAGED_MANIFEST: &str = "manifest.toml";
 /// Verification records written by `dev check`. Learners don't need them, so they aren't embedded.
 const PROOFS: [&str; 2] = ["proof.toml", "full_run.toml"];
+/// The licenses are embedded because `export` copies them.
+const TOP_LEVEL_FILES: [&str; 5] = [
+    "guide.toml",
+    "info.toml",
+    "placement.toml",
+    "LICENSE-APACHE",
+    "LICENSE-MIT",
+];
+const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
 
 fn main() {
     let root = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("set by cargo"));
@@ -27,7 +34,8 @@ fn main() {
          place of symlinks, make it again from a clone with `core.symlinks=true`."
     );
     let mut files = Vec::new();
-    for file in ["guide.toml", "info.toml", "placement.toml"] {
+    for file in TOP_LEVEL_FILES {
+        println!("cargo:rerun-if-changed={file}");
         files.push((file.to_string(), root.join(file)));
     }
     for (part, from) in [
@@ -38,53 +46,58 @@ fn main() {
         println!("cargo:rerun-if-changed={from}");
         walk(&root.join(from), part, &mut files);
     }
-    println!("cargo:rerun-if-changed=guide.toml");
-    println!("cargo:rerun-if-changed=info.toml");
-    println!("cargo:rerun-if-changed=placement.toml");
     println!("cargo:rerun-if-changed=build.rs");
     let opt_level = env::var("OPT_LEVEL").expect("set by cargo");
     println!("cargo:rustc-env=OPT_LEVEL={opt_level}");
     files.sort();
 
-    let mut contents = Vec::new();
-    let mut index = Vec::new();
+    let (mut index, mut data) = (Vec::new(), Vec::new());
+    let (mut fingerprint, mut kit_fingerprint) = (FNV_OFFSET_BASIS, FNV_OFFSET_BASIS);
     for (name, path) in files {
-        let start = contents.len();
-        contents.extend(fs::read(path).expect("course files should be readable"));
-        index.push((name, start..contents.len()));
-    }
-    let kit = index.iter().filter(|(name, _)| name.starts_with("kit/"));
-    let code = format!(
-        "/// The paths of the official course, sorted, each with its range in `official.bin`.
-static OFFICIAL: &[(&str, std::ops::Range<usize>)] = &{index:?};
-/// A hash of all paths and contents.
-const OFFICIAL_FINGERPRINT: u64 = {};
-/// The same hash of the kit alone.
-const OFFICIAL_KIT_FINGERPRINT: u64 = {};
-",
-        fingerprint(index.iter(), &contents),
-        fingerprint(kit, &contents),
-    );
-    let out = PathBuf::from(env::var_os("OUT_DIR").expect("set by cargo"));
-    fs::write(out.join("official.rs"), code).expect("OUT_DIR should be writable");
-    fs::write(out.join("official.bin"), contents).expect("OUT_DIR should be writable");
-}
-
-/// Returns the 64-bit FNV-1a hash of the paths and contents of `files`.
-fn fingerprint<'a>(
-    files: impl Iterator<Item = &'a (String, Range<usize>)>,
-    contents: &[u8],
-) -> u64 {
-    let mut hash = 0xcbf2_9ce4_8422_2325_u64;
-    for (name, range) in files {
-        // Build scripts aren't optimized, so plain loops are much faster than chained iterators.
-        for part in [name.as_bytes(), &[0], &contents[range.clone()], &[0]] {
-            for &byte in part {
-                hash = (hash ^ byte as u64).wrapping_mul(0x0100_0000_01b3);
+        let contents = fs::read(path).expect("course files should be readable");
+        index.extend(end_of(&data));
+        for part in [name.as_bytes(), &contents] {
+            data.extend_from_slice(part);
+            index.extend(end_of(&data));
+            fingerprint = hash(fingerprint, part);
+            if name.starts_with("kit/") {
+                kit_fingerprint = hash(kit_fingerprint, part);
             }
         }
     }
-    hash
+    let code = format!(
+        r#"Embedded {{
+    index: include_bytes!("index.bin"),
+    data: include_bytes!("data.bin"),
+    fingerprint: {fingerprint},
+    kit_fingerprint: {kit_fingerprint},
+}}"#
+    );
+    let out = PathBuf::from(env::var_os("OUT_DIR").expect("set by cargo"));
+    for (name, bytes) in [
+        ("official.rs", code.into()),
+        ("index.bin", index),
+        ("data.bin", data),
+    ] {
+        fs::write(out.join(name), bytes).expect("OUT_DIR should be writable");
+    }
+}
+
+/// Returns the length of `data` as an offset in the index.
+fn end_of(data: &[u8]) -> [u8; 4] {
+    let length = u32::try_from(data.len()).expect("the course should be smaller than 4 GiB");
+    length.to_le_bytes()
+}
+
+/// Adds `bytes` and a terminating zero to a 64-bit FNV-1a hash.
+fn hash(mut state: u64, bytes: &[u8]) -> u64 {
+    // Build scripts aren't optimized, so plain loops are much faster than chained iterators.
+    for part in [bytes, &[0]] {
+        for &byte in part {
+            state = (state ^ byte as u64).wrapping_mul(0x0100_0000_01b3);
+        }
+    }
+    state
 }
 
 /// Recursively collects the files in `dir`, each with its path relative to the course root.

@@ -5,6 +5,8 @@ mod help;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use backlings_base::exit::Exit;
+use backlings_base::supervise::reaper;
 use clap::builder::{PossibleValuesParser, Styles};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use clap_complete::engine::ArgValueCandidates;
@@ -12,8 +14,6 @@ use clap_complete::engine::ArgValueCandidates;
 use crate::commands;
 use crate::commands::shared::filters::Filters;
 use crate::commands::shared::options::{FILTERS, FormatOption, Global};
-use crate::exit::Exit;
-use crate::supervise::reaper;
 
 const AFTER_HELP: &str = "\
 Exit codes:
@@ -201,7 +201,7 @@ pub fn main() -> ExitCode {
         return code;
     }
     clap_complete::CompleteEnv::with_factory(Cli::command).complete();
-    crate::ui::invocation::detect();
+    backlings_ui::invocation::detect();
     let matches = help::grouped(Cli::command()).get_matches();
     let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     match run(cli) {

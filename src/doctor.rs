@@ -2,15 +2,15 @@
 
 use std::path::Path;
 
+use backlings_base::supervise::Supervisor;
+use backlings_course::{Course, LabServer, escape_controls};
+use backlings_judge::labs::find_server;
+use backlings_judge::{EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Toolchain, real_tools};
+use backlings_ui::output;
+use backlings_workspace::{Context, STATE, Workspace};
 use serde::Serialize;
 
-use crate::course::{Course, LabServer, escape_controls};
-use crate::judge::labs::find_server;
-use crate::judge::{EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Toolchain};
-use crate::real_tools;
-use crate::supervise::Supervisor;
-use crate::ui::output;
-use crate::workspace::{Context, STATE, Workspace};
+use crate::official;
 
 /// The result of one check.
 #[derive(Serialize)]
@@ -199,7 +199,7 @@ fn self_test(cwd: &Path, workspace: Option<&Workspace>, course: &Course) -> Opti
 /// Checks the course in `dir`, or else the official one.
 pub(crate) fn course(dir: Option<&Path>) -> Finding {
     const NAME: &str = "track";
-    match dir.map_or_else(Course::official, Course::from_dir) {
+    match dir.map_or_else(official::course, Course::from_dir) {
         Ok(course) => Finding::good(
             NAME,
             format!("{}, {} exercises", course.name(), course.exercises().len()),

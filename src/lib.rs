@@ -1,41 +1,41 @@
 //! backlings teaches backend engineering through small exercises that are tested on every save.
 //!
-//! This library exists for the `backlings` executable and its tests. The modules that are public
-//! only for the tests are hidden from the documentation.
-//!
-//! The modules form layers, and a module may only import from the layers after it.
-//! `tests/architecture.rs` enforces this.
-//!
-//! ```text
-//! cli -> commands -> {watch, dev, grade, book, report, doctor} -> {ui, workspace, editor}
-//!     -> interview -> {study, real_tools, evidence} -> {judge, progress} -> course
-//!     -> {supervise, text, fs_util, exit}
-//! ```
+//! This library exists for the `backlings` executable and its tests. It defines the command line,
+//! embeds the official course and passes it to the internal `backlings-*` crates, which do the work.
+//! The modules that are public only for the tests are hidden from the documentation.
 
-mod book;
+#![warn(missing_docs)]
+
 pub mod cli;
 mod commands;
 #[doc(hidden)]
 pub mod course;
-#[doc(hidden)]
-pub mod dev;
 mod doctor;
-mod editor;
-mod evidence;
-pub mod exit;
-mod fs_util;
-mod grade;
-mod interview;
+mod official;
+
+pub mod exit {
+    //! Process exit codes, as documented in `--help` and `docs/commands.md`.
+
+    pub use backlings_base::exit::Exit;
+}
+
 #[doc(hidden)]
-pub mod judge;
+pub mod dev {
+    pub use backlings_dev::bench;
+}
+
 #[doc(hidden)]
-pub mod progress;
-mod real_tools;
-mod report;
-mod study;
+pub mod judge {
+    pub use backlings_judge::{Toolchain, group_env};
+}
+
 #[doc(hidden)]
-pub mod supervise;
-mod text;
-mod ui;
-mod watch;
-mod workspace;
+pub mod progress {
+    pub use backlings_progress::{
+        Adjustment, Disk, Entry, Event, InterviewPlan, Item, Lock, Notice, Passed, Plan, Stat,
+        StateError, Store, Task, TaskKind, replace, write_atomically,
+    };
+}
+
+#[doc(hidden)]
+pub use backlings_base::supervise;

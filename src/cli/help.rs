@@ -1,7 +1,7 @@
 //! Lays out `backlings --help`, with the commands grouped by purpose.
 
-use crate::text;
-use crate::ui::{invocation, output};
+use backlings_base::text;
+use backlings_ui::{invocation, output};
 
 /// The widest that the help gets.
 pub(super) const MAX_WIDTH: usize = 100;

@@ -6,17 +6,18 @@ use std::time::Duration;
 use std::{env, fs};
 
 use anyhow::{Context as _, bail};
+use backlings_base::exit::Exit;
+use backlings_course::Course;
+use backlings_report::book::mdbook::{self, DownloadError, Step};
+use backlings_report::book::{OutputDir, SinglePage, cache, site};
+use backlings_ui::editor::command_line;
+use backlings_ui::{Mark, Style, output};
 
+use super::shared::open;
 use super::shared::open::find_workspace;
 use super::shared::options::{Format, Global};
 use super::shared::progress_bar::progress_bar;
-use crate::book::mdbook::{self, DownloadError, Step};
-use crate::book::{OutputDir, SinglePage, cache, site};
-use crate::course::Course;
-use crate::editor::command_line;
-use crate::exit::Exit;
-use crate::ui::{Mark, Style, output};
-use crate::workspace::Context;
+use crate::official;
 
 /// Options for `backlings book`.
 #[derive(Debug, clap::Args)]
@@ -28,7 +29,7 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let course = Context::load_course(global)?;
+    let course = open::course(global)?;
     // Check the directory first, so that a mistake doesn't cost a build.
     let destination = options.dir.as_deref().map(OutputDir::check).transpose()?;
     let workspace = find_workspace(global, &env::current_dir().unwrap_or_default());
@@ -69,7 +70,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 fn build(course: &Course, cache: &Path) -> anyhow::Result<PathBuf> {
     let files = site::files(course)?;
     let bar = progress_bar(1, Format::Text);
-    let site = mdbook::build(&files, cache, &mut |step| {
+    let site = mdbook::build(&files, &official::bundle(), cache, &mut |step| {
         bar.enable_steady_tick(Duration::from_millis(200));
         bar.set_message(match step {
             Step::Downloading => "downloading mdBook",

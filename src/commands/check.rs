@@ -1,20 +1,21 @@
 //! `backlings check`: judges multiple exercises in parallel.
 
+use backlings_base::exit::Exit;
+use backlings_base::supervise::cores;
+use backlings_base::text::count;
+use backlings_course::{Exercise, no_match};
+use backlings_judge::{Rechecked, unavailable};
+use backlings_study::labs::{self, SkippedLabs};
+use backlings_ui::{Mark, Style, Tone, output, verdict};
+use backlings_workspace::Context;
 use serde::Serialize;
 
 use super::run::exit;
 use super::shared::filters::Filters;
 use super::shared::json::VerdictJson;
+use super::shared::open;
 use super::shared::options::{Format, FormatOption, Global};
 use super::shared::progress_bar::progress_bar;
-use crate::course::{Exercise, no_match};
-use crate::exit::Exit;
-use crate::judge::{Rechecked, unavailable};
-use crate::study::labs::{self, SkippedLabs};
-use crate::supervise::cores;
-use crate::text::count;
-use crate::ui::{Mark, Style, Tone, output, verdict};
-use crate::workspace::Context;
 
 /// Options for `backlings check`.
 #[derive(Debug, clap::Args)]
@@ -33,7 +34,7 @@ pub struct Options {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let (filters, format) = (&options.filters.filters, options.format.format);
-    let mut context = Context::open_for_editing(global)?;
+    let mut context = open::for_editing(global)?;
     let mut selected = context.select(filters)?;
     if selected.is_empty() && is_usage_error(&context, filters)? {
         if format == Format::Json {

@@ -1,14 +1,15 @@
 //! `backlings checklist`: shows the interview preparation checklists.
 
+use backlings_base::exit::Exit;
+use backlings_course::unknown;
+use backlings_report::checklist::{BUILTIN_CHECKLISTS, Checklists, lines};
+use backlings_ui::{Style, output};
+
+use super::shared::open;
 use super::shared::options::{Format, Global};
-use crate::course::unknown;
-use crate::exit::Exit;
-use crate::report::checklist::{BUILTIN_CHECKLISTS, Checklists, lines};
-use crate::ui::{Style, output};
-use crate::workspace::Context;
 
 pub(crate) fn run(global: &Global, name: Option<&str>, format: Format) -> anyhow::Result<Exit> {
-    let context = Context::open(global)?;
+    let context = open::context(global)?;
     let guide = context.course.guide()?;
     let names = guide.checklists.iter().map(|list| list.name.as_str());
     let known = names.chain(BUILTIN_CHECKLISTS);

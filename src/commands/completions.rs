@@ -1,9 +1,8 @@
 //! `backlings completions`: prints the shell completion script.
 
+use backlings_base::exit::{Exit, UsageError};
+use backlings_ui::output;
 use clap_complete::env::Shells;
-
-use crate::exit::{Exit, UsageError};
-use crate::ui::output;
 
 /// Prints a script that makes the shell call backlings for completions.
 pub(crate) fn run(shell: &str) -> anyhow::Result<Exit> {

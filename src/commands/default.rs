@@ -2,17 +2,18 @@
 
 use std::path::Path;
 
+use backlings_base::exit::{Exit, UsageError};
+use backlings_course::Course;
+use backlings_ui::{Style, Tone, markdown, output, prompt, terminal};
+
+use super::shared::open;
 use super::shared::open::{DEFAULT_WORKSPACE_DIR, current_dir, find_workspace};
 use super::shared::options::Global;
 use super::{init, watch};
-use crate::course::Course;
-use crate::exit::{Exit, UsageError};
-use crate::ui::{Style, Tone, markdown, output, prompt, terminal};
-use crate::workspace::Context;
 
 pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
     if is_workspace_chosen(global)? {
-        return watch::start(global, Context::open(global)?, &watch::Options::default());
+        return watch::start(global, open::context(global)?, &watch::Options::default());
     }
     if !prompt::possible() {
         return Err(no_workspace().into());
@@ -35,7 +36,7 @@ pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
     if !create_workspace(&course)? {
         return Ok(Exit::Passed);
     }
-    watch::welcome(global, Context::open(global)?)
+    watch::welcome(global, open::context(global)?)
 }
 
 /// Runs a command that a new learner may well start with, first creating a workspace if needed.

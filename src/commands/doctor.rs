@@ -1,13 +1,13 @@
 //! `backlings doctor`: checks the installed tools and explains how to install missing ones.
 
+use backlings_base::exit::Exit;
+use backlings_ui::{Mark, Style, Tone, invocation, output};
 use serde::Serialize;
 
+use super::shared::open;
 use super::shared::open::find_workspace;
 use super::shared::options::{Format, Global};
 use crate::doctor::{self, Finding, State};
-use crate::exit::Exit;
-use crate::ui::{Mark, Style, Tone, invocation, output};
-use crate::workspace::Context;
 
 #[derive(Serialize)]
 struct Doctor {
@@ -18,10 +18,10 @@ struct Doctor {
 pub(crate) fn run(global: &Global, format: Format) -> anyhow::Result<Exit> {
     let cwd = std::env::current_dir().unwrap_or_default();
     let workspace = find_workspace(global, &cwd);
-    let (workspace, course) = (workspace.as_ref(), Context::load_course(global).ok());
+    let (workspace, course) = (workspace.as_ref(), open::course(global).ok());
     let mut findings = doctor::tools(&cwd, workspace, course.as_ref());
     findings.push(doctor::course(global.track.as_deref()));
-    findings.push(doctor::workspace(workspace.map(|_| Context::open(global))));
+    findings.push(doctor::workspace(workspace.map(|_| open::context(global))));
     findings.extend(workspace.and_then(doctor::cache));
     let healthy = findings.iter().all(|it| it.state != State::Missing);
     match format {

@@ -2,10 +2,13 @@
 
 use std::path::PathBuf;
 
+use backlings_base::exit::{Exit, UsageError};
+use backlings_ui::{Mark, Style, invocation, output};
+use backlings_workspace::Project;
+
+use super::shared::open;
 use super::shared::options::Global;
-use crate::exit::{Exit, UsageError};
-use crate::ui::{Mark, Style, invocation, output};
-use crate::workspace::{Context, Project};
+use crate::official;
 
 /// Options for `backlings export`.
 #[derive(Clone, Debug, clap::Args)]
@@ -19,13 +22,18 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let context = Context::open_for_editing(global)?;
+    let context = open::for_editing(global)?;
     let exercise = context.exercise(Some(&options.exercise))?;
     let dir = &options.dir;
     if let Err(unsuitable) = context.workspace.check_export_dir(dir) {
         return Err(UsageError(unsuitable.to_string()).into());
     }
-    let project = Project::new(&context.course, exercise, &context.sources(exercise)?)?;
+    let project = Project::new(
+        &context.course,
+        &official::bundle(),
+        exercise,
+        &context.sources(exercise)?,
+    )?;
     project.write(dir)?;
     let (name, done) = (&exercise.name, Style::stdout().sign(Mark::Passed));
     if exercise.is_stage() {

@@ -1,13 +1,13 @@
 //! `backlings glossary`: looks up terms and the exercises that teach them.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::text::{self, one_line};
+use backlings_course::{Course, Term, names};
+use backlings_ui::{Style, Tone, output};
 use serde::Serialize;
 
+use super::shared::open;
 use super::shared::options::{Format, Global};
-use crate::course::{Course, Term, names};
-use crate::exit::{Exit, bail_usage};
-use crate::text::{self, one_line};
-use crate::ui::{Style, Tone, output};
-use crate::workspace::Context;
 
 #[derive(Serialize)]
 struct TermJson<'a> {
@@ -33,7 +33,7 @@ impl<'a> TermJson<'a> {
 }
 
 pub(crate) fn run(global: &Global, word: &str, format: Format) -> anyhow::Result<Exit> {
-    let course = Context::load_course(global)?;
+    let course = open::course(global)?;
     let terms = course.terms()?;
     let matches = course.search_terms(&terms, word);
     if matches.is_empty() && !word.is_empty() {

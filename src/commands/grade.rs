@@ -3,6 +3,15 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
+use backlings_base::exit::{Exit, UsageError};
+use backlings_base::supervise::{Sandbox, Supervisor};
+use backlings_base::text::count;
+use backlings_course::{Course, Exercise, Filter, no_match};
+use backlings_grade::report::{self, Assignment, GradeFormat, dry_run, feedback, moodle};
+use backlings_grade::{Class, Finder, Grader, Journal, Layout, Partition, Results};
+use backlings_judge::{Fingerprints, Judge};
+use backlings_study::labs;
+use backlings_ui::output;
 use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
@@ -11,15 +20,6 @@ use super::shared::filters::Filters;
 use super::shared::load_course;
 use super::shared::options::{Format, Global};
 use super::shared::progress_bar::progress_bar;
-use crate::course::{Course, Exercise, Filter, no_match};
-use crate::exit::{Exit, UsageError};
-use crate::grade::report::{self, Assignment, GradeFormat, dry_run, feedback, moodle};
-use crate::grade::{Class, Finder, Grader, Journal, Layout, Partition, Results};
-use crate::judge::{Fingerprints, Judge};
-use crate::study::labs;
-use crate::supervise::{Sandbox, Supervisor};
-use crate::text::count;
-use crate::ui::output;
 
 /// Options for `backlings grade`.
 #[derive(Debug, clap::Args)]
@@ -258,7 +258,7 @@ fn grade(
             output::note(gap);
         }
     }
-    let cores = crate::supervise::cores();
+    let cores = backlings_base::supervise::cores();
     let grader = Grader {
         course,
         exercises,

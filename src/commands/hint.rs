@@ -1,20 +1,21 @@
 //! `backlings hint`: reveals an exercise's hints one at a time.
 
-use super::shared::interview_help;
+use backlings_base::exit::Exit;
+use backlings_base::text;
+use backlings_course::Exercise;
+use backlings_study::interview::Help;
+use backlings_ui::status_line::StepLine;
+use backlings_ui::{Style, Tone, markdown, output};
+use backlings_workspace::{Context, HintAdvice, next_hint};
+
 use super::shared::options::Global;
-use crate::course::Exercise;
-use crate::exit::Exit;
-use crate::interview::Help;
-use crate::text;
-use crate::ui::status_line::StepLine;
-use crate::ui::{Style, Tone, markdown, output};
-use crate::workspace::{Context, HintAdvice, next_hint};
+use super::shared::{interview_help, open};
 
 /// The column at which hints are wrapped.
 const COLUMNS: usize = 80;
 
 pub(crate) fn run(global: &Global, word: Option<&str>, again: bool) -> anyhow::Result<Exit> {
-    let mut context = Context::open_for_editing(global)?;
+    let mut context = open::for_editing(global)?;
     let exercise = context.exercise(word)?.clone();
     let (workspace, course) = (&context.workspace, &context.course);
     let known = workspace.known_mistake(course, &exercise, false);

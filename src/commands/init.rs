@@ -2,17 +2,17 @@
 
 use std::path::Path;
 
+use backlings_base::exit::{Exit, UsageError};
+use backlings_base::text::{self, count};
+use backlings_course::{Course, Exercise, FULL_ROADMAP, Roadmap, Section};
+use backlings_progress::Store;
+use backlings_ui::table::{Column, Table};
+use backlings_ui::terminal::{self, Terminal};
+use backlings_ui::{Style, Tone, invocation, markdown, output, prompt};
+use backlings_workspace::{Created, InitError, InitOptions, Workspace};
+
 use super::shared::open::DEFAULT_WORKSPACE_DIR;
 use super::shared::options::Global;
-use crate::course::{Course, Exercise, FULL_ROADMAP, Roadmap, Section};
-use crate::exit::{Exit, UsageError};
-use crate::progress::Store;
-use crate::study;
-use crate::text::{self, count};
-use crate::ui::table::{Column, Table};
-use crate::ui::terminal::{self, Terminal};
-use crate::ui::{Style, Tone, invocation, markdown, output, prompt};
-use crate::workspace::{Created, InitError, InitOptions, Workspace};
 
 /// What a new learner has chosen to work on.
 #[derive(Clone, Copy)]
@@ -223,7 +223,7 @@ pub(super) fn create(
     })?;
     if warm_up {
         let (mut store, _) = Store::open(&created.workspace.state())?;
-        store.update(|progress| study::set_warm_up(course, progress, true))?;
+        store.update(|progress| backlings_study::set_warm_up(course, progress, true))?;
     }
     Ok(created)
 }

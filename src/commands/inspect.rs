@@ -4,24 +4,26 @@
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
+use backlings_base::exit::{Exit, UsageError, bail_usage};
+use backlings_base::supervise::Cancel;
+use backlings_base::text;
+use backlings_course::Exercise;
+use backlings_judge::evidence::{
+    CollectError, Dashboard, Evidence, QueryResult, Request, Text, Trace,
+};
+use backlings_judge::{JudgeStep, Verdict};
+use backlings_ui::dashboard::{self, html, traces, waterfall};
+use backlings_ui::response::Replay;
+use backlings_ui::status_line::StepLine;
+use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::{Style, invocation, output};
+use backlings_workspace::Context;
 use serde_json::{Value, json};
 
 use super::shared::json::VerdictJson;
 use super::shared::options::{Global, ReportFormat};
-use super::shared::pager;
 use super::shared::wrong_kind::wrong_kind;
-use crate::course::Exercise;
-use crate::evidence::{CollectError, Dashboard, Evidence, QueryResult, Request, Text, Trace};
-use crate::exit::{Exit, UsageError, bail_usage};
-use crate::judge::{JudgeStep, Verdict};
-use crate::supervise::Cancel;
-use crate::text;
-use crate::ui::dashboard::{self, html, traces, waterfall};
-use crate::ui::response::Replay;
-use crate::ui::status_line::StepLine;
-use crate::ui::verdict::{self, Viewport};
-use crate::ui::{Style, invocation, output};
-use crate::workspace::Context;
+use super::shared::{open, pager};
 
 /// Options for `backlings inspect`.
 #[derive(Clone, Debug, clap::Args)]
@@ -72,7 +74,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if options.format == ReportFormat::Html && !has_page {
         bail_usage!("`--format html` only works for the dashboard and `--query`");
     }
-    let context = Context::open_for_editing(global)?;
+    let context = open::for_editing(global)?;
     let exercise = incident(&context, options.exercise.as_deref())?;
     let evidence = match collect(&context, exercise, options)? {
         Ok(evidence) => evidence,

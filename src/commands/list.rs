@@ -2,23 +2,25 @@
 
 use std::collections::HashMap;
 
+use backlings_base::exit::Exit;
+use backlings_base::text::{self, count};
+use backlings_course::{Course, Exercise, Filter, Level, Status};
+use backlings_judge::labs::missing_server;
+use backlings_study::plan::rank;
+use backlings_study::today;
+use backlings_ui::table::{Column, Table};
+use backlings_ui::{Mark, Style, Tone, output};
+use backlings_workspace::Context;
+
 use super::shared::json::ExerciseJson;
+use super::shared::open;
 use super::shared::options::{Format, Global};
-use crate::course::{Course, Exercise, Filter, Level, Status};
-use crate::exit::Exit;
-use crate::judge::labs::missing_server;
-use crate::study::plan::rank;
-use crate::study::today;
-use crate::text::{self, count};
-use crate::ui::table::{Column, Table};
-use crate::ui::{Mark, Style, Tone, output};
-use crate::workspace::Context;
 
 /// The heading for exercises that fit a company but aren't interview preparation.
 const UNRANKED: &str = "Beyond the interview";
 
 pub(crate) fn run(global: &Global, filters: &[String], format: Format) -> anyhow::Result<Exit> {
-    let context = Context::open(global)?;
+    let context = open::context(global)?;
     context.course.require_intact(filters)?;
     let filter = Filter::search(filters, &context.course)?;
     let mut selected = context.select(&[])?;

@@ -1,7 +1,7 @@
 //! `backlings man`: generates the man page.
 
-use crate::exit::Exit;
-use crate::ui::output;
+use backlings_base::exit::Exit;
+use backlings_ui::output;
 
 /// Prints the man page as roff. View it with `backlings man | man -l -`.
 pub(crate) fn run(command: clap::Command) -> anyhow::Result<Exit> {

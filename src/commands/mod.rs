@@ -36,8 +36,8 @@ pub mod solution;
 pub mod update;
 pub mod watch;
 
-use crate::exit::{Exit, UsageError};
-use crate::ui::output;
+use backlings_base::exit::{Exit, UsageError};
+use backlings_ui::output;
 
 /// Prints an error to stderr and returns the corresponding exit code.
 pub fn report(error: &anyhow::Error) -> Exit {
@@ -46,7 +46,9 @@ pub fn report(error: &anyhow::Error) -> Exit {
     }
     output::error(error);
     if error.downcast_ref::<UsageError>().is_some()
-        || error.downcast_ref::<crate::course::FilterError>().is_some()
+        || error
+            .downcast_ref::<backlings_course::FilterError>()
+            .is_some()
     {
         Exit::Usage
     } else {

@@ -1,14 +1,16 @@
 //! `backlings placement`: a multiple-choice test that suggests which sections to skip.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::text::{self, count};
+use backlings_course::{Question, Subject};
+use backlings_study::placement::{Score, answers, score};
+use backlings_ui::output::{self, paragraph};
+use backlings_ui::{Mark, Style, Tone, prompt};
+use backlings_workspace::Context;
+
+use super::shared::open;
 use super::shared::options::{Format, FormatOption, Global};
 use super::skip;
-use crate::course::{Question, Subject};
-use crate::exit::{Exit, bail_usage};
-use crate::study::placement::{Score, answers, score};
-use crate::text::{self, count};
-use crate::ui::output::{self, paragraph};
-use crate::ui::{Mark, Style, Tone, prompt};
-use crate::workspace::Context;
 
 /// The typical time to answer a question and read its explanation.
 const SECONDS_PER_QUESTION: usize = 42;
@@ -34,7 +36,7 @@ enum Reply {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let mut context = Context::open(global)?;
+    let mut context = open::context(global)?;
     let subjects = context.course.placement()?;
     if subjects.is_empty() {
         bail_usage!(

@@ -1,17 +1,17 @@
 //! `backlings plan`: creates and shows a day-by-day plan for an upcoming interview.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::text::wrap;
+use backlings_course::{DaysOff, Hours, Level};
+use backlings_report::plan::{Report, ics, text};
+use backlings_study::plan::{Settings, example_command};
+use backlings_ui::output;
+use backlings_workspace::Context;
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 use jiff::civil::Date;
 
+use super::shared::open;
 use super::shared::options::{CalendarFormat, Global, parse_date};
-use crate::course::{DaysOff, Hours, Level};
-use crate::exit::{Exit, bail_usage};
-use crate::report::plan::{Report, ics, text};
-use crate::study;
-use crate::study::plan::{Settings, example_command};
-use crate::text::wrap;
-use crate::ui::output;
-use crate::workspace::Context;
 
 /// Options for `backlings plan`.
 #[derive(Debug, clap::Args)]
@@ -48,7 +48,7 @@ fn level_candidates() -> Vec<CompletionCandidate> {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let mut context = Context::open(global)?;
+    let mut context = open::context(global)?;
     if options.clear {
         return clear(&mut context);
     }
@@ -70,7 +70,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
     match &changed {
         Some(plan) => workspace.rebuild_plan(course, store, plan)?,
-        None => context.adapt_plan(),
+        None => open::adapt_plan(&mut context),
     }
     let Some(plan) = &context.store.progress().interview_plan else {
         return no_plan(options.format);
@@ -111,7 +111,7 @@ fn clear(context: &mut Context) -> anyhow::Result<Exit> {
     let existed = store.update(|progress| {
         let existed = progress.interview_plan.take().is_some();
         if existed {
-            study::restart_sequence(course, progress);
+            backlings_study::restart_sequence(course, progress);
         }
         existed
     })?;

@@ -1,11 +1,12 @@
 //! `backlings progress`: reports the learner's progress as text, JSON or HTML.
 
+use backlings_base::exit::Exit;
+use backlings_report::progress::{Progress, html, text};
+use backlings_study::today;
+use backlings_ui::output;
+
+use super::shared::open;
 use super::shared::options::{Global, ReportFormat};
-use crate::exit::Exit;
-use crate::report::progress::{Progress, html, text};
-use crate::study::today;
-use crate::ui::output;
-use crate::workspace::Context;
 
 /// Options for `backlings progress`.
 #[derive(Debug, clap::Args)]
@@ -22,7 +23,7 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let context = Context::open(global)?;
+    let context = open::context(global)?;
     let guide = context.course.guide()?;
     let progress = Progress::new(&context, &guide)?;
     match options.format {

@@ -1,17 +1,18 @@
 //! `backlings read`: shows a chapter or a topic's table of contents.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::text::count;
+use backlings_course::{Section, Status, Topic, unknown};
+use backlings_report::book::SinglePage;
+use backlings_ui::{Mark, Style, Tone, invocation, markdown, output};
+use backlings_workspace::Context;
 use serde::Serialize;
 
 use super::shared::candidates::chapter_names;
 use super::shared::interview_help::allow_chapter;
+use super::shared::open;
 use super::shared::options::{Global, ReportFormat};
 use super::shared::pager::page;
-use crate::book::SinglePage;
-use crate::course::{Section, Status, Topic, unknown};
-use crate::exit::{Exit, bail_usage};
-use crate::text::count;
-use crate::ui::{Mark, Style, Tone, invocation, markdown, output};
-use crate::workspace::Context;
 
 /// Options for `backlings read`.
 #[derive(Debug, clap::Args)]
@@ -26,7 +27,7 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let mut context = Context::open(global)?;
+    let mut context = open::context(global)?;
     let course = &context.course;
     let (word, format) = (&*options.what.join(" "), options.format);
     let topic = course.find_topic(word);

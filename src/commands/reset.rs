@@ -1,14 +1,14 @@
 //! `backlings reset`: resets exercises to their stubs.
 
+use backlings_base::exit::{Exit, UsageError, bail_usage};
+use backlings_base::text::{self, count};
+use backlings_course::{Course, Exercise, no_match};
+use backlings_ui::{output, prompt};
+use backlings_workspace::Context;
 use clap_complete::engine::ArgValueCandidates;
 
 use super::shared::options::Global;
-use super::shared::{candidates, project};
-use crate::course::{Course, Exercise, no_match};
-use crate::exit::{Exit, UsageError, bail_usage};
-use crate::text::{self, count};
-use crate::ui::{output, prompt};
-use crate::workspace::Context;
+use super::shared::{candidates, open, project};
 
 /// Options for `backlings reset`.
 #[derive(Clone, Debug, clap::Args)]
@@ -25,7 +25,7 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let mut context = Context::open_for_editing(global)?;
+    let mut context = open::for_editing(global)?;
     let exercises = match options.exercises.as_slice() {
         [word] if !is_filter(&context, word) => vec![context.exercise(Some(word))?.clone()],
         _ if options.language.is_some() => {

@@ -1,12 +1,14 @@
 //! `backlings restore`: lists and restores snapshots of the learner's code.
 
+use backlings_base::exit::{Exit, UsageError};
+use backlings_ui::{Style, Tone, output};
+use backlings_workspace::RestoreError;
+
+use super::shared::open;
 use super::shared::options::Global;
-use crate::exit::{Exit, UsageError};
-use crate::ui::{Style, Tone, output};
-use crate::workspace::{Context, RestoreError};
 
 pub(crate) fn list(global: &Global, word: &str) -> anyhow::Result<Exit> {
-    let context = Context::open_for_editing(global)?;
+    let context = open::for_editing(global)?;
     let exercise = context.exercise(Some(word))?;
     let versions = context
         .workspace
@@ -43,7 +45,7 @@ pub(crate) fn list(global: &Global, word: &str) -> anyhow::Result<Exit> {
 }
 
 pub(crate) fn run(global: &Global, word: &str, version: u32) -> anyhow::Result<Exit> {
-    let mut context = Context::open_for_editing(global)?;
+    let mut context = open::for_editing(global)?;
     let exercise = context.exercise(Some(word))?.clone();
     let restored = context
         .workspace

@@ -1,18 +1,18 @@
 //! `backlings review`: lists and starts spaced repetition reviews.
 
+use backlings_base::exit::Exit;
+use backlings_base::text::count;
+use backlings_progress::Due;
+use backlings_study::reviews::Reviews;
+use backlings_study::{labs, today};
+use backlings_ui::table::{Column, Table};
+use backlings_ui::{Mark, Style, Tone, output};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::Serialize;
 
+use super::shared::open;
 use super::shared::options::{Format, Global};
-use crate::exit::Exit;
-use crate::progress::Due;
-use crate::study::reviews::Reviews;
-use crate::study::{labs, today};
-use crate::text::count;
-use crate::ui::table::{Column, Table};
-use crate::ui::{Mark, Style, Tone, output};
-use crate::workspace::Context;
 
 #[derive(Serialize)]
 struct DueJson<'a> {
@@ -27,7 +27,7 @@ struct DueJson<'a> {
 
 /// Lists the reviews that are due, including upcoming ones if `all` is set.
 pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result<Exit> {
-    let context = Context::open(global)?;
+    let context = open::context(global)?;
     let activity = context.activity()?;
     let (today, zone) = (today(), TimeZone::system());
     let progress = context.store.progress();
@@ -122,7 +122,7 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
 
 /// Starts a review and makes the exercise the current one.
 pub(crate) fn start(global: &Global, word: &str) -> anyhow::Result<Exit> {
-    let mut context = Context::open_for_editing(global)?;
+    let mut context = open::for_editing(global)?;
     let exercise = context.exercise(Some(word))?.clone();
     labs::require_server(&exercise)?;
     let saved = context.reset_for_review(&exercise)?;

@@ -1,14 +1,14 @@
 //! `backlings roadmap`: shows, switches and schedules the learner's roadmap.
 
+use backlings_base::exit::Exit;
+use backlings_course::{DaysOff, Hours};
+use backlings_report::roadmap::{RoadmapJson, ics, text};
+use backlings_ui::output;
+use backlings_workspace::Context;
 use jiff::civil::Date;
 
+use super::shared::open;
 use super::shared::options::{CalendarFormat, Global, parse_date};
-use crate::course::{DaysOff, Hours};
-use crate::exit::Exit;
-use crate::report::roadmap::{RoadmapJson, ics, text};
-use crate::study;
-use crate::ui::output;
-use crate::workspace::Context;
 
 /// Options for `backlings roadmap`.
 #[derive(Debug, clap::Args)]
@@ -43,7 +43,7 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let mut context = Context::open(global)?;
+    let mut context = open::context(global)?;
     let name = options.name.as_deref().unwrap_or(context.roadmap());
     let name = context.course.require_roadmap(name)?.name.clone();
     let confirmation = if options.show {
@@ -68,7 +68,7 @@ fn apply_warm_up(context: &mut Context, options: &Options) -> anyhow::Result<()>
         super::init::require_warm_up(course)?;
     }
     if options.warm_up || options.no_warm_up {
-        store.update(|progress| study::set_warm_up(course, progress, options.warm_up))?;
+        store.update(|progress| backlings_study::set_warm_up(course, progress, options.warm_up))?;
         workspace.rebuild_active_plan(course, store)?;
     }
     Ok(())
@@ -93,12 +93,12 @@ fn apply_changes(
     store.update(|progress| {
         if choose {
             progress.set_roadmap(name);
-            study::follow_sequence(course, progress);
+            backlings_study::follow_sequence(course, progress);
         }
         if options.no_plan {
             progress.plan = None;
         } else if plan {
-            study::reschedule(
+            backlings_study::reschedule(
                 progress,
                 options.start,
                 options.hours,
@@ -106,7 +106,7 @@ fn apply_changes(
             );
         }
     })?;
-    let today = study::today();
+    let today = backlings_study::today();
     let note = match store.progress().active_interview_plan(today) {
         Some(_) => "Your interview plan comes first.",
         None => "Your completed exercises still count.",

@@ -1,21 +1,21 @@
 //! `backlings run`: judges one exercise and prints the verdict.
 
 use anyhow::Context as _;
+use backlings_base::exit::{Exit, UsageError, bail_usage};
+use backlings_base::supervise::Cancel;
+use backlings_course::{Exercise, RealCheck};
+use backlings_judge::real_tools::{Outcome, Report, Request};
+use backlings_judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind};
+use backlings_ui::status_line::StepLine;
+use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::{Mark, Style, Tone, invocation, output, real_report};
+use backlings_workspace::{Context, compiler_error_note};
 use serde::Serialize;
 
-use super::shared::interview_help;
 use super::shared::json::VerdictJson;
 use super::shared::options::{Format, FormatOption, Global};
 use super::shared::real_json::RealJson;
-use crate::course::{Exercise, RealCheck};
-use crate::exit::{Exit, UsageError, bail_usage};
-use crate::judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind};
-use crate::real_tools::{Outcome, Report, Request};
-use crate::supervise::Cancel;
-use crate::ui::status_line::StepLine;
-use crate::ui::verdict::{self, Viewport};
-use crate::ui::{Mark, Style, Tone, invocation, output, real_report};
-use crate::workspace::{Context, compiler_error_note};
+use super::shared::{interview_help, open};
 
 /// Options for `backlings run`.
 #[derive(Clone, Debug, clap::Args)]
@@ -49,7 +49,7 @@ impl Options {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let format = options.format.format;
-    let mut context = Context::open_for_editing(global)?;
+    let mut context = open::for_editing(global)?;
     let exercise = context.exercise(options.exercise.as_deref())?.clone();
     if options.real && exercise.real.is_none() {
         return Err(no_real_check(&context, &exercise).into());
@@ -81,10 +81,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         _ => {}
     }
     if verdict.passed() && format == Format::Text {
-        let note = crate::study::skipped_lab_note(&context.course, &exercise);
+        let note = backlings_study::skipped_lab_note(&context.course, &exercise);
         verdict.notes.extend(note);
         let progress = context.store.progress();
-        let note = crate::study::project_note(&context.course, progress, &exercise);
+        let note = backlings_study::project_note(&context.course, progress, &exercise);
         verdict.notes.extend(note);
     }
     if format == Format::Text {
@@ -295,7 +295,8 @@ fn print(
         }
         let progress = context.store.progress();
         // Suggest the next exercise after this one, which may not be the learner's current one.
-        let next = crate::study::next_pending(&context.course, progress, Some(&verdict.exercise));
+        let next =
+            backlings_study::next_pending(&context.course, progress, Some(&verdict.exercise));
         if let Some(next) = next {
             lines.push(String::new());
             lines.push(format!(

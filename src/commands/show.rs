@@ -1,16 +1,16 @@
 //! `backlings show`: prints an exercise's details.
 
+use backlings_base::exit::Exit;
+use backlings_base::text::{self, count};
+use backlings_course::{Exercise, Resource, Status};
+use backlings_judge::labs::missing_server;
+use backlings_ui::{Mark, Style, Tone, output};
+use backlings_workspace::Context;
 use serde::Serialize;
 
 use super::shared::json::ExerciseJson;
+use super::shared::open;
 use super::shared::options::{Format, Global};
-use crate::course::{Exercise, Status};
-use crate::exit::Exit;
-use crate::interview::Resource;
-use crate::judge::labs::missing_server;
-use crate::text::{self, count};
-use crate::ui::{Mark, Style, Tone, output};
-use crate::workspace::Context;
 
 /// Returns the title of the exercise's chapter and the command to read it.
 fn chapter(context: &Context, exercise: &Exercise) -> String {
@@ -21,7 +21,7 @@ fn chapter(context: &Context, exercise: &Exercise) -> String {
 }
 
 pub(crate) fn run(global: &Global, word: Option<&str>, format: Format) -> anyhow::Result<Exit> {
-    let context = Context::open(global)?;
+    let context = open::context(global)?;
     let exercise = context.exercise(word)?;
     let tests = context.course.apparent_tests(exercise)?;
     let status = context.status(exercise);

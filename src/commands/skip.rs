@@ -1,15 +1,15 @@
 //! `backlings skip`: marks exercises as known, so that watch mode and plans pass over them.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::text::{self, count};
+use backlings_course::{Filter, no_match};
+use backlings_ui::{Style, Tone, output};
+use backlings_workspace::Context;
 use clap_complete::engine::ArgValueCandidates;
 use serde::Serialize;
 
-use super::shared::candidates;
 use super::shared::options::{Format, FormatOption, Global};
-use crate::course::{Filter, no_match};
-use crate::exit::{Exit, bail_usage};
-use crate::text::{self, count};
-use crate::ui::{Style, Tone, output};
-use crate::workspace::Context;
+use super::shared::{candidates, open};
 
 /// Options for `backlings skip`.
 #[derive(Debug, clap::Args)]
@@ -35,7 +35,7 @@ struct SkipJson<'a> {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let mut context = Context::open(global)?;
+    let mut context = open::context(global)?;
     let skip = !(options.undo || options.clear);
     let names = match options.what.as_slice() {
         [] if options.clear => skipped(&context),

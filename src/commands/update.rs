@@ -1,14 +1,16 @@
 //! `backlings update`: updates the workspace to the current version of the course.
 
+use backlings_base::exit::Exit;
+use backlings_base::text::count;
+use backlings_course::escape_controls;
+use backlings_ui::{Style, Tone, output};
+use backlings_workspace::Change;
+
+use super::shared::open;
 use super::shared::options::Global;
-use crate::course::escape_controls;
-use crate::exit::Exit;
-use crate::text::count;
-use crate::ui::{Style, Tone, output};
-use crate::workspace::{Change, Context};
 
 pub(crate) fn run(global: &Global, dry_run: bool) -> anyhow::Result<Exit> {
-    let mut context = Context::open(global)?;
+    let mut context = open::context(global)?;
     context.course = super::shared::load_course::without_broken(context.course);
     let plan = context.workspace.plan_update(&context.course)?;
     let style = Style::stdout();

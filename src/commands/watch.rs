@@ -1,17 +1,17 @@
 //! `backlings watch`: starts watch mode.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_study::agenda::Agenda;
+use backlings_study::interview::{Mock, MockKind};
+use backlings_study::labs;
+use backlings_ui::terminal::Terminal;
+use backlings_ui::{agenda, output};
+use backlings_watch::{End, Summary, WatchContext};
+use backlings_workspace::Context;
 use jiff::Timestamp;
 
-use super::shared::interview_result;
 use super::shared::options::Global;
-use crate::exit::{Exit, bail_usage};
-use crate::interview::{Mock, MockKind};
-use crate::study::agenda::Agenda;
-use crate::study::labs;
-use crate::ui::terminal::Terminal;
-use crate::ui::{agenda, output};
-use crate::watch::{self, End, Summary, WatchContext};
-use crate::workspace::Context;
+use super::shared::{interview_result, open};
 
 /// Options for `backlings watch`.
 #[derive(Clone, Debug, Default, clap::Args)]
@@ -34,7 +34,7 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    start(global, Context::open(global)?, options)
+    start(global, open::context(global)?, options)
 }
 
 /// Starts watch mode for a new learner, showing the first chapter before the first exercise.
@@ -57,7 +57,7 @@ pub(crate) fn start(
     mut context: Context,
     options: &Options,
 ) -> anyhow::Result<Exit> {
-    context.adapt_plan();
+    open::adapt_plan(&mut context);
     let word = options.exercise.as_deref();
     let in_cwd = context
         .workspace
@@ -73,7 +73,7 @@ pub(crate) fn start(
             "{reason}, so watch mode cannot start; use `backlings run` to run the tests once"
         );
     }
-    let mut session = watch::Options {
+    let mut session = backlings_watch::Options {
         start,
         ..options.session()
     };
@@ -91,7 +91,7 @@ pub(crate) fn start(
             output::lines(goodbye(summary.agenda.as_ref()))?;
             return Ok(Exit::Passed);
         }
-        context = Context::reopen(&workspace, global)?;
+        context = open::again(&workspace, global)?;
         session = options.session();
         session.welcome = false;
         match context.workspace.live_coding_mock(&context.course) {
@@ -119,13 +119,13 @@ fn goodbye(agenda: Option<&Agenda>) -> Vec<String> {
 }
 
 impl Options {
-    fn session(&self) -> watch::Options {
-        watch::Options {
+    fn session(&self) -> backlings_watch::Options {
+        backlings_watch::Options {
             no_advance: self.no_advance,
             poll: self.poll,
             edit_command: self.edit_cmd.clone(),
             welcome: self.welcome,
-            ..watch::Options::default()
+            ..backlings_watch::Options::default()
         }
     }
 }
@@ -149,12 +149,12 @@ fn run_interview(
     context: Context,
     mock: Mock,
     current: Option<String>,
-    mut session: watch::Options,
+    mut session: backlings_watch::Options,
 ) -> anyhow::Result<Exit> {
     session.interview = Some(mock.clone());
     let workspace = context.workspace.clone();
     let summary = run_session(global, context, session)?;
-    let mut context = Context::reopen(&workspace, global)?;
+    let mut context = open::again(&workspace, global)?;
     if let Some(current) = current {
         context
             .store
@@ -174,12 +174,12 @@ fn run_interview(
 fn run_session(
     global: &Global,
     context: Context,
-    mut options: watch::Options,
+    mut options: backlings_watch::Options,
 ) -> anyhow::Result<Summary> {
     options.track.clone_from(&global.track);
     let width = u16::try_from(Terminal::size().width).ok();
     let judge = context.judge()?.with_width(width);
-    Ok(watch::run(WatchContext {
+    Ok(backlings_watch::run(WatchContext {
         workspace: context.workspace,
         store: context.store,
         course: context.course,

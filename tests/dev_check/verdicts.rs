@@ -66,7 +66,7 @@ fn verdicts_are_unchanged() {
     assert!(
         changed.is_empty(),
         "These verdicts have changed since the exercises were verified. If that is intended, \
-         increment `JUDGE_VERSION` in src/judge/fingerprint/mod.rs to invalidate the old \
+         increment `JUDGE_VERSION` in crates/judge/src/fingerprint/mod.rs to invalidate the old \
          verification records, and update the verdicts here:\n{changed}"
     );
 }

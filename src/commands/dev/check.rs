@@ -1,19 +1,19 @@
 //! `backlings dev check`: validates a course and prints the findings.
 
+use backlings_base::exit::Exit;
+use backlings_base::supervise::Supervisor;
+use backlings_base::text::count;
+use backlings_course::{Course, escape_controls};
+use backlings_dev::check::{self, Checked, Checker, Finding, Report, Rule, Scope};
+use backlings_judge::Judge;
+use backlings_study::labs::{self, SkippedLabs};
+use backlings_ui::{Mark, Style, Tone, output};
 use serde::Serialize;
 
 use super::{course_dir, jobs, state_dir};
 use crate::commands::shared::filters::Filters;
 use crate::commands::shared::options::{Format, FormatOption, Global};
 use crate::commands::shared::progress_bar::with_progress;
-use crate::course::{Course, escape_controls};
-use crate::dev::check::{self, Checked, Checker, Finding, Report, Rule, Scope};
-use crate::exit::Exit;
-use crate::judge::Judge;
-use crate::study::labs::{self, SkippedLabs};
-use crate::supervise::Supervisor;
-use crate::text::count;
-use crate::ui::{Mark, Style, Tone, output};
 
 /// Options for `dev check`.
 #[derive(Debug, clap::Args)]
@@ -68,7 +68,7 @@ pub struct Options {
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir_lenient(&dir)?;
-    crate::dev::scaffold::groups::make(&course, &dir)?;
+    backlings_dev::scaffold::groups::make(&course, &dir)?;
     let terms = &options.filters.filters;
     let whole = terms.is_empty();
     let (selected, broken_exercises) = check::select(&course, terms)?;

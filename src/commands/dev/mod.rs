@@ -13,11 +13,11 @@ mod wrong;
 
 use std::path::{Path, PathBuf};
 
+use backlings_base::exit::{Exit, UsageError};
 use clap::Subcommand;
 
 use super::shared::open::current_dir;
 use super::shared::options::Global;
-use crate::exit::{Exit, UsageError};
 
 /// The `dev` subcommands.
 #[derive(Debug, Subcommand)]
@@ -89,5 +89,5 @@ fn state_dir(course: &Path) -> PathBuf {
 /// Returns the number of parallel jobs. The default exceeds the core count because some tests spend
 /// their time waiting on a deadline.
 fn jobs(requested: Option<u16>) -> usize {
-    requested.map_or_else(|| crate::supervise::cores() * 3 / 2, usize::from)
+    requested.map_or_else(|| backlings_base::supervise::cores() * 3 / 2, usize::from)
 }

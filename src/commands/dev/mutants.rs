@@ -1,19 +1,19 @@
 //! `backlings dev mutants`: runs mutation testing and reports the surviving mutants.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::supervise::Supervisor;
+use backlings_base::text::count;
+use backlings_course::{Course, Filter};
+use backlings_dev::mutants::{MutantRunner, MutationReport, Survivor};
+use backlings_judge::{Judge, Toolchain};
+use backlings_study::labs::{self, SkippedLabs};
+use backlings_ui::{Mark, Style, Tone, output};
 use serde::Serialize;
 
 use super::{course_dir, state_dir};
 use crate::commands::shared::filters::Filters;
 use crate::commands::shared::options::{Format, FormatOption, Global};
 use crate::commands::shared::progress_bar::with_progress;
-use crate::course::{Course, Filter};
-use crate::dev::mutants::{MutantRunner, MutationReport, Survivor};
-use crate::exit::{Exit, bail_usage};
-use crate::judge::{Judge, Toolchain};
-use crate::study::labs::{self, SkippedLabs};
-use crate::supervise::Supervisor;
-use crate::text::count;
-use crate::ui::{Mark, Style, Tone, output};
 
 /// Options for `dev mutants`.
 #[derive(Debug, clap::Args)]
@@ -53,7 +53,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         state: &state,
         jobs: options
             .jobs
-            .map_or_else(crate::supervise::cores, usize::from),
+            .map_or_else(backlings_base::supervise::cores, usize::from),
         force: options.force,
     };
     let format = options.format.format;

@@ -2,15 +2,15 @@
 
 use std::path::{Path, PathBuf};
 
+use backlings_base::exit::Exit;
+use backlings_course::{Course, ExerciseKind};
+use backlings_dev::scaffold::exercise::{self, NewExercise};
+use backlings_dev::scaffold::{course, groups};
+use backlings_ui::output;
 use clap::ValueEnum;
 
 use super::course_dir;
 use crate::commands::shared::options::Global;
-use crate::course::{Course, ExerciseKind};
-use crate::dev::scaffold::exercise::{self, NewExercise};
-use crate::dev::scaffold::{course, groups};
-use crate::exit::Exit;
-use crate::ui::output;
 
 /// Options for `dev new`.
 #[derive(Debug, clap::Args)]

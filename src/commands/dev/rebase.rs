@@ -1,12 +1,13 @@
 //! `backlings dev rebase`: updates wrong-answer diffs after a solution changes.
 
+use backlings_base::exit::{Exit, UsageError};
+use backlings_course::{Course, Filter, escape_controls, no_match};
+use backlings_dev::rebase::{self, History, Outcome};
+use backlings_ui::{Mark, Style, output};
+
 use super::course_dir;
 use crate::commands::shared::filters::Filters;
 use crate::commands::shared::options::Global;
-use crate::course::{Course, Filter, escape_controls, no_match};
-use crate::dev::rebase::{self, History, Outcome};
-use crate::exit::{Exit, UsageError};
-use crate::ui::{Mark, Style, output};
 
 /// Options for `dev rebase`.
 #[derive(Debug, clap::Args)]

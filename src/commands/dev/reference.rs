@@ -2,14 +2,15 @@
 
 use std::path::PathBuf;
 
+use backlings_base::exit::Exit;
+use backlings_base::text::count;
+use backlings_course::Course;
+use backlings_dev::reference::Reference;
+use backlings_ui::output;
+
 use super::course_dir;
 use crate::commands::shared::options::Global;
 use crate::commands::shared::project;
-use crate::course::Course;
-use crate::dev::reference::Reference;
-use crate::exit::Exit;
-use crate::text::count;
-use crate::ui::output;
 
 /// Options for `dev reference`.
 #[derive(Debug, clap::Args)]

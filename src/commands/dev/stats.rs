@@ -3,15 +3,15 @@
 use std::path::PathBuf;
 
 use anyhow::Context as _;
+use backlings_base::exit::Exit;
+use backlings_course::Course;
+use backlings_dev::check::LocalCache;
+use backlings_dev::stats::{self, Counts, Stats};
+use backlings_ui::table::{Column, Table};
+use backlings_ui::{Style, Tone, output};
 
 use super::{course_dir, state_dir};
 use crate::commands::shared::options::{Format, FormatOption, Global};
-use crate::course::Course;
-use crate::dev::check::LocalCache;
-use crate::dev::stats::{self, Counts, Stats};
-use crate::exit::Exit;
-use crate::ui::table::{Column, Table};
-use crate::ui::{Style, Tone, output};
 
 /// Options for `dev stats`.
 #[derive(Debug, clap::Args)]

@@ -1,20 +1,21 @@
 //! `backlings dev walk`: tests a roadmap end to end in watch mode.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::text::count;
+use backlings_course::Course;
+use backlings_dev::walk::{self, WalkOptions};
+use backlings_study::labs::{self, SkippedLabs};
+use backlings_ui::output;
+
 use super::{course_dir, state_dir};
 use crate::commands::shared::options::{Format, Global};
 use crate::commands::shared::progress_bar::with_progress;
-use crate::course::Course;
-use crate::dev::walk::{self, WalkOptions};
-use crate::exit::{Exit, bail_usage};
-use crate::study::labs::{self, SkippedLabs};
-use crate::text::count;
-use crate::ui::output;
 
 /// Options for `dev walk`.
 #[derive(Debug, clap::Args)]
 pub struct Options {
     /// The roadmap to test
-    #[arg(default_value = crate::course::FULL_ROADMAP)]
+    #[arg(default_value = backlings_course::FULL_ROADMAP)]
     roadmap: String,
     /// Start at this exercise instead of the first one
     #[arg(long, value_name = "EXERCISE")]
@@ -30,7 +31,7 @@ pub struct Options {
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
-    let known = options.roadmap == crate::course::FULL_ROADMAP;
+    let known = options.roadmap == backlings_course::FULL_ROADMAP;
     if !known && course.roadmap(&options.roadmap).is_none() {
         let names: Vec<&str> = course
             .roadmaps()
@@ -41,7 +42,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             "unknown roadmap \"{}\"; available roadmaps: {} and {}",
             options.roadmap,
             names.join(", "),
-            crate::course::FULL_ROADMAP
+            backlings_course::FULL_ROADMAP
         );
     }
     let from = options

@@ -3,20 +3,21 @@
 use std::io::IsTerminal;
 use std::path::PathBuf;
 
+use backlings_base::exit::{Exit, UsageError, bail_usage};
+use backlings_base::supervise::Supervisor;
+use backlings_base::text::count;
+use backlings_course::{Course, Exercise, names};
+use backlings_dev::check::{
+    Checked, Checker, Options as CheckOptions, Rule, Scope, checks_shadowing_by_default,
+};
+use backlings_dev::scaffold::wrong_answer::Draft;
+use backlings_judge::Judge;
+use backlings_study::labs;
+use backlings_ui::{Mark, Style, output};
+
 use super::{course_dir, jobs, state_dir};
 use crate::commands::shared::options::{Format, Global};
 use crate::commands::shared::progress_bar::with_progress;
-use crate::course::{Course, Exercise, names};
-use crate::dev::check::{
-    Checked, Checker, Options as CheckOptions, Rule, Scope, checks_shadowing_by_default,
-};
-use crate::dev::scaffold::wrong_answer::Draft;
-use crate::exit::{Exit, UsageError, bail_usage};
-use crate::judge::Judge;
-use crate::study::labs;
-use crate::supervise::Supervisor;
-use crate::text::count;
-use crate::ui::{Mark, Style, output};
 
 /// Options for `dev wrong`.
 #[derive(Debug, clap::Args)]

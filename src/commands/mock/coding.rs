@@ -1,15 +1,16 @@
 //! Starts a timed mock coding interview.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::text::count;
+use backlings_course::{COMPANIES, Exercise, unknown};
+use backlings_study::interview::{Mock, draw};
+use backlings_ui::output;
+use backlings_ui::terminal::Terminal;
+use backlings_workspace::Context;
+
 use super::ensure_none_running;
 use crate::commands::shared::options::Global;
 use crate::commands::watch;
-use crate::course::{COMPANIES, Exercise, unknown};
-use crate::exit::{Exit, bail_usage};
-use crate::interview::{Mock, draw};
-use crate::text::count;
-use crate::ui::output;
-use crate::ui::terminal::Terminal;
-use crate::workspace::Context;
 
 pub(super) fn run(
     global: &Global,

@@ -6,16 +6,16 @@ mod design;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use backlings_base::exit::{Exit, UsageError, bail_usage};
+use backlings_base::text::{self, count};
+use backlings_study::interview::{ComplexityAnswers, DesignAttempt, Help, Mock, MockKind};
+use backlings_ui::{Mark, Style, Tone, output};
+use backlings_workspace::Context;
 use jiff::Timestamp;
 use serde::Serialize;
 
-use super::shared::interview_result;
 use super::shared::options::{Format, FormatOption, Global};
-use crate::exit::{Exit, UsageError, bail_usage};
-use crate::interview::{ComplexityAnswers, DesignAttempt, Help, Mock, MockKind};
-use crate::text::{self, count};
-use crate::ui::{Mark, Style, Tone, output};
-use crate::workspace::Context;
+use super::shared::{interview_result, open};
 
 /// Options for `backlings mock`. Without a subcommand, it lists past interviews.
 #[derive(Debug, clap::Args)]
@@ -72,8 +72,8 @@ enum Command {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let context = match &options.command {
-        Some(Command::Coding { .. }) => Context::open_for_editing(global)?,
-        _ => Context::open(global)?,
+        Some(Command::Coding { .. }) => open::for_editing(global)?,
+        _ => open::context(global)?,
     };
     match &options.command {
         None => list(&context, options.format.format),

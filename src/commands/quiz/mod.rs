@@ -3,17 +3,17 @@
 mod report;
 mod session;
 
+use backlings_base::exit::{Exit, UsageError, bail_usage};
+use backlings_base::text::count;
+use backlings_course::{Course, Flashcard, Topic, unknown};
+use backlings_progress::QuizLog;
+use backlings_study::{quiz, today};
+use backlings_ui::{output, prompt};
+use backlings_workspace::Context;
 use clap_complete::engine::ArgValueCandidates;
 
-use super::shared::candidates;
 use super::shared::options::{Format, FormatOption, Global};
-use crate::course::{Course, Flashcard, Topic, unknown};
-use crate::exit::{Exit, UsageError, bail_usage};
-use crate::progress::QuizLog;
-use crate::study::{quiz, today};
-use crate::text::count;
-use crate::ui::{output, prompt};
-use crate::workspace::Context;
+use super::shared::{candidates, open};
 
 /// Options for `backlings quiz`.
 #[derive(Debug, clap::Args)]
@@ -33,7 +33,7 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let context = Context::open(global)?;
+    let context = open::context(global)?;
     let word = options.topic.as_deref();
     let topic = word
         .map(|word| find_topic(&context.course, word))

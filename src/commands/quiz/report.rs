@@ -1,16 +1,15 @@
 //! Prints the state of the quiz as text or JSON.
 
+use backlings_base::text::count;
+use backlings_course::{FlashcardKind, Topic};
+use backlings_progress::CardSchedule;
+use backlings_study::quiz::{self, Card};
+use backlings_study::today;
+use backlings_ui::output::{self, paragraph};
+use backlings_ui::table::{Column, Table};
+use backlings_ui::{Style, agenda};
 use jiff::civil::Date;
 use serde::Serialize;
-
-use crate::course::{FlashcardKind, Topic};
-use crate::progress::CardSchedule;
-use crate::study::quiz::{self, Card};
-use crate::study::today;
-use crate::text::count;
-use crate::ui::output::{self, paragraph};
-use crate::ui::table::{Column, Table};
-use crate::ui::{Style, agenda};
 
 #[derive(Serialize)]
 struct CardJson<'a> {

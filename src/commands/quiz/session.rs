@@ -1,15 +1,15 @@
 //! The interactive quiz: asks each card, shows its model answer and saves the learner's rating.
 
+use backlings_base::text::{self, count};
+use backlings_course::{Flashcard, FlashcardKind};
+use backlings_progress::{QuizLog, RatedCard, Rating};
+use backlings_study::quiz::{self, Card};
+use backlings_ui::output::{self, paragraph};
+use backlings_ui::{Style, Tone, markdown, prompt};
+use backlings_workspace::Context;
 use jiff::Timestamp;
 
 use super::report::relative_day;
-use crate::course::{Flashcard, FlashcardKind};
-use crate::progress::{QuizLog, RatedCard, Rating};
-use crate::study::quiz::{self, Card};
-use crate::text::{self, count};
-use crate::ui::output::{self, paragraph};
-use crate::ui::{Style, Tone, markdown, prompt};
-use crate::workspace::Context;
 
 /// What the learner typed at a prompt.
 enum Reply {

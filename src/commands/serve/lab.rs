@@ -2,14 +2,14 @@
 
 use std::thread;
 
-use crate::course::{Exercise, LabServer};
-use crate::exit::Exit;
-use crate::judge::JudgeError;
-use crate::judge::labs::{Endpoint, client_command};
-use crate::ui::status_line::StepLine;
-use crate::ui::{Mark, Style, output};
-use crate::watch::serve::{QUIT_INTERVAL, quit_on_signal};
-use crate::workspace::Context;
+use backlings_base::exit::Exit;
+use backlings_course::{Exercise, LabServer};
+use backlings_judge::JudgeError;
+use backlings_judge::labs::{Endpoint, client_command};
+use backlings_ui::status_line::StepLine;
+use backlings_ui::{Mark, Style, output};
+use backlings_watch::serve::{QUIT_INTERVAL, quit_on_signal};
+use backlings_workspace::Context;
 
 pub(super) fn run(context: &Context, lab: &Exercise, server: LabServer) -> anyhow::Result<Exit> {
     let (judge, quit) = (context.judge()?, quit_on_signal()?);

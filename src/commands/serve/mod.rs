@@ -6,15 +6,16 @@ use std::io::ErrorKind;
 use std::net::{Ipv4Addr, TcpListener};
 use std::sync::Arc;
 
+use backlings_base::exit::Exit;
+use backlings_course::Exercise;
+use backlings_judge::own_port;
+use backlings_study::labs;
+use backlings_ui::{Style, output};
+use backlings_watch::serve::{Session, quit_on_signal};
+
+use super::shared::open;
 use super::shared::options::Global;
 use super::shared::wrong_kind::wrong_kind;
-use crate::course::Exercise;
-use crate::exit::Exit;
-use crate::judge::own_port;
-use crate::study::labs;
-use crate::ui::{Style, output};
-use crate::watch::serve::{Session, quit_on_signal};
-use crate::workspace::Context;
 
 const DEFAULT_PORT: u16 = 8080;
 
@@ -31,7 +32,7 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let context = Context::open_for_editing(global)?;
+    let context = open::for_editing(global)?;
     let exercise = context.exercise(options.exercise.as_deref())?.clone();
     if let Some(server) = exercise.server {
         return lab::run(&context, &exercise, server);

@@ -1,11 +1,12 @@
 //! The values that arguments accept, for shell completion and "did you mean" suggestions.
 
+use backlings_course::{Course, Design, Difficulty, Guide};
+use backlings_report::checklist::BUILTIN_CHECKLISTS;
 use clap_complete::CompletionCandidate;
 
+use super::open;
 use super::options::Global;
-use crate::course::{Course, Design, Difficulty, Guide};
-use crate::report::checklist::BUILTIN_CHECKLISTS;
-use crate::workspace::Context;
+use crate::official;
 
 /// Returns the topic IDs, section IDs and terms that `backlings read` accepts.
 pub(crate) fn chapter_names(course: &Course) -> impl Iterator<Item = &str> + Clone {
@@ -22,15 +23,15 @@ pub(crate) fn chapter_names(course: &Course) -> impl Iterator<Item = &str> + Clo
 /// outside a workspace.
 pub(crate) fn exercises() -> Vec<CompletionCandidate> {
     let candidates = |course: &Course| {
-        let candidate = |exercise: &crate::course::Exercise| {
+        let candidate = |exercise: &backlings_course::Exercise| {
             CompletionCandidate::new(exercise.name.clone())
                 .help(Some(exercise.title.clone().into()))
         };
         course.exercises().iter().map(candidate).collect()
     };
-    match Context::open(&Global::default()) {
+    match open::context(&Global::default()) {
         Ok(context) => candidates(&context.course),
-        Err(_) => Course::official()
+        Err(_) => official::course()
             .map(|course| candidates(&course))
             .unwrap_or_default(),
     }
@@ -38,7 +39,7 @@ pub(crate) fn exercises() -> Vec<CompletionCandidate> {
 
 /// Returns the roadmap names.
 pub(crate) fn roadmaps() -> Vec<CompletionCandidate> {
-    let course = Course::official().ok();
+    let course = official::course().ok();
     let roadmaps = course.iter().flat_map(Course::roadmaps);
     roadmaps
         .map(|roadmap| {
@@ -49,7 +50,7 @@ pub(crate) fn roadmaps() -> Vec<CompletionCandidate> {
 
 /// Returns the topic IDs.
 pub(crate) fn topics() -> Vec<CompletionCandidate> {
-    let course = Context::load_course(&Global::default()).ok();
+    let course = open::course(&Global::default()).ok();
     let topics = course.iter().flat_map(Course::topics);
     topics
         .map(|topic| CompletionCandidate::new(&topic.id))
@@ -68,7 +69,7 @@ pub(crate) fn checklists() -> Vec<CompletionCandidate> {
 
 /// Returns the glossary terms.
 pub(crate) fn terms() -> Vec<CompletionCandidate> {
-    let terms = Course::official().and_then(|course| course.terms());
+    let terms = official::course().and_then(|course| course.terms());
     let terms = terms.unwrap_or_default().into_iter();
     terms
         .map(|term| CompletionCandidate::new(term.name))
@@ -77,7 +78,7 @@ pub(crate) fn terms() -> Vec<CompletionCandidate> {
 
 /// Returns the [`chapter_names`] of the official course.
 pub(crate) fn chapters() -> Vec<CompletionCandidate> {
-    let course = Course::official().ok();
+    let course = official::course().ok();
     let known = course.iter().flat_map(chapter_names);
     known.map(CompletionCandidate::new).collect()
 }
@@ -90,7 +91,7 @@ pub(crate) fn designs() -> Vec<CompletionCandidate> {
 }
 
 fn guide() -> Guide {
-    let guide = Course::official().and_then(|course| course.guide());
+    let guide = official::course().and_then(|course| course.guide());
     guide.unwrap_or_default()
 }
 
@@ -100,7 +101,7 @@ pub(crate) fn filters() -> Vec<CompletionCandidate> {
         .map(String::from)
         .into();
     all.extend(Difficulty::ALL.map(|level| format!("difficulty={}", level.name())));
-    if let Ok(course) = Course::official() {
+    if let Ok(course) = official::course() {
         all.extend(
             course
                 .topics()

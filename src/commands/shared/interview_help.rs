@@ -1,11 +1,11 @@
 //! Locks the help for the unsolved problems of a mock coding interview, and records any help that
 //! the learner uses anyway.
 
-use crate::course::{Exercise, Section};
-use crate::interview::Help;
-use crate::judge::Verdict;
-use crate::ui::{output, prompt};
-use crate::workspace::Context;
+use backlings_course::{Exercise, Section};
+use backlings_judge::Verdict;
+use backlings_study::interview::Help;
+use backlings_ui::{output, prompt};
+use backlings_workspace::Context;
 
 /// Returns whether to show this help for an exercise. During an interview, it asks first if there
 /// is a terminal, and records the help in the result.

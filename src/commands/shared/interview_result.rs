@@ -1,9 +1,10 @@
 //! Ends a mock coding interview and formats its result.
 
-use crate::interview::{Mock, Problem, Resource};
-use crate::text::{self, count};
-use crate::ui::{Mark, Style, Tone, complexity, output};
-use crate::workspace::Context;
+use backlings_base::text::{self, count};
+use backlings_course::Resource;
+use backlings_study::interview::{Mock, Problem};
+use backlings_ui::{Mark, Style, Tone, complexity, output};
+use backlings_workspace::Context;
 
 /// Ends the interview, unless it has already ended, and returns its summary.
 pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>> {

@@ -1,11 +1,10 @@
 //! JSON output types shared by several commands (format version 1). Fields may be added, but
 //! existing ones must never change.
 
+use backlings_course::{Exercise, LabServer};
+use backlings_judge::{Failure, Verdict, VerdictKind};
+use backlings_workspace::Context;
 use serde::Serialize;
-
-use crate::course::{Exercise, LabServer};
-use crate::judge::{Failure, Verdict, VerdictKind};
-use crate::workspace::Context;
 
 /// An exercise in the output of `list` and `show`.
 #[derive(Serialize)]

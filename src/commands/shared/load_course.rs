@@ -3,12 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
+use backlings_course::{BrokenExercise, Bundle, Course};
+use backlings_progress::Store;
+use backlings_ui::{output, prompt};
+use backlings_workspace::Workspace;
 
 use super::options::Global;
-use crate::course::{BrokenExercise, Bundle, Course};
-use crate::progress::Store;
-use crate::ui::{output, prompt};
-use crate::workspace::Workspace;
+use crate::official;
 
 /// Loads the course given by `--track`, or the official course, skipping broken exercises.
 pub(crate) fn from_options(global: &Global) -> anyhow::Result<Course> {
@@ -77,7 +78,7 @@ fn prompt_location(old_dir: &Path) -> Option<PathBuf> {
 }
 
 fn open(dir: Option<&Path>) -> anyhow::Result<Course> {
-    let course = dir.map_or_else(Course::official, Course::from_dir_lenient)?;
+    let course = dir.map_or_else(official::course, Course::from_dir_lenient)?;
     report_broken(course.broken_exercises());
     Ok(course)
 }

@@ -3,86 +3,87 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
+use backlings_base::exit::UsageError;
+use backlings_course::Course;
+use backlings_progress::Store;
+use backlings_ui::output;
+use backlings_workspace::{Context, Workspace};
 
 use super::load_course;
 use super::options::Global;
-use crate::course::Course;
-use crate::exit::UsageError;
-use crate::progress::Store;
-use crate::ui::output;
-use crate::workspace::{Context, Workspace};
 
-impl Context {
-    /// Opens the workspace given by `--workspace`, or the one containing the current directory.
-    pub(crate) fn open(global: &Global) -> anyhow::Result<Self> {
-        let cwd = current_dir()?;
-        let workspace = find_workspace(global, &cwd).ok_or_else(|| {
-            let place = match &global.workspace {
-                Some(dir) => dir.display().to_string(),
-                None => "the current directory".into(),
-            };
-            UsageError(format!(
-                "{place} is not in a workspace; change to your workspace, or create one with \
-                 `backlings init`"
-            ))
-        })?;
-        Self::open_at(workspace, global, cwd)
-    }
-
-    /// Reopens a workspace to pick up changes made since it was opened.
-    pub(crate) fn reopen(workspace: &Workspace, global: &Global) -> anyhow::Result<Self> {
-        let cwd = workspace.root().to_path_buf();
-        Self::open_at(workspace.clone(), global, cwd)
-    }
-
-    /// Loads the current workspace's course. Outside a workspace, loads the course given by
-    /// `--track` or the official one.
-    pub(crate) fn load_course(global: &Global) -> anyhow::Result<Course> {
-        let cwd = std::env::current_dir().unwrap_or_default();
-        if global.workspace.is_some() || find_workspace(global, &cwd).is_some() {
-            Ok(Self::open(global)?.course)
-        } else {
-            load_course::from_options(global)
-        }
-    }
-
-    /// Opens the given workspace.
-    fn open_at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Self> {
-        let (mut store, notices) = Store::open(&workspace.state())?;
-        notices.iter().for_each(output::note);
-        let course = load_course::for_workspace(&workspace, &mut store, global)?;
-        let notices = workspace.repair_state(&course, &store);
-        notices.iter().for_each(output::note);
-        let mut context = Self {
-            workspace,
-            store,
-            course,
-            cwd,
+/// Opens the workspace given by `--workspace`, or the one containing the current directory.
+pub(crate) fn context(global: &Global) -> anyhow::Result<Context> {
+    let cwd = current_dir()?;
+    let workspace = find_workspace(global, &cwd).ok_or_else(|| {
+        let place = match &global.workspace {
+            Some(dir) => dir.display().to_string(),
+            None => "the current directory".into(),
         };
-        context.follow_renames();
-        // A failure only affects cargo and the editor, and the next command tries again.
-        let _ = context.workspace.follow_move(&context.course);
-        Ok(context)
-    }
+        UsageError(format!(
+            "{place} is not in a workspace; change to your workspace, or create one with \
+                 `backlings init`"
+        ))
+    })?;
+    at(workspace, global, cwd)
+}
 
-    /// Like [`Self::open`], but first moves the files of exercises that the course has renamed. Use
-    /// this for commands that modify exercise files.
-    pub(crate) fn open_for_editing(global: &Global) -> anyhow::Result<Self> {
-        let mut context = Self::open(global)?;
-        let notes = context
-            .workspace
-            .follow_renames(&context.course, &mut context.store);
-        notes.iter().for_each(output::note);
-        Ok(context)
-    }
+/// Reopens a workspace to pick up changes made since it was opened.
+pub(crate) fn again(workspace: &Workspace, global: &Global) -> anyhow::Result<Context> {
+    let cwd = workspace.root().to_path_buf();
+    at(workspace.clone(), global, cwd)
+}
 
-    /// Adapts the interview plan to the learner's progress. If that fails, the old plan still
-    /// works.
-    pub(crate) fn adapt_plan(&mut self) {
-        if let Err(error) = self.workspace.adapt_plan(&self.course, &mut self.store) {
-            let cause = output::describe_error(&error);
-            output::note(format!("your interview plan could not be updated: {cause}"));
-        }
+/// Loads the current workspace's course. Outside a workspace, loads the course given by
+/// `--track` or the official one.
+pub(crate) fn course(global: &Global) -> anyhow::Result<Course> {
+    let cwd = std::env::current_dir().unwrap_or_default();
+    if global.workspace.is_some() || find_workspace(global, &cwd).is_some() {
+        Ok(context(global)?.course)
+    } else {
+        load_course::from_options(global)
+    }
+}
+
+/// Opens the given workspace.
+fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Context> {
+    let (mut store, notices) = Store::open(&workspace.state())?;
+    notices.iter().for_each(output::note);
+    let course = load_course::for_workspace(&workspace, &mut store, global)?;
+    let notices = workspace.repair_state(&course, &store);
+    notices.iter().for_each(output::note);
+    let mut context = Context {
+        workspace,
+        store,
+        course,
+        cwd,
+    };
+    context.follow_renames();
+    // A failure only affects cargo and the editor, and the next command tries again.
+    let _ = context.workspace.follow_move(&context.course);
+    Ok(context)
+}
+
+/// Like [`context`], but first moves the files of exercises that the course has renamed. Use
+/// this for commands that modify exercise files.
+pub(crate) fn for_editing(global: &Global) -> anyhow::Result<Context> {
+    let mut context = context(global)?;
+    let notes = context
+        .workspace
+        .follow_renames(&context.course, &mut context.store);
+    notes.iter().for_each(output::note);
+    Ok(context)
+}
+
+/// Adapts the interview plan to the learner's progress. If that fails, the old plan still
+/// works.
+pub(crate) fn adapt_plan(context: &mut Context) {
+    if let Err(error) = context
+        .workspace
+        .adapt_plan(&context.course, &mut context.store)
+    {
+        let cause = output::describe_error(&error);
+        output::note(format!("your interview plan could not be updated: {cause}"));
     }
 }
 

@@ -3,8 +3,8 @@
 use std::io::Write as _;
 use std::process::Stdio;
 
-use crate::editor::command_line;
-use crate::ui::{output, terminal};
+use backlings_ui::editor::command_line;
+use backlings_ui::{output, terminal};
 
 /// Prints `lines`, using a pager if they don't fit on the screen. A dumb terminal can't run one.
 pub(crate) fn page(lines: &[String]) -> anyhow::Result<()> {

@@ -1,9 +1,9 @@
 //! The progress bar of a command that takes a while.
 
+use backlings_dev::check::Progress;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use super::options::Format;
-use crate::dev::check::Progress;
 
 /// Returns a progress bar that is drawn on stderr if stderr is a terminal.
 pub(crate) fn progress_bar(total: usize, format: Format) -> ProgressBar {

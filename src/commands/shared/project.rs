@@ -1,8 +1,8 @@
 //! Validates the arguments that name a project or one of its languages.
 
-use crate::course::project::Project;
-use crate::course::{Course, Exercise};
-use crate::exit::UsageError;
+use backlings_base::exit::UsageError;
+use backlings_course::project::Project;
+use backlings_course::{Course, Exercise};
 
 /// Finds a project and its stages by the project's name.
 pub(crate) fn named<'c>(

@@ -1,8 +1,7 @@
 //! The `real` field in the JSON output of `run --real` (format version 1).
 
+use backlings_judge::real_tools::{Outcome, Report};
 use serde::Serialize;
-
-use crate::real_tools::{Outcome, Report};
 
 /// The result of a check with real tools.
 #[derive(Serialize)]

@@ -1,7 +1,7 @@
 //! The error for a command that only works on one kind of exercise.
 
-use crate::course::{Course, Exercise};
-use crate::exit::UsageError;
+use backlings_base::exit::UsageError;
+use backlings_course::{Course, Exercise};
 
 /// Says that `exercise` is not `one`, such as "a server", and lists the exercises that are.
 pub(crate) fn wrong_kind(

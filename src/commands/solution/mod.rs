@@ -2,16 +2,16 @@
 
 mod stage;
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_course::{Exercise, escape_controls};
+use backlings_progress::{Entry, Event};
+use backlings_study::interview::Help;
+use backlings_ui::{Style, Tone, diff, markdown, output};
+use backlings_workspace::{Context, has_new_cause};
 use jiff::Timestamp;
 
 use super::shared::options::Global;
-use super::shared::{interview_help, project};
-use crate::course::{Exercise, escape_controls};
-use crate::exit::{Exit, bail_usage};
-use crate::interview::Help;
-use crate::progress::{Entry, Event};
-use crate::ui::{Style, Tone, diff, markdown, output};
-use crate::workspace::{Context, has_new_cause};
+use super::shared::{interview_help, open, project};
 
 /// The column at which the explanation is wrapped.
 const COLUMNS: usize = 80;
@@ -38,9 +38,9 @@ pub struct Options {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let mut context = if options.diff || options.take {
-        Context::open_for_editing(global)?
+        open::for_editing(global)?
     } else {
-        Context::open(global)?
+        open::context(global)?
     };
     let exercise = context.exercise(options.exercise.as_deref())?.clone();
     for (option, used) in [

@@ -1,11 +1,12 @@
 //! `backlings solution STAGE`: shows the reference's changes for a stage, or takes its code.
 
+use backlings_base::exit::bail_usage;
+use backlings_course::Exercise;
+use backlings_ui::{Style, diff, output};
+use backlings_workspace::Context;
+
 use super::Options;
 use crate::commands::shared::project;
-use crate::course::Exercise;
-use crate::exit::bail_usage;
-use crate::ui::{Style, diff, output};
-use crate::workspace::Context;
 
 /// Returns the language of the reference to use. Showing another language than the learner's only
 /// needs a note, but their code is never replaced by one unless they ask for it.

@@ -4,16 +4,16 @@ mod sample;
 
 use std::path::Path;
 
+use backlings_base::exit::Exit;
+use backlings_dev::bench::sample::SampleReport;
+use backlings_dev::bench::{self, Plan, Row};
+use backlings_ui::table::{Column, Table};
+use backlings_ui::{Mark, Style, Tone, output};
 use serde::Serialize;
 
 use crate::commands::shared::load_course;
 use crate::commands::shared::options::{Format, FormatOption, Global};
 use crate::commands::shared::progress_bar::progress_bar;
-use crate::dev::bench::sample::SampleReport;
-use crate::dev::bench::{self, Plan, Row};
-use crate::exit::Exit;
-use crate::ui::table::{Column, Table};
-use crate::ui::{Mark, Style, Tone, output};
 
 /// Options for `dev bench`.
 #[derive(Debug, clap::Args)]
@@ -90,8 +90,8 @@ fn measure_project(
     options: &Options,
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
-    use crate::course::{Filter, Status};
-    use crate::exit::bail_usage;
+    use backlings_base::exit::bail_usage;
+    use backlings_course::{Filter, Status};
 
     let course = load_course::from_options(global)?;
     let (_, mut stages) = crate::commands::shared::project::named(&course, name)?;
@@ -171,7 +171,7 @@ fn print(results: &Bench) -> anyhow::Result<()> {
 }
 
 fn cores() -> f64 {
-    crate::supervise::cores() as f64
+    backlings_base::supervise::cores() as f64
 }
 
 /// Returns the one-minute load average, if the OS reports it.

@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use crate::dev::bench::sample::{Distribution, Measured, SamplePlan, SampleReport};
-use crate::ui::Style;
-use crate::ui::table::{Column, Table};
+use backlings_dev::bench::sample::{Distribution, Measured, SamplePlan, SampleReport};
+use backlings_ui::Style;
+use backlings_ui::table::{Column, Table};
 
 /// The number of exercises in a sample.
 const SIZE: usize = 30;

@@ -5,13 +5,13 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use anyhow::Context as _;
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_study::interview::design::DesignProblem;
+use backlings_study::interview::design::documents::critique;
+use backlings_ui::output;
+use backlings_workspace::Context;
 
 use super::review::latest;
-use crate::exit::{Exit, bail_usage};
-use crate::interview::design::DesignProblem;
-use crate::interview::design::documents::critique;
-use crate::ui::output;
-use crate::workspace::Context;
 
 /// Exports the latest interview, optionally about a given problem. It never replaces a file.
 pub(crate) fn export(context: &Context, name: Option<&str>, file: &Path) -> anyhow::Result<Exit> {

@@ -1,16 +1,16 @@
 //! Checks the learner's capacity sheet, and ends a design interview with the result.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::text::{self, count};
+use backlings_study::interview::design::DesignProblem;
+use backlings_study::interview::design::documents::{MODEL_ANSWER, REVIEW, checklists, headline};
+use backlings_study::interview::{Mock, MockKind, Report, SHEET};
+use backlings_ui::{Mark, Style, Tone, output, prompt};
+use backlings_workspace::Context;
 use jiff::Timestamp;
 
 use super::review::{rubric_lines, score_text};
 use super::{marked, paragraph, shown_path};
-use crate::exit::{Exit, bail_usage};
-use crate::interview::design::DesignProblem;
-use crate::interview::design::documents::{MODEL_ANSWER, REVIEW, checklists, headline};
-use crate::interview::{Mock, MockKind, Report, SHEET};
-use crate::text::{self, count};
-use crate::ui::{Mark, Style, Tone, output, prompt};
-use crate::workspace::Context;
 
 /// Checks the capacity sheet of the latest design interview without recording the result.
 pub(crate) fn check(context: &Context) -> anyhow::Result<Exit> {

@@ -15,18 +15,18 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
 use std::time::Duration;
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::text::{self, count};
+use backlings_course::Step;
+use backlings_study::interview::design::DesignProblem;
+use backlings_study::interview::design::problem::{self, CLARIFYING_TITLE, step_file};
+use backlings_study::interview::{Mock, SHEET, Stopwatch};
+use backlings_ui::output::{self, paragraph};
+use backlings_ui::{Mark, Style, Tone, prompt};
+use backlings_workspace::{Context, Workspace};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use super::{ensure_none_running, running};
-use crate::course::Step;
-use crate::exit::{Exit, bail_usage};
-use crate::interview::design::DesignProblem;
-use crate::interview::design::problem::{self, CLARIFYING_TITLE, step_file};
-use crate::interview::{Mock, SHEET, Stopwatch};
-use crate::text::{self, count};
-use crate::ui::output::{self, paragraph};
-use crate::ui::{Mark, Style, Tone, prompt};
-use crate::workspace::{Context, Workspace};
 
 /// How often the timer is redrawn.
 const TICK: Duration = Duration::from_secs(1);

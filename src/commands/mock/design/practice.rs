@@ -1,11 +1,12 @@
 //! Lets the learner fill in and check a capacity sheet without an interview.
 
+use backlings_base::exit::{Exit, bail_usage};
+use backlings_course::Scope;
+use backlings_study::interview::design::DesignProblem;
+use backlings_ui::output::{self, paragraph};
+use backlings_workspace::Context;
+
 use super::feedback::print_report;
-use crate::course::Scope;
-use crate::exit::{Exit, bail_usage};
-use crate::interview::design::DesignProblem;
-use crate::ui::output::{self, paragraph};
-use crate::workspace::Context;
 
 /// Creates a problem's practice sheet, or checks it if it exists. Nothing is timed or recorded.
 pub(crate) fn practice(context: &Context, name: &str, spoil: bool) -> anyhow::Result<Exit> {

@@ -1,14 +1,15 @@
 //! Shows the model answer and records the score that learners give their own answer.
 
+use backlings_base::exit::{Exit, UsageError, bail_usage};
+use backlings_base::text;
+use backlings_study::interview::design::DesignProblem;
+use backlings_study::interview::design::documents::{MODEL_ANSWER, model_answer};
+use backlings_study::interview::{Answer, Mock, MockKind, Rubric, SelfScore, closest_passages};
+use backlings_ui::{Style, Tone, markdown, output, prompt, sanitize};
+use backlings_workspace::Context;
+
 use super::{clarifying_lines, paragraph, shown_path};
 use crate::commands::shared::pager;
-use crate::exit::{Exit, UsageError, bail_usage};
-use crate::interview::design::DesignProblem;
-use crate::interview::design::documents::{MODEL_ANSWER, model_answer};
-use crate::interview::{Answer, Mock, MockKind, Rubric, SelfScore, closest_passages};
-use crate::text;
-use crate::ui::{Style, Tone, markdown, output, prompt, sanitize};
-use crate::workspace::Context;
 
 const MAX_QUOTE_LINES: usize = 6;
 

@@ -1,0 +1,186 @@
+//! Reads our descendants and their resource usage from Linux's `/proc`. See `man 5 proc`.
+
+use std::fs;
+use std::path::Path;
+use std::time::Duration;
+
+use rustix::process::{self, Pid};
+
+use crate::supervise::monitor::Usage;
+
+/// Returns our children, including zombies, or `None` if `/proc` can't list them.
+pub fn children() -> Option<Vec<Pid>> {
+    // Not every kernel is built with this file.
+    match fs::read_to_string("/proc/thread-self/children") {
+        Ok(list) => Some(pids(&list).collect()),
+        Err(_) => Some(children_in(process::getpid(), &scan()?)),
+    }
+}
+
+/// Returns all of our descendants. A process that is just being spawned or orphaned may be missing.
+pub(crate) fn descendants() -> Vec<Pid> {
+    let mut found = children().unwrap_or_default();
+    let scanned = match fs::exists("/proc/thread-self/children") {
+        Ok(true) => None,
+        _ => scan(),
+    };
+    let mut next = 0;
+    while let Some(&pid) = found.get(next) {
+        match &scanned {
+            Some(all) => found.extend(children_in(pid, all)),
+            None => found.extend(children_of(pid)),
+        }
+        next += 1;
+    }
+    found
+}
+
+/// Returns the children of all threads of a process.
+fn children_of(process: Pid) -> Vec<Pid> {
+    let threads = fs::read_dir(format!("/proc/{process}/task"));
+    let lists = threads.into_iter().flatten().flatten();
+    let lists = lists.filter_map(|thread| fs::read_to_string(thread.path().join("children")).ok());
+    lists
+        .flat_map(|list| pids(&list).collect::<Vec<_>>())
+        .collect()
+}
+
+/// Returns the combined usage of `processes`: their anonymous, shared and swapped memory, and their
+/// CPU time, including that of their terminated children.
+pub fn usage(processes: &[Pid]) -> Usage {
+    let mut all = Usage::default();
+    let read = |pid: Pid, file: &str| fs::read_to_string(format!("/proc/{pid}/{file}"));
+    for &pid in processes {
+        // A process that has exited in the meantime counts as zero.
+        let status = read(pid, "status").unwrap_or_default();
+        all.memory += kilobytes(&status, &["RssAnon:", "RssShmem:", "VmSwap:"]) << 10;
+        all.cpu += read(pid, "stat").map_or(Duration::ZERO, |stat| cpu_time(&stat));
+    }
+    all
+}
+
+/// Returns the combined memory of `processes`, counting shared pages once. This is slow because the
+/// kernel walks every page.
+pub(crate) fn exact_memory(processes: &[Pid]) -> u64 {
+    let memory = |&pid: &Pid| match fs::read_to_string(format!("/proc/{pid}/smaps_rollup")) {
+        Ok(rollup) => kilobytes(&rollup, &["Pss_Anon:", "Pss_Shmem:", "SwapPss:"]) << 10,
+        // The process has exited, or the kernel is too old to have this file.
+        Err(_) => usage(&[pid]).memory,
+    };
+    processes.iter().map(memory).sum()
+}
+
+/// Returns how many bytes the machine can still allocate without swapping.
+pub(crate) fn available_memory() -> Option<u64> {
+    let text = fs::read_to_string("/proc/meminfo").ok()?;
+    text.contains("MemAvailable:")
+        .then(|| kilobytes(&text, &["MemAvailable:"]) << 10)
+}
+
+/// Sums the named fields in a list of `Name:   123 kB` lines.
+fn kilobytes(list: &str, names: &[&str]) -> u64 {
+    let of = |line: &str| {
+        let value = names.iter().find_map(|name| line.strip_prefix(name))?;
+        value.split_whitespace().next()?.parse::<u64>().ok()
+    };
+    list.lines().filter_map(of).sum()
+}
+
+/// Parses the CPU time of a process and its terminated children from `/proc/PID/stat`.
+fn cpu_time(stat: &str) -> Duration {
+    // Fields 14 to 17: utime, stime, cutime and cstime.
+    let ticks: u64 = fields(stat)
+        .skip(11)
+        .take(4)
+        .filter_map(|ticks| ticks.parse::<u64>().ok())
+        .sum();
+    Duration::from_millis(ticks * 1000 / rustix::param::clock_ticks_per_second().max(1))
+}
+
+/// Returns the fields of `/proc/PID/stat`, starting with the third. The format is
+/// `PID (NAME) STATE PARENT …`, and the name may contain spaces and parentheses.
+fn fields(stat: &str) -> impl Iterator<Item = &str> {
+    let (_, rest) = stat.rsplit_once(')').unwrap_or_default();
+    rest.split_whitespace()
+}
+
+/// Lists every process with its parent.
+fn scan() -> Option<Vec<(Pid, Pid)>> {
+    // If `/proc` belongs to another PID namespace, its PIDs refer to different processes.
+    if fs::read_link("/proc/self").ok()?.to_str().and_then(pid) != Some(process::getpid()) {
+        return None;
+    }
+    let all = fs::read_dir("/proc").ok()?.flatten();
+    let numbered = all.filter_map(|entry| Some((pid(entry.file_name().to_str()?)?, entry.path())));
+    Some(
+        numbered
+            .filter_map(|(pid, dir)| Some((pid, parent(&dir)?)))
+            .collect(),
+    )
+}
+
+fn children_in(parent: Pid, all: &[(Pid, Pid)]) -> Vec<Pid> {
+    let children = all.iter().filter(|(_, of)| *of == parent);
+    children.map(|&(pid, _)| pid).collect()
+}
+
+/// Returns the parent of the process that a `/proc/PID` directory describes.
+fn parent(dir: &Path) -> Option<Pid> {
+    pid(fields(&fs::read_to_string(dir.join("stat")).ok()?).nth(1)?)
+}
+
+fn pids(list: &str) -> impl Iterator<Item = Pid> {
+    list.split_whitespace().filter_map(pid)
+}
+
+fn pid(number: &str) -> Option<Pid> {
+    Pid::from_raw(number.parse().ok()?)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::process::Command;
+
+    use super::*;
+
+    #[test]
+    fn every_method_finds_a_child_but_no_unrelated_process() {
+        let mut child = Command::new("sleep").arg("1000").spawn().unwrap();
+        let number = Pid::from_child(&child);
+        let own = process::getpid();
+        let scanned = children_in(own, &scan().unwrap());
+        let found = [
+            children().unwrap(),
+            descendants(),
+            children_of(own),
+            scanned,
+        ];
+        child.kill().unwrap();
+        child.wait().unwrap();
+        for found in found {
+            assert!(found.contains(&number), "{found:?}");
+            assert!(!found.contains(&Pid::INIT) && !found.contains(&own));
+        }
+    }
+
+    #[test]
+    fn parses_a_name_with_spaces_and_parentheses() {
+        let stat = "7 (a) S 3 (b) R 42 7 7 0 -1 4194304 1 2 3 4 100 20 3 7 20 0 1 0\n";
+        let dir = tempfile::tempdir().unwrap();
+        fs::write(dir.path().join("stat"), stat).unwrap();
+        assert_eq!(parent(dir.path()), Pid::from_raw(42));
+        assert_eq!(parent(Path::new("/nowhere")), None);
+        let ticks = 130 * 1000 / rustix::param::clock_ticks_per_second();
+        assert_eq!(cpu_time(stat), Duration::from_millis(ticks));
+    }
+
+    #[test]
+    fn counts_used_memory_but_not_reserved_memory() {
+        let status = "VmSize:\t 9999999 kB\nRssAnon:\t 100 kB\nRssFile:\t 7 kB\nRssShmem:\t 20 kB\nVmSwap:\t 3 kB\n";
+        assert_eq!(
+            kilobytes(status, &["RssAnon:", "RssShmem:", "VmSwap:"]),
+            123
+        );
+        assert!(available_memory().unwrap() > 0);
+    }
+}

@@ -1,0 +1,218 @@
+//! Access to a course's files, which are either embedded in the binary or stored in a directory.
+
+use std::borrow::Cow;
+use std::path::{Path, PathBuf};
+
+use super::ContentHash;
+use super::embedded::Embedded;
+use super::error::CourseError;
+
+/// A file of the course.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct File {
+    /// The file name, relative to its directory.
+    pub name: String,
+    /// The file's contents.
+    pub bytes: Vec<u8>,
+}
+
+/// The source of a course's files.
+#[derive(Clone, Debug)]
+pub enum Bundle {
+    /// Embedded in the binary.
+    Embedded(Embedded),
+    /// A directory on disk.
+    Folder(PathBuf),
+}
+
+impl Bundle {
+    /// Opens the course in `dir`.
+    ///
+    /// # Errors
+    /// Fails if the directory has no `info.toml`.
+    pub fn folder(dir: &Path) -> Result<Self, CourseError> {
+        let dir = std::path::absolute(dir).unwrap_or_else(|_| dir.to_path_buf());
+        if dir.join("info.toml").is_file() {
+            Ok(Self::Folder(dir))
+        } else {
+            Err(CourseError::NotACourse(dir))
+        }
+    }
+
+    /// Returns the course directory, or `None` for the embedded course.
+    pub fn dir(&self) -> Option<&Path> {
+        match self {
+            Self::Embedded(_) => None,
+            Self::Folder(dir) => Some(dir),
+        }
+    }
+
+    /// Formats the path of a course file for use in messages.
+    pub fn describe(&self, path: &str) -> String {
+        match self {
+            Self::Embedded(_) => format!("{path} (built in)"),
+            Self::Folder(dir) => dir.join(path).display().to_string(),
+        }
+    }
+
+    /// Returns whether a file exists. `path` is relative to the course root and uses `/`.
+    pub fn contains(&self, path: &str) -> bool {
+        match self {
+            Self::Embedded(files) => files.get(path).is_some(),
+            Self::Folder(dir) => dir.join(path).is_file(),
+        }
+    }
+
+    /// Reads a file. `path` is relative to the course root and uses `/`.
+    ///
+    /// # Errors
+    /// Fails if the file is missing or unreadable.
+    pub fn read(&self, path: &str) -> Result<Cow<'static, [u8]>, CourseError> {
+        match self {
+            Self::Embedded(files) => files
+                .get(path)
+                .map(Cow::Borrowed)
+                .ok_or_else(|| self.failed(path, std::io::ErrorKind::NotFound.into())),
+            Self::Folder(dir) => std::fs::read(dir.join(path))
+                .map(Cow::Owned)
+                .map_err(|source| self.failed(path, source)),
+        }
+    }
+
+    /// Reads a file as a string with LF line endings and no byte order mark, however it was saved
+    /// or checked out. Use [`Self::read`] where the exact bytes matter.
+    ///
+    /// # Errors
+    /// Fails if the file is missing, unreadable or not valid UTF-8.
+    pub fn text(&self, path: &str) -> Result<Cow<'static, str>, CourseError> {
+        let not_utf8 = || CourseError::NotUtf8 {
+            path: self.describe(path),
+        };
+        let text = match self.read(path)? {
+            Cow::Borrowed(bytes) => Cow::Borrowed(str::from_utf8(bytes).map_err(|_| not_utf8())?),
+            Cow::Owned(bytes) => Cow::Owned(String::from_utf8(bytes).map_err(|_| not_utf8())?),
+        };
+        if text.starts_with('\u{feff}') || text.contains('\r') {
+            let text = text.trim_start_matches('\u{feff}');
+            return Ok(Cow::Owned(text.replace("\r\n", "\n")));
+        }
+        Ok(text)
+    }
+
+    /// Reads and deserializes a TOML file.
+    pub fn toml<T: serde::de::DeserializeOwned>(&self, path: &str) -> Result<T, CourseError> {
+        let (read, faults) = super::toml_reader::read(&self.describe(path), &self.text(path)?);
+        read.filter(|_| faults.is_empty())
+            .ok_or(CourseError::All(faults))
+    }
+
+    /// Creates an error that applies to a whole file rather than to one line.
+    pub fn wrong(&self, path: &str, what: String) -> CourseError {
+        let place = self.describe(path);
+        CourseError::Content { place, what }
+    }
+
+    /// Reads the file `name` in `folder`.
+    ///
+    /// # Errors
+    /// See [`Self::read`].
+    pub fn file(&self, folder: &str, name: &str) -> Result<File, CourseError> {
+        let bytes = self.read(&format!("{folder}/{name}"))?.into_owned();
+        Ok(File {
+            name: name.to_string(),
+            bytes,
+        })
+    }
+
+    /// Lists a directory recursively. The paths are sorted and relative to the course root.
+    ///
+    /// # Errors
+    /// Fails if the directory is unreadable. A missing directory counts as empty.
+    pub fn list(&self, folder: &str) -> Result<Vec<String>, CourseError> {
+        match self {
+            Self::Embedded(files) => Ok(files.list(folder)),
+            Self::Folder(dir) => {
+                let mut found = Vec::new();
+                walk(&dir.join(folder), folder, &mut found)
+                    .map_err(|source| self.failed(folder, source))?;
+                found.sort();
+                Ok(found)
+            }
+        }
+    }
+
+    /// Returns a hash that identifies this version of the course. Fingerprints are unordered, so
+    /// they can't tell which version is newer.
+    ///
+    /// # Errors
+    /// Fails if a file is unreadable.
+    pub fn fingerprint(&self) -> Result<String, CourseError> {
+        if let Self::Embedded(files) = self {
+            return Ok(format!("{:016x}", files.fingerprint));
+        }
+        let mut files = vec![("info.toml".to_string(), self.read("info.toml")?)];
+        for path in self.list("exercises")? {
+            let bytes = self.read(&path)?;
+            files.push((path, bytes));
+        }
+        let files = files.iter().map(|(path, bytes)| (path.as_str(), &**bytes));
+        Ok(ContentHash::of(files).to_string())
+    }
+
+    /// Returns the hash of the embedded kit, which was computed at build time.
+    pub fn embedded_kit_fingerprint(&self) -> Option<u64> {
+        match self {
+            Self::Embedded(files) => Some(files.kit_fingerprint),
+            Self::Folder(_) => None,
+        }
+    }
+
+    fn failed(&self, path: &str, source: std::io::Error) -> CourseError {
+        CourseError::Read {
+            path: self.describe(path),
+            error: source,
+        }
+    }
+}
+
+fn walk(dir: &Path, shown: &str, found: &mut Vec<String>) -> std::io::Result<()> {
+    let entries = match std::fs::read_dir(dir) {
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(()),
+        entries => entries?,
+    };
+    for entry in entries {
+        let entry = entry?;
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let path = format!("{shown}/{name}");
+        if entry.file_type()?.is_dir() {
+            if name != "target" && !name.starts_with('.') {
+                walk(&entry.path(), &path, found)?;
+            }
+        } else {
+            found.push(path);
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_is_normalized_but_bytes_are_not() {
+        let dir = tempfile::tempdir().unwrap();
+        let saved = "\u{feff}one\r\n\r\ntwo\r\n";
+        std::fs::write(dir.path().join("info.toml"), saved).unwrap();
+        let bundle = Bundle::folder(dir.path()).unwrap();
+        assert_eq!(bundle.text("info.toml").unwrap(), "one\n\ntwo\n");
+        assert_eq!(bundle.read("info.toml").unwrap(), saved.as_bytes());
+    }
+
+    #[test]
+    fn directory_without_a_manifest_is_rejected() {
+        let empty = tempfile::tempdir().unwrap();
+        let error = Bundle::folder(empty.path()).unwrap_err().to_string();
+        assert!(error.contains("no info.toml"), "{error}");
+    }
+}

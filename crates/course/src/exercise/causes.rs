@@ -1,0 +1,143 @@
+//! Incidents that have several possible causes, one of which is selected by a seed.
+//!
+//! The seed is one of the learner's files, so the judge, `grade`, cargo and snapshots all see the
+//! same one. It isn't stored in the course. Each cause has a solution directory of its own.
+
+use super::{Exercise, ExerciseKind};
+use crate::{Course, CourseError, File, names};
+
+/// The name of the file that holds the seed.
+pub const SEED: &str = "seed.txt";
+/// How the name of a wrong answer starts if it is another cause's solution. The name of a diff
+/// can't contain a hyphen.
+pub const OTHER_FIX: &str = "fix-for-";
+
+/// Checks the `causes` key. `listed` contains the names in `files` and `given`.
+pub(super) fn error<'a>(
+    kind: ExerciseKind,
+    causes: &[String],
+    mut listed: impl Iterator<Item = &'a String>,
+) -> Option<String> {
+    let is_unique = |name| causes.iter().filter(|it| *it == name).count() == 1;
+    if causes.is_empty() {
+        None
+    } else if kind != ExerciseKind::Incident {
+        Some("only an incident can have `causes`".into())
+    } else if causes.len() < 2 || !causes.iter().all(|it| names::is_name(it) && is_unique(it)) {
+        Some(
+            "`causes` needs two or more different names, using lowercase letters, digits and \
+             underscores"
+                .into(),
+        )
+    } else {
+        listed.any(|name| name == SEED).then(|| {
+            format!("remove {SEED} from `files` and `given`, because backlings creates it")
+        })
+    }
+}
+
+fn seed_file(seed: u64) -> File {
+    let text = format!(
+        "# This number selects the incident's cause. `backlings reset` draws another one.\n{seed}\n"
+    );
+    File {
+        name: SEED.into(),
+        bytes: text.into_bytes(),
+    }
+}
+
+/// Reads the number on the first line that isn't blank or a comment, as `prodsim::cause` does.
+fn parse_seed(bytes: &[u8]) -> Option<u64> {
+    // Keeping only ASCII also decodes UTF-16 and removes a byte order mark.
+    let ascii = bytes.iter().filter(|byte| (1..128).contains(*byte));
+    let text: String = ascii.map(|byte| char::from(*byte)).collect();
+    let mut lines = text.lines().map(str::trim);
+    let line = lines.find(|line| !line.is_empty() && !line.starts_with('#'))?;
+    line.parse().ok()
+}
+
+impl Exercise {
+    /// Returns whether one of the exercise's files is its seed.
+    pub fn is_seed(&self, file: &str) -> bool {
+        !self.causes.is_empty() && file == SEED
+    }
+
+    /// Returns the name of the selected cause, which is the first one by default.
+    pub fn cause_name(&self) -> Option<&str> {
+        self.causes.get(self.cause.unwrap_or(0)).map(String::as_str)
+    }
+
+    /// Returns a copy of the exercise for each cause, or only one if there is nothing to select.
+    pub fn variants(&self) -> Vec<Self> {
+        if self.causes.is_empty() || self.cause.is_some() {
+            return vec![self.clone()];
+        }
+        (0..self.causes.len()).map(|it| self.variant(it)).collect()
+    }
+
+    fn variant(&self, cause: usize) -> Self {
+        Self {
+            cause: Some(cause),
+            ..self.clone()
+        }
+    }
+
+    /// Returns the variant that the seed among `files` selects, or `None` if the seed is missing or
+    /// invalid.
+    pub fn variant_in(&self, files: &[File]) -> Option<Self> {
+        if self.causes.is_empty() {
+            return Some(self.clone());
+        }
+        let seed = files.iter().find(|file| file.name == SEED)?;
+        Some(self.variant(self.cause_of(parse_seed(&seed.bytes)?)))
+    }
+
+    fn cause_of(&self, seed: u64) -> usize {
+        (seed % self.causes.len() as u64) as usize
+    }
+
+    /// Returns a random seed whose cause differs from that of the `previous` seed.
+    pub fn draw_seed(&self, previous: Option<&[u8]>) -> File {
+        let previous = previous.and_then(parse_seed).map(|it| self.cause_of(it));
+        loop {
+            let seed = fastrand::u64(100_000_000..1_000_000_000);
+            if Some(self.cause_of(seed)) != previous {
+                return seed_file(seed);
+            }
+        }
+    }
+}
+
+impl Course {
+    /// Reads one of the files that the learner edits from `dir`. The seed selects the exercise's
+    /// cause.
+    pub(crate) fn own_file(
+        &self,
+        exercise: &Exercise,
+        dir: &str,
+        name: &str,
+    ) -> Result<File, CourseError> {
+        if exercise.is_seed(name) {
+            return Ok(seed_file(exercise.cause.unwrap_or(0) as u64));
+        }
+        self.bundle.file(dir, name)
+    }
+
+    /// Returns the solutions for the other causes, as named wrong answers with this cause's seed.
+    pub fn other_fixes(
+        &self,
+        exercise: &Exercise,
+    ) -> Result<Vec<(String, Vec<File>)>, CourseError> {
+        let own = exercise.cause.unwrap_or(0);
+        let others = exercise.causes.iter().enumerate();
+        let fixes = others
+            .filter(|(cause, _)| *cause != own)
+            .map(|(cause, name)| {
+                let mut files = self.solution(&exercise.variant(cause))?;
+                files.retain(|file| file.name != SEED);
+                files.push(seed_file(own as u64));
+                Ok((format!("{OTHER_FIX}{name}"), files))
+            });
+        fixes.collect()
+    }
+}

@@ -1,0 +1,342 @@
+//! Records how the stub and each wrong answer fail, so that a learner's code can be matched to a
+//! known mistake.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+/// How a stub or a wrong answer fails.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ExpectedFailure {
+    /// The verdict's name, as it appears in JSON output.
+    pub verdict: String,
+    /// The failing tests, sorted and without the `tests::` prefix. Empty for verdicts where the set
+    /// of failing tests isn't deterministic.
+    pub tests: Vec<String>,
+    /// Digests of the failure messages. Empty in records from earlier releases.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub messages: Messages,
+}
+
+/// Digests of failure messages, keyed by test name.
+pub type Messages = BTreeMap<String, String>;
+
+impl ExpectedFailure {
+    /// Creates a record from a verdict's name and its failing tests, in any order.
+    pub fn new(verdict: &str, mut tests: Vec<String>) -> Self {
+        if !DETERMINISTIC_VERDICTS.contains(&verdict) {
+            tests.clear();
+        }
+        tests.sort();
+        tests.dedup();
+        Self {
+            verdict: verdict.to_string(),
+            tests,
+            messages: Messages::new(),
+        }
+    }
+
+    /// Attaches failure messages, ignoring those of tests that aren't in the record.
+    #[must_use]
+    pub fn with_messages(mut self, messages: Messages) -> Self {
+        self.messages = messages;
+        self.messages.retain(|test, _| self.tests.contains(test));
+        self
+    }
+
+    /// Returns whether two runs have the same verdict and the same failing tests, regardless of
+    /// their messages. If the exercise's outcome `varies`, one failing test in common is enough.
+    pub fn agrees(&self, other: &Self, varies: bool) -> bool {
+        let overlap = || self.tests.iter().any(|test| other.tests.contains(test));
+        self.verdict == other.verdict && (self.tests == other.tests || (varies && overlap()))
+    }
+
+    /// Returns whether every recorded message also occurs in `seen`. If not, the same tests may
+    /// have failed for a different reason.
+    fn messages_match(&self, seen: &Self) -> bool {
+        let same = |(test, message)| seen.messages.get(test) == Some(message);
+        self.messages.iter().all(same)
+    }
+}
+
+/// The expected failures of an exercise's stub and wrong answers, stored in `wrong/failing.toml`.
+/// The messages are in a separate file because the first release rejects unknown keys in
+/// `failing.toml`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ExpectedFailures {
+    /// How the unmodified stub fails.
+    pub stub: ExpectedFailure,
+    /// How each wrong answer fails, keyed by name.
+    #[serde(default)]
+    pub wrong: BTreeMap<String, ExpectedFailure>,
+}
+
+/// The verdicts for which wrong answers can be told apart by the tests they fail. With any other
+/// verdict, which tests fail depends on resource limits and timing.
+const DETERMINISTIC_VERDICTS: [&str; 3] = ["tests_failed", "crashed", "out_of_memory"];
+
+/// The stub's key in `messages.toml`. The parentheses keep it apart from the wrong answers' names.
+const STUB: &str = "(stub)";
+
+impl ExpectedFailures {
+    /// Names everything else that fails like the wrong answer `name`, which hides its hint.
+    pub fn failing_like(&self, name: &str) -> Vec<String> {
+        let own = self.wrong.get(name);
+        let others = self.wrong.iter();
+        let others = others.filter(|(other, theirs)| *other != name && Some(*theirs) == own);
+        let stub = own.filter(|own| own.tests == self.stub.tests);
+        let names = others.map(|(other, _)| format!("{other}.diff"));
+        names.chain(stub.map(|_| "the stub".into())).collect()
+    }
+
+    /// Returns the name of the wrong answer that fails the same tests as `seen`, with the same
+    /// messages.
+    ///
+    /// Returns `None` if a hint could be misleading: several wrong answers match, the stub fails
+    /// with the same messages, or no messages were recorded and the stub fails the same tests.
+    pub fn recognize(&self, seen: &ExpectedFailure) -> Option<&str> {
+        let all = seen.tests == self.stub.tests;
+        if all && !self.stub.messages.is_empty() && self.stub.messages_match(seen) {
+            return None;
+        }
+        let mut matching = self.wrong.iter().filter(|(_, known)| {
+            !seen.tests.is_empty()
+                && known.agrees(seen, false)
+                && known.messages_match(seen)
+                && !(all && known.messages.is_empty())
+        });
+        match (matching.next(), matching.next()) {
+            (Some((name, _)), None) => Some(name),
+            _ => None,
+        }
+    }
+
+    /// Adds the failure messages, as written by [`Self::messages_toml`].
+    pub fn add_messages(&mut self, mut messages: BTreeMap<String, Messages>) {
+        self.stub.messages = messages.remove(STUB).unwrap_or_default();
+        for (name, failure) in &mut self.wrong {
+            failure.messages = messages.remove(name).unwrap_or_default();
+        }
+    }
+
+    /// Describes the first difference between this record and `seen`.
+    pub fn difference(&self, seen: &Self, varies: bool) -> Option<String> {
+        if !self.stub.agrees(&seen.stub, false) {
+            return Some("the stub fails differently".into());
+        }
+        for (name, now) in &seen.wrong {
+            match self.wrong.get(name) {
+                None => return Some(format!("{name} is new")),
+                Some(then) if !then.agrees(now, varies) => {
+                    return Some(format!("{name} fails differently"));
+                }
+                Some(_) => {}
+            }
+        }
+        let gone = self
+            .wrong
+            .keys()
+            .find(|name| !seen.wrong.contains_key(*name));
+        gone.map(|name| format!("{name} was removed"))
+    }
+
+    /// Renders the contents of `wrong/failing.toml`.
+    pub fn to_toml(&self) -> String {
+        let mut text = String::from(
+            "# The tests that each wrong answer fails. Generated by `backlings dev check --write`.\n",
+        );
+        section(&mut text, "stub", &self.stub);
+        for (name, failure) in &self.wrong {
+            section(&mut text, &format!("wrong.{}", key(name)), failure);
+        }
+        text
+    }
+
+    /// Renders the contents of `wrong/messages.toml`.
+    pub fn messages_toml(&self) -> String {
+        let mut text = String::from(
+            "# Hashes of each wrong answer's failure messages. Generated by `backlings dev check --write`.\n",
+        );
+        let wrong = self.wrong.iter().map(|(name, it)| (name.as_str(), it));
+        let with_messages = std::iter::once((STUB, &self.stub))
+            .chain(wrong)
+            .filter(|(_, known)| !known.messages.is_empty());
+        for (name, failure) in with_messages {
+            text.push_str(&format!("\n[{}]\n", key(name)));
+            for (test, message) in &failure.messages {
+                text.push_str(&format!(
+                    "{} = {}\n",
+                    key(test),
+                    toml::Value::from(message.as_str())
+                ));
+            }
+        }
+        text
+    }
+}
+
+fn section(text: &mut String, name: &str, failure: &ExpectedFailure) {
+    text.push_str(&format!(
+        "\n[{name}]\nverdict = {}\ntests = [",
+        toml::Value::from(failure.verdict.as_str())
+    ));
+    for test in &failure.tests {
+        text.push_str(&format!("\n    {},", toml::Value::from(test.as_str())));
+    }
+    text.push_str(if failure.tests.is_empty() {
+        "]\n"
+    } else {
+        "\n]\n"
+    });
+}
+
+/// Formats a TOML key, quoting it if necessary.
+fn key(name: &str) -> String {
+    let bare = !name.is_empty()
+        && name
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'-');
+    if bare {
+        name.to_string()
+    } else {
+        toml::Value::from(name).to_string()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn failure(verdict: &str, tests: &[&str]) -> ExpectedFailure {
+        ExpectedFailure::new(verdict, tests.iter().map(|test| (*test).into()).collect())
+    }
+
+    fn known() -> ExpectedFailures {
+        ExpectedFailures {
+            stub: failure("tests_failed", &["a", "b", "c"]),
+            wrong: [
+                ("one", failure("tests_failed", &["a"])),
+                ("two", failure("tests_failed", &["a", "b"])),
+                ("too", failure("tests_failed", &["b", "a"])),
+                ("all", failure("tests_failed", &["a", "b", "c"])),
+                ("deep", failure("crashed", &["c"])),
+                ("slow", failure("timed_out", &["b"])),
+            ]
+            .map(|(name, failure)| (name.to_string(), failure))
+            .into(),
+        }
+    }
+
+    #[test]
+    fn unique_match_is_recognized() {
+        let seen = |verdict, tests: &[&str]| {
+            known()
+                .recognize(&failure(verdict, tests))
+                .map(str::to_string)
+        };
+        assert_eq!(seen("tests_failed", &["a"]).as_deref(), Some("one"));
+        assert_eq!(seen("crashed", &["c"]).as_deref(), Some("deep"));
+        // Two wrong answers fail these tests.
+        assert_eq!(seen("tests_failed", &["a", "b"]), None);
+        // The stub fails these tests too.
+        assert_eq!(seen("tests_failed", &["c", "b", "a"]), None);
+        assert_eq!(seen("crashed", &["a"]), None);
+        assert_eq!(seen("timed_out", &["b"]), None);
+        assert_eq!(seen("tests_failed", &["b"]), None);
+        assert_eq!(seen("tests_failed", &[]), None);
+    }
+
+    #[test]
+    fn same_tests_with_different_messages_do_not_match() {
+        let saying = |tests: &[&str], words: &[&str]| {
+            let messages = tests.iter().zip(words);
+            let messages = messages.map(|(test, word)| (test.to_string(), word.to_string()));
+            failure("tests_failed", tests).with_messages(messages.collect())
+        };
+        let mut failures = known();
+        failures.wrong = [
+            ("bytes", saying(&["a", "b"], &["1", "2"])),
+            ("chars", saying(&["a", "b"], &["1", "3"])),
+            ("one", saying(&["a"], &["1"])),
+            ("old", failure("tests_failed", &["b"])),
+            ("all", saying(&["a", "b", "c"], &["1", "2", "3"])),
+        ]
+        .map(|(name, failure)| (name.to_string(), failure))
+        .into();
+        let text = failures.messages_toml();
+        let mut read: ExpectedFailures = toml::from_str(&failures.to_toml()).unwrap();
+        assert!(read.wrong["one"].messages.is_empty());
+        read.add_messages(toml::from_str(&text).unwrap());
+        assert_eq!(read, failures);
+
+        let seen = |tests: &[&str], words: &[&str]| {
+            let found = failures.recognize(&saying(tests, words));
+            found.unwrap_or_default().to_string()
+        };
+        assert_eq!(seen(&["a"], &["1"]), "one");
+        assert_eq!(seen(&["a"], &["2"]), "");
+        assert_eq!(seen(&["a", "b"], &["1", "2"]), "bytes");
+        assert_eq!(seen(&["a", "b"], &["1", "3"]), "chars");
+        assert_eq!(seen(&["a", "b"], &["4", "5"]), "");
+        // This also works when all tests fail, but every message must match.
+        assert_eq!(seen(&["a", "b", "c"], &["1", "2", "3"]), "all");
+        assert_eq!(seen(&["a", "b", "c"], &["1", "2", "4"]), "");
+        // A record without messages.
+        assert_eq!(seen(&["b"], &["9"]), "old");
+    }
+
+    #[test]
+    fn one_common_test_is_enough_when_the_outcome_varies() {
+        let known = failure("tests_failed", &["a", "b"]);
+        let less = failure("tests_failed", &["b"]);
+        let other = failure("tests_failed", &["c"]);
+        let dead = failure("crashed", &["a", "b"]);
+        assert!(known.agrees(&known, false));
+        assert!(known.agrees(&less, true) && less.agrees(&known, true));
+        assert!(!known.agrees(&less, false));
+        assert!(!known.agrees(&other, true));
+        assert!(!known.agrees(&dead, true));
+    }
+
+    #[test]
+    fn first_difference_is_reported() {
+        let changed = |change: &dyn Fn(&mut ExpectedFailures)| {
+            let mut seen = known();
+            change(&mut seen);
+            let messages = |varies| known().difference(&seen, varies).unwrap_or_default();
+            [messages(false), messages(true)]
+        };
+        assert_eq!(changed(&|_| {}), ["", ""]);
+        let fewer = changed(&|seen| {
+            seen.wrong
+                .insert("two".into(), failure("tests_failed", &["a"]));
+        });
+        assert_eq!(fewer, ["two fails differently", ""]);
+        let new = changed(&|seen| {
+            seen.wrong.insert("x".into(), failure("crashed", &["a"]));
+        });
+        assert_eq!(new, ["x is new", "x is new"]);
+        let gone = changed(&|seen| {
+            seen.wrong.remove("one");
+        });
+        assert_eq!(gone, ["one was removed", "one was removed"]);
+        // The stub is always deterministic, because it fails at its `todo!` steps.
+        let stub = changed(&|seen| seen.stub = failure("tests_failed", &["a"]));
+        assert_eq!(
+            stub,
+            ["the stub fails differently", "the stub fails differently"]
+        );
+    }
+
+    #[test]
+    fn toml_round_trips() {
+        let mut failures = known();
+        failures
+            .wrong
+            .insert("odd name".into(), failure("crashed", &[]));
+        let text = failures.to_toml();
+        assert_eq!(toml::from_str::<ExpectedFailures>(&text).unwrap(), failures);
+    }
+}

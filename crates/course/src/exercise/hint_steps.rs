@@ -1,0 +1,132 @@
+//! Determines which steps each hint is about, so that hints for finished steps can be skipped.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Exercise, steps};
+use crate::File;
+
+/// The unimplemented steps in some files, each with the name of the function that contains it.
+type OpenSteps = BTreeMap<u32, Option<String>>;
+
+/// Returns the indices of the hints that are only about steps that the learner has implemented.
+/// `stub` holds the starting files, and `current` holds the learner's.
+pub fn implemented(exercise: &Exercise, stub: &[File], current: &[File]) -> Vec<usize> {
+    let (all, open) = (open_steps(exercise, stub), open_steps(exercise, current));
+    if open.is_empty() {
+        return Vec::new();
+    }
+    let subjects = if exercise.hint_steps.is_empty() {
+        infer(&exercise.hints, &all)
+    } else {
+        exercise.hint_steps.clone()
+    };
+    let is_implemented = |step| all.contains_key(step) && !open.contains_key(step);
+    let hints = subjects.iter().enumerate();
+    hints
+        .filter(|(_, steps)| !steps.is_empty() && steps.iter().all(is_implemented))
+        .map(|(index, _)| index)
+        .collect()
+}
+
+fn open_steps(exercise: &Exercise, files: &[File]) -> OpenSteps {
+    let mut open = OpenSteps::new();
+    for file in files
+        .iter()
+        .filter(|file| exercise.files.contains(&file.name))
+    {
+        let source = String::from_utf8_lossy(&file.bytes);
+        let found = if file.name.ends_with(".rs") {
+            steps::todos(&source)
+        } else {
+            steps::todo_lines(&source)
+        };
+        for steps::Step { line, step } in found {
+            open.extend(step.map(|(number, _)| (number, function_at(&source, line))));
+        }
+    }
+    open
+}
+
+/// Returns the name of the last function that starts at or before `line`.
+fn function_at(source: &str, line: usize) -> Option<String> {
+    let code = source.lines().take(line);
+    let code = code.filter(|line| !line.trim_start().starts_with("//"));
+    let names = code.filter_map(|line| {
+        let mut words = line.split(|each: char| !each.is_alphanumeric() && each != '_');
+        words.find(|word| *word == "fn")?;
+        words.next().filter(|name| !name.is_empty())
+    });
+    names.last().map(str::to_string)
+}
+
+/// Infers the steps that each hint is about from the step numbers and functions that it mentions.
+/// A hint without a step number also continues the subject of the last hint that had one.
+fn infer(hints: &[String], steps: &OpenSteps) -> Vec<Vec<u32>> {
+    let mut subject = BTreeSet::new();
+    let about = |hint: &String| {
+        let numbered = numbered_steps(hint);
+        if !numbered.is_empty() {
+            subject = numbered;
+        }
+        let named = steps.iter().filter(|(_, function)| {
+            let function = function.as_deref();
+            function.is_some_and(|name| hint.contains(&format!("`{name}`")))
+        });
+        let named = named.map(|(number, _)| *number);
+        subject.iter().copied().chain(named).collect()
+    };
+    hints.iter().map(about).collect()
+}
+
+/// Finds references such as "step 2", "steps 1, 2 and 4" and "steps 2 to 5".
+fn numbered_steps(hint: &str) -> BTreeSet<u32> {
+    let mut found = BTreeSet::new();
+    let (mut in_list, mut last, mut in_range) = (false, None, false);
+    for word in hint.split_whitespace() {
+        let bare = word.trim_matches(|each: char| !each.is_alphanumeric());
+        match (bare.to_lowercase().as_str(), bare.parse::<u8>()) {
+            ("step" | "steps", _) => (in_list, last, in_range) = (true, None, false),
+            (_, Ok(number)) if in_list => {
+                let number = u32::from(number);
+                let from = last.filter(|_| in_range).unwrap_or(number);
+                found.extend(from..=number);
+                (last, in_range) = (Some(number), false);
+                in_list = !word.ends_with(['.', ':', ')']);
+            }
+            ("and" | "or", _) => {}
+            ("to" | "through", _) if last.is_some() => in_range = true,
+            _ => in_list = false,
+        }
+    }
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn finds_lists_and_ranges_of_steps() {
+        for (hint, steps) in [
+            ("Step 3: 4 bytes follow.", &[3][..]),
+            ("Sort first (steps 1 and 4). 7 is odd.", &[1, 4]),
+            (
+                "Steps 1, 3 to 5 are alike, but step 8 isn't.",
+                &[1, 3, 4, 5, 8],
+            ),
+            ("Each step takes 2 ms, so step to 3.", &[]),
+        ] {
+            assert_eq!(Vec::from_iter(numbered_steps(hint)), steps, "{hint}");
+        }
+    }
+
+    #[test]
+    fn a_hint_continues_the_last_numbered_step() {
+        let steps = OpenSteps::from([(1, Some("get".into())), (2, Some("put".into()))]);
+        let hints = ["Draw it.", "Call `put`.", "In step 1, loop.", "Stop early."];
+        assert_eq!(
+            infer(&hints.map(String::from), &steps),
+            [vec![], vec![2], vec![1], vec![1]]
+        );
+    }
+}

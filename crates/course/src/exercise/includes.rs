@@ -1,0 +1,57 @@
+//! Expands includes in provided files, so that exercises can share code without duplicating it.
+//!
+//! The line `solution_of!(NAME);` expands to the solution of exercise `NAME`. A file that contains
+//! only `same_as!(NAME);` expands to that exercise's file of the same name.
+
+use super::problem_text;
+use crate::{Course, CourseError, Exercise, File, names};
+
+impl Course {
+    /// Reads one of an exercise's provided files and expands its includes.
+    pub fn given(&self, exercise: &Exercise, name: &str) -> Result<File, CourseError> {
+        let find = |other: &str| {
+            self.exercise(other).ok_or_else(|| {
+                let hint = names::hint(other, self.exercises.iter().map(|each| &*each.name));
+                let what = format!("there is no exercise \"{other}\"{hint}");
+                self.bundle
+                    .wrong(&format!("{}/{name}", exercise.dir()), what)
+            })
+        };
+        let mut file = self.bundle.file(&exercise.dir(), name)?;
+        if let Some(other) = argument("same_as", &String::from_utf8_lossy(&file.bytes)) {
+            file = self.bundle.file(&find(other)?.dir(), name)?;
+        }
+        let Ok(source) = std::str::from_utf8(&file.bytes) else {
+            return Ok(file);
+        };
+        let mut whole = String::new();
+        for line in source.split_inclusive('\n') {
+            let Some(other) = argument("solution_of", line) else {
+                whole.push_str(line);
+                continue;
+            };
+            let other = find(other)?;
+            let path = format!("{}/{}", other.solution_dir(), other.main_file());
+            whole.push_str(code(&path, &self.bundle.text(&path)?));
+            whole.push('\n');
+        }
+        file.bytes = whole.into_bytes();
+        Ok(file)
+    }
+}
+
+/// Returns `NAME` if `text` is `call!(NAME);`.
+fn argument<'t>(call: &str, text: &'t str) -> Option<&'t str> {
+    text.trim_end()
+        .strip_prefix(call)?
+        .strip_prefix("!(")?
+        .strip_suffix(");")
+}
+
+/// Strips the problem statement and the `mod tests;` declaration from a solution.
+fn code<'t>(path: &str, solution: &'t str) -> &'t str {
+    let code = &solution[problem_text::header(path, solution).len()..];
+    let tests = code.trim_end().strip_suffix("mod tests;");
+    let before = tests.and_then(|rest| rest.trim_end().strip_suffix("#[cfg(test)]"));
+    before.unwrap_or(code).trim()
+}

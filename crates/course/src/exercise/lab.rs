@@ -1,0 +1,72 @@
+//! Labs are optional exercises whose tests need a real server, which backlings starts.
+
+use serde::Deserialize;
+
+/// The server that a lab's tests connect to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum LabServer {
+    /// A PostgreSQL server.
+    Postgres,
+    /// A PostgreSQL primary and a streaming hot standby.
+    PostgresReplica,
+    /// Redis or Valkey.
+    Redis,
+    /// A RabbitMQ broker.
+    Rabbitmq,
+}
+
+impl LabServer {
+    /// Returns the name used in files and JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Postgres => "postgres",
+            Self::PostgresReplica => "postgres-replica",
+            Self::Redis => "redis",
+            Self::Rabbitmq => "rabbitmq",
+        }
+    }
+
+    /// Returns the environment variables that pass the server's URLs to the tests.
+    pub fn url_variables(self) -> &'static [&'static str] {
+        match self {
+            Self::Postgres => &["BACKLINGS_POSTGRES_URL"],
+            Self::PostgresReplica => &["BACKLINGS_POSTGRES_URL", "BACKLINGS_POSTGRES_REPLICA_URL"],
+            Self::Redis => &["BACKLINGS_REDIS_URL"],
+            Self::Rabbitmq => &["BACKLINGS_RABBITMQ_URL"],
+        }
+    }
+
+    /// Returns the command that opens an interactive session when it is followed by a URL.
+    pub fn client(self) -> Option<&'static str> {
+        match self {
+            Self::Postgres | Self::PostgresReplica => Some("psql"),
+            Self::Redis => Some("redis-cli -u"),
+            Self::Rabbitmq => None,
+        }
+    }
+
+    /// Returns the name of the product that has to be installed.
+    pub fn product(self) -> &'static str {
+        match self {
+            Self::Postgres | Self::PostgresReplica => "PostgreSQL",
+            Self::Redis => "Redis",
+            Self::Rabbitmq => "RabbitMQ",
+        }
+    }
+
+    /// Combines two lists of servers, without duplicates. A primary with a replica takes the place
+    /// of a single PostgreSQL server.
+    pub fn union(one: &[Self], other: &[Self]) -> Vec<Self> {
+        let mut all = Vec::new();
+        for server in one.iter().chain(other) {
+            if !all.contains(server) {
+                all.push(*server);
+            }
+        }
+        if all.contains(&Self::PostgresReplica) {
+            all.retain(|server| *server != Self::Postgres);
+        }
+        all
+    }
+}

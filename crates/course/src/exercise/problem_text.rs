@@ -1,0 +1,81 @@
+//! The problem statement, which is the leading comment of an exercise's main file. Only the stub
+//! needs to contain it.
+
+use crate::File;
+
+/// Returns the line comment markers for a file, based on its extension.
+pub fn markers(file: &str) -> &'static [&'static str] {
+    match file.rsplit('.').next() {
+        Some("rs") => &["//!"],
+        Some("sql" | "lua") => &["--"],
+        _ => &["#", "//", "--", ";"],
+    }
+}
+
+/// Returns a file's leading comment verbatim, or an empty string if there is none.
+pub fn header<'t>(file: &str, source: &'t str) -> &'t str {
+    let Some(marker) = markers(file)
+        .iter()
+        .find(|marker| source.starts_with(**marker))
+    else {
+        return "";
+    };
+    let lines = source.split_inclusive('\n');
+    let length = lines
+        .take_while(|line| line.starts_with(marker))
+        .map(str::len)
+        .sum();
+    &source[..length]
+}
+
+/// Copies the stub's problem statement into a solution that has no leading comment.
+pub fn copy_header(stub: &File, solution: &mut File) {
+    let (Ok(from), Ok(to)) = (
+        std::str::from_utf8(&stub.bytes),
+        std::str::from_utf8(&solution.bytes),
+    ) else {
+        return;
+    };
+    let text = header(&stub.name, from);
+    if !text.is_empty() && header(&solution.name, to).is_empty() {
+        solution.bytes = format!("{text}\n{}", to.trim_start()).into_bytes();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn file(name: &str, text: &str) -> File {
+        File {
+            name: name.into(),
+            bytes: text.into(),
+        }
+    }
+
+    #[test]
+    fn header_is_the_leading_comment() {
+        assert_eq!(
+            header("a.rs", "//! # A\n//!\n\nuse x;\n//! no\n"),
+            "//! # A\n//!\n"
+        );
+        assert_eq!(header("a.rs", "use x;\n//! no\n"), "");
+        assert_eq!(header("q.sql", "-- a\n-- b\nSELECT\n"), "-- a\n-- b\n");
+        assert_eq!(header("Dockerfile", "# a"), "# a");
+        assert_eq!(header("Dockerfile", ""), "");
+    }
+
+    #[test]
+    fn solution_without_a_header_gets_the_stubs_header() {
+        let stub = file("x.rs", "//! Text.\n\nfn x() {}\n");
+        for (own, whole) in [
+            ("fn y() {}\n", "//! Text.\n\nfn y() {}\n"),
+            ("\nfn y() {}\n", "//! Text.\n\nfn y() {}\n"),
+            ("//! Own.\n\nfn y() {}\n", "//! Own.\n\nfn y() {}\n"),
+        ] {
+            let mut solution = file("x.rs", own);
+            copy_header(&stub, &mut solution);
+            assert_eq!(solution, file("x.rs", whole));
+        }
+    }
+}

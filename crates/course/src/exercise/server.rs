@@ -1,0 +1,101 @@
+//! Recognizes the exercises that are servers.
+//!
+//! A server has an ignored test named `serve_until_stopped`. It listens on 127.0.0.1, on the port
+//! in [`PORT_VARIABLE`], and prints commands to try.
+
+use std::ops::Range;
+
+use crate::{Course, CourseError, Exercise, File};
+
+/// The environment variable that tells a server which port to listen on.
+pub const PORT_VARIABLE: &str = "BACKLINGS_PORT";
+
+/// The name of the test, followed by the names from earlier releases, which learners' edited files
+/// may still use.
+const NAMES: [&str; 5] = [
+    "serve_until_stopped",
+    "show_page_until_stopped",
+    "serve_gateway",
+    "serve_shop",
+    "serve",
+];
+
+/// The ignored test that runs an exercise's server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ServerTest {
+    /// The name of the file that defines the test.
+    pub file: String,
+    /// The module that the file defines, or `None` if the file is the crate root.
+    pub module: Option<String>,
+    /// The function's name.
+    pub function: &'static str,
+}
+
+impl ServerTest {
+    /// Returns the test's path from the crate root.
+    pub fn path(&self) -> String {
+        match &self.module {
+            Some(module) => format!("{module}::{}", self.function),
+            None => self.function.into(),
+        }
+    }
+
+    /// Returns the indices of the lines that hold the test's attributes. The signature is on the
+    /// line after them.
+    pub fn attribute_lines(&self, source: &str) -> Option<Range<usize>> {
+        attribute_lines(source, self.function)
+    }
+}
+
+impl Course {
+    /// Finds the server test in the learner's files or the exercise's provided files. Includes are
+    /// not expanded, because reusing a server's solution doesn't make an exercise a server.
+    pub fn server_test(
+        &self,
+        exercise: &Exercise,
+        learner: &[File],
+    ) -> Result<Option<ServerTest>, CourseError> {
+        let provided = exercise
+            .given
+            .iter()
+            .map(String::as_str)
+            .chain(["tests.rs"]);
+        let provided: Vec<File> = provided
+            .map(|name| self.bundle.file(&exercise.dir(), name))
+            .collect::<Result<_, _>>()?;
+        let editable = learner
+            .iter()
+            .filter(|file| exercise.files.contains(&file.name));
+        Ok(editable.chain(&provided).find_map(|file| {
+            let module = file.name.strip_suffix(".rs")?;
+            let source = String::from_utf8_lossy(&file.bytes);
+            let defines = |name: &&str| attribute_lines(&source, name).is_some();
+            Some(ServerTest {
+                function: NAMES.into_iter().find(defines)?,
+                module: (file.name != exercise.root_file()).then(|| module.replace('/', "::")),
+                file: file.name.clone(),
+            })
+        }))
+    }
+
+    /// Returns whether the exercise, as the course ships it, is a server.
+    pub fn is_server(&self, exercise: &Exercise) -> Result<bool, CourseError> {
+        let stub = self.original_files(exercise)?;
+        Ok(self.server_test(exercise, &stub)?.is_some())
+    }
+}
+
+/// Finds the attributes of the last top-level ignored test named `function`.
+pub(super) fn attribute_lines(source: &str, function: &str) -> Option<Range<usize>> {
+    let signature = format!("fn {function}()");
+    let lines: Vec<&str> = source.lines().collect();
+    let end = lines
+        .iter()
+        .rposition(|line| line.starts_with(&signature))?;
+    let attributes = lines[..end].iter().rev();
+    let start = end - attributes.take_while(|line| line.starts_with("#[")).count();
+    let ignored = lines[start..end]
+        .iter()
+        .any(|line| line.starts_with("#[ignore"));
+    ignored.then_some(start..end)
+}

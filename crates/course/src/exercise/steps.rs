@@ -1,0 +1,101 @@
+//! Finds the numbered TODO steps in a stub and checks their order.
+
+/// A step in a stub, with its 1-based line number.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Step {
+    pub line: usize,
+    /// The step number and text, or `None` if the message doesn't start with `step N: `.
+    pub step: Option<(u32, String)>,
+}
+
+/// Returns the `todo!` calls in Rust source, ignoring those in comments.
+pub fn todos(source: &str) -> Vec<Step> {
+    const MACRO: &str = "todo!(";
+    let mut found = Vec::new();
+    let mut from = 0;
+    while let Some(at) = source[from..].find(MACRO).map(|at| from + at) {
+        from = at + MACRO.len();
+        let line_start = source[..at].rfind('\n').map_or(0, |end| end + 1);
+        if source[line_start..at].contains("//") {
+            continue;
+        }
+        let rest = source[from..].trim_start();
+        let message = rest.strip_prefix('"').map(|text| {
+            let end = text.find('"').unwrap_or(text.len());
+            &text[..end]
+        });
+        found.push(Step {
+            line: source[..at].matches('\n').count() + 1,
+            step: message.and_then(step),
+        });
+    }
+    found
+}
+
+/// Returns the `TODO step N: …` lines in a non-Rust file.
+pub fn todo_lines(source: &str) -> Vec<Step> {
+    let lines = source.lines().enumerate();
+    lines
+        .filter_map(|(index, line)| {
+            let (_, text) = line.split_once("TODO ")?;
+            Some(Step {
+                line: index + 1,
+                step: step(text),
+            })
+        })
+        .filter(|found| found.step.is_some())
+        .collect()
+}
+
+/// Parses a message such as `step 2: fill the gap`.
+fn step(message: &str) -> Option<(u32, String)> {
+    let (number, text) = message.strip_prefix("step ")?.split_once(':')?;
+    let text = text.trim();
+    (!text.is_empty()).then_some(())?;
+    Some((number.parse().ok()?, text.to_string()))
+}
+
+/// Checks that the steps are numbered consecutively from `first`. Returns the line number and error
+/// message for the first step that isn't.
+pub fn gap(steps: &[Step], first: u32) -> Option<(usize, String)> {
+    steps.iter().zip(first..).find_map(|(found, expected)| {
+        let what = match &found.step {
+            None => format!("the message must start with `step {expected}: ` and say what to do"),
+            Some((number, _)) if *number != expected => {
+                format!(
+                    "expected step {expected}, found step {number}: number the steps 1, 2, 3… \
+                     in file order"
+                )
+            }
+            Some(_) => return None,
+        };
+        Some((found.line, what))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn todos_are_found_outside_of_comments() {
+        let source = "//! replace each todo!(\"x\")\nfn a() { todo!(\"step 1: one\") }\n// todo!(\"step 9: no\")\nfn b() {\n    todo!(\n        \"step 2: two\"\n    )\n}\nfn c() { todo!() }\n";
+        let found = todos(source);
+        let numbers: Vec<_> = found
+            .iter()
+            .map(|step| (step.line, step.step.as_ref().map(|(number, _)| *number)))
+            .collect();
+        assert_eq!(numbers, [(2, Some(1)), (5, Some(2)), (9, None)]);
+        assert_eq!(gap(&found, 1).unwrap().0, 9);
+        assert_eq!(gap(&found[..2], 1), None);
+        assert_eq!(gap(&found[1..], 1).unwrap().0, 5);
+        assert_eq!(gap(&found[1..2], 2), None);
+    }
+
+    #[test]
+    fn steps_in_non_rust_files_are_todo_lines() {
+        let found = todo_lines("# TODO step 1: one\n# TODO later\nx\n-- TODO step 2: two\n");
+        assert_eq!(found.len(), 2);
+        assert_eq!(gap(&found, 1), None);
+    }
+}

@@ -1,0 +1,347 @@
+//! Wrong answers. Each is a diff against the solution, with a description of the mistake and a
+//! hint.
+
+use super::problem_text;
+use crate::File;
+
+/// A wrong answer, stored in `solutions/…/wrong/NAME.diff`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WrongAnswer {
+    /// The file name without `.diff`.
+    pub name: String,
+    /// A one-sentence description of the mistake.
+    pub why: String,
+    /// The hint for a learner who makes this mistake.
+    pub hint: String,
+    /// The header above the diff, including the `why:` and `hint:` lines.
+    pub head: String,
+    /// One unified diff per file.
+    diffs: Vec<FileDiff>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct FileDiff {
+    file: String,
+    diff: String,
+}
+
+/// A wrong answer's name and the result of parsing its file.
+pub type NamedWrongAnswer = (String, Result<WrongAnswer, WrongAnswerError>);
+
+/// An error in parsing or applying a wrong answer.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum WrongAnswerError {
+    /// A required header line is missing.
+    #[error("its header needs a non-empty `{0}:` line")]
+    MissingHeader(&'static str),
+    /// The file contains no diff.
+    #[error("there is no unified diff below the header (`--- a/FILE`, `+++ b/FILE`, `@@ … @@`)")]
+    NoDiff,
+    /// The diff is malformed.
+    #[error("the diff for {file} is malformed: {what}")]
+    Malformed {
+        /// The file that the diff changes.
+        file: String,
+        /// The reason.
+        what: String,
+    },
+    /// The diff changes a file that isn't part of the solution.
+    #[error("it changes {file}, which is not part of the solution")]
+    NoSuchFile {
+        /// The file named in the diff.
+        file: String,
+    },
+    /// The solution has changed since the diff was created.
+    #[error(
+        "it does not apply to the solution's {file}: {what}; update it with `backlings dev \
+         rebase`, or recreate it with `backlings dev wrong`"
+    )]
+    DoesNotApply {
+        /// The file that the diff changes.
+        file: String,
+        /// Which hunk failed, and why.
+        what: String,
+    },
+}
+
+impl WrongAnswer {
+    /// Parses the contents of a wrong answer's file.
+    ///
+    /// # Errors
+    /// Fails if a header line or the diff is missing.
+    pub fn parse(name: &str, text: &str) -> Result<Self, WrongAnswerError> {
+        let text = text.replace("\r\n", "\n");
+        let (head, body) = match text.find("--- a/") {
+            Some(at) if at == 0 || text[..at].ends_with('\n') => text.split_at(at),
+            _ => (text.as_str(), ""),
+        };
+        let line = |key: &'static str| {
+            head.lines()
+                .find_map(|line| line.strip_prefix(key)?.strip_prefix(':'))
+                .map(str::trim)
+                .filter(|value| !value.is_empty())
+                .map(str::to_string)
+                .ok_or(WrongAnswerError::MissingHeader(key))
+        };
+        let (why, hint) = (line("why")?, line("hint")?);
+        let diffs = split_by_file(body);
+        if diffs.is_empty() {
+            return Err(WrongAnswerError::NoDiff);
+        }
+        Ok(Self {
+            name: name.to_string(),
+            why,
+            hint,
+            head: head.to_string(),
+            diffs,
+        })
+    }
+
+    /// Applies the diff to the solution's files and returns the result.
+    ///
+    /// # Errors
+    /// Fails if the diff is malformed or doesn't apply.
+    pub fn apply(&self, solution: &[File]) -> Result<Vec<File>, WrongAnswerError> {
+        let mut files = solution.to_vec();
+        for FileDiff { file, diff } in &self.diffs {
+            let malformed = |what: String| WrongAnswerError::Malformed {
+                file: file.clone(),
+                what,
+            };
+            let patch =
+                diffy::Patch::from_str(diff).map_err(|error| malformed(error.to_string()))?;
+            if patch.hunks().is_empty() {
+                return Err(malformed("it has no `@@` hunk".into()));
+            }
+            let target = files
+                .iter_mut()
+                .find(|known| known.name == *file)
+                .ok_or_else(|| WrongAnswerError::NoSuchFile { file: file.clone() })?;
+            let before = String::from_utf8_lossy(&target.bytes).replace("\r\n", "\n");
+            let after = apply_patch(file, &before, &patch).map_err(|what| {
+                let file = file.clone();
+                WrongAnswerError::DoesNotApply { file, what }
+            })?;
+            target.bytes = after.into_bytes();
+        }
+        Ok(files)
+    }
+}
+
+/// Applies a patch, locating each hunk by its content if its lines have moved.
+fn apply_patch(file: &str, before: &str, patch: &diffy::Patch<'_, str>) -> Result<String, String> {
+    let before: Vec<&str> = before.split_inclusive('\n').collect();
+    let mut after = String::new();
+    let (mut done, mut shift) = (0, 0);
+    for (hunk, number) in patch.hunks().iter().zip(1..) {
+        // Ignore context lines from the problem statement, which may have been reworded.
+        let is_text = |line: &diffy::Line<'_, str>| match line {
+            diffy::Line::Context(line) => !problem_text::header(file, line).is_empty(),
+            _ => false,
+        };
+        let above = hunk.lines().iter().take_while(|line| is_text(line)).count();
+        let lines = &hunk.lines()[above..];
+        let old: Vec<&str> = lines
+            .iter()
+            .filter_map(|line| match line {
+                diffy::Line::Context(line) | diffy::Line::Delete(line) => Some(*line),
+                diffy::Line::Insert(_) => None,
+            })
+            .collect();
+        let expected = hunk.old_range().start().saturating_sub(1) + above;
+        let start = locate_hunk(&before, done, &old, expected.saturating_add_signed(shift))
+            .map_err(|what| format!("hunk {number}: {what}"))?;
+        shift = start as isize - expected as isize;
+        after.extend(before[done..start].iter().copied());
+        after.extend(lines.iter().filter_map(|line| match line {
+            diffy::Line::Context(line) | diffy::Line::Insert(line) => Some(*line),
+            diffy::Line::Delete(_) => None,
+        }));
+        done = start + old.len();
+    }
+    after.extend(before[done..].iter().copied());
+    Ok(after)
+}
+
+/// Finds the position of `lines`. Tries the expected index first, and otherwise requires a unique
+/// match.
+fn locate_hunk(
+    text: &[&str],
+    from: usize,
+    lines: &[&str],
+    expected: usize,
+) -> Result<usize, String> {
+    let matches_at = |at: &usize| text.get(*at..at + lines.len()) == Some(lines);
+    if expected >= from && matches_at(&expected) {
+        return Ok(expected);
+    }
+    let mut found = (from..text.len()).filter(matches_at);
+    match (found.next(), found.next()) {
+        (Some(place), None) => Ok(place),
+        (None, _) => Err("its lines were not found".into()),
+        (Some(one), Some(two)) => Err(format!(
+            "its lines appear more than once, at {} and {}, so it needs more context lines",
+            one + 1,
+            two + 1
+        )),
+    }
+}
+
+/// Splits a diff into one diff per file, at each `--- a/FILE` line that is followed by
+/// `+++ b/FILE`.
+fn split_by_file(body: &str) -> Vec<FileDiff> {
+    let lines: Vec<&str> = body.split_inclusive('\n').collect();
+    let mut diffs: Vec<FileDiff> = Vec::new();
+    for (index, line) in lines.iter().enumerate() {
+        let begins = lines
+            .get(index + 1)
+            .is_some_and(|next| next.starts_with("+++ b/"));
+        match line.strip_prefix("--- a/") {
+            Some(path) if begins => {
+                let path = path.split('\t').next().unwrap_or(path);
+                diffs.push(FileDiff {
+                    file: path.trim().to_string(),
+                    diff: (*line).to_string(),
+                });
+            }
+            _ => {
+                if let Some(diff) = diffs.last_mut() {
+                    diff.diff.push_str(line);
+                }
+            }
+        }
+    }
+    diffs
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const DIFF: &str = "why: off by one\nhint: look at the end\n--- a/x.rs\n+++ b/x.rs\n@@ -1,2 +1,2 @@\n one\n-two\n+three\n";
+
+    fn solution() -> Vec<File> {
+        ["x.rs", "y.rs"]
+            .map(|name| File {
+                name: name.into(),
+                bytes: b"one\ntwo\n".to_vec(),
+            })
+            .into()
+    }
+
+    #[test]
+    fn wrong_answer_is_parsed_and_applied() {
+        for text in [DIFF.to_string(), DIFF.replace('\n', "\r\n")] {
+            let wrong = WrongAnswer::parse("off", &text).unwrap();
+            assert_eq!(
+                (wrong.why.as_str(), wrong.hint.as_str()),
+                ("off by one", "look at the end")
+            );
+            let files = wrong.apply(&solution()).unwrap();
+            assert_eq!(files[0].bytes, b"one\nthree\n");
+            assert_eq!(files[1], solution()[1]);
+        }
+    }
+
+    #[test]
+    fn hunks_apply_after_their_lines_have_moved() {
+        let wrong = |diff: &str| {
+            let text = format!("why: a\nhint: b\n--- a/x.rs\n+++ b/x.rs\n{diff}");
+            WrongAnswer::parse("x", &text).unwrap()
+        };
+        let apply = |diff: &str, text: &str| {
+            let file = File {
+                name: "x.rs".into(),
+                bytes: text.into(),
+            };
+            let made = wrong(diff)
+                .apply(&[file])
+                .map_err(|error| error.to_string())?;
+            Ok::<_, String>(String::from_utf8_lossy(&made[0].bytes).into_owned())
+        };
+        let two = "@@ -1,2 +1,2 @@\n one\n-two\n+2\n@@ -4,2 +4,2 @@\n four\n-five\n+5\n";
+        for text in [
+            "one\ntwo\n3\nfour\nfive\n",
+            "new\none\ntwo\nfour\nfive\n",
+            "one\r\ntwo\r\nfour\r\nfive\r\n",
+        ] {
+            let expected = text
+                .replace("\r\n", "\n")
+                .replace("two", "2")
+                .replace("five", "5");
+            assert_eq!(apply(two, text).unwrap(), expected);
+        }
+        // The context lines may come from an outdated problem statement.
+        let below = "@@ -1,3 +1,3 @@\n //! Old.\n \n-one\n+1\n";
+        assert_eq!(
+            apply(below, "//! New.\n//! More.\n\none\n").unwrap(),
+            "//! New.\n//! More.\n\n1\n"
+        );
+        let one = "@@ -9 +9 @@\n-one\n+1\n";
+        assert_eq!(
+            apply("@@ -3 +3 @@\n-one\n+1\n", "one\ntwo\none\n").unwrap(),
+            "one\ntwo\n1\n"
+        );
+        let twice = apply(one, "one\ntwo\none\n").unwrap_err();
+        assert!(twice.contains("more than once, at 1 and 3"), "{twice}");
+        let gone = apply(one, "two\n").unwrap_err();
+        assert!(gone.contains("hunk 1: its lines were not found"), "{gone}");
+    }
+
+    #[test]
+    fn several_files_can_be_changed() {
+        let text = format!(
+            "{DIFF}--- a/y.rs\t2026-01-01\n+++ b/y.rs\t2026-01-01\n@@ -1,2 +1 @@\n one\n-two\n"
+        );
+        let files = WrongAnswer::parse("both", &text)
+            .unwrap()
+            .apply(&solution())
+            .unwrap();
+        assert_eq!(files[0].bytes, b"one\nthree\n");
+        assert_eq!(files[1].bytes, b"one\n");
+    }
+
+    #[test]
+    fn missing_header_or_diff_is_reported() {
+        let parse = |text: &str| WrongAnswer::parse("x", text).unwrap_err();
+        assert_eq!(
+            parse("hint: a\n--- a/x.rs\n"),
+            WrongAnswerError::MissingHeader("why")
+        );
+        assert_eq!(
+            parse("why: a\nhint:  \n--- a/x.rs\n"),
+            WrongAnswerError::MissingHeader("hint")
+        );
+        assert_eq!(parse("why: a\nhint: b\n"), WrongAnswerError::NoDiff);
+        assert_eq!(
+            parse("why: a\nhint: b\n--- a/x.rs\nno\n"),
+            WrongAnswerError::NoDiff
+        );
+    }
+
+    #[test]
+    fn diff_that_does_not_apply_is_reported() {
+        let apply = |text: &str| {
+            WrongAnswer::parse("x", text)
+                .unwrap()
+                .apply(&solution())
+                .unwrap_err()
+        };
+        assert!(matches!(
+            apply(&DIFF.replace("-two", "-2")),
+            WrongAnswerError::DoesNotApply { .. }
+        ));
+        assert!(matches!(
+            apply(&DIFF.replace("x.rs", "z.rs")),
+            WrongAnswerError::NoSuchFile { .. }
+        ));
+        assert!(matches!(
+            apply(&DIFF.replace("@@ -1,2 +1,2 @@", "@@ nonsense @@")),
+            WrongAnswerError::Malformed { .. }
+        ));
+        assert!(matches!(
+            apply(&DIFF[..DIFF.find("@@").unwrap()]),
+            WrongAnswerError::Malformed { .. }
+        ));
+    }
+}

@@ -1,0 +1,378 @@
+//! Exercise filters, shared by all commands. A condition is either `key=value[,value…]` or part of
+//! a name, and an exercise must match all conditions.
+
+use std::collections::HashSet;
+
+use backlings_base::exit::UsageError;
+
+use super::{Course, Difficulty, Exercise, names};
+
+/// The valid filter keys.
+const KEYS: [&str; 8] = [
+    "topic",
+    "section",
+    "difficulty",
+    "concept",
+    "company",
+    "roadmap",
+    "status",
+    "kind",
+];
+/// The companies that an exercise can be tagged with.
+pub const COMPANIES: [&str; 5] = ["google", "meta", "amazon", "apple", "netflix"];
+
+/// Whether an exercise is done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// The exercise has passed.
+    Done,
+    /// The exercise hasn't passed yet.
+    Pending,
+}
+
+impl Status {
+    /// Returns the name used in filters and output.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Done => "done",
+            Self::Pending => "pending",
+        }
+    }
+}
+
+/// An invalid filter. The message says how to fix it.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{0}")]
+pub struct FilterError(String);
+
+/// Selects exercises. A filter without conditions matches all of them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Filter {
+    conditions: Vec<Condition>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Condition {
+    Name(String),
+    /// A lowercase substring of the name, the title or an alternative title.
+    Search(String),
+    Topic(Vec<usize>),
+    Difficulty(Vec<Difficulty>),
+    Concept(Vec<String>),
+    Company(Vec<String>),
+    /// Exact names.
+    OneOf(HashSet<String>),
+    Status(Vec<Status>),
+    Kind(Vec<String>),
+}
+
+impl Filter {
+    /// Parses command-line filters. Two or more exact names select exactly those exercises.
+    ///
+    /// # Errors
+    /// Reports the invalid part and suggests valid alternatives.
+    pub fn parse<S: AsRef<str>>(words: &[S], course: &Course) -> Result<Self, FilterError> {
+        Self::read(words, course, 2, name_substring)
+    }
+
+    /// Like [`Self::parse`], but search terms also match titles and aliases, ignoring case.
+    ///
+    /// # Errors
+    /// See [`Self::parse`].
+    pub fn search(words: &[String], course: &Course) -> Result<Self, FilterError> {
+        Self::read(words, course, 2, search_text)
+    }
+
+    /// Like [`Self::parse`], but even a single exact name selects only that exercise.
+    ///
+    /// # Errors
+    /// See [`Self::parse`].
+    pub fn by_whole_names(words: &[String], course: &Course) -> Result<Self, FilterError> {
+        Self::read(words, course, 1, name_substring)
+    }
+
+    /// Exact names are treated as search terms unless there are at least `min_exact_names` of them.
+    /// `plain` converts a search term to a condition.
+    fn read<S: AsRef<str>>(
+        words: &[S],
+        course: &Course,
+        min_exact_names: usize,
+        plain: fn(&str, &Course) -> Result<Condition, FilterError>,
+    ) -> Result<Self, FilterError> {
+        let mut words: Vec<&str> = words.iter().map(AsRef::as_ref).collect();
+        let named = words.iter().filter_map(|word| course.exercise(word));
+        let named: HashSet<String> = named.map(|exercise| exercise.name.clone()).collect();
+        let mut conditions = Vec::new();
+        if named.len() >= min_exact_names {
+            words.retain(|word| course.exercise(word).is_none());
+            conditions.push(Condition::OneOf(named));
+        }
+        for word in words {
+            conditions.push(match word.split_once('=') {
+                Some((key, values)) => condition(key, values, course)?,
+                None => plain(word, course)?,
+            });
+        }
+        Ok(Self { conditions })
+    }
+
+    /// Parses a filter from a course file. It is a single string, and values that contain spaces
+    /// are quoted. It may refer to a concept that no exercise teaches yet.
+    ///
+    /// # Errors
+    /// See [`Self::parse`]. Partial names, `roadmap` and `status` are also rejected.
+    pub(crate) fn from_course_file(text: &str, course: &Course) -> Result<Self, FilterError> {
+        let one = |word: &String| match word.split_once('=') {
+            Some(("concept", concepts)) => Ok(Condition::Concept(
+                concepts.split(',').map(|each| each.trim().into()).collect(),
+            )),
+            Some(("roadmap" | "status", _)) | None => Err(FilterError(format!(
+                "the filter \"{word}\" can only be used on the command line"
+            ))),
+            Some((key, values)) => condition(key, values, course),
+        };
+        let words = split(text);
+        let conditions = words.iter().map(one).collect::<Result<Vec<_>, _>>()?;
+        if conditions.is_empty() {
+            return Err(FilterError("the filter is empty".into()));
+        }
+        Ok(Self { conditions })
+    }
+
+    /// Returns the matching exercises in course order, treating all of them as pending.
+    pub fn select<'c>(&self, course: &'c Course) -> Vec<&'c Exercise> {
+        let all = course.exercises().iter();
+        all.filter(|it| self.matches(it, Status::Pending)).collect()
+    }
+
+    /// Returns whether an exercise matches all conditions.
+    pub fn matches(&self, exercise: &Exercise, status: Status) -> bool {
+        self.conditions
+            .iter()
+            .all(|condition| condition.matches(exercise, status))
+    }
+}
+
+impl Condition {
+    fn matches(&self, exercise: &Exercise, status: Status) -> bool {
+        let any = |wanted: &[String], have: &[String]| {
+            wanted
+                .iter()
+                .any(|want| have.iter().any(|has| has.eq_ignore_ascii_case(want)))
+        };
+        match self {
+            Self::Name(substring) => exercise.name.contains(substring.as_str()),
+            Self::Search(text) => [&exercise.name, &exercise.title]
+                .into_iter()
+                .chain(&exercise.other_titles)
+                .any(|name| name.to_lowercase().contains(text)),
+            Self::Topic(topics) => topics.contains(&exercise.topic_index),
+            Self::OneOf(names) => names.contains(&exercise.name),
+            Self::Difficulty(levels) => levels.contains(&exercise.difficulty),
+            Self::Concept(concepts) => any(concepts, &exercise.concepts),
+            Self::Company(companies) => any(companies, &exercise.companies),
+            Self::Status(wanted) => wanted.contains(&status),
+            Self::Kind(kinds) => kinds.iter().any(|kind| kind == exercise.kind.name()),
+        }
+    }
+}
+
+fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, FilterError> {
+    let values: Vec<&str> = list.split(',').map(str::trim).collect();
+    if values.iter().any(|value| value.is_empty()) {
+        return Err(FilterError(format!(
+            "the filter \"{key}={list}\" has no value after `=`"
+        )));
+    }
+    match key {
+        "topic" => {
+            let topics = values
+                .iter()
+                .map(|value| topic(value, course))
+                .collect::<Result<_, _>>()?;
+            Ok(Condition::Topic(topics))
+        }
+        "section" => {
+            let sections = course
+                .sections()
+                .map(|(_, section)| (&*section.id, section));
+            let sections = parse_choices("section", &values, &sections.collect::<Vec<_>>())?;
+            let names = sections.into_iter().flat_map(|section| section.exercises());
+            Ok(Condition::OneOf(names.cloned().collect()))
+        }
+        "difficulty" => {
+            let levels = Difficulty::ALL.map(|level| (level.name(), level));
+            Ok(Condition::Difficulty(parse_choices(
+                "difficulty",
+                &values,
+                &levels,
+            )?))
+        }
+        "status" => {
+            let states = [Status::Done, Status::Pending].map(|status| (status.name(), status));
+            Ok(Condition::Status(parse_choices(
+                "status", &values, &states,
+            )?))
+        }
+        "kind" => {
+            let kinds = ["rust", "files", "incident", "stage"].map(|kind| (kind, kind.to_string()));
+            Ok(Condition::Kind(parse_choices("kind", &values, &kinds)?))
+        }
+        "company" => {
+            let companies = COMPANIES.map(|company| (company, company.to_string()));
+            Ok(Condition::Company(parse_choices(
+                "company", &values, &companies,
+            )?))
+        }
+        "concept" => {
+            let known: Vec<(&str, String)> = course
+                .exercises()
+                .iter()
+                .flat_map(|exercise| &exercise.concepts)
+                .map(|concept| (concept.as_str(), concept.clone()))
+                .collect();
+            Ok(Condition::Concept(parse_choices(
+                "concept", &values, &known,
+            )?))
+        }
+        "roadmap" => {
+            let mut names = HashSet::new();
+            for value in &values {
+                let known = || {
+                    course
+                        .roadmaps()
+                        .iter()
+                        .map(|roadmap| roadmap.name.as_str())
+                };
+                let roadmap = course
+                    .roadmap(value)
+                    .ok_or_else(|| unknown("roadmap", value, known()))?;
+                let walk = course.exercises_in_order(&roadmap.name);
+                names.extend(walk.iter().map(|exercise| exercise.name.clone()));
+            }
+            Ok(Condition::OneOf(names))
+        }
+        _ => Err(unknown("filter", key, KEYS)),
+    }
+}
+
+fn name_substring(word: &str, course: &Course) -> Result<Condition, FilterError> {
+    require_match(Condition::Name(word.to_string()), word, "name", course)
+}
+
+fn search_text(word: &str, course: &Course) -> Result<Condition, FilterError> {
+    let condition = Condition::Search(word.to_lowercase());
+    require_match(condition, word, "name, title or aliases", course)
+}
+
+/// Returns an error with a suggested name if a search term matches no exercise.
+fn require_match(
+    condition: Condition,
+    word: &str,
+    fields: &str,
+    course: &Course,
+) -> Result<Condition, FilterError> {
+    let exercises = course.exercises();
+    let matches = |exercise| condition.matches(exercise, Status::Pending);
+    if !word.is_empty() && exercises.iter().any(matches) {
+        return Ok(condition);
+    }
+    let hint = names::hint(
+        word,
+        exercises.iter().map(|exercise| exercise.name.as_str()),
+    );
+    Err(FilterError(format!(
+        "no exercise has \"{word}\" in its {fields}{hint}"
+    )))
+}
+
+/// Finds a topic's index by its id, number or directory name.
+fn topic(value: &str, course: &Course) -> Result<usize, FilterError> {
+    let number = value.parse::<u32>().ok();
+    course
+        .topics()
+        .iter()
+        .position(|topic| topic.id == value || topic.dir() == value || Some(topic.number) == number)
+        .ok_or_else(|| {
+            unknown(
+                "topic",
+                value,
+                course.topics().iter().map(|topic| topic.id.as_str()),
+            )
+        })
+}
+
+/// Splits a string at whitespace outside of double quotes, and removes the quotes.
+fn split(text: &str) -> Vec<String> {
+    let mut words = vec![String::new()];
+    let mut quoted = false;
+    for each in text.chars() {
+        match each {
+            '"' => quoted = !quoted,
+            space if space.is_whitespace() && !quoted => words.push(String::new()),
+            other => {
+                if let Some(word) = words.last_mut() {
+                    word.push(other);
+                }
+            }
+        }
+    }
+    words.retain(|word| !word.is_empty());
+    words
+}
+
+fn parse_choices<T: Clone>(
+    key: &str,
+    values: &[&str],
+    known: &[(&str, T)],
+) -> Result<Vec<T>, FilterError> {
+    let choose = |value: &&str| {
+        let found = known
+            .iter()
+            .find(|(name, _)| name.eq_ignore_ascii_case(value));
+        found
+            .map(|(_, choice)| choice.clone())
+            .ok_or_else(|| unknown(key, value, known.iter().map(|each| each.0)))
+    };
+    values.iter().map(choose).collect()
+}
+
+fn unknown<'a>(
+    what: &str,
+    value: &str,
+    known: impl IntoIterator<Item = &'a str> + Clone,
+) -> FilterError {
+    const MAX_LISTED: usize = 24;
+    let hint = names::hint(value, known.clone());
+    let mut all: Vec<&str> = known.into_iter().collect();
+    all.sort_unstable();
+    all.dedup();
+    let choices = if hint.is_empty() && all.len() <= MAX_LISTED {
+        format!("; choose one of: {}", all.join(", "))
+    } else {
+        hint
+    };
+    FilterError(format!("there is no {what} \"{value}\"{choices}"))
+}
+
+/// Returns the error for filters that match no exercises.
+pub fn no_match(filters: &[String]) -> UsageError {
+    UsageError(format!(
+        "no exercises match {}; an exercise must match every filter, so try removing one",
+        filters.join(" ")
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::split;
+
+    #[test]
+    fn quoted_values_may_contain_spaces() {
+        assert_eq!(
+            split("topic=a  concept=\"hash tables\",graphs "),
+            ["topic=a", "concept=hash tables,graphs"]
+        );
+        assert_eq!(split("  "), [""; 0]);
+    }
+}

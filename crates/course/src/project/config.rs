@@ -1,0 +1,57 @@
+//! `backlings.toml`, the file in a project that says how to build and start it.
+
+use serde::Deserialize;
+
+use crate::{File, LabServer};
+
+/// The file's name.
+pub const CONFIG: &str = "backlings.toml";
+
+/// The contents of a project's `backlings.toml`.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ProjectConfig {
+    /// Selects the reference that `solution` shows. It can be any name.
+    #[serde(default)]
+    pub language: String,
+    /// The build command, or an empty list if there is nothing to build.
+    #[serde(default)]
+    pub build: Vec<String>,
+    /// The command that starts the service.
+    pub start: Vec<String>,
+    /// The servers that the service can't run without, even in a stage that doesn't need them.
+    #[serde(default)]
+    pub servers: Vec<LabServer>,
+}
+
+/// Why a project's `backlings.toml` can't be used.
+#[derive(Debug, thiserror::Error)]
+pub enum ConfigError {
+    #[error("{CONFIG} is missing")]
+    Missing,
+    #[error("{CONFIG} is not UTF-8; save it with that encoding")]
+    NotUtf8,
+    #[error("{CONFIG} is invalid: {0}")]
+    Invalid(#[from] Box<toml::de::Error>),
+    #[error("`start` in {CONFIG} must name a program, and no argument may contain a line break")]
+    BadStart,
+}
+
+impl ProjectConfig {
+    /// Finds and parses the file among a project's files.
+    pub fn among(files: &[File]) -> Result<Self, ConfigError> {
+        let file = files.iter().find(|file| file.name == CONFIG);
+        let bytes = &file.ok_or(ConfigError::Missing)?.bytes;
+        let text = str::from_utf8(bytes).map_err(|_| ConfigError::NotUtf8)?;
+        let config: Self = toml::from_str(text.trim_start_matches('\u{feff}')).map_err(Box::new)?;
+        if config.start.is_empty() || config.start.iter().any(|word| word.contains('\n')) {
+            return Err(ConfigError::BadStart);
+        }
+        Ok(config)
+    }
+
+    /// Returns whether cargo builds the project.
+    pub fn uses_cargo(&self) -> bool {
+        matches!(&self.build[..], [program, command, ..] if program == "cargo" && command == "build")
+    }
+}

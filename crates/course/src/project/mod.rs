@@ -1,0 +1,177 @@
+//! Projects. A project is one codebase that the learner owns, and its stages are exercises that
+//! test it from outside.
+//!
+//! A course stores a project's code as diffs: one that creates the starter, and one for each stage.
+
+pub mod config;
+pub mod patch;
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+use super::{Course, CourseError, Exercise, File, LabServer};
+
+/// The workspace directory that holds the learner's projects.
+pub const PROJECTS: &str = "projects";
+/// The name of the provided file that holds a stage's problem statement.
+pub const STATEMENT: &str = "README.md";
+
+/// A `[[project]]` in `info.toml`.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Project {
+    /// The identifier, which is also the name of the project's directory.
+    pub name: String,
+    /// The languages that have a starter. The first is the default, and has a reference for every
+    /// stage.
+    pub languages: Vec<String>,
+    /// The environment variables that the service gets from the tests and from `serve`.
+    #[serde(default)]
+    pub env: BTreeMap<String, String>,
+}
+
+impl Project {
+    /// Returns the language of a new workspace's starter.
+    pub fn default_language(&self) -> &str {
+        &self.languages[0]
+    }
+}
+
+impl Exercise {
+    /// Returns whether the exercise is a stage of a project.
+    pub fn is_stage(&self) -> bool {
+        self.project.is_some()
+    }
+
+    /// Returns the directory that holds the learner's code, relative to the workspace root.
+    pub fn code_dir(&self) -> String {
+        match &self.project {
+            Some(project) => format!("{PROJECTS}/{project}"),
+            None => self.dir(),
+        }
+    }
+
+    /// Returns what the learner edits: the main file or, for a stage, the project's directory.
+    pub fn edit_path(&self) -> String {
+        if self.is_stage() {
+            self.code_dir()
+        } else {
+            self.main_path()
+        }
+    }
+}
+
+/// Adds the servers of each stage to all later stages of its project.
+pub(super) fn inherit_servers(exercises: &mut [Exercise]) {
+    let mut by_project: BTreeMap<String, Vec<LabServer>> = BTreeMap::new();
+    for exercise in exercises {
+        if let Some(project) = &exercise.project {
+            let servers = by_project.entry(project.clone()).or_default();
+            *servers = LabServer::union(servers, &exercise.servers);
+            exercise.servers.clone_from(servers);
+        }
+    }
+}
+
+impl Course {
+    /// Returns all projects.
+    pub fn projects(&self) -> &[Project] {
+        &self.manifest.projects
+    }
+
+    /// Returns the project that an exercise is a stage of.
+    pub fn project_of(&self, exercise: &Exercise) -> Option<&Project> {
+        let name = exercise.project.as_ref()?;
+        self.projects().iter().find(|it| it.name == *name)
+    }
+
+    /// Returns a project's stages in order.
+    pub fn stages(&self, project: &str) -> Vec<&Exercise> {
+        let all = self.exercises().iter();
+        all.filter(|it| it.project.as_deref() == Some(project))
+            .collect()
+    }
+
+    /// Returns the stages that come before `exercise` in its project.
+    pub fn earlier_stages(&self, exercise: &Exercise) -> Vec<&Exercise> {
+        let stages = exercise.project.iter().flat_map(|name| self.stages(name));
+        stages.take_while(|it| it.name != exercise.name).collect()
+    }
+
+    /// Returns the stage that `exercise` builds on.
+    pub fn previous_stage(&self, exercise: &Exercise) -> Option<&Exercise> {
+        self.earlier_stages(exercise).pop()
+    }
+
+    /// Returns the stage that builds on `exercise`.
+    pub fn next_stage(&self, exercise: &Exercise) -> Option<&Exercise> {
+        let stages = self.stages(exercise.project.as_ref()?).into_iter();
+        stages.skip_while(|it| it.name != exercise.name).nth(1)
+    }
+
+    /// Returns a stage's problem statement as Markdown.
+    pub fn statement(&self, stage: &Exercise) -> Result<String, CourseError> {
+        let text = self.bundle.text(&stage.main_path())?;
+        Ok(super::escape_controls(&text).into_owned())
+    }
+
+    /// Returns the path of the diff that creates the starter. It belongs to the first stage.
+    pub fn starter_path(&self, stage: &Exercise, language: &str) -> String {
+        let first = self.earlier_stages(stage).first().copied();
+        format!("{}/starter/{language}.diff", first.unwrap_or(stage).dir())
+    }
+
+    /// Returns the path of the diff with the reference's changes for a stage.
+    pub fn changes_path(stage: &Exercise, language: &str) -> String {
+        format!("{}/{language}.diff", stage.solution_dir())
+    }
+
+    /// Returns whether there is a reference for a stage in this language.
+    pub fn has_reference(&self, stage: &Exercise, language: &str) -> bool {
+        self.bundle.contains(&Self::changes_path(stage, language))
+    }
+
+    /// Returns the reference's changes for a stage, as a diff.
+    pub fn changes(&self, stage: &Exercise, language: &str) -> Result<String, CourseError> {
+        let diff = self.bundle.text(&Self::changes_path(stage, language))?;
+        Ok(diff.into_owned())
+    }
+
+    /// Returns the reference's files as they are when a stage begins.
+    pub fn reference_before(
+        &self,
+        stage: &Exercise,
+        language: &str,
+    ) -> Result<Vec<File>, CourseError> {
+        let mut files = Vec::new();
+        self.apply(&self.starter_path(stage, language), &mut files)?;
+        for earlier in self.earlier_stages(stage) {
+            self.apply(&Self::changes_path(earlier, language), &mut files)?;
+        }
+        Ok(files)
+    }
+
+    /// Returns the reference's files as they are when a stage is done.
+    pub fn reference_after(
+        &self,
+        stage: &Exercise,
+        language: &str,
+    ) -> Result<Vec<File>, CourseError> {
+        let mut files = self.reference_before(stage, language)?;
+        self.apply(&Self::changes_path(stage, language), &mut files)?;
+        Ok(files)
+    }
+
+    /// Returns the starter of the project that `stage` belongs to.
+    pub fn starter(&self, stage: &Exercise, language: &str) -> Result<Vec<File>, CourseError> {
+        let mut files = Vec::new();
+        self.apply(&self.starter_path(stage, language), &mut files)?;
+        Ok(files)
+    }
+
+    fn apply(&self, path: &str, files: &mut Vec<File>) -> Result<(), CourseError> {
+        patch::apply(&self.bundle.text(path)?, files)
+            .map_err(|error| self.bundle.wrong(path, error.to_string()))
+    }
+}

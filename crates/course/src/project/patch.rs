@@ -1,0 +1,149 @@
+//! Creates and applies unified diffs of whole directory trees.
+
+use std::collections::BTreeSet;
+
+use diffy::patch_set::{FileOperation, ParseOptions, PatchSet};
+
+use crate::File;
+
+/// Why a diff can't be applied.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+pub enum PatchError {
+    #[error("the diff is malformed: {0}")]
+    Malformed(String),
+    #[error("the diff names \"{0}\", which is not a relative path inside the project")]
+    BadPath(String),
+    #[error(
+        "the changes to {0} don't apply to the previous stage's code; regenerate the diffs with \
+         `backlings dev reference`"
+    )]
+    DoesNotApply(String),
+}
+
+/// Applies a diff to `files`, and sorts them by name.
+pub fn apply(diff: &str, files: &mut Vec<File>) -> Result<(), PatchError> {
+    for patch in PatchSet::parse(diff, ParseOptions::unidiff()) {
+        let patch = patch.map_err(|error| PatchError::Malformed(error.to_string()))?;
+        let operation = patch.operation().strip_prefix(1);
+        let (old, new) = match &operation {
+            FileOperation::Create(name) => (None, Some(name)),
+            FileOperation::Delete(name) => (Some(name), None),
+            FileOperation::Modify { original, modified } => (Some(original), Some(modified)),
+            FileOperation::Rename { .. } | FileOperation::Copy { .. } => {
+                return Err(PatchError::Malformed("it uses Git's extensions".into()));
+            }
+        };
+        let does_not_apply = || {
+            let name = old.or(new).map(|name| name.to_string());
+            PatchError::DoesNotApply(name.unwrap_or_default())
+        };
+        let position = |files: &[File], name: &str| files.iter().position(|it| it.name == name);
+        let before = match old {
+            Some(name) => {
+                let index = position(files, name).ok_or_else(does_not_apply)?;
+                files.remove(index).bytes
+            }
+            None => Vec::new(),
+        };
+        let Some(name) = new else { continue };
+        if !is_plain_path(name) {
+            return Err(PatchError::BadPath(name.to_string()));
+        }
+        let hunks = patch.patch().as_text().ok_or_else(does_not_apply)?;
+        let after = diffy::apply(&String::from_utf8_lossy(&before), hunks).ok();
+        let after = after.filter(|_| position(files, name).is_none());
+        files.push(File {
+            name: name.to_string(),
+            bytes: after.ok_or_else(does_not_apply)?.into_bytes(),
+        });
+    }
+    files.sort_by(|one, two| one.name.cmp(&two.name));
+    Ok(())
+}
+
+fn is_plain_path(path: &str) -> bool {
+    let is_plain = |part: &str| !["", ".", "..", ".git"].contains(&part);
+    !path.contains(['\\', ':']) && path.split('/').all(is_plain)
+}
+
+/// Returns the diff that turns `old` into `new`. Line endings are ignored.
+pub fn diff(old: &[File], new: &[File]) -> String {
+    let names: BTreeSet<&str> = old.iter().chain(new).map(|it| it.name.as_str()).collect();
+    let mut diff = String::new();
+    for name in names {
+        let text = |files: &[File]| {
+            let file = files.iter().find(|file| file.name == name)?;
+            Some(String::from_utf8_lossy(&file.bytes).replace("\r\n", "\n"))
+        };
+        let (before, after) = (text(old), text(new));
+        if before == after {
+            continue;
+        }
+        for (mark, side, text) in [("---", 'a', &before), ("+++", 'b', &after)] {
+            diff += &match text {
+                Some(_) => format!("{mark} {side}/{name}\n"),
+                None => format!("{mark} /dev/null\n"),
+            };
+        }
+        let (before, after) = (before.unwrap_or_default(), after.unwrap_or_default());
+        let patch = diffy::create_patch(&before, &after).to_string();
+        // An empty file needs a hunk too, or its header would run into the next one.
+        diff += patch
+            .find("@@")
+            .map_or("@@ -0,0 +0,0 @@\n", |start| &patch[start..]);
+    }
+    diff
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn tree(files: &[(&str, &str)]) -> Vec<File> {
+        let files = files.iter().map(|&(name, text)| File {
+            name: name.into(),
+            bytes: text.into(),
+        });
+        files.collect()
+    }
+
+    #[test]
+    fn a_diff_creates_changes_and_deletes_files() {
+        let trees = [
+            tree(&[]),
+            tree(&[(".gitignore", "/target\n"), ("src/main.rs", "a\n\nb\n")]),
+            tree(&[
+                ("app/__init__.py", ""),
+                ("schema.sql", "-- a comment\n++ b/x\n"),
+                ("src/main.rs", "a\n\nc"),
+            ]),
+            tree(&[("schema.sql", "\n"), ("src/main.rs", "a\n\nc\n")]),
+        ];
+        for pair in trees.windows(2) {
+            let mut files = pair[0].clone();
+            apply(&diff(&pair[0], &pair[1]), &mut files).unwrap();
+            assert_eq!(files, pair[1]);
+        }
+    }
+
+    #[test]
+    fn a_diff_for_other_code_is_rejected() {
+        let (one, two) = (tree(&[("a", "1\n")]), tree(&[("a", "2\n")]));
+        for (diff, mut files) in [
+            (diff(&one, &two), tree(&[("a", "3\n")])),
+            (diff(&one, &two), tree(&[])),
+            (diff(&[], &two), one.clone()),
+        ] {
+            let error = PatchError::DoesNotApply("a".into());
+            assert_eq!(apply(&diff, &mut files), Err(error));
+        }
+    }
+
+    #[test]
+    fn a_diff_cannot_write_outside_the_project() {
+        for name in ["../x", "/x", "a/../../x", ".git/config", "C:x"] {
+            let result = apply(&diff(&[], &tree(&[(name, "1\n")])), &mut Vec::new());
+            assert_eq!(result, Err(PatchError::BadPath(name.into())));
+        }
+    }
+}

@@ -1,0 +1,347 @@
+//! Roadmaps, which select exercises from a course and arrange them by week.
+
+pub mod schedule;
+mod warm_up;
+
+use std::collections::HashSet;
+use std::ops::RangeInclusive;
+
+use serde::Deserialize;
+
+use super::{Course, Exercise, FULL_ROADMAP, Filter, Status, Topic};
+
+/// An ordered selection of a course's exercises.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Roadmap {
+    /// The name used on the command line.
+    pub name: String,
+    /// The display title.
+    pub title: String,
+    /// The intended experience level, such as "0-2 years".
+    #[serde(default)]
+    pub experience: String,
+    /// The learning goal.
+    pub goal: String,
+    /// The jobs it prepares the learner for.
+    #[serde(default)]
+    pub readiness: String,
+    /// The prerequisite roadmap, whose terms the learner is expected to know.
+    #[serde(default)]
+    pub after: String,
+    /// The ids of topics to study throughout the roadmap. Their exercises are ordered last.
+    #[serde(default)]
+    pub beside: Vec<String>,
+    /// The ids of the sections to include from those topics. If empty, all their exercises are
+    /// included.
+    #[serde(default)]
+    pub beside_sections: Vec<String>,
+    /// The ids of topics that are suggested alongside the roadmap but don't count toward it.
+    #[serde(default)]
+    pub optional: Vec<String>,
+    /// The phases, in order.
+    #[serde(rename = "phase")]
+    pub phases: Vec<Phase>,
+}
+
+/// A titled group of blocks.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Phase {
+    /// The display title.
+    pub title: String,
+    /// The blocks, in order.
+    #[serde(rename = "block")]
+    pub blocks: Vec<Block>,
+}
+
+/// A span of weeks in a roadmap.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Block {
+    /// The weeks, counted from 1, such as "5-6". Empty if the block is unscheduled.
+    pub weeks: String,
+    /// The ids of the topics to work on, in order.
+    pub topics: Vec<String>,
+    /// Filters that select exercises from those topics. If empty, all are selected.
+    pub exercises: Vec<String>,
+    /// An alternative to filters: the ids of the sections whose core exercises are selected, in
+    /// order.
+    pub sections: Vec<String>,
+    /// Exercises to include even though their section lists them under `deeper`.
+    pub also: Vec<String>,
+    /// The subjects to focus on.
+    pub focus: Vec<String>,
+    /// The practice goals.
+    pub practice: Vec<Practice>,
+}
+
+/// A practice goal, which selects exercises by name, by a filter, or both.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Practice {
+    /// The description.
+    pub line: String,
+    /// The names of the exercises.
+    #[serde(default)]
+    pub exercises: Vec<String>,
+    /// A filter that selects more exercises.
+    #[serde(default)]
+    pub filter: Option<String>,
+    /// How many of the exercises are required. Defaults to all.
+    #[serde(default)]
+    pub count: Option<usize>,
+    /// Whether the exercises have yet to be written.
+    #[serde(default)]
+    pub planned: bool,
+    /// The mock design interviews that are required in addition to the exercises.
+    #[serde(default)]
+    pub mock: Option<MockGoal>,
+}
+
+/// A number of mock interviews about one design problem.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct MockGoal {
+    /// The name of the design problem.
+    pub design: String,
+    /// How many attempts are required.
+    pub attempts: usize,
+}
+
+impl Roadmap {
+    /// Builds the roadmap that covers the entire course. After the warm-up, sections follow the
+    /// order of the other roadmaps, so that terms are explained before they are used. The remaining
+    /// sections come next, followed by the exercises that aren't in any section.
+    pub(super) fn full(topics: &[Topic], others: &[Self], warm_up: Option<&str>) -> Self {
+        let all = || topics.iter().flat_map(|topic| &topic.sections);
+        let warm_up = topics.iter().filter(|topic| Some(&*topic.id) == warm_up);
+        let taught = warm_up
+            .flat_map(|topic| &topic.sections)
+            .map(|section| &section.id)
+            .chain(others.iter().flat_map(Self::sections));
+        let mut left: HashSet<&String> = all().map(|section| &section.id).collect();
+        let sections = taught
+            .chain(all().map(|section| &section.id))
+            .filter(|id| left.remove(id));
+        let by_topic = Block {
+            topics: topics.iter().map(|topic| topic.id.clone()).collect(),
+            ..Block::default()
+        };
+        let mut blocks = vec![Block {
+            sections: sections.cloned().collect(),
+            also: all().flat_map(|section| section.deeper.clone()).collect(),
+            ..by_topic.clone()
+        }];
+        let in_sections = all().flat_map(|section| section.exercises()).count();
+        let exercises: usize = topics.iter().map(|topic| topic.exercises.len()).sum();
+        if all().next().is_some() && in_sections < exercises {
+            blocks.push(by_topic);
+        }
+        Self {
+            name: FULL_ROADMAP.into(),
+            title: "The whole course".into(),
+            goal: "every topic, in order".into(),
+            phases: vec![Phase {
+                title: "Everything".into(),
+                blocks,
+            }],
+            ..Self::default()
+        }
+    }
+
+    /// Returns the topic ids in order, including repeats.
+    pub fn topics(&self) -> impl Iterator<Item = &str> {
+        self.blocks()
+            .flat_map(|block| &block.topics)
+            .chain(&self.beside)
+            .map(String::as_str)
+    }
+
+    /// Returns the section ids in order.
+    pub fn sections(&self) -> impl Iterator<Item = &String> {
+        let of_weeks = self.blocks().flat_map(|block| &block.sections);
+        of_weeks.chain(&self.beside_sections)
+    }
+
+    /// Returns the blocks of all phases in order.
+    pub fn blocks(&self) -> impl Iterator<Item = &Block> {
+        self.phases.iter().flat_map(|phase| &phase.blocks)
+    }
+
+    /// Checks that the blocks cover consecutive weeks.
+    pub(super) fn validate(&self) -> Result<(), String> {
+        let mut expected = 1;
+        for block in self.blocks().filter(|block| !block.weeks.is_empty()) {
+            let place = || format!("roadmap \"{}\", weeks \"{}\"", self.name, block.weeks);
+            let weeks = block
+                .span()
+                .ok_or_else(|| format!("{}: use the format \"3\" or \"3-4\"", place()))?;
+            if *weeks.start() != expected {
+                return Err(format!(
+                    "{}: this block must start at week {expected}",
+                    place()
+                ));
+            }
+            expected = weeks.end() + 1;
+        }
+        Ok(())
+    }
+}
+
+impl Block {
+    /// Parses the block's weeks. Returns `None` if they are empty or invalid.
+    pub fn span(&self) -> Option<RangeInclusive<u32>> {
+        let (first, last) = self
+            .weeks
+            .split_once('-')
+            .unwrap_or((&self.weeks, &self.weeks));
+        let (first, last) = (first.trim().parse().ok()?, last.trim().parse().ok()?);
+        (1 <= first && first <= last && last < 1000).then_some(first..=last)
+    }
+}
+
+/// The exercises in one block. An exercise only appears in the first block that selects it.
+#[derive(Clone, Debug)]
+pub struct BlockExercises<'t> {
+    /// The block, or `None` for the topics that are studied throughout the roadmap.
+    pub block: Option<&'t Block>,
+    /// The exercises, in order.
+    pub exercises: Vec<&'t Exercise>,
+}
+
+impl Course {
+    /// Returns a roadmap's exercises grouped by block, without duplicates. The result is empty for
+    /// an unknown roadmap.
+    pub fn exercises_by_block(&self, roadmap: &str) -> Vec<BlockExercises<'_>> {
+        let Some(roadmap) = self.roadmap(roadmap) else {
+            return Vec::new();
+        };
+        let mut seen = HashSet::new();
+        let mut select = |block: &Block| {
+            if !block.sections.is_empty() {
+                let mut exercises = self.block_exercises(block);
+                exercises.retain(|exercise| seen.insert(exercise.name.as_str()));
+                return exercises;
+            }
+            let filters: Vec<Filter> = block
+                .exercises
+                .iter()
+                .filter_map(|filter| Filter::from_course_file(filter, self).ok())
+                .collect();
+            let mut exercises: Vec<&Exercise> = Vec::new();
+            for topic in &block.topics {
+                exercises.extend(self.exercises().iter().filter(|exercise| {
+                    let matches = |filter: &Filter| filter.matches(exercise, Status::Pending);
+                    self.topic(exercise).id == *topic
+                        && (filters.is_empty() || filters.iter().any(matches))
+                        && seen.insert(exercise.name.as_str())
+                }));
+            }
+            exercises
+        };
+        let mut blocks: Vec<BlockExercises<'_>> = roadmap
+            .blocks()
+            .map(|block| BlockExercises {
+                block: Some(block),
+                exercises: select(block),
+            })
+            .collect();
+        if !roadmap.beside.is_empty() {
+            blocks.push(BlockExercises {
+                block: None,
+                exercises: select(&Block {
+                    topics: roadmap.beside.clone(),
+                    sections: roadmap.beside_sections.clone(),
+                    ..Block::default()
+                }),
+            });
+        }
+        blocks
+    }
+
+    /// Returns the exercises in a block that is defined by a list of sections. Any exercises that
+    /// it pulls in from earlier blocks' sections come first.
+    fn block_exercises(&self, block: &Block) -> Vec<&Exercise> {
+        let sections = block.sections.iter().filter_map(|id| self.section(id));
+        let names = sections.flat_map(|(_, section)| {
+            let also = |name: &&String| block.also.contains(name);
+            section
+                .core
+                .iter()
+                .chain(section.deeper.iter().filter(also))
+        });
+        let names: Vec<&String> = names.collect();
+        let earlier = block.also.iter().filter(|name| !names.contains(name));
+        let all = earlier.chain(names.iter().copied());
+        all.filter_map(|name| self.exercise(name)).collect()
+    }
+
+    /// Returns a roadmap's exercises in order, or all exercises if the roadmap is unknown.
+    pub fn exercises_in_order(&self, roadmap: &str) -> Vec<&Exercise> {
+        if self.roadmap(roadmap).is_none() {
+            return self.exercises().iter().collect();
+        }
+        let blocks = self.exercises_by_block(roadmap);
+        blocks
+            .into_iter()
+            .flat_map(|block| block.exercises)
+            .collect()
+    }
+
+    /// Returns the exercises for a practice goal, in course order.
+    pub fn practice(&self, practice: &Practice) -> Vec<&Exercise> {
+        let filter = practice.filter.as_deref();
+        let filter = filter.and_then(|filter| Filter::from_course_file(filter, self).ok());
+        let all = self.exercises().iter();
+        all.filter(|exercise| {
+            practice.exercises.contains(&exercise.name)
+                || filter
+                    .as_ref()
+                    .is_some_and(|filter| filter.matches(exercise, Status::Pending))
+        })
+        .collect()
+    }
+
+    /// Validates the filters and practice goals of all roadmaps and returns a message for each
+    /// error.
+    pub fn roadmap_errors(&self) -> Vec<String> {
+        let mut errors = Vec::new();
+        for roadmap in self.roadmaps() {
+            for block in roadmap.blocks() {
+                let place = format!("roadmap \"{}\", weeks \"{}\"", roadmap.name, block.weeks);
+                for filter in &block.exercises {
+                    if let Err(error) = Filter::from_course_file(filter, self) {
+                        errors.push(format!("{place}: {error}"));
+                    }
+                }
+                for practice in &block.practice {
+                    errors.extend(
+                        self.practice_error(practice)
+                            .map(|error| format!("{place}, \"{}\": {error}", practice.line)),
+                    );
+                }
+            }
+        }
+        errors
+    }
+
+    /// Validates a practice goal and returns an error message if it is invalid.
+    pub(super) fn practice_error(&self, practice: &Practice) -> Option<String> {
+        if let Some(filter) = &practice.filter
+            && let Err(error) = Filter::from_course_file(filter, self)
+        {
+            return Some(error.to_string());
+        }
+        let found = self.practice(practice).len();
+        let wanted = practice.count.unwrap_or(1).max(practice.exercises.len());
+        match (found >= wanted, practice.planned) {
+            (false, false) => Some(format!(
+                "only {found} of {wanted} exercises exist; set `planned = true` if the rest \
+                 will be added later"
+            )),
+            (true, true) => Some("all of its exercises exist, so remove `planned`".into()),
+            _ => None,
+        }
+    }
+}

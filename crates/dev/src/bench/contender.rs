@@ -1,0 +1,156 @@
+//! Drives one backlings binary in its own workspace. It uses only the command line, so it works with
+//! any release.
+
+use std::collections::HashMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output, Stdio};
+use std::time::Instant;
+
+use anyhow::{Context as _, ensure};
+use backlings_workspace::Workspace;
+use serde::Deserialize;
+
+use super::stats::millis;
+
+/// A binary and the workspace that it created.
+pub(super) struct Contender {
+    program: PathBuf,
+    root: PathBuf,
+    /// The paths of the files that the learner edits, by exercise name. The main file comes first.
+    files: HashMap<String, Vec<String>>,
+}
+
+/// The duration of one `backlings run`, in milliseconds.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Timing {
+    pub(super) total: f64,
+    pub(super) compile: f64,
+    pub(super) tests: f64,
+}
+
+impl Contender {
+    /// Creates a workspace at `root` for `course`, or for the binary's own course if that is `None`.
+    /// If an earlier benchmark left a workspace there, only its build cache is kept.
+    pub(super) fn new(program: &Path, root: &Path, course: Option<&Path>) -> anyhow::Result<Self> {
+        #[derive(Deserialize)]
+        struct List {
+            exercises: Vec<Listed>,
+        }
+        #[derive(Deserialize)]
+        struct Listed {
+            name: String,
+            files: Vec<String>,
+        }
+
+        let cache = Workspace::at(root).state().join("cache");
+        let saved_cache = root.with_extension("cache");
+        if Workspace::is_at(root) {
+            if cache.is_dir() && !saved_cache.exists() {
+                fs::rename(&cache, &saved_cache)?;
+            }
+            fs::remove_dir_all(root)?;
+        }
+        let mut init = Command::new(program);
+        init.arg("init").arg(root).arg("--no-git");
+        if let Some(course) = course {
+            init.arg("--track").arg(course);
+        }
+        stdout(&mut init)?;
+        if saved_cache.is_dir() {
+            let _ = fs::remove_dir_all(&cache);
+            fs::rename(&saved_cache, &cache)?;
+        }
+
+        let mut contender = Self {
+            program: program.into(),
+            root: root.into(),
+            files: HashMap::new(),
+        };
+        let list = stdout(&mut contender.command(&["list", "--format", "json"]))?;
+        let list: List = serde_json::from_str(&list)
+            .with_context(|| format!("{} is not a backlings binary", program.display()))?;
+        let files = list.exercises.into_iter();
+        contender.files = files.map(|each| (each.name, each.files)).collect();
+        Ok(contender)
+    }
+
+    /// Returns whether the binary's course has the exercise.
+    pub(super) fn has(&self, exercise: &str) -> bool {
+        self.files.contains_key(exercise)
+    }
+
+    /// Writes the binary's own solution into the workspace. Returns the main file's path and text.
+    pub(super) fn solve(&self, exercise: &str) -> anyhow::Result<(PathBuf, String)> {
+        let printed = stdout(&mut self.command(&["solution", exercise, "--spoil"]))?;
+        let files = &self.files[exercise];
+        let names = files.iter().filter_map(|path| path.rsplit('/').next());
+        let texts = split_files(&printed, &names.collect::<Vec<_>>())
+            .with_context(|| format!("cannot parse the output of `solution {exercise}`"))?;
+        for (path, text) in files.iter().zip(&texts) {
+            fs::write(self.root.join(path), text)?;
+        }
+        Ok((self.root.join(&files[0]), texts[0].to_string()))
+    }
+
+    /// Times `backlings run`, which must pass.
+    pub(super) fn run(&self, exercise: &str) -> anyhow::Result<Timing> {
+        #[derive(Deserialize)]
+        struct Verdict {
+            compile_ms: f64,
+            run_ms: f64,
+        }
+        let start = Instant::now();
+        let printed = stdout(&mut self.command(&["run", exercise, "--format", "json"]))?;
+        let total = millis(start.elapsed());
+        let verdict: Verdict = serde_json::from_str(&printed)?;
+        Ok(Timing {
+            total,
+            compile: verdict.compile_ms,
+            tests: verdict.run_ms,
+        })
+    }
+
+    fn command(&self, args: &[&str]) -> Command {
+        let mut command = Command::new(&self.program);
+        command.args(args).current_dir(&self.root);
+        command
+    }
+}
+
+/// Runs a command that must succeed, and returns what it printed.
+fn stdout(command: &mut Command) -> anyhow::Result<String> {
+    let words = std::iter::once(command.get_program()).chain(command.get_args());
+    let words: Vec<_> = words.map(|word| word.to_string_lossy()).collect();
+    let shown = words.join(" ");
+    let Output {
+        status,
+        stdout,
+        stderr,
+    } = command
+        .env_remove("CLICOLOR_FORCE")
+        .stdin(Stdio::null())
+        .output()
+        .with_context(|| format!("cannot run `{shown}`"))?;
+    let [stdout, stderr] = [stdout, stderr].map(|text| String::from_utf8_lossy(&text).into_owned());
+    ensure!(status.success(), "`{shown}` failed: {stdout}{stderr}");
+    Ok(stdout)
+}
+
+/// Splits the output of `backlings solution` into files. If there are several, each one follows a
+/// line with its name.
+fn split_files<'a>(printed: &'a str, names: &[&str]) -> Option<Vec<&'a str>> {
+    let (first, others) = names.split_first()?;
+    if others.is_empty() {
+        return Some(vec![printed]);
+    }
+    let mut rest = printed.strip_prefix(&format!("{first}\n"))?;
+    let mut texts = Vec::new();
+    for name in others {
+        let end = rest.find(&format!("\n{name}\n"))? + 1;
+        texts.push(&rest[..end]);
+        rest = &rest[end + name.len() + 1..];
+    }
+    texts.push(rest);
+    Some(texts)
+}

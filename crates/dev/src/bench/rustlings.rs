@@ -1,0 +1,144 @@
+//! Compares backlings with rustlings, if it is installed, by measuring the time from save to
+//! verdict in rustlings' watch mode on one of its own exercises.
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::time::Instant;
+
+use anyhow::Context as _;
+
+use super::stats::Samples;
+use super::{Plan, Row};
+use crate::pty::Terminal;
+
+/// An exercise about the size of our fixture, with tests that fail until it is solved.
+const EXERCISE: &str = "hashmaps3";
+/// What rustlings prints when the tests fail, and when both the tests and clippy pass.
+const FAILED: &str = "test result:";
+const PASSED: &str = "Exercise done";
+/// The last text that rustlings prints on its screen. Until it appears, rustlings may ignore a
+/// save.
+const READY: &str = ":quit";
+/// Where the missing code goes, followed by the code itself.
+const GAP: &str = "        // TODO:";
+const FILLED: &str = r"
+        let mut add = |name, scored, conceded| {
+            let team = scores.entry(name).or_default();
+            team.goals_scored += scored;
+            team.goals_conceded += conceded;
+        };
+        add(team_1_name, team_1_score, team_2_score);
+        add(team_2_name, team_2_score, team_1_score);
+";
+/// The target for our save-to-verdict time, as a fraction of rustlings' time, when all tests pass.
+/// There is no target for a failing test, because rustlings is faster in that case and rustc alone
+/// exceeds this fraction.
+const MAX_FRACTION: f64 = 0.25;
+
+/// The backlings medians, in milliseconds.
+pub(super) struct Ours {
+    pub(super) failing: f64,
+    pub(super) passing: f64,
+}
+
+/// Benchmarks rustlings and compares it with `ours`. Returns no rows if rustlings is not installed.
+pub(super) fn measure(
+    dir: &Path,
+    ours: &Ours,
+    plan: &Plan,
+    on: &mut dyn FnMut(&str),
+) -> anyhow::Result<Vec<Row>> {
+    let Ok(program) = which::which("rustlings") else {
+        return Ok(Vec::new());
+    };
+    let version = version(&program)?;
+    std::fs::create_dir_all(dir)?;
+    let course = init(&program, dir)
+        .with_context(|| format!("{version} failed to initialize its exercises"))?;
+    let file = find(&course.join("exercises"), EXERCISE)
+        .with_context(|| format!("{version} has no exercise {EXERCISE}"))?;
+    let text = std::fs::read_to_string(&file)?;
+    // The rustlings state file has a warning line, the current exercise and the completed
+    // exercises, separated by blank lines.
+    let state = format!("DON'T EDIT THIS FILE!\n\n{EXERCISE}\n\n");
+    std::fs::write(course.join(".rustlings-state.txt"), state)?;
+    let mut terminal = Terminal::spawn(&program, &course, &[])?;
+    terminal.wait_for(&[FAILED])?;
+    terminal.wait_for(&[READY])?;
+    let mut saves = |text: &str, verdict: &str| -> anyhow::Result<Samples> {
+        let mut samples = Samples::default();
+        for sample in 0..plan.samples {
+            on(&format!("{version}, {} of {}", sample + 1, plan.samples));
+            terminal.clear();
+            let start = Instant::now();
+            std::fs::write(&file, format!("{text}\n// {sample}\n"))?;
+            terminal.wait_for(&[verdict])?;
+            samples.push_time(start.elapsed());
+            terminal.wait_for(&[READY])?;
+        }
+        Ok(samples)
+    };
+    let failing = saves(&text, FAILED)?;
+    let (before, after) = text
+        .split_once(GAP)
+        .with_context(|| format!("{version} has an unexpected version of {EXERCISE}"))?;
+    let passing = saves(&format!("{before}{FILLED}{GAP}{after}"), PASSED)?;
+    terminal.send("q")?;
+    let of = |samples: &Samples, what: &str| {
+        let name = format!("{version}, {EXERCISE}, {what}");
+        Row::samples(&name, "ms", samples)
+    };
+    let share = |ours: f64, samples: &Samples, what: &str| {
+        Row::number(
+            &format!("  ours of it, {what}"),
+            "x",
+            ours / samples.median(),
+        )
+        .labeled(format!("  backlings relative to rustlings, {what}"))
+    };
+    let (fails, pass) = ("a test fails", "all tests pass");
+    Ok(vec![
+        of(&failing, fails),
+        share(ours.failing, &failing, fails),
+        of(&passing, pass),
+        share(ours.passing, &passing, pass).at_most(MAX_FRACTION),
+    ])
+}
+
+fn version(program: &Path) -> anyhow::Result<String> {
+    let output = Command::new(program).arg("--version").output()?;
+    Ok(String::from_utf8_lossy(&output.stdout).trim().to_string())
+}
+
+/// Runs `rustlings init` and presses Enter at its prompt.
+fn init(program: &Path, dir: &Path) -> anyhow::Result<PathBuf> {
+    let mut child = Command::new(program)
+        .arg("init")
+        .current_dir(dir)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::null())
+        .stderr(Stdio::piped())
+        .spawn()?;
+    if let Some(mut input) = child.stdin.take() {
+        std::io::Write::write_all(&mut input, b"\n")?;
+    }
+    let output = child.wait_with_output()?;
+    let course = dir.join("rustlings");
+    anyhow::ensure!(
+        output.status.success() && course.is_dir(),
+        "`rustlings init` failed with {}: {}",
+        output.status,
+        String::from_utf8_lossy(&output.stderr)
+    );
+    Ok(course)
+}
+
+fn find(dir: &Path, name: &str) -> Option<PathBuf> {
+    let entries = std::fs::read_dir(dir).ok()?.filter_map(Result::ok);
+    entries.map(|entry| entry.path()).find_map(|path| {
+        if path.is_dir() {
+            return find(&path, name);
+        }
+        (path.file_name()?.to_str()? == format!("{name}.rs")).then_some(path)
+    })
+}

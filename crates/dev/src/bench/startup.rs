@@ -1,0 +1,121 @@
+//! Benchmarks startup time on a large course.
+
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::time::Instant;
+
+use backlings_course::Course;
+use backlings_judge::Toolchain;
+use backlings_workspace::Workspace;
+
+use super::stats::Samples;
+use super::{Plan, Row, fixture};
+
+/// The target for drawing the first screen, in milliseconds.
+#[cfg(unix)]
+const SCREEN: f64 = 50.0;
+/// The target for a read-only command, in milliseconds.
+const COMMAND: f64 = 30.0;
+/// The number of lines in the long history.
+const HISTORY: usize = 100_000;
+/// The target for checking one exercise that is unchanged since it passed, in milliseconds.
+const UNCHANGED: f64 = 1.0;
+
+/// Times watch mode's startup and the `list`, `progress` and `check` commands on the large course.
+pub(super) fn measure(
+    dir: &Path,
+    program: &Path,
+    toolchain: &Toolchain,
+    plan: &Plan,
+    on: &mut dyn FnMut(&str),
+) -> anyhow::Result<Vec<Row>> {
+    let many = format!("{} exercises", plan.exercises);
+    on(&many);
+    let course = fixture::course(&dir.join("track"), plan.exercises)?;
+    let workspace = fixture::workspace(&dir.join("workspace"), &course)?;
+    let mut rows = Vec::new();
+    for done in [false, true] {
+        if done {
+            fixture::all_done(&workspace, &course, toolchain)?;
+        }
+        let state = if done { "all done" } else { "none done" };
+        #[cfg(unix)]
+        {
+            let mut screen = Samples::default();
+            for _ in 0..plan.samples {
+                on(&format!("first screen, {state}"));
+                screen.push_time(first_screen(program, workspace.root())?);
+            }
+            let what = format!("first screen of watch, {many}, {state}");
+            rows.push(Row::samples(&what, "ms", &screen).at_most(SCREEN));
+        }
+        for command in ["list", "progress"] {
+            on(&format!("{command}, {state}"));
+            let time = commands(program, workspace.root(), command, plan.samples)?;
+            let what = format!("{command}, {many}, {state}");
+            rows.push(Row::samples(&what, "ms", &time).at_most(COMMAND));
+        }
+    }
+    rows.extend(long_history(program, &workspace, &course, plan, on)?);
+    on("check");
+    let time = commands(program, workspace.root(), "check", plan.samples)?;
+    let each = time.median() / plan.exercises as f64;
+    rows.push(
+        Row::number(&format!("check, each of {many}, unchanged"), "ms", each)
+            .labeled(format!("check, per unchanged exercise, {many}"))
+            .at_most(UNCHANGED),
+    );
+    Ok(rows)
+}
+
+/// Measures `progress` with years of history, both on the first read and on later ones.
+fn long_history(
+    program: &Path,
+    workspace: &Workspace,
+    course: &Course,
+    plan: &Plan,
+    on: &mut dyn FnMut(&str),
+) -> anyhow::Result<Vec<Row>> {
+    on("a long history");
+    fixture::history(workspace, course, HISTORY)?;
+    let what = format!(
+        "progress, {} exercises, {HISTORY} lines of history",
+        plan.exercises
+    );
+    let first = commands(program, workspace.root(), "progress", 1)?;
+    let later = commands(program, workspace.root(), "progress", plan.samples)?;
+    Ok(vec![
+        Row::samples(&format!("{what}, read first"), "ms", &first)
+            .labeled(format!("{what}, first read")),
+        Row::samples(&what, "ms", &later).at_most(COMMAND),
+    ])
+}
+
+fn commands(program: &Path, dir: &Path, command: &str, count: usize) -> anyhow::Result<Samples> {
+    let mut samples = Samples::default();
+    for _ in 0..count {
+        let start = Instant::now();
+        let output = Command::new(program)
+            .arg(command)
+            .current_dir(dir)
+            .stdin(Stdio::null())
+            .output()?;
+        samples.push_time(start.elapsed());
+        anyhow::ensure!(
+            output.status.success(),
+            "`{command}` failed: {}{}",
+            String::from_utf8_lossy(&output.stdout),
+            String::from_utf8_lossy(&output.stderr)
+        );
+    }
+    Ok(samples)
+}
+
+/// Returns the time from process start until the exercise title is on screen.
+#[cfg(unix)]
+fn first_screen(program: &Path, dir: &Path) -> anyhow::Result<std::time::Duration> {
+    let start = Instant::now();
+    let terminal = crate::pty::Terminal::spawn(program, dir, &["watch", fixture::NAME])?;
+    terminal.wait_for(&[&format!("The title of {}", fixture::NAME)])?;
+    Ok(start.elapsed())
+}

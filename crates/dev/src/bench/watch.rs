@@ -1,0 +1,269 @@
+//! Benchmarks watch mode: the time from a save until the verdict is on screen, and memory use.
+
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+
+use backlings_course::Course;
+use backlings_judge::Toolchain;
+use backlings_progress::Store;
+use backlings_workspace::Workspace;
+
+use super::baseline::Baseline;
+use super::fixture::NAME;
+use super::stats::{Samples, millis};
+use super::{Plan, Row, fixture};
+use crate::pty::Terminal;
+
+/// The target for save-to-verdict time, as a multiple of running rustc and the tests directly.
+const MAX_RATIO: f64 = 1.15;
+/// The target for backlings' own overhead at p95, in milliseconds.
+const MAX_OVERHEAD_MS: f64 = 8.0;
+/// The target for resident memory, in MiB.
+const MAX_MEMORY_MIB: f64 = 20.0;
+/// The target for heap and stack memory, in MiB.
+const MAX_ANONYMOUS_MIB: f64 = 8.0;
+/// The target for verdict time after a flood of output, as a multiple of the time before it.
+const AFTER_FLOOD: f64 = 1.25;
+/// The row names for a failing and a passing save.
+pub(super) const FAILING: &str = "save to verdict, a test fails";
+pub(super) const PASSING: &str = "save to verdict, all tests pass";
+const PASSED: &str = "Passed:";
+/// The text on screen when a run is killed for printing too much.
+const FLOODED: &str = "Too much output";
+
+/// A watch mode process running in a workspace.
+struct WatchProcess {
+    terminal: Terminal,
+    workspace: Workspace,
+    file: PathBuf,
+    mark: u32,
+}
+
+/// Runs all watch mode benchmarks.
+pub(super) fn measure(
+    dir: &Path,
+    program: &Path,
+    toolchain: &Toolchain,
+    plan: &Plan,
+    on: &mut dyn FnMut(&str),
+) -> anyhow::Result<Vec<Row>> {
+    let course = fixture::course(&dir.join("track"), 1)?;
+    let workspace = fixture::workspace(&dir.join("workspace"), &course)?;
+    let baseline = Baseline::new(&dir.join("bare"), &course, toolchain)?;
+    let mut process = WatchProcess::start(program, workspace, &course)?;
+    let mut rows = verdicts(&mut process, &baseline, plan, on)?;
+    rows.extend(floods(&mut process, plan, on)?);
+    process.terminal.send("q")?;
+    Ok(rows)
+}
+
+impl WatchProcess {
+    fn start(program: &Path, workspace: Workspace, course: &Course) -> anyhow::Result<Self> {
+        let file = workspace.root().join(
+            course
+                .exercise(NAME)
+                .map(backlings_course::Exercise::main_path)
+                .unwrap_or_default(),
+        );
+        let terminal = Terminal::spawn(program, workspace.root(), &["watch", "--no-advance"])?;
+        let process = Self {
+            terminal,
+            workspace,
+            file,
+            mark: 0,
+        };
+        process.terminal.wait_for(&[PASSED])?;
+        process.settle();
+        Ok(process)
+    }
+
+    fn settle(&self) {
+        settle(&self.terminal, Duration::from_secs(5));
+    }
+
+    /// Saves a unique version of the source file and returns the time until its verdict appears.
+    fn verdict(
+        &mut self,
+        text: impl Fn(u32) -> String,
+        shows: impl Fn(u32) -> String,
+    ) -> anyhow::Result<Duration> {
+        self.mark += 1;
+        let (text, shows) = (text(self.mark), shows(self.mark));
+        self.terminal.clear();
+        let start = Instant::now();
+        std::fs::write(&self.file, text)?;
+        self.terminal.wait_for(&[&shows, FLOODED])?;
+        let time = start.elapsed();
+        self.settle();
+        Ok(time)
+    }
+
+    fn passing(&mut self) -> anyhow::Result<Duration> {
+        self.verdict(|mark| fixture::version(mark, true), |_| PASSED.into())
+    }
+
+    fn failing(&mut self) -> anyhow::Result<Duration> {
+        self.verdict(|mark| fixture::version(mark, false), fixture::mark)
+    }
+
+    /// Returns the compile time plus the test time of the last verdict, in milliseconds.
+    fn last_judged(&self) -> anyhow::Result<f64> {
+        let (store, _) = Store::open(&self.workspace.state())?;
+        let mut last = 0;
+        store.history(|entry| {
+            if let (Some(compile), Some(run)) = (entry.compile_ms, entry.run_ms) {
+                last = compile + run;
+            }
+        })?;
+        Ok(last as f64)
+    }
+}
+
+/// Alternates failing and passing saves, and compares each with the baseline on the same source.
+fn verdicts(
+    process: &mut WatchProcess,
+    baseline: &Baseline,
+    plan: &Plan,
+    on: &mut dyn FnMut(&str),
+) -> anyhow::Result<Vec<Row>> {
+    let names = ["a test fails", "all tests pass"];
+    let (mut ours, mut baseline_times) = (vec![Samples::default(); 2], vec![Samples::default(); 2]);
+    let mut overhead = Samples::default();
+    // Warm up, so that one-time setup isn't measured.
+    process.failing()?;
+    process.passing()?;
+    baseline.measure(&fixture::version(0, false))?;
+    for sample in 0..plan.samples {
+        on(&format!(
+            "save to verdict, {} of {}",
+            sample + 1,
+            plan.samples
+        ));
+        for (index, passing) in [(0, false), (1, true)] {
+            let time = if passing {
+                process.passing()?
+            } else {
+                process.failing()?
+            };
+            ours[index].push_time(time);
+            // The history truncates both times to whole milliseconds, which loses 1 ms in total on
+            // average.
+            overhead.push(millis(time) - process.last_judged()? - 1.0);
+            baseline_times[index]
+                .push_time(baseline.measure(&fixture::version(process.mark, passing))?);
+        }
+    }
+    let mut rows = Vec::new();
+    for (index, name) in names.into_iter().enumerate() {
+        let ratio = ours[index].median() / baseline_times[index].median();
+        rows.push(
+            Row::samples(
+                &format!("bare rustc and run, {name}"),
+                "ms",
+                &baseline_times[index],
+            )
+            .labeled(format!("rustc and tests alone, {name}")),
+        );
+        rows.push(Row::samples(
+            &format!("save to verdict, {name}"),
+            "ms",
+            &ours[index],
+        ));
+        rows.push(
+            Row::number(&format!("  of bare, {name}"), "x", ratio)
+                .labeled(format!("  relative to rustc alone, {name}"))
+                .at_most(MAX_RATIO),
+        );
+    }
+    rows.push(
+        Row::samples("our own share of save to verdict", "ms", &overhead)
+            .labeled("backlings overhead per save")
+            .p95_at_most(MAX_OVERHEAD_MS),
+    );
+    Ok(rows)
+}
+
+/// Measures how a flood of output affects memory use and later verdicts.
+fn floods(
+    process: &mut WatchProcess,
+    plan: &Plan,
+    on: &mut dyn FnMut(&str),
+) -> anyhow::Result<Vec<Row>> {
+    let mut rows = Vec::new();
+    while process.mark < plan.verdicts {
+        on("repeated verdicts");
+        process.failing()?;
+    }
+    let memory = |rows: &mut Vec<Row>, process: &WatchProcess, what: &str| {
+        if let Some(size) = process.terminal.memory() {
+            rows.push(
+                Row::number(&format!("memory of the watcher {what}"), "MiB", size)
+                    .labeled(format!("watch mode memory {what}"))
+                    .at_most(MAX_MEMORY_MIB),
+            );
+        }
+        if let Some(size) = process.terminal.anonymous_memory() {
+            rows.push(
+                Row::number(&format!("  heap and stacks {what}"), "MiB", size)
+                    .at_most(MAX_ANONYMOUS_MIB),
+            );
+        }
+    };
+    let many = format!("after {} verdicts", process.mark);
+    memory(&mut rows, process, &many);
+    let mut before = Samples::default();
+    for _ in 0..plan.samples.div_ceil(2) {
+        before.push_time(process.failing()?);
+    }
+    let floods = [
+        (
+            "60,000 lines",
+            "for line in 0..60_000 { println!(\"line {line} of very many\"); }",
+        ),
+        (
+            "200 MB",
+            "for _ in 0..200 { print!(\"{}\", \"x\".repeat(1_000_000)); }",
+        ),
+    ];
+    for (name, print) in floods {
+        on(&format!("after {name}"));
+        process.verdict(|mark| fixture::noisy(mark, print), fixture::mark)?;
+        memory(&mut rows, process, &format!("after printing {name}"));
+        let mut after = Samples::default();
+        for _ in 0..plan.samples.div_ceil(2) {
+            after.push_time(process.failing()?);
+        }
+        let ratio = after.median() / before.median();
+        rows.push(
+            Row::number(
+                &format!("  next verdicts after {name}, of before"),
+                "x",
+                ratio,
+            )
+            .labeled(format!("  verdict time after {name}, relative to before"))
+            .at_most(AFTER_FLOOD),
+        );
+    }
+    Ok(rows)
+}
+
+/// Waits for the background work that follows a pass, which would skew the next measurement.
+pub(super) fn settle(terminal: &Terminal, timeout: Duration) {
+    const QUIET_PERIOD: Duration = Duration::from_millis(40);
+    let end = Instant::now() + timeout;
+    std::thread::sleep(QUIET_PERIOD);
+    while Instant::now() < end && has_children(terminal.pid()) {
+        std::thread::sleep(QUIET_PERIOD / 4);
+    }
+    std::thread::sleep(QUIET_PERIOD);
+}
+
+fn has_children(pid: u32) -> bool {
+    let Ok(threads) = std::fs::read_dir(format!("/proc/{pid}/task")) else {
+        return false;
+    };
+    threads.filter_map(Result::ok).any(|thread| {
+        std::fs::read_to_string(thread.path().join("children"))
+            .is_ok_and(|children| !children.trim().is_empty())
+    })
+}

@@ -1,0 +1,156 @@
+//! Checks the course's directories for missing and unexpected files.
+
+use backlings_course::{Course, Exercise, HouseRule, Topic};
+use backlings_study::interview::design::Material;
+
+use super::prose::too_short;
+use crate::check::cache::proof::VerificationRecord;
+use crate::check::cache::write::FULL_RUN;
+use crate::check::finding::{Finding, Rule};
+
+/// The minimum length of a topic's README, in words.
+const MIN_README_WORDS: usize = 300;
+
+/// Checks that a topic with exercises has a long enough README.
+pub fn topic(course: &Course, topic: &Topic) -> Vec<Finding> {
+    if topic.exercises.is_empty() {
+        return Vec::new();
+    }
+    let path = format!("exercises/{}/README.md", topic.dir());
+    match course.bundle().text(&path) {
+        Ok(text) => too_short(&path, &text, MIN_README_WORDS),
+        Err(error) => {
+            vec![Finding::new(Rule::Files, path, error.to_string()).under(HouseRule::Texts)]
+        }
+    }
+}
+
+/// Reports directories and files that are not listed in the manifest.
+pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
+    let mut found = Vec::new();
+    let chapters = course.sections();
+    let chapters: Vec<String> = chapters
+        .map(|(topic, section)| section.chapter_path(topic))
+        .collect();
+    // A malformed guide is reported by `guide_errors`.
+    let designs = course.guide().unwrap_or_default().designs;
+    let material: Vec<String> = designs.iter().flat_map(Material::paths).collect();
+    for part in ["exercises", "solutions"] {
+        let Ok(paths) = course.bundle().list(part) else {
+            continue;
+        };
+        let mut unlisted: Vec<String> = Vec::new();
+        for path in paths {
+            let mut parts = path.split('/').skip(1);
+            let (first, second, third) = (parts.next(), parts.next(), parts.next());
+            let known = match (first, second, third) {
+                (Some(".keep"), None, None) => true,
+                _ if path == FULL_RUN || material.contains(&path) => true,
+                (Some(topic), Some("README.md"), None) if part == "exercises" => {
+                    course.topics().iter().any(|known| known.dir() == topic)
+                }
+                (Some(_), Some(_), None) if chapters.contains(&path) => true,
+                (Some(topic), Some(name), Some(_)) => course.topics().iter().any(|known| {
+                    known.dir() == topic && known.exercises.iter().any(|each| each == name)
+                }),
+                _ => false,
+            };
+            if known {
+                continue;
+            }
+            let shown = match (first, second, third) {
+                (Some(topic), Some(name), Some(_)) => format!("{part}/{topic}/{name}"),
+                _ => path,
+            };
+            if !unlisted.contains(&shown) {
+                unlisted.push(shown);
+            }
+        }
+        found.extend(unlisted.into_iter().map(|place| {
+            Finding::new(
+                Rule::Files,
+                place,
+                "not listed in info.toml: add it to its topic's `exercises`, or remove it",
+            )
+        }));
+    }
+    found
+}
+
+/// Checks that the exercise and solution directories contain exactly the expected files.
+pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+    let own = exercise.files.iter().map(String::as_str);
+    let own = own.filter(|name| !exercise.is_seed(name));
+    let given = exercise.given.iter().map(String::as_str);
+    let [starters, references] = super::stage::diffs(course, exercise);
+    let exercise_files: Vec<&str> = own
+        .clone()
+        .chain(given)
+        .chain(starters.iter().map(String::as_str))
+        .chain(["tests.rs", "exercise.toml"])
+        .collect();
+    let solved = own.filter(|name| course.solution_dir_of(exercise, name) != exercise.dir());
+    let solved = solved.chain(references.iter().map(String::as_str));
+    let solution_files: Vec<&str> = solved.chain(["after.md"]).collect();
+    let mut found = directory(course, &exercise.dir(), &exercise_files);
+    found.extend(directory(course, &exercise.solution_dir(), &solution_files));
+    found.extend(outside_causes(course, exercise));
+    found
+}
+
+/// Reports the solution files of an incident with several causes that belong to none of them.
+fn outside_causes(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+    if exercise.causes.is_empty() {
+        return Vec::new();
+    }
+    let root = exercise.solution_root();
+    let is_known = |path: &String| {
+        let mut causes = exercise.causes.iter();
+        causes.any(|cause| path.starts_with(&format!("{root}/{cause}/")))
+    };
+    let what = "unexpected file: move it to the directory of one of the `causes`, or remove it";
+    let paths = course.bundle().list(&root).unwrap_or_default().into_iter();
+    paths
+        .filter(|path| !is_known(path))
+        .map(|path| Finding::new(Rule::Files, path, what))
+        .collect()
+}
+
+/// Checks that `dir` contains exactly the `wanted` files. Wrong answers are checked elsewhere.
+fn directory(course: &Course, dir: &str, wanted: &[&str]) -> Vec<Finding> {
+    let present = match course.bundle().list(dir) {
+        Ok(present) => present,
+        Err(error) => return vec![Finding::new(Rule::Files, dir, error.to_string())],
+    };
+    let name = |path: &str| path[dir.len() + 1..].to_string();
+    let missing = wanted
+        .iter()
+        .filter(|wanted| !present.iter().any(|path| name(path) == **wanted))
+        .map(|wanted| {
+            let missing = Finding::new(Rule::Files, format!("{dir}/{wanted}"), "file is missing");
+            match *wanted {
+                "after.md" => missing.under(HouseRule::Texts),
+                _ => missing,
+            }
+        });
+    let unexpected = present
+        .iter()
+        .filter(|path| {
+            let name = name(path);
+            let made = |file: &str| {
+                file.ends_with(".diff") || ["failing.toml", "messages.toml"].contains(&file)
+            };
+            let kept =
+                name == VerificationRecord::FILE || name.strip_prefix("wrong/").is_some_and(made);
+            let in_solution = dir.starts_with("solutions/");
+            !(in_solution && kept || wanted.contains(&name.as_str()))
+        })
+        .map(|path| {
+            Finding::new(
+                Rule::Files,
+                path,
+                "unexpected file: remove it, or list it in exercise.toml",
+            )
+        });
+    missing.chain(unexpected).collect()
+}

@@ -1,0 +1,10 @@
+//! The `dev check` rules that only read files and don't need a compiler.
+
+pub(crate) mod figures;
+pub(crate) mod imports;
+mod incident;
+pub(crate) mod layout;
+pub(crate) mod metadata;
+pub(crate) mod prose;
+mod stage;
+pub mod terms;

@@ -1,0 +1,267 @@
+//! Checks an exercise's text: the problem statement, steps, `after.md` and wrong-answer diffs.
+
+use backlings_course::{Course, Exercise, ExerciseKind, HouseRule, problem_text, steps};
+
+use super::{imports, incident, layout, metadata, stage};
+use crate::check::finding::{Finding, Rule};
+use crate::check::verify::shadowing;
+
+/// The minimum length of `after.md`, in words.
+const MIN_AFTERWORD_WORDS: usize = 80;
+/// The minimum and maximum length of a problem statement, in lines.
+const STATEMENT_LINES: (usize, usize) = (15, 70);
+const MAX_COLUMNS: usize = 110;
+/// The minimum number of wrong answers per exercise. Drills need fewer because there are fewer ways
+/// to get them wrong.
+const MIN_WRONG_ANSWERS: usize = 3;
+const MIN_DRILL_WRONG_ANSWERS: usize = 2;
+const DRILLS: &str = "coding_practice";
+
+/// Runs static checks on an exercise. If `named` is set, its tests must not use a glob import from
+/// `super`.
+pub fn exercise(course: &Course, exercise: &Exercise, named: bool) -> Vec<Finding> {
+    let mut found = metadata::exercise(course, exercise);
+    found.extend(layout::exercise(course, exercise));
+    found.extend(test_imports(course, exercise, named));
+    found.extend(problem(course, exercise));
+    found.extend(afterword(course, exercise));
+    found.extend(wrong_answers(course, exercise));
+    found.extend(line_lengths(course, exercise));
+    found
+}
+
+/// Reports a file that is more than 10% shorter than `minimum` words.
+pub(crate) fn too_short(place: &str, text: &str, minimum: usize) -> Vec<Finding> {
+    let count = word_count(text);
+    if count * 10 >= minimum * 9 {
+        return Vec::new();
+    }
+    let what = format!("too short: expected at least {minimum} words, found {count}");
+    vec![Finding::new(Rule::Words, place, what)]
+}
+
+/// Checks that the tests don't rely on the learner's imports and, if `named` is set, that they
+/// don't use `super::*`.
+fn test_imports(course: &Course, exercise: &Exercise, named: bool) -> Option<Finding> {
+    let place = format!("{}/tests.rs", exercise.dir());
+    let text = |path: &str| course.bundle().text(path).ok();
+    if exercise.root_file() == "tests.rs" {
+        return None;
+    }
+    let tests = text(&place)?;
+    if named && shadowing::has_glob_import(&tests) {
+        let what = "`use super::*` lets the learner's names shadow the ones the tests use: import each \
+            item from `super` by name";
+        return Some(Finding::new(Rule::Tests, place, what));
+    }
+    let borrowed = imports::borrowed(&text(&exercise.main_path())?, &tests);
+    (!borrowed.is_empty()).then(|| {
+        let what = format!(
+            "the tests rely on the learner's imports for {}: add the imports to tests.rs so \
+             that other solutions also compile",
+            borrowed.join(", ")
+        );
+        Finding::new(Rule::Tests, place, what)
+    })
+}
+
+/// Checks the problem statement and the stub's steps. If the solution repeats the statement, the
+/// two must be identical.
+fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+    if exercise.is_stage() {
+        return stage::exercise(course, exercise);
+    }
+    let main = &exercise.files[0];
+    let (place, solved) = (
+        exercise.main_path(),
+        format!("{}/{main}", course.solution_dir_of(exercise, main)),
+    );
+    // The layout rule reports missing files.
+    let (Ok(stub), Ok(solution)) = (course.bundle().text(&place), course.bundle().text(&solved))
+    else {
+        return Vec::new();
+    };
+    let header = |source| -> Vec<&str> {
+        let lines = problem_text::header(main, source).lines();
+        lines.map(str::trim_end).collect()
+    };
+    let (text, repeated) = (header(&stub), header(&solution));
+    let mut found = statement_length(&place, text.len());
+    if !repeated.is_empty() && repeated != text {
+        found.push(Finding::new(
+            Rule::Header,
+            &solved,
+            format!(
+                "the problem statement differs from the one in {place}: remove it here, and the \
+                 stub's statement will be used"
+            ),
+        ));
+    }
+    if exercise.is_incident() {
+        found.extend(ending(&place, &stub));
+        found.extend(ending(&solved, &solution).filter(|_| solved != place));
+        found.extend(incident::exercise(course, exercise));
+        return found;
+    }
+    let mut steps = 0;
+    for file in &exercise.files {
+        let path = format!("{}/{file}", exercise.dir());
+        let Ok(source) = course.bundle().text(&path) else {
+            continue;
+        };
+        let rust = file.ends_with(".rs");
+        let here = if rust {
+            steps::todos(&source)
+        } else {
+            steps::todo_lines(&source)
+        };
+        if let Some((line, what)) = steps::gap(&here, steps + 1) {
+            found.push(Finding::new(Rule::Steps, format!("{path}:{line}"), what));
+        }
+        steps += u32::try_from(here.len()).unwrap_or(u32::MAX);
+        if rust && file == main {
+            found.extend(ending(&path, &source));
+        }
+    }
+    if steps == 0 {
+        let how = match exercise.kind {
+            ExerciseKind::Rust | ExerciseKind::Incident => "`todo!(\"step 1: …\")`",
+            ExerciseKind::Files | ExerciseKind::Stage => "a `TODO step 1: …` comment",
+        };
+        found.push(Finding::new(
+            Rule::Steps,
+            &place,
+            format!("the stub has no steps: add {how}"),
+        ));
+    }
+    if exercise.kind == ExerciseKind::Rust {
+        found.extend(ending(&solved, &solution));
+        for step in steps::todos(&solution) {
+            let place = format!("{solved}:{}", step.line);
+            found.push(Finding::new(
+                Rule::Steps,
+                place,
+                "the solution still contains a `todo!`",
+            ));
+        }
+    }
+    found
+}
+
+fn statement_length(place: &str, lines: usize) -> Vec<Finding> {
+    if (STATEMENT_LINES.0..=STATEMENT_LINES.1).contains(&lines) {
+        return Vec::new();
+    }
+    let what = format!(
+        "the problem statement (the comment at the top) has {lines} lines, but must have {} to {}",
+        STATEMENT_LINES.0, STATEMENT_LINES.1
+    );
+    vec![Finding::new(Rule::Header, place, what)]
+}
+
+fn ending(path: &str, source: &str) -> Option<Finding> {
+    let mut last = source
+        .lines()
+        .rev()
+        .map(str::trim)
+        .filter(|line| !line.is_empty());
+    let right = (last.next(), last.next()) == (Some("mod tests;"), Some("#[cfg(test)]"));
+    (!right).then(|| {
+        Finding::new(
+            Rule::Layout,
+            path,
+            "the file must end with `#[cfg(test)]` and `mod tests;`",
+        )
+    })
+}
+
+fn afterword(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+    let place = format!("{}/after.md", exercise.solution_dir());
+    match course.bundle().text(&place) {
+        Ok(text) => too_short(&place, &text, MIN_AFTERWORD_WORDS),
+        Err(_) => Vec::new(),
+    }
+}
+
+/// Checks that there are enough wrong answers, that they apply, and that none is a duplicate. How
+/// they fail is checked when they are judged.
+fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+    let dir = format!("{}/wrong", exercise.solution_dir());
+    let (Ok(answers), Ok(solution)) = (course.wrong_answers(exercise), course.solution(exercise))
+    else {
+        return Vec::new();
+    };
+    let minimum = if course.topic(exercise).id == DRILLS {
+        MIN_DRILL_WRONG_ANSWERS
+    } else {
+        MIN_WRONG_ANSWERS
+    };
+    let mut found = Vec::new();
+    if answers.len() < minimum {
+        let what = format!(
+            "expected at least {minimum} wrong answers, found {}",
+            answers.len()
+        );
+        found.push(Finding::new(Rule::Wrong, &dir, what).under(HouseRule::WrongAnswers));
+    }
+    let mut seen: Vec<(String, Vec<backlings_course::File>)> = Vec::new();
+    for (name, answer) in answers {
+        let place = format!("{dir}/{name}.diff");
+        let files = match answer.and_then(|answer| answer.apply(&solution)) {
+            Ok(files) => files,
+            Err(error) => {
+                found.push(Finding::new(Rule::Wrong, place, error.to_string()));
+                continue;
+            }
+        };
+        match seen.iter().find(|(_, known)| *known == files) {
+            Some((same, _)) => found.push(Finding::new(
+                Rule::Wrong,
+                place,
+                format!("duplicate of {same}.diff"),
+            )),
+            None => seen.push((name, files)),
+        }
+    }
+    found
+}
+
+fn line_lengths(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+    let mut found = Vec::new();
+    for file in exercise.files.iter().chain(&exercise.given) {
+        let path = format!("{}/{file}", exercise.dir());
+        let Ok(source) = course.bundle().text(&path) else {
+            continue;
+        };
+        let long = source
+            .lines()
+            .zip(1..)
+            .filter(|(line, _)| line.chars().count() > MAX_COLUMNS);
+        found.extend(long.map(|(line, number)| {
+            let width = line.chars().count();
+            Finding::new(
+                Rule::Layout,
+                format!("{path}:{number}"),
+                format!("line is too long: {width} columns, but the limit is {MAX_COLUMNS}"),
+            )
+        }));
+    }
+    found
+}
+
+/// Counts the words in `text`, ignoring standalone punctuation.
+pub(crate) fn word_count(text: &str) -> usize {
+    text.split_whitespace()
+        .filter(|word| word.chars().any(char::is_alphanumeric))
+        .count()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::word_count;
+
+    #[test]
+    fn punctuation_does_not_count_as_words() {
+        assert_eq!(word_count("# One - two, `three` * 4\n"), 4);
+    }
+}

@@ -1,0 +1,60 @@
+//! Checks what is specific to the stages of a project.
+
+use backlings_course::project::config::ProjectConfig;
+use backlings_course::{Course, Exercise, HouseRule};
+
+use super::prose::too_short;
+use crate::check::finding::{Finding, Rule};
+
+/// The minimum length of a stage's statement, in words.
+const MIN_STATEMENT_WORDS: usize = 150;
+
+/// Checks a stage's statement, and that its starters and references can be used.
+pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
+    let mut found = Vec::new();
+    // The layout rule reports missing files.
+    if let Ok(statement) = course.statement(stage) {
+        let place = stage.main_path();
+        found.extend(too_short(&place, &statement, MIN_STATEMENT_WORDS));
+        if !statement.contains("```") {
+            let what = "the statement needs an example in a code block";
+            found.push(Finding::new(Rule::Header, place, what).under(HouseRule::Texts));
+        }
+    }
+    let languages = course.project_of(stage).into_iter();
+    for language in languages.flat_map(|project| &project.languages) {
+        let (place, files) = if course.has_reference(stage, language) {
+            let files = course.reference_after(stage, language);
+            (Course::changes_path(stage, language), files)
+        } else if course.previous_stage(stage).is_none() {
+            let files = course.starter(stage, language);
+            (course.starter_path(stage, language), files)
+        } else {
+            continue;
+        };
+        let error = match files.map(|files| ProjectConfig::among(&files)) {
+            Ok(Ok(config)) if config.language == *language => continue,
+            Ok(Ok(_)) => format!("backlings.toml must have `language = \"{language}\"`"),
+            Ok(Err(error)) => error.to_string(),
+            Err(error) => error.to_string(),
+        };
+        found.push(Finding::new(Rule::Files, place, error));
+    }
+    found
+}
+
+/// Returns the diffs that belong in a stage's exercise directory and in its solution directory.
+pub(super) fn diffs(course: &Course, stage: &Exercise) -> [Vec<String>; 2] {
+    let Some(project) = course.project_of(stage) else {
+        return Default::default();
+    };
+    let is_first = course.previous_stage(stage).is_none();
+    let starters = project.languages.iter().filter(|_| is_first);
+    let references = project.languages.iter().filter(|language| {
+        *language == project.default_language() || course.has_reference(stage, language)
+    });
+    [
+        starters.map(|it| format!("starter/{it}.diff")).collect(),
+        references.map(|it| format!("{it}.diff")).collect(),
+    ]
+}

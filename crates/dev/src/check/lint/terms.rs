@@ -1,0 +1,109 @@
+//! The `terms` house rule: chapters define the terms they list, and each roadmap explains a term
+//! before a section `needs` it.
+
+use std::collections::BTreeSet;
+
+use backlings_course::{Course, Exercise, Roadmap, Section, Topic};
+
+use crate::check::finding::{Finding, Rule};
+
+/// Reports terms that a roadmap explains too late, and terms that a chapter lists but doesn't
+/// define.
+pub fn order(course: &Course) -> Vec<Finding> {
+    let mut found = BTreeSet::new();
+    for (topic, section) in course.sections() {
+        found.extend(unexplained(course, topic, section));
+    }
+    for roadmap in course.roadmaps() {
+        let mut known = terms_before(course, roadmap);
+        for (topic, section, exercises) in walk(course, roadmap) {
+            let late = |place: &str, term: &str| {
+                let what = match course.explaining(term) {
+                    Some((_, later)) => format!(
+                        "\"{term}\" is needed here, but the \"{}\" roadmap doesn't explain it \
+                         until \"{}\"",
+                        roadmap.name, later.id
+                    ),
+                    None => format!("no chapter explains \"{term}\""),
+                };
+                Finding::new(Rule::Terms, place, what)
+            };
+            let path = section.chapter_path(topic);
+            // A chapter that has no exercises at all is optional reading.
+            if exercises.is_empty() && section.exercises().next().is_some() {
+                let what = format!(
+                    "no exercise on the \"{}\" roadmap leads to this chapter",
+                    roadmap.name
+                );
+                found.insert(Finding::new(Rule::Terms, &path, what));
+            }
+            let missing = section.needs.iter().map(String::as_str);
+            found.extend(
+                missing
+                    .filter(|term| !known.contains(term))
+                    .map(|term| late(&path, term)),
+            );
+            known.extend(section.explains.iter().map(String::as_str));
+        }
+    }
+    found.into_iter().collect()
+}
+
+type Step<'t> = (&'t Topic, &'t Section, Vec<&'t Exercise>);
+
+/// Returns the terms explained by the roadmaps that this one builds on.
+fn terms_before<'t>(course: &'t Course, roadmap: &Roadmap) -> BTreeSet<&'t str> {
+    let Some(before) = course.roadmap(&roadmap.after) else {
+        return BTreeSet::new();
+    };
+    let mut known = terms_before(course, before);
+    let sections = before.sections();
+    let sections = sections.filter_map(|id| course.section(id));
+    known.extend(sections.flat_map(|(_, section)| section.explains.iter().map(String::as_str)));
+    known
+}
+
+/// Returns a roadmap's sections in order, each paired with the exercises that the roadmap includes
+/// from it.
+fn walk<'t>(course: &'t Course, roadmap: &'t Roadmap) -> Vec<Step<'t>> {
+    let on_it = course.exercises_in_order(&roadmap.name);
+    let ids = roadmap.sections();
+    let steps = ids.filter_map(|id| {
+        let (topic, section) = course.section(id)?;
+        let here = section.exercises().filter_map(|name| course.exercise(name));
+        let here = here.filter(|exercise| on_it.iter().any(|each| each.name == exercise.name));
+        Some((topic, section, here.collect()))
+    });
+    steps.collect()
+}
+
+/// Reports the terms in `explains` that the chapter doesn't define in bold.
+fn unexplained(course: &Course, topic: &Topic, section: &Section) -> Vec<Finding> {
+    let Ok(Some(chapter)) = course.chapter(topic, section) else {
+        return Vec::new();
+    };
+    let terms = section.definitions(&chapter).into_iter();
+    terms
+        .filter(|(_, definition)| definition.is_none())
+        .map(|(term, _)| {
+            let what = format!(
+                "the chapter never defines \"{term}\": put the term in bold where it is defined"
+            );
+            Finding::new(Rule::Terms, section.chapter_path(topic), what)
+        })
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn official_course_explains_terms_before_using_them() {
+        let found = order(&Course::in_repository());
+        let found = found
+            .iter()
+            .map(|found| format!("{}: {}", found.place, found.what));
+        assert_eq!(found.collect::<Vec<_>>(), [""; 0]);
+    }
+}

@@ -1,0 +1,356 @@
+//! `dev check`: validates exercises and reports all findings in one run.
+//!
+//! The static checks run every time. The rules that need the compiler are verified one target at a
+//! time, and a result stays valid on any machine until the content changes (see
+//! `cache::fingerprint`).
+
+mod cache;
+mod lint;
+mod verify;
+
+mod finding;
+mod plan;
+mod report;
+mod select;
+mod target;
+
+pub use cache::local::LocalCache;
+pub use cache::write::last_full_run;
+pub use finding::{Finding, Rule};
+pub use plan::Scope;
+pub use report::{Checked, Report};
+pub use select::{default_seed, select};
+pub use verify::shadowing::enabled_by_default as checks_shadowing_by_default;
+
+use std::cell::LazyCell;
+use std::path::Path;
+use verify::{calibration, expectations, run};
+
+use cache::fingerprint::Keys;
+use cache::proof::VerificationRecord;
+use target::{ExerciseCheck, Target, TargetKind, TargetResult, TargetResults};
+use verify::cargo_parity::{CargoParity, ParityJob};
+use verify::run::{Item, RunOutput};
+
+use backlings_base::supervise::Supervisor;
+use backlings_course::causes::OTHER_FIX;
+use backlings_course::{BrokenExercise, Course, CourseError, Exercise, ExpectedFailure};
+use backlings_judge::{EnvironmentError, Judge, unavailable};
+
+use verify::cpu_load::Load;
+
+/// Options for a check.
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// How many times each solution is run.
+    pub repeat: u32,
+    /// Whether to keep every core busy during the check.
+    pub load: bool,
+    /// Which previously verified targets to judge again.
+    pub scope: Scope,
+    /// The number of parallel jobs.
+    pub jobs: usize,
+    /// Whether to check cargo parity.
+    pub agree: bool,
+    /// Whether solutions must also pass when the prelude's names are shadowed.
+    pub names: bool,
+    /// Whether to save expected failures and verification records in the course.
+    pub write: bool,
+}
+
+/// A progress bar update.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Progress {
+    /// The number of completed tasks.
+    pub done: usize,
+    /// The total number of tasks.
+    pub total: usize,
+    /// A label for the most recent task.
+    pub name: String,
+}
+
+/// An error that prevents the check from running.
+#[derive(Debug, thiserror::Error)]
+pub enum CheckError {
+    /// The toolchain is missing.
+    #[error(transparent)]
+    EnvironmentError(#[from] EnvironmentError),
+    /// The course cannot be read.
+    #[error(transparent)]
+    Course(#[from] CourseError),
+    /// A file cannot be written.
+    #[error("cannot write {path}: {source}")]
+    Write {
+        path: String,
+        source: std::io::Error,
+    },
+}
+
+/// Runs `dev check` on one course.
+pub struct Checker<'a> {
+    /// The course, without its broken exercises.
+    pub course: &'a Course,
+    /// The same judge that learners use.
+    pub judge: &'a Judge,
+    /// Runs `cargo test` for the parity check.
+    pub supervisor: &'a Supervisor,
+    /// The directory for caches and build output.
+    pub state: &'a Path,
+}
+
+impl Checker<'_> {
+    /// Checks the selected exercises. If `whole` is set, also runs the course-wide rules.
+    ///
+    /// # Errors
+    /// Fails if the toolchain is unavailable or a course file cannot be written.
+    pub fn check(
+        &self,
+        selected: &[&Exercise],
+        broken_exercises: &[&BrokenExercise],
+        whole: bool,
+        options: &Options,
+        on: &mut dyn FnMut(Progress),
+    ) -> Result<Report, CheckError> {
+        let full = options.scope.is_full();
+        let cache = if full {
+            LocalCache::of_full_run(self.state)
+        } else {
+            LocalCache::open(self.state)
+        };
+        let keys = Keys::new(self.course, self.judge.toolchain()?);
+        let variants: Vec<Exercise> = selected.iter().flat_map(|it| it.variants()).collect();
+        let checks = variants.iter().map(|exercise| {
+            let known = &match options.scope {
+                Scope::Records => TargetResults::new(),
+                _ => cache.get(exercise),
+            };
+            let proof = VerificationRecord::read(self.course, exercise).filter(|_| !full);
+            let mut check = ExerciseCheck::new(
+                self.course,
+                exercise,
+                &keys,
+                known,
+                proof.as_ref(),
+                options.names,
+            );
+            if can_run(exercise) {
+                plan::schedule(&mut check, &keys.compiler, options);
+            }
+            check
+        });
+        let mut checks: Vec<ExerciseCheck<'_>> = checks.collect();
+        let load = options.load.then(Load::start);
+        self.judge_scheduled(&mut checks, &keys, options, &cache, on);
+        drop(load);
+        if options.agree {
+            self.check_cargo_parity(&mut checks, options, &cache, on);
+        }
+        if options.write {
+            self.write(&checks, &keys.compiler)?;
+        }
+        let report = self.report(&checks, broken_exercises, whole, &keys.compiler, options);
+        let complete = whole && selected.iter().all(|exercise| can_run(exercise));
+        if full && complete && options.agree && report.findings().count() == 0 {
+            if options.write {
+                self.write_full_run(&keys.compiler)?;
+            }
+            cache.end_full_run();
+        }
+        Ok(report)
+    }
+
+    fn judge_scheduled(
+        &self,
+        checks: &mut [ExerciseCheck<'_>],
+        keys: &Keys<'_>,
+        options: &Options,
+        cache: &LocalCache,
+        on: &mut dyn FnMut(Progress),
+    ) {
+        let mut results: Vec<TargetResults> = checks
+            .iter_mut()
+            .map(|check| std::mem::take(&mut check.results))
+            .collect();
+        let items = checks.iter().enumerate().flat_map(|(index, check)| {
+            let scheduled = check.targets.iter().filter(|target| target.scheduled);
+            scheduled.map(move |target| Item {
+                index,
+                exercise: check.exercise,
+                target,
+                times: match target.kind {
+                    TargetKind::Solution => options.repeat,
+                    _ => 1,
+                },
+            })
+        });
+        let items: Vec<Item<'_>> = items.collect();
+        let mut left: Vec<usize> = checks
+            .iter()
+            .map(|check| {
+                check
+                    .targets
+                    .iter()
+                    .filter(|target| target.scheduled)
+                    .count()
+            })
+            .collect();
+        let measured = LazyCell::new(|| calibration::slowdown(self.judge, self.state));
+        let slowdown = &|| (!options.load).then(|| *measured);
+        let (mut done, total) = (0, items.len());
+        let (course, jobs) = (self.course, options.jobs);
+        run::all(course, self.judge, &items, jobs, &mut |it| {
+            let (exercise, results) = (checks[it.index].exercise, &mut results[it.index]);
+            let before = results.remove(&it.target.kind);
+            if let Some(mut result) = self.evaluate(
+                exercise,
+                it.target,
+                it.output,
+                keys,
+                options.repeat,
+                slowdown,
+            ) {
+                if let Some(before) = before {
+                    result.merge(before, it.target, options.scope.reruns_all());
+                }
+                results.insert(it.target.kind.clone(), result);
+            }
+            done += 1;
+            left[it.index] -= 1;
+            if left[it.index] == 0 {
+                // Save after each exercise, so that an interrupted check can resume.
+                cache.save(exercise, results);
+            }
+            on(Progress {
+                done,
+                total,
+                name: exercise.name.clone(),
+            });
+        });
+        for (check, results) in checks.iter_mut().zip(results) {
+            check.results = results;
+        }
+    }
+
+    /// Converts the output of running a target into its result.
+    fn evaluate(
+        &self,
+        exercise: &Exercise,
+        target: &Target,
+        output: RunOutput,
+        keys: &Keys<'_>,
+        runs: u32,
+        slowdown: &dyn Fn() -> Option<f64>,
+    ) -> Option<TargetResult> {
+        let mut result = TargetResult {
+            key: target.key.clone(),
+            compiler: keys.compiler.clone(),
+            outcome: ExpectedFailure::new("passed", Vec::new()),
+            findings: Vec::new(),
+            cargo: false,
+            runs: 0,
+            run_ms: None,
+            verdict_ms: None,
+            near_limit: false,
+        };
+        let verdicts = match output {
+            RunOutput::Verdicts(verdicts) => verdicts,
+            RunOutput::Lints(found) => {
+                result.findings = found;
+                return Some(result);
+            }
+        };
+        let first = verdicts.first()?;
+        result.findings = match &target.kind {
+            TargetKind::Stub => expectations::stub(exercise, first),
+            TargetKind::Solution => {
+                expectations::solution(exercise, &target.files, &verdicts, slowdown)
+            }
+            TargetKind::Names => expectations::names(exercise, first).into_iter().collect(),
+            TargetKind::Wrong(name) => {
+                let place = match name.strip_prefix(OTHER_FIX) {
+                    Some(cause) => format!("{}/{cause}", exercise.solution_root()),
+                    None => format!("{}/wrong/{name}.diff", exercise.solution_dir()),
+                };
+                expectations::wrong(&place, first).into_iter().collect()
+            }
+            TargetKind::Lints => Vec::new(),
+        };
+        result
+            .findings
+            .retain(|finding| finding.counts(self.course));
+        if let Some(cause) = exercise.cause_name() {
+            for finding in &mut result.findings {
+                finding.what = format!("with the cause {cause}, {}", finding.what);
+            }
+        }
+        result.outcome = first.failure_summary();
+        result.runs = runs;
+        let fastest = verdicts.iter().map(|verdict| verdict.run.as_millis()).min();
+        result.run_ms = fastest.and_then(|time| u64::try_from(time).ok());
+        result.verdict_ms = u64::try_from((first.compile + first.run).as_millis()).ok();
+        result.near_limit = expectations::near_limit(exercise, first);
+        Some(result)
+    }
+
+    /// Checks cargo parity for targets that have no other findings.
+    fn check_cargo_parity(
+        &self,
+        checks: &mut [ExerciseCheck<'_>],
+        options: &Options,
+        cache: &LocalCache,
+        on: &mut dyn FnMut(Progress),
+    ) {
+        let Ok(toolchain) = self.judge.toolchain() else {
+            return;
+        };
+        let mut results: Vec<TargetResults> = checks.iter().map(|it| it.results.clone()).collect();
+        let parity_jobs = checks.iter().enumerate().map(|(index, check)| ParityJob {
+            index,
+            exercise: check.exercise,
+            versions: plan::parity_versions(check, &options.scope),
+        });
+        let parity_jobs: Vec<ParityJob<'_>> = parity_jobs
+            .filter(|job| !job.versions.is_empty() && can_run(job.exercise))
+            // `cargo test` can't run a stage, because nothing would build the project.
+            .filter(|job| !job.exercise.is_stage())
+            .collect();
+        if parity_jobs.is_empty() {
+            return;
+        }
+        let parity = CargoParity {
+            course: self.course,
+            supervisor: self.supervisor,
+            toolchain,
+            servers: self.judge.servers(),
+            state: self.state,
+            linker: self.judge.linker(),
+            unify_features: options.scope.is_sample(),
+            jobs: options.jobs,
+        };
+        let (mut done, total) = (0, parity_jobs.iter().map(|it| it.versions.len()).sum());
+        parity.run(parity_jobs, &mut |comparisons| {
+            for comparison in comparisons {
+                let results = &mut results[comparison.index];
+                if let Some(result) = results.get_mut(&comparison.kind) {
+                    result
+                        .findings
+                        .retain(|known| known.rule != Rule::Agreement);
+                    result.cargo = comparison.mismatch.is_none();
+                    result.findings.extend(comparison.mismatch);
+                }
+                cache.save(checks[comparison.index].exercise, results);
+                done += 1;
+            }
+            let name = "cargo test".into();
+            on(Progress { done, total, name });
+        });
+        for (check, results) in checks.iter_mut().zip(results) {
+            check.results = results;
+        }
+    }
+}
+
+/// A lab that has no server gets only the static checks, and its records are left as they are.
+fn can_run(exercise: &Exercise) -> bool {
+    unavailable(exercise).is_none()
+}

@@ -1,0 +1,221 @@
+//! Combines the results of the static checks and the judged targets into a report.
+
+use backlings_course::causes::OTHER_FIX;
+use backlings_course::{BrokenExercise, Course, Exercise, ExpectedFailures, HouseRule};
+
+use super::cache::proof::VerificationRecord;
+use super::finding::{Finding, Rule};
+use super::lint::{figures, layout, metadata, prose, terms};
+use super::target::{ExerciseCheck, TargetKind};
+use super::{Checker, Options, Scope, can_run};
+
+/// The result of `dev check`.
+#[derive(Debug)]
+pub struct Report {
+    /// Findings about topics and the course as a whole.
+    pub course: Vec<Finding>,
+    /// The result for each exercise, in course order.
+    pub exercises: Vec<Checked>,
+}
+
+/// The result for one exercise.
+#[derive(Debug, Default)]
+pub struct Checked {
+    /// The exercise's name.
+    pub name: String,
+    /// The ID of its topic.
+    pub topic: String,
+    /// The findings, sorted by rule.
+    pub findings: Vec<Finding>,
+    /// The number of targets judged in this run.
+    pub judged: usize,
+    /// The number of tests in `tests.rs`.
+    pub tests: Option<usize>,
+    /// How the stub and the wrong answers fail, if all of them could be judged.
+    pub expected_failures: Option<ExpectedFailures>,
+    /// The fastest run of the solution's tests, in milliseconds, if it was run on this machine.
+    pub run_ms: Option<u64>,
+    /// Wrong answers whose hint is never shown, because the stub or another wrong answer fails the
+    /// same tests.
+    pub unseen_hints: Vec<String>,
+    /// Wrong answers that used more than half of the CPU time limit on this machine.
+    pub near_limit: Vec<String>,
+    /// Whether the verification record in the course differs from these results.
+    pub unrecorded: bool,
+}
+
+impl Checked {
+    /// Adds the result for another cause of the same incident.
+    fn add_cause(&mut self, other: Self) {
+        self.findings.extend(other.findings);
+        self.findings.sort();
+        self.findings.dedup();
+        self.judged += other.judged;
+        self.run_ms = self.run_ms.max(other.run_ms);
+        self.unseen_hints.extend(other.unseen_hints);
+        self.near_limit.extend(other.near_limit);
+        self.unrecorded |= other.unrecorded;
+    }
+}
+
+impl Report {
+    /// Returns all findings.
+    pub fn findings(&self) -> impl Iterator<Item = &Finding> {
+        let exercises = self.exercises.iter().flat_map(|each| &each.findings);
+        self.course.iter().chain(exercises)
+    }
+}
+
+impl Checker<'_> {
+    pub(super) fn report(
+        &self,
+        checks: &[ExerciseCheck<'_>],
+        broken_exercises: &[&BrokenExercise],
+        whole: bool,
+        compiler: &str,
+        options: &Options,
+    ) -> Report {
+        let topics = self.course.topics();
+        let mut exercises: Vec<(usize, Checked)> = Vec::new();
+        for broken in broken_exercises {
+            let topic = &topics[broken.topic_index];
+            let place = format!("exercises/{}/{}", topic.dir(), broken.name);
+            exercises.push((
+                broken.topic_index,
+                Checked {
+                    name: broken.name.clone(),
+                    topic: topic.id.clone(),
+                    findings: vec![Finding::new(
+                        Rule::Metadata,
+                        place,
+                        broken.error.to_string(),
+                    )],
+                    ..Checked::default()
+                },
+            ));
+        }
+        for check in checks {
+            let checked = self.checked(check, compiler, options);
+            match exercises.last_mut() {
+                Some((_, last)) if last.name == checked.name => last.add_cause(checked),
+                _ => exercises.push((check.exercise.topic_index, checked)),
+            }
+        }
+        let order = |name: &str, topic: usize| {
+            let names = &topics[topic].exercises;
+            names.iter().position(|known| known == name)
+        };
+        exercises.sort_by_key(|(topic, checked)| (*topic, order(&checked.name, *topic)));
+        let mut found = Vec::new();
+        if whole {
+            found.extend(layout::unlisted_files(self.course));
+            found.extend(metadata::roadmaps(self.course));
+            found.extend(terms::order(self.course));
+        }
+        let touched = |index: usize| whole || exercises.iter().any(|(topic, _)| *topic == index);
+        for (_, topic) in topics
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| touched(*index))
+        {
+            found.extend(layout::topic(self.course, topic));
+            found.extend(figures::topic(self.course, topic));
+        }
+        found.retain(|finding| finding.counts(self.course));
+        Report {
+            course: found,
+            exercises: exercises.into_iter().map(|(_, checked)| checked).collect(),
+        }
+    }
+
+    fn checked(&self, check: &ExerciseCheck<'_>, compiler: &str, options: &Options) -> Checked {
+        let exercise = check.exercise;
+        let expected_failures = check.observed_failures();
+        let mut findings = prose::exercise(self.course, exercise, options.names);
+        let results = check.results.values();
+        findings.extend(results.flat_map(|result| result.findings.clone()));
+        if !options.write {
+            findings.extend(self.stale(exercise, expected_failures.as_ref()));
+        }
+        if options.scope == Scope::Records {
+            findings.extend(unverified(check));
+        }
+        findings.retain(|finding| finding.counts(self.course));
+        findings.sort();
+        findings.dedup();
+        let solution = check.results.get(&TargetKind::Solution);
+        let near_limit = check
+            .results
+            .iter()
+            .filter_map(|(kind, result)| match kind {
+                TargetKind::Wrong(name) if result.near_limit => Some(name.clone()),
+                _ => None,
+            });
+        Checked {
+            name: exercise.name.clone(),
+            topic: self.course.topic(exercise).id.clone(),
+            findings,
+            judged: check
+                .targets
+                .iter()
+                .filter(|target| target.scheduled)
+                .count(),
+            tests: self
+                .course
+                .apparent_tests(exercise)
+                .ok()
+                .map(|tests| tests.len()),
+            run_ms: solution.and_then(|result| result.run_ms),
+            unseen_hints: expected_failures.as_ref().map_or_else(Vec::new, |known| {
+                let unseen = known
+                    .wrong
+                    .iter()
+                    .filter(|(name, _)| !name.starts_with(OTHER_FIX))
+                    .filter(|(_, outcome)| known.recognize(outcome).is_none());
+                unseen.map(|(name, _)| name.clone()).collect()
+            }),
+            near_limit: near_limit.collect(),
+            expected_failures,
+            unrecorded: can_run(exercise)
+                && self.proof(check, compiler).is_some_and(|(_, new)| new),
+        }
+    }
+
+    /// Returns a finding if the recorded expected failures are missing or differ from the observed
+    /// ones.
+    fn stale(&self, exercise: &Exercise, seen: Option<&ExpectedFailures>) -> Option<Finding> {
+        let seen = seen?;
+        let place = Course::expected_failures_path(exercise);
+        let what = match self.course.expected_failures(exercise) {
+            Ok(Some(known)) => format!(
+                "file is out of date ({}): run `backlings dev check --write` to update it",
+                known.difference(seen, exercise.varies)?
+            ),
+            Ok(None) if seen.wrong.is_empty() && !self.course.enforces(HouseRule::WrongAnswers) => {
+                return None;
+            }
+            Ok(None) => {
+                "file is missing: run `backlings dev check --write` to create it".to_string()
+            }
+            Err(error) => {
+                format!("{error}; run `backlings dev check --write` to regenerate the file")
+            }
+        };
+        Some(Finding::new(Rule::Signatures, place, what))
+    }
+}
+
+/// Reports the targets of an exercise that its verification record does not cover.
+fn unverified(check: &ExerciseCheck<'_>) -> Option<Finding> {
+    let targets = check.targets.iter().map(|target| &target.kind);
+    let stale = targets.filter(|kind| !check.results.contains_key(kind));
+    let stale: Vec<String> = stale.cloned().map(String::from).collect();
+    (!stale.is_empty()).then(|| {
+        let what = format!(
+            "the verification record is stale or missing for {}: run `backlings dev check --write {}` and commit the result",
+            stale.join(", "),
+            check.exercise.name
+        );
+        Finding::new(Rule::Record, VerificationRecord::path(check.exercise), what)
+    })
+}

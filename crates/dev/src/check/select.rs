@@ -1,0 +1,45 @@
+//! Resolves the arguments of `dev check`: its exercises and its sampling seed.
+
+use std::path::Path;
+use std::process::Command;
+
+use backlings_course::{BrokenExercise, Course, Exercise, Filter, no_match};
+
+/// Returns the exercises that match the filters. A broken exercise can only be matched by name.
+pub fn select<'t>(
+    course: &'t Course,
+
+    terms: &[String],
+) -> anyhow::Result<(Vec<&'t Exercise>, Vec<&'t BrokenExercise>)> {
+    let broken_exercises: Vec<&BrokenExercise> = course
+        .broken_exercises()
+        .iter()
+        .filter(|broken| {
+            terms.contains(&broken.name)
+                || terms.iter().all(|word| broken.name.contains(word.as_str()))
+        })
+        .collect();
+    let filter = match Filter::parse(terms, course) {
+        Err(_) if !broken_exercises.is_empty() => return Ok((Vec::new(), broken_exercises)),
+        filter => filter?,
+    };
+    let selected = filter.select(course);
+    if selected.is_empty() && broken_exercises.is_empty() && !terms.is_empty() {
+        return Err(no_match(terms).into());
+    }
+    Ok((selected, broken_exercises))
+}
+
+/// Returns the default sampling seed: the commit hash, so that each commit gets a different sample.
+/// Outside a git repository, it falls back to the backlings version.
+pub fn default_seed(dir: &Path) -> String {
+    let output = Command::new("git")
+        .args(["rev-parse", "HEAD"])
+        .current_dir(dir)
+        .output();
+    let successful = output.ok().filter(|output| output.status.success());
+    successful.map_or_else(
+        || env!("CARGO_PKG_VERSION").to_string(),
+        |output| String::from_utf8_lossy(&output.stdout).trim().to_string(),
+    )
+}

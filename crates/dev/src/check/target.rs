@@ -1,0 +1,241 @@
+//! The targets that are verified for each exercise, and their results.
+
+use std::collections::BTreeMap;
+
+use backlings_course::{
+    ContentHash, Course, CourseError, Exercise, ExpectedFailure, ExpectedFailures, File, HouseRule,
+};
+use serde::{Deserialize, Serialize};
+
+use super::cache::fingerprint;
+use super::cache::fingerprint::Keys;
+use super::cache::proof::VerificationRecord;
+use super::finding::{Finding, Rule};
+
+/// A part of an exercise that is verified independently. A wrong answer serializes as its file
+/// name.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(into = "String", from = "String")]
+pub enum TargetKind {
+    /// The stub, which must fail the tests.
+    Stub,
+    /// The solution, which must pass the tests.
+    Solution,
+    /// The style check, in which rustfmt and Clippy must report no problems.
+    Lints,
+    /// The solution with the prelude's names shadowed, which must still pass.
+    Names,
+    /// The wrong answer with this name, which must fail the tests.
+    Wrong(String),
+}
+
+impl TargetKind {
+    /// Returns the outcome that the course expects for this target.
+    pub(super) fn expected(&self, known: &ExpectedFailures) -> Option<ExpectedFailure> {
+        match self {
+            Self::Stub => Some(known.stub.clone()),
+            Self::Wrong(name) => known.wrong.get(name).cloned(),
+            Self::Solution | Self::Lints | Self::Names => {
+                Some(ExpectedFailure::new("passed", Vec::new()))
+            }
+        }
+    }
+}
+
+impl From<TargetKind> for String {
+    fn from(kind: TargetKind) -> Self {
+        match kind {
+            TargetKind::Stub => "stub".into(),
+            TargetKind::Solution => "solution".into(),
+            TargetKind::Lints => "lints".into(),
+            TargetKind::Names => "names".into(),
+            TargetKind::Wrong(name) => format!("{name}.diff"),
+        }
+    }
+}
+
+impl From<String> for TargetKind {
+    fn from(name: String) -> Self {
+        match name.as_str() {
+            "stub" => Self::Stub,
+            "solution" => Self::Solution,
+            "lints" => Self::Lints,
+            "names" => Self::Names,
+            name => Self::Wrong(name.trim_end_matches(".diff").to_string()),
+        }
+    }
+}
+
+/// The result of judging a target.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct TargetResult {
+    /// A hash of all inputs except the compiler.
+    pub(super) key: String,
+    /// The compiler version and host triple.
+    pub(super) compiler: String,
+    /// The verdict and the failing tests.
+    #[serde(rename = "ended")]
+    pub(super) outcome: ExpectedFailure,
+    pub(super) findings: Vec<Finding>,
+    /// Whether `cargo test` gave the same result.
+    pub(super) cargo: bool,
+    /// The number of times the target was run.
+    pub(super) runs: u32,
+    /// The fastest test run, in milliseconds. `None` if the result came from a verification record.
+    pub(super) run_ms: Option<u64>,
+    /// The compile time plus the test time of the latest run, in milliseconds.
+    pub(super) verdict_ms: Option<u64>,
+    /// Whether the tests used so much CPU time here that they may time out on a slower machine.
+    #[serde(default)]
+    pub(super) near_limit: bool,
+}
+
+impl TargetResult {
+    /// Returns whether the result can be reused, which is not the case after an environment error.
+    fn is_reusable(&self) -> bool {
+        let reusable = |finding: &Finding| finding.rule != Rule::Environment;
+        self.findings.iter().all(reusable)
+    }
+
+    /// Merges in an earlier result for the same target, so that a flaky failure stays reported
+    /// until the solution changes or `restart` is set.
+    pub(super) fn merge(&mut self, before: Self, target: &Target, restart: bool) {
+        if before.key != self.key || before.compiler != self.compiler {
+            return;
+        }
+        self.cargo |= before.cargo && before.outcome.agrees(&self.outcome, false);
+        if target.kind == TargetKind::Solution && !restart {
+            self.runs = self.runs.max(before.runs);
+            self.run_ms = self.run_ms.into_iter().chain(before.run_ms).min();
+            self.findings.extend(before.findings);
+            self.findings.sort();
+            self.findings.dedup();
+        }
+    }
+}
+
+/// An exercise's results by target.
+pub type TargetResults = BTreeMap<TargetKind, TargetResult>;
+
+/// A target with its current files.
+pub(super) struct Target {
+    pub(super) kind: TargetKind,
+    pub(super) files: Vec<File>,
+    pub(super) key: String,
+    /// Whether to judge the target in this run.
+    pub(super) scheduled: bool,
+}
+
+/// The state of the check for one exercise.
+pub(super) struct ExerciseCheck<'a> {
+    pub(super) exercise: &'a Exercise,
+    pub(super) targets: Vec<Target>,
+    /// The results that are valid for the targets' current files.
+    pub(super) results: TargetResults,
+}
+
+impl<'a> ExerciseCheck<'a> {
+    /// Reads an exercise's targets and keeps the cached and recorded results that are still valid.
+    pub(super) fn new(
+        course: &Course,
+        exercise: &'a Exercise,
+        keys: &Keys<'_>,
+        known: &TargetResults,
+        recorded: Option<&VerificationRecord>,
+        names: bool,
+    ) -> Self {
+        // The static checks report unreadable files.
+        let context = keys.exercise(course, exercise);
+        let targets = context.and_then(|context| targets(course, exercise, context, names));
+        let targets = targets.unwrap_or_default();
+        let expected_failures = course.expected_failures(exercise).ok().flatten();
+        let results = targets.iter().filter_map(|target| {
+            let own = known
+                .get(&target.kind)
+                .filter(|result| result.key == target.key && result.is_reusable());
+            let outcome = expected_failures
+                .as_ref()
+                .and_then(|known| target.kind.expected(known));
+            let verified = recorded
+                .zip(outcome)
+                .and_then(|(proof, outcome)| proof.result(&target.kind, &target.key, outcome));
+            let result = match (own.cloned(), verified) {
+                (Some(mut own), Some(verified)) if own.compiler == verified.compiler => {
+                    own.cargo |= verified.cargo;
+                    own.runs = own.runs.max(verified.runs);
+                    own
+                }
+                // Prefer a result from the current compiler to one from another compiler.
+                (Some(own), _) if own.compiler == keys.compiler => own,
+                (own, verified) => verified.or(own)?,
+            };
+            Some((target.kind.clone(), result))
+        });
+        Self {
+            exercise,
+            results: results.collect(),
+            targets,
+        }
+    }
+
+    /// Returns how the stub and the wrong answers fail, if all of them could be judged.
+    pub(super) fn observed_failures(&self) -> Option<ExpectedFailures> {
+        let mut wrong = BTreeMap::new();
+        for target in &self.targets {
+            if let TargetKind::Wrong(name) = &target.kind {
+                let result = self.results.get(&target.kind)?;
+                wrong.insert(name.clone(), result.outcome.clone());
+            }
+        }
+        let mut stub = self.results.get(&TargetKind::Stub)?.outcome.clone();
+        // Only an incident's starting code can fail like a wrong answer. Other stubs fail at a step.
+        if !self.exercise.is_incident() {
+            stub.messages.clear();
+        }
+        let judged = |outcome: &ExpectedFailure| outcome.verdict != "environment";
+        let all = judged(&stub) && wrong.values().all(judged);
+        all.then_some(ExpectedFailures { stub, wrong })
+    }
+}
+
+fn targets(
+    course: &Course,
+    exercise: &Exercise,
+    context: ContentHash,
+    names: bool,
+) -> Result<Vec<Target>, CourseError> {
+    let solution = course.solution(exercise)?;
+    let stub = course.stub(exercise)?;
+    let mut sources = course.original_files(exercise)?;
+    sources.extend_from_slice(&solution);
+    let mut targets = Vec::new();
+    let mut add = |kind: TargetKind, files: Vec<File>| {
+        targets.push(Target {
+            key: fingerprint::target_key(context, &kind, &files),
+            kind,
+            files,
+            scheduled: false,
+        });
+    };
+    // The wrong answers come right after the solution, so rustc can compile them incrementally.
+    add(TargetKind::Stub, stub);
+    add(TargetKind::Solution, solution.clone());
+    // The static checks report diffs that cannot be read or applied.
+    for (name, answer) in course.wrong_answers(exercise)? {
+        if let Ok(files) = answer.and_then(|answer| answer.apply(&solution)) {
+            add(TargetKind::Wrong(name), files);
+        }
+    }
+    for (name, files) in course.other_fixes(exercise)? {
+        add(TargetKind::Wrong(name), files);
+    }
+    if course.enforces(HouseRule::Style) {
+        add(TargetKind::Lints, sources);
+    }
+    if names
+        && let Some(files) = super::verify::shadowing::with_shadowed_prelude(exercise, solution)
+    {
+        add(TargetKind::Names, files);
+    }
+    Ok(targets)
+}

@@ -1,0 +1,367 @@
+//! Turns verdicts into findings by checking what is expected of the stub, the solution and each
+//! wrong answer.
+
+use std::time::Duration;
+
+use backlings_course::{Exercise, ExerciseKind, File, HouseRule};
+use backlings_judge::{Diagnostic, Failure, Level, Verdict, VerdictKind};
+
+use crate::check::finding::{Finding, Rule};
+
+/// The maximum CPU time for a solution's tests on the reference machine.
+pub(crate) const MAX_CPU_TIME: Duration = Duration::from_secs(2);
+/// The same for a stage, where it includes the service but not the earlier stages' tests.
+const MAX_STAGE_CPU_TIME: Duration = Duration::from_secs(5);
+/// A stage with a high time limit may use this fraction of it instead.
+const STAGE_HEADROOM: u32 = 12;
+/// The panic message of `todo!`.
+pub(crate) const TODO: &str = "not yet implemented";
+
+/// Summarizes a verdict for use in a finding.
+pub fn describe(verdict: &Verdict) -> String {
+    let in_test = |test: &Option<String>| match test {
+        Some(test) => format!(" in test {test}"),
+        None => String::new(),
+    };
+    match &verdict.kind {
+        VerdictKind::Passed => "all tests pass".into(),
+        VerdictKind::TestsFailed => match verdict.failures.first() {
+            Some(first) => format!("test {} fails: {}", first.test, first_line(&first.message)),
+            None => "some tests fail".into(),
+        },
+        VerdictKind::CompileFailed => format!(
+            "the code does not compile: {}",
+            verdict
+                .diagnostics
+                .first()
+                .map_or_else(String::new, format_diagnostic)
+        ),
+        VerdictKind::TimedOut { after, test, .. } => {
+            format!(
+                "the run timed out after {} s{}",
+                after.as_secs_f64(),
+                in_test(test)
+            )
+        }
+        VerdictKind::Crashed { how, test } => format!("the run crashed{}: {how}", in_test(test)),
+        VerdictKind::OutOfMemory { limit, test } => {
+            format!(
+                "the run used more than {} MiB of memory{}",
+                limit >> 20,
+                in_test(test)
+            )
+        }
+        VerdictKind::TooMuchOutput { test } => {
+            format!("the run printed too much output{}", in_test(test))
+        }
+        VerdictKind::Tampered { what } | VerdictKind::NoTests { what } => what.clone(),
+        VerdictKind::Environment { what, help: remedy } => format!("{what}; {remedy}"),
+    }
+}
+
+/// Returns the first nonblank line, truncated if it is long.
+fn first_line(text: &str) -> String {
+    const MAX_CHARS: usize = 160;
+    let first = text
+        .lines()
+        .map(str::trim)
+        .find(|first_line| !first_line.is_empty())
+        .unwrap_or_default();
+    match first.char_indices().nth(MAX_CHARS) {
+        Some((end, _)) => format!("{}…", &first[..end]),
+        None => first.to_string(),
+    }
+}
+
+/// Formats a compiler diagnostic and its location as one line.
+pub(crate) fn format_diagnostic(diagnostic: &Diagnostic) -> String {
+    let text = first_line(&console::strip_ansi_codes(&diagnostic.rendered));
+    match &diagnostic.location {
+        Some(place) => format!("{text} ({place})"),
+        None => text,
+    }
+}
+
+/// Returns a finding if the verdict is an environment error.
+pub fn environment(verdict: &Verdict, place: &str) -> Option<Finding> {
+    match &verdict.kind {
+        VerdictKind::Environment { .. } => {
+            Some(Finding::new(Rule::Environment, place, describe(verdict)))
+        }
+        _ => None,
+    }
+}
+
+/// Checks that the stub compiles without warnings and that every test fails at a `todo!`. An
+/// incident, and the code that a stage starts from, only have to fail one test.
+pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
+    let place = exercise.main_path();
+    if let Some(finding) = environment(verdict, &place) {
+        return vec![finding];
+    }
+    let finding = |what: String| Finding::new(Rule::Stub, &place, what);
+    let has_steps = !exercise.is_incident() && !exercise.is_stage();
+    if verdict.kind == VerdictKind::CompileFailed {
+        let finding = finding(describe(verdict));
+        return vec![if has_steps {
+            finding.under(HouseRule::Steps)
+        } else {
+            finding
+        }];
+    }
+    let mut found: Vec<Finding> = verdict
+        .diagnostics
+        .iter()
+        .filter(|diagnostic| diagnostic.level == Level::Warning)
+        .map(|warning| {
+            finding(format!("compiler warning: {}", format_diagnostic(warning)))
+                .under(HouseRule::Style)
+        })
+        .collect();
+    if verdict.kind != VerdictKind::TestsFailed {
+        let how = match exercise.kind {
+            ExerciseKind::Rust => "the stub must fail the tests at a `todo!`",
+            ExerciseKind::Files => "the stub must fail the tests",
+            ExerciseKind::Incident => "an incident's starting code must fail at least one test",
+            ExerciseKind::Stage => "the code that a stage starts from must fail at least one test",
+        };
+        found.push(finding(format!("{how}, but {}", describe(verdict))));
+        return found;
+    }
+    if exercise.kind == ExerciseKind::Rust {
+        found.extend(
+            verdict
+                .failures
+                .iter()
+                .filter(|failure| !at_a_todo(failure))
+                .map(|failure| {
+                    finding(format!(
+                        "test {} fails, but not at a `todo!`: {}",
+                        failure.test,
+                        first_line(&failure.message)
+                    ))
+                    .under(HouseRule::Steps)
+                }),
+        );
+    }
+    if !verdict.passed.is_empty() && has_steps {
+        found.push(
+            finding(format!(
+                "these tests pass before the learner has written anything: {}",
+                verdict.passed.join(", ")
+            ))
+            .under(HouseRule::Steps),
+        );
+    }
+    found
+}
+
+fn at_a_todo(failure: &Failure) -> bool {
+    failure.message.contains(TODO) || failure.output.contains(TODO)
+}
+
+/// Checks that the solution passes every run without warnings and within the time limit, and that
+/// the judge requires all of its tests. `slowdown` returns this machine's slowdown relative to the
+/// reference machine, or `None` to skip the time check.
+pub fn solution(
+    exercise: &Exercise,
+    files: &[File],
+    verdicts: &[Verdict],
+    slowdown: &dyn Fn() -> Option<f64>,
+) -> Vec<Finding> {
+    let place = exercise.solution_path();
+    let finding = |what: String| Finding::new(Rule::Solution, &place, what);
+    let mut found = Vec::new();
+    let failed: Vec<&Verdict> = verdicts
+        .iter()
+        .filter(|verdict| !verdict.passed())
+        .collect();
+    if let Some(first) = failed.first() {
+        found.extend(environment(first, &place));
+        if found.is_empty() {
+            found.push(finding(match failed.len() {
+                all if all == verdicts.len() => describe(first),
+                some => format!(
+                    "flaky: failed in {some} of {} runs ({})",
+                    verdicts.len(),
+                    describe(first)
+                ),
+            }));
+        }
+        return found;
+    }
+    let Some(first) = verdicts.first() else {
+        return found;
+    };
+    found.extend(first.diagnostics.iter().map(|warning| {
+        finding(format!("compiler warning: {}", format_diagnostic(warning))).under(HouseRule::Style)
+    }));
+    found.extend(first.notes.iter().map(|note| finding(note.clone())));
+    // Use the fastest run, because it had the least interference.
+    let fastest = verdicts.iter().map(|verdict| verdict.cpu).min();
+    // Calibration takes time, so skip it unless the run would be too slow on a machine four times
+    // slower than this one.
+    let limit = if exercise.is_stage() {
+        MAX_STAGE_CPU_TIME.max(exercise.limits.cpu() / STAGE_HEADROOM)
+    } else {
+        MAX_CPU_TIME
+    };
+    let maybe_slow = fastest.filter(|time| *time > limit / 4);
+    let took = maybe_slow.and_then(|time| Some(time.div_f64(slowdown()?)));
+    if let Some(time) = took.filter(|time| *time > limit) {
+        found.push(
+            finding(format!(
+                "the tests take {:.1} s of CPU time, but the limit is {} s",
+                time.as_secs_f64(),
+                limit.as_secs()
+            ))
+            .under(HouseRule::Speed),
+        );
+    }
+    let is_own = |test: &str| {
+        let function = format!("fn {}()", test.rsplit("::").next().unwrap_or(test));
+        files
+            .iter()
+            .any(|file| String::from_utf8_lossy(&file.bytes).contains(&function))
+    };
+    let extra: Vec<&str> = first
+        .passed
+        .iter()
+        .filter(|test| !first.expected.contains(test))
+        .map(String::as_str)
+        .collect();
+    if !extra.is_empty() {
+        let finding = Finding::new(
+            Rule::Tests,
+            format!("{}/tests.rs", exercise.dir()),
+            format!(
+                "the judge does not require these tests because their names are defined in \
+                 another file: {}; pass the names to the macro that generates them",
+                extra.join(", ")
+            ),
+        );
+        found.push(if extra.into_iter().all(is_own) {
+            finding.under(HouseRule::Style)
+        } else {
+            finding
+        });
+    }
+    found
+}
+
+/// Checks that the solution passes with prelude names shadowed.
+pub fn names(exercise: &Exercise, verdict: &Verdict) -> Option<Finding> {
+    let place = format!("{}/tests.rs", exercise.dir());
+    // The shadowed names can also break a macro that the solution calls. That is not the fault of
+    // `tests.rs`, so ignore errors in other files.
+    let mut places = verdict
+        .diagnostics
+        .iter()
+        .filter_map(|diagnostic| diagnostic.location.as_ref());
+    let elsewhere =
+        verdict.kind == VerdictKind::CompileFailed && !places.any(|at| at.starts_with(&place));
+    if verdict.passed() || elsewhere {
+        return None;
+    }
+    environment(verdict, &place).or_else(|| {
+        let what = format!(
+            "the tests break if a learner defines their own `Option`, `Vec` or similar: import \
+             each item from `super` by name ({})",
+            describe(verdict)
+        );
+        Some(Finding::new(Rule::Tests, place, what))
+    })
+}
+
+/// Checks that a wrong answer compiles and fails without hitting the time or output limit.
+pub fn wrong(place: &str, verdict: &Verdict) -> Option<Finding> {
+    let what = match &verdict.kind {
+        VerdictKind::Environment { .. } => return environment(verdict, place),
+        VerdictKind::TestsFailed
+        | VerdictKind::Crashed { .. }
+        | VerdictKind::OutOfMemory { .. } => return None,
+        VerdictKind::Passed => {
+            "this wrong answer passes all tests: add a test that catches it".to_string()
+        }
+        VerdictKind::CompileFailed => describe(verdict),
+        VerdictKind::TimedOut { .. } | VerdictKind::TooMuchOutput { .. } => format!(
+            "only the judge's limit stops this wrong answer ({}): add an operation budget or a \
+             deadline to the tests, so they fail with an explanation",
+            describe(verdict)
+        ),
+        VerdictKind::Tampered { .. } | VerdictKind::NoTests { .. } => describe(verdict),
+    };
+    Some(Finding::new(Rule::Wrong, place, what))
+}
+
+/// Returns whether these tests would time out on a machine half as fast. This is not a finding,
+/// because the measurement is specific to this machine, and a test that runs until its own deadline
+/// takes no longer on a slower one.
+pub fn near_limit(exercise: &Exercise, verdict: &Verdict) -> bool {
+    verdict.cpu > exercise.limits.cpu() / 2
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use backlings_course::ContentHash;
+
+    fn verdict(kind: VerdictKind, passed: &[&str]) -> Verdict {
+        Verdict {
+            kind,
+            expected: vec!["a".into()],
+            passed: passed.iter().map(|test| (*test).into()).collect(),
+            run: Duration::from_millis(5),
+            cpu: Duration::from_millis(5),
+            ..Verdict::empty("x", ContentHash::default())
+        }
+    }
+
+    fn exercise() -> Exercise {
+        crate::testing::exercise("")
+    }
+
+    #[test]
+    fn intermittently_failing_solution_is_flaky() {
+        let good = verdict(VerdictKind::Passed, &["a"]);
+        let bad = verdict(VerdictKind::TestsFailed, &[]);
+        let found = |verdicts: &[Verdict]| solution(&exercise(), &[], verdicts, &|| Some(1.0));
+        assert!(found(&[good.clone(), good.clone()]).is_empty());
+        let flaky = found(&[good.clone(), bad.clone(), good]);
+        assert!(flaky[0].what.contains("in 1 of 3 runs"), "{flaky:?}");
+        let never = found(&[bad.clone(), bad]);
+        assert!(!never[0].what.contains("flaky"), "{never:?}");
+    }
+
+    #[test]
+    fn solution_is_too_slow_only_if_every_run_is() {
+        let run = |millis| Verdict {
+            cpu: Duration::from_millis(millis),
+            ..verdict(VerdictKind::Passed, &["a"])
+        };
+        let found = |runs: &[Verdict], slowdown: Option<f64>| {
+            solution(&exercise(), &[], runs, &|| slowdown).len()
+        };
+        assert_eq!(found(&[run(2_500), run(1_900)], Some(1.0)), 0);
+        assert_eq!(found(&[run(2_500), run(2_100)], Some(1.0)), 1);
+        // Half as fast as the reference machine.
+        assert_eq!(found(&[run(2_500), run(2_100)], Some(2.0)), 0);
+        assert_eq!(found(&[run(1_900)], Some(0.5)), 1);
+        assert_eq!(found(&[run(2_500), run(2_100)], None), 0);
+    }
+
+    #[test]
+    fn environment_errors_are_not_blamed_on_the_course() {
+        let kind = VerdictKind::Environment {
+            what: "no compiler".into(),
+            help: "get one".into(),
+        };
+        let broken = verdict(kind, &[]);
+        let rules = [
+            stub(&exercise(), &broken)[0].rule,
+            solution(&exercise(), &[], std::slice::from_ref(&broken), &|| None)[0].rule,
+            wrong("x", &broken).unwrap().rule,
+        ];
+        assert_eq!(rules, [Rule::Environment; 3]);
+    }
+}

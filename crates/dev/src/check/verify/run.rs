@@ -1,0 +1,86 @@
+//! Judges the targets of many exercises in parallel.
+
+use backlings_base::supervise::{Cancel, run_parallel};
+use backlings_course::{Course, Exercise};
+use backlings_judge::{Judge, Sources, Verdict};
+
+use super::style;
+use crate::check::finding::Finding;
+use crate::check::target::{Target, TargetKind};
+
+/// One target to judge.
+pub struct Item<'a> {
+    /// The index into the list of checked exercises.
+    pub index: usize,
+    pub exercise: &'a Exercise,
+    pub target: &'a Target,
+    /// The number of test runs. The target is compiled only once.
+    pub times: u32,
+}
+
+/// The result of an [`Item`].
+pub struct Done<'a> {
+    pub index: usize,
+    pub target: &'a Target,
+    pub output: RunOutput,
+}
+
+pub enum RunOutput {
+    Verdicts(Vec<Verdict>),
+    Lints(Vec<Finding>),
+}
+
+/// Judges all items and passes each result to `on`.
+pub fn all<'a>(
+    course: &Course,
+    judge: &Judge,
+    items: &[Item<'a>],
+    jobs: usize,
+    on: &mut dyn FnMut(Done<'a>),
+) {
+    // Give all targets of an exercise to the same worker, so rustc can compile them incrementally.
+    // With fewer exercises than workers, distribute individual targets to keep every worker busy.
+    let mut batches: Vec<&[Item<'a>]> = items.chunk_by(|one, two| one.index == two.index).collect();
+    if batches.len() < jobs {
+        batches = items.chunks(1).collect();
+    }
+    let work = |worker, items: &&[Item<'a>]| {
+        let judge = judge.for_worker(&format!("lane-{worker}"));
+        let done = items.iter().map(|item| {
+            let (index, target, output) = (item.index, item.target, one(course, &judge, item)?);
+            Some(Done {
+                index,
+                target,
+                output,
+            })
+        });
+        done.collect::<Option<Vec<_>>>()
+    };
+    run_parallel(&batches, jobs, &work, &mut |_, done| {
+        done.into_iter().for_each(&mut *on)
+    });
+}
+
+/// Judges one item. Returns `None` only on cancellation, which never happens here.
+fn one(course: &Course, judge: &Judge, item: &Item<'_>) -> Option<RunOutput> {
+    if item.target.kind == TargetKind::Lints {
+        return Some(RunOutput::Lints(style::exercise(
+            course,
+            item.exercise,
+            judge,
+        )));
+    }
+    let sources = Sources::from_files(item.target.files.clone());
+    let (exercise, times) = (item.exercise, item.times);
+    let verdicts = judge
+        .judge_repeatedly(
+            course,
+            exercise,
+            &sources,
+            times,
+            &Cancel::new(),
+            &mut |_| {},
+        )
+        .ok()?;
+    Some(RunOutput::Verdicts(verdicts))
+}

@@ -1,0 +1,18 @@
+//! Tools for course authors: validation, scaffolding, mutation testing and benchmarks. See
+//! `docs/authoring.md` for the workflow.
+
+pub mod scaffold;
+
+pub mod bench;
+pub mod check;
+pub mod mutants;
+#[cfg(unix)]
+mod pty;
+pub mod rebase;
+pub mod reference;
+pub mod stats;
+#[cfg(unix)]
+pub mod walk;
+
+#[cfg(test)]
+mod testing;

@@ -1,0 +1,331 @@
+//! Mutation testing: makes small changes to each solution and checks that the tests catch them.
+//!
+//! cargo-mutants generates the mutants, and the judge tests them, stopping at the first failure.
+
+mod listing;
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+use backlings_base::supervise::{Cancel, Cancelled, Supervisor, run_parallel};
+use backlings_course::{Course, Exercise, ExerciseKind, File};
+use backlings_judge::{Fingerprints, Judge, JudgeStep, Sources, TestPlan, Toolchain, VerdictKind};
+use serde::{Deserialize, Serialize};
+
+use crate::check::Progress;
+
+/// A mutant that no test caught.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Survivor {
+    /// The mutation without its location, as written in `equivalent_mutants`.
+    pub name: String,
+    /// The line and column in the solution, such as `12:5`.
+    pub place: String,
+    /// The mutation as a unified diff.
+    pub diff: String,
+}
+
+/// The mutation testing results for one exercise.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Score {
+    /// Mutants that a test caught.
+    pub caught: usize,
+    /// Mutants that timed out, which counts as being caught.
+    pub timeouts: usize,
+    /// Mutants in code that is provided to the learner, which are not tested.
+    pub given: usize,
+    /// Mutants that don't compile.
+    pub unviable: usize,
+    /// Mutants that no test caught, including those that `exercise.toml` declares equivalent.
+    pub survivors: Vec<Survivor>,
+}
+
+impl Score {
+    /// Returns the number of mutants in the learner's code that compiled.
+    pub fn viable(&self) -> usize {
+        self.caught + self.timeouts + self.survivors.len()
+    }
+}
+
+/// An exercise's score, checked against the mutants that its author declared equivalent.
+#[derive(Clone, Debug)]
+pub struct MutationReport {
+    /// The exercise's name.
+    pub name: String,
+    /// The score, or the error that prevented testing.
+    pub score: Result<Score, String>,
+    /// Survivors that are not declared equivalent. Each one is a gap in the tests.
+    pub holes: Vec<Survivor>,
+    /// Mutants that are declared equivalent but don't survive.
+    pub stale: Vec<String>,
+}
+
+impl MutationReport {
+    /// Returns whether the survivors are exactly the mutants that are declared equivalent.
+    pub fn is_clean(&self) -> bool {
+        self.holes.is_empty() && self.stale.is_empty()
+    }
+}
+
+/// An error that prevents mutation testing.
+#[derive(Debug, thiserror::Error)]
+pub enum MutantsError {
+    /// cargo-mutants is not installed.
+    #[error(
+        "cargo-mutants is not installed: run `cargo install --locked cargo-mutants` (takes a \
+         few minutes)"
+    )]
+    Missing,
+    /// The toolchain is missing.
+    #[error(transparent)]
+    EnvironmentError(#[from] backlings_judge::EnvironmentError),
+}
+
+/// Runs mutation testing on a course.
+pub struct MutantRunner<'a> {
+    pub course: &'a Course,
+    pub judge: &'a Judge,
+    /// Runs cargo-mutants.
+    pub supervisor: &'a Supervisor,
+    pub toolchain: &'a Toolchain,
+    /// The directory for generated packages and cached results.
+    pub state: &'a Path,
+    /// The number of exercises to test in parallel.
+    pub jobs: usize,
+    /// Whether to ignore cached results.
+    pub force: bool,
+}
+
+/// What the tests made of one mutant.
+#[derive(PartialEq, Eq)]
+enum Fate {
+    Caught,
+    TimedOut,
+    Unviable,
+    Survived,
+}
+
+/// Cached scores by exercise name, each with the key of the content it was computed for.
+type ScoreCache = BTreeMap<String, (String, Score)>;
+
+impl MutantRunner<'_> {
+    /// Runs mutation testing on the selected exercises, skipping those of kind `files`.
+    ///
+    /// # Errors
+    /// Fails if cargo-mutants is not installed.
+    pub fn run(
+        &self,
+        selected: &[&Exercise],
+        on: &mut dyn FnMut(Progress),
+    ) -> Result<Vec<MutationReport>, MutantsError> {
+        let tool = which::which("cargo-mutants").map_err(|_| MutantsError::Missing)?;
+        let path = self.state.join("mutants.json");
+        let mut known: ScoreCache = fs::read(&path)
+            .ok()
+            .and_then(|bytes| serde_json::from_slice(&bytes).ok())
+            .unwrap_or_default();
+        let selected: Vec<&Exercise> = selected
+            .iter()
+            .copied()
+            .filter(|exercise| exercise.kind == ExerciseKind::Rust)
+            .collect();
+        let mut failed: BTreeMap<String, String> = BTreeMap::new();
+        let mut pending = Vec::new();
+        let fingerprints = Fingerprints::new(self.course, self.toolchain);
+        for exercise in &selected {
+            match self.key(&fingerprints, exercise, &tool) {
+                Err(error) => drop(failed.insert(exercise.name.clone(), error.to_string())),
+                Ok(key) => {
+                    let cached = known
+                        .get(&exercise.name)
+                        .is_some_and(|(old, _)| *old == key);
+                    if self.force || !cached {
+                        known.remove(&exercise.name);
+                        pending.push((*exercise, key));
+                    }
+                }
+            }
+        }
+        let mut done = 0;
+        self.work(&tool, &pending, &mut |index, score| {
+            let (exercise, key) = &pending[index];
+            done += 1;
+            on(Progress {
+                done,
+                total: pending.len(),
+                name: exercise.name.clone(),
+            });
+            match score {
+                // Save immediately, so that an interrupted run can resume.
+                Ok(score) => {
+                    known.insert(exercise.name.clone(), (key.clone(), score));
+                    save(&path, &known);
+                }
+                Err(what) => drop(failed.insert(exercise.name.clone(), what)),
+            }
+        });
+        Ok(selected
+            .iter()
+            .map(|exercise| {
+                let known = known.get(&exercise.name).map(|(_, score)| score.clone());
+                let why = || failed.get(&exercise.name).cloned().unwrap_or_default();
+                judged(exercise, known.ok_or_else(why))
+            })
+            .collect())
+    }
+
+    /// Tests the pending exercises in parallel and passes each result to `on`.
+    fn work(
+        &self,
+        tool: &Path,
+        pending: &[(&Exercise, String)],
+        on: &mut dyn FnMut(usize, Result<Score, String>),
+    ) {
+        run_parallel(
+            pending,
+            self.jobs,
+            &|worker, (exercise, _)| Some(self.one(tool, exercise, worker)),
+            on,
+        );
+    }
+
+    fn one(&self, tool: &Path, exercise: &Exercise, worker: usize) -> Result<Score, String> {
+        let judge = self.judge.for_worker(&format!("lane-{worker}"));
+        let judge = judge.with_plan(TestPlan::interactive(None, false));
+        let solution = self.course.solution(exercise).map_err(|e| e.to_string())?;
+        let stubs = self.course.original_files(exercise);
+        let stubs = stubs.map_err(|error| error.to_string())?;
+        if self.test(&judge, exercise, solution.clone())? != Fate::Survived {
+            return Err("the unmodified solution does not pass".into());
+        }
+        let dir = self.state.join("mutants").join(worker.to_string());
+        let mut score = Score::default();
+        for (index, file) in solution.iter().enumerate() {
+            if !file.name.ends_with(".rs") {
+                continue;
+            }
+            let code = String::from_utf8_lossy(&file.bytes);
+            let stub = stubs.iter().find(|stub| stub.name == file.name);
+            let stub = String::from_utf8_lossy(stub.map_or(&[], |stub| &stub.bytes));
+            for mutant in listing::list(self.supervisor, self.toolchain, tool, &dir, &code)? {
+                if mutant.is_provided(&code, &stub) {
+                    score.given += 1;
+                    continue;
+                }
+                let mut files = solution.clone();
+                files[index].bytes = mutant.apply(&code)?.into_bytes();
+                match self.test(&judge, exercise, files)? {
+                    Fate::Caught => score.caught += 1,
+                    Fate::TimedOut => score.timeouts += 1,
+                    Fate::Unviable => score.unviable += 1,
+                    Fate::Survived => score.survivors.push(mutant.into_survivor()),
+                }
+            }
+        }
+        Ok(score)
+    }
+
+    /// Judges `files`, and cancels the run as soon as a test fails.
+    fn test(&self, judge: &Judge, exercise: &Exercise, files: Vec<File>) -> Result<Fate, String> {
+        let (sources, cancel) = (Sources::from_files(files), Cancel::new());
+        let mut on = |step| {
+            if matches!(step, JudgeStep::Failed(_)) {
+                cancel.cancel();
+            }
+        };
+        let kind = match judge.judge(self.course, exercise, &sources, &cancel, &mut on) {
+            Ok(verdict) => verdict.kind,
+            Err(Cancelled) => return Ok(Fate::Caught),
+        };
+        match kind {
+            VerdictKind::Passed => Ok(Fate::Survived),
+            VerdictKind::CompileFailed => Ok(Fate::Unviable),
+            VerdictKind::TimedOut { .. } => Ok(Fate::TimedOut),
+            VerdictKind::Environment { what, .. } => Err(what),
+            _ => Ok(Fate::Caught),
+        }
+    }
+
+    /// Returns the cache key for a score, which covers the solution's fingerprint and the
+    /// cargo-mutants binary.
+    fn key(
+        &self,
+        fingerprints: &Fingerprints<'_>,
+        exercise: &Exercise,
+        tool: &Path,
+    ) -> Result<String, backlings_course::CourseError> {
+        let solution = Sources::from_files(self.course.solution(exercise)?);
+        let verdict = fingerprints.verdict(fingerprints.exercise(exercise)?, &solution);
+        let tool = fs::metadata(tool).map_or(0, |found| found.len());
+        Ok(format!("{verdict} {tool}"))
+    }
+}
+
+/// Saves the cache. Errors are ignored because at worst the next run is slower.
+fn save(path: &Path, known: &ScoreCache) {
+    if let Ok(json) = serde_json::to_vec(known) {
+        let temporary = path.with_extension("new");
+        let _ = fs::write(&temporary, json).and_then(|()| fs::rename(&temporary, path));
+    }
+}
+
+/// Compares the survivors with the mutants that the author declared equivalent.
+fn judged(exercise: &Exercise, score: Result<Score, String>) -> MutationReport {
+    let survivors = score.as_ref().map_or(&[][..], |score| &score.survivors);
+    let declared = |survivor: &Survivor| {
+        let mut equivalents = exercise.equivalent_mutants.iter();
+        equivalents.any(|equivalent| equivalent.mutant == survivor.name)
+    };
+    let holes = survivors
+        .iter()
+        .filter(|survivor| !declared(survivor))
+        .cloned()
+        .collect();
+    let stale = exercise
+        .equivalent_mutants
+        .iter()
+        .filter(|equivalent| {
+            score.is_ok() && !survivors.iter().any(|each| each.name == equivalent.mutant)
+        })
+        .map(|equivalent| equivalent.mutant.clone())
+        .collect();
+    MutationReport {
+        name: exercise.name.clone(),
+        score,
+        holes,
+        stale,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn declared_equivalents_are_not_gaps_and_can_go_stale() {
+        let declared = "[[equivalent_mutants]]\nmutant = \"replace < with <= in f\"\nreason = \"both end at the same place\"\n[[equivalent_mutants]]\nmutant = \"replace + with - in f\"\nreason = \"it was so once\"\n";
+        let exercise = crate::testing::exercise(declared);
+        let survivor = |name: &str| Survivor {
+            name: name.into(),
+            place: "1:1".into(),
+            diff: String::new(),
+        };
+        let score = Score {
+            caught: 7,
+            timeouts: 1,
+            given: 0,
+            unviable: 3,
+            survivors: vec![
+                survivor("replace < with <= in f"),
+                survivor("delete ! in f"),
+            ],
+        };
+        assert_eq!(score.viable(), 10);
+        let found = judged(&exercise, Ok(score));
+        assert_eq!(found.holes, [survivor("delete ! in f")]);
+        assert_eq!(found.stale, ["replace + with - in f"]);
+        let failed = judged(&exercise, Err("no disk".into()));
+        assert!(failed.holes.is_empty() && failed.stale.is_empty());
+    }
+}

@@ -1,0 +1,83 @@
+//! Reads earlier versions of a solution from git.
+
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::Context as _;
+use backlings_course::{Exercise, File, problem_text};
+
+/// The git history of a course.
+pub struct History<'a> {
+    dir: &'a Path,
+    /// The only commit to read, if the user specified one.
+    commit: Option<String>,
+}
+
+impl<'a> History<'a> {
+    /// Opens the history of the course in `dir`, limited to `revision` if one is given.
+    ///
+    /// Returns `None` if the revision doesn't exist or the course has no commits.
+    pub fn open(dir: &'a Path, revision: Option<&str>) -> anyhow::Result<Option<Self>> {
+        let name = format!("{}^{{commit}}", revision.unwrap_or("HEAD"));
+        let found = git(dir, &["rev-parse", "--verify", "--end-of-options", &name])?;
+        Ok(found.map(|id| Self {
+            dir,
+            commit: revision.map(|_| String::from_utf8_lossy(&id).trim().to_string()),
+        }))
+    }
+
+    /// Returns the committed versions of an exercise's solution, newest first.
+    pub(super) fn solutions(&self, exercise: &Exercise) -> anyhow::Result<Vec<Vec<File>>> {
+        let commits = match &self.commit {
+            Some(commit) => commit.clone(),
+            None => {
+                let log = git(
+                    self.dir,
+                    &["rev-list", "HEAD", "--", &exercise.solution_dir()],
+                )?;
+                String::from_utf8_lossy(&log.unwrap_or_default()).into_owned()
+            }
+        };
+        let versions = commits
+            .lines()
+            .map(|commit| self.solution(exercise, commit));
+        versions.filter_map(Result::transpose).collect()
+    }
+
+    /// Returns the solution at a commit with that commit's problem statement, so that line numbers
+    /// match.
+    fn solution(&self, exercise: &Exercise, commit: &str) -> anyhow::Result<Option<Vec<File>>> {
+        if exercise.is_stage() {
+            // A stage's solution isn't stored as files, so there is no earlier version to read.
+            return Ok(None);
+        }
+        let read = |dir: String, name: &String| -> anyhow::Result<Option<File>> {
+            let bytes = git(
+                self.dir,
+                &["cat-file", "blob", &format!("{commit}:./{dir}/{name}")],
+            )?;
+            Ok(bytes.map(|bytes| File {
+                name: name.clone(),
+                bytes,
+            }))
+        };
+        let stored = exercise.files.iter().filter(|name| !exercise.is_seed(name));
+        let files = stored.map(|name| {
+            let dirs = exercise.solution_dirs().into_iter();
+            let mut found = dirs.filter_map(|dir| read(dir, name).transpose());
+            found.next().transpose()
+        });
+        let mut files: Option<Vec<File>> = files.collect::<anyhow::Result<_>>()?;
+        if let (Some(files), Some(stub)) = (&mut files, read(exercise.dir(), &exercise.files[0])?) {
+            problem_text::copy_header(&stub, &mut files[0]);
+        }
+        Ok(files)
+    }
+}
+
+/// Runs git and returns its output, or `None` if the command failed.
+fn git(dir: &Path, args: &[&str]) -> anyhow::Result<Option<Vec<u8>>> {
+    let output = Command::new("git").args(args).current_dir(dir).output();
+    let output = output.context("cannot run git to read the earlier solutions; install git")?;
+    Ok(output.status.success().then_some(output.stdout))
+}

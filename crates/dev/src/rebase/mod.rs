@@ -1,0 +1,101 @@
+//! Rebases wrong-answer diffs onto a solution that has changed.
+
+mod history;
+mod merge;
+
+use std::path::Path;
+
+use anyhow::Context as _;
+use backlings_course::{Course, Exercise, File, WrongAnswer, WrongAnswerError};
+
+use super::scaffold::wrong_answer::{text_of, unified_diff};
+pub use history::History;
+
+/// The outcome of rebasing one diff.
+pub enum Outcome {
+    /// The diff still applies and was left unchanged.
+    UpToDate,
+    /// The diff was rewritten.
+    Rebased,
+    /// The diff needs a manual fix and was left unchanged.
+    Failed(RebaseError),
+}
+
+/// Why a diff cannot be rebased.
+#[derive(Debug, thiserror::Error)]
+pub enum RebaseError {
+    #[error(transparent)]
+    Invalid(#[from] WrongAnswerError),
+    #[error("the diff does not apply to any committed version of the solution either")]
+    NoBase,
+    #[error("the solution and the mistake both changed {file} at `{code}`")]
+    Conflict { file: String, code: String },
+    #[error("the current solution already contains the mistake")]
+    NoMistake,
+}
+
+/// Rebases the diffs of an exercise in the course directory `dir`. Returns each diff's path and
+/// outcome.
+pub fn exercise(
+    dir: &Path,
+    course: &Course,
+    exercise: &Exercise,
+    history: &History<'_>,
+) -> anyhow::Result<Vec<(String, Outcome)>> {
+    let current = course.solution(exercise)?;
+    let mut earlier = None;
+    let mut outcomes = Vec::new();
+    for (name, answer) in course.wrong_answers(exercise)? {
+        let path = format!("{}/wrong/{name}.diff", exercise.solution_dir());
+        let outcome = match answer.map(|answer| (answer.apply(&current), answer)) {
+            Ok((Ok(_), _)) => Outcome::UpToDate,
+            Ok((Err(WrongAnswerError::DoesNotApply { .. }), answer)) => {
+                let earlier = match &mut earlier {
+                    Some(earlier) => earlier,
+                    unread => unread.insert(history.solutions(exercise)?),
+                };
+                match rebase(&answer, earlier, &current) {
+                    Ok(text) => {
+                        std::fs::write(dir.join(&path), text)
+                            .with_context(|| format!("cannot write {path}"))?;
+                        Outcome::Rebased
+                    }
+                    Err(error) => Outcome::Failed(error),
+                }
+            }
+            Ok((Err(error), _)) | Err(error) => Outcome::Failed(error.into()),
+        };
+        outcomes.push((path, outcome));
+    }
+    Ok(outcomes)
+}
+
+/// Returns the new text of a diff. Its base is the first of the `earlier` solutions that it applies
+/// to.
+fn rebase(
+    answer: &WrongAnswer,
+    earlier: &[Vec<File>],
+    current: &[File],
+) -> Result<String, RebaseError> {
+    let mut bases = earlier.iter();
+    let (base, wrong) = bases
+        .find_map(|base| Some((base, answer.apply(base).ok()?)))
+        .ok_or(RebaseError::NoBase)?;
+    let mut diff = String::new();
+    for ((base, wrong), current) in base.iter().zip(&wrong).zip(current) {
+        let name = current.name.clone();
+        let bytes = match merge::merge(&name, &text_of(base), &text_of(wrong), &text_of(current)) {
+            Ok(merged) => merged.into_bytes(),
+            Err(merge::Conflict { code }) => {
+                return Err(RebaseError::Conflict { file: name, code });
+            }
+        };
+        diff.push_str(&unified_diff(current, &File { name, bytes }));
+    }
+    if diff.is_empty() {
+        return Err(RebaseError::NoMistake);
+    }
+    let text = format!("{}{diff}", answer.head);
+    WrongAnswer::parse(&answer.name, &text)?.apply(current)?;
+    Ok(text)
+}

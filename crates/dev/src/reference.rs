@@ -1,0 +1,122 @@
+//! Converts a project's reference between the course's diffs and a Git repository that has one
+//! commit for the starter and one for each stage. Authors edit the repository.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::{Context as _, ensure};
+use backlings_base::fs_util::save;
+use backlings_course::project::patch;
+use backlings_course::{Course, Exercise, File};
+
+/// The subject of the first commit.
+const STARTER: &str = "starter";
+
+/// A project's reference in one language.
+pub struct Reference<'a> {
+    pub course: &'a Course,
+    /// The project's stages. There must be at least one.
+    pub stages: Vec<&'a Exercise>,
+    pub language: &'a str,
+}
+
+impl Reference<'_> {
+    /// Creates the repository in `dir`, which must not exist. Returns the number of stages in it.
+    pub fn check_out(&self, dir: &Path) -> anyhow::Result<usize> {
+        let (course, language) = (self.course, self.language);
+        let mut versions = vec![(STARTER, course.starter(self.stages[0], language)?)];
+        for stage in &self.stages {
+            if course.has_reference(stage, language) {
+                versions.push((&stage.name, course.reference_after(stage, language)?));
+            }
+        }
+        ensure!(
+            !dir.exists(),
+            "{} already exists; choose a new directory, or add `--write` to copy its commits \
+             into the course",
+            dir.display()
+        );
+        fs::create_dir_all(dir).with_context(|| format!("cannot create {}", dir.display()))?;
+        git(dir, &["init", "--quiet"])?;
+        for (subject, files) in &versions {
+            git(dir, &["rm", "-rq", "--ignore-unmatch", "."])?;
+            for file in files {
+                save(&dir.join(&file.name), &file.bytes)?;
+            }
+            git(dir, &["add", "--all", "--force"])?;
+            let author = ["-c", "user.name=backlings", "-c", "user.email="];
+            let commit = [
+                "commit",
+                "-q",
+                "--no-gpg-sign",
+                "--no-verify",
+                "-m",
+                subject,
+            ];
+            git(dir, &[&author[..], &commit].concat())?;
+        }
+        Ok(versions.len() - 1)
+    }
+
+    /// Writes the diffs of the repository in `dir` to the course in `course_dir`. Returns the
+    /// number of stages in the repository.
+    pub fn write(&self, dir: &Path, course_dir: &Path) -> anyhow::Result<usize> {
+        let log = String::from_utf8(git(dir, &["log", "--reverse", "--format=%H %s"])?)?;
+        let commits: Vec<_> = log.lines().filter_map(|it| it.split_once(' ')).collect();
+        let starter = self.course.starter_path(self.stages[0], self.language);
+        let stages = self.stages.iter();
+        let stages = stages.map(|it| (&*it.name, Course::changes_path(it, self.language)));
+        let mut targets = [(STARTER, starter)].into_iter().chain(stages);
+
+        let (mut before, mut diffs) = (Vec::new(), Vec::new());
+        for &(commit, subject) in &commits {
+            let (expected, path) = targets
+                .next()
+                .with_context(|| format!("the commit \"{subject}\" follows the last stage"))?;
+            ensure!(
+                subject == expected,
+                "expected a commit with the subject \"{expected}\", found \"{subject}\"; the \
+                 repository needs one commit for the starter and then one for each stage"
+            );
+            let after = files_of(dir, commit)?;
+            let diff = patch::diff(&before, &after);
+            ensure!(!diff.is_empty(), "the commit \"{subject}\" changes nothing");
+            diffs.push((path, diff));
+            before = after;
+        }
+        for (path, diff) in diffs {
+            save(&course_dir.join(path), diff.as_bytes())?;
+        }
+        Ok(commits.len() - 1)
+    }
+}
+
+fn files_of(dir: &Path, commit: &str) -> anyhow::Result<Vec<File>> {
+    let names = String::from_utf8(git(dir, &["ls-tree", "-rz", "--name-only", commit])?)?;
+    let file = |name: &str| {
+        let bytes = git(dir, &["show", &format!("{commit}:{name}")])?;
+        ensure!(
+            str::from_utf8(&bytes).is_ok(),
+            "{name} is not UTF-8, but a reference can only contain text files"
+        );
+        let name = name.to_string();
+        Ok(File { name, bytes })
+    };
+    names.split_terminator('\0').map(file).collect()
+}
+
+fn git(dir: &Path, args: &[&str]) -> anyhow::Result<Vec<u8>> {
+    let mut command = Command::new("git");
+    // Without this, Git would use an enclosing repository, such as the course's.
+    command.current_dir(dir).env("GIT_DIR", ".git").args(args);
+    let output = backlings_base::supervise::output(&mut command)
+        .with_context(|| format!("cannot run git in {}; is it installed?", dir.display()))?;
+    ensure!(
+        output.status.success(),
+        "git failed in {}: {}",
+        dir.display(),
+        String::from_utf8_lossy(&output.stderr).trim()
+    );
+    Ok(output.stdout)
+}

@@ -1,0 +1,352 @@
+//! Generates the files of a new exercise and adds it to `info.toml`.
+
+use std::path::Path;
+
+use anyhow::Context as _;
+use backlings_base::exit::{UsageError, bail_usage};
+use backlings_base::fs_util::save;
+use backlings_course::incident::RUNBOOK;
+use backlings_course::{Course, ExerciseKind, Section, Topic, is_name, names};
+
+/// The exercise to create.
+#[derive(Clone, Debug)]
+pub struct NewExercise<'a> {
+    /// A section ID, or a topic's ID, number or directory.
+    pub topic: &'a str,
+    /// The exercise's name.
+    pub name: &'a str,
+    /// What kind of file the learner edits.
+    pub kind: ExerciseKind,
+    /// The exercise to insert it after, or `None` to append it.
+    pub after: Option<&'a str>,
+}
+
+/// Creates an exercise. Returns the paths of the written files, relative to the course directory.
+///
+/// # Errors
+/// Fails instead of overwriting an existing exercise. `info.toml` is updated last, so an earlier
+/// error leaves it unchanged.
+pub fn make(dir: &Path, new: &NewExercise<'_>) -> anyhow::Result<Vec<String>> {
+    let course = Course::from_dir_lenient(dir)?;
+    let topic = topic(&course, new.topic)?;
+    let name = new.name;
+    if !is_name(name) {
+        bail_usage!(
+            "invalid name \"{name}\": use up to 48 lowercase letters, digits and underscores, \
+             starting with a letter"
+        );
+    }
+    if course.exercise(name).is_some() || course.broken_exercise(name).is_some() {
+        bail_usage!("an exercise named \"{name}\" already exists");
+    }
+    if let Some(after) = new
+        .after
+        .filter(|after| !topic.exercises.iter().any(|each| each == after))
+    {
+        let known = topic.exercises.iter().map(String::as_str);
+        let hint = names::hint(after, known);
+        bail_usage!(
+            "the topic \"{}\" has no exercise \"{after}\"{hint}",
+            topic.id
+        );
+    }
+    let own = format!("exercises/{}/{name}", topic.dir());
+    let solution = format!("solutions/{}/{name}", topic.dir());
+    for taken in [&own, &solution] {
+        if dir.join(taken).exists() {
+            bail_usage!("{taken} already exists: add it to info.toml, or remove it");
+        }
+    }
+    let manifest = dir.join("info.toml");
+    let text = std::fs::read_to_string(&manifest)
+        .with_context(|| format!("cannot write {}", manifest.display()))?;
+    let list = List::of(topic, new);
+    let updated = insert_name(&text, &list, name, new.after).with_context(|| {
+        format!(
+            "cannot add \"{name}\" to {} automatically: add `exercises = [\"{name}\"]` to its \
+             topic by hand",
+            manifest.display()
+        )
+    })?;
+    let mut written = Vec::new();
+    let readme = format!("exercises/{}/README.md", topic.dir());
+    let mut files = files(&own, &solution, name, new.kind);
+    if !dir.join(&readme).exists() {
+        files.push((readme, README.replace("TITLE", &topic.title)));
+    }
+    for (path, text) in files {
+        save(&dir.join(&path), &text)?;
+        written.push(path);
+    }
+    save(&manifest, &updated)?;
+    written.push("info.toml".into());
+    Ok(written)
+}
+
+/// Identifies a list of exercises in the manifest by its `key` and the `id` of the table that
+/// contains it.
+struct List<'t> {
+    id: &'t str,
+    key: &'static str,
+}
+
+impl<'t> List<'t> {
+    /// Chooses the list to add a new exercise to. Prefers the list that contains `after`, then the
+    /// specified section, and finally the topic's last section.
+    fn of(topic: &'t Topic, new: &NewExercise<'_>) -> Self {
+        let has = |names: &[String]| {
+            new.after
+                .is_some_and(|after| names.iter().any(|it| it == after))
+        };
+        let mut sections = topic.sections.iter();
+        if let Some(section) = sections.clone().find(|section| has(&section.deeper)) {
+            let (id, key) = (section.id.as_str(), "deeper");
+            return Self { id, key };
+        }
+        let named = |section: &&Section| has(&section.core) || section.id == new.topic;
+        let section = sections.clone().find(named);
+        match section.or_else(|| sections.next_back().filter(|_| new.after.is_none())) {
+            Some(section) => Self {
+                id: &section.id,
+                key: "core",
+            },
+            None => Self {
+                id: &topic.id,
+                key: "exercises",
+            },
+        }
+    }
+}
+
+/// Finds a topic by its ID, number or directory, or by the ID of one of its sections.
+fn topic<'t>(course: &'t Course, word: &str) -> anyhow::Result<&'t Topic> {
+    if let Some((topic, _)) = course.section(word) {
+        return Ok(topic);
+    }
+    let matches = |topic: &&Topic| {
+        topic.id == word || topic.dir() == word || word.parse() == Ok(topic.number)
+    };
+    course.topics().iter().find(matches).ok_or_else(|| {
+        let known: Vec<&str> = course
+            .topics()
+            .iter()
+            .map(|topic| topic.id.as_str())
+            .collect();
+        let hint = names::suggestion(word, known.iter().copied())
+            .unwrap_or_else(|| format!("available topics: {}", known.join(", ")));
+        UsageError(format!("unknown topic \"{word}\"; {hint}")).into()
+    })
+}
+
+/// Returns the manifest with `name` inserted into a list, preserving comments and formatting.
+fn insert_name(text: &str, list: &List<'_>, name: &str, after: Option<&str>) -> Option<String> {
+    let start = list_start(text, list)?;
+    let tokens = tokens(text, start)?;
+    let last = tokens.names.last();
+    let offset = match after {
+        Some(after) => tokens.names.iter().find(|(_, known)| known == after)?.0,
+        None => last.map_or(start, |(end, _)| *end),
+    };
+    let multiline = text[start..tokens.end].contains('\n');
+    let insertion = match (tokens.names.is_empty(), multiline) {
+        (true, _) => format!("\"{name}\""),
+        (false, true) => format!(",\n    \"{name}\""),
+        (false, false) => format!(", \"{name}\""),
+    };
+    let changed = format!("{}{insertion}{}", &text[..offset], &text[offset..]);
+    list_contains(&changed, list, name).then_some(changed)
+}
+
+/// Returns the offset just after a list's opening bracket.
+fn list_start(text: &str, list: &List<'_>) -> Option<usize> {
+    let mut here = false;
+    let mut at = 0;
+    for line in text.split_inclusive('\n') {
+        let trimmed = line.trim();
+        if trimmed.starts_with('[') && !trimmed.starts_with("[\"") {
+            here = false;
+        }
+        let pair = trimmed
+            .split_once('=')
+            .map(|(key, value)| (key.trim(), value.trim()));
+        match pair {
+            Some(("id", value)) if value.starts_with(&format!("\"{}\"", list.id)) => here = true,
+            Some((key, value)) if here && key == list.key && value.starts_with('[') => {
+                return Some(at + line.find('[')? + 1);
+            }
+            _ => {}
+        }
+        at += line.len();
+    }
+    None
+}
+
+/// The result of scanning a list: each string with the offset just past its closing quote, and the
+/// offset of the closing bracket.
+struct Tokens {
+    names: Vec<(usize, String)>,
+    end: usize,
+}
+
+fn tokens(text: &str, start: usize) -> Option<Tokens> {
+    let mut names = Vec::new();
+    let mut at = start;
+    loop {
+        let rest = &text[at..];
+        let next = rest.find(['"', '#', ']'])?;
+        let delimiter = rest[next..].chars().next()?;
+        at += next + 1;
+        match delimiter {
+            '"' => {
+                let length = text[at..].find('"')?;
+                names.push((at + length + 1, text[at..at + length].to_string()));
+                at += length + 1;
+            }
+            '#' => at += text[at..].find('\n')?,
+            _ => return Some(Tokens { names, end: at - 1 }),
+        }
+    }
+}
+
+/// Returns whether the manifest parses as TOML and has `name` in the list.
+fn list_contains(text: &str, list: &List<'_>, name: &str) -> bool {
+    let Ok(table) = toml::from_str::<toml::Table>(text) else {
+        return false;
+    };
+    let array =
+        |table: &toml::Value, key: &str| table.get(key).and_then(toml::Value::as_array).cloned();
+    let topics = array(&table.into(), "topic").unwrap_or_default();
+    let sections = topics
+        .iter()
+        .filter_map(|topic| array(topic, "section"))
+        .flatten();
+    topics.iter().cloned().chain(sections).any(|each| {
+        let names = array(&each, list.key).unwrap_or_default();
+        each.get("id").and_then(toml::Value::as_str) == Some(list.id)
+            && names.iter().any(|known| known.as_str() == Some(name))
+    })
+}
+
+fn files(own: &str, solution: &str, name: &str, kind: ExerciseKind) -> Vec<(String, String)> {
+    let (file, keys, stub, solved, tests) = match kind {
+        ExerciseKind::Rust => ("NAME.rs", "", RUST_STUB, RUST_SOLUTION, RUST_TESTS),
+        // `dev new` doesn't offer stages.
+        ExerciseKind::Files | ExerciseKind::Stage => (
+            "NAME.txt",
+            FILES_KEYS,
+            FILES_STUB,
+            FILES_SOLUTION,
+            FILES_TESTS,
+        ),
+        ExerciseKind::Incident => (
+            "checkout.rs",
+            INCIDENT_KEYS,
+            INCIDENT_SERVICE,
+            INCIDENT_SOLUTION,
+            INCIDENT_TESTS,
+        ),
+    };
+    let file = file.replace("NAME", name);
+    let fill = |text: &str| text.replace("NAME", name).replace("FILE", &file);
+    let hints = match kind {
+        ExerciseKind::Incident => INCIDENT_HINTS,
+        _ => HINTS,
+    };
+    let spec = SPEC.replace("KIND\n", keys).replace("HINTS", hints);
+    let mut files = vec![
+        (format!("{own}/{file}"), stub),
+        (format!("{own}/tests.rs"), tests),
+        (format!("{own}/exercise.toml"), spec.as_str()),
+        (format!("{solution}/{file}"), solved),
+        (format!("{solution}/after.md"), AFTER),
+    ];
+    if kind == ExerciseKind::Incident {
+        files.insert(0, (format!("{own}/{name}.rs"), INCIDENT_ROOT));
+        files.insert(1, (format!("{own}/{RUNBOOK}"), INCIDENT_RUNBOOK));
+    }
+    let filled = files.into_iter().map(|(path, text)| (path, fill(text)));
+    filled.collect()
+}
+
+const RUST_STUB: &str = include_str!("templates/exercise/stub.rs.txt");
+const RUST_SOLUTION: &str = include_str!("templates/exercise/solution.rs.txt");
+const RUST_TESTS: &str = include_str!("templates/exercise/tests.rs.txt");
+const FILES_STUB: &str = include_str!("templates/exercise/stub.txt");
+const FILES_SOLUTION: &str = include_str!("templates/exercise/solution.txt");
+const FILES_TESTS: &str = include_str!("templates/exercise/tests_of_files.rs.txt");
+const SPEC: &str = include_str!("templates/exercise/exercise.toml.txt");
+const FILES_KEYS: &str = "kind = \"files\"\nfiles = [\"FILE\"] # the files the learner edits; list read-only files in `given`\n";
+const INCIDENT_ROOT: &str = include_str!("templates/incident/root.rs.txt");
+const INCIDENT_SERVICE: &str = include_str!("templates/incident/checkout.rs.txt");
+const INCIDENT_SOLUTION: &str = include_str!("templates/incident/solution.rs.txt");
+const INCIDENT_TESTS: &str = include_str!("templates/incident/tests.rs.txt");
+const INCIDENT_RUNBOOK: &str = include_str!("templates/incident/RUNBOOK.md");
+const INCIDENT_KEYS: &str =
+    "kind = \"incident\"\nfiles = [\"NAME.rs\", \"FILE\"]\ngiven = [\"RUNBOOK.md\"]\n";
+const HINTS: &str = "\
+# Write two to four hints, each more specific than the last: where to look, the key idea, an outline of the code.
+# Refer to the stub's steps, and never give away the solution.";
+const INCIDENT_HINTS: &str = "# Write three to five hints that lead through the investigation: which graph, which query, which file.";
+const AFTER: &str = include_str!("templates/exercise/after.md");
+const README: &str = include_str!("templates/exercise/README.md");
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const MANIFEST: &str = "# top\n[[topic]]\nid = \"one\" # the first\nexercises = [\"a\", \"b\"] # short\n\n[[topic]]\nid = \"two\"\nexercises = [\n    \"c\", # ] not the end\n    \"d\",\n]\n\n[[topic]]\nid = \"three\"\nexercises = []\n";
+
+    fn in_topic(id: &str) -> List<'_> {
+        let key = "exercises";
+        List { id, key }
+    }
+
+    #[test]
+    fn inserts_a_name_into_a_section() {
+        let text = "[[topic]]\nid = \"one\"\n\n[[topic.section]]\nid = \"part\"\ncore = [\"a\"]\ndeeper = [\"b\"]\n";
+        let list = |key| List { id: "part", key };
+        let change = |key| insert_name(text, &list(key), "new", None).unwrap();
+        assert_eq!(change("core"), text.replace("\"a\"", "\"a\", \"new\""));
+        assert_eq!(change("deeper"), text.replace("\"b\"", "\"b\", \"new\""));
+    }
+
+    #[test]
+    fn inserting_a_name_preserves_everything_else() {
+        let change = |id, after| insert_name(MANIFEST, &in_topic(id), "new", after).unwrap();
+        assert_eq!(
+            change("one", None),
+            MANIFEST.replace("\"b\"]", "\"b\", \"new\"]")
+        );
+        assert_eq!(
+            change("one", Some("a")),
+            MANIFEST.replace("\"a\",", "\"a\", \"new\",")
+        );
+        assert_eq!(
+            change("two", None),
+            MANIFEST.replace("    \"d\",\n", "    \"d\",\n    \"new\",\n")
+        );
+        assert_eq!(
+            change("two", Some("c")),
+            MANIFEST.replace("\"c\", #", "\"c\",\n    \"new\", #")
+        );
+        assert_eq!(change("three", None), MANIFEST.replace("[]", "[\"new\"]"));
+    }
+
+    #[test]
+    fn unsupported_manifest_is_left_unchanged() {
+        assert_eq!(insert_name(MANIFEST, &in_topic("four"), "new", None), None);
+        assert_eq!(
+            insert_name(MANIFEST, &in_topic("one"), "new", Some("z")),
+            None
+        );
+        assert_eq!(
+            insert_name(
+                "topic = [{ id = \"one\", exercises = [] }]",
+                &in_topic("one"),
+                "new",
+                None
+            ),
+            None
+        );
+    }
+}

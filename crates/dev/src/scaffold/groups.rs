@@ -1,0 +1,131 @@
+//! Generates `kit/groups` from the dependencies in `info.toml`: one crate per dependency group, and
+//! a shared lockfile.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::{Context as _, ensure};
+use backlings_base::fs_util::save;
+use backlings_base::supervise::output;
+use backlings_course::{Course, Group};
+use backlings_judge::Toolchain;
+use toml::{Table, Value};
+
+/// The first line of every generated manifest. Manifests without it are never modified, so changing
+/// this text would orphan those in existing courses.
+const GENERATED_MARKER: &str =
+    "# Made from info.toml by `backlings dev check`: commit it, and make changes there.";
+
+/// Updates `kit/groups` in the course directory, keeping locked versions.
+///
+/// # Errors
+/// Fails if a file cannot be written, a manifest is handwritten, or cargo cannot find a crate.
+pub fn make(course: &Course, dir: &Path) -> anyhow::Result<()> {
+    let groups_dir = dir.join("kit/groups");
+    let declares = |group: &&Group| group.declared().next().is_some();
+    let declaring: Vec<&Group> = course.groups().iter().filter(declares).collect();
+    if declaring.is_empty() && !is_generated(&groups_dir) {
+        return Ok(());
+    }
+    for entry in fs::read_dir(&groups_dir).into_iter().flatten().flatten() {
+        let wanted = declaring
+            .iter()
+            .any(|group| entry.file_name() == *group.name);
+        if !wanted && is_generated(&entry.path()) {
+            fs::remove_dir_all(entry.path())?;
+        }
+    }
+    let groups = course
+        .groups()
+        .iter()
+        .filter(|group| !group.crates.is_empty());
+    let names: Vec<&str> = groups.map(|group| group.name.as_str()).collect();
+    let all = names.iter().map(|name| {
+        let path = Table::from_iter([("path".into(), (*name).into())]);
+        (format!("group-{name}"), path.into())
+    });
+    // With resolver 1 and no members, cargo unifies features across all groups.
+    let workspace = format!("[workspace]\nresolver = \"1\"\nexclude = {names:?}\n\n");
+    package(&groups_dir, &workspace, "groups", &all.collect())?;
+    for group in declaring {
+        let name = format!("group-{}", group.name);
+        package(
+            &groups_dir.join(&group.name),
+            "",
+            &name,
+            &dependencies(group)?,
+        )?;
+    }
+    let toolchain = Toolchain::find(dir)?;
+    let mut cargo = Command::new(&toolchain.cargo);
+    cargo.args(["tree", "--quiet", "--depth=0"]);
+    let locked = output(
+        cargo
+            .env("RUSTC", &toolchain.rustc)
+            .current_dir(&groups_dir),
+    )?;
+    ensure!(
+        locked.status.success(),
+        "cargo cannot resolve the dependencies in info.toml: fix them, or check your network \
+         connection\n{}",
+        String::from_utf8_lossy(&locked.stderr).trim_end()
+    );
+    Ok(())
+}
+
+fn is_generated(dir: &Path) -> bool {
+    fs::read_to_string(dir.join("Cargo.toml")).is_ok_and(|text| text.starts_with(GENERATED_MARKER))
+}
+
+fn package(dir: &Path, head: &str, name: &str, dependencies: &Table) -> anyhow::Result<()> {
+    let path = dir.join("Cargo.toml");
+    ensure!(
+        is_generated(dir) || !path.exists(),
+        "{} is handwritten, but info.toml also declares `dependencies`: remove one or the other",
+        path.display()
+    );
+    let mut text = format!(
+        "{GENERATED_MARKER}\n{head}[package]\nname = \"{name}\"\nversion = \"0.1.0\"\nedition = \"2024\"\npublish = false\n\n[lib]\npath = \"lib.rs\"\n\n[dependencies]\n"
+    );
+    text.extend(
+        dependencies
+            .iter()
+            .map(|(name, spec)| format!("{name} = {spec}\n")),
+    );
+    save(&path, &text)?;
+    save(&dir.join("lib.rs"), "")
+}
+
+/// Returns a group's dependencies, with paths relative to the group's directory. A crate that is
+/// declared twice gets the features of both declarations.
+fn dependencies(group: &Group) -> anyhow::Result<Table> {
+    let mut all = Table::new();
+    for (name, declared) in group.declared() {
+        let mut spec = match declared {
+            Value::Table(spec) => spec.clone(),
+            version => Table::from_iter([("version".into(), version.clone())]),
+        };
+        if let Some(Value::String(path)) = spec.get_mut("path") {
+            let within = path.trim_start_matches("./").strip_prefix("kit/");
+            let within = within.with_context(|| {
+                format!(
+                    "info.toml: learners only receive the crates in kit/, so move `{name}` \
+                     there and set `path = \"kit/{name}\"`"
+                )
+            })?;
+            *path = format!("../../{within}");
+        }
+        if let Some(Value::Table(before)) = all.remove(name) {
+            let both = [&before, &spec].into_iter();
+            let features = both.filter_map(|each| each.get("features")?.as_array());
+            let features: Vec<Value> = features.flatten().cloned().collect();
+            spec.insert("features".into(), features.into());
+            if before.get("default-features") != Some(&false.into()) {
+                spec.remove("default-features");
+            }
+        }
+        all.insert(name.clone(), spec.into());
+    }
+    Ok(all)
+}

@@ -1,0 +1,150 @@
+//! Creates a wrong-answer diff from an edited solution.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, bail};
+use backlings_base::exit::bail_usage;
+use backlings_base::fs_util::save;
+use backlings_base::text::one_line;
+use backlings_course::{
+    Course, Exercise, File, WrongAnswer, WrongAnswerError, is_name, problem_text,
+};
+
+/// A wrong answer that is being created or edited.
+pub struct Draft<'a> {
+    course: &'a Course,
+    exercise: &'a Exercise,
+    name: String,
+    solution: Vec<File>,
+    /// The solution's files with the mistake applied.
+    answer: Vec<File>,
+}
+
+impl<'a> Draft<'a> {
+    /// Starts from the wrong answer with this name if it exists, and from the solution otherwise.
+    ///
+    /// # Errors
+    /// Fails if the name is invalid or the solution cannot be read.
+    pub fn new(course: &'a Course, exercise: &'a Exercise, name: &str) -> anyhow::Result<Self> {
+        let name = name.trim_end_matches(".diff").to_string();
+        if !is_name(&name) {
+            bail_usage!(
+                "invalid name \"{name}\": use lowercase letters, digits and underscores, \
+                 starting with a letter"
+            );
+        }
+        let solution = course.solution(exercise)?;
+        let mut draft = Self {
+            course,
+            exercise,
+            name,
+            answer: solution.clone(),
+            solution,
+        };
+        let known = draft.existing();
+        if let Some(answer) = known.and_then(|known| known.apply(&draft.solution).ok()) {
+            draft.answer = answer;
+        }
+        Ok(draft)
+    }
+
+    /// Returns the existing wrong answer with this name, if any.
+    pub fn existing(&self) -> Option<WrongAnswer> {
+        let path = self.path();
+        let known = self.course.bundle().contains(&path);
+        let known = known.then(|| self.course.wrong_answer(self.exercise, &self.name));
+        known?.ok()?.ok()
+    }
+
+    /// Returns the path of the diff, relative to the course directory.
+    pub fn path(&self) -> String {
+        format!("{}/wrong/{}.diff", self.exercise.solution_dir(), self.name)
+    }
+
+    /// Loads edited files, matching them to the solution's files by name.
+    ///
+    /// # Errors
+    /// Fails if a file cannot be read or is not part of the solution.
+    pub fn load_files(&mut self, paths: &[PathBuf]) -> anyhow::Result<()> {
+        let only = self.answer.len() == 1;
+        for path in paths {
+            let bytes = read(path)?;
+            let matches = |file: &&mut File| only || path.ends_with(&file.name);
+            let Some(file) = self.answer.iter_mut().find(matches) else {
+                let names: Vec<&str> = self.solution.iter().map(|it| &*it.name).collect();
+                let names = names.join(", ");
+                bail_usage!(
+                    "{} is not one of the solution's files ({names})",
+                    path.display()
+                );
+            };
+            file.bytes = bytes;
+        }
+        if !self.exercise.is_stage() {
+            problem_text::copy_header(&self.solution[0], &mut self.answer[0]);
+        }
+        Ok(())
+    }
+
+    /// Loads the working copies in `edit_dir`, creating them if needed. Returns their paths if the
+    /// author hasn't edited them yet.
+    ///
+    /// # Errors
+    /// Fails if the directory cannot be read or written.
+    pub fn load_working_copies(&mut self, edit_dir: &Path) -> anyhow::Result<Option<Vec<PathBuf>>> {
+        let paths: Vec<PathBuf> = self
+            .answer
+            .iter()
+            .map(|file| edit_dir.join(&file.name))
+            .collect();
+        let before = self.answer.clone();
+        if paths.iter().all(|path| path.is_file()) {
+            self.load_files(&paths)?;
+            return Ok((self.answer == before).then_some(paths));
+        }
+        for (file, path) in self.answer.iter().zip(&paths) {
+            save(path, &file.bytes)?;
+        }
+        Ok(Some(paths))
+    }
+
+    /// Writes the diff to the course.
+    ///
+    /// # Errors
+    /// Fails if the diff is empty or cannot be written.
+    pub fn write(&self, why: &str, hint: &str) -> anyhow::Result<()> {
+        let mut text = format!("why: {}\nhint: {}\n", one_line(why), one_line(hint));
+        for (old, new) in self.solution.iter().zip(&self.answer) {
+            text.push_str(&unified_diff(old, new));
+        }
+        match WrongAnswer::parse(&self.name, &text).and_then(|it| it.apply(&self.solution)) {
+            Ok(_) => {}
+            Err(WrongAnswerError::NoDiff) => bail_usage!(
+                "the edited files are identical to the solution: introduce the mistake first"
+            ),
+            Err(error) => bail!("the generated diff does not apply to the solution: {error}"),
+        }
+        let dir = self.course.bundle().dir().unwrap_or(Path::new("."));
+        save(&dir.join(self.path()), text)
+    }
+}
+
+fn read(path: &Path) -> anyhow::Result<Vec<u8>> {
+    std::fs::read(path).with_context(|| path.display().to_string())
+}
+
+/// Returns the text of a file with LF line endings.
+pub(crate) fn text_of(file: &File) -> String {
+    String::from_utf8_lossy(&file.bytes).replace("\r\n", "\n")
+}
+
+/// Returns the unified diff of one file, or an empty string if it is unchanged.
+pub(crate) fn unified_diff(old: &File, new: &File) -> String {
+    let (before, after) = (text_of(old), text_of(new));
+    if before == after {
+        return String::new();
+    }
+    let patch = diffy::create_patch(&before, &after).to_string();
+    let changes = patch.find("@@").map_or("", |start| &patch[start..]);
+    format!("--- a/{0}\n+++ b/{0}\n{changes}", old.name)
+}

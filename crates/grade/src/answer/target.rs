@@ -1,0 +1,165 @@
+//! An assigned exercise, and how to collect the files of an answer to it.
+
+use std::collections::{BTreeMap, HashSet};
+
+use backlings_course::{Course, CourseError, Exercise, File};
+use backlings_judge::Sources;
+
+use super::names::{canonical, directories, is_portable, names, split};
+use super::text::{Signature, modules, normalize};
+use crate::extract::{Found, INSIDE};
+
+pub(super) struct Target<'a> {
+    pub(super) exercise: &'a Exercise,
+    /// The starting code of the files that students edit.
+    pub(super) stub: Vec<File>,
+    pub(super) signature: Signature,
+}
+
+impl<'a> Target<'a> {
+    pub(super) fn new(course: &Course, exercise: &'a Exercise) -> Result<Self, CourseError> {
+        let mut stub = course.original_files(exercise)?;
+        stub.retain(|file| exercise.files.contains(&file.name) && !exercise.is_seed(&file.name));
+        for file in &mut stub {
+            file.bytes = normalize(&file.bytes);
+        }
+        let main = stub.iter().find(|file| file.name == exercise.files[0]);
+        let main = String::from_utf8_lossy(main.map_or(&[][..], |file| &file.bytes));
+        let signature = Signature::of(&exercise.files[0], &main);
+        Ok(Self {
+            exercise,
+            stub,
+            signature,
+        })
+    }
+
+    pub(super) fn main(&self) -> &'a str {
+        &self.exercise.files[0]
+    }
+
+    /// Returns whether the main file is named after the exercise, unlike `queries.sql`.
+    pub(super) fn has_unique_main(&self) -> bool {
+        self.main().strip_suffix(".rs") == Some(&self.exercise.name)
+    }
+
+    /// Returns the current and former names of the main file.
+    pub(super) fn main_names(&self) -> Vec<String> {
+        if self.has_unique_main() {
+            names(self.exercise)
+                .map(|name| format!("{name}.rs"))
+                .collect()
+        } else {
+            vec![self.main().into()]
+        }
+    }
+
+    pub(super) fn is_named(&self, dir: &str) -> bool {
+        names(self.exercise).any(|name| name.eq_ignore_ascii_case(dir))
+    }
+
+    /// Returns whether `path` is anywhere below a directory that is named after the exercise.
+    pub(super) fn encloses(&self, path: &str) -> bool {
+        directories(path).any(|dir| self.is_named(dir))
+    }
+
+    pub(super) fn is_stub(&self, sources: &Sources) -> bool {
+        self.stub.iter().all(|file| sources.files.contains(file))
+    }
+
+    /// Collects the answer whose main file is `main` from all the files of a submission.
+    pub(super) fn sources(&self, main: &Found, all: &[Found]) -> Result<Sources, String> {
+        let exercise = self.exercise;
+        let (dir, _) = split(&main.path);
+        let code = normalize(contents(main)?);
+        let text = String::from_utf8_lossy(&code).into_owned();
+        let modules: HashSet<&str> = modules(&text).filter(|name| *name != "tests").collect();
+        let mut files = BTreeMap::from([(self.main().to_string(), code)]);
+        let mut renamed = Vec::new();
+        for found in under(all, dir) {
+            let name = &found.path[dir.len()..];
+            let same = |other: &&String| other.eq_ignore_ascii_case(name);
+            if found.path == main.path
+                || name == "tests.rs"
+                || name.contains(INSIDE)
+                || name.eq_ignore_ascii_case(self.main())
+                || exercise.given.iter().any(|given| same(&given))
+            {
+                continue;
+            }
+            let module = name.split(['/', '.']).next().unwrap_or_default();
+            let others = &exercise.files[1..];
+            if let Some(own) = others.iter().find(same) {
+                files.insert(own.clone(), normalize(contents(found)?));
+            } else if let Some(own) = others.iter().find(|own| canonical(own) == canonical(name)) {
+                renamed.push((own, found));
+            } else if self.encloses(&found.path) || modules.contains(module) {
+                let bytes = contents(found)?;
+                let bytes = if name.ends_with(".rs") {
+                    normalize(bytes)
+                } else {
+                    bytes.into()
+                };
+                files.insert(name.into(), bytes);
+            }
+        }
+        for (own, found) in renamed {
+            let is_stub = |bytes: &Vec<u8>| {
+                self.stub
+                    .iter()
+                    .any(|file| file.name == *own && file.bytes == *bytes)
+            };
+            if files.get(own).is_none_or(is_stub) {
+                files.insert(own.clone(), normalize(contents(found)?));
+            }
+        }
+        self.check(files)
+    }
+
+    /// Converts the files to sources, checking that none are missing and that their paths don't
+    /// conflict. Files with names that aren't portable are left out.
+    pub(super) fn check(&self, mut files: BTreeMap<String, Vec<u8>>) -> Result<Sources, String> {
+        files.retain(|name, _| is_portable(name));
+        let exercise = self.exercise;
+        if let Some(file) = exercise
+            .files
+            .iter()
+            .find(|file| !files.contains_key(*file))
+        {
+            return Err(format!(
+                "{file} is missing; it belongs next to {}",
+                self.main()
+            ));
+        }
+        let all = files.keys().chain(&exercise.given).map(String::as_str);
+        let all: HashSet<&str> = all.chain(["tests.rs"]).collect();
+        let dirs = all
+            .iter()
+            .flat_map(|name| name.match_indices('/').map(|(at, _)| &name[..at]));
+        if let Some(both) = dirs.filter(|dir| all.contains(dir)).min() {
+            return Err(format!("{both} is both a file and a directory"));
+        }
+        let files = files.into_iter().map(|(name, bytes)| File { name, bytes });
+        Ok(Sources::from_files(files.collect()))
+    }
+}
+
+/// Returns the files whose paths start with `prefix`. `all` must be sorted by path.
+pub(super) fn under<'f>(all: &'f [Found], prefix: &str) -> &'f [Found] {
+    let rest = &all[all.partition_point(|found| found.path.as_str() < prefix)..];
+    &rest[..rest.partition_point(|found| found.path.starts_with(prefix))]
+}
+
+/// Returns a file's contents as text, which is empty for a link.
+pub(super) fn text(found: &Found) -> String {
+    String::from_utf8_lossy(&normalize(found.bytes.as_deref().unwrap_or_default())).into_owned()
+}
+
+fn contents(found: &Found) -> Result<&[u8], String> {
+    let link = || {
+        format!(
+            "{} is a link or device; submit a regular file instead",
+            found.path
+        )
+    };
+    found.bytes.as_deref().ok_or_else(link)
+}

@@ -1,0 +1,143 @@
+//! Parses the file names in a Canvas export.
+//!
+//! A name is `NAME_[LATE_]USER_UPLOAD_FILE`. With anonymous grading, `[LATE_]anon_ID` replaces the
+//! name and the user ID. Text and URL entries end in `text.html` or `link.html` after the user ID.
+//!
+//! Canvas removes the underscores around a number in the middle of `NAME`, but not before one at its
+//! end. `team_1_51_900_a.rs` is therefore ambiguous: it is either `a.rs` from the group `team_1`, or
+//! `900_a.rs` from the student `team`.
+
+use std::collections::{HashMap, HashSet};
+
+use super::directory::Directory;
+use super::label::{Label, Role, is_number};
+use crate::extract::is_archive;
+use crate::source::Kind;
+
+const ANONYMOUS: &str = "anon";
+
+/// Parses the name of each entry in `dir`.
+pub(super) fn labels(dir: &Directory) -> Vec<Option<Label<'_>>> {
+    let all = dir.items.iter().map(|item| match item.source.kind {
+        Kind::Directory => Vec::new(),
+        _ => readings(&item.name),
+    });
+    let all: Vec<Vec<Label<'_>>> = all.collect();
+    let evidence = Evidence::new(&all);
+    let chosen = all.into_iter().map(|readings| {
+        let is_group =
+            matches!(&readings[..], [student, group] if evidence.is_group(student, group));
+        readings.into_iter().nth(is_group.into())
+    });
+    chosen.collect()
+}
+
+/// Returns the ways to parse a name. The second one, if any, is for a name that ends in a number.
+fn readings(name: &str) -> Vec<Label<'_>> {
+    let mut all = name
+        .match_indices('_')
+        .filter_map(|(at, _)| parse(name, at));
+    let Some(first) = all.next() else {
+        return Vec::new();
+    };
+    let second = all
+        .next()
+        .filter(|it| it.student == first.submission && first.student != ANONYMOUS);
+    [first].into_iter().chain(second).collect()
+}
+
+/// Parses a name, assuming that the user ID follows the underscore at index `at`.
+fn parse(name: &str, at: usize) -> Option<Label<'_>> {
+    let (head, (id, rest)) = (&name[..at], name[at + 1..].split_once('_')?);
+    let on_time = ["_LATE", "_late"]
+        .into_iter()
+        .find_map(|it| head.strip_suffix(it));
+    let on_time = on_time.or((head == "LATE_anon").then_some(ANONYMOUS));
+    let student = on_time.unwrap_or(head);
+    let (upload, file) = match rest {
+        "text.html" | "link.html" => (0, rest),
+        _ => {
+            let (upload, file) = rest.split_once('_')?;
+            (
+                upload.parse().ok().filter(|_| !upload.starts_with('0'))?,
+                file,
+            )
+        }
+    };
+    let is_name = !student.contains(|it: char| it.is_uppercase() || it.is_whitespace());
+    (is_name && (is_number(id) || student == ANONYMOUS)).then(|| Label {
+        submission: format!("{student}_{id}"),
+        student,
+        id,
+        role: Role::File(file),
+        late: on_time.is_some(),
+        upload,
+        attempt: None,
+    })
+}
+
+/// What the rest of an export says about its ambiguous names.
+struct Evidence<'a> {
+    /// The names and user IDs in the unambiguous entries.
+    known: HashSet<(&'a str, &'a str)>,
+    /// The median upload ID of those entries. The uploads to one assignment have similar IDs.
+    typical_upload: Option<u64>,
+    /// The numbers that follow each name in the ambiguous entries, such as 1 and 2 for `team`.
+    numbers: HashMap<&'a str, HashSet<&'a str>>,
+}
+
+impl<'a> Evidence<'a> {
+    fn new(all: &[Vec<Label<'a>>]) -> Self {
+        let (mut known, mut uploads) = (HashSet::new(), Vec::new());
+        let mut numbers: HashMap<_, HashSet<_>> = HashMap::new();
+        for readings in all {
+            if let [only] = &readings[..] {
+                known.insert((only.student, only.id));
+                uploads.extend((only.upload > 0).then_some(only.upload));
+            } else if let Some(first) = readings.first() {
+                numbers.entry(first.student).or_default().insert(first.id);
+            }
+        }
+        uploads.sort_unstable();
+        Self {
+            known,
+            typical_upload: uploads.get(uploads.len() / 2).copied(),
+            numbers,
+        }
+    }
+
+    /// Chooses between the two readings of a name, trying the strongest evidence first.
+    fn is_group(&self, student: &Label<'a>, group: &Label<'a>) -> bool {
+        let is_known = |label: &Label<'a>| self.known.contains(&(label.student, label.id));
+        let is_typical = |label: &Label<'a>| {
+            self.typical_upload
+                .is_some_and(|it| it.min(label.upload) >= it.max(label.upload) / 2)
+        };
+        let is_text_entry = group.upload == 0;
+        if is_known(student) != is_known(group) {
+            is_known(group)
+        } else if student.id.starts_with('0') || is_text_entry {
+            true
+        } else if is_typical(student) != is_typical(group) {
+            is_typical(group)
+        } else {
+            // Groups are numbered from 1, and an installation has more files than users.
+            let is_numbered = student.id.len() <= 2 || self.numbers[student.student].len() > 1;
+            is_numbered && group.upload > student.upload
+        }
+    }
+}
+
+/// Tells Canvas's IDs from other numbers in file names, such as the year in `ana_2030_1_hw.zip`
+/// and `ben_2030_1_hw.zip`, or the section in `cs_101_1_ana.zip` and `cs_102_2_ben.zip`.
+pub(super) fn has_ids(labels: &[Label<'_>]) -> bool {
+    let mut students = HashMap::new();
+    let unique = labels
+        .iter()
+        .all(|it| *students.entry(it.id).or_insert(it.student) == it.student);
+    let archives = labels
+        .iter()
+        .filter(|it| matches!(it.role, Role::File(name) if is_archive(name)));
+    let names: HashSet<&str> = students.into_values().collect();
+    unique && (names.len() > 1 || names.contains(ANONYMOUS) || archives.count() < 2)
+}

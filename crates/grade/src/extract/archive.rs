@@ -1,0 +1,134 @@
+//! Reads zip, tar and tar.gz archives, including those nested in a submission.
+
+use std::cell::Cell;
+use std::fs::File;
+use std::io::{self, BufReader, Read, Seek as _, Write as _};
+
+use anyhow::{Context as _, Result, bail, ensure};
+use flate2::read::MultiGzDecoder;
+
+use super::{MAX_ENTRIES, Reader, is_environment_error};
+use crate::source::Source;
+
+/// How many archives may be nested inside each other, and how many a submission may contain.
+const MAX_DEPTH: usize = 3;
+const MAX_ARCHIVES: usize = 100;
+/// The maximum number of bytes between the contents of two tar entries.
+const MAX_HEADER_BYTES: u64 = 1 << 20;
+
+/// Separates the path of an archive from the path of a file inside it.
+pub(crate) const INSIDE: &str = "!/";
+
+pub(super) const UNSUPPORTED: &str =
+    "not a directory, Git repository, or zip, tar or tar.gz archive";
+
+/// A nested archive couldn't be copied to a temporary file.
+#[derive(Debug, thiserror::Error)]
+#[error("cannot write a temporary file ({0}); free some disk space or set TMPDIR")]
+pub(super) struct TempFileError(io::Error);
+
+/// Returns whether a file is named like an archive, including the formats that we can only report.
+pub(crate) fn is_archive(path: &str) -> bool {
+    const EXTENSIONS: [&str; 9] = ["zip", "tar", "gz", "tgz", "rar", "7z", "xz", "bz2", "zst"];
+    let (_, extension) = path.rsplit_once('.').unwrap_or_default();
+    EXTENSIONS
+        .iter()
+        .any(|it| it.eq_ignore_ascii_case(extension))
+}
+
+impl Reader<'_> {
+    /// Reads an archive inside a submission. An archive that can't be read is only reported,
+    /// because the answer may be elsewhere.
+    pub(super) fn nested(&mut self, path: &str, content: &mut dyn Read) -> Result<()> {
+        self.depth += 1;
+        self.archives += 1;
+        let mut read = || {
+            ensure!(
+                self.depth <= MAX_DEPTH,
+                "archives are nested more than {MAX_DEPTH} levels deep"
+            );
+            ensure!(
+                self.archives <= MAX_ARCHIVES,
+                "the submission has more than {MAX_ARCHIVES} archives"
+            );
+            let file = self.spool(content)?;
+            self.archive(file, &format!("{path}{INSIDE}"))
+        };
+        let result = read();
+        self.depth -= 1;
+        match result {
+            Err(error) if !is_environment_error(&error) => self.report(path, &error),
+            result => result?,
+        }
+        Ok(())
+    }
+
+    /// Copies an archive to an unnamed temporary file, because reading a zip needs random access.
+    pub(super) fn spool(&mut self, content: &mut dyn Read) -> Result<File> {
+        let mut file = tempfile::tempfile().map_err(TempFileError)?;
+        let mut buffer = vec![0; 64 << 10];
+        loop {
+            let size = content
+                .read(&mut buffer)
+                .context("the archive is corrupt or password-protected")?;
+            if size == 0 {
+                return Ok(file);
+            }
+            self.unpack(size as u64)?;
+            file.write_all(&buffer[..size]).map_err(TempFileError)?;
+        }
+    }
+
+    /// Reads an archive, detecting its format from the magic bytes rather than the file extension.
+    pub(super) fn archive(&mut self, mut file: File, prefix: &str) -> Result<()> {
+        let mut start = Vec::new();
+        file.rewind()?;
+        (&file).take(262).read_to_end(&mut start)?;
+        file.rewind()?;
+        match start.as_slice() {
+            [0x1f, 0x8b, ..] => self.tar(&mut MultiGzDecoder::new(file), prefix),
+            [.., b'u', b's', b't', b'a', b'r'] => self.tar(&mut BufReader::new(file), prefix),
+            [b'P', b'K', ..] => self.directory(&Source::zip(file, MAX_ENTRIES)?, prefix),
+            _ => bail!(UNSUPPORTED),
+        }
+    }
+
+    fn tar(&mut self, stream: &mut dyn Read, prefix: &str) -> Result<()> {
+        // The `tar` crate buffers long file names in memory without a size limit, so we impose one.
+        let left = &Cell::new(MAX_HEADER_BYTES);
+        let mut archive = tar::Archive::new(LimitedReader { stream, left });
+        let mut position = 0;
+        for entry in archive.entries()? {
+            let mut entry = entry.context("the archive is corrupt")?;
+            let end = entry.raw_file_position().saturating_add(entry.size());
+            self.unpack(end.saturating_sub(position))?;
+            position = end;
+            let kind = entry.header().entry_type();
+            left.set(entry.size() + MAX_HEADER_BYTES);
+            match self.visit(prefix, &entry.path_bytes())? {
+                Some(path) if kind.is_file() && self.lists_and_needs(&path) => {
+                    self.file(path, &mut entry)?;
+                }
+                Some(path) if !kind.is_file() && !kind.is_dir() => self.link(path)?,
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+/// A reader that fails after a given number of bytes.
+struct LimitedReader<'a> {
+    stream: &'a mut dyn Read,
+    left: &'a Cell<u64>,
+}
+
+impl Read for LimitedReader<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let size = self.stream.read(buffer)?;
+        let left = self.left.get().checked_sub(size as u64);
+        self.left
+            .set(left.ok_or_else(|| io::Error::other("an archive entry is too large"))?);
+        Ok(size)
+    }
+}

@@ -1,0 +1,55 @@
+//! Decides which entries of a submission aren't read.
+
+use backlings_workspace::{STATE, is_clutter};
+
+use super::{PROGRESS, SNAPSHOTS};
+
+const MAX_PATH_LEN: usize = 512;
+
+/// Why an entry isn't read. A path leads to the outermost ignored entry.
+pub(super) enum Ignored<'a> {
+    /// Build output, or a tool's own files, which most submissions have.
+    Routine(&'a str),
+    Hidden(&'a str),
+    /// The path is unusable, for the given reason.
+    Invalid(&'static str),
+}
+
+/// Returns why a `/`-separated path is ignored, if it is.
+pub(super) fn check(path: &str) -> Option<Ignored<'_>> {
+    let (mut parent, mut start) = ("", 0);
+    for name in path.split('/') {
+        let so_far = &path[..start + name.len()];
+        if name == ".." {
+            return Some(Ignored::Invalid("the path leads outside the submission"));
+        } else if is_routine(parent, name) {
+            return Some(Ignored::Routine(so_far));
+        } else if so_far.len() > MAX_PATH_LEN {
+            return Some(Ignored::Invalid("the path is too long"));
+        } else if name.contains('\0') {
+            return Some(Ignored::Invalid("the path contains a NUL character"));
+        } else if name.starts_with('.') && name != STATE {
+            return Some(Ignored::Hidden(so_far));
+        }
+        (parent, start) = (name, so_far.len() + 1);
+    }
+    None
+}
+
+fn is_routine(parent: &str, name: &str) -> bool {
+    const NAMES: [&str; 8] = [
+        "target",
+        "__MACOSX",
+        ".cargo",
+        ".gitattributes",
+        ".github",
+        ".gitignore",
+        ".idea",
+        ".vscode",
+    ];
+    NAMES.contains(&name)
+        || is_clutter(name)
+        || parent == STATE && ![SNAPSHOTS, PROGRESS].contains(&name)
+        // WSL creates this file beside each download that is copied from Windows.
+        || name.ends_with(":Zone.Identifier")
+}

@@ -1,0 +1,22 @@
+//! Grades student submissions against the course's tests. A class can be split into partitions that
+//! are graded separately, resumed after an interruption, and merged.
+
+mod answer;
+mod class;
+mod extract;
+mod grader;
+mod journal;
+mod merge;
+mod record;
+pub mod report;
+mod source;
+mod verdict;
+mod zip_path;
+
+pub use answer::{Doubt, Finder, Finding};
+pub use class::{Class, Layout, Partition, Submission};
+pub use grader::Grader;
+pub use journal::Journal;
+pub use merge::Results;
+pub use record::{Grade, Record, Student};
+pub use verdict::GradeVerdict;

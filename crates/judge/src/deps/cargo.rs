@@ -1,0 +1,439 @@
+//! Builds a dependency group with cargo.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use backlings_base::supervise::{
+    Cancel, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination,
+};
+use serde::Deserialize;
+
+use super::artifacts::Artifacts;
+use super::cargo_config;
+use super::cargo_config::Place;
+use crate::environment_error::{INSTALL_C_TOOLCHAIN, is_offline, remedy};
+use crate::line_buffer::LineBuffer;
+use crate::{EnvironmentError, Toolchain};
+
+/// A build that takes longer than this is considered stuck.
+const WALL: Duration = Duration::from_secs(30 * 60);
+
+/// The settings for building one group.
+pub struct Build {
+    pub toolchain: Toolchain,
+    /// The linker for build scripts, if it is not the default.
+    pub linker: Option<String>,
+    /// The directory that contains `groups/` and the kit crates.
+    pub kit: PathBuf,
+    pub target: PathBuf,
+    pub group: String,
+    /// The crates that exercises import.
+    pub crates: Vec<String>,
+    /// Renamed dependencies, as pairs of package name and import name.
+    pub renamed: Vec<(String, String)>,
+    /// The number of parallel jobs, or `None` for cargo's default.
+    pub jobs: Option<u32>,
+}
+
+impl Build {
+    /// Returns whether the group uses only kit crates. Such a group has its own lock file and is
+    /// built on its own, without a registry. The other groups share one workspace, so that they use
+    /// the same versions and features.
+    pub(crate) fn is_local(&self) -> bool {
+        self.kit
+            .join("groups")
+            .join(&self.group)
+            .join("Cargo.lock")
+            .is_file()
+    }
+}
+
+/// A package in the group's dependency tree.
+#[derive(Debug, PartialEq, Eq)]
+struct Package {
+    depth: usize,
+    name: String,
+    version: String,
+}
+
+/// Builds the group, running cargo in `place`. Reports progress to `on` as the number of crates
+/// built, the total, and the name of the latest one.
+pub fn build(
+    supervisor: &Supervisor,
+    build: &Build,
+    place: &Place,
+    quit: &Cancel,
+    on: &mut dyn FnMut(usize, usize, &str),
+) -> Result<Artifacts, EnvironmentError> {
+    let tree = packages(&run(
+        supervisor,
+        build,
+        place,
+        &tree_arguments(build),
+        quit,
+        &mut |_| {},
+    )?);
+    let total = tree
+        .iter()
+        .map(|package| (&package.name, &package.version))
+        .collect::<BTreeSet<_>>()
+        .len();
+    on(0, total, "");
+    let mut done = BTreeSet::new();
+    let mut artifacts = Artifacts::default();
+    let mut found = Vec::new();
+    let mut lines = LineBuffer::default();
+    run(
+        supervisor,
+        build,
+        place,
+        &build_arguments(build),
+        quit,
+        &mut |bytes| {
+            lines.push(bytes, &mut |line| {
+                let Ok(message) = serde_json::from_slice::<Message>(&line.head) else {
+                    return;
+                };
+                if message.reason == "compiler-artifact" && message.is_library() {
+                    done.insert(message.package_id.clone());
+                    on(done.len(), total, message.target_name());
+                }
+                found.extend(collect(
+                    &mut artifacts,
+                    &message,
+                    &tree,
+                    &build.crates,
+                    &build.renamed,
+                ));
+            });
+        },
+    )?;
+    drop_host_duplicates(&mut artifacts, &build.target.join(&build.toolchain.host));
+    if let Some(missing) = build.crates.iter().find(|name| !found.contains(name)) {
+        return Err(EnvironmentError::new(
+            format!(
+                "dependency group \"{}\" lists the crate `{missing}`, but its Cargo.toml has no \
+                 such dependency",
+                build.group
+            ),
+            "this is an error in the course; run `backlings dev check` in it, then fix `crates` \
+             in info.toml or the group's Cargo.toml",
+        ));
+    }
+    Ok(artifacts)
+}
+
+fn manifest(build: &Build) -> Vec<String> {
+    let groups = build.kit.join("groups");
+    let path = |dir: &Path| dir.join("Cargo.toml").display().to_string();
+    let mut args = if build.is_local() {
+        vec![
+            "--manifest-path".into(),
+            path(&groups.join(&build.group)),
+            "--offline".into(),
+        ]
+    } else {
+        let package = format!("group-{}", build.group);
+        vec![
+            "--manifest-path".into(),
+            path(&groups),
+            "-p".into(),
+            package,
+        ]
+    };
+    // Passing the target explicitly overrides any `build.target` setting.
+    args.extend(["--target".into(), build.toolchain.host.clone()]);
+    args
+}
+
+fn tree_arguments(build: &Build) -> Vec<String> {
+    let mut args: Vec<String> = [
+        "tree",
+        "--locked",
+        "-e",
+        "normal,build",
+        "--prefix",
+        "depth",
+    ]
+    .map(String::from)
+    .into();
+    args.extend(manifest(build));
+    args
+}
+
+fn build_arguments(build: &Build) -> Vec<String> {
+    let mut args: Vec<String> = [
+        "build",
+        "--locked",
+        "--quiet",
+        "--message-format=json-render-diagnostics",
+    ]
+    .map(String::from)
+    .into();
+    args.extend(manifest(build));
+    if let Some(jobs) = build.jobs {
+        args.extend(["--jobs".to_string(), jobs.to_string()]);
+    }
+    args
+}
+
+fn run(
+    supervisor: &Supervisor,
+    build: &Build,
+    place: &Place,
+    args: &[String],
+    quit: &Cancel,
+    on: &mut dyn FnMut(&[u8]),
+) -> Result<String, EnvironmentError> {
+    let job = Job {
+        program: build.toolchain.cargo.clone(),
+        args: args.iter().map(Into::into).collect(),
+        dir: place.dir.clone(),
+        env: cargo_config::environment(build, place),
+        limits: Limits {
+            kept_output: 1 << 20,
+            ..Limits::timeout(WALL)
+        },
+        scratch: None,
+    };
+    let outcome = supervisor
+        .run(&job, quit, &mut |stream, bytes| {
+            if stream == Stream::Out {
+                on(bytes);
+            }
+        })
+        .map_err(EnvironmentError::from)?;
+    match outcome.termination {
+        Termination::Exited(ExitKind::Code(0)) => Ok(outcome.stdout.text()),
+        _ => Err(failure(build, &outcome)),
+    }
+}
+
+fn failure(build: &Build, outcome: &Outcome) -> EnvironmentError {
+    let text = outcome.stderr.text();
+    let mentions = |chunk: &str| text.contains(chunk);
+    let remedy = if let Some(known) = remedy(&text) {
+        known
+    } else if mentions("could not parse TOML") || mentions("could not load Cargo configuration") {
+        "fix the cargo config file named above; no cargo command will work until you do"
+    } else if is_offline(&text) {
+        "these crates must be downloaded once: connect to the network, then save again \
+         (exercises in other dependency groups still work)"
+    } else if mentions("linker") || mentions("failed to run custom build command") {
+        INSTALL_C_TOOLCHAIN
+    } else {
+        "see cargo's message above, or run `backlings doctor` to check the toolchain"
+    };
+    let last: Vec<&str> = text
+        .lines()
+        .map(str::trim_end)
+        .filter(|line| !line.is_empty())
+        .collect();
+    let parts = last[last.len().saturating_sub(6)..].join("\n");
+    let what = match outcome.termination {
+        Termination::TimedOut => format!(
+            "the build of dependency group \"{}\" timed out",
+            build.group
+        ),
+        Termination::Cancelled => format!(
+            "the build of dependency group \"{}\" was canceled",
+            build.group
+        ),
+        _ => format!(
+            "dependency group \"{}\" failed to build:\n{parts}",
+            build.group
+        ),
+    };
+    EnvironmentError::new(what, remedy)
+}
+
+#[derive(Deserialize)]
+struct Message {
+    reason: String,
+    #[serde(default)]
+    package_id: String,
+    target: Option<Target>,
+    #[serde(default)]
+    filenames: Vec<PathBuf>,
+    #[serde(default)]
+    linked_paths: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct Target {
+    name: String,
+    kind: Vec<String>,
+}
+
+impl Message {
+    fn target_name(&self) -> &str {
+        self.target
+            .as_ref()
+            .map_or("", |target| target.name.as_str())
+    }
+
+    fn is_library(&self) -> bool {
+        let library = |kind: &String| kind == "proc-macro" || kind.ends_with("lib");
+        self.target
+            .as_ref()
+            .is_some_and(|target| target.kind.iter().any(library))
+    }
+
+    /// Returns the package name from an ID like `…#name@1.2.3` or `…/name#1.2.3`.
+    fn package(&self) -> &str {
+        let mut parts = self.package_id.rsplit(['#', '@', '/']);
+        let name = parts.nth(1).unwrap_or_default();
+        name.split('?').next().unwrap_or_default()
+    }
+
+    /// Returns the version from an ID like `…#name@1.2.3` or `…#1.2.3`.
+    fn version(&self) -> &str {
+        self.package_id
+            .rsplit(['#', '@'])
+            .next()
+            .unwrap_or_default()
+    }
+}
+
+/// Adds a cargo message's search paths to `artifacts`, and also its files if it describes a direct
+/// dependency of the group. If the tree has two versions of a crate, only the direct one is added.
+/// Returns the matching entry of `crates`.
+fn collect<'c>(
+    artifacts: &mut Artifacts,
+    message: &Message,
+    tree: &[Package],
+    crates: &'c [String],
+    renamed: &[(String, String)],
+) -> Option<&'c String> {
+    let mut search = |path: String| {
+        if !artifacts.search.contains(&path) {
+            artifacts.search.push(path);
+        }
+    };
+    if message.reason == "build-script-executed" {
+        message.linked_paths.iter().cloned().for_each(&mut search);
+    }
+    if message.reason != "compiler-artifact" || !message.is_library() {
+        return None;
+    }
+    for dir in message.filenames.iter().filter_map(|path| path.parent()) {
+        search(format!("dependency={}", dir.display()));
+    }
+    let direct = tree.iter().find(|package| {
+        package.depth == 1
+            && package.name == message.package()
+            && package.version == message.version()
+    })?;
+    // A library's name can differ from its package's: the package `md-5` provides `md5`.
+    let package = direct.name.replace('-', "_");
+    let name = match renamed.iter().find(|(known, _)| *known == package) {
+        Some((_, name)) => name.clone(),
+        None => message.target_name().replace('-', "_"),
+    };
+    let listed = crates
+        .iter()
+        .find(|each| **each == name || **each == package)?;
+    // The metadata may be in a separate file from the library, so pass both to rustc, as cargo
+    // does.
+    let wanted = |path: &&PathBuf| {
+        const KINDS: [&str; 5] = ["rlib", "rmeta", "so", "dylib", "dll"];
+        let kind = path.extension().unwrap_or_default();
+        KINDS.iter().any(|known| kind == *known)
+    };
+    let files = message.filenames.iter().filter(wanted).cloned();
+    artifacts
+        .crates
+        .extend(files.map(|path| (name.clone(), path)));
+    Some(listed)
+}
+
+/// Removes the host builds of crates that were built twice because a macro or build script also
+/// uses them. Only the output directory distinguishes the two (see "Build cache" in the Cargo
+/// Book).
+fn drop_host_duplicates(artifacts: &mut Artifacts, target: &Path) {
+    let ours = artifacts
+        .crates
+        .iter()
+        .filter(|(_, path)| path.starts_with(target));
+    let ours: Vec<String> = ours.map(|(name, _)| name.clone()).collect();
+    artifacts
+        .crates
+        .retain(|(name, path)| path.starts_with(target) || !ours.contains(name));
+}
+
+/// Parses the output of `cargo tree --prefix depth`, whose lines look like `1rusqlite v0.41.1 (*)`.
+fn packages(tree: &str) -> Vec<Package> {
+    tree.lines()
+        .filter_map(|line| {
+            let digits = line.bytes().take_while(u8::is_ascii_digit).count();
+            let mut parts = line[digits..].split_whitespace();
+            Some(Package {
+                depth: line[..digits].parse().ok()?,
+                name: parts.next()?.to_string(),
+                version: parts.next()?.strip_prefix('v')?.to_string(),
+            })
+        })
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parses_cargo_tree_output() {
+        let tree = "0group-sql v0.1.0 (/x)\n1rusqlite v0.41.1\n2smallvec v1.16.6 (*)\n\n";
+        let found = packages(tree);
+        assert_eq!(found.len(), 3);
+        assert_eq!(
+            found[1],
+            Package {
+                depth: 1,
+                name: "rusqlite".into(),
+                version: "0.41.1".into()
+            }
+        );
+    }
+
+    #[test]
+    fn collects_only_the_directly_used_version() {
+        let tree = packages("0group-x v0.1.0\n1rand v0.10.3\n2rand v0.8.5\n1counted v0.1.0 (/k)\n");
+        let crates = ["rand".to_string(), "counted".to_string()];
+        let message = |id: &str, name: &str, file: &str| {
+            let json = format!(
+                r#"{{"reason":"compiler-artifact","package_id":"{id}","target":{{"name":"{name}","kind":["lib"]}},"filenames":["{file}.rlib","{file}.rmeta"]}}"#
+            );
+            serde_json::from_str::<Message>(&json).unwrap()
+        };
+        let mut artifacts = Artifacts::default();
+        for (id, name, file) in [
+            ("registry+https://x#rand@0.8.5", "rand", "a/old"),
+            ("registry+https://x#rand@0.10.3", "rand", "b/new"),
+            ("path+file:///k/counted#0.1.0", "counted", "b/counted"),
+        ] {
+            collect(
+                &mut artifacts,
+                &message(id, name, file),
+                &tree,
+                &crates,
+                &[],
+            );
+        }
+        let found: Vec<_> = artifacts
+            .crates
+            .iter()
+            .map(|(name, path)| (name.as_str(), path.display().to_string()))
+            .collect();
+        assert_eq!(
+            found,
+            [
+                ("rand", "b/new.rlib".to_string()),
+                ("rand", "b/new.rmeta".to_string()),
+                ("counted", "b/counted.rlib".to_string()),
+                ("counted", "b/counted.rmeta".to_string()),
+            ]
+        );
+        assert_eq!(artifacts.search, ["dependency=a", "dependency=b"]);
+    }
+}

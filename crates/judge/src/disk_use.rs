@@ -1,0 +1,111 @@
+//! Measures the judge's cache and limits its size.
+//!
+//! Every exercise that is built leaves a test binary and incremental compilation state behind. They
+//! only speed up the next save, so the least recently used (LRU) ones are evicted.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use backlings_base::supervise::Cancel;
+
+use super::sources::staging;
+use super::{BINARIES, INCREMENTAL, Judge};
+
+/// The number of exercises whose build outputs are kept.
+const KEPT_BUILDS: usize = 8;
+
+/// The size of a cache, in bytes.
+#[derive(Clone, Copy, Debug)]
+pub struct CacheSize {
+    pub total: u64,
+    /// The part that the dependency groups use.
+    pub dependencies: u64,
+}
+
+impl Judge {
+    /// Deletes the build outputs of all but the most recently judged exercises. This can take a
+    /// while, so call it after showing a verdict. Errors are ignored, because the next call tries
+    /// again.
+    pub fn evict_old_builds(&self, cancel: &Cancel) {
+        let mut builds = Vec::new();
+        for (name, paths) in self.build_outputs() {
+            // Anything that doesn't belong to an exercise may be a running compiler's temporary file.
+            if let Some(used) = staging::last_used(&self.cache, &name) {
+                builds.push((Reverse(used), name, paths));
+            }
+        }
+        builds.sort();
+        for (_, name, paths) in builds.iter().skip(KEPT_BUILDS) {
+            if cancel.is_cancelled() {
+                return;
+            }
+            // Skip an exercise that another thread or process is judging.
+            if let Some(_lock) = staging::try_lock(&self.cache, name) {
+                paths.iter().for_each(|path| remove(path));
+            }
+        }
+    }
+
+    /// Returns the files and directories that rustc has written, grouped by exercise name.
+    fn build_outputs(&self) -> BTreeMap<String, Vec<PathBuf>> {
+        let mut outputs: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for dir in [BINARIES, INCREMENTAL] {
+            for entry in entries(&self.cache.join(dir)) {
+                if let Some(name) = entry.path().file_prefix() {
+                    let name = name.to_string_lossy().into_owned();
+                    outputs.entry(name).or_default().push(entry.path());
+                }
+            }
+        }
+        outputs
+    }
+
+    /// Measures the cache by visiting every file in it.
+    pub fn cache_size(&self) -> CacheSize {
+        let mut size = CacheSize {
+            total: 0,
+            dependencies: 0,
+        };
+        for entry in entries(&self.cache) {
+            let bytes = tree_size(&entry);
+            size.total += bytes;
+            if self.groups.target.ends_with(entry.file_name()) {
+                size.dependencies += bytes;
+            }
+        }
+        size
+    }
+}
+
+/// Removes a file or directory. A directory is renamed first, so that rustc never sees half of it if
+/// the removal is interrupted.
+fn remove(path: &Path) {
+    if fs::remove_file(path).is_err() {
+        let evicted = path.with_extension("evicted");
+        let _ = fs::rename(path, &evicted);
+        let _ = fs::remove_dir_all(evicted);
+    }
+}
+
+/// Returns the size of a file or directory tree, without following symbolic links.
+fn tree_size(entry: &fs::DirEntry) -> u64 {
+    let Ok(metadata) = entry.metadata() else {
+        return 0;
+    };
+    if metadata.is_dir() {
+        return entries(&entry.path()).map(|entry| tree_size(&entry)).sum();
+    }
+    // Cargo and rustc use hard links, so each link counts for its share of the file.
+    #[cfg(unix)]
+    let links = std::os::unix::fs::MetadataExt::nlink(&metadata).max(1);
+    #[cfg(not(unix))]
+    let links = 1;
+    metadata.len() / links
+}
+
+/// Lists a directory. The result is empty if it is missing or unreadable.
+fn entries(dir: &Path) -> impl Iterator<Item = fs::DirEntry> + use<> {
+    fs::read_dir(dir).into_iter().flatten().flatten()
+}

@@ -1,0 +1,120 @@
+//! Converts lower-level errors into environment errors, and suggests how to fix them.
+
+use std::io;
+
+use backlings_base::supervise::{Cancelled, SuperviseError};
+use backlings_course::CourseError;
+
+use super::EnvironmentError;
+
+/// The reason that judging stopped early.
+#[derive(Debug)]
+pub enum JudgeError {
+    Cancelled,
+    Environment(EnvironmentError),
+}
+
+impl From<Cancelled> for JudgeError {
+    fn from(_: Cancelled) -> Self {
+        Self::Cancelled
+    }
+}
+
+impl<E: Into<EnvironmentError>> From<E> for JudgeError {
+    fn from(error: E) -> Self {
+        Self::Environment(error.into())
+    }
+}
+
+impl EnvironmentError {
+    pub(super) fn no_thread(error: &io::Error) -> Self {
+        Self::new(
+            format!("cannot start a thread: {error}"),
+            "close other programs, then try again",
+        )
+    }
+}
+
+impl From<CourseError> for EnvironmentError {
+    fn from(error: CourseError) -> Self {
+        Self::new(error.to_string(), "fix the course, or reinstall backlings")
+    }
+}
+
+impl From<io::Error> for EnvironmentError {
+    fn from(error: io::Error) -> Self {
+        let remedy = match error.kind() {
+            io::ErrorKind::StorageFull => "the disk is full: free up some space, then save again",
+            _ => "check the permissions of .backlings/cache and the free disk space",
+        };
+        Self::new(format!("cannot write to .backlings/cache: {error}"), remedy)
+    }
+}
+
+impl From<SuperviseError> for EnvironmentError {
+    fn from(error: SuperviseError) -> Self {
+        Self::new(
+            error.to_string(),
+            "run `backlings doctor` to check your installation",
+        )
+    }
+}
+
+/// Returns a suggested action if the output of rustc, the linker, cargo or a test mentions a known
+/// resource or permission error.
+pub(super) fn remedy(text: &str) -> Option<&'static str> {
+    const KNOWN: [(&[&str], &str); 4] = [
+        (
+            &[
+                "No space left",
+                "os error 28",
+                "Disk quota exceeded",
+                "not enough space",
+            ],
+            "the disk is full: free up some space, then save again",
+        ),
+        (
+            &[
+                "Cannot allocate memory",
+                "os error 12)",
+                "failed: signal: 9",
+                "terminated with signal 9",
+            ],
+            "the machine is out of memory: close other programs, then save again",
+        ),
+        (
+            &["Too many open files"],
+            "too many files are open: raise the limit with `ulimit -n`, then save again",
+        ),
+        (
+            &["Permission denied", "Read-only file system"],
+            "backlings needs write access to .backlings/cache: check its permissions",
+        ),
+    ];
+    let known = KNOWN
+        .iter()
+        .find(|(patterns, _)| patterns.iter().any(|pattern| text.contains(pattern)));
+    known.map(|(_, remedy)| *remedy)
+}
+
+/// Returns whether cargo's output says that it couldn't reach a registry.
+pub(super) fn is_offline(text: &str) -> bool {
+    const SIGNS: [&str; 6] = [
+        "Could not resolve host",
+        "failed to download",
+        "failed to get",
+        "Unable to update",
+        "network",
+        "offline mode",
+    ];
+    SIGNS.iter().any(|sign| text.contains(sign))
+}
+
+/// How to install the linker that rustc needs.
+pub const INSTALL_C_TOOLCHAIN: &str = if cfg!(windows) {
+    "install the Visual Studio Build Tools with the \"Desktop development with C++\" workload, from \
+     https://visualstudio.microsoft.com/visual-cpp-build-tools/"
+} else {
+    "install a C toolchain (Debian: `apt install gcc`; Fedora: `dnf install gcc`; macOS: \
+     `xcode-select --install`)"
+};

@@ -1,0 +1,111 @@
+//! Keeps a server running in the background, under the supervisor.
+
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
+use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
+
+use backlings_base::supervise::{Cancel, Job, Outcome, SuperviseError, Supervisor};
+
+use crate::{EnvironmentError, JudgeError};
+
+const STARTUP_TIMEOUT: Duration = Duration::from_secs(180);
+
+/// How often to check for cancellation while a server is starting.
+const CANCEL_INTERVAL: Duration = Duration::from_millis(20);
+
+/// A server process. Dropping it kills the server and waits until it is gone.
+pub struct Daemon {
+    name: &'static str,
+    stop: Cancel,
+    /// Receives a message when the server is ready. `None` once that has happened.
+    starting: Option<Receiver<()>>,
+    thread: Option<JoinHandle<Result<Outcome, SuperviseError>>>,
+}
+
+impl Daemon {
+    /// Starts `job` without waiting for it. `ready` is the text that the server logs once it is
+    /// listening. Unlike a successful connection, that proves that the port belongs to our server.
+    pub fn spawn(
+        supervisor: Supervisor,
+        name: &'static str,
+        job: Job,
+        ready: &'static str,
+    ) -> Result<Self, EnvironmentError> {
+        let (started, starting) = mpsc::channel();
+        let stop = Cancel::new();
+        let (running, marker) = (stop.clone(), ready.as_bytes());
+        // The closure owns the sender, so waiting ends as soon as the server exits.
+        let serve = move || {
+            let mut recent = Vec::new();
+            supervisor.run(&job, &running, &mut |_, chunk| {
+                recent.extend_from_slice(chunk);
+                if recent.windows(marker.len()).any(|text| text == marker) {
+                    let _ = started.send(());
+                }
+                // The marker may be split between two chunks.
+                recent.drain(..recent.len().saturating_sub(marker.len()));
+            })
+        };
+        let thread = thread::Builder::new().name(name.into()).spawn(serve);
+        Ok(Self {
+            name,
+            stop,
+            starting: Some(starting),
+            thread: Some(thread.map_err(|error| EnvironmentError::no_thread(&error))?),
+        })
+    }
+
+    /// Waits until the server is ready. If `cancel` interrupts the wait, the server keeps starting.
+    pub(crate) fn wait_until_ready(&mut self, cancel: &Cancel) -> Result<(), JudgeError> {
+        let deadline = Instant::now() + STARTUP_TIMEOUT;
+        while let Some(starting) = &self.starting {
+            match starting.recv_timeout(CANCEL_INTERVAL) {
+                Ok(()) => self.starting = None,
+                Err(_) if cancel.is_cancelled() => return Err(JudgeError::Cancelled),
+                Err(RecvTimeoutError::Timeout) if Instant::now() < deadline => {}
+                Err(_) => return Err(self.failure("didn't start").into()),
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn is_running(&self) -> bool {
+        self.thread.as_ref().is_some_and(|it| !it.is_finished())
+    }
+
+    /// Returns an error with the end of the server's log if it is no longer running.
+    pub fn check(&mut self) -> Result<(), EnvironmentError> {
+        if self.is_running() {
+            Ok(())
+        } else {
+            Err(self.failure("stopped unexpectedly"))
+        }
+    }
+
+    /// Stops the server and describes what went wrong.
+    fn failure(&mut self, what: &str) -> EnvironmentError {
+        const SHOWN_LINES: usize = 5;
+        let log = match self.kill() {
+            Some(Ok(outcome)) => outcome.stdout.text() + &outcome.stderr.text(),
+            Some(Err(error)) => return error.into(),
+            None => String::new(),
+        };
+        let lines: Vec<&str> = log.lines().filter(|it| !it.trim().is_empty()).collect();
+        let end = lines[lines.len().saturating_sub(SHOWN_LINES)..].join("\n");
+        EnvironmentError::new(
+            format!("{} {what}. Its log ends with:\n{end}", self.name),
+            "try again, and reinstall the server if this keeps happening",
+        )
+    }
+
+    fn kill(&mut self) -> Option<Result<Outcome, SuperviseError>> {
+        self.stop.cancel();
+        self.thread.take()?.join().ok()
+    }
+}
+
+impl Drop for Daemon {
+    fn drop(&mut self) {
+        self.kill();
+    }
+}

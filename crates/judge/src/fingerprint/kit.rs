@@ -1,0 +1,242 @@
+//! Fingerprints a dependency group: its kit crates and the registry versions locked for them.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use backlings_course::{Bundle, ContentHash, CourseError, Group};
+
+use super::{hash, text, tokens};
+
+/// The parts of a crate that its dependents never see.
+const IGNORED: [&str; 5] = ["tests/", "benches/", "examples/", "Cargo.lock", "README.md"];
+
+/// Hashes everything that a group provides to its exercises. Anything used only by other groups is
+/// excluded.
+pub(super) fn of_group(bundle: &Bundle, group: &Group) -> Result<ContentHash, CourseError> {
+    if group.crates.is_empty() {
+        return Ok(ContentHash::of([]));
+    }
+    let own = format!("kit/groups/{}", group.name);
+    let mut crates = BTreeSet::new();
+    add_path_dependencies(bundle, &own, &mut crates)?;
+    let mut parts = Vec::new();
+    for dir in &crates {
+        parts.extend(library_files(bundle, dir)?);
+    }
+    let lock = match format!("{own}/Cargo.lock") {
+        path if bundle.contains(&path) => path,
+        _ => "kit/groups/Cargo.lock".to_string(),
+    };
+    if bundle.contains(&lock) {
+        let text = bundle.text(&lock)?;
+        let locked = locked(&text, &format!("group-{}", group.name));
+        // If the lock file can't be parsed, hash all of it.
+        parts.push(("locked".into(), locked.unwrap_or_else(|| text.to_string())));
+    }
+    Ok(hash(&group.crates.join(","), parts))
+}
+
+/// Returns the path and normalized content of each file of a crate, without its unit tests and
+/// their fixtures.
+fn library_files(bundle: &Bundle, dir: &str) -> Result<Vec<(String, String)>, CourseError> {
+    let mut files = Vec::new();
+    let mut test_modules = Vec::new();
+    let mut all_sources = String::new();
+    for path in bundle.list(dir)? {
+        let in_crate = &path[dir.len() + 1..];
+        if IGNORED.iter().any(|part| in_crate.starts_with(part)) {
+            continue;
+        }
+        let mut content = text(&bundle.read(&path)?);
+        if in_crate == "Cargo.toml" {
+            content = manifest(&content).unwrap_or(content);
+        } else if path.ends_with(".rs") {
+            all_sources += &content;
+            if let Some(library) = tokens::without_tests(&content) {
+                let names = library.test_modules.iter();
+                test_modules.extend(names.map(|name| module_path(&path, name)));
+                content = library.code;
+            }
+        }
+        files.push((path, content));
+    }
+    files.retain(|(path, _)| {
+        let mut rests = test_modules.iter().filter_map(|it| path.strip_prefix(it));
+        !rests.any(|rest| rest == ".rs" || rest.starts_with('/'))
+    });
+    // Drop fixtures: files that the tests mention but the library doesn't.
+    let library: String = files.iter().map(|(_, code)| code.as_str()).collect();
+    files.retain(|(path, _)| {
+        let name = path.rsplit('/').next().unwrap_or(path);
+        let is_data = !name.ends_with(".rs") && name != "Cargo.toml";
+        !is_data || library.contains(name) || !all_sources.contains(&format!("{name}\""))
+    });
+    Ok(files)
+}
+
+/// Returns the path, without an extension, of the module `name` that `file` declares.
+fn module_path(file: &str, name: &str) -> String {
+    let parent = match Path::new(file).file_stem().and_then(|stem| stem.to_str()) {
+        Some("lib" | "mod") => file.rsplit_once('/').map_or("", |(dir, _)| dir),
+        _ => file.trim_end_matches(".rs"),
+    };
+    format!("{parent}/{name}")
+}
+
+/// Returns a manifest without its comments and the keys that don't affect the library.
+fn manifest(text: &str) -> Option<String> {
+    let mut manifest: toml::Table = text.parse().ok()?;
+    manifest.remove("dev-dependencies");
+    let package = manifest.get_mut("package")?.as_table_mut()?;
+    package.retain(|key, _| !["description", "rust-version"].contains(&key));
+    // Use JSON with sorted keys, so that the result doesn't depend on how the toml crate formats
+    // tables.
+    let mut json = serde_json::to_value(manifest).ok()?;
+    json.sort_all_objects();
+    Some(json.to_string())
+}
+
+/// Adds a crate's directory to `found`, along with those of its transitive path dependencies.
+fn add_path_dependencies(
+    bundle: &Bundle,
+    dir: &str,
+    found: &mut BTreeSet<String>,
+) -> Result<(), CourseError> {
+    let manifest = format!("{dir}/Cargo.toml");
+    if !bundle.contains(&manifest) || !found.insert(dir.to_string()) {
+        return Ok(());
+    }
+    // Cargo reports an invalid manifest later.
+    let manifest: toml::Table = toml::from_str(&bundle.text(&manifest)?).unwrap_or_default();
+    for table in ["dependencies", "build-dependencies"] {
+        let dependencies = manifest.get(table).and_then(toml::Value::as_table);
+        for dependency in dependencies.into_iter().flat_map(toml::Table::values) {
+            if let Some(path) = dependency.get("path").and_then(toml::Value::as_str) {
+                add_path_dependencies(bundle, &join(dir, path), found)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Resolves a relative path: `kit/groups/core` joined with `../../counted` is `kit/counted`.
+fn join(dir: &str, path: &str) -> String {
+    let mut parts: Vec<&str> = dir.split('/').collect();
+    for part in path.split('/') {
+        match part {
+            "" | "." => {}
+            ".." => drop(parts.pop()),
+            part => parts.push(part),
+        }
+    }
+    parts.join("/")
+}
+
+/// Returns the lock file entries reachable from the package `root`, one per line.
+fn locked(lock: &str, root: &str) -> Option<String> {
+    let lock: toml::Table = toml::from_str(lock).ok()?;
+    let packages = lock.get("package")?.as_array()?;
+    let text = |package: &toml::Value, key: &str| {
+        let found = package.get(key).and_then(toml::Value::as_str);
+        found.unwrap_or_default().to_string()
+    };
+    let mut open = vec![root.to_string()];
+    let mut found = BTreeSet::new();
+    while let Some(wanted) = open.pop() {
+        // An entry is `name`, or `name version` if several versions are locked.
+        let mut words = wanted.split(' ');
+        let (name, version) = (words.next()?, words.next());
+        let is_match = |package: &&toml::Value| {
+            text(package, "name") == name
+                && version.is_none_or(|version| text(package, "version") == version)
+        };
+        let package = packages.iter().find(is_match)?;
+        let entry = ["name", "version", "checksum"].map(|key| text(package, key));
+        if found.insert(entry.join(" ")) {
+            let dependencies = package.get("dependencies").and_then(toml::Value::as_array);
+            let names = dependencies.into_iter().flatten();
+            open.extend(names.filter_map(|name| Some(name.as_str()?.to_string())));
+        }
+    }
+    Some(found.into_iter().collect::<Vec<_>>().join("\n"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_change_invalidates_only_the_groups_that_depend_on_it() {
+        let dir = tempfile::tempdir().unwrap();
+        let write = |path: &str, text: &str| {
+            let path = dir.path().join(path);
+            std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+            std::fs::write(path, text).unwrap();
+        };
+        let package = |name: &str, version: &str, needs: &str| {
+            format!(
+                "[[package]]\nname = \"{name}\"\nversion = \"{version}\"\ndependencies = [{needs}]\n"
+            )
+        };
+        let lock = |other: &str| {
+            [
+                package("group-one", "0.1.0", "\"base\", \"far 1.0.0\""),
+                package("group-two", "0.1.0", "\"far 2.0.0\""),
+                package("base", "0.1.0", "\"deep\""),
+                package("deep", "0.1.0", ""),
+                package("far", "1.0.0", ""),
+                package("far", "2.0.0", other),
+            ]
+            .concat()
+        };
+        write("info.toml", "");
+        write("kit/groups/Cargo.lock", &lock(""));
+        write(
+            "kit/groups/one/Cargo.toml",
+            "[dependencies]\nfar = \"1\"\nbase = { path = \"../../base\" }\n",
+        );
+        write("kit/groups/two/Cargo.toml", "[dependencies]\nfar = \"2\"\n");
+        write(
+            "kit/base/Cargo.toml",
+            "[dependencies]\ndeep = { path = \"../deep\" }\n",
+        );
+        write("kit/base/src/lib.rs", "");
+        write("kit/deep/Cargo.toml", "");
+        write("kit/deep/src/lib.rs", "");
+        let hashes = || {
+            let bundle = Bundle::folder(Path::new(dir.path())).unwrap();
+            ["one", "two"].map(|name| {
+                let group = Group {
+                    name: name.into(),
+                    crates: vec!["far".into()],
+                    ..Group::default()
+                };
+                of_group(&bundle, &group).unwrap()
+            })
+        };
+        let mut last = hashes();
+        let mut changed = |path: &str, text: &str| {
+            write(path, text);
+            let now = hashes();
+            let changed = [last[0] != now[0], last[1] != now[1]];
+            last = now;
+            changed
+        };
+        let lib = "kit/deep/src/lib.rs";
+        assert_eq!(changed(lib, "fn f() {}\n"), [true, false]);
+        let reworded = "//! More.\r\nfn f() {\r\n}\r\n#[cfg(test)]\r\nmod unit;\r\n";
+        assert_eq!(changed(lib, reworded), [false; 2]);
+        let unit_test = "const CASES: &str = include_str!(\"cases.txt\");";
+        assert_eq!(changed("kit/deep/src/unit.rs", unit_test), [false; 2]);
+        assert_eq!(changed("kit/deep/src/unit/more.rs", "x"), [false; 2]);
+        assert_eq!(changed("kit/deep/src/cases.txt", "x"), [false; 2]);
+        assert_eq!(changed("kit/deep/src/units.rs", "x"), [true, false]);
+        assert_eq!(changed("kit/deep/src/schema.txt", "x"), [true, false]);
+        assert_eq!(changed("kit/deep/tests/all.rs", "x"), [false; 2]);
+        assert_eq!(changed("kit/other/src/lib.rs", "x"), [false; 2]);
+        assert_eq!(
+            changed("kit/groups/Cargo.lock", &lock("\"deep\"")),
+            [false, true]
+        );
+    }
+}

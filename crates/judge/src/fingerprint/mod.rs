@@ -1,0 +1,136 @@
+//! Defines what a verdict depends on.
+//!
+//! Every command that reuses verdicts builds its cache key here: `check`, `grade`, `dev check` and
+//! `dev mutants`. Comments and formatting in the course's Rust files are ignored, so changing them
+//! invalidates nothing.
+
+mod kit;
+mod tokens;
+
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+
+use backlings_course::project::STATEMENT;
+use backlings_course::{ContentHash, Course, CourseError, Exercise, Group};
+
+use super::{Sources, Toolchain};
+
+/// The version of the judge's behavior. Increment it when a verdict in
+/// `tests/dev_check/verdicts.rs` changes, or when `dev check` becomes stricter about verdicts. That
+/// invalidates every cached verdict and verification record.
+const JUDGE_VERSION: u32 = 3;
+
+/// Computes the fingerprints of one course's exercises.
+pub struct Fingerprints<'a> {
+    course: &'a Course,
+    toolchain: &'a Toolchain,
+    /// Each group is hashed on first use, because most commands need only a few.
+    groups: Mutex<BTreeMap<&'a str, ContentHash>>,
+}
+
+impl<'a> Fingerprints<'a> {
+    pub fn new(course: &'a Course, toolchain: &'a Toolchain) -> Self {
+        Self {
+            course,
+            toolchain,
+            groups: Mutex::default(),
+        }
+    }
+
+    /// Identifies everything that the course contributes to a verdict: the tests, the provided
+    /// files, the limits and settings, and the crates of the exercise's dependency group. It is the
+    /// same on every machine.
+    pub fn exercise(&self, exercise: &Exercise) -> Result<ContentHash, CourseError> {
+        let mut settings = serde_json::json!([
+            JUDGE_VERSION,
+            exercise.name,
+            exercise.kind.name(),
+            exercise.files,
+            exercise.limits.seconds,
+            exercise.limits.memory_mb,
+            exercise.isolate,
+            exercise.features,
+            exercise.data,
+            self.course.allowed_lints(),
+            self.group(self.course.group(exercise))?.to_string(),
+        ]);
+        if let Some(settings) = settings.as_array_mut() {
+            settings.extend(exercise.servers.iter().map(|server| server.name().into()));
+            settings.extend(exercise.previous_version.then(|| "previous_version".into()));
+        }
+        if let (Some(project), Some(settings)) =
+            (self.course.project_of(exercise), settings.as_array_mut())
+        {
+            // The previous stage's fingerprint covers all of the regression tests.
+            let previous = self.course.previous_stage(exercise);
+            let previous = previous.map(|stage| self.exercise(stage)).transpose()?;
+            let previous = previous.map(|hash| hash.to_string());
+            settings.push(serde_json::json!([project.env, previous]));
+        }
+        let given = self.course.original_files(exercise)?.into_iter();
+        let given = given
+            .filter(|file| !exercise.files.contains(&file.name))
+            .filter(|file| !(exercise.is_stage() && file.name == STATEMENT))
+            .map(|file| {
+                let content = if exercise.data.contains(&file.name) {
+                    text(&file.bytes)
+                } else {
+                    code(&file.name, &file.bytes)
+                };
+                (file.name, content)
+            });
+        Ok(hash(&settings.to_string(), given))
+    }
+
+    /// Identifies a verdict: the exercise's fingerprint, the submitted code, the compiler and the
+    /// backlings version.
+    pub fn verdict(&self, exercise: ContentHash, answer: &Sources) -> String {
+        let Toolchain {
+            version,
+            commit,
+            host,
+            ..
+        } = self.toolchain;
+        let release = env!("CARGO_PKG_VERSION");
+        let context = format!(
+            "{exercise} {} {version} {commit} {host} {release}",
+            answer.hash
+        );
+        hash(&context, []).to_string()
+    }
+
+    fn group(&self, group: &'a Group) -> Result<ContentHash, CourseError> {
+        let mut groups = self.groups.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(known) = groups.get(group.name.as_str()) {
+            return Ok(*known);
+        }
+        let hash = kit::of_group(self.course.bundle(), group)?;
+        groups.insert(&group.name, hash);
+        Ok(hash)
+    }
+}
+
+/// Returns the part of a file that can affect a verdict: the tokens of a Rust file, and the text of
+/// any other.
+pub fn code(name: &str, bytes: &[u8]) -> String {
+    let text = text(bytes);
+    let tokens = name.ends_with(".rs").then(|| tokens::normalize(&text));
+    tokens.flatten().unwrap_or(text)
+}
+
+/// Returns a file's text with Unix line endings, so that it is the same in every checkout.
+pub fn text(bytes: &[u8]) -> String {
+    match std::str::from_utf8(bytes) {
+        Ok(text) => text.replace("\r\n", "\n"),
+        Err(_) => ContentHash::of([("", bytes)]).to_string(),
+    }
+}
+
+/// Hashes `context` together with pairs of file name and content.
+pub fn hash(context: &str, files: impl IntoIterator<Item = (String, String)>) -> ContentHash {
+    let files: Vec<(String, String)> = files.into_iter().collect();
+    let files = files
+        .iter()
+        .map(|(name, text)| (name.as_str(), text.as_bytes()));
+    ContentHash::of([("", context.as_bytes())].into_iter().chain(files))
+}

@@ -1,0 +1,175 @@
+//! Finds the installed servers.
+
+use std::collections::BTreeMap;
+use std::process::Command;
+use std::sync::{Mutex, PoisonError};
+
+use backlings_base::supervise::{self, User};
+use backlings_course::{Exercise, LabServer};
+
+use super::{postgres, rabbitmq};
+use crate::EnvironmentError;
+use crate::external::tool::{Program, Tool, Version, tool};
+
+/// If this variable is set, only the directories that it lists are searched for servers.
+const SEARCH_PATH: &str = "BACKLINGS_SERVER_PATH";
+
+const POSTGRES: Tool = Tool {
+    fallback_dirs: &[
+        "/usr/lib/postgresql/*/bin",
+        "/usr/pgsql-*/bin",
+        "/opt/homebrew/opt/postgresql*/bin",
+        "/usr/local/opt/postgresql*/bin",
+        "/home/linuxbrew/.linuxbrew/opt/postgresql*/bin",
+        "/Applications/Postgres.app/Contents/Versions/latest/bin",
+    ],
+    upgrade: Some("Install a newer one with `micromamba install -c conda-forge postgresql`."),
+    ..tool(
+        &["postgres"],
+        Version(14, 0, 0),
+        "Install it with `micromamba install -c conda-forge postgresql`, `apt install postgresql` \
+         or `brew install postgresql@17`.",
+    )
+};
+
+const REDIS: Tool = Tool {
+    fallback_dirs: &[
+        "/opt/homebrew/bin",
+        "/usr/local/bin",
+        "/home/linuxbrew/.linuxbrew/bin",
+    ],
+    upgrade: Some("Install a newer one with `micromamba install -c conda-forge redis-server`."),
+    ..tool(
+        &["redis-server", "valkey-server"],
+        Version(7, 0, 0),
+        "Install it with `micromamba install -c conda-forge redis-server`, \
+         `apt install redis-server` or `brew install redis`.",
+    )
+};
+
+const RABBITMQ: Tool = Tool {
+    fallback_dirs: &[
+        "/usr/lib/rabbitmq/bin",
+        "/opt/homebrew/sbin",
+        "/usr/local/sbin",
+        "/home/linuxbrew/.linuxbrew/sbin",
+    ],
+    upgrade: Some("Install a newer one with `micromamba install -c conda-forge rabbitmq-server`."),
+    ..tool(
+        &["rabbitmq-server"],
+        Version(3, 10, 0),
+        "Install it with `micromamba install -c conda-forge rabbitmq-server`, \
+         `apt install rabbitmq-server` or `brew install rabbitmq`. Debian's package starts a \
+         service that listens on every network interface. Turn it off with \
+         `systemctl disable --now rabbitmq-server`.",
+    )
+};
+
+/// Returns the reason that `exercise` can't run, if a server that it needs isn't usable.
+pub fn missing_server(exercise: &Exercise) -> Option<EnvironmentError> {
+    let mut servers = exercise.servers.iter();
+    servers.find_map(|server| find_server(*server).err())
+}
+
+/// Returns the first usable installation. A successful search is cached. A failed one is repeated,
+/// so that a server can be installed while watch mode is running.
+pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
+    static FOUND: Mutex<BTreeMap<&str, Program>> = Mutex::new(BTreeMap::new());
+    let product = server.product();
+    if cfg!(windows) {
+        return Err(EnvironmentError::new(
+            format!("backlings can't start {product} on Windows"),
+            "Run backlings in WSL to do the labs.",
+        ));
+    }
+    let mut found = FOUND.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(program) = found.get(product) {
+        return Ok(program.clone());
+    }
+    let (tool, probe): (_, Probe) = match server {
+        LabServer::Postgres | LabServer::PostgresReplica => (&POSTGRES, probe_postgres),
+        LabServer::Redis => (&REDIS, |program| version(program, None)),
+        LabServer::Rabbitmq => (&RABBITMQ, probe_rabbitmq),
+    };
+    let candidates = match std::env::var_os(SEARCH_PATH) {
+        Some(path) => {
+            let dirs = std::env::split_paths(&path).filter(|dir| !dir.as_os_str().is_empty());
+            tool.candidates_in(dirs).collect()
+        }
+        None => tool.candidates(),
+    };
+    let mut first_problem = None;
+    for program in candidates {
+        let version = probe(&program).map_err(|what| tool.problem(what));
+        match version.and_then(|version| tool.accept(program, version)) {
+            Ok(program) => return Ok(found.entry(product).or_insert(program).clone()),
+            Err(problem) => first_problem = first_problem.or(Some(problem)),
+        }
+    }
+    Err(first_problem.unwrap_or_else(|| tool.problem(format!("{product} was not found"))))
+}
+
+/// Returns the command that opens an interactive session when it is followed by a URL. It names the
+/// client that came with the server, by its full path if it isn't on the `PATH`.
+pub fn client_command(server: LabServer) -> Option<String> {
+    let usual = server.client()?;
+    let Ok(program) = find_server(server) else {
+        return Some(usual.into());
+    };
+    let command = if program.name == "valkey-server" {
+        "valkey-cli -u"
+    } else {
+        usual
+    };
+    let name = command.split(' ').next()?;
+    let dir = program.path.parent()?;
+    let is_hidden = which::which(name).is_err() && dir.join(name).exists();
+    Some(if is_hidden {
+        format!("{}/{command}", dir.display())
+    } else {
+        command.into()
+    })
+}
+
+/// Returns an installation's version, or the reason that it can't be used.
+type Probe = fn(&Program) -> Result<Option<Version>, String>;
+
+fn probe_postgres(program: &Program) -> Result<Option<Version>, String> {
+    let bin = postgres::bin_dir(&program.path);
+    let needed = ["initdb", "pg_basebackup", "psql"];
+    if let Some(name) = needed.iter().find(|name| !bin.join(name).exists()) {
+        return Err(format!("{} has no {name}", bin.display()));
+    }
+    let user = User::instead_of_root();
+    version(program, user).map_err(|what| match user {
+        Some(_) => format!(
+            "{what}. PostgreSQL refuses to run as root, so it has to be installed where the user \
+             `nobody` can run it"
+        ),
+        None => what,
+    })
+}
+
+fn probe_rabbitmq(program: &Program) -> Result<Option<Version>, String> {
+    match rabbitmq::epmd(&program.path) {
+        Some(_) => Ok(rabbitmq::version(&program.path)),
+        None => Err("RabbitMQ needs Erlang's epmd, which was not found on the PATH".into()),
+    }
+}
+
+fn version(program: &Program, user: Option<User>) -> Result<Option<Version>, String> {
+    let mut command = Command::new(&program.path);
+    command.arg("--version").current_dir("/").env_clear();
+    command.envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
+    if let Some(user) = user {
+        user.apply(&mut command);
+    }
+    let path = program.path.display();
+    match supervise::output(&mut command) {
+        Ok(output) if output.status.success() => {
+            Ok(Version::find(&String::from_utf8_lossy(&output.stdout)))
+        }
+        Ok(output) => Err(format!("`{path} --version` failed ({})", output.status)),
+        Err(error) => Err(format!("cannot run {path}: {error}")),
+    }
+}

@@ -1,0 +1,114 @@
+//! One running lab server, which may consist of several processes.
+
+use std::collections::VecDeque;
+
+use backlings_base::supervise::{Cancel, Supervisor};
+use backlings_course::LabServer;
+
+use super::script::Script;
+use super::{find_server, postgres, rabbitmq, redis};
+use crate::external::daemon::Daemon;
+use crate::{EnvironmentError, JudgeError};
+
+/// A URL that a lab's tests connect to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Endpoint {
+    /// The environment variable that passes the URL to the tests.
+    pub variable: &'static str,
+    /// The URL, including the password.
+    pub url: String,
+}
+
+/// Removes what a test run left on a server.
+pub(super) type Reset = Box<dyn Fn(&Supervisor, &Cancel) -> Result<(), JudgeError> + Send>;
+
+/// How to run a server.
+pub(super) struct Recipe {
+    /// Each script starts when the previous one is ready.
+    pub(super) scripts: Vec<Script>,
+    /// One URL for each of [`LabServer::url_variables`].
+    pub(super) urls: Vec<String>,
+    pub(super) reset: Option<Reset>,
+}
+
+/// A server that is starting or running. Dropping it stops the server and deletes its data.
+pub(super) struct Instance {
+    pub(super) server: LabServer,
+    pub(super) endpoints: Vec<Endpoint>,
+    supervisor: Supervisor,
+    /// The most recently started process comes first, so it is also stopped first.
+    daemons: VecDeque<Daemon>,
+    pending: std::vec::IntoIter<Script>,
+    reset: Option<Reset>,
+    used: bool,
+}
+
+impl Instance {
+    /// Starts the server without waiting for it.
+    pub(super) fn start(
+        supervisor: &Supervisor,
+        server: LabServer,
+    ) -> Result<Self, EnvironmentError> {
+        let program = find_server(server)?;
+        let recipe = match server {
+            LabServer::Postgres => postgres::standalone(&program),
+            LabServer::PostgresReplica => postgres::with_replica(&program),
+            LabServer::Redis => redis::recipe(&program),
+            LabServer::Rabbitmq => rabbitmq::recipe(&program),
+        }?;
+        let urls = server.url_variables().iter().copied().zip(recipe.urls);
+        let mut instance = Self {
+            server,
+            endpoints: urls
+                .map(|(variable, url)| Endpoint { variable, url })
+                .collect(),
+            supervisor: supervisor.clone(),
+            daemons: VecDeque::new(),
+            pending: recipe.scripts.into_iter(),
+            reset: recipe.reset,
+            used: false,
+        };
+        instance.start_next()?;
+        Ok(instance)
+    }
+
+    /// Starts the next process. Returns whether there was one.
+    fn start_next(&mut self) -> Result<bool, EnvironmentError> {
+        let Some(script) = self.pending.next() else {
+            return Ok(false);
+        };
+        self.daemons.push_front(script.spawn(&self.supervisor)?);
+        Ok(true)
+    }
+
+    /// Waits until the server is ready, or resets it if it has been used before.
+    pub(super) fn prepare(&mut self, cancel: &Cancel) -> Result<(), JudgeError> {
+        if self.used {
+            self.check()?;
+            let reset = self.reset.as_ref();
+            return reset.map_or(Ok(()), |reset| reset(&self.supervisor, cancel));
+        }
+        while !self.used {
+            self.daemons[0].wait_until_ready(cancel)?;
+            self.used = !self.start_next()?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn was_used(&self) -> bool {
+        self.used
+    }
+
+    pub(super) fn can_reset(&self) -> bool {
+        self.reset.is_some()
+    }
+
+    pub(super) fn is_running(&self) -> bool {
+        self.daemons.iter().all(Daemon::is_running)
+    }
+
+    /// Returns an error if one of the processes has stopped.
+    pub(super) fn check(&mut self) -> Result<(), EnvironmentError> {
+        self.daemons.iter_mut().try_for_each(Daemon::check)
+    }
+}

@@ -1,0 +1,225 @@
+//! Starts the servers that labs and project stages need, and keeps them running between test runs.
+//!
+//! A test run leases a server for its exclusive use, so parallel runs never share one. Before a
+//! server is used again, whatever the previous run left behind is removed.
+
+mod installation;
+mod instance;
+mod postgres;
+mod rabbitmq;
+mod redis;
+mod script;
+
+use std::ffi::OsString;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+pub use installation::{client_command, find_server, missing_server};
+pub use instance::Endpoint;
+
+use backlings_base::supervise::{Cancel, Cancelled, Job, Supervisor};
+use backlings_course::{Exercise, LabServer};
+
+use super::external::secret;
+use super::{EnvironmentError, JudgeError, JudgeStep, Verdict, VerdictKind};
+use instance::Instance;
+
+/// Returns a random password that is short enough for a URL to fit on one line of the screen.
+fn password() -> String {
+    secret()[..16].into()
+}
+
+/// The running servers. Dropping this stops them.
+pub struct Servers {
+    supervisor: Supervisor,
+    idle: Mutex<Vec<Instance>>,
+}
+
+impl Servers {
+    pub fn new(supervisor: Supervisor) -> Self {
+        Self {
+            supervisor,
+            idle: Mutex::default(),
+        }
+    }
+
+    /// Takes an idle server, or starts one without waiting for it.
+    pub fn lease(&self, server: LabServer) -> Result<Lease<'_>, EnvironmentError> {
+        let reused = {
+            let mut idle = self.idle();
+            let index = idle.iter().position(|it| it.server == server);
+            index.map(|index| idle.swap_remove(index))
+        };
+        let instance = match reused.filter(Instance::is_running) {
+            Some(instance) => instance,
+            None => Instance::start(&self.supervisor, server)?,
+        };
+        Ok(Lease {
+            servers: self,
+            server,
+            instance: Some(instance),
+        })
+    }
+
+    /// Leases each of `servers`. Those that aren't running yet start at the same time.
+    pub(super) fn lease_all(
+        &self,
+        servers: &[LabServer],
+    ) -> Result<Vec<Lease<'_>>, EnvironmentError> {
+        servers.iter().map(|server| self.lease(*server)).collect()
+    }
+
+    /// Gives a job the URLs of `servers`, which are reserved until the leases are dropped.
+    pub(super) fn connect(
+        &self,
+        servers: &[LabServer],
+        job: &mut Job,
+        cancel: &Cancel,
+    ) -> Result<Vec<Lease<'_>>, JudgeError> {
+        let mut leases = self.lease_all(servers)?;
+        set_urls(&mut job.env, &ready(&mut leases, cancel, &mut |_| {})?);
+        Ok(leases)
+    }
+
+    /// Prepares a job that runs an exercise's tests through cargo. If the exercise is a lab, the
+    /// job gets the URLs of a server, which is reserved until the lease is dropped.
+    pub fn lease_for_job(
+        &self,
+        exercise: &Exercise,
+        job: &mut Job,
+    ) -> Result<Vec<Lease<'_>>, EnvironmentError> {
+        match self.connect(&exercise.servers, job, &Cancel::new()) {
+            Ok(leases) => Ok(leases),
+            Err(JudgeError::Environment(error)) => Err(error),
+            Err(JudgeError::Cancelled) => Ok(Vec::new()),
+        }
+    }
+
+    /// Stops every idle server other than `needed`.
+    pub fn keep_only(&self, needed: &[LabServer]) {
+        self.idle().retain(|it| needed.contains(&it.server));
+    }
+
+    fn idle(&self) -> MutexGuard<'_, Vec<Instance>> {
+        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// The exclusive use of a server. Dropping it makes the server available to the next run.
+pub struct Lease<'a> {
+    servers: &'a Servers,
+    server: LabServer,
+    /// `None` after the server has failed.
+    instance: Option<Instance>,
+}
+
+impl Lease<'_> {
+    /// Waits until the server is ready for a test run, and returns its URLs.
+    pub fn ready(
+        &mut self,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Vec<Endpoint>, JudgeError> {
+        // Another program can take a port before the server binds it, so a start is retried.
+        const MAX_STARTS: u32 = 2;
+        let mut starts = 0;
+        loop {
+            let mut instance = match self.instance.take() {
+                Some(instance) => instance,
+                None => Instance::start(&self.servers.supervisor, self.server)?,
+            };
+            if !instance.was_used() {
+                starts += 1;
+                on(JudgeStep::StartingServer(self.server));
+            }
+            match instance.prepare(cancel) {
+                Ok(()) => return Ok(self.instance.insert(instance).endpoints.clone()),
+                Err(JudgeError::Cancelled) => {
+                    self.instance = Some(instance);
+                    return Err(JudgeError::Cancelled);
+                }
+                Err(error) if starts == MAX_STARTS => return Err(error),
+                Err(JudgeError::Environment(_)) => {}
+            }
+        }
+    }
+
+    /// Returns an error if the server has stopped.
+    pub fn check(&mut self) -> Result<(), EnvironmentError> {
+        self.instance.as_mut().map_or(Ok(()), Instance::check)
+    }
+
+    /// Stops a server that can't be reset, because runaway tests may have filled its memory.
+    /// Returns whether it was stopped.
+    fn stop_unless_resettable(&mut self) -> bool {
+        self.instance.take_if(|it| !it.can_reset()).is_some()
+    }
+}
+
+impl Drop for Lease<'_> {
+    fn drop(&mut self) {
+        self.servers.idle().extend(self.instance.take());
+    }
+}
+
+/// Waits until all servers are ready for a test run, and returns their URLs.
+fn ready(
+    leases: &mut [Lease<'_>],
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<Vec<Endpoint>, JudgeError> {
+    let mut endpoints = Vec::new();
+    for lease in leases {
+        endpoints.extend(lease.ready(cancel, on)?);
+    }
+    Ok(endpoints)
+}
+
+/// Runs `test` once the servers are ready, with their URLs in the verdict.
+pub(super) fn with_servers(
+    leases: &mut [Lease<'_>],
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+    verdict: &mut Verdict,
+    test: impl FnOnce(&mut dyn FnMut(JudgeStep), &mut Verdict) -> Result<(), Cancelled>,
+) -> Result<(), Cancelled> {
+    match ready(leases, cancel, on) {
+        Ok(endpoints) => verdict.endpoints = endpoints,
+        Err(JudgeError::Cancelled) => return Err(Cancelled),
+        Err(JudgeError::Environment(error)) => {
+            verdict.blame(error);
+            return Ok(());
+        }
+    }
+    test(on, verdict)?;
+    if verdict.passed() {
+        return Ok(());
+    }
+    for lease in leases {
+        // Tests that lost their server say nothing about the learner's code.
+        if let Err(error) = lease.check() {
+            verdict.blame(error);
+            verdict.endpoints.clear();
+        } else if let VerdictKind::TimedOut { .. } | VerdictKind::OutOfMemory { .. } = verdict.kind
+            && lease.stop_unless_resettable()
+        {
+            verdict.endpoints.clear();
+        }
+    }
+    Ok(())
+}
+
+/// Passes the URLs to a job that runs tests, and hides every inherited variable that could point a
+/// client at the learner's own server.
+pub(super) fn set_urls(env: &mut Vec<(OsString, Option<OsString>)>, endpoints: &[Endpoint]) {
+    let names = std::env::vars_os().map(|(name, _)| name);
+    let hidden = names.filter(|name| configures_client(&name.to_string_lossy()));
+    env.extend(hidden.map(|name| (name, None)));
+    for endpoint in endpoints {
+        super::set_env(env, endpoint.variable, &endpoint.url);
+    }
+}
+
+fn configures_client(name: &str) -> bool {
+    let is_url = name.starts_with("BACKLINGS_") && name.ends_with("_URL");
+    is_url || (["PG", "REDIS", "RABBITMQ"].iter()).any(|prefix| name.starts_with(prefix))
+}

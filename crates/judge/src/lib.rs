@@ -1,0 +1,614 @@
+//! Compiles an exercise, runs its tests and returns a verdict. Watch mode and all other commands
+//! share this code path.
+
+pub mod evidence;
+pub mod real_tools;
+mod self_test;
+
+mod clippy;
+mod deps;
+mod disk_use;
+mod environment_error;
+mod evidence_test;
+pub(crate) mod external;
+pub mod fingerprint;
+pub mod labs;
+mod line_buffer;
+mod mistakes;
+mod pass_cache;
+mod project;
+mod runner;
+mod rustc;
+mod server;
+mod sources;
+mod toolchain;
+mod untrusted;
+mod verdict;
+
+pub use deps::cargo_config::group_env;
+pub use deps::install_kit;
+pub use environment_error::{INSTALL_C_TOOLCHAIN, JudgeError};
+pub(crate) use evidence_test::MAX_EVIDENCE_SIZE;
+pub use fingerprint::Fingerprints;
+pub use pass_cache::PassCache;
+pub use pass_cache::recheck::Rechecked;
+pub use project::{Service, needed_servers, own_port, system_stage};
+pub(crate) use runner::failure::BACKTRACE_NOTE;
+pub use runner::plan::{TestFilter, TestPlan};
+pub use server::ServerBuild;
+pub use sources::project::{
+    is_source as is_project_source, list as list_project, read as read_project,
+};
+pub use sources::walk::all_files;
+pub use sources::{Sources, Unreadable};
+pub use toolchain::{Toolchain, clean_env, set_env};
+pub use untrusted::Confirmed;
+pub use verdict::{
+    Diagnostic, EnvironmentError, Failure, KnownMistake, Level, TODO_PREFIX, TestOutput, TimeLimit,
+    Verdict, VerdictKind,
+};
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU16, Ordering};
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use deps::Groups;
+use deps::artifacts::Artifacts;
+use labs::{Servers, with_servers};
+use project::FirstBuilds;
+use runner::TestRunner;
+use runner::libtest::Format;
+use runner::plan::COMPLETE;
+use rustc::{Compilation, Compiled, Output};
+use self_test::triage::Triage;
+use self_test::workarounds::Workarounds;
+use sources::staging::Stage;
+use untrusted::Trust;
+
+use backlings_base::supervise::{Cancel, Cancelled, Supervisor};
+use backlings_course::{Course, Exercise, File, LabServer};
+
+/// The cache subdirectory that holds test binaries.
+const BINARIES: &str = "bin";
+/// The cache subdirectory that holds rustc's incremental compilation state.
+const INCREMENTAL: &str = "incremental";
+
+/// The judge's current activity, for progress reporting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum JudgeStep {
+    /// Waiting for another process that is judging the same exercise.
+    Waiting,
+    /// Building the exercise's dependencies.
+    Dependencies {
+        /// The name of the dependency group.
+        group: String,
+        /// The number of crates built so far.
+        done: usize,
+        /// The total number of crates, or 0 if it is not known yet.
+        total: usize,
+        /// The most recently built crate.
+        name: String,
+    },
+    /// Running rustc.
+    Compiling,
+    /// Waiting for a lab's server to start.
+    StartingServer(LabServer),
+    /// Running the tests.
+    Testing {
+        /// The number of finished tests.
+        done: usize,
+        /// The total number of tests.
+        total: usize,
+    },
+    /// A stage's own tests have passed, and the earlier stages' tests are running.
+    Regressions {
+        /// The number of the stage's own tests.
+        passed: usize,
+        /// The number of earlier stages that have been tested.
+        done: usize,
+        /// The number of earlier stages.
+        total: usize,
+    },
+    /// A test failed while others may still be running. Only interactive runs report this.
+    Failed(Failure),
+}
+
+/// Judges exercises. It can be shared between threads to judge several at once.
+#[derive(Clone)]
+pub struct Judge {
+    supervisor: Supervisor,
+    dir: PathBuf,
+    cache: PathBuf,
+    groups: Arc<Groups>,
+    servers: Arc<Servers>,
+    first_builds: Arc<FirstBuilds>,
+    /// The directory with the code that each of the learner's stages began from.
+    stage_starts: Option<PathBuf>,
+    toolchain: Arc<OnceLock<Toolchain>>,
+    /// The terminal width in columns, or 0 if there is no terminal.
+    width: Arc<AtomicU16>,
+    /// If set, randomized tests run only the case with this seed.
+    seed: Option<u64>,
+    trust: Trust,
+    /// Whether to use incremental compilation.
+    incremental: bool,
+    plan: TestPlan,
+}
+
+/// A compiled exercise.
+struct Built {
+    /// Holds the lock that keeps other processes from replacing the binary.
+    stage: Stage,
+    artifacts: Arc<Artifacts>,
+    original_files: Vec<File>,
+    binary: PathBuf,
+    warnings: Vec<Diagnostic>,
+    compile: Duration,
+}
+
+/// A test binary and what it needs to run.
+struct TestBinary<'a> {
+    path: &'a Path,
+    original_files: &'a [File],
+    /// Additional environment variables.
+    env: &'a [(String, String)],
+    /// The build that produced it, if it contains the learner's code.
+    built: Option<&'a Built>,
+}
+
+/// Returns the reason that an exercise can't run on this machine: a server is missing, or it
+/// is a stage on a platform that doesn't support projects.
+pub fn unavailable(exercise: &Exercise) -> Option<EnvironmentError> {
+    project::unsupported(exercise).or_else(|| labs::missing_server(exercise))
+}
+
+impl Judge {
+    /// Creates a judge that stores its cache under `state` and uses the toolchain that is active in
+    /// `dir`.
+    pub fn new(supervisor: Supervisor, dir: &Path, state: &Path) -> Self {
+        let cache = state.join("cache");
+        let groups = Groups::new(supervisor.clone(), &state.join("kit"), &cache);
+        Self {
+            servers: Arc::new(Servers::new(supervisor.clone())),
+            supervisor,
+            dir: dir.into(),
+            cache,
+            groups: Arc::new(groups),
+            first_builds: Arc::default(),
+            stage_starts: None,
+            toolchain: Arc::default(),
+            width: Arc::default(),
+            seed: None,
+            trust: Trust::Trusted,
+            incremental: true,
+            plan: COMPLETE.clone(),
+        }
+    }
+
+    /// Returns a judge that shares this one's dependencies but has its own staging directory, so
+    /// that both can judge the same exercise concurrently.
+    #[must_use]
+    pub fn for_worker(&self, name: &str) -> Self {
+        Self {
+            cache: self.cache.join(name),
+            ..self.clone()
+        }
+    }
+
+    /// Returns a judge that runs tests according to `plan`. By default, every test runs to
+    /// completion.
+    #[must_use]
+    pub fn with_plan(&self, plan: TestPlan) -> Self {
+        Self {
+            plan,
+            ..self.clone()
+        }
+    }
+
+    /// Sets the width that compiler messages are formatted for.
+    #[must_use]
+    pub fn with_width(self, width: Option<u16>) -> Self {
+        self.width.store(width.unwrap_or(0), Ordering::Relaxed);
+        self
+    }
+
+    /// Says where to find the code that each of the learner's stages began from. Without it, a
+    /// stage's previous version is the reference.
+    #[must_use]
+    pub fn with_stage_starts(self, dir: PathBuf) -> Self {
+        Self {
+            stage_starts: Some(dir),
+            ..self
+        }
+    }
+
+    /// Makes randomized tests run only the case with this seed.
+    #[must_use]
+    pub fn with_seed(self, seed: Option<u64>) -> Self {
+        Self { seed, ..self }
+    }
+
+    /// Disables incremental compilation, which is faster when an exercise is compiled only two or
+    /// three times.
+    #[must_use]
+    pub fn without_incremental(self) -> Self {
+        Self {
+            incremental: false,
+            ..self
+        }
+    }
+
+    /// Returns the shared width setting, so that the caller can update it when the terminal is
+    /// resized.
+    pub fn width(&self) -> Arc<AtomicU16> {
+        Arc::clone(&self.width)
+    }
+
+    /// Returns the servers for labs, which run until this judge and all of its clones are dropped.
+    pub fn servers(&self) -> &Servers {
+        &self.servers
+    }
+
+    /// Judges `sources` as a solution to `exercise`. Environment errors are reported in the
+    /// verdict, so this fails only if it is canceled.
+    pub fn judge(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        sources: &Sources,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Verdict, Cancelled> {
+        let mut verdicts = self.judge_repeatedly(course, exercise, sources, 1, cancel, on)?;
+        Ok(verdicts.remove(0))
+    }
+
+    /// Compiles `sources` once and runs the tests `times` times. Returns one verdict per run, or a
+    /// single verdict if the build fails.
+    pub fn judge_repeatedly(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        sources: &Sources,
+        times: u32,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Vec<Verdict>, Cancelled> {
+        let used = self.workarounds();
+        let mut verdicts = self.attempt(course, exercise, sources, times, cancel, on)?;
+        for verdict in &mut verdicts {
+            match self.triage(course, exercise, verdict, &used, cancel)? {
+                Triage::Confirmed => {}
+                Triage::Retry => {
+                    return self.attempt(course, exercise, sources, times, cancel, on);
+                }
+                Triage::EnvironmentError(environment) => verdict.blame(environment),
+            }
+        }
+        Ok(verdicts)
+    }
+
+    fn attempt(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        sources: &Sources,
+        times: u32,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Vec<Verdict>, Cancelled> {
+        if exercise.is_stage() {
+            return self.attempt_stage(course, exercise, sources, times, cancel, on);
+        }
+        let mut verdict = Verdict::new(exercise, sources);
+        verdict.filter.clone_from(&self.plan.filter);
+        // A lab's server starts while the code is being compiled.
+        let mut leases = match self.servers.lease_all(&exercise.servers) {
+            Ok(leases) => leases,
+            Err(error) => {
+                verdict.kind = error.into();
+                return Ok(vec![verdict]);
+            }
+        };
+        match self.build(course, exercise, sources, cancel, on) {
+            Ok(built) => {
+                verdict.compile = built.compile;
+                verdict.diagnostics = built.warnings.clone();
+                let binary = TestBinary {
+                    path: &built.binary,
+                    original_files: &built.original_files,
+                    env: &[],
+                    built: Some(&built),
+                };
+                let mut run = || {
+                    let mut verdict = verdict.clone();
+                    let test = |on: &mut dyn FnMut(JudgeStep), verdict: &mut Verdict| {
+                        self.test(course, exercise, &binary, cancel, on, verdict)
+                    };
+                    with_servers(&mut leases, cancel, on, &mut verdict, test)?;
+                    verdict.known_mistake =
+                        mistakes::recognize_mistake(course, exercise, sources, &verdict);
+                    Ok(verdict)
+                };
+                return (0..times).map(|_| run()).collect();
+            }
+            Err(BuildError::Compile(diagnostics, compile)) => {
+                verdict.compile = compile;
+                verdict.diagnostics = diagnostics;
+                verdict.kind = VerdictKind::CompileFailed;
+            }
+            Err(BuildError::Environment(error)) => verdict.kind = error.into(),
+            Err(BuildError::Cancelled) => return Err(Cancelled),
+        }
+        Ok(vec![verdict])
+    }
+
+    /// Starts building an upcoming exercise's dependencies in the background. Returns whether they
+    /// are already built.
+    pub fn prepare(&self, course: &Course, exercise: &Exercise) -> bool {
+        let group = self.toolchain().is_ok_and(|toolchain| {
+            self.groups
+                .prepare(course.group(exercise), course.bundle(), toolchain)
+        });
+        // A project takes much longer to build than its tests' crates, so it doesn't wait for them.
+        let project = !exercise.is_stage() || self.prepare_project(exercise);
+        group && project
+    }
+
+    /// Returns the toolchain. A successful lookup is cached, and a failed one is retried on the
+    /// next call.
+    ///
+    /// # Errors
+    /// Fails with installation instructions if there is no usable toolchain.
+    pub fn toolchain(&self) -> Result<&Toolchain, EnvironmentError> {
+        if let Some(found) = self.toolchain.get() {
+            return Ok(found);
+        }
+        let found = Toolchain::find_cached(&self.dir, &self.cache)?;
+        Ok(self.toolchain.get_or_init(|| found))
+    }
+
+    /// Returns the path of the exercise's most recently compiled test binary.
+    fn binary(&self, exercise: &Exercise) -> PathBuf {
+        self.cache.join(BINARIES).join(&exercise.name)
+    }
+
+    /// Returns the linker to use, if it is not rustc's default.
+    pub fn linker(&self) -> Option<String> {
+        self.workarounds().linker
+    }
+
+    fn build(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        sources: &Sources,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Built, BuildError> {
+        // The dependencies may have been built by a different compiler, or the incremental cache
+        // may be corrupt. In that case, rebuild everything once.
+        let mut retried = false;
+        loop {
+            match self.try_build(course, exercise, sources, cancel, on) {
+                Ok(built) => return Ok(built),
+                Err(TryBuildError::Failed(error)) => return Err(error),
+                Err(TryBuildError::Stale) if retried => {
+                    return Err(BuildError::Environment(EnvironmentError::new(
+                        "the compiler rejects the dependencies that it just built",
+                        "delete .backlings/cache, then save again",
+                    )));
+                }
+                Err(TryBuildError::Stale) => {
+                    self.groups.forget(course.group(exercise));
+                    let _ =
+                        std::fs::remove_dir_all(self.cache.join(INCREMENTAL).join(&exercise.name));
+                    retried = true;
+                }
+            }
+        }
+    }
+
+    fn try_build(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        sources: &Sources,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Built, TryBuildError> {
+        let toolchain = self.toolchain()?;
+        let group = course.group(exercise);
+        let artifacts = self
+            .groups
+            .ready(group, course.bundle(), toolchain, cancel, on)?;
+        let mut original_files = course.original_files(exercise)?;
+        self.trust.guard(&mut original_files);
+        let stage = Stage::create(
+            &self.cache,
+            exercise,
+            &sources.files,
+            &original_files,
+            cancel,
+            &mut || on(JudgeStep::Waiting),
+        )?;
+
+        on(JudgeStep::Compiling);
+        self.cache_dir(BINARIES)?;
+        let binary = self.binary(exercise);
+        let incremental = self.cache_dir(INCREMENTAL)?.join(&exercise.name);
+        let path = binary.clone();
+        let output = match self.trust {
+            Trust::Trusted => Output::Binary {
+                path,
+                incremental: (self.incremental && stage.is_locked).then_some(incremental),
+            },
+            Trust::Untrusted { .. } => Output::Untrusted {
+                path,
+                scratch: self.cache_dir("tmp")?,
+            },
+        };
+        let compilation = self.compilation(
+            &toolchain.rustc,
+            &stage,
+            course,
+            exercise,
+            &artifacts,
+            output,
+        );
+        let (compiled, compile) =
+            rustc::compile(&self.supervisor_for(binary.parent()), &compilation, cancel)?;
+        self.trust.remove_secrets(&stage, exercise)?;
+        match compiled {
+            Compiled::Done(warnings) => Ok(Built {
+                stage,
+                artifacts,
+                original_files,
+                binary,
+                warnings,
+                compile,
+            }),
+            Compiled::Rejected(messages) => Err(TryBuildError::Failed(BuildError::Compile(
+                messages, compile,
+            ))),
+            Compiled::Stale => Err(TryBuildError::Stale),
+            Compiled::EnvironmentError(environment) => Err(environment.into()),
+            Compiled::Cancelled => Err(Cancelled.into()),
+        }
+    }
+
+    fn compilation<'a>(
+        &self,
+        program: &'a Path,
+        stage: &'a Stage,
+        course: &'a Course,
+        exercise: &'a Exercise,
+        artifacts: &'a Artifacts,
+        output: Output,
+    ) -> Compilation<'a> {
+        Compilation {
+            program,
+            root: &stage.root,
+            source: exercise.root_path(),
+            name: &exercise.name,
+            package: stage.data.clone().unwrap_or_else(|| stage.root.clone()),
+            features: &exercise.features,
+            allow: course.allowed_lints(),
+            artifacts,
+            linker: self.linker(),
+            output,
+            width: Some(self.width.load(Ordering::Relaxed)).filter(|width| *width > 0),
+        }
+    }
+
+    /// Returns the saved workarounds for this machine.
+    fn workarounds(&self) -> Workarounds {
+        let toolchain = self.toolchain().ok();
+        toolchain.map_or_else(Workarounds::default, |toolchain| {
+            self.groups.workarounds(toolchain)
+        })
+    }
+
+    /// Runs the tests and records the results in `verdict`.
+    fn test(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        binary: &TestBinary<'_>,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+        verdict: &mut Verdict,
+    ) -> Result<(), Cancelled> {
+        let scratch = match self.cache_dir("tmp") {
+            Ok(scratch) => scratch,
+            Err(error) => {
+                verdict.kind = EnvironmentError::from(error).into();
+                return Ok(());
+            }
+        };
+        let format = self.workarounds().format;
+        let endpoints = verdict.endpoints.clone();
+        let data = binary.built.and_then(|built| built.stage.data.as_deref());
+        cancel.with_child(|stop| {
+            let tests = TestRunner {
+                supervisor: &self.test_supervisor(data),
+                binary: binary.path.into(),
+                exercise,
+                endpoints: &endpoints,
+                env: binary.env,
+                seed: self.seed,
+                own: self.trust == Trust::Trusted,
+                backtrace: false,
+                format,
+                scratch: &scratch,
+                data,
+                plan: &self.plan,
+                cancel,
+                stop,
+            };
+            on(JudgeStep::Testing { done: 0, total: 0 });
+            let expected = || match format {
+                Format::Json => tests.list_required_tests(),
+                Format::Plain => Ok(tests_from_source(exercise, binary.original_files)),
+            };
+            match tests.run(&expected, on) {
+                Ok((results, expected)) => {
+                    verdict.fill(results, &expected, &self.plan, exercise);
+                    if let Some(built) = binary.built.filter(|_| self.trust == Trust::Trusted) {
+                        self.trace(course, exercise, built, &tests, verdict)?;
+                    }
+                }
+                Err(JudgeError::Environment(error)) => verdict.kind = error.into(),
+                Err(JudgeError::Cancelled) => return Err(Cancelled),
+            }
+            Ok(())
+        })
+    }
+
+    fn cache_dir(&self, name: &str) -> io::Result<PathBuf> {
+        let path = self.cache.join(name);
+        std::fs::create_dir_all(&path)?;
+        Ok(path)
+    }
+}
+
+/// Infers the required tests from the text of `tests.rs`. This is the fallback when libtest has no
+/// JSON output, because its text output doesn't say which file defines a test.
+fn tests_from_source(exercise: &Exercise, original_files: &[File]) -> Vec<String> {
+    let tests_file = original_files.iter().find(|file| file.name == "tests.rs");
+    let text = tests_file.map(|file| String::from_utf8_lossy(&file.bytes));
+    let names = backlings_course::apparent_tests(&text.unwrap_or_default());
+    let prefix = exercise.test_prefix();
+    names.iter().map(|name| format!("{prefix}{name}")).collect()
+}
+
+/// Why a build produced no test binary.
+enum BuildError {
+    Compile(Vec<Diagnostic>, Duration),
+    Environment(EnvironmentError),
+    Cancelled,
+}
+
+/// Why one build attempt failed. Only a stale cache is worth a retry.
+enum TryBuildError {
+    Failed(BuildError),
+    Stale,
+}
+
+impl<E: Into<JudgeError>> From<E> for TryBuildError {
+    fn from(error: E) -> Self {
+        Self::Failed(match error.into() {
+            JudgeError::Cancelled => BuildError::Cancelled,
+            JudgeError::Environment(error) => BuildError::Environment(error),
+        })
+    }
+}
+
+/// Asserts at compile time that a [`Judge`] can be shared between threads.
+const _: () = {
+    const fn shared<T: Send + Sync>() {}
+    shared::<Judge>();
+    shared::<Arc<Judge>>();
+};

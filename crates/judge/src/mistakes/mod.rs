@@ -1,0 +1,93 @@
+//! Recognizes a known mistake from the tests that fail and their messages.
+
+pub(super) mod normalize;
+
+use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures};
+
+use super::{KnownMistake, Sources, TODO_PREFIX, Verdict};
+
+/// Returns the known mistake that the sources clearly match, if any. A missing or unreadable record
+/// of wrong answers is not the learner's fault, so it yields no hint instead of an error.
+pub(super) fn recognize_mistake(
+    course: &Course,
+    exercise: &Exercise,
+    sources: &Sources,
+    verdict: &Verdict,
+) -> Option<KnownMistake> {
+    if verdict.filter.is_some() || unfinished(sources, verdict) {
+        return None;
+    }
+    let exercise = &exercise.variant_in(&sources.files)?;
+    let signatures = course.expected_failures(exercise).ok()??;
+    let name = match verdict.unfinished {
+        0 => signatures.recognize(&verdict.failure_summary())?,
+        _ => recognize_stopped(&signatures, &verdict.failure_summary(), &verdict.passed)?,
+    };
+    let answer = course.wrong_answer(exercise, name).ok()?.ok()?;
+    Some(KnownMistake {
+        name: answer.name,
+        why: answer.why,
+        hint: answer.hint,
+    })
+}
+
+/// Returns the only wrong answer that agrees with every result of a run that was stopped early.
+fn recognize_stopped<'a>(
+    signatures: &'a ExpectedFailures,
+    seen: &ExpectedFailure,
+    passed: &[String],
+) -> Option<&'a str> {
+    let seen = &seen.messages;
+    let mut matching = signatures.wrong.iter().filter(|(_, known)| {
+        let same = |(test, message)| known.messages.get(test) == Some(message);
+        let fails = |test| known.tests.contains(test);
+        !seen.is_empty() && seen.iter().all(same) && !passed.iter().any(fails)
+    });
+    match (matching.next(), matching.next()) {
+        (Some((name, _)), None) => Some(name),
+        _ => None,
+    }
+}
+
+/// Returns whether some steps are still unimplemented. Failures caused by missing steps say nothing
+/// about the code that was written.
+fn unfinished(sources: &Sources, verdict: &Verdict) -> bool {
+    const MARK: &[u8] = b"TODO step ";
+    let reached = verdict.failures.iter().any(|failure| {
+        failure.message.contains(TODO_PREFIX) || failure.output.contains(TODO_PREFIX)
+    });
+    reached
+        || sources
+            .files
+            .iter()
+            .any(|file| file.bytes.windows(MARK.len()).any(|window| window == MARK))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn failing(tests: &[(&str, &str)]) -> ExpectedFailure {
+        let names = tests.iter().map(|&(test, _)| test.into());
+        let messages = tests.iter().map(|&(test, text)| (test.into(), text.into()));
+        ExpectedFailure::new("tests_failed", names.collect()).with_messages(messages.collect())
+    }
+
+    #[test]
+    fn a_stopped_run_matches_the_only_wrong_answer_that_agrees_with_it() {
+        let known = ExpectedFailures {
+            stub: failing(&[]),
+            wrong: [
+                ("one".into(), failing(&[("a", "x"), ("b", "y")])),
+                ("two".into(), failing(&[("a", "x"), ("c", "z")])),
+            ]
+            .into(),
+        };
+        let recognize = |seen, passed| recognize_stopped(&known, &failing(&[seen]), passed);
+        let passed = ["b".to_string()];
+        assert_eq!(recognize(("b", "y"), &[]), Some("one"));
+        assert_eq!(recognize(("b", "other"), &[]), None);
+        assert_eq!(recognize(("a", "x"), &[]), None);
+        assert_eq!(recognize(("a", "x"), &passed), Some("two"));
+    }
+}

@@ -1,0 +1,63 @@
+//! Judges an exercise only if it has changed since it last passed.
+
+use std::path::Path;
+
+use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_course::{Course, CourseError, Exercise};
+
+use crate::{Fingerprints, Judge, PassCache, Sources, Unreadable, Verdict};
+
+/// The result of checking an exercise's files on disk.
+#[derive(Debug)]
+pub enum Rechecked {
+    /// The exercise hasn't changed since it last passed. Contains the number of tests.
+    Unchanged(usize),
+    /// The exercise was judged again.
+    Judged {
+        /// The new verdict.
+        verdict: Box<Verdict>,
+        /// The sources that were judged.
+        sources: Sources,
+        /// The key to cache a pass under.
+        key: String,
+    },
+    /// The learner's files cannot be read.
+    Unreadable(Unreadable),
+    /// The course has an error.
+    Broken(CourseError),
+}
+
+impl Judge {
+    /// Judges an exercise in the workspace at `root`, unless `known` shows that the same sources
+    /// have already passed.
+    pub fn recheck(
+        &self,
+        course: &Course,
+        root: &Path,
+        exercise: &Exercise,
+        fingerprints: &Fingerprints<'_>,
+        known: Option<&PassCache>,
+        cancel: &Cancel,
+    ) -> Result<Rechecked, Cancelled> {
+        let sources = match Sources::read(root, exercise) {
+            Ok(sources) => sources,
+            Err(error) => return Ok(Rechecked::Unreadable(error)),
+        };
+        let key = match fingerprints.exercise(exercise) {
+            Ok(fingerprint) => fingerprints.verdict(fingerprint, &sources),
+            Err(error) => return Ok(Rechecked::Broken(error)),
+        };
+        if cancel.is_cancelled() {
+            return Err(Cancelled);
+        }
+        if let Some(tests) = known.and_then(|known| known.passed(exercise, &key)) {
+            return Ok(Rechecked::Unchanged(tests));
+        }
+        let verdict = self.judge(course, exercise, &sources, cancel, &mut |_| {})?;
+        Ok(Rechecked::Judged {
+            verdict: Box::new(verdict),
+            sources,
+            key,
+        })
+    }
+}

@@ -1,0 +1,177 @@
+//! Builds a project's dependencies in the background. That takes a minute or more, so a save must
+//! not cancel it.
+
+use std::collections::HashMap;
+use std::fs;
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::thread::{self, JoinHandle};
+use std::time::Duration;
+
+use backlings_base::supervise::Cancel;
+
+use super::build::Build;
+use super::build_dir::BuildDir;
+use crate::{EnvironmentError, JudgeError, JudgeStep};
+
+/// The file that says which dependencies a build directory has. It is in `target`, so that it
+/// disappears along with them.
+const BUILT_KEY: &str = "target/backlings-dependencies";
+
+/// The latest background build of each build directory. Dropping this value cancels them.
+#[derive(Default)]
+pub(crate) struct FirstBuilds {
+    builds: Mutex<HashMap<PathBuf, FirstBuild>>,
+    quit: Cancel,
+}
+
+struct FirstBuild {
+    key: String,
+    state: Arc<Mutex<State>>,
+    thread: JoinHandle<()>,
+}
+
+#[derive(Clone)]
+enum State {
+    Building {
+        done: usize,
+        total: usize,
+        name: String,
+    },
+    Finished(Result<(), EnvironmentError>),
+}
+
+impl FirstBuilds {
+    /// Starts a single-core build of dependencies that will be needed soon, unless one was already
+    /// tried. Returns whether there is nothing left to do.
+    pub(super) fn prepare(&self, build: &Build) -> bool {
+        if is_built(build) {
+            return true;
+        }
+        let mut builds = lock(&self.builds);
+        if !builds.contains_key(&build.dir)
+            && let Ok(started) = self.spawn(build, &["--jobs=1"])
+        {
+            builds.insert(build.dir.clone(), started);
+        }
+        builds
+            .get(&build.dir)
+            .is_none_or(|it| it.thread.is_finished())
+    }
+
+    /// Waits until the dependencies are built. If the wait is canceled, the build continues. An
+    /// error in the learner's files is left for the regular build to report.
+    pub(super) fn wait(
+        &self,
+        build: &Build,
+        project: &str,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<(), JudgeError> {
+        const POLL_INTERVAL: Duration = Duration::from_millis(20);
+        while !is_built(build) {
+            let (key, state) = self.running_or_new(build)?;
+            let result = loop {
+                let state = lock(&state).clone();
+                match state {
+                    State::Finished(result) => break result,
+                    State::Building { .. } if cancel.is_cancelled() => {
+                        return Err(JudgeError::Cancelled);
+                    }
+                    State::Building { done, total, name } => on(JudgeStep::Dependencies {
+                        group: project.into(),
+                        done,
+                        total,
+                        name,
+                    }),
+                }
+                thread::sleep(POLL_INTERVAL);
+            };
+            // The manifest may have changed while an earlier version was being built.
+            if key == build.dependencies_key() {
+                return Ok(result?);
+            }
+        }
+        Ok(())
+    }
+
+    fn running_or_new(
+        &self,
+        build: &Build,
+    ) -> Result<(String, Arc<Mutex<State>>), EnvironmentError> {
+        let mut builds = lock(&self.builds);
+        let is_running = |it: &FirstBuild| matches!(*lock(&it.state), State::Building { .. });
+        if !builds.get(&build.dir).is_some_and(is_running) {
+            builds.insert(build.dir.clone(), self.spawn(build, &[])?);
+        }
+        let current = &builds[&build.dir];
+        Ok((current.key.clone(), Arc::clone(&current.state)))
+    }
+
+    fn spawn(&self, build: &Build, options: &[&str]) -> Result<FirstBuild, EnvironmentError> {
+        let state = Arc::new(Mutex::new(State::Building {
+            done: 0,
+            total: 0,
+            name: String::new(),
+        }));
+        let mut args = build.config.build[1..].to_vec();
+        args.splice(1..1, options.iter().map(|option| option.to_string()));
+        let key = build.dependencies_key();
+        let (build, shared, quit) = (build.clone(), Arc::clone(&state), self.quit.clone());
+        let work = move || {
+            let result = run(&build, &args, &quit, &shared).map_err(|error| match error {
+                JudgeError::Environment(error) => error,
+                JudgeError::Cancelled => {
+                    EnvironmentError::new("the build was canceled", "save again")
+                }
+            });
+            *lock(&shared) = State::Finished(result);
+        };
+        let thread = thread::Builder::new().name("project".into()).spawn(work);
+        let thread = thread.map_err(|error| EnvironmentError::no_thread(&error))?;
+        Ok(FirstBuild { key, state, thread })
+    }
+}
+
+impl Drop for FirstBuilds {
+    fn drop(&mut self) {
+        self.quit.cancel();
+        for (_, build) in lock(&self.builds).drain() {
+            let _ = build.thread.join();
+        }
+    }
+}
+
+fn is_built(build: &Build) -> bool {
+    let recorded = || fs::read_to_string(build.dir.join(BUILT_KEY));
+    !build.config.uses_cargo() || recorded().is_ok_and(|key| key == build.dependencies_key())
+}
+
+fn run(
+    build: &Build,
+    args: &[String],
+    quit: &Cancel,
+    state: &Mutex<State>,
+) -> Result<(), JudgeError> {
+    let dir = BuildDir::lock(&build.dir, quit, &mut || {})?;
+    // Another process may have built them while we waited for the lock.
+    if is_built(build) {
+        return Ok(());
+    }
+    dir.sync(&build.files)?;
+    let total = build.count_crates(quit)?;
+    let built = build.cargo(&dir, args, quit, &mut |done, name| {
+        let name = name.to_string();
+        *lock(state) = State::Building { done, total, name };
+    })?;
+    if built.reached_project {
+        fs::write(dir.path.join(BUILT_KEY), build.dependencies_key())?;
+    }
+    Ok(())
+}
+
+/// Ignores poisoning. Every update is a single assignment, so a panic can't leave the data
+/// inconsistent.
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}

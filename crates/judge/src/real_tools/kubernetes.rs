@@ -1,0 +1,187 @@
+//! Submits manifests to a throwaway kube-apiserver. There are no nodes or controllers, so nothing
+//! is ever scheduled.
+
+use std::time::{Duration, Instant};
+
+use backlings_course::File;
+use serde_json::json;
+
+use super::server::{Server, free_ports};
+use super::session::{Command, Session, Stop};
+use super::tool;
+use crate::EnvironmentError;
+use crate::external::secret;
+
+pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> {
+    let apiserver = session.require(&tool::KUBE_APISERVER)?;
+    let etcd = session.require(&tool::ETCD)?;
+    let kubectl = session.require(&tool::KUBECTL)?;
+    session.stage_file(file)?;
+
+    let [client_port, peer_port, api_port] = free_ports()?;
+    let [client_url, peer_url] =
+        [client_port, peer_port].map(|port| format!("http://127.0.0.1:{port}"));
+    let etcd = Server {
+        command: Command::new(&etcd, &["--data-dir=data"])
+            .arg(format!("--listen-client-urls={client_url}"))
+            .arg(format!("--advertise-client-urls={client_url}"))
+            .arg(format!("--listen-peer-urls={peer_url}"))
+            .arg(format!("--initial-advertise-peer-urls={peer_url}"))
+            .arg(format!("--initial-cluster=default={peer_url}"))
+            // etcd 3.4 doesn't start on 64-bit ARM without this. It has no effect elsewhere.
+            .env("ETCD_UNSUPPORTED_ARCH", "arm64"),
+        ready: "ready to serve client requests",
+    };
+
+    let token = secret();
+    let tokens = session.configure("tokens.csv", &format!("{token},learner,1,system:masters\n"))?;
+    // The server generates its certificate and key here. The key also signs service account tokens.
+    let certificates = session.home().join("certificates");
+    let key = certificates.join("apiserver.key");
+    let args = [
+        "--bind-address=127.0.0.1",
+        "--advertise-address=127.0.0.1",
+        // The default reconciler rejects a loopback address.
+        "--endpoint-reconciler-type=none",
+        "--anonymous-auth=false",
+        "--authorization-mode=RBAC",
+        "--service-cluster-ip-range=10.96.0.0/16",
+        "--service-account-issuer=https://kubernetes.default.svc",
+        // These plugins look up namespaces and service accounts, which a dry run doesn't create.
+        "--disable-admission-plugins=NamespaceLifecycle,ServiceAccount",
+    ];
+    let apiserver = Server {
+        command: Command::new(&apiserver, &args)
+            .arg(format!("--secure-port={api_port}"))
+            .arg(format!("--etcd-servers={client_url}"))
+            .arg(format!("--token-auth-file={}", tokens.display()))
+            .arg(format!("--cert-dir={}", certificates.display()))
+            .arg(format!("--service-account-key-file={}", key.display()))
+            .arg(format!(
+                "--service-account-signing-key-file={}",
+                key.display()
+            )),
+        ready: "Serving securely on",
+    };
+
+    let kubeconfig = json!({
+        "apiVersion": "v1",
+        "kind": "Config",
+        "current-context": "backlings",
+        "contexts": [{"name": "backlings", "context": {"cluster": "backlings", "user": "learner"}}],
+        "users": [{"name": "learner", "user": {"token": token}}],
+        "clusters": [{"name": "backlings", "cluster": {
+            "server": format!("https://127.0.0.1:{api_port}"),
+            "certificate-authority": "certificates/apiserver.crt",
+        }}],
+    });
+    let kubeconfig = session.configure("kubeconfig", &kubeconfig.to_string())?;
+    let kubectl = |args: &[&str]| Command::new(&kubectl, args).env("KUBECONFIG", &kubeconfig);
+
+    etcd.run(session, |session| {
+        apiserver.run(session, |session| {
+            wait_until_ready(session, &kubectl(&["get", "--raw=/readyz"]))?;
+            // A dry run stores nothing, so a manifest can't register a webhook that the server
+            // would then call.
+            let mut step =
+                session.run(&kubectl(&["apply", "--dry-run=server", "-f", &file.name]))?;
+            if !step.passed {
+                let served = session.run(&kubectl(&["api-versions"]))?;
+                let kinds = only_custom_resources(&step.output, &served.output);
+                if let Some(kinds) = kinds.filter(|_| served.passed) {
+                    step.passed = true;
+                    session.report().notes.push(format!(
+                        "Not checked, because this server has no custom resource definitions: {}.",
+                        kinds.join(", ")
+                    ));
+                }
+            }
+            session.record(step)
+        })
+    })
+}
+
+/// Returns the kinds of the custom resources that kubectl couldn't find, unless it reported any
+/// other error. `served` lists the server's API versions, such as `apps/v1`.
+fn only_custom_resources(output: &str, served: &str) -> Option<Vec<String>> {
+    let is_built_in = |group| {
+        let mut versions = served.lines().filter_map(|line| line.split_once('/'));
+        versions.any(|(known, _)| known == group)
+    };
+    let mut kinds = Vec::new();
+    for line in output.lines() {
+        if line.ends_with("(server dry run)")
+            || line.starts_with("Warning: ")
+            || line == "ensure CRDs are installed first"
+        {
+            continue;
+        }
+        let (_, unknown) = line.split_once("no matches for kind \"")?;
+        let (kind, version) = unknown.split_once("\" in version \"")?;
+        let (group, _) = version.split_once('/')?;
+        // The name of a custom resource's group always contains a dot.
+        if !group.contains('.') || is_built_in(group) {
+            return None;
+        }
+        kinds.push(kind.to_string());
+    }
+    kinds.sort();
+    kinds.dedup();
+    (!kinds.is_empty()).then_some(kinds)
+}
+
+/// Waits for the server to finish initializing, which it does after it starts listening.
+fn wait_until_ready(session: &Session<'_>, probe: &Command<'_>) -> Result<(), Stop> {
+    let deadline = Instant::now() + Duration::from_secs(120);
+    loop {
+        let step = session.run(probe)?;
+        if step.passed {
+            return Ok(());
+        }
+        if Instant::now() > deadline {
+            return Err(Stop::Environment(EnvironmentError::new(
+                format!("kube-apiserver didn't become ready: {}", step.output.trim()),
+                "close other programs, then try again",
+            )));
+        }
+        std::thread::sleep(Duration::from_millis(500));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SERVED: &str = "apps/v1\nnetworking.k8s.io/v1\nv1\n";
+
+    fn unknown(kind: &str, version: &str) -> String {
+        format!(
+            "service/shop created (server dry run)\n\
+             error: resource mapping not found for name: \"shop\" namespace: \"\" from \"a.yaml\": \
+             no matches for kind \"{kind}\" in version \"{version}\"\n\
+             ensure CRDs are installed first\n"
+        )
+    }
+
+    #[test]
+    fn a_custom_resource_is_not_an_error() {
+        let output = unknown("ServiceMonitor", "monitoring.coreos.com/v1");
+        let kinds = only_custom_resources(&output, SERVED);
+        assert_eq!(kinds, Some(vec!["ServiceMonitor".into()]));
+    }
+
+    #[test]
+    fn every_other_error_stays_one() {
+        let invalid = unknown("ServiceMonitor", "monitoring.coreos.com/v1")
+            + "The Service \"shop\" is invalid: spec.ports: Required value\n";
+        for output in [
+            unknown("Ingress", "networking.k8s.io/v1beta1"),
+            unknown("Deployment", "app/v1"),
+            unknown("Servce", "v1"),
+            invalid,
+            String::new(),
+        ] {
+            assert_eq!(only_custom_resources(&output, SERVED), None, "{output}");
+        }
+    }
+}

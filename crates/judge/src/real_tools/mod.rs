@@ -1,0 +1,122 @@
+//! Checks a learner's files with the real tools that the course's simulators stand in for.
+//!
+//! A check never touches the learner's own infrastructure. `session` gives every tool a copy of the
+//! files and an isolated environment, and `server` starts throwaway servers on loopback.
+
+mod blackhole;
+mod kubernetes;
+mod linters;
+mod moto;
+mod redis;
+mod report;
+mod rust_tests;
+mod server;
+mod session;
+mod terraform;
+mod tool;
+
+use std::path::Path;
+
+pub use report::{Outcome, Report, Step};
+
+use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_course::{Course, CourseError, Exercise, File, RealCheck};
+
+use crate::{EnvironmentError, Judge, Sources};
+use session::{Session, Stop};
+
+/// A request to check one exercise.
+pub struct Request<'a> {
+    pub course: &'a Course,
+    pub exercise: &'a Exercise,
+    pub check: &'a RealCheck,
+    pub sources: &'a Sources,
+    /// Compiles the checks that run the learner's Rust code.
+    pub judge: &'a Judge,
+    /// The workspace's state directory, in which the files are staged.
+    pub state: &'a Path,
+}
+
+impl Request<'_> {
+    /// Runs the check. `on_step` receives a description of each step as it starts.
+    pub fn run(&self, cancel: &Cancel, on_step: &dyn Fn(&str)) -> Result<Report, Cancelled> {
+        let dir = self.state.join("cache/real").join(&self.exercise.name);
+        match Session::open(dir, cancel, on_step) {
+            Ok(mut session) => {
+                let result = self.run_steps(&mut session);
+                std::mem::take(session.report()).finish(result)
+            }
+            Err(stop) => Report::default().finish(Err(stop)),
+        }
+    }
+
+    fn run_steps(&self, session: &mut Session<'_>) -> Result<(), Stop> {
+        let files = self.files()?;
+        let main = &files[0];
+        match self.check {
+            RealCheck::GithubActions {} => {
+                linters::github_actions(session, &files[..self.exercise.files.len()])
+            }
+            RealCheck::GitlabCi {} => linters::gitlab_ci(session, main),
+            RealCheck::Dockerfile {} => linters::dockerfile(session, main),
+            RealCheck::Compose { variables } => linters::compose(session, main, variables),
+            RealCheck::PrometheusRules { tests } => linters::prometheus_rules(session, main, tests),
+            RealCheck::Kubernetes {} => kubernetes::check(session, main),
+            RealCheck::Terraform { modules, plans } => {
+                terraform::check(session, &files, modules, plans)
+            }
+            RealCheck::Redis {} => redis::check(session, self),
+            RealCheck::Aws {} => moto::check(session, self),
+        }
+    }
+
+    /// Returns the editable files, followed by the course's own. Files that the learner added are
+    /// left out, because a tool might read them as configuration.
+    fn files(&self) -> Result<Vec<File>, CourseError> {
+        let mut files = self.course.original_files(self.exercise)?;
+        for file in &mut files[..self.exercise.files.len()] {
+            if let Some(edited) = self.sources.files.iter().find(|it| it.name == file.name) {
+                file.bytes.clone_from(&edited.bytes);
+            }
+        }
+        Ok(files)
+    }
+}
+
+/// Looks for every tool that a check may need, other than the labs' servers. Returns each tool's
+/// name, and either where it is installed or why it can't be used.
+pub fn inventory() -> Vec<(&'static str, Result<String, EnvironmentError>)> {
+    let (cancel, temp_dir) = (Cancel::new(), tempfile::tempdir());
+    let session = temp_dir
+        .as_ref()
+        .ok()
+        .and_then(|dir| Session::open(dir.path().join("tools"), &cancel, &|_| {}).ok());
+    let Some(session) = session else {
+        return Vec::new();
+    };
+    let mut entries = Vec::new();
+    let mut terraform = None;
+    for tool in tool::ALL {
+        match session.find(tool) {
+            Ok(program) => {
+                entries.push((tool.name(), Ok(program.describe())));
+                if tool.name() == tool::TERRAFORM.name() {
+                    terraform = Some(program);
+                }
+            }
+            Err(Stop::Environment(error)) => entries.push((tool.name(), Err(error))),
+            Err(_) => {}
+        }
+    }
+    let provider = terraform::provider::find(terraform.as_ref());
+    entries.push((
+        terraform::provider::NAME,
+        provider.map(|provider| provider.describe()),
+    ));
+    match moto::find(&session) {
+        Ok(program) => entries.push((tool::MOTO.name(), Ok(program.describe()))),
+        Err(Stop::Environment(error)) => entries.push((tool::MOTO.name(), Err(error))),
+        Err(_) => {}
+    }
+    entries
+}

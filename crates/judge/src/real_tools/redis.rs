@@ -1,0 +1,27 @@
+//! Tests the learner's code against a throwaway Redis or Valkey, started the same way as for a lab.
+
+use backlings_course::LabServer;
+
+use super::Request;
+use super::rust_tests::RustTests;
+use super::session::{Session, Stop};
+use crate::labs::{Servers, find_server};
+
+pub(super) fn check(session: &mut Session<'_>, request: &Request<'_>) -> Result<(), Stop> {
+    let program = find_server(LabServer::Redis)?;
+    let name = program.name;
+    session.report().tools.push(program);
+    let tests = RustTests::compile(session, request)?;
+
+    (session.on_step)(&format!("starting {name}"));
+    // The judge's own servers would outlive the check in watch mode.
+    let servers = Servers::new(session.supervisor.clone());
+    let mut lease = servers.lease(LabServer::Redis)?;
+    let endpoint = lease.ready(session.cancel, &mut |_| {})?.remove(0);
+    let result = tests.run(session, endpoint.variable, &endpoint.url);
+    if matches!(result, Err(Stop::Rejected)) {
+        // Tests that lost their server say nothing about the learner's code.
+        lease.check()?;
+    }
+    result
+}

@@ -1,0 +1,114 @@
+//! Runs the learner's Rust code against a real server, through the exercise's ignored tests.
+
+use std::time::Duration;
+
+use backlings_base::supervise::{ExitKind, Termination};
+
+use super::Request;
+use super::report::Step;
+use super::session::{Command, Session, Stop};
+use super::tool::Program;
+use crate::{BACKTRACE_NOTE, EnvironmentError, VerdictKind};
+
+/// The start of the name of every test that needs the server.
+const PREFIX: &str = "real_server_";
+
+/// The limit is generous, because the tests also wait for the server.
+const TIMEOUT: Duration = Duration::from_secs(180);
+
+/// An exercise's compiled tests.
+pub(super) struct RustTests {
+    program: Program,
+    /// The equivalent command, for display.
+    command: String,
+    memory: u64,
+}
+
+impl RustTests {
+    pub(super) fn compile(session: &Session<'_>, request: &Request<'_>) -> Result<Self, Stop> {
+        let Request {
+            judge,
+            course,
+            exercise,
+            sources,
+            ..
+        } = request;
+        (session.on_step)("compiling the tests");
+        let built = judge.build_server(course, exercise, sources, session.cancel, &mut |_| {});
+        let build = match built.map_err(|_| Stop::Cancelled)? {
+            Ok(build) => build,
+            Err(verdict) => {
+                return Err(match verdict.kind {
+                    VerdictKind::Environment { what, help } => {
+                        EnvironmentError::new(what, help).into()
+                    }
+                    _ => Stop::CompileFailed,
+                });
+            }
+        };
+        let path = session.home().join("tests");
+        let path = path.with_extension(std::env::consts::EXE_EXTENSION);
+        build.copy_to(&path).map_err(EnvironmentError::from)?;
+        Ok(Self {
+            program: Program {
+                name: "tests",
+                path,
+                version: None,
+            },
+            command: format!("cargo test --test {} {PREFIX} -- --ignored", exercise.name),
+            memory: exercise.limits.memory(),
+        })
+    }
+
+    /// Runs the tests with the server's URL in `variable`, and records the result.
+    pub(super) fn run(
+        &self,
+        session: &mut Session<'_>,
+        variable: &str,
+        url: &str,
+    ) -> Result<(), Stop> {
+        let args = [PREFIX, "--ignored", "--test-threads=1", "--show-output"];
+        let mut job = session.job(&Command::new(&self.program, &args).env(variable, url));
+        job.limits.wall = TIMEOUT;
+        job.limits.memory = Some(self.memory);
+        (session.on_step)(&self.command);
+        let outcome = session
+            .supervisor
+            .run(&job, session.cancel, &mut |_, _| {})?;
+        let mut output = tidy(&(outcome.stdout.text() + &outcome.stderr.text()));
+        // Unlike a tool's crash, these endings are caused by the learner's code.
+        output += match outcome.termination {
+            Termination::Cancelled => return Err(Stop::Cancelled),
+            Termination::Exited(ExitKind::Code(_)) => "",
+            Termination::Exited(ExitKind::Signal(_)) => "The tests crashed.",
+            Termination::TimedOut => "The tests timed out.",
+            Termination::Exceeded(_) => "The tests ran out of memory.",
+            Termination::TooMuchOutput => "The tests printed too much output.",
+        };
+        if output.contains("test result: ok. 0 passed") {
+            return Err(Stop::Environment(EnvironmentError::new(
+                format!("the exercise has no ignored test whose name starts with `{PREFIX}`"),
+                "check that your file still declares `mod tests;`",
+            )));
+        }
+        session.record(Step {
+            command: self.command.clone(),
+            passed: outcome.termination == Termination::Exited(ExitKind::Code(0))
+                && output.contains("test result: ok."),
+            output,
+            summary: None,
+        })
+    }
+}
+
+/// Removes the parts of libtest's output that only repeat the test names.
+fn tidy(output: &str) -> String {
+    let mut in_list = false;
+    let is_useful = |line: &&str| {
+        let is_heading = matches!(*line, "successes:" | "failures:");
+        in_list = is_heading || (in_list && line.starts_with("    "));
+        !in_list && !line.is_empty() && !line.starts_with(BACKTRACE_NOTE)
+    };
+    let lines = output.lines().filter(is_useful);
+    lines.flat_map(|line| [line, "\n"]).collect()
+}

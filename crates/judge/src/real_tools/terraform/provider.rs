@@ -1,0 +1,64 @@
+//! Finds a copy of the AWS provider that is already on this machine.
+
+use std::path::PathBuf;
+
+use backlings_base::fs_util::entries;
+
+use crate::EnvironmentError;
+use crate::real_tools::tool::{Program, Version};
+
+pub(in crate::real_tools) const NAME: &str = "AWS provider";
+/// The major version that the course is written for.
+const MINIMUM: &str = "6.0.0";
+
+/// Returns the newest provider in the usual plugin directories. Its path is the directory that
+/// contains the executable.
+pub(in crate::real_tools) fn find(
+    terraform: Option<&Program>,
+) -> Result<Program, EnvironmentError> {
+    let variable = |name| std::env::var_os(name).map(PathBuf::from);
+    let home = |dir| Some(std::env::home_dir()?.join(".terraform.d").join(dir));
+    let prefix = terraform.and_then(|terraform| terraform.path.parent()?.parent());
+    let mirrors = [
+        // conda installs providers under the environment's prefix.
+        prefix.map(|prefix| prefix.join("plugins")),
+        variable("CONDA_PREFIX").map(|prefix| prefix.join("plugins")),
+        variable("TF_PLUGIN_CACHE_DIR"),
+        home("plugins"),
+        home("plugin-cache"),
+    ];
+    // The layout is HOST/NAMESPACE/TYPE/VERSION/PLATFORM.
+    let hosts = mirrors.iter().flatten().flat_map(|dir| entries(dir));
+    hosts
+        .flat_map(|host| entries(&host.join("hashicorp/aws")))
+        .filter_map(|dir| {
+            Some(Program {
+                name: NAME,
+                version: Version::find(dir.file_name()?.to_str()?),
+                path: std::path::absolute(dir.join(platform())).ok()?,
+            })
+        })
+        .filter(|provider| provider.version >= Version::find(MINIMUM))
+        .filter(|provider| !entries(&provider.path).is_empty())
+        .max_by_key(|provider| provider.version)
+        .ok_or_else(|| {
+            EnvironmentError::new(
+                format!("Terraform's AWS provider {MINIMUM} or later was not found"),
+                "micromamba install -c conda-forge terraform-provider-aws",
+            )
+        })
+}
+
+/// Returns Go's name for this platform.
+fn platform() -> String {
+    let os = match std::env::consts::OS {
+        "macos" => "darwin",
+        other => other,
+    };
+    let architecture = match std::env::consts::ARCH {
+        "x86_64" => "amd64",
+        "aarch64" => "arm64",
+        other => other,
+    };
+    format!("{os}_{architecture}")
+}

@@ -1,0 +1,94 @@
+//! Finds the line in the exercise that caused a panic inside the standard library or the kit.
+//!
+//! Test binaries are built without line tables, which makes every save faster. Most panics report
+//! the caller's line anyway. For the rest, the exercise is recompiled with line tables and the
+//! failed test is rerun with a backtrace.
+
+use backlings_base::supervise::Cancelled;
+use backlings_course::{Course, Exercise};
+
+use super::TestRunner;
+use crate::rustc::{Compiled, Output};
+use crate::{Built, Judge, Verdict, rustc};
+
+/// The maximum number of failures to trace, because each one keeps the learner waiting.
+const MAX_TRACED: usize = 3;
+
+impl Judge {
+    /// Replaces failure locations outside the exercise with the exercise line that led to them. A
+    /// location that can't be traced is left unchanged.
+    pub(crate) fn trace(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        built: &Built,
+        tests: &TestRunner<'_>,
+        verdict: &mut Verdict,
+    ) -> Result<(), Cancelled> {
+        let own = format!("{}/", exercise.dir());
+        let foreign = verdict.failures.iter_mut().filter(|failure| {
+            let location = failure.location.as_deref();
+            location.is_some_and(|location| !location.starts_with(&own))
+        });
+        let mut foreign = foreign.take(MAX_TRACED).peekable();
+        let (Some(_), Ok(toolchain)) = (foreign.peek(), self.toolchain()) else {
+            return Ok(());
+        };
+        let path = built.binary.with_extension("lines");
+        let output = Output::Traced { path: path.clone() };
+        let compilation = self.compilation(
+            &toolchain.rustc,
+            &built.stage,
+            course,
+            exercise,
+            &built.artifacts,
+            output,
+        );
+        match rustc::compile(&self.supervisor, &compilation, tests.cancel) {
+            Ok((Compiled::Done(_), _)) => {}
+            Ok((Compiled::Cancelled, _)) => return Err(Cancelled),
+            _ => return Ok(()),
+        }
+        let traced = tests.traced(path.clone());
+        for failure in foreign {
+            let name = format!("{}{}", exercise.test_prefix(), failure.test);
+            let text = traced.backtrace(&name)?;
+            failure.location = location_in(&text, &own).or(failure.location.take());
+        }
+        let _ = std::fs::remove_file(path);
+        Ok(())
+    }
+}
+
+/// Returns the innermost backtrace location in `dir`. A location in `tests.rs` is used only if
+/// there is no other.
+fn location_in(backtrace: &str, dir: &str) -> Option<String> {
+    let frames = backtrace.lines().filter_map(|line| {
+        let path = line.trim_start().strip_prefix("at ")?.replace('\\', "/");
+        path.find(dir).map(|start| path[start..].to_string())
+    });
+    let (tests, learners): (Vec<String>, Vec<String>) =
+        frames.partition(|location| location.starts_with(&format!("{dir}tests.rs:")));
+    learners.into_iter().chain(tests).next()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn prefers_the_innermost_line_in_the_learners_code() {
+        let text = "stack backtrace:\n   0: std::panicking::begin_panic\n             at /rustc/abc/library/std/src/panicking.rs:689:5\n   1: y::tests::helper\n             at /w/stage/exercises/01_x/y/tests.rs:9:5\n   2: y::sum\n             at /w/stage/exercises/01_x/y/y.rs:41:9\n   3: y::outer\n             at /w/stage/exercises/01_x/y/y.rs:50:9\n";
+        let dir = "exercises/01_x/y/";
+        assert_eq!(
+            location_in(text, dir).as_deref(),
+            Some("exercises/01_x/y/y.rs:41:9")
+        );
+        let tests = text.replace("y/y.rs", "z/z.rs");
+        assert_eq!(
+            location_in(&tests, dir).as_deref(),
+            Some("exercises/01_x/y/tests.rs:9:5")
+        );
+        assert_eq!(location_in("at nothing", dir), None);
+    }
+}

@@ -1,0 +1,84 @@
+//! Starts the tests that failed last time before the others.
+//!
+//! libtest always runs tests in alphabetical order, so those tests get their own process. The rest
+//! run concurrently in a second process, which keeps the whole run from taking longer.
+
+use std::sync::mpsc;
+use std::thread;
+
+use backlings_base::supervise::{LimitExceeded, Termination};
+
+use super::plan::libtest_names;
+use super::{Budget, Run, TestRunner, failure};
+use crate::{EnvironmentError, JudgeError, JudgeStep};
+
+impl TestRunner<'_> {
+    /// Runs all tests in two processes and returns their combined results.
+    pub(super) fn start_failed_first(
+        &self,
+        budget: &Budget,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Run, JudgeError> {
+        let prefix = self.exercise.test_prefix();
+        let first = self.plan.first.iter();
+        let names: Vec<String> = first.flat_map(|test| libtest_names(test, prefix)).collect();
+        let (mut only, mut skip) = (vec!["--exact"], vec!["--exact"]);
+        for name in &names {
+            only.push(name);
+            skip.extend(["--skip", name]);
+        }
+        thread::scope(|scope| {
+            let (tx, steps) = mpsc::channel();
+            let spawn = |index: usize, args, tx: mpsc::Sender<_>| {
+                let args: Vec<&str> = args;
+                let run =
+                    move || self.start(&args, budget, &mut |step| drop(tx.send((index, step))));
+                thread::Builder::new()
+                    .spawn_scoped(scope, run)
+                    .map_err(|error| EnvironmentError::no_thread(&error))
+            };
+            let threads = [spawn(0, only, tx.clone())?, spawn(1, skip, tx)?];
+            let mut counts = [(0, 0); 2];
+            for (index, step) in steps {
+                on(match step {
+                    JudgeStep::Testing { done, total } => {
+                        counts[index] = (done, total);
+                        JudgeStep::Testing {
+                            done: counts[0].0 + counts[1].0,
+                            total: counts[0].1 + counts[1].1,
+                        }
+                    }
+                    other => other,
+                });
+            }
+            let [first, rest] = threads.map(|thread| {
+                let run = thread.join();
+                run.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+            });
+            Ok(self.merge(first?, rest?, budget))
+        })
+    }
+
+    /// Combines two concurrent runs. If one of them ended abnormally, so does the result.
+    fn merge(&self, first: Run, rest: Run, budget: &Budget) -> Run {
+        let is_normal = |run: &Run| {
+            failure::abnormal_exit(&run.outcome, run.report.finished, self.exercise).is_none()
+        };
+        let (mut run, other) = if is_normal(&first) {
+            (rest, first)
+        } else {
+            (first, rest)
+        };
+        run.report.tests.extend(other.report.tests);
+        run.report.printed.extend(other.report.printed);
+        run.report.other.extend(other.report.other);
+        run.outcome.wall = run.outcome.wall.max(other.outcome.wall);
+        run.outcome.cpu += other.outcome.cpu;
+        run.outcome.left_behind += other.outcome.left_behind;
+        // The CPU time limit applies to both processes together.
+        if is_normal(&run) && run.outcome.cpu > budget.processor {
+            run.outcome.termination = Termination::Exceeded(LimitExceeded::Cpu(run.outcome.cpu));
+        }
+        run
+    }
+}

@@ -1,0 +1,350 @@
+//! Interprets abnormal exits and parses panic messages.
+
+use std::ops::Range;
+use std::time::Duration;
+
+use backlings_base::supervise::{ExitKind, LimitExceeded, Outcome, Termination};
+use backlings_course::{Exercise, ExerciseLimits};
+
+use crate::{EnvironmentError, Failure, TimeLimit, VerdictKind};
+
+/// The start of the line that Rust prints after the first panic message.
+pub(crate) const BACKTRACE_NOTE: &str = "note: run with `RUST_BACKTRACE=1`";
+
+/// Why a test run did not finish.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AbnormalExit {
+    TimedOut(Duration, TimeLimit),
+    TooMuchOutput,
+    OutOfMemory(u64),
+    Crashed(String),
+}
+
+impl AbnormalExit {
+    /// Converts this into a verdict kind. `test` is the responsible test, if it is known.
+    pub fn kind(self, test: Option<String>) -> VerdictKind {
+        match self {
+            Self::TimedOut(after, time) => VerdictKind::TimedOut { after, time, test },
+            Self::TooMuchOutput => VerdictKind::TooMuchOutput { test },
+            Self::OutOfMemory(limit) => VerdictKind::OutOfMemory { limit, test },
+            Self::Crashed(how) => VerdictKind::Crashed { how, test },
+        }
+    }
+}
+
+/// libtest's exit code when tests failed.
+const TESTS_FAILED: i32 = 101;
+
+/// Returns how a run ended abnormally, or `None` if it `finished` with one of libtest's normal exit
+/// codes.
+pub(crate) fn abnormal_exit(
+    outcome: &Outcome,
+    finished: bool,
+    exercise: &Exercise,
+) -> Option<AbnormalExit> {
+    let limits = exercise.limits;
+    match outcome.termination {
+        Termination::Cancelled => None,
+        Termination::TimedOut => Some(AbnormalExit::TimedOut(limits.wall(), TimeLimit::Wall)),
+        Termination::Exceeded(LimitExceeded::Cpu(_)) => {
+            Some(AbnormalExit::TimedOut(limits.cpu(), TimeLimit::Cpu))
+        }
+        Termination::Exceeded(LimitExceeded::Idle(_)) => {
+            Some(AbnormalExit::TimedOut(limits.cpu(), TimeLimit::Idle))
+        }
+        // The usage can be below the limit if the machine itself ran out of memory.
+        Termination::Exceeded(LimitExceeded::Memory(used)) => {
+            Some(AbnormalExit::OutOfMemory(used.min(limits.memory())))
+        }
+        Termination::TooMuchOutput => Some(AbnormalExit::TooMuchOutput),
+        Termination::Exited(ExitKind::Code(0 | TESTS_FAILED)) if finished => None,
+        Termination::Exited(exit) => {
+            let text = outcome.stderr.text();
+            if text.contains("memory allocation of ") && text.contains(" bytes failed") {
+                return Some(AbnormalExit::OutOfMemory(limits.memory()));
+            }
+            Some(AbnormalExit::Crashed(describe_crash(exit, &text)))
+        }
+    }
+}
+
+/// Returns an environment error if the machine ran out of memory and the tests didn't use enough to
+/// be the cause.
+pub(crate) fn out_of_memory_error(
+    ended: Termination,
+    limits: ExerciseLimits,
+) -> Option<EnvironmentError> {
+    match ended {
+        Termination::Exceeded(LimitExceeded::Memory(used)) if used < limits.memory() / 4 => {
+            Some(EnvironmentError::new(
+                format!(
+                    "the machine ran out of memory, although the tests used only {} MiB",
+                    used >> 20
+                ),
+                "close other programs, then save again",
+            ))
+        }
+        _ => None,
+    }
+}
+
+fn describe_crash(exit: ExitKind, text: &str) -> String {
+    match exit {
+        _ if text.contains("has overflowed its stack") => "stack overflow".into(),
+        ExitKind::Code(code) => match windows_exception(code) {
+            Some(meaning) => format!("exception {code:#X}: {meaning}"),
+            None => format!("the process exited with code {code}"),
+        },
+        ExitKind::Signal(signal) => match name(signal) {
+            Some((name, meaning)) => format!("{name}: {meaning}"),
+            None => format!("signal {signal}"),
+        },
+    }
+}
+
+/// Explains the exit code of a process that crashed on Windows. Exit codes on Unix are too small to
+/// match.
+fn windows_exception(code: i32) -> Option<&'static str> {
+    Some(match code.cast_unsigned() {
+        0xC000_0005 => "access violation (invalid memory access)",
+        0xC000_001D => "illegal instruction",
+        0xC000_00FD => "stack overflow",
+        0xC000_0374 => "heap corruption",
+        0xC000_0409 => "aborted, for example by `abort()` or a panic during another panic",
+        _ => return None,
+    })
+}
+
+#[cfg(unix)]
+fn name(signal: i32) -> Option<(&'static str, &'static str)> {
+    Some(match signal {
+        libc::SIGABRT => (
+            "SIGABRT",
+            "aborted, for example by `abort()` or a panic during another panic",
+        ),
+        libc::SIGSEGV => ("SIGSEGV", "segmentation fault (invalid memory access)"),
+        libc::SIGBUS => ("SIGBUS", "bus error (access to memory that doesn't exist)"),
+        libc::SIGILL => ("SIGILL", "illegal instruction"),
+        libc::SIGFPE => ("SIGFPE", "arithmetic error, such as division by zero"),
+        libc::SIGKILL => (
+            "SIGKILL",
+            "killed externally, possibly because the system ran out of memory",
+        ),
+        libc::SIGXFSZ => ("SIGXFSZ", "exceeded the file size limit of 256 MiB"),
+        libc::SIGPIPE => ("SIGPIPE", "wrote to a pipe that has no reader"),
+        libc::SIGTERM => ("SIGTERM", "received a termination request"),
+        libc::SIGTRAP => ("SIGTRAP", "hit a trap or breakpoint"),
+        _ => return None,
+    })
+}
+
+#[cfg(not(unix))]
+fn name(_signal: i32) -> Option<(&'static str, &'static str)> {
+    None
+}
+
+/// Splits a failed test's output into the panic message, the panic location and the remaining
+/// output.
+pub fn failure(test: String, output: &str, reason: Option<String>) -> Failure {
+    match panic(output) {
+        Some(panic) => Failure {
+            test,
+            message: panic.message,
+            location: Some(panic.location),
+            output: without_library_notices(&panic.rest),
+            details: String::new(),
+        },
+        None => match reason {
+            Some(reason) => Failure {
+                test,
+                message: reason,
+                location: None,
+                output: output.trim().to_string(),
+                details: String::new(),
+            },
+            // When a test returns `Err`, the error is in its output.
+            None => Failure {
+                test,
+                message: output.trim().to_string(),
+                ..Failure::default()
+            },
+        },
+    }
+}
+
+/// Removes shuttle's advice to set an environment variable, which only distracts from the deadlock.
+fn without_library_notices(output: &str) -> String {
+    let lines = output.lines();
+    let kept = lines.filter(|line| !line.starts_with("Test deadlocked, and SHUTTLE_"));
+    kept.collect::<Vec<_>>().join("\n")
+}
+
+/// Returns whether a panic message says that a test exceeded the deadline of `counted::ends`. The
+/// code under test keeps running after such a failure, because a thread can't be killed.
+pub(crate) fn is_deadline(message: &str) -> bool {
+    message.starts_with("timed out after ") && message.contains("? While testing:")
+}
+
+/// A panic parsed from a test's output.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Panic {
+    pub message: String,
+    /// `path:line:column`, with forward slashes on every platform.
+    pub location: String,
+    /// The output with this panic removed.
+    pub rest: String,
+}
+
+/// Finds the panic that made a test fail.
+///
+/// If a thread continues after a panic, it caught that panic, so only each thread's last panic
+/// counts. If several threads panic, the first is the cause, and the others are usually
+/// consequences.
+pub fn panic(text: &str) -> Option<Panic> {
+    let all: Vec<Found<'_>> = panics(text);
+    let last = |index: &usize| {
+        let later = &all[index + 1..];
+        !later.iter().any(|found| found.thread == all[*index].thread)
+    };
+    let found = &all[(0..all.len()).find(last)?];
+    Some(Panic {
+        message: text[found.message.clone()].trim_end().to_string(),
+        location: found.location.replace('\\', "/"),
+        rest: format!("{}{}", &text[..found.start], &text[found.end..])
+            .trim()
+            .to_string(),
+    })
+}
+
+/// The position of a panic in the output.
+struct Found<'a> {
+    /// The thread's name and ID.
+    thread: &'a str,
+    location: &'a str,
+    message: Range<usize>,
+    start: usize,
+    end: usize,
+}
+
+/// Returns every panic in `text`, in order.
+fn panics(text: &str) -> Vec<Found<'_>> {
+    let mut all = Vec::new();
+    let mut before = 0;
+    for line in text.split_inclusive('\n') {
+        let start = before;
+        before += line.len();
+        let Some((thread, location)) = line.trim_end().rsplit_once(" panicked at ") else {
+            continue;
+        };
+        let (Some(at), Some(location)) = (thread.find("thread '"), location.strip_suffix(':'))
+        else {
+            continue;
+        };
+        let body = &text[before..];
+        let mut end = body.len();
+        for mark in ["\nthread '", BACKTRACE_NOTE, "\nstack backtrace:"] {
+            end = body.find(mark).map_or(end, |found| end.min(found));
+        }
+        let note = body[end..].strip_prefix(BACKTRACE_NOTE).map_or(0, |note| {
+            BACKTRACE_NOTE.len() + note.find('\n').map_or(note.len(), |line| line + 1)
+        });
+        all.push(Found {
+            thread: &thread[at..],
+            location,
+            message: before..before + end,
+            start: start + at,
+            end: before + end + note,
+        });
+    }
+    all
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn shuttles_backtrace_notice_is_not_shown() {
+        let output = "mine\nTest deadlocked, and SHUTTLE_CAPTURE_BACKTRACE is not set.\n\
+            thread 't' panicked at a.rs:1:1:\ndeadlock\n";
+        assert_eq!(failure("t".into(), output, None).output, "mine");
+    }
+
+    #[test]
+    fn low_usage_is_not_blamed_when_the_machine_runs_out_of_memory() {
+        let limits = ExerciseLimits::default();
+        let out_of_memory_error =
+            |used| out_of_memory_error(Termination::Exceeded(LimitExceeded::Memory(used)), limits);
+        assert!(out_of_memory_error(limits.memory() / 5).is_some());
+        assert_eq!(out_of_memory_error(limits.memory() / 2), None);
+        assert_eq!(out_of_memory_error(limits.memory() + 1), None);
+    }
+
+    #[test]
+    fn recognizes_the_kits_deadline_message() {
+        let source = include_str!("../../../../kit/counted/src/deadline.rs");
+        assert!(source.split("panic!(\"").any(is_deadline));
+        assert!(!is_deadline("the read timed out after 5 s"));
+    }
+
+    #[test]
+    fn parses_a_panic() {
+        let text = "printed\n\nthread 'tests::a' (42) panicked at exercises/x/tests.rs:12:5:\nassertion `left == right` failed: sum\n  left: 1\n right: 2\nnote: run with `RUST_BACKTRACE=1` environment variable to display a backtrace\nafter\n";
+        let panic = panic(text).unwrap();
+        assert_eq!(panic.location, "exercises/x/tests.rs:12:5");
+        assert_eq!(
+            panic.message,
+            "assertion `left == right` failed: sum\n  left: 1\n right: 2"
+        );
+        assert_eq!(panic.rest, "printed\n\nafter");
+    }
+
+    #[test]
+    fn reports_the_first_thread_that_panicked() {
+        let text = "thread 'worker' panicked at a.rs:1:1:\nfirst\nthread 'tests::a' panicked at b.rs:2:2:\nsecond\n";
+        let panic = panic(text).unwrap();
+        assert_eq!(
+            (panic.message.as_str(), panic.location.as_str()),
+            ("first", "a.rs:1:1")
+        );
+        assert!(panic.rest.contains("second"));
+    }
+
+    #[test]
+    fn ignores_a_caught_panic() {
+        let text = "thread 'tests::a' (7) panicked at x.rs:1:1:\nindex 4 is out of range\nnote: run with `RUST_BACKTRACE=1` environment variable to display a backtrace\n\nthread 'tests::a' (7) panicked at tests.rs:2:2:\nthe array must be as it was\n";
+        let panic = panic(text).unwrap();
+        assert_eq!(
+            (panic.message.as_str(), panic.location.as_str()),
+            ("the array must be as it was", "tests.rs:2:2")
+        );
+        assert!(panic.rest.contains("index 4 is out of range"));
+    }
+
+    #[test]
+    fn a_failure_without_a_panic_uses_the_output_or_reason() {
+        let found = failure("a".into(), "Error: \"broken\"\n", None);
+        assert_eq!(
+            (found.message.as_str(), found.location),
+            ("Error: \"broken\"", None)
+        );
+        let found = failure(
+            "a".into(),
+            "",
+            Some("test did not panic as expected".into()),
+        );
+        assert_eq!(found.message, "test did not panic as expected");
+    }
+
+    #[test]
+    fn ignores_text_that_only_resembles_a_panic() {
+        for text in [
+            "",
+            "panicked at nothing",
+            "thread 'a' panicked at x.rs",
+            "he panicked at noon:\n",
+        ] {
+            assert_eq!(panic(text), None, "{text}");
+        }
+    }
+}

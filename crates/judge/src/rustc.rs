@@ -1,0 +1,479 @@
+//! Invokes rustc and parses its diagnostics.
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use backlings_base::supervise::{
+    Cancel, ExitKind, Job, LimitExceeded, Limits, Stream, SuperviseError, Supervisor, Termination,
+};
+use serde::Deserialize;
+
+use super::deps::artifacts::Artifacts;
+use super::environment_error::{INSTALL_C_TOOLCHAIN, remedy};
+use super::line_buffer::{Line, LineBuffer};
+use super::toolchain::{clean_env, set_env};
+use super::{Diagnostic, EnvironmentError, Level};
+
+/// A compiler that takes longer than this is considered stuck.
+const WALL: Duration = Duration::from_secs(120);
+/// The CPU time, memory and file size limits for compiling untrusted code.
+const UNTRUSTED_LIMITS: (Duration, u64, u64) = (Duration::from_secs(60), 2 << 30, 256 << 20);
+/// The maximum number of diagnostics to retain.
+const MAX_DIAGNOSTICS: usize = 200;
+
+/// What to compile, and how.
+pub(super) struct Compilation<'a> {
+    /// rustc or clippy-driver.
+    pub(super) program: &'a Path,
+    /// The staged workspace. The compiler runs here so that it prints workspace-relative paths.
+    pub(super) root: &'a Path,
+    /// The crate root, relative to `root`.
+    pub(super) source: String,
+    /// The crate name.
+    pub(super) name: &'a str,
+    /// The value of `CARGO_MANIFEST_DIR`.
+    pub(super) package: PathBuf,
+    /// The enabled features.
+    pub(super) features: &'a [String],
+    /// The allowed lints.
+    pub(super) allow: &'a [String],
+    /// The available dependencies.
+    pub(super) artifacts: &'a Artifacts,
+    /// The linker, if it is not rustc's default.
+    pub(super) linker: Option<String>,
+    pub(super) output: Output,
+    /// The terminal width, if there is a terminal.
+    pub(super) width: Option<u16>,
+}
+
+/// What a compilation produces.
+pub(super) enum Output {
+    /// A regular test binary.
+    Binary {
+        path: PathBuf,
+        /// The incremental compilation directory, which requires file locking.
+        incremental: Option<PathBuf>,
+    },
+    /// A test binary for untrusted code. It is built only once, under resource limits, because the
+    /// code can make the compiler do arbitrary amounts of work.
+    Untrusted {
+        path: PathBuf,
+        /// The parent of the compiler's temporary directory.
+        scratch: PathBuf,
+    },
+    /// A test binary with line numbers for backtraces.
+    Traced { path: PathBuf },
+    /// Diagnostics only.
+    Messages {
+        /// The output directory for the crate metadata.
+        dir: PathBuf,
+    },
+}
+
+/// The result of a compilation.
+#[derive(Debug)]
+pub(super) enum Compiled {
+    /// Compilation succeeded, possibly with warnings.
+    Done(Vec<Diagnostic>),
+    /// The source has errors.
+    Rejected(Vec<Diagnostic>),
+    /// The dependencies are incompatible with this compiler and must be rebuilt.
+    Stale,
+    /// Compilation failed through no fault of the learner.
+    EnvironmentError(EnvironmentError),
+    Cancelled,
+}
+
+/// Runs the compiler. Returns the result and the wall-clock time it took.
+pub(super) fn compile(
+    supervisor: &Supervisor,
+    compilation: &Compilation<'_>,
+    cancel: &Cancel,
+) -> Result<(Compiled, Duration), SuperviseError> {
+    let mut env = clean_env();
+    set_env(&mut env, "CARGO_PKG_NAME", compilation.name);
+    set_env(&mut env, "CARGO_MANIFEST_DIR", &compilation.package);
+    set_env(&mut env, "CARGO_CRATE_NAME", compilation.name);
+    set_env(&mut env, "CARGO_PKG_VERSION", "0.0.0");
+    let mut job = Job {
+        program: compilation.program.to_path_buf(),
+        args: arguments(compilation),
+        dir: compilation.root.to_path_buf(),
+        env,
+        limits: Limits {
+            max_output: 256 << 20,
+            ..Limits::timeout(WALL)
+        },
+        scratch: None,
+    };
+    if let Output::Untrusted { scratch, .. } = &compilation.output {
+        job.scratch = Some(scratch.clone());
+        job.limits.cpu = Some(UNTRUSTED_LIMITS.0);
+        job.limits.memory = Some(UNTRUSTED_LIMITS.1);
+        job.limits.file_size = Some(UNTRUSTED_LIMITS.2);
+    }
+    let mut lines = LineBuffer::default();
+    let mut messages = Vec::new();
+    let outcome = supervisor.run(&job, cancel, &mut |stream, bytes| {
+        if stream == Stream::Err {
+            lines.push(bytes, &mut |line| messages.extend(message(&line)));
+        }
+    })?;
+    messages.extend(lines.finish().as_ref().and_then(message));
+    let compiled = interpret(&outcome.termination, messages, &outcome.stderr.text());
+    Ok((compiled, outcome.wall))
+}
+
+fn arguments(compilation: &Compilation<'_>) -> Vec<OsString> {
+    let mut args: Vec<OsString> = Vec::new();
+    let mut add = |words: &[&str]| args.extend(words.iter().map(OsString::from));
+    add(&[
+        "--crate-name",
+        compilation.name,
+        "--edition=2024",
+        &compilation.source,
+        "--test",
+    ]);
+    add(&["--error-format=json", "--json=diagnostic-rendered-ansi"]);
+    let lines = match compilation.output {
+        Output::Traced { .. } => "debuginfo=line-tables-only",
+        _ => "debuginfo=0",
+    };
+    // With a low limit on codegen units, most edits change how rustc merges the units, so none of
+    // them can be reused.
+    let units = match compilation.output {
+        Output::Binary {
+            incremental: Some(_),
+            ..
+        }
+        | Output::Traced { .. } => "codegen-units=256",
+        _ => "codegen-units=1",
+    };
+    add(&["-C", lines, "-C", units]);
+    if let Some(width) = compilation.width {
+        add(&[&format!("--diagnostic-width={width}")]);
+    }
+    for feature in compilation.features {
+        add(&["--cfg", &format!("feature=\"{feature}\"")]);
+    }
+    for lint in compilation.allow {
+        add(&["-A", lint]);
+    }
+    let join = |key: &str, value: &Path| {
+        let mut word = OsString::from(key);
+        word.push(value);
+        word
+    };
+    if let Some(linker) = &compilation.linker {
+        add(&["-C", &format!("linker={linker}")]);
+    }
+    match &compilation.output {
+        Output::Binary { path, .. } | Output::Untrusted { path, .. } => {
+            add(&["-C", "strip=debuginfo"]);
+            if cfg!(target_os = "linux") {
+                add(&["-C", "link-arg=-Wl,-O0"]);
+            }
+            if let Output::Binary {
+                incremental: Some(incremental),
+                ..
+            } = &compilation.output
+            {
+                args.extend(["-C".into(), join("incremental=", incremental)]);
+            }
+            args.extend(["-o".into(), path.into()]);
+        }
+        Output::Traced { path } => args.extend(["-o".into(), path.into()]),
+        Output::Messages { dir } => {
+            add(&["--emit=metadata"]);
+            args.extend(["--out-dir".into(), dir.into()]);
+        }
+    }
+    for (name, path) in &compilation.artifacts.crates {
+        args.extend(["--extern".into(), join(&format!("{name}="), path)]);
+    }
+    for path in &compilation.artifacts.search {
+        args.extend(["-L".into(), path.into()]);
+    }
+    args
+}
+
+#[derive(Deserialize)]
+pub(super) struct Message {
+    message: String,
+    level: String,
+    code: Option<Code>,
+    #[serde(default)]
+    spans: Vec<Span>,
+    rendered: Option<String>,
+    #[serde(default)]
+    children: Vec<Note>,
+}
+
+impl Message {
+    pub(super) fn is_error(&self) -> bool {
+        self.level.starts_with("error")
+    }
+}
+
+/// A note attached to a diagnostic, such as the linker's output.
+#[derive(Deserialize)]
+struct Note {
+    message: String,
+    #[serde(default)]
+    spans: Vec<Span>,
+}
+
+#[derive(Deserialize)]
+struct Code {
+    code: String,
+}
+
+#[derive(Deserialize)]
+struct Span {
+    file_name: String,
+    line_start: usize,
+    column_start: usize,
+    is_primary: bool,
+}
+
+fn message(line: &Line) -> Option<Message> {
+    if line.dropped > 0 {
+        return None;
+    }
+    serde_json::from_slice(&line.head).ok()
+}
+
+pub(super) fn interpret(ended: &Termination, messages: Vec<Message>, raw: &str) -> Compiled {
+    match ended {
+        Termination::Cancelled => Compiled::Cancelled,
+        Termination::Exited(ExitKind::Code(0)) => Compiled::Done(diagnostics(messages)),
+        Termination::Exceeded(LimitExceeded::Memory(used)) if *used < UNTRUSTED_LIMITS.1 => {
+            Compiled::EnvironmentError(EnvironmentError::new(
+                "there is not enough memory to run the compiler",
+                "close other programs, or run fewer jobs in parallel",
+            ))
+        }
+        Termination::Exceeded(_) => Compiled::Rejected(vec![Diagnostic {
+            level: Level::Error,
+            rendered: format!(
+                "compiling this code takes more than {} s of CPU time or {} GiB of memory",
+                UNTRUSTED_LIMITS.0.as_secs(),
+                UNTRUSTED_LIMITS.1 >> 30
+            ),
+            location: None,
+        }]),
+        Termination::TimedOut => Compiled::EnvironmentError(EnvironmentError::new(
+            format!("the compiler did not finish within {} s", WALL.as_secs()),
+            "save again; if it keeps happening, look for an infinitely recursive type or a \
+             constant whose evaluation never ends",
+        )),
+        Termination::TooMuchOutput => Compiled::EnvironmentError(EnvironmentError::new(
+            "the compiler produced too much output",
+            "save again, or run `backlings doctor` to see which compiler is in use",
+        )),
+        Termination::Exited(exit) => failed(*exit, messages, raw),
+    }
+}
+
+/// rustc's error codes for dependencies that are corrupt or were built by a different compiler.
+const STALE: [&str; 5] = ["E0460", "E0461", "E0462", "E0514", "E0786"];
+
+fn failed(exit: ExitKind, messages: Vec<Message>, raw: &str) -> Compiled {
+    let errors = || messages.iter().filter(|message| message.is_error());
+    if errors().any(|error| {
+        error
+            .code
+            .as_ref()
+            .is_some_and(|code| STALE.contains(&code.code.as_str()))
+    }) {
+        return Compiled::Stale;
+    }
+    let mut unlocated = errors().filter(|error| error.spans.is_empty());
+    if let Some(environment) = unlocated.find_map(environment_error) {
+        return Compiled::EnvironmentError(environment);
+    }
+    if errors()
+        .next()
+        .is_some_and(|error| error.level == "error: internal compiler error")
+        || exit != ExitKind::Code(1)
+    {
+        return Compiled::EnvironmentError(EnvironmentError::new(
+            format!("the compiler crashed: {}", last_line(raw, exit)),
+            "save again; if it keeps happening, delete .backlings/cache and check for low \
+             memory or a full disk",
+        ));
+    }
+    Compiled::Rejected(diagnostics(messages))
+}
+
+/// Recognizes errors that source code can't cause, such as a missing linker or a full disk.
+fn environment_error(error: &Message) -> Option<EnvironmentError> {
+    let text = &error.message;
+    let notes = error.children.iter().map(|note| note.message.as_str());
+    let no_linker =
+        text.contains("linker") && (text.contains("not found") || text.contains("could not exec"));
+    // Without Visual Studio, `link.exe` in Git Bash is the Unix tool that creates hard links.
+    let no_linker = no_linker
+        || notes
+            .clone()
+            .any(|note| note.contains("link: extra operand"));
+    let help = if no_linker {
+        INSTALL_C_TOOLCHAIN
+    } else {
+        std::iter::once(text.as_str())
+            .chain(notes.clone())
+            .find_map(remedy)?
+    };
+    let first = text.lines().next().unwrap_or_default();
+    let why = notes.filter(|note| remedy(note).is_some());
+    let why: String = why.map(|note| format!(": {}", note.trim())).collect();
+    Some(EnvironmentError::new(
+        format!("the compiler could not run: {first}{why}"),
+        help,
+    ))
+}
+
+fn last_line(raw: &str, exit: ExitKind) -> String {
+    let plain = raw
+        .lines()
+        .rev()
+        .map(str::trim)
+        .find(|line| !line.is_empty() && !line.starts_with('{'));
+    match (plain, exit) {
+        (Some(line), _) => line.to_string(),
+        (None, ExitKind::Code(code)) => format!("exit code {code}"),
+        (None, ExitKind::Signal(signal)) => format!("signal {signal}"),
+    }
+}
+
+/// Converts rustc's messages to diagnostics, with errors first and without the closing summary.
+fn diagnostics(messages: Vec<Message>) -> Vec<Diagnostic> {
+    let mut found: Vec<Diagnostic> = messages
+        .into_iter()
+        .filter_map(|message| {
+            let level = match message.level.as_str() {
+                "error" => Level::Error,
+                "warning" => Level::Warning,
+                _ => return None,
+            };
+            if message.spans.is_empty() && is_summary(&message.message) {
+                return None;
+            }
+            let primary = message.spans.iter().find(|span| span.is_primary);
+            let location = primary.map(|span| {
+                let file = span.file_name.replace('\\', "/");
+                format!("{file}:{}:{}", span.line_start, span.column_start)
+            });
+            let mut rendered = message.rendered.unwrap_or(message.message);
+            // On Windows, rustc mixes separators, as in `exercises/a/b\tests.rs`.
+            let in_notes = message.children.iter().flat_map(|note| &note.spans);
+            for span in message.spans.iter().chain(in_notes) {
+                if span.file_name.contains('\\') {
+                    rendered =
+                        rendered.replace(&span.file_name, &span.file_name.replace('\\', "/"));
+                }
+            }
+            Some(Diagnostic {
+                level,
+                rendered,
+                location,
+            })
+        })
+        .collect();
+    found.sort_by_key(|diagnostic| diagnostic.level);
+    found.truncate(MAX_DIAGNOSTICS);
+    found
+}
+
+fn is_summary(message: &str) -> bool {
+    message.starts_with("aborting due to")
+        || message.ends_with("warning emitted")
+        || message.ends_with("warnings emitted")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn text(json: &str) -> Vec<Message> {
+        json.lines()
+            .map(|line| serde_json::from_str(line).unwrap())
+            .collect()
+    }
+
+    const ERROR: &str = r#"{"message":"mismatched types","code":{"code":"E0308"},"level":"error","spans":[{"file_name":"exercises/a/b/b.rs","line_start":3,"column_start":9,"is_primary":true}],"rendered":"error[E0308]"}"#;
+    const WARNING: &str = r#"{"message":"unused","code":null,"level":"warning","spans":[{"file_name":"b.rs","line_start":1,"column_start":1,"is_primary":true}],"rendered":"warning"}"#;
+    const SUMMARY: &str = r#"{"message":"aborting due to 1 previous error; 1 warning emitted","code":null,"level":"error","spans":[],"rendered":"aborting"}"#;
+
+    #[test]
+    fn errors_come_first_and_the_summary_is_dropped() {
+        let messages = text(&format!("{WARNING}\n{ERROR}\n{SUMMARY}"));
+        let Compiled::Rejected(found) =
+            interpret(&Termination::Exited(ExitKind::Code(1)), messages, "")
+        else {
+            panic!()
+        };
+        assert_eq!(found.len(), 2);
+        assert_eq!(found[0].location.as_deref(), Some("exercises/a/b/b.rs:3:9"));
+        assert_eq!(
+            (found[0].level, found[1].level),
+            (Level::Error, Level::Warning)
+        );
+    }
+
+    #[test]
+    fn windows_paths_are_reported_with_forward_slashes() {
+        let json = ERROR
+            .replace("b/b.rs", r"b\\b.rs")
+            .replace("error[E0308]", r"--> exercises/a/b\\b.rs:3:9 '\\n'");
+        let found = diagnostics(text(&json));
+        assert_eq!(found[0].location.as_deref(), Some("exercises/a/b/b.rs:3:9"));
+        assert_eq!(found[0].rendered, r"--> exercises/a/b/b.rs:3:9 '\n'");
+    }
+
+    #[test]
+    fn the_link_command_of_git_bash_counts_as_a_missing_linker() {
+        let json = r#"{"message":"linking with `link.exe` failed: exit code: 1","level":"error","children":[{"message":"link: extra operand 'a.o'"}]}"#;
+        let error = environment_error(&text(json)[0]).unwrap();
+        assert_eq!(error.help, INSTALL_C_TOOLCHAIN);
+    }
+
+    #[test]
+    fn machine_problems_are_environment_errors() {
+        for (message, remedy) in [
+            ("linker `cc` not found", INSTALL_C_TOOLCHAIN),
+            (
+                "failed to write /x: No space left on device (os error 28)",
+                "disk is full",
+            ),
+            (
+                "couldn't create a temp dir: Permission denied (os error 13)",
+                "permissions",
+            ),
+        ] {
+            let json = format!(
+                r#"{{"message":{message:?},"code":null,"level":"error","spans":[],"rendered":null}}"#
+            );
+            let Compiled::EnvironmentError(found) =
+                interpret(&Termination::Exited(ExitKind::Code(1)), text(&json), "")
+            else {
+                panic!("{message}")
+            };
+            assert!(found.help.contains(remedy), "{found:?}");
+        }
+        let killed = interpret(&Termination::Exited(ExitKind::Signal(9)), Vec::new(), "");
+        assert!(
+            matches!(killed, Compiled::EnvironmentError(found) if found.what.contains("signal 9"))
+        );
+    }
+
+    #[test]
+    fn crates_from_another_compiler_are_stale() {
+        let json = r#"{"message":"found crate `x` compiled by an incompatible version of rustc","code":{"code":"E0514"},"level":"error","spans":[],"rendered":null}"#;
+        assert!(matches!(
+            interpret(&Termination::Exited(ExitKind::Code(1)), text(json), ""),
+            Compiled::Stale
+        ));
+    }
+}

@@ -1,0 +1,154 @@
+//! Runs the canary before blaming the learner for a failure that the environment may have caused.
+
+use std::io::{self, ErrorKind};
+
+use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_course::{Course, Exercise};
+
+use super::workarounds::Workarounds;
+use crate::deps::artifacts::Artifacts;
+use crate::{EnvironmentError, Judge, JudgeError, Level, Verdict, VerdictKind};
+
+/// The result of double-checking a verdict.
+pub enum Triage {
+    /// The environment works, so the verdict is correct.
+    Confirmed,
+    /// Something was repaired, so the exercise must be judged again.
+    Retry,
+    /// The machine is at fault.
+    EnvironmentError(EnvironmentError),
+}
+
+impl Judge {
+    /// Runs the canary if the environment may have caused `verdict`. `used` must be read before the
+    /// attempt, because another job may have found better workarounds since then.
+    pub(crate) fn triage(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        verdict: &Verdict,
+        used: &Workarounds,
+        cancel: &Cancel,
+    ) -> Result<Triage, Cancelled> {
+        let Some(toolchain) = self
+            .toolchain()
+            .ok()
+            .filter(|_| may_be_environmental(verdict))
+        else {
+            return Ok(Triage::Confirmed);
+        };
+        let group = course.group(exercise);
+        // If the dependencies failed to build, the verdict already explains why.
+        let Some(artifacts) = self.groups.known(group, course.bundle(), toolchain) else {
+            return Ok(Triage::Confirmed);
+        };
+        let canary = self.groups.canary(toolchain);
+        match canary.run(&artifacts, cancel) {
+            Ok(workarounds) if workarounds == *used => Ok(Triage::Confirmed),
+            Ok(_) => Ok(Triage::Retry),
+            Err(JudgeError::Cancelled) => Err(Cancelled),
+            Err(JudgeError::Environment(error)) if group.crates.is_empty() => {
+                Ok(Triage::EnvironmentError(error))
+            }
+            Err(JudgeError::Environment(_)) => match canary.run(&Artifacts::default(), cancel) {
+                // The canary works without the group's crates, so they must be corrupt.
+                Ok(_) => {
+                    self.groups.forget(group);
+                    Ok(Triage::Retry)
+                }
+                Err(JudgeError::Cancelled) => Err(Cancelled),
+                Err(JudgeError::Environment(error)) => Ok(Triage::EnvironmentError(error)),
+            },
+        }
+    }
+}
+
+impl Judge {
+    /// Checks that this machine can judge exercises. Runs the canary on its own, and then with each
+    /// dependency group that is already built.
+    ///
+    /// # Errors
+    /// Returns the first problem found, with a suggested fix.
+    pub fn self_test(&self, course: &Course) -> Result<(), EnvironmentError> {
+        let toolchain = self.toolchain()?;
+        let canary = self.groups.canary(toolchain);
+        let never = Cancel::new();
+        let known = |group| self.groups.known(group, course.bundle(), toolchain);
+        let built = course.groups().iter().filter_map(known);
+        let alone = std::iter::once(Artifacts::default());
+        for artifacts in alone.chain(built.filter(|artifacts| !artifacts.crates.is_empty())) {
+            if let Err(JudgeError::Environment(error)) = canary.run(&artifacts, &never) {
+                return Err(error);
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Returns whether the environment may have caused `verdict`. This is false for a pass or an
+/// ordinary failure.
+fn may_be_environmental(verdict: &Verdict) -> bool {
+    match &verdict.kind {
+        VerdictKind::Passed
+        | VerdictKind::TooMuchOutput { .. }
+        | VerdictKind::OutOfMemory { .. } => false,
+        VerdictKind::CompileFailed => verdict
+            .diagnostics
+            .iter()
+            .filter(|message| message.level == Level::Error)
+            .any(|error| error.location.is_none() || error.rendered.contains("E0463")),
+        VerdictKind::Environment { .. }
+        | VerdictKind::NoTests { .. }
+        | VerdictKind::Tampered { .. } => true,
+        VerdictKind::Crashed { test: None, .. } => true,
+        VerdictKind::TestsFailed | VerdictKind::TimedOut { .. } | VerdictKind::Crashed { .. } => {
+            let failures = verdict.failures.iter();
+            failures
+                .flat_map(|failure| [&failure.message, &failure.output])
+                .chain([&verdict.output])
+                .any(|text| mentions_resource_error(text))
+        }
+    }
+}
+
+/// Looks for a resource or permission error in `text`. Rust prints OS errors as `(os error N)`.
+fn mentions_resource_error(text: &str) -> bool {
+    let numbers = text.split("(os error ").skip(1);
+    numbers
+        .filter_map(|rest| rest.split(')').next()?.parse().ok())
+        .any(|number| {
+            let error = io::Error::from_raw_os_error(number);
+            #[cfg(unix)]
+            if let libc::EMFILE | libc::ENFILE = number {
+                return true;
+            }
+            matches!(
+                error.kind(),
+                ErrorKind::StorageFull
+                    | ErrorKind::QuotaExceeded
+                    | ErrorKind::ReadOnlyFilesystem
+                    | ErrorKind::PermissionDenied
+                    | ErrorKind::OutOfMemory
+                    | ErrorKind::AddrNotAvailable
+                    | ErrorKind::NetworkDown
+                    | ErrorKind::NetworkUnreachable
+            )
+        })
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_resource_errors_are_suspicious() {
+        let text = |number: i32| format!("{}", io::Error::from_raw_os_error(number));
+        for number in [libc::ENOSPC, libc::EMFILE, libc::EROFS, libc::EADDRNOTAVAIL] {
+            assert!(mentions_resource_error(&text(number)), "{}", text(number));
+        }
+        for number in [libc::ENOENT, libc::ECONNREFUSED, libc::EAGAIN] {
+            assert!(!mentions_resource_error(&text(number)), "{}", text(number));
+        }
+        assert!(!mentions_resource_error("(os error many)"));
+    }
+}

@@ -1,0 +1,231 @@
+//! Compiles an exercise that is a server, and runs it until it is canceled.
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{fs, io};
+
+use backlings_base::supervise::{Cancel, Cancelled, Job, Limits, Stream, Termination};
+use backlings_course::{Course, Exercise, LabServer, PORT_VARIABLE, ServerTest};
+
+use super::line_buffer::{Line, LineBuffer};
+use super::self_test::triage::Triage;
+use super::sources::staging::Stage;
+use super::{
+    BACKTRACE_NOTE, BuildError, Judge, JudgeError, JudgeStep, Service, Sources, Verdict,
+    VerdictKind, clean_env, set_env,
+};
+
+/// The supervisor needs a wall-clock limit, but a server runs until the learner stops it.
+pub(super) const NO_TIME_LIMIT: Duration = Duration::from_secs(365 * 24 * 60 * 60);
+
+/// The test binary of a server, an incident or a stage. Until it is run or dropped, no other process
+/// can judge the exercise.
+pub struct ServerBuild {
+    pub(super) binary: PathBuf,
+    /// The directory that holds the exercise's data files.
+    pub(super) data: Option<PathBuf>,
+    /// Additional environment variables.
+    pub(super) env: Vec<(String, String)>,
+    pub(super) servers: Vec<LabServer>,
+    pub(super) _lock: Lock,
+}
+
+/// Keeps other processes from replacing what was built.
+pub(super) enum Lock {
+    Exercise { _stage: Stage },
+    Project { _service: Service },
+}
+
+impl ServerBuild {
+    /// Copies the test binary, so that the judge can replace the original while the copy runs.
+    pub(crate) fn copy_to(self, path: &Path) -> io::Result<()> {
+        let _ = fs::remove_file(path);
+        // A child that is forked while the copy is open for writing would keep us from running it.
+        backlings_base::supervise::with_spawns_paused(|| fs::copy(&self.binary, path)).map(drop)
+    }
+}
+
+impl Judge {
+    /// Compiles `sources` without running the tests. If that fails, returns a verdict that explains
+    /// why.
+    pub fn build_server(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        sources: &Sources,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Result<ServerBuild, Verdict>, Cancelled> {
+        if exercise.is_stage() {
+            return self.build_system(course, exercise, sources, cancel, on);
+        }
+        let mut retried = false;
+        loop {
+            let mut verdict = Verdict::new(exercise, sources);
+            let used = self.workarounds();
+            match self.build(course, exercise, sources, cancel, on) {
+                Ok(built) => {
+                    return Ok(Ok(ServerBuild {
+                        binary: built.binary,
+                        data: built.stage.data.clone(),
+                        env: Vec::new(),
+                        servers: Vec::new(),
+                        _lock: Lock::Exercise {
+                            _stage: built.stage,
+                        },
+                    }));
+                }
+                Err(BuildError::Compile(diagnostics, _)) => {
+                    verdict.diagnostics = diagnostics;
+                    verdict.kind = VerdictKind::CompileFailed;
+                }
+                Err(BuildError::Environment(error)) => verdict.kind = error.into(),
+                Err(BuildError::Cancelled) => return Err(Cancelled),
+            }
+            match self.triage(course, exercise, &verdict, &used, cancel)? {
+                Triage::Retry if !retried => {
+                    retried = true;
+                    continue;
+                }
+                Triage::EnvironmentError(error) => verdict.blame(error),
+                Triage::Retry | Triage::Confirmed => {}
+            }
+            return Ok(Err(verdict));
+        }
+    }
+
+    /// Runs a server until it exits or is canceled, and passes each line that it prints to `print`.
+    pub fn run_server(
+        &self,
+        exercise: &Exercise,
+        build: ServerBuild,
+        test: &ServerTest,
+        port: u16,
+        cancel: &Cancel,
+        print: &mut dyn FnMut(&str),
+    ) -> Result<Termination, JudgeError> {
+        let program = self.cache_dir("serve")?.join(format!("server-{port}"));
+        let (data, servers) = (build.data.clone(), build.servers.clone());
+        let mut env = clean_env();
+        for (name, value) in &build.env {
+            // The learner's own environment overrides a project's configuration.
+            if name.starts_with("BACKLINGS_") || std::env::var_os(name).is_none() {
+                set_env(&mut env, name, value);
+            }
+        }
+        build.copy_to(&program)?;
+        set_env(&mut env, PORT_VARIABLE, port.to_string());
+        if let Some(data) = &data {
+            set_env(&mut env, "CARGO_MANIFEST_DIR", data);
+        }
+        let path = test.path();
+        // With a single thread, libtest doesn't warn about a test that runs for a long time.
+        let args = [
+            path.as_str(),
+            "--exact",
+            "--ignored",
+            "--nocapture",
+            "--quiet",
+            "--test-threads=1",
+        ];
+        let mut job = Job {
+            program,
+            args: args.map(Into::into).into(),
+            dir: data.unwrap_or_else(|| self.dir.clone()),
+            env,
+            scratch: Some(self.cache_dir("tmp")?),
+            limits: limits(exercise),
+        };
+        let _leases = self.servers.connect(&servers, &mut job, cancel)?;
+        let mut output = ServerOutput::new(&path);
+        let outcome = self.supervisor.run(&job, cancel, &mut |stream, bytes| {
+            output.push(stream, bytes, print);
+        });
+        output.finish(print);
+        let _ = fs::remove_file(&job.program);
+        Ok(outcome?.termination)
+    }
+}
+
+/// Returns the limits for a server that runs until the learner stops it.
+pub(super) fn limits(exercise: &Exercise) -> Limits {
+    Limits {
+        wall: NO_TIME_LIMIT,
+        cpu: None,
+        memory: Some(exercise.limits.memory()),
+        file_size: None,
+        kept_output: 1 << 10,
+        max_output: u64::MAX,
+    }
+}
+
+/// Splits a server's output into lines and removes what libtest adds to it.
+struct ServerOutput {
+    stdout: LineBuffer,
+    stderr: LineBuffer,
+    phase: Phase,
+    /// The line with which libtest starts its report if the server panics.
+    failed: String,
+}
+
+/// Who is writing to stdout.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Phase {
+    LibtestHeader,
+    Server,
+    LibtestReport,
+}
+
+impl ServerOutput {
+    fn new(test: &str) -> Self {
+        Self {
+            stdout: LineBuffer::default(),
+            stderr: LineBuffer::default(),
+            phase: Phase::LibtestHeader,
+            failed: format!("{test} --- FAILED"),
+        }
+    }
+
+    fn push(&mut self, stream: Stream, bytes: &[u8], print: &mut dyn FnMut(&str)) {
+        let mut lines = Vec::new();
+        let buffer = match stream {
+            Stream::Out => &mut self.stdout,
+            Stream::Err => &mut self.stderr,
+        };
+        buffer.push(bytes, &mut |line| lines.push(line));
+        for line in lines {
+            self.forward(stream, &line, print);
+        }
+    }
+
+    fn finish(mut self, print: &mut dyn FnMut(&str)) {
+        let rest = [
+            (Stream::Out, self.stdout.finish()),
+            (Stream::Err, self.stderr.finish()),
+        ];
+        for (stream, line) in rest {
+            if let Some(line) = line {
+                self.forward(stream, &line, print);
+            }
+        }
+    }
+
+    fn forward(&mut self, stream: Stream, line: &Line, print: &mut dyn FnMut(&str)) {
+        let text = String::from_utf8_lossy(&line.head);
+        match (stream, self.phase) {
+            // The binary has no debug info, so a backtrace would not help.
+            (Stream::Err, _) if text.starts_with(BACKTRACE_NOTE) => {}
+            (Stream::Err, _) => print(&text),
+            (Stream::Out, Phase::LibtestHeader) if text.starts_with("running ") => {
+                self.phase = Phase::Server;
+            }
+            (Stream::Out, Phase::Server)
+                if text.ends_with(&self.failed) || text.starts_with("test result: ") =>
+            {
+                self.phase = Phase::LibtestReport;
+            }
+            (Stream::Out, Phase::Server) => print(&text),
+            (Stream::Out, Phase::LibtestHeader | Phase::LibtestReport) => {}
+        }
+    }
+}

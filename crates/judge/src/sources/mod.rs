@@ -1,0 +1,151 @@
+//! Reads the learner's files for an exercise. They are read once, so that a verdict reflects a
+//! consistent set of files.
+
+pub(super) mod project;
+pub(super) mod staging;
+pub(super) mod walk;
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use backlings_course::{ContentHash, Exercise, File};
+
+/// The learner's code for one exercise.
+#[derive(Clone, Debug)]
+pub struct Sources {
+    /// The exercise's editable files, plus any that the learner added to its directory. Names are
+    /// relative paths with `/` separators. Files provided by the course are not included.
+    pub files: Vec<File>,
+    /// A hash of the files' names and contents.
+    pub hash: ContentHash,
+}
+
+/// Why an exercise cannot be read. Each message suggests a fix.
+#[derive(Debug, thiserror::Error)]
+pub enum Unreadable {
+    /// One of the exercise's editable files is missing.
+    #[error("{} is missing; run `backlings reset {exercise}` to restore the original", path.display())]
+    Missing {
+        /// The missing file.
+        path: PathBuf,
+        /// The exercise's name.
+        exercise: String,
+    },
+    /// The course added the exercise, or one of its files, after the workspace was last updated.
+    #[error("{exercise} is newer than this workspace; run `backlings update` to add its files")]
+    NeedsUpdate {
+        /// The exercise's name.
+        exercise: String,
+    },
+    /// A path that should be a file is something else, such as a directory.
+    #[error("{} is not a file; move it out of the way, then run `backlings reset {exercise}`", path.display())]
+    NotAFile {
+        /// The offending path.
+        path: PathBuf,
+        /// The exercise's name.
+        exercise: String,
+    },
+    /// The files that the learner added exceed a limit.
+    #[error("{} exceeds the limit of {limit} for an exercise directory; move it somewhere else", path.display())]
+    TooLarge {
+        /// The file or directory that exceeds the limit.
+        path: PathBuf,
+        /// A description of the limit.
+        limit: String,
+    },
+    /// A project exceeds a limit.
+    #[error("{} exceeds the limit of {limit} for a project; move what isn't source code somewhere else", path.display())]
+    ProjectTooLarge {
+        /// The file or directory that exceeds the limit.
+        path: PathBuf,
+        /// A description of the limit.
+        limit: String,
+    },
+    /// The operating system reported an error.
+    #[error("cannot read {}: {source}; check its permissions", path.display())]
+    Io {
+        /// The file or directory that could not be read.
+        path: PathBuf,
+        source: io::Error,
+    },
+}
+
+impl Sources {
+    /// Reads an exercise's directory in a workspace or, for a stage, the whole project.
+    ///
+    /// # Errors
+    /// Fails if one of the exercise's files is missing, a file cannot be read, or the added files
+    /// exceed a limit.
+    pub fn read(workspace: &Path, exercise: &Exercise) -> Result<Self, Unreadable> {
+        let dir = workspace.join(exercise.code_dir());
+        if exercise.is_stage() {
+            let files = project::read(&dir)?;
+            if files.is_empty() {
+                return Err(Unreadable::Missing {
+                    path: dir,
+                    exercise: exercise.name.clone(),
+                });
+            }
+            return Ok(Self::from_files(files));
+        }
+        let mut files = Vec::new();
+        for name in &exercise.files {
+            files.push(File {
+                name: name.clone(),
+                bytes: read(&dir.join(name), exercise)?,
+            });
+        }
+        let known = |name: &str| {
+            name == "tests.rs"
+                || exercise.files.iter().any(|own| own == name)
+                || exercise.given.iter().any(|given| given == name)
+        };
+        files.extend(walk::sources(&dir, &known)?);
+        Ok(Self::from_files(files))
+    }
+
+    /// Creates sources from files outside a workspace, such as a solution.
+    pub fn from_files(files: Vec<File>) -> Self {
+        let hash = ContentHash::of(
+            files
+                .iter()
+                .map(|file| (file.name.as_str(), file.bytes.as_slice())),
+        );
+        Self { files, hash }
+    }
+}
+
+fn read(path: &Path, exercise: &Exercise) -> Result<Vec<u8>, Unreadable> {
+    let name = || exercise.name.clone();
+    match std::fs::metadata(path) {
+        Ok(found) if found.is_file() && found.len() > walk::MAX_BYTES => {
+            return Err(Unreadable::TooLarge {
+                path: path.into(),
+                limit: format!("{} MiB in total", walk::MAX_BYTES >> 20),
+            });
+        }
+        Ok(found) if found.is_file() => {}
+        Ok(_) => {
+            return Err(Unreadable::NotAFile {
+                path: path.into(),
+                exercise: name(),
+            });
+        }
+        Err(error) if error.kind() == io::ErrorKind::NotFound => {
+            return Err(Unreadable::Missing {
+                path: path.into(),
+                exercise: name(),
+            });
+        }
+        Err(source) => {
+            return Err(Unreadable::Io {
+                path: path.into(),
+                source,
+            });
+        }
+    }
+    std::fs::read(path).map_err(|source| Unreadable::Io {
+        path: path.into(),
+        source,
+    })
+}

@@ -1,0 +1,155 @@
+//! Judges untrusted code from a clean state, with the compiler and the tests in the sandbox.
+
+mod instrument;
+mod receipts;
+
+pub use receipts::Confirmed;
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use receipts::Receipts;
+
+use backlings_base::supervise::{Cancel, Sandbox, Supervisor, remove_dir};
+use backlings_course::{Course, Exercise, File};
+
+use super::sources::staging::Stage;
+use super::{EnvironmentError, Judge, Sources, Verdict};
+
+/// Code appended to `tests.rs` to detect redefined assertions. A `macro_rules!` above `mod tests;`
+/// would silently shadow these macros, but this import makes the name ambiguous (E0659). The
+/// path `::core` won't do, because a submission can give that name to its own crate.
+const OWN_ASSERTIONS: &str = "
+#[allow(warnings)]
+const _: fn() = || {
+    extern crate core as real_core;
+    use real_core::{assert, assert_eq, assert_ne, matches, panic};
+    assert!(matches!((), ())); // A submission must not redefine this macro.
+    assert_eq!((), ()); // A submission must not redefine this macro.
+    assert_ne!((), ()); // A submission must not redefine this macro.
+    panic!(); // A submission must not redefine this macro.
+};
+";
+
+/// Whether the code being judged is trusted.
+#[derive(Clone, PartialEq, Eq)]
+pub(super) enum Trust {
+    /// The user's own code.
+    Trusted,
+    Untrusted {
+        sandboxed: bool,
+        receipts: Arc<Receipts>,
+    },
+}
+
+impl Judge {
+    /// Judges a submission in the private directory of `worker`, which no concurrent call may
+    /// share. The directory is removed before and after, so submissions can't see each other's
+    /// files. A pass is final only if the confirmed tests are [complete](Confirmed::is_complete).
+    ///
+    /// # Errors
+    /// Fails if there is no usable toolchain, or the files can't be prepared.
+    pub fn judge_untrusted(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        sources: &Sources,
+        worker: &str,
+        sandboxed: bool,
+    ) -> Result<(Verdict, Confirmed), EnvironmentError> {
+        self.toolchain()?;
+        let mut judge = self.for_worker(worker);
+        remove_dir(&judge.cache);
+        let files = course.original_files(exercise)?;
+        let tests = files.iter().find(|file| file.name == "tests.rs");
+        let tests = String::from_utf8_lossy(tests.map_or(&[], |file| &file.bytes));
+        let receipts = Arc::new(Receipts::new(
+            judge.cache.join("receipts"),
+            exercise,
+            &tests,
+        )?);
+        judge.trust = Trust::Untrusted {
+            sandboxed,
+            receipts: Arc::clone(&receipts),
+        };
+        let verdict = judge.judge(course, exercise, sources, &Cancel::new(), &mut |_| {});
+        let checked = verdict.map(|mut verdict| {
+            let confirmed = receipts.check(exercise, &mut verdict);
+            (verdict, confirmed)
+        });
+        remove_dir(&judge.cache);
+        checked.map_err(|_| EnvironmentError::new("judging was canceled", "try again"))
+    }
+
+    /// Returns the supervisor for compiling the code. In the sandbox, the compiler can write only
+    /// to `write` and its temporary directory.
+    pub(super) fn supervisor_for(&self, write: Option<&Path>) -> Supervisor {
+        match self.trust {
+            Trust::Untrusted {
+                sandboxed: true, ..
+            } => self.supervisor.sandboxed(self.sandbox(write)),
+            _ => self.supervisor.clone(),
+        }
+    }
+
+    /// Returns the supervisor for running the tests. In the sandbox, they can also write receipts,
+    /// and they have no network if the system allows that.
+    pub(super) fn test_supervisor(&self, write: Option<&Path>) -> Supervisor {
+        let Trust::Untrusted {
+            sandboxed: true,
+            receipts,
+        } = &self.trust
+        else {
+            return self.supervisor.clone();
+        };
+        let mut sandbox = self.sandbox(write);
+        sandbox.write.push(receipts.dir.clone());
+        sandbox.offline = Sandbox::network_gap().is_none();
+        self.supervisor.sandboxed(sandbox)
+    }
+
+    fn sandbox(&self, write: Option<&Path>) -> Sandbox {
+        let mut read = vec![self.cache.clone(), self.groups.target.clone()];
+        let sysroot = self
+            .toolchain()
+            .ok()
+            .and_then(|it| it.rustc.ancestors().nth(2));
+        read.extend(
+            sysroot
+                .into_iter()
+                .flat_map(|root| ["bin", "lib"].map(|dir| root.join(dir))),
+        );
+        Sandbox {
+            read,
+            write: Vec::from_iter(write.map(PathBuf::from)),
+            offline: false,
+        }
+    }
+}
+
+impl Trust {
+    /// Protects `tests.rs` from untrusted code that redefines macros or fakes test results.
+    pub(super) fn guard(&self, original_files: &mut Vec<File>) {
+        let Self::Untrusted { receipts, .. } = self else {
+            return;
+        };
+        if let Some(tests) = original_files
+            .iter_mut()
+            .find(|file| file.name == "tests.rs")
+        {
+            tests.bytes = (receipts.tests_source() + OWN_ASSERTIONS).into_bytes();
+        }
+        original_files.push(receipts.key_file());
+    }
+
+    /// Deletes the staged files that the compiler needed but untrusted code must not read.
+    pub(super) fn remove_secrets(&self, stage: &Stage, exercise: &Exercise) -> io::Result<()> {
+        match self {
+            Self::Trusted => Ok(()),
+            Self::Untrusted { receipts, .. } => {
+                receipts.remove_key_file(&stage.root.join(exercise.dir()))
+            }
+        }
+    }
+}

@@ -1,0 +1,325 @@
+//! The types that describe the result of judging an exercise.
+
+use std::time::Duration;
+
+use backlings_course::{ContentHash, Exercise, ExpectedFailure};
+
+use super::labs::Endpoint;
+use super::mistakes::normalize;
+use super::{Sources, TestFilter};
+
+/// The prefix of a `todo!` panic message.
+pub const TODO_PREFIX: &str = "not yet implemented";
+
+/// The result of judging one set of sources.
+#[derive(Clone, Debug)]
+pub struct Verdict {
+    /// The exercise's name.
+    pub exercise: String,
+    /// The hash of the sources that were judged.
+    pub hash: ContentHash,
+    /// The overall result.
+    pub kind: VerdictKind,
+    /// The tests required for a pass, as listed by the compiled binary, in `tests.rs` order.
+    pub expected: Vec<String>,
+    /// The tests that passed, in `tests.rs` order.
+    pub passed: Vec<String>,
+    /// The tests that failed, in `tests.rs` order.
+    pub failures: Vec<Failure>,
+    /// If set, only these tests ran, so the verdict doesn't show that the exercise is done.
+    pub filter: Option<TestFilter>,
+    /// The number of tests without a result because the run stopped at a test's own deadline.
+    pub unfinished: usize,
+    /// The output of the passing tests that printed something, if it was requested.
+    pub printed: Vec<TestOutput>,
+    /// Compiler messages, errors first.
+    pub diagnostics: Vec<Diagnostic>,
+    /// The known mistake that the sources clearly match, if any.
+    pub known_mistake: Option<KnownMistake>,
+    /// The URLs of the server that a lab's tests ran against.
+    pub endpoints: Vec<Endpoint>,
+    /// Additional notes to show the learner.
+    pub notes: Vec<String>,
+    /// Output that libtest did not capture, possibly truncated.
+    pub output: String,
+    /// The wall-clock time spent compiling.
+    pub compile: Duration,
+    /// The wall-clock time spent running tests.
+    pub run: Duration,
+    /// The CPU time of the tests, which doesn't depend on the machine's load.
+    pub cpu: Duration,
+}
+
+/// The overall result of a verdict.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum VerdictKind {
+    /// Every expected test ran and passed.
+    Passed,
+    /// At least one test failed.
+    TestsFailed,
+    /// The code does not compile.
+    CompileFailed,
+    /// The tests exceeded a time limit.
+    TimedOut {
+        /// The limit.
+        after: Duration,
+        /// Which limit was exceeded.
+        time: TimeLimit,
+        /// The test that did not finish, if known.
+        test: Option<String>,
+    },
+    /// The tests were terminated by a signal or exited early.
+    Crashed {
+        /// A description, such as "stack overflow".
+        how: String,
+        /// The test that crashed, if known.
+        test: Option<String>,
+    },
+    /// The tests exceeded the memory limit.
+    OutOfMemory {
+        /// The limit, in bytes.
+        limit: u64,
+        /// The test that used too much memory, if known.
+        test: Option<String>,
+    },
+    /// The tests exceeded the output limit.
+    TooMuchOutput {
+        /// The test that printed too much, if known.
+        test: Option<String>,
+    },
+    /// Some required tests were missing, ignored or replaced.
+    Tampered {
+        /// A description of the problem.
+        what: String,
+    },
+    /// None of the required tests ran, because the learner emptied the file or deleted
+    /// `mod tests;`.
+    NoTests {
+        /// A description of the problem and how to fix it.
+        what: String,
+    },
+    /// An environment error. It is not the learner's fault and does not count as an attempt.
+    Environment {
+        /// What went wrong.
+        what: String,
+        /// The suggested action.
+        help: String,
+    },
+}
+
+/// The types of time limits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimeLimit {
+    /// CPU time, summed over all threads and processes.
+    Cpu,
+    /// The idle timeout: time spent using almost no CPU.
+    Idle,
+    /// Wall-clock time.
+    Wall,
+}
+
+impl VerdictKind {
+    /// Returns the stable name used in JSON, the history and the documentation.
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Passed => "passed",
+            Self::TestsFailed => "tests_failed",
+            Self::CompileFailed => "compile_failed",
+            Self::TimedOut { .. } => "timed_out",
+            Self::Crashed { .. } => "crashed",
+            Self::OutOfMemory { .. } => "out_of_memory",
+            Self::TooMuchOutput { .. } => "too_much_output",
+            Self::Tampered { .. } => "tampered",
+            Self::NoTests { .. } => "no_tests",
+            Self::Environment { .. } => "environment",
+        }
+    }
+}
+
+impl Verdict {
+    /// Creates an empty verdict to be filled in.
+    pub(super) fn new(exercise: &Exercise, sources: &Sources) -> Self {
+        Self::empty(&exercise.name, sources.hash)
+    }
+
+    /// Like [`Self::new`], from the exercise's name and the hash of its sources.
+    pub fn empty(exercise: &str, hash: ContentHash) -> Self {
+        Self {
+            exercise: exercise.into(),
+            hash,
+            kind: VerdictKind::NoTests {
+                what: String::new(),
+            },
+            expected: Vec::new(),
+            passed: Vec::new(),
+            failures: Vec::new(),
+            filter: None,
+            unfinished: 0,
+            printed: Vec::new(),
+            diagnostics: Vec::new(),
+            known_mistake: None,
+            endpoints: Vec::new(),
+            notes: Vec::new(),
+            output: String::new(),
+            compile: Duration::ZERO,
+            run: Duration::ZERO,
+            cpu: Duration::ZERO,
+        }
+    }
+
+    /// Turns this into an environment error, and discards the results because the failure isn't the
+    /// learner's fault.
+    pub(super) fn blame(&mut self, environment: EnvironmentError) {
+        self.kind = environment.into();
+        self.failures.clear();
+        self.diagnostics.clear();
+        self.known_mistake = None;
+    }
+
+    /// Summarizes how the sources failed, for comparison with the expected failures of wrong
+    /// answers.
+    pub fn failure_summary(&self) -> ExpectedFailure {
+        let open = self.expected.iter();
+        let open = open.filter(|test| !self.passed.contains(test));
+        let text = self.failures.iter();
+        let text = text.map(|failure| (failure.test.clone(), normalize::hash(&failure.message)));
+        ExpectedFailure::new(self.kind.name(), open.cloned().collect())
+            .with_messages(text.collect())
+    }
+
+    /// Returns the failure to fix first. A bug in existing code takes priority over a `todo!`.
+    pub fn first_failure(&self) -> Option<&Failure> {
+        self.failures.iter().min_by_key(|failure| failure.is_todo())
+    }
+
+    /// Returns whether the exercise passed or, with a filter, whether the selected tests did.
+    pub fn passed(&self) -> bool {
+        self.kind == VerdictKind::Passed
+    }
+
+    /// Returns whether this verdict counts as an attempt. Passing only some of the tests doesn't,
+    /// so it is never recorded.
+    pub fn counts(&self) -> bool {
+        match self.kind {
+            VerdictKind::Environment { .. } => false,
+            VerdictKind::Passed => self.filter.is_none(),
+            _ => !self.hit_simulator_limit(),
+        }
+    }
+
+    /// Returns whether a test failed because a simulator can't run a file that may be valid.
+    pub(crate) fn hit_simulator_limit(&self) -> bool {
+        // `simkit::limitation` in the kit writes these words.
+        const MARKER: &str = "This is a limitation of the simulator";
+        let mut failures = self.failures.iter();
+        failures.any(|failure| failure.message.contains(MARKER))
+    }
+}
+
+/// A problem outside the learner's code that prevents an exercise from being judged.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{what}\n{help}")]
+pub struct EnvironmentError {
+    /// What went wrong.
+    pub what: String,
+    /// The suggested action.
+    pub help: String,
+}
+
+impl EnvironmentError {
+    /// Creates an error from a description of the problem and a suggested action.
+    pub fn new(what: impl Into<String>, remedy: impl Into<String>) -> Self {
+        Self {
+            what: what.into(),
+            help: remedy.into(),
+        }
+    }
+}
+
+impl From<EnvironmentError> for VerdictKind {
+    fn from(EnvironmentError { what, help: remedy }: EnvironmentError) -> Self {
+        Self::Environment { what, help: remedy }
+    }
+}
+
+/// A wrong answer that the learner's code matches.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KnownMistake {
+    /// The wrong answer's name.
+    pub name: String,
+    /// A one-sentence explanation of the mistake.
+    pub why: String,
+    /// A hint for a learner who made this mistake.
+    pub hint: String,
+}
+
+/// A test that failed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Failure {
+    /// The test's name, without `tests::`.
+    pub test: String,
+    /// The panic message.
+    pub message: String,
+    /// Where it panicked: `exercises/…/NAME.rs:12:5`.
+    pub location: Option<String>,
+    /// The test's output without the panic, possibly truncated.
+    pub output: String,
+    /// What a stage's test printed to explain the failure, such as the request and the response.
+    pub details: String,
+}
+
+impl Failure {
+    /// Returns whether the test failed because it reached a `todo!`.
+    pub fn is_todo(&self) -> bool {
+        self.message.starts_with(TODO_PREFIX)
+    }
+
+    /// Returns the input that the test was checking, such as `max_area([])`, if it reported one.
+    pub fn context(&self) -> Option<&str> {
+        let in_message = self.message.split_once("? While testing: ");
+        let printed = || {
+            let mut lines = self.output.lines();
+            lines.find_map(|line| line.strip_prefix("while testing: "))
+        };
+        let context = in_message.map(|(_, context)| context).or_else(printed);
+        context.filter(|context| !context.is_empty())
+    }
+}
+
+/// The output of a test that passed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TestOutput {
+    /// The test's name, without `tests::`.
+    pub test: String,
+    /// Everything that it printed, possibly truncated.
+    pub output: String,
+}
+
+/// The severity of a compiler message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    /// An error that prevents compilation.
+    Error,
+    /// A warning.
+    Warning,
+}
+
+/// A compiler message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Diagnostic {
+    /// The severity.
+    pub level: Level,
+    /// The message as rustc renders it, with ANSI colors.
+    pub rendered: String,
+    /// `path:line:column` of the first primary span.
+    pub location: Option<String>,
+}
+
+impl Diagnostic {
+    /// Returns rustc's error code, such as `E0308`, if this is an error that has one.
+    pub fn code(&self) -> Option<String> {
+        let title = console::strip_ansi_codes(self.rendered.lines().next()?);
+        let (code, _) = title.strip_prefix("error[")?.split_once(']')?;
+        Some(code.to_string())
+    }
+}

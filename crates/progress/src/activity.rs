@@ -1,0 +1,321 @@
+//! Statistics derived from the history: time, attempts, hints and passes, per exercise and per day.
+//!
+//! Working time is the time between consecutive events of any kind, such as a save, a hint or the
+//! start of watch mode. Gaps longer than [`PAUSE`] are ignored, so leaving a terminal open doesn't
+//! count as work.
+
+use std::collections::BTreeMap;
+use std::io::{self, Read as _};
+use std::path::Path;
+
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use jiff::{SignedDuration, Timestamp, ToSpan};
+use serde::{Deserialize, Serialize};
+
+use super::history::{self, Entry, Event, Names};
+use super::storage::disk::Disk;
+
+/// A gap between events that is longer than this counts as a break.
+const PAUSE: SignedDuration = SignedDuration::from_mins(20);
+
+/// The cache's format version. A cache with any other version is rebuilt.
+const VERSION: u32 = 2;
+
+/// Statistics derived from the history.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Activity {
+    /// Statistics for each exercise that appears in the history.
+    pub exercises: BTreeMap<String, Effort>,
+    /// Statistics for each day with activity.
+    pub days: BTreeMap<Date, Day>,
+    /// The time of the latest event.
+    last: Option<Timestamp>,
+}
+
+/// The effort spent on one exercise.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Effort {
+    /// Working time in seconds.
+    pub seconds: u64,
+    /// The number of attempts across all rounds, including the passing ones.
+    pub attempts: u32,
+    /// The number of hints shown.
+    pub hints: u32,
+    /// The time of the first pass.
+    pub first_pass: Option<Timestamp>,
+    /// The completed rounds, in order.
+    pub rounds: Vec<Round>,
+    /// The round in progress, or `None` after a pass.
+    open: Option<Round>,
+    /// The time of the latest attempt.
+    pub last: Option<Timestamp>,
+}
+
+/// One round of work on an exercise, starting from the stub and ending with a pass.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Round {
+    /// The time of the pass.
+    pub at: Timestamp,
+    /// The number of attempts, including the passing one.
+    pub attempts: u32,
+    /// The number of hints shown during the round.
+    pub hints: u32,
+    /// Whether the learner viewed the solution before passing.
+    pub solution: bool,
+}
+
+/// Statistics for one day.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Day {
+    /// Working time in seconds.
+    pub seconds: u64,
+    /// The number of verdicts.
+    pub judged: u32,
+    /// The number of rounds completed.
+    pub passed: u32,
+}
+
+impl Activity {
+    /// Returns the total working time in seconds.
+    pub fn seconds(&self) -> u64 {
+        self.exercises.values().map(|effort| effort.seconds).sum()
+    }
+
+    /// Returns the total number of attempts.
+    pub fn attempts(&self) -> u64 {
+        let each = self.exercises.values();
+        each.map(|effort| u64::from(effort.attempts)).sum()
+    }
+
+    /// Returns the total number of hints shown.
+    pub fn hints(&self) -> u64 {
+        let each = self.exercises.values();
+        each.map(|effort| u64::from(effort.hints)).sum()
+    }
+
+    /// Returns the current streak of consecutive active days. The streak still counts if there has
+    /// been no activity yet today.
+    pub fn streak(&self, today: Date) -> u32 {
+        let yesterday = today.saturating_sub(1.day());
+        let mut day = if self.days.contains_key(&today) {
+            today
+        } else {
+            yesterday
+        };
+        let mut days = 0;
+        while self.days.contains_key(&day) {
+            days += 1;
+            day = match day.yesterday() {
+                Ok(before) => before,
+                Err(_) => break,
+            };
+        }
+        days
+    }
+
+    /// Returns the longest streak of consecutive active days.
+    pub fn longest_streak(&self) -> u32 {
+        let (mut longest, mut current) = (0, 0);
+        let mut next: Option<Date> = None;
+        for day in self.days.keys() {
+            current = if next == Some(*day) { current + 1 } else { 1 };
+            longest = longest.max(current);
+            next = day.tomorrow().ok();
+        }
+        longest
+    }
+
+    fn apply(&mut self, entry: &Entry<'_>, zone: &TimeZone) {
+        let Some(at) = entry.time() else { return };
+        let day = zone.to_datetime(at).date();
+        let gap = self
+            .last
+            .map_or(SignedDuration::ZERO, |last| at.duration_since(last));
+        self.last = Some(at);
+        let name: &str = &entry.exercise;
+        if !self.exercises.contains_key(name) {
+            self.exercises.insert(name.to_string(), Effort::default());
+        }
+        let Some(effort) = self.exercises.get_mut(name) else {
+            return;
+        };
+        let passed = effort.apply(entry, at);
+        let judged = entry.event.is_empty();
+        // If the clock was set back, count the gap as zero.
+        let seconds = match gap {
+            gap if gap > PAUSE || gap.is_negative() => 0,
+            gap => u64::try_from(gap.as_secs()).unwrap_or(0),
+        };
+        effort.seconds += seconds;
+        if judged || seconds > 0 {
+            let day = self.days.entry(day).or_default();
+            day.seconds += seconds;
+            day.judged += u32::from(judged);
+            day.passed += u32::from(passed);
+        }
+    }
+}
+
+impl Effort {
+    /// Returns the number of rounds completed after the first pass.
+    pub fn repetitions(&self) -> usize {
+        self.rounds.len().saturating_sub(1)
+    }
+
+    /// Applies a history entry and returns whether it completed a round.
+    fn apply(&mut self, entry: &Entry<'_>, at: Timestamp) -> bool {
+        if entry.is(Event::Review) || entry.is(Event::Reset) || entry.is(Event::Reopen) {
+            self.open.get_or_insert_default();
+            return false;
+        }
+        if entry.restored_pass().is_some() {
+            // Restoring a passing result cancels the round that the reset started.
+            self.open = None;
+            return false;
+        }
+        if self.rounds.is_empty() {
+            self.open.get_or_insert_default();
+        }
+        if entry.is(Event::Hint) {
+            let shown = entry.shown.unwrap_or(0);
+            if let Some(round) = self.open.as_mut().filter(|_| shown > self.hints) {
+                round.hints += shown - self.hints;
+            }
+            self.hints = self.hints.max(shown);
+        }
+        let Some(round) = &mut self.open else {
+            return false;
+        };
+        if entry.is(Event::Solution) {
+            round.solution = true;
+        }
+        if !entry.event.is_empty() {
+            return false;
+        }
+        self.last = Some(at);
+        self.attempts = self.attempts.saturating_add(1);
+        round.attempts = round.attempts.saturating_add(1);
+        if !entry.passed() {
+            return false;
+        }
+        if let Some(round) = self.open.take() {
+            self.rounds.push(Round { at, ..round });
+        }
+        self.first_pass.get_or_insert(at);
+        true
+    }
+}
+
+/// The cached statistics for a prefix of the history.
+#[derive(Serialize, Deserialize)]
+struct Cache {
+    version: u32,
+    zone: String,
+    names: Names,
+    /// The length of that prefix in bytes.
+    bytes: u64,
+    /// The last bytes of the prefix, used to detect that the history was replaced.
+    tail: String,
+    activity: Activity,
+}
+
+const CACHE_FILE: &str = "activity.json";
+
+/// Removes the cached statistics, after entries were inserted into the history.
+pub(super) fn discard_cache(disk: &dyn Disk, cache_dir: &Path) {
+    // There may be no cache.
+    let _ = disk.remove(&cache_dir.join(CACHE_FILE));
+}
+
+/// The number of bytes in [`Cache::tail`].
+const TAIL: u64 = 120;
+
+/// Computes the statistics and caches them. Only the entries added since the last call are read.
+pub(super) fn read(
+    disk: &dyn Disk,
+    path: &Path,
+    cache_dir: &Path,
+    zone: &TimeZone,
+    names: &Names,
+) -> io::Result<Activity> {
+    let cache_path = cache_dir.join(CACHE_FILE);
+    let len = history::length(disk, path)?;
+    let zone_name = zone_key(zone);
+    let known = std::fs::read(&cache_path).ok();
+    let known = known.and_then(|bytes| serde_json::from_slice::<Cache>(&bytes).ok());
+    let known = known.filter(|cache| {
+        cache.version == VERSION
+            && cache.zone == zone_name
+            && cache.names == *names
+            && cache.bytes <= len
+            && tail(disk, path, cache.bytes).is_ok_and(|tail| tail == cache.tail)
+    });
+    let (from, mut activity) =
+        known.map_or_else(Default::default, |cache| (cache.bytes, cache.activity));
+    if from == len {
+        return Ok(activity);
+    }
+    history::read_from(disk, path, from, |entry| {
+        activity.apply(&entry.with_current_name(names), zone);
+    })?;
+    let Ok(tail) = tail(disk, path, len) else {
+        // The last line is torn or still being written, so there is no safe offset to resume from.
+        return Ok(activity);
+    };
+    let cache = Cache {
+        version: VERSION,
+        zone: zone_name,
+        names: names.clone(),
+        bytes: len,
+        tail,
+        activity,
+    };
+    // The cache is only an optimization, so a failure to write it is harmless.
+    if let Ok(bytes) = serde_json::to_vec(&cache) {
+        let _ = write_cache(cache_dir, &cache_path, &bytes);
+    }
+    Ok(cache.activity)
+}
+
+/// Identifies a time zone in the cache. A zone without a name, such as a POSIX `TZ` rule or a
+/// copied `/etc/localtime`, is identified by its current offset and its two latest transitions.
+fn zone_key(zone: &TimeZone) -> String {
+    if let Some(name) = zone.iana_name() {
+        return name.to_string();
+    }
+    let now = Timestamp::now();
+    let transitions = zone.preceding(now).take(2);
+    let transitions: Vec<_> = transitions
+        .map(|at| (at.timestamp(), at.offset()))
+        .collect();
+    format!("{} {transitions:?}", zone.to_offset(now))
+}
+
+/// Returns the bytes just before `end` in hexadecimal. Fails unless they end with a newline.
+fn tail(disk: &dyn Disk, path: &Path, end: u64) -> io::Result<String> {
+    if end == 0 {
+        return Ok(String::new());
+    }
+    let start = end.saturating_sub(TAIL);
+    let mut bytes = Vec::new();
+    disk.reader(path, start)?
+        .take(end - start)
+        .read_to_end(&mut bytes)?;
+    if bytes.last() != Some(&b'\n') {
+        return Err(io::ErrorKind::InvalidData.into());
+    }
+    Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
+}
+
+/// Writes the cache with an atomic rename, so that concurrent readers never see a partial file.
+fn write_cache(dir: &Path, path: &Path, bytes: &[u8]) -> io::Result<()> {
+    std::fs::create_dir_all(dir)?;
+    let temporary = path.with_extension(format!("{}.tmp", std::process::id()));
+    std::fs::write(&temporary, bytes)?;
+    std::fs::rename(&temporary, path)
+}
+
+#[cfg(test)]
+#[path = "tests/activity.rs"]
+mod tests;

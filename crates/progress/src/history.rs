@@ -1,0 +1,378 @@
+//! `history.jsonl`, an append-only log of verdicts and events with one JSON object per line.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::io::{self, BufRead, BufReader, Read};
+use std::path::Path;
+use std::time::Duration;
+
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::state::Done;
+use super::storage::atomic_write;
+use super::storage::disk::Disk;
+
+/// The maximum line length. backlings never writes longer lines, so they are skipped without being
+/// buffered.
+const MAX_LINE_BYTES: usize = 64 * 1024;
+
+/// Maps former exercise names to current ones.
+pub type Names = BTreeMap<String, String>;
+
+/// A history event other than a verdict.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Event {
+    /// A hint was shown.
+    Hint,
+    /// The exercise was reset to its stub.
+    Reset,
+    /// A snapshot was restored.
+    Restore,
+    /// A course update changed the exercise's files.
+    Update,
+    /// The solution was shown before a pass.
+    Solution,
+    /// A completed exercise was marked as pending again.
+    Reopen,
+    /// A completed exercise was reset for a review.
+    Review,
+    /// Watch mode started on the exercise.
+    Open,
+}
+
+impl Event {
+    /// Returns the name stored in the file.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Hint => "hint",
+            Self::Reset => "reset",
+            Self::Restore => "restore",
+            Self::Update => "update",
+            Self::Solution => "solution",
+            Self::Reopen => "reopen",
+            Self::Review => "review",
+            Self::Open => "open",
+        }
+    }
+}
+
+/// One line of the history. Absent string fields are empty.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Entry<'a> {
+    /// The time in RFC 3339 format. [`Self::time`] parses it.
+    #[serde(borrow)]
+    pub at: Cow<'a, str>,
+    /// The exercise's name.
+    #[serde(borrow)]
+    pub exercise: Cow<'a, str>,
+    /// The name of an [`Event`], possibly one from a newer release. Empty for verdicts.
+    // Not an `Option<Cow>`, because serde would then allocate a `String` for every line.
+    #[serde(borrow, default, skip_serializing_if = "str::is_empty")]
+    pub event: Cow<'a, str>,
+    /// The verdict's name, such as "passed" or "tests_failed".
+    #[serde(borrow, default, skip_serializing_if = "str::is_empty")]
+    pub verdict: Cow<'a, str>,
+    /// The compile time in milliseconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub compile_ms: Option<u64>,
+    /// The test run time in milliseconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub run_ms: Option<u64>,
+    /// The hash of the judged files, in hexadecimal.
+    #[serde(borrow, default, skip_serializing_if = "str::is_empty")]
+    pub hash: Cow<'a, str>,
+    /// For [`Event::Hint`], the number of hints shown so far.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shown: Option<u32>,
+    /// For [`Event::Restore`], the time of the pass that was restored along with the snapshot, if
+    /// any. `hash` then identifies the files that passed.
+    #[serde(borrow, default, skip_serializing_if = "str::is_empty")]
+    pub passed_at: Cow<'a, str>,
+}
+
+impl<'a> Entry<'a> {
+    /// Creates an entry for a verdict.
+    pub fn judged(
+        at: Timestamp,
+        exercise: &'a str,
+        verdict: &'a str,
+        compile: Duration,
+        run: Duration,
+        hash: &'a str,
+    ) -> Self {
+        let millis = |time: Duration| u64::try_from(time.as_millis()).unwrap_or(u64::MAX);
+        Self {
+            verdict: verdict.into(),
+            compile_ms: Some(millis(compile)),
+            run_ms: Some(millis(run)),
+            hash: hash.into(),
+            ..Self::new(at, exercise)
+        }
+    }
+
+    /// Creates an entry for an event.
+    pub fn event(at: Timestamp, exercise: &'a str, event: Event) -> Self {
+        Self {
+            event: event.name().into(),
+            ..Self::new(at, exercise)
+        }
+    }
+
+    /// Creates an entry for a restored snapshot and the pass that was restored with it.
+    pub fn restored(at: Timestamp, exercise: &'a str, done: Option<&'a Done>) -> Self {
+        Self {
+            hash: done.map_or("", |done| &done.hash).into(),
+            passed_at: done
+                .map_or(String::new(), |done| done.at.to_string())
+                .into(),
+            ..Self::event(at, exercise, Event::Restore)
+        }
+    }
+
+    /// Returns a copy that uses the exercise's current name.
+    pub fn with_current_name<'n>(&'n self, names: &'n Names) -> Entry<'n> {
+        let mut entry = self.clone();
+        if let Some(name) = names.get(&*self.exercise) {
+            entry.exercise = name.into();
+        }
+        entry
+    }
+
+    fn new(at: Timestamp, exercise: &'a str) -> Self {
+        Self {
+            at: at.to_string().into(),
+            exercise: exercise.into(),
+            ..Self::default()
+        }
+    }
+
+    /// Returns the entry's time, or `None` if `at` is malformed.
+    pub fn time(&self) -> Option<Timestamp> {
+        self.at.parse().ok()
+    }
+
+    /// Returns whether this is a passing verdict.
+    pub fn passed(&self) -> bool {
+        self.event.is_empty() && self.verdict == "passed"
+    }
+
+    /// Returns whether this entry records `event`.
+    pub fn is(&self, event: Event) -> bool {
+        self.event == event.name()
+    }
+
+    /// Returns the pass that was restored along with a snapshot, if any.
+    pub(super) fn restored_pass(&self) -> Option<Done> {
+        let at = self.passed_at.parse().ok()?;
+        self.is(Event::Restore).then(|| Done::new(at, &self.hash))
+    }
+
+    /// Returns whether the entry changes which exercises are done, and therefore must survive a
+    /// power failure.
+    pub(super) fn affects_progress(&self) -> bool {
+        let again = self.is(Event::Restore) && !self.passed_at.is_empty();
+        self.passed() || self.is(Event::Reopen) || self.is(Event::Review) || again
+    }
+}
+
+/// Appends an entry and returns the new file length. If a crash left a torn last line, that line is
+/// terminated first so that it can't corrupt the new entry.
+pub(super) fn append(disk: &dyn Disk, path: &Path, entry: &Entry<'_>) -> io::Result<u64> {
+    let len = length(disk, path)?;
+    let mut line = Vec::with_capacity(200);
+    if len > 0 && !ends_line(disk, path, len)? {
+        line.push(b'\n');
+    }
+    serde_json::to_writer(&mut line, entry)?;
+    line.push(b'\n');
+    disk.append(path, &line)?;
+    if entry.affects_progress() {
+        disk.sync(path)?;
+    }
+    Ok(len + line.len() as u64)
+}
+
+/// Returns the file's length, or 0 if it doesn't exist.
+pub(super) fn length(disk: &dyn Disk, path: &Path) -> io::Result<u64> {
+    match atomic_write::find(disk, path)? {
+        Some(stat) if stat.folder => Err(io::ErrorKind::IsADirectory.into()),
+        found => Ok(found.map_or(0, |stat| stat.len)),
+    }
+}
+
+/// Calls `each` for every entry starting at byte offset `from`, or at the beginning if no line
+/// starts there. Returns the number of malformed lines.
+pub(super) fn read_from(
+    disk: &dyn Disk,
+    path: &Path,
+    from: u64,
+    each: impl FnMut(&Entry<'_>),
+) -> io::Result<usize> {
+    let len = length(disk, path)?;
+    if len == 0 || from == len {
+        return Ok(0);
+    }
+    let continues = from > 0 && from < len && ends_line(disk, path, from)?;
+    let start = if continues { from } else { 0 };
+    read(disk.reader(path, start)?, each)
+}
+
+/// Returns whether the byte before offset `at` is a newline.
+fn ends_line(disk: &dyn Disk, path: &Path, at: u64) -> io::Result<bool> {
+    let mut byte = [0];
+    disk.reader(path, at - 1)?.read_exact(&mut byte)?;
+    Ok(byte == *b"\n")
+}
+
+fn read(source: impl Read, mut each: impl FnMut(&Entry<'_>)) -> io::Result<usize> {
+    let mut source = BufReader::with_capacity(64 * 1024, source);
+    let mut line = Vec::new();
+    let mut skipped = 0;
+    loop {
+        line.clear();
+        let limited = &mut source.by_ref().take(MAX_LINE_BYTES as u64);
+        if limited.read_until(b'\n', &mut line)? == 0 {
+            return Ok(skipped);
+        }
+        if line.len() == MAX_LINE_BYTES && !line.ends_with(b"\n") {
+            skip_line(&mut source)?;
+            skipped += 1;
+        } else if !line.trim_ascii().is_empty() {
+            match parse(&line) {
+                Some(entry) => each(&entry),
+                None => skipped += 1,
+            }
+        }
+    }
+}
+
+fn parse(line: &[u8]) -> Option<Entry<'_>> {
+    // Validating the whole line as UTF-8 is faster than validating each string separately.
+    serde_json::from_str(std::str::from_utf8(line).ok()?).ok()
+}
+
+fn skip_line(source: &mut impl BufRead) -> io::Result<()> {
+    loop {
+        let buffer = source.fill_buf()?;
+        let end = buffer.iter().position(|byte| *byte == b'\n');
+        let (len, done) = (buffer.len(), end.is_some() || buffer.is_empty());
+        source.consume(end.map_or(len, |end| end + 1));
+        if done {
+            return Ok(());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+    use crate::storage::disk::RealDisk;
+
+    fn entry(number: i64) -> Entry<'static> {
+        let at = Timestamp::from_second(number).unwrap();
+        let time = Duration::from_micros(1999);
+        Entry::judged(at, "two_sum", "passed", time, time, "ab")
+    }
+
+    fn seen(path: &Path, from: u64) -> (Vec<i64>, usize) {
+        let mut times = Vec::new();
+        let skipped = read_from(&RealDisk, path, from, |entry| {
+            times.push(entry.time().unwrap().as_second());
+        });
+        (times, skipped.unwrap())
+    }
+
+    #[test]
+    fn entries_serialize_in_the_documented_format() {
+        let line = serde_json::to_string(&entry(0)).unwrap();
+        assert_eq!(
+            line,
+            r#"{"at":"1970-01-01T00:00:00Z","exercise":"two_sum","verdict":"passed","compile_ms":1,"run_ms":1,"hash":"ab"}"#
+        );
+        let event = Entry::event(Timestamp::UNIX_EPOCH, "a", Event::Reset);
+        assert_eq!(
+            serde_json::to_string(&event).unwrap(),
+            r#"{"at":"1970-01-01T00:00:00Z","exercise":"a","event":"reset"}"#
+        );
+    }
+
+    #[test]
+    fn torn_line_does_not_affect_other_entries() {
+        let dir = tempfile::tempdir().unwrap();
+        let path = dir.path().join("h");
+        append(&RealDisk, &path, &entry(1)).unwrap();
+        let whole = std::fs::read(&path).unwrap();
+        for cut in 1..whole.len() {
+            std::fs::write(&path, [&whole[..], &whole[..cut]].concat()).unwrap();
+            // A last line that only lacks its newline is still a complete entry.
+            let complete = cut == whole.len() - 1;
+            let torn = usize::from(!complete);
+            assert_eq!(seen(&path, 0).1, torn);
+            let len = append(&RealDisk, &path, &entry(2)).unwrap();
+            assert_eq!(len, std::fs::metadata(&path).unwrap().len());
+            let expected = if complete { vec![1, 1, 2] } else { vec![1, 2] };
+            assert_eq!(seen(&path, 0), (expected, torn));
+        }
+    }
+
+    #[test]
+    fn reading_resumes_at_an_offset() {
+        let dir = tempfile::tempdir().unwrap();
+        let path = dir.path().join("h");
+        assert_eq!(seen(&path, 0), (vec![], 0));
+        let first = append(&RealDisk, &path, &entry(1)).unwrap();
+        let second = append(&RealDisk, &path, &entry(2)).unwrap();
+        assert_eq!(seen(&path, 0).0, [1, 2]);
+        assert_eq!(seen(&path, first).0, [2]);
+        assert_eq!(seen(&path, second).0, Vec::<i64>::new());
+        // No line starts at these offsets, so the file must have been replaced.
+        assert_eq!(seen(&path, first + 1).0, [1, 2]);
+        assert_eq!(seen(&path, second + 1).0, [1, 2]);
+    }
+
+    #[test]
+    fn malformed_lines_are_skipped_and_counted() {
+        let dir = tempfile::tempdir().unwrap();
+        let path = dir.path().join("h");
+        append(&RealDisk, &path, &entry(1)).unwrap();
+        let mut bytes = std::fs::read(&path).unwrap();
+        bytes.extend(b"\r\n\n{\"at\":1}\n[]\n\xff\xfe\n\0\0\0\n{\"at\":\"x\",\"exercise\":");
+        bytes.push(b'\n');
+        bytes.extend(vec![b'x'; 3 * MAX_LINE_BYTES]);
+        bytes.push(b'\n');
+        bytes.extend(serde_json::to_vec(&entry(2)).unwrap());
+        bytes.extend(b"\r\n");
+        bytes.extend(vec![b'y'; MAX_LINE_BYTES]);
+        std::fs::write(&path, bytes).unwrap();
+        assert_eq!(seen(&path, 0), (vec![1, 2], 7));
+    }
+
+    #[test]
+    fn line_of_exactly_the_maximum_length_is_read() {
+        let mut line = serde_json::to_vec(&entry(1)).unwrap();
+        line.resize(MAX_LINE_BYTES - 1, b' ');
+        line.push(b'\n');
+        let mut count = 0;
+        let twice = [line.clone(), line].concat();
+        assert_eq!(read(&twice[..], |_| count += 1).unwrap(), 0);
+        assert_eq!(count, 2);
+    }
+
+    #[test]
+    fn escaped_names_and_unknown_events_are_parsed() {
+        let line = r#"{"at":"x","exercise":"a\"b\u00e9","event":"teleport","more":[1]}"#;
+        let entry: Entry<'_> = serde_json::from_str(line).unwrap();
+        assert_eq!(entry.exercise, "a\"bé");
+        assert!(!entry.affects_progress() && entry.time().is_none());
+    }
+
+    proptest! {
+        #[test]
+        fn arbitrary_bytes_never_panic(bytes: Vec<u8>) {
+            read(&bytes[..], |_| {}).unwrap();
+        }
+    }
+}

@@ -1,0 +1,212 @@
+//! `quiz.jsonl`: an append-only log of the ratings that the learner gave in the quiz.
+//!
+//! Lines are never removed, so the ratings of cards that have left the course are preserved.
+//! Schedules aren't stored, because they follow from the ratings.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+use std::io::{self, Read as _};
+use std::path::{Path, PathBuf};
+
+use jiff::Timestamp;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use serde::{Deserialize, Serialize};
+
+use super::error::{Notice, StateError};
+use super::spaced_repetition::{Rating, next_due};
+use super::storage::disk::{Disk, RealDisk};
+use super::storage::state_file::StateDir;
+use super::storage::{atomic_write, conflict_copies, merge_logs};
+
+const FILE: &str = "quiz.jsonl";
+
+#[derive(Serialize, Deserialize)]
+struct Line {
+    at: Timestamp,
+    card: String,
+    rating: Rating,
+    /// The time of the card's rating that this one corrects. Versions that don't know this field
+    /// count both ratings.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    replaces: Option<Timestamp>,
+}
+
+/// A rating in the log.
+#[derive(Clone)]
+pub struct RatedCard {
+    /// The card's ID at the time.
+    pub card: String,
+    pub at: Timestamp,
+    pub rating: Rating,
+}
+
+/// The learner's quiz ratings.
+pub struct QuizLog {
+    dir: PathBuf,
+    /// The ratings, keyed by card ID. Each has its position in the log.
+    ratings: HashMap<String, Vec<(usize, Timestamp, Rating)>>,
+    len: usize,
+    malformed_lines: usize,
+}
+
+/// The schedule of a card that has been rated.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+pub struct CardSchedule {
+    /// The due date in the learner's time zone.
+    pub due: Date,
+    pub(crate) last_rated: Timestamp,
+    pub(crate) last_rating: Rating,
+    pub(crate) times_rated: usize,
+}
+
+impl QuizLog {
+    /// Reads the log in the state directory `dir`, skipping malformed lines.
+    ///
+    /// # Errors
+    /// Fails if the file exists but is unreadable.
+    pub fn read(dir: &Path) -> Result<Self, StateError> {
+        let mut log = Self {
+            dir: dir.into(),
+            ratings: HashMap::new(),
+            len: 0,
+            malformed_lines: 0,
+        };
+        let bytes = merge_logs::read(&RealDisk, &log.path())?;
+        let text = String::from_utf8_lossy(&bytes);
+        let lines = text.trim_start_matches('\u{feff}').lines();
+        for line in lines.filter(|line| !line.trim().is_empty()) {
+            match serde_json::from_str(line) {
+                Ok(line) => log.insert(line),
+                Err(_) => log.malformed_lines += 1,
+            }
+        }
+        Ok(log)
+    }
+
+    /// Merges the log's conflict copies, and returns a notice for each one.
+    pub fn merge_conflict_copies(state: &StateDir) -> Vec<Notice> {
+        let path = state.0.join(FILE);
+        let merge = |copy: &Path| {
+            let _lock = state.lock()?;
+            // Another process may have merged it.
+            if !copy.exists() {
+                return Ok(None);
+            }
+            merge_logs::merge(&RealDisk, &path, copy)?;
+            conflict_copies::retire(&RealDisk, copy, &path).map(Some)
+        };
+        let copies = conflict_copies::of_file(&RealDisk, &path);
+        let notices = copies.iter().filter_map(|copy| {
+            merge(copy).unwrap_or_else(|error| Some(conflict_copies::not_merged(copy, &error)))
+        });
+        notices.collect()
+    }
+
+    pub fn path(&self) -> PathBuf {
+        self.dir.join(FILE)
+    }
+
+    /// Returns the number of lines that were skipped.
+    pub fn malformed_lines(&self) -> usize {
+        self.malformed_lines
+    }
+
+    /// Returns the IDs of all rated cards, including those that have left the course.
+    pub fn card_ids(&self) -> HashSet<&str> {
+        self.ratings.keys().map(String::as_str).collect()
+    }
+
+    /// Returns the schedule of the card that has had these IDs, or `None` if it was never rated.
+    pub fn schedule<'a>(
+        &self,
+        ids: impl IntoIterator<Item = &'a String>,
+        zone: &TimeZone,
+    ) -> Option<CardSchedule> {
+        // A rename that only changes case repeats an ID.
+        let ids: BTreeSet<&String> = ids.into_iter().collect();
+        let ratings = ids.into_iter().filter_map(|id| self.ratings.get(id));
+        let mut lines: Vec<_> = ratings.flatten().collect();
+        lines.sort_by_key(|(position, ..)| *position);
+        let ratings: Vec<_> = lines.iter().map(|&&(_, at, rating)| (at, rating)).collect();
+        let &(last_rated, last_rating) = ratings.last()?;
+        Some(CardSchedule {
+            due: next_due(&ratings, zone, Timestamp::now())?.date(),
+            last_rated,
+            last_rating,
+            times_rated: ratings.len(),
+        })
+    }
+
+    /// Appends a rating while holding the store's lock. Once this returns, the rating survives a
+    /// power failure.
+    ///
+    /// # Errors
+    /// Fails if the log can't be written. Earlier ratings are left intact.
+    pub fn record(&mut self, card: &str, rating: Rating, at: Timestamp) -> Result<(), StateError> {
+        self.write(Line {
+            at,
+            card: card.to_string(),
+            rating,
+            replaces: None,
+        })
+    }
+
+    /// Replaces an earlier rating by appending a correction. The rating keeps its original time.
+    ///
+    /// # Errors
+    /// Fails if the log can't be written.
+    pub fn correct(&mut self, earlier: &RatedCard, rating: Rating) -> Result<(), StateError> {
+        self.write(Line {
+            at: Timestamp::now(),
+            card: earlier.card.clone(),
+            rating,
+            replaces: Some(earlier.at),
+        })
+    }
+
+    /// Returns the most recent rating.
+    pub fn last(&self) -> Option<RatedCard> {
+        let cards = self.ratings.iter();
+        let latest = cards.filter_map(|(card, ratings)| Some((card, *ratings.last()?)));
+        let (card, (_, at, rating)) = latest.max_by_key(|(_, (position, ..))| *position)?;
+        let card = card.clone();
+        Some(RatedCard { card, at, rating })
+    }
+
+    fn write(&mut self, line: Line) -> Result<(), StateError> {
+        let path = self.path();
+        let _lock = StateDir(self.dir.clone()).lock()?;
+        append(&RealDisk, &path, &line).map_err(StateError::io("write", &path))?;
+        self.insert(line);
+        Ok(())
+    }
+
+    fn insert(&mut self, line: Line) {
+        let ratings = self.ratings.entry(line.card).or_default();
+        let replaced = line
+            .replaces
+            .and_then(|time| ratings.iter().rposition(|(_, at, _)| *at == time));
+        match replaced {
+            Some(index) => ratings[index].2 = line.rating,
+            None => ratings.push((self.len, line.at, line.rating)),
+        }
+        self.len += 1;
+    }
+}
+
+fn append(disk: &dyn Disk, path: &Path, line: &Line) -> io::Result<()> {
+    let mut last_byte = [b'\n'];
+    match atomic_write::find(disk, path)? {
+        None => disk.create(path)?,
+        Some(stat) if stat.len > 0 => disk
+            .reader(path, stat.len - 1)?
+            .read_exact(&mut last_byte)?,
+        Some(_) => {}
+    }
+    // A crash may have left a partial line, which must not swallow this one.
+    let separator = if last_byte == [b'\n'] { "" } else { "\n" };
+    let text = format!("{separator}{}\n", serde_json::to_string(line)?);
+    disk.append(path, text.as_bytes())?;
+    disk.sync(path)?;
+    disk.sync_dir(atomic_write::parent_dir(path))
+}

@@ -1,0 +1,365 @@
+//! Snapshots of the learner's files, taken when they pass and before they are replaced.
+
+use std::collections::BTreeMap;
+use std::path::{Component, Path, PathBuf};
+use std::{io, iter};
+
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::error::StateError;
+use super::storage::atomic_write;
+use super::storage::disk::Disk;
+
+/// The metadata file in each snapshot directory.
+const META: &str = "attempt.toml";
+
+/// The name prefix of a snapshot directory that is still being written.
+const STAGING: &str = ".tmp-";
+
+/// A saved copy of an exercise's files.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Snapshot {
+    /// The snapshot's directory, which has the same layout as the exercise directory.
+    pub path: PathBuf,
+    /// When the snapshot was taken.
+    pub at: Timestamp,
+    /// Why it was taken, such as "passed", "reset", "update" or "restore".
+    pub why: String,
+    /// The hash of the files in hexadecimal, or an empty string if unknown.
+    pub hash: String,
+}
+
+impl Snapshot {
+    /// The size of the largest file that is read into memory to save or restore it.
+    pub const MAX_FILE_BYTES: u64 = 16 << 20;
+
+    /// Returns whether a file can't be saved under this relative path, because the metadata uses
+    /// it. Some file systems are case-insensitive.
+    pub fn reserves(path: &str) -> bool {
+        let first = path.split('/').next().unwrap_or_default();
+        first.eq_ignore_ascii_case(META)
+    }
+}
+
+#[derive(Default, Serialize, Deserialize)]
+struct Meta {
+    #[serde(default)]
+    why: String,
+    #[serde(default)]
+    at: Timestamp,
+    #[serde(default)]
+    hash: String,
+}
+
+/// The contents and metadata of a snapshot to save.
+pub(super) struct NewSnapshot<'a> {
+    /// File contents, keyed by `/`-separated paths relative to the exercise directory.
+    pub(super) files: BTreeMap<&'a str, &'a [u8]>,
+    pub(super) why: &'a str,
+    pub(super) at: Timestamp,
+    pub(super) hash: &'a str,
+}
+
+/// Saves a snapshot durably and returns its directory. If the latest snapshot has the same
+/// contents, it is reused.
+pub(super) fn save(
+    disk: &dyn Disk,
+    state: &Path,
+    folder: &str,
+    snapshot: &NewSnapshot<'_>,
+) -> Result<PathBuf, StateError> {
+    for path in snapshot.files.keys() {
+        if parts(path)? == [META] {
+            return Err(bad(path, "the name is reserved"));
+        }
+    }
+    let dirs = create_dirs(disk, state, folder)?;
+    let exercise_dir = &dirs[dirs.len() - 1];
+    remove_leftovers(disk, exercise_dir);
+    let newest = names(disk, exercise_dir)?.pop();
+    let path = match &newest {
+        Some(newest)
+            if has_contents(
+                disk,
+                &exercise_dir.join(newest.to_string()),
+                &snapshot.files,
+            ) =>
+        {
+            exercise_dir.join(newest.to_string())
+        }
+        _ => {
+            let path = exercise_dir.join(Name::after(newest, snapshot.at).to_string());
+            write(disk, exercise_dir, &path, snapshot)?;
+            path
+        }
+    };
+    // Sync from the innermost directory outward. Do so even for existing directories, because a
+    // crashed writer may have created them without syncing.
+    for folder in dirs.iter().rev() {
+        disk.sync_dir(folder)
+            .map_err(StateError::io("write", folder))?;
+    }
+    Ok(path)
+}
+
+/// Lists an exercise's snapshots, oldest first.
+pub(super) fn list(
+    disk: &dyn Disk,
+    state: &Path,
+    folder: &str,
+) -> Result<Vec<Snapshot>, StateError> {
+    let exercise_dir = parts(folder)?
+        .iter()
+        .fold(state.join("attempts"), |path, part| path.join(part));
+    let snapshots = names(disk, &exercise_dir)?.into_iter().map(|name| {
+        let path = exercise_dir.join(name.to_string());
+        let meta = meta(disk, &path).unwrap_or_else(|| Meta {
+            at: name.time(),
+            ..Meta::default()
+        });
+        Snapshot {
+            path,
+            at: meta.at,
+            why: meta.why,
+            hash: meta.hash,
+        }
+    });
+    Ok(snapshots.collect())
+}
+
+/// Returns a snapshot's files as `(relative path, contents)` pairs, sorted by path. Earlier
+/// releases copied files of any size, so those above [`Snapshot::MAX_FILE_BYTES`] are left out.
+pub(super) fn load(disk: &dyn Disk, snapshot: &Path) -> Result<Vec<(String, Vec<u8>)>, StateError> {
+    let mut files = Vec::new();
+    collect(disk, snapshot, "", &mut files).map_err(StateError::io("read", snapshot))?;
+    files.retain(|(path, _)| path != META);
+    files.sort();
+    Ok(files)
+}
+
+fn collect(
+    disk: &dyn Disk,
+    dir: &Path,
+    prefix: &str,
+    files: &mut Vec<(String, Vec<u8>)>,
+) -> io::Result<()> {
+    for item in disk.list(dir)? {
+        // backlings only writes UTF-8 names, and any other file would be restored under the wrong
+        // name.
+        let Some(name) = item.name.to_str() else {
+            continue;
+        };
+        let path = dir.join(name);
+        if item.folder {
+            collect(disk, &path, &format!("{prefix}{name}/"), files)?;
+        } else if disk.stat(&path)?.len <= Snapshot::MAX_FILE_BYTES {
+            let bytes = atomic_write::read(disk, &path, Snapshot::MAX_FILE_BYTES)?;
+            files.push((format!("{prefix}{name}"), bytes));
+        }
+    }
+    Ok(())
+}
+
+fn meta(disk: &dyn Disk, snapshot: &Path) -> Option<Meta> {
+    let bytes = atomic_write::read(disk, &snapshot.join(META), 64 * 1024).ok()?;
+    toml::from_slice(&bytes).ok()
+}
+
+/// Returns whether a snapshot contains exactly these files.
+fn has_contents(disk: &dyn Disk, snapshot: &Path, files: &BTreeMap<&str, &[u8]>) -> bool {
+    load(disk, snapshot).is_ok_and(|saved| {
+        saved.len() == files.len()
+            && iter::zip(&saved, files)
+                .all(|(saved, file)| saved.0 == *file.0 && saved.1 == *file.1)
+    })
+}
+
+/// Writes a snapshot durably to a staging directory and renames it into place, so that a partial
+/// snapshot is never visible.
+fn write(
+    disk: &dyn Disk,
+    exercise_dir: &Path,
+    path: &Path,
+    snapshot: &NewSnapshot<'_>,
+) -> Result<(), StateError> {
+    let staging = exercise_dir.join(format!("{STAGING}{}", std::process::id()));
+    let meta = Meta {
+        why: snapshot.why.to_string(),
+        at: snapshot.at,
+        hash: snapshot.hash.to_string(),
+    };
+    let written =
+        fill(disk, &staging, &snapshot.files, &meta).and_then(|()| disk.rename(&staging, path));
+    if written.is_err() {
+        let _ = remove_tree(disk, &staging);
+    }
+    written.map_err(StateError::io("write", path))
+}
+
+fn fill(
+    disk: &dyn Disk,
+    staging: &Path,
+    files: &BTreeMap<&str, &[u8]>,
+    meta: &Meta,
+) -> io::Result<()> {
+    disk.create_dir(staging)?;
+    let mut folders = vec![staging.to_path_buf()];
+    let meta = toml::to_string(meta).map_err(io::Error::other)?;
+    let all = files.iter().map(|(path, bytes)| (*path, *bytes));
+    for (name, bytes) in all.chain([(META, meta.as_bytes())]) {
+        let path = staging.join(name);
+        // Create the missing parent directories below `staging`, outermost first.
+        let mut missing: Vec<_> = path
+            .ancestors()
+            .skip(1)
+            .take_while(|folder| !folders.iter().any(|made| made == folder))
+            .map(Path::to_path_buf)
+            .collect();
+        while let Some(folder) = missing.pop() {
+            disk.create_dir(&folder)?;
+            folders.push(folder);
+        }
+        disk.create(&path)?;
+        disk.append(&path, bytes)?;
+        disk.sync(&path)?;
+    }
+    folders.iter().try_for_each(|folder| disk.sync_dir(folder))
+}
+
+/// Creates and returns each directory from the state directory down to the exercise's snapshot
+/// directory.
+fn create_dirs(disk: &dyn Disk, state: &Path, folder: &str) -> Result<Vec<PathBuf>, StateError> {
+    let mut dirs = vec![state.to_path_buf()];
+    for part in iter::once("attempts").chain(parts(folder)?) {
+        let path = dirs[dirs.len() - 1].join(part);
+        ensure_dir(disk, &path).map_err(StateError::io("write", &path))?;
+        dirs.push(path);
+    }
+    Ok(dirs)
+}
+
+/// Creates a directory unless it exists. A file at that path is moved aside.
+fn ensure_dir(disk: &dyn Disk, path: &Path) -> io::Result<()> {
+    match disk.create_dir(path) {
+        Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
+            if disk.stat(path)?.folder {
+                return Ok(());
+            }
+            atomic_write::move_aside(disk, path)?;
+            disk.create_dir(path)
+        }
+        made => made,
+    }
+}
+
+/// Removes staging directories left behind by crashed writers.
+fn remove_leftovers(disk: &dyn Disk, exercise_dir: &Path) {
+    for item in disk.list(exercise_dir).unwrap_or_default() {
+        if item.folder && item.name.to_string_lossy().starts_with(STAGING) {
+            let _ = remove_tree(disk, &exercise_dir.join(&item.name));
+        }
+    }
+}
+
+fn remove_tree(disk: &dyn Disk, dir: &Path) -> io::Result<()> {
+    for item in disk.list(dir)? {
+        let path = dir.join(&item.name);
+        if item.folder {
+            remove_tree(disk, &path)?;
+        } else {
+            disk.remove(&path)?;
+        }
+    }
+    disk.remove_dir(dir)
+}
+
+/// Splits a relative path into components, rejecting paths that could escape their directory.
+fn parts(path: &str) -> Result<Vec<&str>, StateError> {
+    let parts: Option<Vec<_>> = Path::new(path)
+        .components()
+        .map(|part| match part {
+            Component::Normal(part) => part.to_str(),
+            _ => None,
+        })
+        .collect();
+    parts
+        .filter(|parts| !parts.is_empty() && parts.join("/") == path)
+        .ok_or_else(|| {
+            bad(
+                path,
+                "it must be a plain relative path inside the exercise directory",
+            )
+        })
+}
+
+fn bad(path: &str, why: &'static str) -> StateError {
+    StateError::BadPath {
+        path: path.to_string(),
+        why,
+    }
+}
+
+/// The name of a snapshot directory: a timestamp, followed by a counter if another snapshot has the
+/// same timestamp. Names sort in creation order, even if the clock was set back.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Name {
+    second: String,
+    number: u32,
+}
+
+impl Name {
+    fn after(newest: Option<Self>, at: Timestamp) -> Self {
+        let second = atomic_write::file_time(at);
+        match newest {
+            Some(newest) if newest.second >= second => Self {
+                number: newest.number + 1,
+                ..newest
+            },
+            _ => Self { second, number: 1 },
+        }
+    }
+
+    fn parse(name: &str) -> Option<Self> {
+        let (second, rest) = name.split_at_checked("2025-11-22T12-41-00Z".len())?;
+        jiff::fmt::strtime::parse("%Y-%m-%dT%H-%M-%SZ", second).ok()?;
+        let number = match rest.strip_prefix('-') {
+            Some(number) => number.parse().ok()?,
+            None if rest.is_empty() => 1,
+            None => return None,
+        };
+        let second = second.to_string();
+        // Accept only names that `Display` could have written. A huge counter can't be ours and
+        // could overflow.
+        Some(Self { second, number }).filter(|it| number < 1_000_000 && it.to_string() == name)
+    }
+
+    fn time(&self) -> Timestamp {
+        jiff::fmt::strtime::parse("%Y-%m-%dT%H-%M-%SZ", &self.second)
+            .and_then(|time| time.to_datetime()?.to_zoned(jiff::tz::TimeZone::UTC))
+            .map_or(Timestamp::UNIX_EPOCH, |time| time.timestamp())
+    }
+}
+
+impl std::fmt::Display for Name {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self.number {
+            1 => write!(f, "{}", self.second),
+            number => write!(f, "{}-{number}", self.second),
+        }
+    }
+}
+
+/// Lists the snapshot names in a directory, oldest first. A missing directory counts as empty.
+fn names(disk: &dyn Disk, exercise_dir: &Path) -> Result<Vec<Name>, StateError> {
+    let items = match disk.list(exercise_dir) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
+        items => items.map_err(StateError::io("read", exercise_dir))?,
+    };
+    let mut names: Vec<_> = items
+        .iter()
+        .filter_map(|item| Name::parse(item.name.to_str()?))
+        .collect();
+    names.sort();
+    Ok(names)
+}

@@ -1,0 +1,289 @@
+//! The learner's progress as plain data, without any I/O.
+
+use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet};
+
+use backlings_course::{DaysOff, Hours};
+use jiff::Timestamp;
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+use super::history::{Entry, Event};
+use super::interview_plan::InterviewPlan;
+
+/// The learner's results and settings. Unknown keys and exercise names are preserved.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct Progress {
+    /// The workspace's course, or an empty string if it hasn't been set.
+    #[serde(rename = "track")]
+    pub course: String,
+    /// The selected roadmap, or an empty string if none has been selected.
+    pub roadmap: String,
+    /// The current exercise.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub current: Option<String>,
+    /// Whether the learner has chosen to take the warm-up before their roadmap.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub warm_up: bool,
+    /// The names of the exercises that the learner has marked as known.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(super) skipped: BTreeSet<String>,
+    /// The schedule for the roadmap, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub plan: Option<Plan>,
+    /// The number of history bytes that `done` and `hints` already reflect.
+    pub(super) history_bytes: u64,
+    /// Passes, keyed by exercise name.
+    pub done: BTreeMap<String, Done>,
+    /// The number of hints shown, keyed by exercise name.
+    pub hints: BTreeMap<String, u32>,
+    /// The start time of each review in progress, keyed by exercise name.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub review: BTreeMap<String, Timestamp>,
+    /// Whether each answer in the placement test was correct, keyed by subject.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub placement: BTreeMap<String, Vec<bool>>,
+    /// The plan for an interview, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub interview_plan: Option<InterviewPlan>,
+    /// Unknown keys from other releases, preserved on write.
+    #[serde(flatten)]
+    pub(super) other: toml::Table,
+}
+
+/// The learner's start date and weekly time budget for the roadmap.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Plan {
+    /// The first day of the first week.
+    pub start: Date,
+    /// Hours per week. If unset, the roadmap's default schedule applies.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hours: Option<u32>,
+    /// Minutes per week in addition to `hours`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub extra_minutes: Option<u32>,
+    /// The days of the week that get no work.
+    #[serde(default, skip_serializing_if = "DaysOff::is_empty")]
+    pub days_off: DaysOff,
+}
+
+impl Plan {
+    /// Returns the study time per week, if the learner has set it.
+    pub fn weekly(&self) -> Option<Hours> {
+        Some(Hours {
+            whole: self.hours?,
+            extra_minutes: self.extra_minutes.unwrap_or(0),
+        })
+    }
+}
+
+/// The record of a pass.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct Done {
+    /// The time of the pass.
+    pub at: Timestamp,
+    /// The hash of the files that passed, in hexadecimal.
+    pub hash: String,
+    /// Unknown keys from other releases, preserved on write.
+    #[serde(flatten)]
+    pub(super) other: toml::Table,
+}
+
+impl Done {
+    pub(super) fn new(at: Timestamp, hash: &str) -> Self {
+        Self {
+            at,
+            hash: hash.to_string(),
+            other: toml::Table::new(),
+        }
+    }
+}
+
+impl Progress {
+    /// Returns whether an exercise is done.
+    pub fn is_done(&self, name: &str) -> bool {
+        self.done.contains_key(name)
+    }
+
+    /// Returns whether an exercise is skipped. An older release may have recorded a pass since,
+    /// which takes precedence.
+    pub fn is_skipped(&self, name: &str) -> bool {
+        self.skipped.contains(name) && !self.is_done(name)
+    }
+
+    /// Marks an exercise as known, or removes that mark.
+    pub fn set_skipped(&mut self, name: &str, skipped: bool) {
+        if skipped {
+            self.skipped.insert(name.to_string());
+        } else {
+            self.skipped.remove(name);
+        }
+    }
+
+    /// Returns the interview plan, unless the day of the interview has passed.
+    pub fn active_interview_plan(&self, today: Date) -> Option<&InterviewPlan> {
+        let plan = self.interview_plan.as_ref();
+        plan.filter(|plan| today <= plan.until)
+    }
+
+    /// Returns the number of hints shown for an exercise.
+    pub fn hints_shown(&self, name: &str) -> u32 {
+        self.hints.get(name).copied().unwrap_or(0)
+    }
+
+    /// Marks an exercise as done. Passing again with the same files changes nothing, except during
+    /// a review. [`super::Store::pass`] also saves a snapshot and appends to the history.
+    pub fn pass(&mut self, name: &str, at: Timestamp, hash: &str) {
+        self.skipped.remove(name);
+        let repeated = self.review.remove(name).is_some();
+        let done = self.done.entry(name.to_string()).or_default();
+        if repeated || done.hash != hash || done.hash.is_empty() {
+            done.at = at;
+            done.hash = hash.to_string();
+        }
+    }
+
+    /// Restores the pass that an exercise had before it was reset. [`super::Store::restore`] also
+    /// appends to the history.
+    pub(super) fn restore_pass(&mut self, name: &str, done: Done) {
+        self.review.remove(name);
+        self.done.entry(name.to_string()).or_insert(done);
+    }
+
+    /// Starts a review of a completed exercise. [`super::Store::review`] also appends to the
+    /// history.
+    pub(super) fn begin_review(&mut self, name: &str, at: Timestamp) {
+        self.review.insert(name.to_string(), at);
+    }
+
+    /// Returns whether a completed exercise is being reviewed, in which case its files may not
+    /// pass.
+    pub fn in_review(&self, name: &str) -> bool {
+        self.review.contains_key(name)
+    }
+
+    /// Marks an exercise as pending again. [`super::Store::reopen`] also appends to the history.
+    pub fn reopen(&mut self, name: &str) {
+        self.done.remove(name);
+        self.review.remove(name);
+    }
+
+    /// Sets the current exercise.
+    pub fn set_current(&mut self, name: &str) {
+        self.current = Some(name.to_string());
+    }
+
+    /// Selects a roadmap.
+    pub fn set_roadmap(&mut self, name: &str) {
+        self.roadmap = name.to_string();
+    }
+
+    /// Increments the number of hints shown and returns the new count.
+    pub fn show_hint(&mut self, name: &str) -> u32 {
+        let shown = self.hints.entry(name.to_string()).or_default();
+        *shown = shown.saturating_add(1);
+        *shown
+    }
+
+    /// Moves an exercise's progress to its new name, without overwriting any progress under that
+    /// name.
+    pub fn rename(&mut self, old: &str, new: &str) {
+        if let Some(done) = self.done.remove(old) {
+            self.done.entry(new.to_string()).or_insert(done);
+        }
+        if let Some(hints) = self.hints.remove(old) {
+            let shown = self.hints.entry(new.to_string()).or_default();
+            *shown = hints.max(*shown);
+        }
+        if let Some(since) = self.review.remove(old) {
+            self.review.entry(new.to_string()).or_insert(since);
+        }
+        if self.skipped.remove(old) {
+            self.skipped.insert(new.to_string());
+        }
+        if let Some(plan) = &mut self.interview_plan {
+            plan.rename(old, new);
+        }
+        if self.current.as_deref() == Some(old) {
+            self.current = Some(new.to_string());
+        }
+    }
+
+    /// Merges in a version of the progress from another machine. Nothing is removed. The later of
+    /// two passes wins, and for any other value that both have, ours does.
+    pub(super) fn merge_copy(&mut self, mut copy: Progress) {
+        for (name, theirs) in &copy.done {
+            match self.done.get(name).map(|ours| ours.at.cmp(&theirs.at)) {
+                Some(Ordering::Less) => self.reopen(name),
+                Some(Ordering::Greater) => drop(copy.review.remove(name)),
+                _ => {}
+            }
+        }
+        copy.merge(std::mem::take(self));
+        *self = copy;
+    }
+
+    /// Merges in a later version of the same progress. Nothing is removed, and `later` wins if both
+    /// have a value.
+    pub(super) fn merge(&mut self, later: Progress) {
+        if !later.course.is_empty() {
+            self.course = later.course;
+        }
+        if !later.roadmap.is_empty() {
+            self.roadmap = later.roadmap;
+        }
+        self.current = later.current.or_else(|| self.current.take());
+        self.plan = later.plan.or_else(|| self.plan.take());
+        self.interview_plan = later.interview_plan.or_else(|| self.interview_plan.take());
+        self.warm_up |= later.warm_up;
+        self.skipped.extend(later.skipped);
+        self.placement.extend(later.placement);
+        self.review.extend(later.review);
+        self.done.extend(later.done);
+        for (name, hints) in later.hints {
+            let shown = self.hints.entry(name).or_default();
+            *shown = hints.max(*shown);
+        }
+        self.other.extend(later.other);
+    }
+}
+
+/// Applies history entries in order, skipping those that the progress has superseded. Replaying is
+/// idempotent.
+#[derive(Default)]
+pub(super) struct Replay {
+    /// The exercises whose recorded pass has been reached. Their remaining entries are newer, even
+    /// if the clock was set back in between.
+    caught_up: BTreeSet<String>,
+}
+
+impl Replay {
+    pub(super) fn apply(&mut self, progress: &mut Progress, entry: &Entry<'_>) {
+        let name: &str = &entry.exercise;
+        if entry.is(Event::Hint) {
+            let shown = entry.shown.unwrap_or(0);
+            if shown > progress.hints_shown(name) {
+                progress.hints.insert(name.to_string(), shown);
+            }
+        } else if let Some(done) = entry.restored_pass() {
+            progress.restore_pass(name, done);
+        } else if entry.affects_progress()
+            && let Some(at) = entry.time()
+        {
+            let known = progress.done.get(name).map(|done| done.at);
+            let is_new = Some(at) > known || self.caught_up.contains(name);
+            if entry.passed() {
+                if Some(at) >= known {
+                    self.caught_up.insert(name.to_string());
+                }
+                if is_new {
+                    progress.pass(name, at, &entry.hash);
+                }
+            } else if is_new && entry.is(Event::Review) && known.is_some() {
+                progress.begin_review(name, at);
+            } else if is_new && entry.is(Event::Reopen) {
+                progress.reopen(name);
+            }
+        }
+    }
+}

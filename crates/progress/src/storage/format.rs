@@ -1,0 +1,394 @@
+//! Serializes and parses `progress.toml`. The parser detects truncation and salvages as much as it
+//! can from a corrupted file.
+
+use serde::{Deserialize, Serialize};
+use toml::Spanned;
+use toml::de::{DeTable, DeValue, ValueDeserializer};
+
+use crate::state::{Done, Progress};
+
+/// The format version that is written, and the newest one that can be read.
+const VERSION: i64 = 1;
+
+const FIRST_LINE: &str = "# Your progress in this workspace. Maintained by backlings.";
+
+/// The end marker. Without it, a file truncated between two entries would still be valid TOML.
+const LAST_LINE: &str = "# end of progress";
+
+/// The result of parsing a progress file.
+#[derive(Debug)]
+pub enum Parsed {
+    /// The file is valid.
+    Good(Progress),
+    /// The file has a newer format. Contains its version and the data that could be read.
+    Newer(i64, Progress),
+    /// The file is corrupted. Contains the reason and the data that could be salvaged.
+    Damaged(String, Progress),
+}
+
+#[derive(Serialize)]
+struct Document<'a> {
+    format_version: i64,
+    #[serde(flatten)]
+    progress: &'a Progress,
+}
+
+/// Renders the contents of `progress.toml`.
+pub fn render(progress: &Progress) -> Result<String, toml::ser::Error> {
+    let document = Document {
+        format_version: VERSION,
+        progress,
+    };
+    let body = toml::to_string(&document)?;
+    Ok(format!("{FIRST_LINE}\n{body}\n{LAST_LINE}\n"))
+}
+
+/// Parses a progress file. This never fails: in the worst case, it returns [`Parsed::Damaged`] with
+/// no data.
+pub fn parse(bytes: &[u8]) -> Parsed {
+    let text = String::from_utf8_lossy(bytes);
+    let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
+    let (table, errors) = DeTable::parse_recoverable(text);
+    let mut parser = Parser::default();
+    if std::str::from_utf8(bytes).is_err() {
+        parser.report("it is not valid UTF-8");
+    }
+    if text.trim().is_empty() {
+        parser.report("it is empty");
+    } else if !text.lines().any(|line| line.trim() == LAST_LINE) {
+        parser.report("it is truncated");
+    }
+    if let Some(error) = errors.first() {
+        let at = error.span().map_or(0, |span| span.start);
+        let before = text.as_bytes().get(..at).unwrap_or_default();
+        let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
+        parser.report(&format!("line {line}: {}", error.message().trim()));
+    }
+    let valid_syntax = errors.is_empty();
+    parser.document(table.into_inner());
+    parser.finish(valid_syntax)
+}
+
+#[derive(Default)]
+struct Parser {
+    version: Option<i64>,
+    progress: Progress,
+    problem: Option<String>,
+}
+
+impl Parser {
+    /// Records a problem. Only the first one is reported.
+    fn report(&mut self, what: &str) {
+        self.problem.get_or_insert_with(|| what.to_string());
+    }
+
+    fn document(&mut self, table: DeTable<'_>) {
+        for (key, value) in table {
+            let key = key.into_inner();
+            match key.as_ref() {
+                "format_version" => self.version = self.get(&key, value),
+                "track" => self.progress.course = self.get(&key, value).unwrap_or_default(),
+                "roadmap" => self.progress.roadmap = self.get(&key, value).unwrap_or_default(),
+                "current" => self.progress.current = self.get(&key, value),
+                "history_bytes" => {
+                    self.progress.history_bytes = self.get(&key, value).unwrap_or_default();
+                }
+                "plan" => self.progress.plan = self.get(&key, value),
+                "interview_plan" => self.progress.interview_plan = self.get(&key, value),
+                "warm_up" => self.progress.warm_up = self.get(&key, value).unwrap_or_default(),
+                "skipped" => self.progress.skipped = self.get(&key, value).unwrap_or_default(),
+                "placement" => self.progress.placement = self.get(&key, value).unwrap_or_default(),
+                "done" => self.each(&key, value, Self::done),
+                "review" => self.each(&key, value, |parser, name, value| {
+                    if let Some(since) = parser.time(value) {
+                        parser.progress.review.insert(name, since);
+                    }
+                }),
+                "hints" => self.each(&key, value, |parser, name, value| {
+                    if let Some(shown) = parser.get(&name, value) {
+                        parser.progress.hints.insert(name, shown);
+                    }
+                }),
+                _ => {
+                    if let Some(value) = self.get(&key, value) {
+                        self.progress.other.insert(key.into_owned(), value);
+                    }
+                }
+            }
+        }
+    }
+
+    fn done(&mut self, name: String, value: Spanned<DeValue<'_>>) {
+        let mut done = Done::default();
+        let (mut at, mut hash) = (None, None);
+        self.each(&name, value, |parser, key, value| match key.as_str() {
+            "at" => at = parser.time(value),
+            "hash" => hash = parser.get(&key, value),
+            _ => {
+                if let Some(value) = parser.get(&key, value) {
+                    done.other.insert(key, value);
+                }
+            }
+        });
+        if let (Some(at), Some(hash)) = (at, hash) {
+            (done.at, done.hash) = (at, hash);
+            self.progress.done.insert(name, done);
+        } else {
+            self.report(&format!("`{name}` is missing its timestamp or hash"));
+        }
+    }
+
+    fn each<'i>(
+        &mut self,
+        name: &str,
+        value: Spanned<DeValue<'i>>,
+        mut entry: impl FnMut(&mut Self, String, Spanned<DeValue<'i>>),
+    ) {
+        let DeValue::Table(table) = value.into_inner() else {
+            return self.report(&format!("`{name}` is not a table"));
+        };
+        for (key, value) in table {
+            entry(self, key.into_inner().into_owned(), value);
+        }
+    }
+
+    /// Parses a timestamp from a string or a native TOML datetime.
+    fn time(&mut self, value: Spanned<DeValue<'_>>) -> Option<jiff::Timestamp> {
+        let time = match value.as_ref() {
+            DeValue::String(text) => text.parse().ok(),
+            DeValue::Datetime(time) => time.to_string().parse().ok(),
+            _ => None,
+        };
+        if time.is_none() {
+            self.report("`at` is not a valid timestamp");
+        }
+        time
+    }
+
+    fn get<'i, T: Deserialize<'i>>(&mut self, key: &str, value: Spanned<DeValue<'i>>) -> Option<T> {
+        let read = T::deserialize(ValueDeserializer::from(value));
+        if let Err(error) = &read {
+            self.report(&format!("`{key}`: {}", error.message()));
+        }
+        read.ok()
+    }
+
+    fn finish(mut self, valid_syntax: bool) -> Parsed {
+        match self.version {
+            Some(version) if version > VERSION => return Parsed::Newer(version, self.progress),
+            Some(VERSION) => {}
+            _ => self.report("`format_version` is missing or invalid"),
+        }
+        let Some(problem) = self.problem else {
+            return Parsed::Good(self.progress);
+        };
+        let progress = &mut self.progress;
+        // The salvaged data may be missing entries from before the stored offset, so replay the
+        // entire history.
+        progress.history_bytes = 0;
+        // Discard keys and names that may be artifacts of the corruption.
+        if !valid_syntax {
+            progress.other.clear();
+        }
+        let mangled = |text: &str| text.contains('\u{fffd}');
+        progress
+            .done
+            .retain(|name, done| !mangled(name) && !mangled(&done.hash));
+        progress.hints.retain(|name, _| !mangled(name));
+        progress.review.retain(|name, _| !mangled(name));
+        progress.skipped.retain(|name| !mangled(name));
+        Parsed::Damaged(problem, self.progress)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+    use crate::state::Plan;
+
+    fn sample() -> Progress {
+        let mut progress = Progress {
+            course: "official".into(),
+            roadmap: "junior".into(),
+            history_bytes: 77,
+            ..Progress::default()
+        };
+        progress.set_current("two_sum");
+        let at = "2025-11-22T12:41:00.5Z".parse().unwrap();
+        progress.pass("two_sum", at, "0123");
+        progress.pass("odd \"name\".x", at, "4567");
+        progress.show_hint("two_sum");
+        progress.plan = Some(Plan {
+            start: jiff::civil::date(2026, 1, 5),
+            hours: Some(8),
+            extra_minutes: Some(30),
+            days_off: "sun".parse().unwrap(),
+        });
+        progress.begin_review("two_sum", at);
+        progress.warm_up = true;
+        progress.set_skipped("kadane", true);
+        progress.placement.insert("sql".into(), vec![true, false]);
+        progress
+    }
+
+    fn good(bytes: &[u8]) -> Progress {
+        match parse(bytes) {
+            Parsed::Good(progress) => progress,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    fn damaged(bytes: &[u8]) -> (String, Progress) {
+        match parse(bytes) {
+            Parsed::Damaged(why, progress) => (why, progress),
+            other => panic!("{other:?}"),
+        }
+    }
+
+    #[test]
+    fn progress_round_trips() {
+        let text = render(&sample()).unwrap();
+        assert_eq!(good(text.as_bytes()), sample());
+        assert_eq!(good(text.replace('\n', "\r\n").as_bytes()), sample());
+        assert_eq!(good(format!("\u{feff}{text}").as_bytes()), sample());
+        assert_eq!(good(text.trim_end().as_bytes()), sample());
+        assert!(text.contains("\n[done.two_sum]\nat = \"2025-11-22T12:41:00.5Z\"\n"));
+    }
+
+    #[test]
+    fn empty_progress_round_trips() {
+        let text = render(&Progress::default()).unwrap();
+        assert_eq!(good(text.as_bytes()), Progress::default());
+    }
+
+    #[test]
+    fn truncation_at_any_offset_is_detected() {
+        let text = render(&sample()).unwrap();
+        for len in 0..text.len() - 1 {
+            let (why, salvage) = damaged(&text.as_bytes()[..len]);
+            assert!(!why.is_empty());
+            assert!(salvage.done.len() <= 2 && salvage.history_bytes == 0);
+        }
+        assert_eq!(damaged(b"").0, "it is empty");
+    }
+
+    #[test]
+    fn complete_entries_are_salvaged_from_a_truncated_file() {
+        let text = render(&sample()).unwrap();
+        let second = text.find("[done.two_sum]").unwrap();
+        let (_, salvage) = damaged(&text.as_bytes()[..second + 20]);
+        assert!(salvage.is_done("odd \"name\".x") && !salvage.is_done("two_sum"));
+        assert_eq!(salvage.roadmap, "junior");
+    }
+
+    #[test]
+    fn unknown_keys_and_names_are_preserved() {
+        let text = render(&sample()).unwrap();
+        let text = text
+            .replace(
+                "track = ",
+                "theme = \"dark\"\nlist = [1, { a = 2 }]\ntrack = ",
+            )
+            .replace(
+                "[done.two_sum]\n",
+                "[done.two_sum]\nmood = \"happy\"\ntimes = { best = 1.5 }\n",
+            )
+            + "[done.from_another_track]\nat = 2024-01-02T03:04:05+02:00\nhash = 'ff'\n[badge.x]\ny = 1\n[[log]]\nz = 1\n";
+        let first = good(text.as_bytes());
+        let again = render(&first).unwrap();
+        assert_eq!(good(again.as_bytes()), first);
+        for kept in [
+            "theme",
+            "mood",
+            "best",
+            "from_another_track",
+            "badge",
+            "log",
+            "list",
+        ] {
+            assert!(again.contains(kept), "{kept} was lost:\n{again}");
+        }
+        let at = first.done["from_another_track"].at;
+        assert_eq!(at.to_string(), "2024-01-02T01:04:05Z");
+    }
+
+    #[test]
+    fn newer_format_is_distinguished_from_corruption() {
+        let text = render(&sample())
+            .unwrap()
+            .replace("format_version = 1", "format_version = 300");
+        assert!(
+            matches!(parse(text.as_bytes()), Parsed::Newer(300, seen) if seen.is_done("two_sum"))
+        );
+        for wrong in ["0", "-1", "\"1\"", "1.0"] {
+            let text = text.replace("= 300", &format!("= {wrong}"));
+            damaged(text.as_bytes());
+        }
+        damaged(text.replace("format_version = 300\n", "").as_bytes());
+    }
+
+    #[test]
+    fn invalid_values_are_reported_and_the_rest_is_salvaged() {
+        let text = render(&sample()).unwrap();
+        for (from, to) in [
+            ("at = \"2025", "at = \"yesterday 2025"),
+            ("hash = \"0123\"", "hash = 123"),
+            ("[hints]", "[hints]\nother = -1"),
+            ("[hints]", "[hints]\nother = 5000000000"),
+            ("history_bytes = 77", "history_bytes = -77"),
+            ("roadmap = \"junior\"", "roadmap = []"),
+        ] {
+            let broken = text.replacen(from, to, 1);
+            assert_ne!(broken, text);
+            let (_, salvage) = damaged(broken.as_bytes());
+            assert!(!salvage.done.is_empty(), "{to}");
+            assert_eq!(salvage.hints_shown("two_sum"), 1, "{to}");
+        }
+    }
+
+    #[test]
+    fn corrupted_names_are_discarded() {
+        let mut bytes = render(&sample()).unwrap().into_bytes();
+        let at = String::from_utf8_lossy(&bytes)
+            .find("[done.two_sum]")
+            .unwrap();
+        bytes[at + 8] = 0xff;
+        let (why, salvage) = damaged(&bytes);
+        assert_eq!(why, "it is not valid UTF-8");
+        assert_eq!(salvage.done.keys().collect::<Vec<_>>(), ["odd \"name\".x"]);
+    }
+
+    proptest! {
+        #[test]
+        fn arbitrary_bytes_never_panic(bytes: Vec<u8>) {
+            parse(&bytes);
+        }
+
+        #[test]
+        fn mutated_files_never_panic(
+            edits in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..8),
+        ) {
+            let mut bytes = render(&sample()).unwrap().into_bytes();
+            for (at, byte) in edits {
+                let at = at.index(bytes.len());
+                bytes[at] = byte;
+            }
+            parse(&bytes);
+        }
+
+        #[test]
+        fn arbitrary_progress_round_trips(
+            names in prop::collection::btree_map(any::<String>(), any::<(u32, String)>(), 0..5),
+        ) {
+            let mut progress = Progress::default();
+            for (name, (number, text)) in names {
+                progress.pass(&name, jiff::Timestamp::from_second(i64::from(number)).unwrap(), &text);
+                progress.hints.insert(name, number);
+                progress.current = Some(text);
+            }
+            prop_assert_eq!(good(render(&progress).unwrap().as_bytes()), progress);
+        }
+    }
+}

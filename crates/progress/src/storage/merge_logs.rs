@@ -1,0 +1,67 @@
+//! Merges a conflict copy into an append-only JSON Lines log.
+
+use std::collections::HashSet;
+use std::io;
+use std::path::Path;
+
+use jiff::Timestamp;
+use serde::Deserialize;
+
+use super::atomic_write;
+use super::disk::Disk;
+use crate::error::StateError;
+
+/// The size limit of a log that is read into memory, which is enough for over a million lines.
+const MAX_BYTES: u64 = 256 * 1024 * 1024;
+
+/// Reads a whole log. A missing log is empty.
+pub fn read(disk: &dyn Disk, path: &Path) -> Result<Vec<u8>, StateError> {
+    match atomic_write::read(disk, path, MAX_BYTES) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
+        read => read.map_err(StateError::io("read", path)),
+    }
+}
+
+/// Adds the entries that only `copy` has to `log`. The two are interleaved by time, and each keeps
+/// its own order. Merging again changes nothing. The caller must hold the lock.
+pub fn merge(disk: &dyn Disk, log: &Path, copy: &Path) -> Result<(), StateError> {
+    let (ours, theirs) = (read(disk, log)?, read(disk, copy)?);
+    let mut known: HashSet<&[u8]> = lines(&ours).collect();
+    let new = lines(&theirs).filter(|line| known.insert(line));
+    let mut new = new.filter_map(|line| Some((time(line)?, line))).peekable();
+    if new.peek().is_none() {
+        return Ok(());
+    }
+    // The new entries were written after everything that the two logs share, whatever their times.
+    let shared = lines(&ours).zip(lines(&theirs));
+    let shared = shared.take_while(|(one, other)| one == other).count();
+    let mut merged = Vec::new();
+    for (index, line) in lines(&ours).enumerate() {
+        if index >= shared
+            && let Some(at) = time(line)
+        {
+            while let Some((_, earlier)) = new.next_if(|(other, _)| *other < at) {
+                merged.push(earlier);
+            }
+        }
+        merged.push(line);
+    }
+    merged.extend(new.map(|(_, line)| line));
+    let mut bytes = merged.join(&b'\n');
+    bytes.push(b'\n');
+    atomic_write::replace(disk, log, &bytes)
+}
+
+fn lines(log: &[u8]) -> impl Iterator<Item = &[u8]> {
+    let log = log.strip_prefix("\u{feff}".as_bytes()).unwrap_or(log);
+    let lines = log.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii);
+    lines.filter(|line| !line.is_empty())
+}
+
+fn time(line: &[u8]) -> Option<Timestamp> {
+    #[derive(Deserialize)]
+    struct Line {
+        at: Timestamp,
+    }
+    Some(serde_json::from_slice::<Line>(line).ok()?.at)
+}

@@ -1,0 +1,99 @@
+//! Changes to an exercise's status: reopening, reviewing, renaming, and restoring a snapshot's
+//! passing result.
+
+use jiff::Timestamp;
+
+use super::error::StateError;
+use super::history::{Entry, Event, Names};
+use super::state::{Done, Progress, Replay};
+use super::store::Store;
+
+impl Store {
+    /// Marks a completed exercise as pending again and logs the event.
+    ///
+    /// # Errors
+    /// See [`Self::update`].
+    pub fn reopen(&mut self, exercise: &str, at: Timestamp) -> Result<(), StateError> {
+        let entry = Entry::event(at, exercise, Event::Reopen);
+        self.log_and_apply(&entry, |progress| progress.reopen(exercise))
+    }
+
+    /// Starts a review of a completed exercise and logs the event. `hash` identifies the files that
+    /// the review replaces.
+    ///
+    /// # Errors
+    /// See [`Self::update`].
+    pub fn review(&mut self, exercise: &str, hash: &str, at: Timestamp) -> Result<(), StateError> {
+        let mut entry = Entry::event(at, exercise, Event::Review);
+        entry.hash = hash.into();
+        self.log_and_apply(&entry, |progress| progress.begin_review(exercise, at))
+    }
+
+    /// Logs that a snapshot was restored, and restores its passing result, if it has one.
+    ///
+    /// # Errors
+    /// See [`Self::update`].
+    pub fn restore(
+        &mut self,
+        exercise: &str,
+        done: Option<&Done>,
+        at: Timestamp,
+    ) -> Result<(), StateError> {
+        self.log_and_apply(&Entry::restored(at, exercise, done), |progress| {
+            if let Some(done) = done {
+                progress.restore_pass(exercise, done.clone());
+            }
+        })
+    }
+
+    /// Moves progress from former exercise names to the current ones.
+    ///
+    /// # Errors
+    /// See [`Self::update`].
+    pub fn rename(&mut self, names: &Names) -> Result<(), StateError> {
+        self.change(|loaded| {
+            for (old, new) in names {
+                loaded.progress.rename(old, new);
+            }
+            // Checkpoint the history, because replaying it would reintroduce the former names.
+            loaded.progress.history_bytes = loaded.seen.history;
+        })
+    }
+
+    /// Finds the passing result for a given version of an exercise's files. That version either
+    /// passed, or was created by editing a passing version and later replaced. `hashes` lists every
+    /// hash that the files may have been recorded under.
+    ///
+    /// # Errors
+    /// Fails if the history is unreadable.
+    pub fn pass_with(
+        &self,
+        exercise: &str,
+        hashes: &[String],
+        names: &Names,
+    ) -> Result<Option<Done>, StateError> {
+        let (mut replayed, mut replay) = (Progress::default(), Replay::default());
+        let mut found = None;
+        self.history(|entry| {
+            let entry = entry.with_current_name(names);
+            if entry.exercise != exercise {
+                return;
+            }
+            let matches = hashes.iter().any(|hash| *hash == entry.hash);
+            let mut check = |replayed: &Progress| {
+                if matches && !replayed.in_review(exercise) {
+                    found = replayed.done.get(exercise).cloned().or(found.take());
+                }
+            };
+            // These events carry the hash of the files that they replaced.
+            if entry.is(Event::Reset) || entry.is(Event::Review) || entry.is(Event::Update) {
+                check(&replayed);
+            }
+            replay.apply(&mut replayed, &entry);
+            if entry.passed() {
+                check(&replayed);
+            }
+        })?;
+        Ok(found)
+    }
+}

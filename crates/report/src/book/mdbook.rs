@@ -1,0 +1,217 @@
+//! Runs mdBook. Its library is too large to be part of a learner's first build, so the crate in
+//! `kit/book` is compiled on first use.
+
+use std::collections::HashSet;
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{env, fs, io};
+
+use anyhow::{Context as _, anyhow};
+use backlings_base::fs_util;
+use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Stream, Supervisor, Termination};
+use backlings_course::{Bundle, ContentHash, File};
+use backlings_judge::{Toolchain, clean_env};
+use serde::Deserialize;
+
+/// The driver crate in the official course. A third-party course can't replace it.
+const DRIVER: &str = "kit/book";
+/// Turns the driver, which is a library, into a program.
+const DRIVER_MAIN: &str = "fn main() -> std::process::ExitCode {\n    backlings_book::run()\n}\n";
+
+const LIMITS: Limits = Limits {
+    kept_output: 1 << 22,
+    ..Limits::timeout(Duration::from_secs(30 * 60))
+};
+
+/// What a build is doing.
+#[derive(Clone, Copy)]
+pub enum Step {
+    Downloading,
+    /// `done` of `total` crates have been compiled.
+    Compiling {
+        done: usize,
+        total: usize,
+    },
+    Rendering,
+}
+
+/// mdBook's crates couldn't be downloaded. Contains cargo's explanation.
+#[derive(Debug, thiserror::Error)]
+#[error("cannot download mdBook ({0})")]
+pub struct DownloadError(String);
+
+/// Builds the mdBook project that consists of `files`, unless `cache` already holds the result.
+/// Returns the website's directory. The program that runs mdBook is part of the `official` bundle.
+pub fn build(
+    files: &[File],
+    official: &Bundle,
+    cache: &Path,
+    on: &mut dyn FnMut(Step),
+) -> anyhow::Result<PathBuf> {
+    let driver_files = driver_files(official)?;
+    let inputs = files.iter().chain(&driver_files);
+    let hash = ContentHash::of(inputs.map(|file| (file.name.as_str(), &*file.bytes))).to_string();
+    let project = cache.join("project");
+    let (site, stamp) = (project.join("book"), project.join("hash"));
+    if fs::read_to_string(&stamp).is_ok_and(|old| old == hash) && site.join("index.html").is_file()
+    {
+        return Ok(site);
+    }
+    if project.exists() {
+        fs::remove_dir_all(&project).with_context(|| cannot_write(&project))?;
+    }
+    write(&project, files).with_context(|| cannot_write(&project))?;
+    let supervisor = Supervisor::from_current_exe()?;
+    let driver = cache.join("driver");
+    write(&driver, &driver_files).with_context(|| cannot_write(&driver))?;
+    let program = compile(&supervisor, &driver, &cache.join("target"), on)?;
+    on(Step::Rendering);
+    // These variables would override book.toml.
+    let names = env::vars_os().map(|(name, _)| name);
+    let overrides = names.filter(|name| name.to_string_lossy().starts_with("MDBOOK_"));
+    let job = Job {
+        program,
+        args: vec![project.clone().into(), driver.join("plots").into()],
+        dir: project,
+        env: overrides.map(|name| (name, None)).collect(),
+        scratch: None,
+        limits: LIMITS,
+    };
+    let retry = format!("delete {}, then try again", cache.display());
+    run(&supervisor, &job, &mut |_| {})
+        .with_context(|| format!("cannot run mdBook; {retry}"))?
+        .map_err(|message| {
+            anyhow!("mdBook failed: {message}\nCheck the free disk space, or {retry}")
+        })?;
+    fs::write(&stamp, hash).with_context(|| cannot_write(&stamp))?;
+    Ok(site)
+}
+
+fn driver_files(bundle: &Bundle) -> anyhow::Result<Vec<File>> {
+    let paths = bundle.list(DRIVER)?;
+    let files = paths
+        .iter()
+        .map(|path| bundle.file(DRIVER, &path[DRIVER.len() + 1..]));
+    let main = File {
+        name: "src/main.rs".into(),
+        bytes: DRIVER_MAIN.into(),
+    };
+    Ok(files.chain([Ok(main)]).collect::<Result<_, _>>()?)
+}
+
+/// Compiles the driver in `dir`, and returns the path of its executable.
+fn compile(
+    supervisor: &Supervisor,
+    dir: &Path,
+    target: &Path,
+    on: &mut dyn FnMut(Step),
+) -> anyhow::Result<PathBuf> {
+    #[derive(Deserialize)]
+    struct Artifact {
+        package_id: String,
+        executable: Option<PathBuf>,
+    }
+
+    let toolchain =
+        Toolchain::find(dir).map_err(|error| anyhow!("{}; {}", error.what, error.help))?;
+    let mut env = clean_env();
+    env.extend([
+        ("RUSTC".into(), Some(toolchain.rustc.clone().into())),
+        ("CARGO_TARGET_DIR".into(), Some(target.into())),
+        ("CARGO_TERM_COLOR".into(), Some("never".into())),
+        // By default, cargo retries for more than ten seconds when there is no network.
+        (
+            "CARGO_NET_RETRY".into(),
+            env::var_os("CARGO_NET_RETRY").or(Some("1".into())),
+        ),
+    ]);
+    let cargo = |args: &str, on_line: &mut dyn FnMut(&[u8])| {
+        let job = Job {
+            program: toolchain.cargo.clone(),
+            args: args.split(' ').map(OsString::from).collect(),
+            dir: dir.into(),
+            env: env.clone(),
+            scratch: None,
+            limits: LIMITS,
+        };
+        run(supervisor, &job, on_line)
+            .context("cannot run cargo; run `backlings doctor` to check the toolchain")
+    };
+
+    // Listing the crates also downloads them.
+    on(Step::Downloading);
+    let mut crates = HashSet::new();
+    let list = "tree --locked --quiet --prefix none --edges normal,build";
+    cargo(list, &mut |line| {
+        let line = String::from_utf8_lossy(line);
+        crates.insert(line.trim().trim_end_matches(" (*)").to_string());
+    })?
+    .map_err(|message| DownloadError(root_cause(&message).into()))?;
+
+    let total = crates.len();
+    on(Step::Compiling { done: 0, total });
+    let (mut compiled, mut executable) = (HashSet::new(), None);
+    let build = "build --locked --quiet --message-format=json-render-diagnostics";
+    cargo(build, &mut |line| {
+        if let Ok(artifact) = serde_json::from_slice::<Artifact>(line) {
+            compiled.insert(artifact.package_id);
+            executable = artifact.executable.or(executable.take());
+            on(Step::Compiling {
+                done: compiled.len(),
+                total,
+            });
+        }
+    })?
+    .map_err(|message| {
+        anyhow!("cannot compile mdBook:\n{message}\nRun `backlings doctor` to check the toolchain")
+    })?;
+    executable.context("cargo built no executable; run `backlings doctor` to check the toolchain")
+}
+
+/// Runs a job, passing each line of its standard output to `on_line`. If the program runs but
+/// fails, the inner error is its message.
+fn run(
+    supervisor: &Supervisor,
+    job: &Job,
+    on_line: &mut dyn FnMut(&[u8]),
+) -> anyhow::Result<Result<(), String>> {
+    let mut pending = Vec::new();
+    let outcome = supervisor.run(job, &Cancel::new(), &mut |stream, bytes| {
+        if stream == Stream::Out {
+            pending.extend_from_slice(bytes);
+            while let Some(end) = pending.iter().position(|byte| *byte == b'\n') {
+                on_line(pending.drain(..=end).as_slice());
+            }
+        }
+    })?;
+    Ok(match outcome.termination {
+        Termination::Exited(ExitKind::Code(0)) => Ok(()),
+        Termination::Exited(ExitKind::Signal(signal)) => Err(format!("killed by signal {signal}")),
+        Termination::TimedOut => Err("timed out".into()),
+        _ => Err(outcome.stderr.text().trim().into()),
+    })
+}
+
+/// Returns the first line of the last cause in an error message from cargo.
+fn root_cause(message: &str) -> &str {
+    let cause = message.rsplit("Caused by:").next().unwrap_or(message);
+    let line = cause.trim().lines().next().unwrap_or_default();
+    line.trim_start_matches("error: ")
+}
+
+/// Writes files below `dir`. Unchanged files are skipped, so that cargo doesn't rebuild them.
+fn write(dir: &Path, files: &[File]) -> io::Result<()> {
+    for file in files {
+        let path = dir.join(&file.name);
+        if !fs::read(&path).is_ok_and(|old| old == file.bytes) {
+            fs_util::write(&path, &file.bytes)?;
+        }
+    }
+    Ok(())
+}
+
+pub fn cannot_write(path: &Path) -> String {
+    let path = path.display();
+    format!("cannot write to {path}; check its permissions and the free disk space")
+}

@@ -1,0 +1,90 @@
+//! The directory that `backlings book DIR` writes to. A manifest in it lists the website's files, so
+//! that a later run replaces only those.
+
+use std::path::{Component, Path, PathBuf};
+use std::{fs, io};
+
+use anyhow::Context as _;
+use backlings_base::exit::UsageError;
+use backlings_workspace::is_new_or_empty;
+
+use super::mdbook::cannot_write;
+
+const MANIFEST: &str = ".backlings-book";
+
+/// A directory that is safe to write the website to.
+pub struct OutputDir {
+    path: PathBuf,
+    /// The files that the previous run wrote, relative to `path`.
+    old_files: Vec<String>,
+}
+
+impl OutputDir {
+    /// Accepts a directory that doesn't exist, is empty or holds an earlier build.
+    pub fn check(path: &Path) -> anyhow::Result<Self> {
+        let shown = path.display();
+        let is_empty = is_new_or_empty(path).map_err(|error| {
+            UsageError(format!(
+                "cannot use {shown}: {error}; choose another directory"
+            ))
+        })?;
+        let manifest = if is_empty {
+            String::new()
+        } else {
+            fs::read_to_string(path.join(MANIFEST)).map_err(|_| {
+                UsageError(format!(
+                    "{shown} isn't empty and wasn't created by `backlings book`; choose a new or \
+                     empty directory"
+                ))
+            })?
+        };
+        let is_inside = |file: &&str| {
+            let mut parts = Path::new(file).components();
+            parts.all(|part| matches!(part, Component::Normal(_)))
+        };
+        Ok(Self {
+            path: path.into(),
+            old_files: manifest.lines().filter(is_inside).map(Into::into).collect(),
+        })
+    }
+
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// Replaces the previous website with a copy of `site`. Files that the user added are kept.
+    pub fn replace_with(&self, site: &Path) -> anyhow::Result<()> {
+        let copy = || -> io::Result<()> {
+            let files = list(site, "")?;
+            for old in &self.old_files {
+                // The user may have deleted it already.
+                let _ = fs::remove_file(self.path.join(old));
+            }
+            // The manifest comes first, so that an interrupted run can be repeated.
+            fs::create_dir_all(&self.path)?;
+            fs::write(self.path.join(MANIFEST), files.join("\n"))?;
+            for file in &files {
+                let to = self.path.join(file);
+                fs::create_dir_all(to.parent().unwrap_or(&self.path))?;
+                fs::copy(site.join(file), to)?;
+            }
+            Ok(())
+        };
+        copy().with_context(|| cannot_write(&self.path))
+    }
+}
+
+/// Lists the files below `dir` recursively, with `prefix` before each relative path.
+fn list(dir: &Path, prefix: &str) -> io::Result<Vec<String>> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(dir)? {
+        let entry = entry?;
+        let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
+        if entry.file_type()?.is_dir() {
+            files.extend(list(&entry.path(), &format!("{name}/"))?);
+        } else {
+            files.push(name);
+        }
+    }
+    Ok(files)
+}

@@ -1,0 +1,55 @@
+//! Converts an exercise's problem statement from a comment to Markdown.
+
+use backlings_course::{Course, CourseError, Exercise, escape_controls, problem_text};
+
+/// Returns the leading comment of the exercise's stub, without its comment markers.
+pub(super) fn markdown(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
+    if exercise.is_stage() {
+        return course.statement(exercise);
+    }
+    let file = exercise.main_file();
+    let stub = course.bundle().text(&exercise.main_path())?;
+    let header = escape_controls(problem_text::header(file, &stub));
+    let mut markers = problem_text::markers(file).iter();
+    let marker = markers.find(|marker| header.starts_with(**marker));
+    let lines = header.lines().map(|line| {
+        let line = marker
+            .and_then(|marker| line.strip_prefix(marker))
+            .unwrap_or(line);
+        line.strip_prefix(' ').unwrap_or(line)
+    });
+    let text = lines.collect::<Vec<_>>().join("\n");
+    let text = text
+        .strip_prefix(&format!("{}\n", exercise.title))
+        .unwrap_or(&text);
+    Ok(fence_examples(text))
+}
+
+/// Puts indented examples in code fences. Markdown would reflow those that are indented by less than
+/// four spaces or that follow a list.
+fn fence_examples(text: &str) -> String {
+    let mut in_fence = false;
+    let paragraphs = text.split("\n\n").map(|paragraph| {
+        let fences = paragraph.matches("```").count();
+        in_fence ^= fences % 2 == 1;
+        let lines: Vec<&str> = paragraph.lines().collect();
+        let start = example_start(&lines).filter(|_| !in_fence && fences == 0);
+        let Some((prose, example)) = start.map(|start| lines.split_at(start)) else {
+            return paragraph.into();
+        };
+        // An indented fence stays inside the list item that it follows.
+        let is_deep = example.iter().all(|line| line.starts_with("   "));
+        let fence = [if is_deep { "   ```" } else { "  ```" }];
+        [prose, &fence, example, &fence].concat().join("\n")
+    });
+    paragraphs.collect::<Vec<String>>().join("\n\n")
+}
+
+/// Returns the index of the line at which a paragraph turns into an example, if it does.
+fn example_start(lines: &[&str]) -> Option<usize> {
+    let has_columns = |line: &&str| line.trim().contains("   ");
+    match lines.iter().rposition(|line| !line.starts_with("  ")) {
+        Some(last) => Some(last + 1 + lines[last + 1..].iter().position(has_columns)?),
+        None => (!lines.first()?.starts_with("   ") || lines.iter().any(has_columns)).then_some(0),
+    }
+}

@@ -1,0 +1,54 @@
+//! The code on an exercise's page, which its problem statement refers to.
+
+use backlings_course::{Course, CourseError, Exercise, escape_controls, problem_text};
+use backlings_ui::html::escape;
+
+use super::pages::Site;
+use crate::book::html::{Layout, blocks};
+
+/// Renders the files that the learner edits, followed by the provided files, which are collapsed.
+/// An incident shows no code, because finding the relevant file is part of the task, and a stage
+/// has none of its own.
+pub(super) fn html(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
+    if exercise.is_incident() || exercise.is_stage() {
+        return Ok(String::new());
+    }
+    // kit/book leaves sections whose ID starts with `code_` out of the search index.
+    let mut html = Site.heading(2, "code_starter", "Starter code");
+    for file in course.original_files(exercise)? {
+        let name = file.name.as_str();
+        let Some(text) = str::from_utf8(&file.bytes)
+            .ok()
+            .filter(|_| name != "tests.rs")
+        else {
+            continue;
+        };
+        let statement = if name == exercise.main_file() {
+            problem_text::header(name, text)
+        } else {
+            ""
+        };
+        let code = escape_controls(text.strip_prefix(statement).unwrap_or(text));
+        let is_edited = exercise.files.contains(&file.name);
+        let (state, note) = if is_edited {
+            (" open", "")
+        } else {
+            ("", " (provided)")
+        };
+        html += &format!(
+            "<details{state}><summary><code>{}</code>{note}</summary>{}</details>\n",
+            escape(name),
+            blocks::highlighted(language(name), code.trim_matches(['\r', '\n']))
+        );
+    }
+    Ok(html)
+}
+
+/// Returns the highlighter's name for the file's language.
+fn language(file: &str) -> &str {
+    match file.rsplit('.').next() {
+        Some("rs") => "rust",
+        Some(known @ ("sql" | "lua" | "json" | "yaml" | "yml" | "toml" | "sh")) => known,
+        _ => "plaintext",
+    }
+}

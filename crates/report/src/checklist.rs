@@ -1,0 +1,241 @@
+//! The learner's progress on the interview preparation checklists and readiness metrics.
+
+use backlings_base::text;
+use backlings_course::{Countdown, Exercise, Guide, Practice, Status};
+use backlings_ui::{Mark, Style, Tone, output};
+use backlings_workspace::Context;
+use serde::Serialize;
+
+/// A checklist item and the learner's progress on its exercises.
+#[derive(Serialize)]
+pub(super) struct ItemJson<'a> {
+    pub(super) line: &'a str,
+    pub(super) done: usize,
+    /// The number of skipped exercises, which don't count as done.
+    skipped: usize,
+    /// The number of exercises required to complete the item.
+    pub(super) needed: usize,
+    /// Whether some of the item's exercises have yet to be written.
+    pub(super) planned: bool,
+    pub(super) exercises: Vec<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    mocks: Option<MocksJson<'a>>,
+    /// The exercises and project stages that no others can substitute for.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    requires: Vec<RequiredJson<'a>>,
+}
+
+/// An exercise or a project stage that a readiness metric requires.
+#[derive(Serialize)]
+struct RequiredJson<'a> {
+    exercise: &'a str,
+    title: &'a str,
+    stage: bool,
+    done: bool,
+}
+
+impl RequiredJson<'_> {
+    fn lines(&self, style: &Style) -> Vec<String> {
+        let first = format!("      {} ", style.sign(Mark::done_if(self.done)));
+        let kind = if self.stage { "project stage " } else { "" };
+        let row = format!("{} ({kind}{})", self.title, self.exercise);
+        text::wrap(&row, output::page(), &first, "        ")
+    }
+}
+
+/// The learner's progress on the mock design interviews that an item requires.
+#[derive(Serialize)]
+struct MocksJson<'a> {
+    design: &'a str,
+    done: usize,
+    needed: usize,
+}
+
+impl<'a> ItemJson<'a> {
+    pub(super) fn new(context: &'a Context, practice: &'a Practice) -> Self {
+        let found = context.course.practice(practice);
+        let needed = practice.count.unwrap_or(found.len());
+        let (workspace, course) = (&context.workspace, &context.course);
+        let mocks = practice.mock.as_ref().map(|goal| MocksJson {
+            design: &goal.design,
+            done: workspace.design_attempts(course, &goal.design),
+            needed: goal.attempts,
+        });
+        Self {
+            mocks,
+            ..Self::of(context, &practice.line, &found, needed, practice.planned)
+        }
+    }
+
+    fn of(
+        context: &'a Context,
+        line: &'a str,
+        found: &[&'a Exercise],
+        needed: usize,
+        planned: bool,
+    ) -> Self {
+        let done = found
+            .iter()
+            .filter(|exercise| context.status(exercise) == Status::Done);
+        Self {
+            line,
+            done: done.count(),
+            skipped: found.iter().filter(|of| context.is_skipped(of)).count(),
+            needed,
+            planned,
+            exercises: found
+                .iter()
+                .map(|exercise| exercise.name.as_str())
+                .collect(),
+            mocks: None,
+            requires: Vec::new(),
+        }
+    }
+
+    /// Formats the item with its status mark and counts.
+    pub(super) fn text(&self, style: &Style) -> String {
+        let (done, needed, written) = (self.done, self.needed, self.exercises.len());
+        let mut state = match &self.mocks {
+            _ if self.planned && written == 0 => "not available yet".to_string(),
+            _ if self.planned => format!("{done} of {needed} done, {written} available so far"),
+            Some(mocks) => format!(
+                "{} of {}, {done} of {}",
+                mocks.done,
+                text::count(mocks.needed, "mock interview"),
+                text::count(needed, "exercise")
+            ),
+            None => format!("{done} of {needed} done"),
+        };
+        if self.skipped > 0 {
+            state += &format!(", {} skipped", self.skipped);
+        }
+        let has_mocks = self.mocks.iter().all(|mocks| mocks.done >= mocks.needed);
+        let sign = style.sign(Mark::done_if(!self.planned && has_mocks && done >= needed));
+        format!("{sign} {}  {}", self.line, style.paint(Tone::Dim, state))
+    }
+}
+
+/// Returns the learner's progress on each interview readiness metric.
+pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJson<'a>> {
+    let each = guide.metrics.iter().map(|metric| {
+        let course = &context.course;
+        let required = metric
+            .requires
+            .iter()
+            .filter_map(|name| course.exercise(name));
+        let mut found = course.matching_exercises(&metric.filters);
+        let mut requires = Vec::new();
+        for exercise in required {
+            if found.iter().all(|other| other.name != exercise.name) {
+                found.push(exercise);
+            }
+            requires.push(RequiredJson {
+                exercise: &exercise.name,
+                title: &exercise.title,
+                stage: exercise.is_stage(),
+                done: context.status(exercise) == Status::Done,
+            });
+        }
+        let needed = metric.needed(found.len()).max(requires.len());
+        let mut item = ItemJson::of(context, &metric.line, &found, needed, found.is_empty());
+        // Each pending requirement holds one of the needed places, which nothing else can fill.
+        let pending = requires.iter().filter(|required| !required.done).count();
+        if pending > 0 {
+            item.done = item.done.min(needed - pending);
+        }
+        ItemJson { requires, ..item }
+    });
+    each.collect()
+}
+
+#[derive(Serialize)]
+struct ListJson<'a> {
+    name: &'a str,
+    title: &'a str,
+    items: Vec<ItemJson<'a>>,
+}
+
+#[derive(Serialize)]
+pub struct Checklists<'a> {
+    checklists: Vec<ListJson<'a>>,
+    readiness: Vec<ItemJson<'a>>,
+    countdown: Vec<&'a Countdown>,
+}
+
+/// The names that select a checklist in addition to those in the guide.
+pub const BUILTIN_CHECKLISTS: [&str; 2] = ["readiness", "countdown"];
+
+impl<'a> Checklists<'a> {
+    /// Gathers the checklist with this name, or all of them.
+    pub fn new(context: &'a Context, guide: &'a Guide, name: Option<&str>) -> Self {
+        let wanted = |known: &str| name.is_none_or(|name| name == known);
+        let lists = guide.checklists.iter().filter(|list| wanted(&list.name));
+        let checklists = lists.map(|list| ListJson {
+            name: &list.name,
+            title: &list.title,
+            items: Vec::from_iter(list.items.iter().map(|it| ItemJson::new(context, it))),
+        });
+        let readiness = wanted("readiness").then(|| readiness(context, guide));
+        let countdown = guide.countdowns.iter().filter(|_| wanted("countdown"));
+        Self {
+            checklists: checklists.collect(),
+            readiness: readiness.unwrap_or_default(),
+            countdown: countdown.collect(),
+        }
+    }
+}
+
+/// Formats the checklists. If `full` is set, also lists the exercises for each item.
+pub fn lines(all: &Checklists<'_>, full: bool, style: &Style) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    let heading = |lines: &mut Vec<String>, title: &str| {
+        if !lines.is_empty() {
+            lines.push(String::new());
+        }
+        lines.push(style.strong(Tone::Strong, title));
+    };
+    let items = |lines: &mut Vec<String>, items: &[ItemJson<'_>]| {
+        for item in items {
+            lines.push(format!("  {}", item.text(style)));
+            if full && let Some(mocks) = &item.mocks {
+                let command = format!("      `backlings mock design {}`", mocks.design);
+                lines.push(style.paint(Tone::Dim, command));
+            }
+            if !item.requires.is_empty() {
+                lines.push(style.paint(Tone::Dim, "      Requires:"));
+                lines.extend(item.requires.iter().flat_map(|it| it.lines(style)));
+            }
+            let mut others = item.exercises.clone();
+            others.retain(|name| item.requires.iter().all(|it| it.exercise != *name));
+            if full && !others.is_empty() {
+                let mut names = others.join(", ");
+                if let more @ 1.. = item.needed.saturating_sub(item.requires.len())
+                    && !item.requires.is_empty()
+                {
+                    names = format!("And any {more} of: {names}");
+                }
+                let wrapped = text::wrap(&names, output::page(), "      ", "      ");
+                lines.extend(wrapped.iter().map(|line| style.paint(Tone::Dim, line)));
+            }
+        }
+    };
+    for list in &all.checklists {
+        heading(&mut lines, &format!("{} ({})", list.title, list.name));
+        items(&mut lines, &list.items);
+    }
+    if !all.readiness.is_empty() {
+        heading(&mut lines, "Are you ready to interview? (readiness)");
+        items(&mut lines, &all.readiness);
+    }
+    for countdown in &all.countdown {
+        heading(
+            &mut lines,
+            &format!("Before an interview: {} (countdown)", countdown.before),
+        );
+        let bullet = format!("  {} ", style.sign(Mark::Bullet));
+        for item in &countdown.items {
+            lines.extend(text::wrap(item, output::page(), &bullet, "    "));
+        }
+    }
+    lines
+}

@@ -1,0 +1,9 @@
+//! Describes the learner's progress, roadmap, interview plan and checklists. Each report is
+//! gathered once, and then serialized as JSON or rendered as text, HTML or a calendar.
+
+pub mod book;
+pub mod checklist;
+mod ics;
+pub mod plan;
+pub mod progress;
+pub mod roadmap;

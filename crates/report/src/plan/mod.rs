@@ -1,0 +1,277 @@
+//! Gathers the description of a plan that all output formats render.
+
+pub mod ics;
+pub mod text;
+
+use std::collections::BTreeMap;
+
+use backlings_course::{Countdown, Course, DaysOff, Guide, Hours, Level};
+use backlings_progress::{Activity, Adjustment, InterviewPlan, Task, TaskKind};
+use backlings_study::plan::{LeftOut, Reason, left_out, rank};
+use backlings_study::reviews::{Reviews, reviewed_for};
+use backlings_study::{Completion, today};
+use backlings_workspace::Context;
+use jiff::ToSpan;
+use jiff::civil::Date;
+use serde::Serialize;
+
+/// A plan and the learner's progress on it.
+#[derive(Serialize)]
+pub struct Report<'a> {
+    start: Date,
+    until: Date,
+    today: Date,
+    days_left: i32,
+    /// The whole hours per week.
+    hours: u32,
+    minutes_per_week: u32,
+    #[serde(skip)]
+    weekly: Hours,
+    days_off: &'a DaysOff,
+    company: Option<&'a str>,
+    emphasis: &'a [String],
+    level: Level,
+    /// What the company calls the level.
+    company_level: Option<&'a str>,
+    /// The time that each kind of task gets, as a percentage of the course's estimates.
+    pace: &'a BTreeMap<TaskKind, u32>,
+    pace_changed: Option<Date>,
+    /// The number of exercises and mock interviews that are done.
+    done: usize,
+    total: usize,
+    /// The count for people to read, which matches watch mode.
+    #[serde(skip)]
+    exercises: Completion,
+    adjustment: Option<&'a Adjustment>,
+    /// Every day from the start to the day before the interview.
+    days: Vec<Day<'a>>,
+    left_out: Vec<LeftOutJson<'a>>,
+    #[serde(skip)]
+    course: &'a Course,
+}
+
+#[derive(Serialize)]
+struct Day<'a> {
+    date: Date,
+    minutes: u32,
+    tasks: Vec<TaskJson<'a>>,
+    /// The stages of the countdown that begin on this day.
+    countdown: Vec<&'a Countdown>,
+}
+
+#[derive(Serialize)]
+struct TaskJson<'a> {
+    kind: TaskKind,
+    /// The name of the exercise or design problem.
+    name: Option<&'a str>,
+    title: String,
+    difficulty: Option<&'static str>,
+    /// The estimated time, including the chapters.
+    minutes: u32,
+    chapters: Vec<Chapter<'a>>,
+    /// The command that starts the task.
+    command: Option<String>,
+    done: bool,
+}
+
+#[derive(Serialize)]
+struct Chapter<'a> {
+    section: &'a str,
+    title: &'a str,
+    minutes: u32,
+    /// Whether the learner has opened the chapter.
+    read: bool,
+}
+
+#[derive(Serialize)]
+struct LeftOutJson<'a> {
+    reason: Reason,
+    kind: Option<TaskKind>,
+    minutes: u32,
+    exercises: Vec<&'a str>,
+    /// The titles of the topics that the exercises belong to and the plan doesn't touch.
+    topics: Vec<&'a str>,
+}
+
+impl<'a> Report<'a> {
+    pub fn new(
+        context: &'a Context,
+        guide: &'a Guide,
+        plan: &'a InterviewPlan,
+    ) -> anyhow::Result<Self> {
+        let (course, progress) = (&context.course, context.store.progress());
+        let status = context.workspace.plan_status(course, progress, plan);
+        let activity = context.activity()?;
+        let company = plan.company.as_deref();
+        let dates = plan.first_day().series(1.day());
+        let days = dates.take_while(|date| *date < plan.until).map(|date| {
+            let tasks = status.tasks().filter(|(task, _)| task.date == date);
+            let tasks: Vec<TaskJson<'_>> = tasks
+                .map(|(task, completed)| match task.kind {
+                    TaskKind::Review => review(context, &activity, task),
+                    _ => TaskJson {
+                        done: completed.is_some(),
+                        ..describe(course, guide, plan, task)
+                    },
+                })
+                .collect();
+            Day {
+                date,
+                minutes: tasks.iter().map(|task| task.minutes).sum(),
+                tasks,
+                countdown: countdown(guide, plan, date),
+            }
+        });
+        let ranking = rank(course, guide, plan.level, company);
+        let left_out = left_out(course, progress, plan, &ranking);
+        Ok(Self {
+            start: plan.first_day(),
+            until: plan.until,
+            today: today(),
+            days_left: plan.days_left(today()),
+            hours: plan.hours,
+            minutes_per_week: plan.weekly().minutes(),
+            weekly: plan.weekly(),
+            days_off: &plan.days_off,
+            company,
+            emphasis: company
+                .and_then(|name| guide.company(name))
+                .map_or(&[], |company| &company.emphasis),
+            level: plan.level,
+            company_level: guide
+                .emphasis(company)
+                .and_then(|it| it.level_name(plan.level)),
+            pace: &plan.pace,
+            pace_changed: plan.pace_changed,
+            course,
+            done: status.done(),
+            total: status.total(),
+            exercises: Completion::of(
+                progress,
+                plan.exercises().filter_map(|name| course.exercise(name)),
+            ),
+            adjustment: plan.adjustment.as_ref(),
+            days: days.collect(),
+            left_out: left_out
+                .iter()
+                .map(|group| LeftOutJson::new(course, plan, group))
+                .collect(),
+        })
+    }
+}
+
+impl<'a> LeftOutJson<'a> {
+    fn new(course: &'a Course, plan: &InterviewPlan, group: &LeftOut<'a>) -> Self {
+        let exercises = group.exercises.iter();
+        let topics = course.topics().iter().filter(|topic| {
+            let has = |name: &str| topic.exercises.iter().any(|listed| listed == name);
+            exercises.clone().any(|exercise| has(&exercise.name)) && !plan.exercises().any(has)
+        });
+        Self {
+            reason: group.reason,
+            kind: group.kind,
+            topics: topics.map(|topic| topic.title.as_str()).collect(),
+            minutes: exercises.clone().map(|exercise| exercise.minutes).sum(),
+            exercises: exercises.map(|exercise| exercise.name.as_str()).collect(),
+        }
+    }
+}
+
+/// Returns the stages that begin on `date`. A stage that is longer than the plan begins with it.
+fn countdown<'a>(guide: &'a Guide, plan: &InterviewPlan, date: Date) -> Vec<&'a Countdown> {
+    let left = plan.days_left(date).unsigned_abs();
+    let stages = guide.countdowns.iter();
+    stages
+        .filter(|stage| stage.days == left || (stage.days > left && date == plan.first_day()))
+        .collect()
+}
+
+fn describe<'a>(
+    course: &'a Course,
+    guide: &Guide,
+    plan: &InterviewPlan,
+    task: &'a Task,
+) -> TaskJson<'a> {
+    let name = task.name.as_deref().unwrap_or_default();
+    let exercise = task.exercise().and_then(|name| course.exercise(name));
+    let (title, command) = match task.kind {
+        TaskKind::MockCoding => {
+            let option = plan
+                .company
+                .as_ref()
+                .map(|company| format!(" --company {company}"));
+            let command = format!("backlings mock coding{}", option.unwrap_or_default());
+            ("Mock coding interview".into(), Some(command))
+        }
+        TaskKind::MockDesign => {
+            let design = guide.designs.iter().find(|design| design.name == name);
+            let title = design.map_or(name, |design| &design.title);
+            let command = format!("backlings mock design {name}");
+            (format!("Mock design interview: {title}"), Some(command))
+        }
+        TaskKind::Rehearsal => {
+            let specific = guide.emphasis(task.name.as_deref());
+            let general = guide.plan.as_ref().map(|plan| &plan.rehearsal);
+            let text = specific.map(|emphasis| &emphasis.rehearsal).or(general);
+            (text.cloned().unwrap_or_default(), None)
+        }
+        _ => {
+            let title = exercise.map_or(name, |exercise| &exercise.title);
+            (title.into(), Some(format!("backlings watch {name}")))
+        }
+    };
+    let sections = task.chapters.iter().filter_map(|id| course.section(id));
+    let chapters = sections.map(|(_, section)| Chapter {
+        section: &section.id,
+        title: &section.title,
+        minutes: section.minutes,
+        read: plan.read.contains(&section.id),
+    });
+    TaskJson {
+        kind: task.kind,
+        name: task
+            .name
+            .as_deref()
+            .filter(|_| task.kind != TaskKind::Rehearsal),
+        title,
+        difficulty: exercise.map(|exercise| exercise.difficulty.name()),
+        minutes: task.minutes,
+        chapters: chapters.collect(),
+        command,
+        done: false,
+    }
+}
+
+/// Describes a review. Unless it is a retry, its exercise is only chosen on the day.
+fn review<'a>(context: &'a Context, activity: &Activity, task: &Task) -> TaskJson<'a> {
+    let (course, progress) = (&context.course, context.store.progress());
+    let retry = task.name.as_ref().and_then(|name| course.exercise(name));
+    let reviewed = reviewed_for(activity, task).and_then(|name| course.exercise(name));
+    let next = || {
+        let reviews = Reviews::of(course, progress, activity, task.date);
+        course.exercise(reviews.for_task(course, progress, task)?.exercise)
+    };
+    let exercise = retry
+        .or(reviewed)
+        .or_else(|| (task.date == today()).then(next).flatten());
+    let (title, command) = match exercise {
+        Some(exercise) => (
+            format!("Solve again: {}", exercise.title),
+            format!("backlings review {}", exercise.name),
+        ),
+        None => (
+            "Solve an earlier problem again".into(),
+            "backlings review --all".into(),
+        ),
+    };
+    TaskJson {
+        kind: task.kind,
+        name: exercise.map(|exercise| exercise.name.as_str()),
+        title,
+        difficulty: exercise.map(|exercise| exercise.difficulty.name()),
+        minutes: task.minutes,
+        chapters: Vec::new(),
+        command: Some(command),
+        done: reviewed.is_some(),
+    }
+}

@@ -1,0 +1,413 @@
+//! Renders a plan as text.
+
+use backlings_base::text::{self, count};
+use backlings_course::{Countdown, Course};
+use backlings_progress::{Adjustment, TaskKind};
+use backlings_study::Completion;
+use backlings_study::plan::Reason;
+use backlings_ui::bar::bar;
+use backlings_ui::{Mark, Style, Tone, invocation, output};
+
+use super::{Day, LeftOutJson, Report, TaskJson};
+
+/// How many exercises of a list are named.
+const EXAMPLES: usize = 3;
+/// The width of a task's mark and label, including the spaces around them.
+const INDENT: usize = 13;
+/// The width of a task's difficulty and time.
+const FACTS: usize = 16;
+
+/// Renders today's tasks and the next day's.
+pub fn today(report: &Report<'_>) -> Vec<String> {
+    let mut page = Page::new(report);
+    page.progress();
+    let mut upcoming = report.days.iter().filter(|day| day.date > report.today);
+    let Some(today) = report.days.iter().find(|day| day.date == report.today) else {
+        page.blank();
+        page.paragraph(match report.days_left {
+            0 => "Your interview is today. Good luck!",
+            1.. => "The plan hasn't started yet. `backlings plan --all` shows every day.",
+            _ => {
+                "This plan has ended, so watch mode follows your roadmap again. Create a new plan \
+                 with --until and --hours, or delete this one with `backlings plan --clear`."
+            }
+        });
+        return page.lines;
+    };
+    let adjustment = report.adjustment.filter(|made| made.date == report.today);
+    if let Some(adjustment) = adjustment {
+        page.blank();
+        page.paragraph(&adjusted(report.course, adjustment));
+    }
+    if report.pace_changed == Some(report.today) {
+        page.pace();
+    }
+    page.day(today);
+    let begun = report.days.iter().filter(|day| day.date <= report.today);
+    if let Some(stage) = begun.flat_map(|day| &day.countdown).last() {
+        page.stage(stage);
+    }
+    let has_work = |day: &&Day<'_>| day.tasks.iter().any(|task| !task.done);
+    if let Some(next) = upcoming.find(has_work) {
+        page.preview(next);
+    }
+    page.footer();
+    page.lines
+}
+
+/// Renders a summary of a plan that was just created or changed.
+pub fn overview(report: &Report<'_>) -> Vec<String> {
+    let mut page = Page::new(report);
+    page.contents();
+    page.left_out(false);
+    if let Some(today) = report.days.iter().find(|day| day.date == report.today) {
+        page.day(today);
+    }
+    page.footer();
+    page.lines
+}
+
+/// Renders every day of a plan.
+pub fn all(report: &Report<'_>) -> Vec<String> {
+    let mut page = Page::new(report);
+    page.progress();
+    if !report.emphasis.is_empty() {
+        page.paragraph(&format!("Emphasis: {}.", report.emphasis.join(", ")));
+    }
+    page.contents();
+    for day in &report.days {
+        if day.date >= report.today || !day.tasks.is_empty() {
+            page.day(day);
+        }
+        day.countdown.iter().for_each(|stage| page.stage(stage));
+    }
+    page.heading(&format!("{}: interview", report.until.strftime(DAY)));
+    page.left_out(true);
+    page.lines
+}
+
+const DAY: &str = "%a, %b %-d";
+
+const NOUNS: [(TaskKind, &str); 8] = [
+    (TaskKind::WarmUp, "warm-up exercise"),
+    (TaskKind::Coding, "coding problem"),
+    (TaskKind::Design, "system design exercise"),
+    (TaskKind::Behavioral, "behavioral exercise"),
+    (TaskKind::MockCoding, "coding mock"),
+    (TaskKind::MockDesign, "design mock"),
+    (TaskKind::Review, "review"),
+    (TaskKind::Rehearsal, "story rehearsal"),
+];
+
+struct Page<'r> {
+    report: &'r Report<'r>,
+    style: Style,
+    width: usize,
+    lines: Vec<String>,
+}
+
+impl<'r> Page<'r> {
+    fn new(report: &'r Report<'r>) -> Self {
+        let mut page = Self {
+            report,
+            style: Style::stdout(),
+            width: output::page(),
+            lines: Vec::new(),
+        };
+        let subject = match report.company {
+            Some(company) => format!("{} interview", capitalized(company)),
+            None => "Interview".into(),
+        };
+        let when = match usize::try_from(report.days_left) {
+            Ok(0) | Err(_) => String::new(),
+            Ok(days) => format!(", in {}", count(days, "day")),
+        };
+        let own_name = report.company_level.map(|name| format!(" {name},"));
+        page.heading(&format!(
+            "{subject} on {}{when} ({} level,{} {} per week)",
+            report.until.strftime(DAY),
+            report.level.name(),
+            own_name.unwrap_or_default(),
+            report.weekly
+        ));
+        page
+    }
+
+    fn blank(&mut self) {
+        self.lines.push(String::new());
+    }
+
+    fn painted(&mut self, tone: Tone, text: &str, indent: &str) {
+        let text = invocation::message(text);
+        let lines = text::wrap(&text, self.width, indent, indent).into_iter();
+        self.lines
+            .extend(lines.map(|line| self.style.paint(tone, line)));
+    }
+
+    fn heading(&mut self, title: &str) {
+        if !self.lines.is_empty() {
+            self.blank();
+        }
+        self.painted(Tone::Strong, title, "");
+    }
+
+    fn paragraph(&mut self, text: &str) {
+        let text = invocation::message(text);
+        self.lines.extend(text::wrap(&text, self.width, "  ", "  "));
+    }
+
+    fn bullet(&mut self, text: &str) {
+        let bullet = format!("  {} ", self.style.sign(Mark::Bullet));
+        self.lines.extend(text::wrap(
+            &invocation::message(text),
+            self.width,
+            &bullet,
+            "    ",
+        ));
+    }
+
+    fn progress(&mut self) {
+        let Completion { done, total } = self.report.exercises;
+        let bar = bar(done, total, self.width.saturating_sub(2), &self.style);
+        self.lines.push(format!("  {bar}"));
+    }
+
+    fn footer(&mut self) {
+        self.blank();
+        let hint = "Run `backlings` to start, or `backlings plan --all` to see every day.";
+        self.painted(Tone::Dim, hint, "");
+    }
+
+    /// Adds the number of tasks of each kind, the days off and the pace.
+    fn contents(&mut self) {
+        let days = self.report.days.iter();
+        let tasks = days.clone().flat_map(|day| &day.tasks);
+        let parts = NOUNS.iter().filter_map(|&(kind, noun)| {
+            let number = tasks.clone().filter(|task| task.kind == kind).count();
+            (number > 0).then(|| count(number, noun))
+        });
+        let parts: Vec<String> = parts.collect();
+        let minutes = days.map(|day| day.minutes).sum();
+        self.paragraph(&format!("{}: {}.", duration(minutes), parts.join(", ")));
+        if !self.report.days_off.is_empty() {
+            self.paragraph(&format!("Days off: {}.", self.report.days_off));
+        }
+        if self.report.pace_changed.is_some() {
+            self.pace();
+        }
+    }
+
+    /// Says how the learner's pace has changed the estimates.
+    fn pace(&mut self) {
+        let changes = NOUNS.iter().filter_map(|(kind, noun)| {
+            let percent = self.report.pace.get(kind)?;
+            Some(format!("{noun}s get {}", time_difference(*percent)))
+        });
+        let changes: Vec<String> = changes.collect();
+        if changes.is_empty() {
+            self.paragraph("Your pace matches the course's estimates again.");
+        } else {
+            self.paragraph(&format!("Adjusted to your pace: {}.", changes.join(", ")));
+        }
+    }
+
+    fn day(&mut self, day: &Day<'_>) {
+        self.day_heading(day);
+        for task in &day.tasks {
+            self.task(task, day.date == self.report.today);
+        }
+    }
+
+    /// Adds a day with only the titles of its pending tasks.
+    fn preview(&mut self, day: &Day<'_>) {
+        self.day_heading(day);
+        let pending = day.tasks.iter().filter(|task| !task.done);
+        let titles: Vec<&str> = pending.map(|task| task.title.as_str()).collect();
+        self.paragraph(&titles.join("; "));
+    }
+
+    fn day_heading(&mut self, day: &Day<'_>) {
+        let prefix = match day.date {
+            date if date == self.report.today => "Today, ",
+            date if date.yesterday().ok() == Some(self.report.today) => "Tomorrow, ",
+            _ => "",
+        };
+        let time = match day.minutes {
+            0 => "day off".into(),
+            minutes => duration(minutes),
+        };
+        self.heading(&format!("{prefix}{}: {time}", day.date.strftime(DAY)));
+    }
+
+    /// Adds a task below its chapters. Today's tasks come with their commands, except for
+    /// pending exercises and their own chapters, which watch mode offers by itself.
+    fn task(&mut self, task: &TaskJson<'_>, is_today: bool) {
+        let command = |page: &mut Self, command: &str| {
+            if is_today {
+                page.painted(Tone::Info, &format!("`{command}`"), &" ".repeat(INDENT));
+            }
+        };
+        let course = self.report.course;
+        let exercise = task.name.filter(|_| task.kind.is_exercise() && !task.done);
+        let offered = exercise.and_then(|name| course.section_of(course.exercise(name)?));
+        let mut minutes = task.minutes;
+        for chapter in &task.chapters {
+            self.row(chapter.read, "read", chapter.title, "", chapter.minutes);
+            if !chapter.read && offered.is_none_or(|section| section.id != chapter.section) {
+                command(self, &format!("backlings read {}", chapter.section));
+            }
+            minutes = minutes.saturating_sub(chapter.minutes);
+        }
+        let label = match task.kind {
+            TaskKind::WarmUp => "warm-up",
+            TaskKind::Review => "review",
+            TaskKind::Coding => "coding",
+            TaskKind::Design => "design",
+            TaskKind::Behavioral | TaskKind::Rehearsal => "stories",
+            TaskKind::MockCoding | TaskKind::MockDesign => "mock",
+        };
+        let difficulty = task.difficulty.filter(|_| task.kind == TaskKind::Coding);
+        let difficulty = difficulty.unwrap_or_default();
+        self.row(task.done, label, &task.title, difficulty, minutes);
+        if let Some(text) = &task.command
+            && !task.done
+            && !task.kind.is_exercise()
+        {
+            command(self, text);
+        }
+    }
+
+    fn row(&mut self, done: bool, label: &str, title: &str, difficulty: &str, minutes: u32) {
+        let facts = format!("{difficulty} {minutes:>3} min");
+        let facts = facts.trim_start();
+        let room = self.width.saturating_sub(INDENT).max(2 * FACTS);
+        let columns = room - text::width(facts) - 2;
+        let mut titles = text::wrap(title, columns, "", "").into_iter();
+        self.lines.push(format!(
+            "  {} {label:<8} {}  {}",
+            self.style.sign(Mark::done_if(done)),
+            text::pad(&titles.next().unwrap_or_default(), columns),
+            self.style.paint(Tone::Dim, facts)
+        ));
+        let indent = " ".repeat(INDENT);
+        self.lines
+            .extend(titles.map(|title| format!("{indent}{title}")));
+    }
+
+    fn stage(&mut self, stage: &Countdown) {
+        // Only the last day leaves time for its list.
+        let note = if stage.days > 1 {
+            " (as time allows)"
+        } else {
+            ""
+        };
+        self.heading(&format!("Countdown: {}{note}", stage.before));
+        stage.items.iter().for_each(|item| self.bullet(item));
+    }
+
+    fn left_out(&mut self, in_detail: bool) {
+        if !self.report.left_out.is_empty() {
+            self.heading("Left out");
+        }
+        for group in &self.report.left_out {
+            self.bullet(&explanation(self.report.course, group, in_detail));
+        }
+    }
+}
+
+fn explanation(course: &Course, group: &LeftOutJson<'_>, in_detail: bool) -> String {
+    let noun = match group.kind {
+        Some(TaskKind::Coding) => "coding problem",
+        Some(TaskKind::Design) => "system design exercise",
+        Some(TaskKind::Behavioral) => "behavioral exercise",
+        _ => "exercise",
+    };
+    let what = count(group.exercises.len(), noun);
+    let (why, detail) = match group.reason {
+        Reason::NoTime => (
+            format!(
+                "lower priority (would take another {})",
+                duration(group.minutes)
+            ),
+            format!("Next in line: {}.", examples(course, &group.exercises)),
+        ),
+        Reason::Skipped => (
+            "marked as known".into(),
+            "`backlings skip` lists them.".into(),
+        ),
+        Reason::OutOfScope => (
+            "not the focus of this interview".into(),
+            if group.topics.is_empty() {
+                String::new()
+            } else {
+                format!("Topics not covered: {}.", group.topics.join(", "))
+            },
+        ),
+    };
+    if in_detail {
+        format!("{what}: {why}. {detail}")
+    } else {
+        format!("{what}: {why}")
+    }
+}
+
+/// Describes a percentage of the estimated time, as in "15% less time".
+pub(crate) fn time_difference(percent: u32) -> String {
+    let direction = if percent < 100 { "less" } else { "more" };
+    format!("{}% {direction} time", percent.abs_diff(100))
+}
+
+fn adjusted(course: &Course, adjustment: &Adjustment) -> String {
+    let mut message = match (adjustment.missed, adjustment.early) {
+        (0, 0) if !adjustment.retries.is_empty() => "The plan was updated.".to_string(),
+        (0, 0) => "The course or the system date has changed, so the plan was updated.".to_string(),
+        (0, early) => format!(
+            "You were {} ahead, so the remaining tasks have moved up.",
+            count(early, "task")
+        ),
+        (missed, _) => format!(
+            "You were {} behind, so the remaining days were replanned.",
+            count(missed, "task")
+        ),
+    };
+    let mut added = adjustment.added.clone();
+    added.retain(|name| !adjustment.retries.contains(name));
+    for (label, names) in [
+        (
+            "Unsolved in a mock interview, so coming back",
+            &adjustment.retries,
+        ),
+        ("Dropped (lowest priority)", &adjustment.dropped),
+        ("Added", &added),
+    ] {
+        if !names.is_empty() {
+            message += &format!(" {label}: {}.", examples(course, names));
+        }
+    }
+    message
+}
+
+/// Lists the titles of the first few exercises.
+fn examples<S: AsRef<str>>(course: &Course, names: &[S]) -> String {
+    let shown = names.iter().take(EXAMPLES).map(AsRef::as_ref);
+    let shown = shown.map(|name| course.exercise(name).map_or(name, |it| &it.title));
+    let shown: Vec<&str> = shown.collect();
+    match names.len() - shown.len() {
+        0 => shown.join("; "),
+        more => format!("{}; and {more} more", shown.join("; ")),
+    }
+}
+
+/// Formats a time, in whole hours once the minutes no longer matter.
+fn duration(minutes: u32) -> String {
+    match minutes {
+        600.. => format!("{} h", (minutes + 30) / 60),
+        _ => text::hours(u64::from(minutes) * 60),
+    }
+}
+
+fn capitalized(name: &str) -> String {
+    let mut letters = name.chars();
+    let first = letters.next().into_iter().flat_map(char::to_uppercase);
+    first.chain(letters).collect()
+}

@@ -1,0 +1,263 @@
+//! Renders progress as a self-contained HTML page without scripts. The page supports dark mode,
+//! small screens and screen readers.
+
+use std::fmt::Write as _;
+
+use backlings_base::text::{count, hours};
+use backlings_study::Completion;
+use backlings_ui::html::{escape as text, head};
+use jiff::ToSpan;
+use jiff::civil::{Date, Weekday};
+
+use super::{DayJson, Progress, Tally};
+
+const CSS: &str = include_str!("page.css");
+
+/// The number of weeks in the activity calendar.
+const WEEKS: i64 = 26;
+
+/// Renders the page as of `today`.
+pub fn page(progress: &Progress<'_>, today: Date) -> String {
+    let title = format!(
+        "{}: {} of {} done",
+        progress.title, progress.tally.shown.done, progress.tally.shown.total
+    );
+    let mut html = head(&title, CSS);
+    // Writing to a string cannot fail.
+    let _ = write!(html, "<header>\n<h1>{}</h1>\n", text(progress.title));
+    html.push_str(&bar("Overall", progress.tally.shown));
+    if let Some(standing) = &progress.standing {
+        let _ = writeln!(html, "<p class=\"standing\">{}</p>", text(standing));
+    }
+    if let Some(plan) = &progress.plan {
+        html.push_str(&bar(&plan.title(), progress.agenda.completion));
+    }
+    let _ = write!(
+        html,
+        "<p>As of {}.</p>\n</header>\n<main>\n",
+        today.strftime("%B %-d, %Y")
+    );
+    html.push_str(&statistics(progress));
+    html.push_str(&roadmap(progress));
+    html.push_str(&bars(
+        "topics",
+        "Topics",
+        progress
+            .topics
+            .iter()
+            .map(|topic| (topic.title, topic.tally)),
+    ));
+    html.push_str(&bars("difficulty", "Difficulty", levels(progress)));
+    html.push_str(&readiness(progress));
+    html.push_str(&calendar(&progress.days, today));
+    html.push_str(&exercises(progress));
+    html.push_str("</main>\n</body>\n</html>\n");
+    html
+}
+
+fn levels<'a>(progress: &'a Progress<'_>) -> impl Iterator<Item = (&'static str, Tally)> + 'a {
+    let levels = ["easy", "medium", "hard"];
+    levels
+        .into_iter()
+        .filter_map(|level| Some((level, *progress.difficulty.get(level)?)))
+}
+
+fn section(id: &str, title: &str, body: &str) -> String {
+    format!("<section aria-labelledby=\"{id}\">\n<h2 id=\"{id}\">{title}</h2>\n{body}</section>\n")
+}
+
+/// Renders a labeled progress bar. The counts also appear as text, for accessibility.
+fn bar(name: &str, Completion { done, total }: Completion) -> String {
+    let name = text(name);
+    format!(
+        "<div class=\"bar\"><span class=\"name\">{name}</span> <span class=\"count\">{done} of {total}</span>\
+         <progress value=\"{done}\" max=\"{}\" aria-label=\"{name}: {done} of {total} done\"></progress></div>\n",
+        total.max(1)
+    )
+}
+
+fn bars<'a>(id: &str, title: &str, rows: impl Iterator<Item = (&'a str, Tally)>) -> String {
+    let rows: String = rows
+        .filter(|(_, tally)| tally.shown.total > 0)
+        .map(|(name, tally)| bar(name, tally.shown))
+        .collect();
+    section(id, title, &rows)
+}
+
+fn statistics(progress: &Progress<'_>) -> String {
+    let days = |days: u32| count(days as usize, "day");
+    let facts = [
+        ("Time spent", hours(progress.seconds)),
+        ("Attempts", progress.attempts.to_string()),
+        ("Hints", progress.hints.to_string()),
+        ("Reviews", progress.repetitions.to_string()),
+        ("Streak", days(progress.streak)),
+        ("Longest streak", days(progress.longest_streak)),
+    ];
+    let facts: String = facts
+        .iter()
+        .map(|(name, value)| format!("<div><dt>{name}</dt><dd>{value}</dd></div>\n"))
+        .collect();
+    section(
+        "numbers",
+        "Statistics",
+        &format!("<dl class=\"facts\">\n{facts}</dl>\n"),
+    )
+}
+
+/// Renders the roadmap as a timeline of phases and their blocks.
+fn roadmap(progress: &Progress<'_>) -> String {
+    if progress.blocks.is_empty() {
+        return String::new();
+    }
+    let mut body = String::from("<ol class=\"map\">\n");
+    let mut phase = None;
+    for block in &progress.blocks {
+        if phase != Some(block.phase) {
+            if phase.is_some() {
+                body.push_str("</ol></li>\n");
+            }
+            let _ = write!(body, "<li><h3>{}</h3>\n<ol>\n", text(block.phase));
+            phase = Some(block.phase);
+        }
+        let (class, state) = match block.tally {
+            Tally { total: 0, .. } => ("planned", "not available yet"),
+            Tally { done, total, .. } if done == total => ("done", "done"),
+            Tally { done: 0, .. } => ("open", "not started"),
+            _ => ("begun", "in progress"),
+        };
+        let topics = block.topics.join(", ");
+        let weeks = format!("Weeks {}", block.weeks);
+        let _ = write!(
+            body,
+            "<li class=\"{class}\"><strong>{}</strong> {} <em>{state}</em>\n{}</li>\n",
+            text(&weeks),
+            text(&topics),
+            if block.tally.total > 0 {
+                bar(&weeks, block.tally.shown)
+            } else {
+                String::new()
+            }
+        );
+    }
+    body.push_str("</ol></li>\n</ol>\n");
+    section("roadmap", "Roadmap", &body)
+}
+
+fn readiness(progress: &Progress<'_>) -> String {
+    let lines: String = progress
+        .readiness
+        .iter()
+        .map(|line| {
+            let state = if line.planned {
+                "not available yet".to_string()
+            } else {
+                format!("{} of {} done", line.done, line.needed)
+            };
+            format!("<li>{} <em>{state}</em></li>\n", text(line.line))
+        })
+        .collect();
+    if lines.is_empty() {
+        return String::new();
+    }
+    section("readiness", "Readiness", &format!("<ul>\n{lines}</ul>\n"))
+}
+
+/// Renders a heat map of the last six months, with one column per week and one row per weekday.
+fn calendar(days: &[DayJson], today: Date) -> String {
+    let back = i64::from(today.weekday().since(Weekday::Monday)) + 7 * (WEEKS - 1);
+    let first = today.saturating_sub(back.days());
+    let mut body = String::from(
+        "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"Activity in the last \
+         six months\">\n<table class=\"heat\">\n<caption>Minutes spent per day. Each column is \
+         a week.</caption>\n",
+    );
+    for (row, name) in [
+        "Monday",
+        "Tuesday",
+        "Wednesday",
+        "Thursday",
+        "Friday",
+        "Saturday",
+        "Sunday",
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let _ = write!(
+            body,
+            "<tr><th scope=\"row\"><abbr title=\"{name}\">{}</abbr></th>",
+            &name[..2]
+        );
+        for week in 0..WEEKS {
+            let day = first.saturating_add((7 * week + row as i64).days());
+            if day > today {
+                body.push_str("<td></td>");
+                continue;
+            }
+            let seconds = days
+                .iter()
+                .find(|known| known.date == day)
+                .map_or(0, |known| known.seconds.max(1));
+            let label = match seconds {
+                0 => format!("{day}: no activity"),
+                seconds => format!("{day}: {}", hours(seconds)),
+            };
+            let _ = write!(
+                body,
+                "<td class=\"h{}\" title=\"{label}\"><span class=\"hidden\">{label}</span></td>",
+                heat(seconds)
+            );
+        }
+        body.push_str("</tr>\n");
+    }
+    body.push_str("</table>\n</div>\n");
+    section("calendar", "Calendar", &body)
+}
+
+/// Maps the time spent on a day to a heat level from 0 to 4.
+fn heat(seconds: u64) -> u8 {
+    match seconds.div_ceil(60) {
+        0 => 0,
+        1..=15 => 1,
+        16..=45 => 2,
+        46..=90 => 3,
+        _ => 4,
+    }
+}
+
+fn exercises(progress: &Progress<'_>) -> String {
+    let mut body = String::from(
+        "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"Table of exercises\">\n<table class=\"list\">\n<thead><tr><th scope=\"col\">Exercise</th><th scope=\"col\">Status</th><th scope=\"col\">Difficulty</th>\
+         <th scope=\"col\">Attempts</th><th scope=\"col\">Hints</th><th scope=\"col\">Time</th><th scope=\"col\">Reviews</th></tr></thead>\n<tbody>\n",
+    );
+    for exercise in &progress.exercises {
+        let _ = writeln!(
+            body,
+            "<tr class=\"{status}\"><th scope=\"row\">{}<br><small>{}</small></th><td>{status}</td><td>{}</td><td>{}</td><td>{}</td><td>{}</td><td>{}</td></tr>",
+            text(exercise.title),
+            text(exercise.exercise),
+            exercise.difficulty,
+            exercise.attempts,
+            exercise.hints,
+            hours(exercise.seconds),
+            exercise.repetitions,
+            status = exercise.status,
+        );
+    }
+    body.push_str("</tbody>\n</table>\n</div>\n");
+    section("exercises", "Exercises", &body)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn heat_increases_with_time_spent() {
+        assert_eq!(
+            [0, 1, 900, 901, 2700, 5400, 5401].map(heat),
+            [0, 1, 1, 2, 2, 3, 4]
+        );
+    }
+}

@@ -1,0 +1,59 @@
+//! Exports the roadmap schedule in iCalendar format (RFC 5545).
+
+use backlings_base::exit::bail_usage;
+use backlings_course::{BlockExercises, ScheduledBlock};
+use backlings_workspace::Context;
+
+use crate::ics::{self, Event};
+
+/// Returns a calendar with one all-day event per roadmap block.
+pub fn calendar(context: &Context, roadmap: &str) -> anyhow::Result<String> {
+    let (blocks, schedule) = super::scheduled_blocks(context, roadmap);
+    if schedule.is_empty() {
+        let mut blocks = blocks.iter().filter_map(|entry| entry.block);
+        if blocks.any(|block| block.span().is_some()) {
+            bail_usage!(
+                "you don't have a schedule yet; create one with `backlings roadmap --start DATE`"
+            );
+        }
+        bail_usage!(
+            "this roadmap has no weekly schedule; choose another one with `backlings roadmap NAME`"
+        );
+    }
+    let events = schedule.iter().map(|scheduled| {
+        let entry = &blocks[scheduled.block_index];
+        let topics = entry.block.map_or(&[][..], |block| block.topics.as_slice());
+        let topics = topics
+            .iter()
+            .filter_map(|id| context.course.topic_of_id(id));
+        let titles: Vec<&str> = topics.map(|topic| topic.title.as_str()).collect();
+        Event {
+            uid: uid(context, entry),
+            first: scheduled.first,
+            last: scheduled.last,
+            summary: format!("backlings: {}", titles.join(", ")),
+            description: description(entry, scheduled),
+        }
+    });
+    Ok(ics::calendar(events))
+}
+
+/// Identifies a block by its first week in the roadmap, which is independent of the schedule.
+fn uid(context: &Context, entry: &BlockExercises<'_>) -> String {
+    let weeks = entry.block.and_then(|block| block.span());
+    let week = weeks.map_or(0, |weeks| *weeks.start());
+    format!("{}-{week}@{}", context.roadmap(), context.course.name())
+}
+
+fn description(entry: &BlockExercises<'_>, scheduled: &ScheduledBlock<'_>) -> String {
+    let practice = entry
+        .block
+        .map_or(&[][..], |block| block.practice.as_slice());
+    let mut lines: Vec<String> = practice
+        .iter()
+        .map(|practice| practice.line.clone())
+        .collect();
+    let due = scheduled.due.iter();
+    lines.extend(due.map(|(exercise, day)| format!("{day} {}: {}", exercise.name, exercise.title)));
+    lines.join("\n")
+}

@@ -1,0 +1,194 @@
+//! Gathers the description of a roadmap and of the learner's progress in it.
+
+pub mod ics;
+pub mod text;
+
+use backlings_course::{BlockExercises, Exercise, Phase, Roadmap, ScheduledBlock, Status};
+use backlings_study::today;
+use backlings_workspace::Context;
+use jiff::civil::Date;
+use serde::Serialize;
+
+use super::checklist::ItemJson;
+
+/// The `phase` value in the JSON output for the block that runs throughout the roadmap.
+const ONGOING_PHASE: &str = "Beside all weeks";
+
+/// A roadmap block and the learner's progress in it.
+#[derive(Serialize)]
+struct BlockJson<'a> {
+    phase: &'a str,
+    weeks: &'a str,
+    first_day: Option<Date>,
+    last_day: Option<Date>,
+    /// Whether the block is scheduled for today.
+    now: bool,
+    topics: Vec<TopicJson<'a>>,
+    focus: &'a [String],
+    practice: Vec<ItemJson<'a>>,
+    done: usize,
+    skipped: usize,
+    total: usize,
+    minutes: u32,
+    exercises: Vec<&'a str>,
+}
+
+/// A topic in a roadmap block.
+#[derive(Serialize)]
+struct TopicJson<'a> {
+    topic: &'a str,
+    title: &'a str,
+    /// Whether the topic has any exercises yet.
+    written: bool,
+}
+
+/// A topic that is suggested alongside a roadmap, and the learner's progress in it.
+#[derive(Serialize)]
+struct OptionalJson<'a> {
+    topic: &'a str,
+    title: &'a str,
+    done: usize,
+    total: usize,
+}
+
+/// A roadmap and the learner's progress in it.
+#[derive(Serialize)]
+pub struct RoadmapJson<'a> {
+    name: &'a str,
+    title: &'a str,
+    experience: &'a str,
+    goal: &'a str,
+    readiness: &'a str,
+    chosen: bool,
+    done: usize,
+    skipped: usize,
+    total: usize,
+    /// Whether the learner takes the warm-up first. It doesn't count toward the totals.
+    warm_up: bool,
+    standing: Option<String>,
+    blocks: Vec<BlockJson<'a>>,
+    /// These topics don't count toward the totals.
+    optional: Vec<OptionalJson<'a>>,
+    roadmaps: Vec<&'a str>,
+}
+
+/// Returns a roadmap's blocks, and their dates if it is the learner's own and has a schedule.
+fn scheduled_blocks<'a>(
+    context: &'a Context,
+    name: &str,
+) -> (Vec<BlockExercises<'a>>, Vec<ScheduledBlock<'a>>) {
+    let blocks = backlings_study::blocks(&context.course, name);
+    let schedule = (name == context.roadmap()).then(|| context.schedule(&blocks));
+    (blocks, schedule.unwrap_or_default())
+}
+
+impl<'a> RoadmapJson<'a> {
+    pub fn new(context: &'a Context, name: &'a str) -> Self {
+        let (entries, schedule) = scheduled_blocks(context, name);
+        let standing = context.schedule_status(&schedule);
+        let blocks: Vec<BlockJson<'_>> = entries
+            .iter()
+            .enumerate()
+            .map(|(index, entry)| {
+                let scheduled = schedule
+                    .iter()
+                    .find(|scheduled| scheduled.block_index == index);
+                block(context, name, entry, scheduled)
+            })
+            .collect();
+        let roadmap = context.course.roadmap(name);
+        let of = |part: fn(&'a Roadmap) -> &'a String| {
+            roadmap.map_or("", |roadmap| part(roadmap).as_str())
+        };
+        Self {
+            name,
+            title: of(|roadmap| &roadmap.title),
+            experience: of(|roadmap| &roadmap.experience),
+            goal: of(|roadmap| &roadmap.goal),
+            readiness: of(|roadmap| &roadmap.readiness),
+            chosen: name == context.roadmap(),
+            done: blocks.iter().map(|block| block.done).sum(),
+            skipped: blocks.iter().map(|block| block.skipped).sum(),
+            warm_up: context.store.progress().warm_up,
+            total: blocks.iter().map(|block| block.total).sum(),
+            standing: standing.map(|standing| standing.to_string()),
+            blocks,
+            optional: optional_topics(context, name),
+            roadmaps: context
+                .course
+                .roadmaps()
+                .iter()
+                .map(|roadmap| roadmap.name.as_str())
+                .collect(),
+        }
+    }
+}
+
+fn optional_topics<'a>(context: &'a Context, name: &str) -> Vec<OptionalJson<'a>> {
+    let (course, progress) = (&context.course, context.store.progress());
+    let ids = course.roadmap(name).into_iter().flat_map(|it| &it.optional);
+    let topics = ids.filter_map(|id| course.topic_of_id(id));
+    topics
+        .map(|topic| OptionalJson {
+            topic: &topic.id,
+            title: &topic.title,
+            done: topic
+                .exercises
+                .iter()
+                .filter(|name| progress.is_done(name))
+                .count(),
+            total: topic.exercises.len(),
+        })
+        .collect()
+}
+
+fn block<'a>(
+    context: &'a Context,
+    name: &str,
+    entry: &BlockExercises<'a>,
+    scheduled: Option<&ScheduledBlock<'_>>,
+) -> BlockJson<'a> {
+    let course = &context.course;
+    let roadmap = course.roadmap(name);
+    let beside = roadmap.map_or(&[][..], |roadmap| roadmap.beside.as_slice());
+    let phase = roadmap.and_then(|roadmap| {
+        let contains_block = |phase: &&Phase| {
+            phase
+                .blocks
+                .iter()
+                .any(|block| entry.block.is_some_and(|ours| std::ptr::eq(ours, block)))
+        };
+        roadmap.phases.iter().find(contains_block)
+    });
+    let topics = entry.block.map_or(beside, |block| block.topics.as_slice());
+    let topics = topics.iter().filter_map(|id| course.topic_of_id(id));
+    let (today, exercises) = (today(), || entry.exercises.iter());
+    let done = |exercise: &&&Exercise| context.status(exercise) == Status::Done;
+    BlockJson {
+        phase: phase.map_or(ONGOING_PHASE, |phase| &phase.title),
+        weeks: entry.block.map_or("", |block| &block.weeks),
+        first_day: scheduled.map(|scheduled| scheduled.first),
+        last_day: scheduled.map(|scheduled| scheduled.last),
+        now: scheduled.is_some_and(|scheduled| (scheduled.first..=scheduled.last).contains(&today)),
+        topics: topics
+            .map(|topic| TopicJson {
+                topic: &topic.id,
+                title: &topic.title,
+                written: !topic.exercises.is_empty(),
+            })
+            .collect(),
+        focus: entry.block.map_or(&[], |block| &block.focus),
+        practice: entry.block.map_or_else(Vec::new, |block| {
+            block
+                .practice
+                .iter()
+                .map(|line| ItemJson::new(context, line))
+                .collect()
+        }),
+        done: exercises().filter(done).count(),
+        skipped: exercises().filter(|it| context.is_skipped(it)).count(),
+        total: entry.exercises.len(),
+        minutes: exercises().map(|it| it.minutes).sum(),
+        exercises: exercises().map(|it| it.name.as_str()).collect(),
+    }
+}

@@ -1,0 +1,268 @@
+//! Renders a roadmap as text.
+
+use backlings_base::text;
+use backlings_study::plan::example_command;
+use backlings_study::{Completion, today};
+use backlings_ui::bar::bar;
+use backlings_ui::{Mark, Style, Tone, output};
+use backlings_workspace::{Context, LearnerSpeed};
+use jiff::civil::Date;
+
+use super::{BlockJson, ONGOING_PHASE, RoadmapJson};
+use crate::plan::text::time_difference;
+
+pub fn lines(
+    context: &Context,
+    roadmap: &RoadmapJson<'_>,
+    confirmation: Option<String>,
+) -> Vec<String> {
+    let (style, page) = (Style::stdout(), output::page());
+    let mut lines: Vec<String> = confirmation
+        .into_iter()
+        .flat_map(|confirmation| [confirmation, String::new()])
+        .collect();
+    lines.push(format!(
+        "{}  {}",
+        style.strong(Tone::Strong, roadmap.title),
+        style.paint(Tone::Dim, roadmap.experience)
+    ));
+    if !roadmap.goal.is_empty() {
+        lines.extend(text::wrap(roadmap.goal, page, "  goal: ", "    "));
+    }
+    if !roadmap.readiness.is_empty() {
+        lines.extend(text::wrap(roadmap.readiness, page, "  outcome: ", "    "));
+    }
+    let Completion { done, total } = if roadmap.chosen {
+        Completion::of_roadmap(&context.course, context.store.progress())
+    } else {
+        let exercises = context.course.exercises_in_order(roadmap.name);
+        let counted = exercises
+            .into_iter()
+            .filter(|it| !context.course.is_warm_up(it));
+        Completion::of(context.store.progress(), counted)
+    };
+    lines.push(format!("  {}", bar(done, total, page - 2, &style)));
+    if roadmap.skipped > 0 {
+        lines.push(format!("  {} skipped", roadmap.skipped));
+    }
+    if let Some(standing) = &roadmap.standing {
+        lines.push(format!("  {}", style.paint(Tone::Info, standing)));
+    }
+    let plan = context
+        .store
+        .progress()
+        .plan
+        .as_ref()
+        .filter(|_| roadmap.chosen);
+    if let Some(hours) = plan.and_then(|plan| plan.weekly()) {
+        let speed = LearnerSpeed::of(&context.course, &context.activity().unwrap_or_default());
+        let pace = match speed.adjustment() {
+            Some(percent) => format!("your pace: {} than estimated", time_difference(percent)),
+            None => "the course's pace; adjusts slowly to yours".into(),
+        };
+        let how = format!("scheduled for {hours} per week at {pace}");
+        lines.extend(text::wrap(&how, page, "  ", "    "));
+    }
+    if let Some(plan) = plan.filter(|plan| !plan.days_off.is_empty()) {
+        lines.push(format!("  days off: {}", plan.days_off));
+    }
+    if roadmap.chosen {
+        lines.extend(warm_up(context, &style, page));
+    }
+    let mut phase = "";
+    for block in &roadmap.blocks {
+        if block.phase != phase {
+            phase = block.phase;
+            let title = match phase {
+                ONGOING_PHASE => "Every week",
+                title => title,
+            };
+            lines.extend([String::new(), style.strong(Tone::Strong, title)]);
+        }
+        lines.extend(block_lines(block, &style, page));
+    }
+    for topic in &roadmap.optional {
+        let hint = format!("See them with `backlings list topic={}`.", topic.topic);
+        lines.extend([
+            String::new(),
+            style.strong(Tone::Strong, format!("Optional: {}", topic.title)),
+            format!(
+                "    {}",
+                bar(topic.done, topic.total, page.saturating_sub(4), &style)
+            ),
+            format!("    {}", style.paint(Tone::Dim, hint)),
+        ]);
+    }
+    lines.push(String::new());
+    if let Some(advice) = interview_advice(context, roadmap) {
+        for (sentence, command) in advice {
+            lines.extend(text::wrap(&sentence, page, "", ""));
+            lines.push(format!("  {}", style.paint(Tone::Info, command)));
+        }
+        lines.push(String::new());
+    }
+    lines.extend(choices(context, roadmap, &style));
+    lines
+}
+
+/// Shows the progress in the warm-up, or how to take it.
+fn warm_up(context: &Context, style: &Style, page: usize) -> Vec<String> {
+    let Some(topic) = context.course.warm_up() else {
+        return Vec::new();
+    };
+    let progress = context.store.progress();
+    let names = topic.exercises.iter();
+    let done = names.filter(|name| progress.is_done(name)).count();
+    let total = topic.exercises.len();
+    let mut lines = vec![String::new(), style.strong(Tone::Strong, &topic.title)];
+    if progress.warm_up {
+        let bar = bar(done, total, page.saturating_sub(4), style);
+        lines.push(format!("    {bar}"));
+    }
+    if done == total {
+        return if progress.warm_up { lines } else { Vec::new() };
+    }
+    let hint = if progress.warm_up {
+        "Drop the warm-up with `backlings roadmap --no-warm-up`."
+    } else {
+        "Optional. Take it first with `backlings roadmap --warm-up`."
+    };
+    lines.push(format!("    {}", style.paint(Tone::Dim, hint)));
+    lines
+}
+
+/// Tells an interview candidate about plans, and where to find the problems that the roadmap lacks.
+/// Each sentence comes with a command.
+fn interview_advice(context: &Context, roadmap: &RoadmapJson<'_>) -> Option<Vec<(String, String)>> {
+    let course = &context.course;
+    let plan = course.guide().ok()?.plan?;
+    let mut advice = Vec::new();
+    let names = roadmap.blocks.iter().flat_map(|block| &block.exercises);
+    for (kind, material) in [("coding", &plan.coding), ("system design", &plan.design)] {
+        let topic = material
+            .topics
+            .first()
+            .and_then(|id| course.topic_of_id(id));
+        if let Some(topic) = topic
+            && !names
+                .clone()
+                .any(|name| topic.exercises.iter().any(|of| of == name))
+        {
+            advice.push((
+                format!("This roadmap has no {kind} problems for interviews. To find them:"),
+                format!("`backlings list topic={}`", topic.id),
+            ));
+        }
+    }
+    let active = context.store.progress().active_interview_plan(today());
+    advice.push(match active {
+        Some(plan) => (
+            format!(
+                "Until {}, watch mode follows your interview plan instead:",
+                day(plan.until, None)
+            ),
+            "`backlings plan`".into(),
+        ),
+        None => (
+            "To fit coding, system design and mock interviews into the time you have:".into(),
+            example_command(),
+        ),
+    });
+    Some(advice)
+}
+
+fn block_lines(block: &BlockJson<'_>, style: &Style, page: usize) -> Vec<String> {
+    let mut heading = match block.weeks {
+        "" => String::new(),
+        weeks if weeks.contains('-') => format!("weeks {weeks}"),
+        week => format!("week {week}"),
+    };
+    if let (Some(first), Some(last)) = (block.first_day, block.last_day) {
+        heading = format!("{} - {}", day(first, Some(last)), day(last, None));
+        if !block.weeks.is_empty() {
+            heading = format!(
+                "{heading} {}",
+                style.paint(Tone::Dim, format!("(roadmap weeks {})", block.weeks))
+            );
+        }
+    }
+    let now = if block.now {
+        format!("  {} now", style.sign(Mark::Current))
+    } else {
+        String::new()
+    };
+    let mut lines = Vec::new();
+    if !heading.is_empty() {
+        lines.push(format!("  {}{now}", style.paint(Tone::Info, heading)));
+    }
+    let topics: Vec<String> = block
+        .topics
+        .iter()
+        .map(|topic| {
+            if topic.written {
+                topic.title.to_string()
+            } else {
+                format!("{} (not available yet)", topic.title)
+            }
+        })
+        .collect();
+    lines.extend(text::wrap(&topics.join(", "), page, "    ", "    "));
+    if block.total > 0 {
+        lines.push(format!(
+            "    {}",
+            bar(block.done, block.total, page.saturating_sub(4), style)
+        ));
+    }
+    if !block.focus.is_empty() {
+        let focus = text::wrap(&block.focus.join(", "), page, "    focus: ", "      ");
+        lines.extend(focus.iter().map(|line| style.paint(Tone::Dim, line)));
+    }
+    lines.extend(
+        block
+            .practice
+            .iter()
+            .map(|line| format!("    {}", line.text(style))),
+    );
+    lines
+}
+
+/// Formats a date, omitting the year if `other` is in the same year.
+fn day(day: Date, other: Option<Date>) -> String {
+    let format = match other {
+        Some(other) if other.year() == day.year() => "%b %-d",
+        _ => "%b %-d, %Y",
+    };
+    day.strftime(format).to_string()
+}
+
+fn choices(context: &Context, shown: &RoadmapJson<'_>, style: &Style) -> Vec<String> {
+    let width = shown
+        .roadmaps
+        .iter()
+        .map(|name| name.len())
+        .max()
+        .unwrap_or(0);
+    let mut lines = vec![style.paint(Tone::Dim, "Switch roadmaps with `backlings roadmap NAME`:")];
+    for roadmap in context.course.roadmaps() {
+        let chosen = roadmap.name == context.roadmap();
+        let mark = if chosen {
+            style.sign(Mark::Current)
+        } else {
+            " ".into()
+        };
+        lines.push(format!(
+            "{mark} {}  {}",
+            text::pad(&roadmap.name, width),
+            roadmap.title
+        ));
+    }
+    if shown.chosen
+        && shown.standing.is_none()
+        && shown.blocks.iter().any(|block| !block.weeks.is_empty())
+    {
+        let today = today();
+        let hint = format!("Plan a schedule with `backlings roadmap --start {today} --hours 8`.");
+        lines.push(style.paint(Tone::Dim, hint));
+    }
+    lines
+}

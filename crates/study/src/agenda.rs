@@ -1,0 +1,215 @@
+//! The learner's agenda: how far they are, and what there is to do today.
+
+use backlings_course::{Course, Guide};
+use backlings_progress::{Activity, Due, Progress, Task, TaskKind};
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+
+use super::Completion;
+use super::plan::Status;
+use super::reviews::{Reviews, reviewed_for};
+
+/// What to tell a learner who comes back.
+#[derive(Clone, Debug)]
+pub struct Agenda {
+    pub completion: Completion,
+    /// The number of consecutive days of study, up to today or yesterday.
+    pub streak: u32,
+    /// Whether the learner has neither run any tests nor made a plan.
+    pub is_first_visit: bool,
+    pub reviews_due: usize,
+    /// The first review that is due, or else one that was left unfinished.
+    pub review: Option<Review>,
+    /// The number of days until the first review that isn't due yet.
+    pub next_review_in: Option<usize>,
+    /// The number of flashcards that are due, or `None` if there are none to practice.
+    pub cards_due: Option<usize>,
+    /// The number of the interview plan's tasks that are left for today, including overdue ones.
+    pub tasks_due: usize,
+    /// The interview plan's next task, which may belong to a later day.
+    pub task: Option<NextTask>,
+    /// The mock interview to offer, if the course prepares for interviews.
+    pub mock: Option<MockChoice>,
+}
+
+/// An exercise to solve again.
+#[derive(Clone, Debug)]
+pub struct Review {
+    pub name: String,
+    pub title: String,
+    pub days_since_pass: usize,
+    /// Whether the exercise has already been reset for this review.
+    pub is_begun: bool,
+}
+
+/// A pending task of the interview plan.
+#[derive(Clone, Debug)]
+pub struct NextTask {
+    pub work: Work,
+    pub minutes: u32,
+    /// The number of days until it is scheduled, which is zero if it is overdue.
+    pub in_days: usize,
+}
+
+/// What a task consists of.
+#[derive(Clone, Debug)]
+pub enum Work {
+    /// Reading the chapter of a section, before the task that builds on it.
+    Reading {
+        section: String,
+        title: String,
+    },
+    Exercise {
+        name: String,
+        title: String,
+    },
+    Review(Review),
+    Mock(MockChoice),
+    /// Telling stories out loud, with the instructions for it.
+    Rehearsal(String),
+}
+
+/// A mock interview that can be started.
+#[derive(Clone, Debug)]
+pub enum MockChoice {
+    Coding { company: Option<String> },
+    Design { name: String, title: String },
+}
+
+/// Everything that an agenda is derived from.
+pub struct AgendaSources<'a> {
+    pub course: &'a Course,
+    pub guide: &'a Guide,
+    pub progress: &'a Progress,
+    pub activity: &'a Activity,
+    /// The status of the active interview plan.
+    pub plan: Option<Status<'a>>,
+    pub cards_due: usize,
+    pub today: Date,
+}
+
+impl AgendaSources<'_> {
+    pub fn agenda(&self) -> Agenda {
+        let (course, progress) = (self.course, self.progress);
+        let reviews = Reviews::of(course, progress, self.activity, self.today);
+        let tasks = self.pending_tasks(&reviews);
+        let due = || tasks.iter().filter(|task| task.in_days == 0);
+        let planned_mock = due().find_map(|task| match &task.work {
+            Work::Mock(mock) => Some(mock.clone()),
+            _ => None,
+        });
+        let first_review = reviews.due.first().or(reviews.begun.first());
+        let has_cards = !progress.done.is_empty() && !self.guide.terms.is_empty();
+        Agenda {
+            completion: Completion::of_sequence(course, progress),
+            streak: self.activity.streak(self.today),
+            is_first_visit: self.activity.attempts() == 0 && self.plan.is_none(),
+            reviews_due: reviews.due.len(),
+            review: first_review.and_then(|due| self.review(due)),
+            next_review_in: reviews
+                .upcoming
+                .first()
+                .map(|due| days(self.today, due.day)),
+            cards_due: (has_cards || self.cards_due > 0).then_some(self.cards_due),
+            // A rehearsal is never ticked off, so it would be due all day.
+            tasks_due: due()
+                .filter(|task| !matches!(task.work, Work::Rehearsal(_)))
+                .count(),
+            mock: planned_mock.or_else(|| self.guide.plan.as_ref().map(|_| self.coding_mock())),
+            task: tasks.into_iter().next(),
+        }
+    }
+
+    /// Returns the plan's pending tasks in order, with today's rehearsal at the end of the day.
+    fn pending_tasks(&self, reviews: &Reviews<'_>) -> Vec<NextTask> {
+        let tasks = self.plan.iter().flat_map(Status::tasks);
+        let pending = tasks.filter(|(task, completed)| {
+            completed.is_none() && (!task.kind.is_recurring() || task.date == self.today)
+        });
+        let mut tasks: Vec<NextTask> = pending
+            .filter_map(|(task, _)| {
+                let work = self.work(task, reviews)?;
+                let (work, minutes) = self.reading(task).unwrap_or((work, task.minutes));
+                Some(NextTask {
+                    work,
+                    minutes,
+                    in_days: days(self.today, task.date),
+                })
+            })
+            .collect();
+        tasks.sort_by_key(|task| (task.in_days, matches!(task.work, Work::Rehearsal(_))));
+        tasks
+    }
+
+    /// Returns the task's first unread chapter and its minutes. An exercise's own chapter is left
+    /// out, because watch mode offers it next to the exercise.
+    fn reading(&self, task: &Task) -> Option<(Work, u32)> {
+        let read = &self.progress.active_interview_plan(self.today)?.read;
+        let name = task.name.as_deref().filter(|_| task.kind.is_exercise());
+        let own = name.and_then(|name| self.course.section_of(self.course.exercise(name)?));
+        let is_pending = |id: &&String| !read.contains(*id) && own.is_none_or(|it| it.id != **id);
+        let (_, section) = self
+            .course
+            .section(task.chapters.iter().find(is_pending)?)?;
+        let work = Work::Reading {
+            section: section.id.clone(),
+            title: section.title.clone(),
+        };
+        Some((work, section.minutes))
+    }
+
+    /// Returns `None` if there is nothing to do for the task.
+    fn work(&self, task: &Task, reviews: &Reviews<'_>) -> Option<Work> {
+        let name = task.name.as_deref();
+        Some(match task.kind {
+            TaskKind::Review if reviewed_for(self.activity, task).is_some() => return None,
+            TaskKind::Review => {
+                Work::Review(self.review(reviews.for_task(self.course, self.progress, task)?)?)
+            }
+            TaskKind::Rehearsal => {
+                let specific = self.guide.emphasis(name).map(|it| &it.rehearsal);
+                let general = self.guide.plan.as_ref().map(|plan| &plan.rehearsal);
+                Work::Rehearsal(specific.or(general)?.clone())
+            }
+            TaskKind::MockCoding => Work::Mock(self.coding_mock()),
+            TaskKind::MockDesign => {
+                let mut designs = self.guide.designs.iter();
+                let design = designs.find(|design| Some(design.name.as_str()) == name)?;
+                Work::Mock(MockChoice::Design {
+                    name: design.name.clone(),
+                    title: design.title.clone(),
+                })
+            }
+            _ => {
+                let exercise = self.course.exercise(name?)?;
+                Work::Exercise {
+                    name: exercise.name.clone(),
+                    title: exercise.title.clone(),
+                }
+            }
+        })
+    }
+
+    fn coding_mock(&self) -> MockChoice {
+        let plan = self.progress.active_interview_plan(self.today);
+        MockChoice::Coding {
+            company: plan.and_then(|plan| plan.company.clone()),
+        }
+    }
+
+    fn review(&self, due: &Due<'_>) -> Option<Review> {
+        let exercise = self.course.exercise(due.exercise)?;
+        let passed = TimeZone::system().to_datetime(due.last).date();
+        Some(Review {
+            name: exercise.name.clone(),
+            title: exercise.title.clone(),
+            days_since_pass: days(passed, self.today),
+            is_begun: self.progress.in_review(due.exercise),
+        })
+    }
+}
+
+/// Returns the number of days from one date to another, or zero if `to` comes first.
+fn days(from: Date, to: Date) -> usize {
+    usize::try_from(to.duration_since(from).as_hours() / 24).unwrap_or(0)
+}

@@ -1,0 +1,390 @@
+//! Checks a capacity sheet by routing the workload's peak traffic through the learner's components.
+
+use std::collections::BTreeSet;
+
+use backlings_course::{Scope, did_you_mean};
+
+use super::component::{Component, Kind};
+use super::sheet::{Section, Sheet};
+use super::units::{count, size};
+use super::workload::{Workload, percent};
+
+/// How far an estimate may be from the exact value, as a fraction of it.
+const TOLERANCE: f64 = 0.2;
+
+/// The type of a finding. Findings are reported in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Category {
+    Syntax,
+    Missing,
+    Estimate,
+    Path,
+    Bottleneck,
+    SinglePointOfFailure,
+    Storage,
+    Target,
+    Budget,
+}
+
+impl Category {
+    fn label(self) -> &'static str {
+        match self {
+            Self::Syntax => "Syntax error",
+            Self::Missing => "Missing",
+            Self::Estimate => "Wrong estimate",
+            Self::Path => "Invalid path",
+            Self::Bottleneck => "Bottleneck",
+            Self::SinglePointOfFailure => "Single point of failure",
+            Self::Storage => "Out of space",
+            Self::Target => "Missed target",
+            Self::Budget => "Over budget",
+        }
+    }
+}
+
+/// A problem in a capacity sheet.
+#[derive(Clone, Debug)]
+pub struct Finding {
+    category: Category,
+    message: String,
+    /// The correct calculation, which is withheld during the interview.
+    solution: Option<String>,
+}
+
+impl Finding {
+    /// Describes the problem without giving away the answer.
+    pub(crate) fn without_solution(&self) -> String {
+        format!("{}: {}", self.category.label(), self.message)
+    }
+
+    /// Describes the problem and, for an estimate, the correct calculation.
+    pub fn with_solution(&self) -> String {
+        match &self.solution {
+            Some(solution) => format!("{} {solution}", self.without_solution()),
+            None => self.without_solution(),
+        }
+    }
+}
+
+/// The result of a capacity check.
+#[derive(Clone, Debug, Default)]
+pub struct Report {
+    /// The problems, grouped by type.
+    pub findings: Vec<Finding>,
+    /// What the check found to be correct.
+    pub passed: Vec<String>,
+}
+
+impl Report {
+    /// Describes the findings, and the correct estimates if `reveal` is set.
+    pub fn describe(&self, reveal: bool) -> Vec<String> {
+        let describe = if reveal {
+            Finding::with_solution
+        } else {
+            Finding::without_solution
+        };
+        self.findings.iter().map(describe).collect()
+    }
+
+    /// Returns the report for a sheet that couldn't be read.
+    pub fn unreadable(reason: String) -> Self {
+        let mut report = Self::default();
+        report.add(Category::Missing, reason);
+        report
+    }
+
+    fn add(&mut self, category: Category, message: String) {
+        self.findings.push(Finding {
+            category,
+            message,
+            solution: None,
+        });
+    }
+}
+
+/// What the flows demand of one component.
+#[derive(Clone, Copy, Default)]
+struct Demand {
+    reads: f64,
+    writes: f64,
+    gb: f64,
+    used: bool,
+}
+
+impl Workload {
+    /// Checks the text of a capacity sheet.
+    pub fn check(&self, text: &str, scope: Scope) -> Report {
+        let sheet = Sheet::parse(text, self);
+        let mut report = Report::default();
+        let mut architecture_parsed = true;
+        for error in &sheet.errors {
+            let part = match error.section {
+                Some(Section::Estimates) => Scope::Estimates,
+                Some(Section::Components | Section::Flows) => Scope::Architecture,
+                None => scope,
+            };
+            architecture_parsed &= part == Scope::Estimates;
+            if scope == Scope::All || scope == part {
+                let message = format!("line {}: {}", error.line, error.message);
+                report.add(Category::Syntax, message);
+            }
+        }
+        if scope != Scope::Architecture {
+            self.check_estimates(&sheet, &mut report);
+        }
+        if scope != Scope::Estimates && architecture_parsed {
+            self.check_architecture(&sheet, &mut report);
+        }
+        report.findings.sort_by_key(|finding| finding.category);
+        report
+    }
+
+    /// Returns whether the text of a sheet has nothing but comments and empty entries.
+    pub fn is_blank(&self, text: &str) -> bool {
+        let sheet = Sheet::parse(text, self);
+        sheet.estimates.is_empty() && sheet.components.is_empty() && sheet.errors.is_empty()
+    }
+
+    fn check_estimates(&self, sheet: &Sheet, report: &mut Report) {
+        let estimates = self.estimates();
+        let mut correct = 0;
+        for estimate in &estimates {
+            let (name, exact, measure) = (&estimate.name, estimate.exact, estimate.measure);
+            let (category, message) = match sheet.estimates.get(name) {
+                None => {
+                    let extra = sheet
+                        .estimates
+                        .keys()
+                        .filter(|key| estimates.iter().all(|each| each.name != **key));
+                    (
+                        Category::Missing,
+                        format!("`{name}` has no estimate.{}", misspelling(name, extra)),
+                    )
+                }
+                Some(None) => continue,
+                Some(Some(value)) if at_most((value / exact - 1.0).abs(), TOLERANCE) => {
+                    correct += 1;
+                    continue;
+                }
+                Some(Some(value)) => {
+                    let direction = if *value < exact { "low" } else { "high" };
+                    let value = measure.format(*value);
+                    let message = format!("`{name}` = {value} is too {direction}.");
+                    (Category::Estimate, message)
+                }
+            };
+            let (formula, exact) = (&estimate.formula, measure.format(exact));
+            report.findings.push(Finding {
+                category,
+                message,
+                solution: Some(format!("It is {formula} = {exact}.")),
+            });
+        }
+        if correct > 0 {
+            let all = estimates.len();
+            let passed = format!("Estimates within 20%: {correct} of {all}.");
+            report.passed.push(passed);
+        }
+    }
+
+    fn check_architecture(&self, sheet: &Sheet, report: &mut Report) {
+        let earlier = report.findings.len();
+        let mut demands = vec![Demand::default(); sheet.components.len()];
+        let mut extra = sheet.paths.clone();
+        extra.retain(|name, _| self.flows.iter().all(|flow| flow.name != *name));
+        for flow in &self.flows {
+            let name = &flow.name;
+            let Some(path) = sheet.paths.get(name) else {
+                let hint = misspelling(name, extra.keys());
+                report.add(
+                    Category::Missing,
+                    format!("the flow `{name}` has no path.{hint}"),
+                );
+                continue;
+            };
+            let is_write = flow.reads.is_none();
+            route(
+                is_write,
+                flow.peak(),
+                flow.gb_per_day(),
+                path,
+                sheet,
+                &mut demands,
+            );
+            if is_write {
+                for at in sheet.stores(self, flow) {
+                    demands[at].gb += flow.stored_gb();
+                }
+            }
+            if let Some(error) = sheet.path_error(self, flow, path) {
+                report.add(Category::Path, format!("`{name}` {error}."));
+            }
+        }
+        let mut unchecked = Vec::new();
+        for (name, path) in &extra {
+            let rate = sheet
+                .estimates
+                .get(&format!("{name}_qps"))
+                .copied()
+                .flatten();
+            if rate.is_none() {
+                unchecked.push(format!("The load of `{name}` isn't checked. To check it, add `{name}_qps` to [estimates]."));
+            }
+            // Only a write can pass through a queue. Anything else may be a read, which costs less.
+            let is_write = path
+                .iter()
+                .any(|at| sheet.components[*at].kind == Kind::Queue);
+            route(
+                is_write,
+                rate.unwrap_or(0.0),
+                0.0,
+                path,
+                sheet,
+                &mut demands,
+            );
+            if let Some(error) = sheet.extra_path_error(path) {
+                report.add(Category::Path, format!("`{name}` {error}."));
+            }
+        }
+        self.check_targets(sheet, report);
+        for (component, demand) in sheet.components.iter().zip(&demands) {
+            if demand.used {
+                check_component(component, demand, report);
+            } else {
+                unchecked.push(format!(
+                    "No flow uses `{}`, so only its machines count.",
+                    component.name
+                ));
+            }
+        }
+        let machines: f64 = sheet.components.iter().map(Component::machines).sum();
+        let budget = self.machines;
+        if machines > budget.into() {
+            let message = format!("you use {machines} machines, but the budget is {budget}.");
+            report.add(Category::Budget, message);
+        }
+        let usage = sheet.components.iter().zip(&demands).map(|(part, demand)| {
+            let load = part.load(demand.reads, demand.writes);
+            (&part.name, 100.0 * load / part.kind.limits().rate)
+        });
+        if report.findings.len() == earlier
+            && let Some((name, usage)) = usage.max_by(|one, two| one.1.total_cmp(&two.1))
+        {
+            report.passed.push(format!(
+                "The architecture meets every target with {machines} of {budget} machines. The \
+                 busiest component is `{name}`, at {usage:.0}% of its request rate."
+            ));
+            report.passed.extend(unchecked);
+        }
+    }
+
+    /// Reports every flow that is too slow, but only the least available one, because one weak
+    /// component usually affects all flows.
+    fn check_targets(&self, sheet: &Sheet, report: &mut Report) {
+        let component = |at: &usize| &sheet.components[*at];
+        let mut worst = ("", 1.0);
+        for flow in &self.flows {
+            let Some(path) = sheet.paths.get(&flow.name) else {
+                continue;
+            };
+            let queue = path.iter().position(|at| component(at).kind == Kind::Queue);
+            let synchronous = match queue {
+                Some(queue) if flow.reads.is_none() => &path[..=queue],
+                _ => path.as_slice(),
+            };
+            let latency = |at: &usize| component(at).kind.limits().p99_ms;
+            let (name, target) = (flow.name.as_str(), flow.p99_ms);
+            let p99: f64 = synchronous.iter().map(latency).sum();
+            if !at_most(p99, target) {
+                let message =
+                    format!("`{name}` has a p99 of {p99} ms, but the target is {target} ms.");
+                report.add(Category::Target, message);
+            }
+            let availability: f64 = BTreeSet::from_iter(synchronous)
+                .into_iter()
+                .map(component)
+                .filter(|component| !component.kind.is_managed())
+                .map(Component::availability)
+                .product();
+            if availability < worst.1 {
+                worst = (name, availability);
+            }
+        }
+        let (name, availability) = worst;
+        if !at_most(self.availability, availability) {
+            let (actual, target) = (percent(availability), percent(self.availability));
+            let message = format!("`{name}` is {actual} available, but the target is {target}.");
+            report.add(Category::Target, message);
+        }
+    }
+}
+
+/// Compares a value with its limit, tolerating rounding errors when it is exactly at the limit.
+fn at_most(value: f64, limit: f64) -> bool {
+    value <= limit * (1.0 + 1e-12)
+}
+
+/// Asks whether one of the learner's own names was meant to be `name`. Unless it is empty, the
+/// sentence starts with a space.
+fn misspelling<'a>(name: &str, own: impl Iterator<Item = &'a String>) -> String {
+    let similar = did_you_mean(name, own.map(String::as_str));
+    similar.map_or_else(String::new, |similar| format!(" Is `{similar}` a typo?"))
+}
+
+/// Adds a flow's traffic to the components on its path.
+fn route(
+    is_write: bool,
+    peak: f64,
+    gb_per_day: f64,
+    path: &[usize],
+    sheet: &Sheet,
+    demands: &mut [Demand],
+) {
+    let mut share = 1.0;
+    for (hop, at) in (1..).zip(path) {
+        let (component, demand) = (&sheet.components[*at], &mut demands[*at]);
+        demand.used = true;
+        if is_write {
+            demand.writes += peak;
+            continue;
+        }
+        demand.reads += peak * share;
+        if hop < path.len() {
+            demand.gb += component.working_set_gb(gb_per_day * share);
+        }
+        share *= 1.0 - component.hit;
+    }
+}
+
+fn check_component(component: &Component, demand: &Demand, report: &mut Report) {
+    let name = &component.name;
+    let load = component.load(demand.reads, demand.writes);
+    let limit = component.safe_load();
+    if !at_most(load, limit) {
+        let (each, advice) = match component.kind {
+            Kind::Balancer | Kind::Service => (" per machine", "Add replicas."),
+            Kind::Cdn | Kind::Blob => ("", "Serve more of the reads from a cdn."),
+            _ if at_most(component.load(0.0, demand.writes), limit) => {
+                (" per machine", "Add shards or read replicas.")
+            }
+            _ => (
+                " per machine",
+                "Add shards, because replicas don't share writes.",
+            ),
+        };
+        let (load, limit) = (count(load), count(limit));
+        let message = format!(
+            "`{name}` gets {load} requests/s{each}, but the safe limit is {limit}. {advice}"
+        );
+        report.add(Category::Bottleneck, message);
+    }
+    if !component.kind.is_managed() && component.replicas < 2.0 {
+        let message = format!("`{name}` has only one replica.");
+        report.add(Category::SinglePointOfFailure, message);
+    }
+    if !at_most(demand.gb, component.gb()) {
+        let (needed, available) = (size(demand.gb * 1e9), size(component.gb() * 1e9));
+        let message = format!("`{name}` must hold {needed}, but its shards hold {available}.");
+        report.add(Category::Storage, message);
+    }
+}

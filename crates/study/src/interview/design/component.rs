@@ -1,0 +1,253 @@
+//! The components that an architecture is built from, such as `database shards=4 replicas=3`.
+
+use super::units;
+
+/// The largest accepted number of shards or replicas.
+const MAX_COUNT: u32 = 1_000_000;
+
+/// The highest hit ratio that a design may assume.
+const MAX_HIT: f64 = 0.95;
+/// The share of its request rate that a machine may use at peak.
+const MAX_UTILIZATION: f64 = 0.7;
+/// The probability that a machine is down.
+const DOWNTIME: f64 = 0.001;
+
+/// The limits of one machine. They are made up for practice.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Limits {
+    /// Requests per second.
+    pub(super) rate: f64,
+    pub(super) p99_ms: f64,
+    /// The storage capacity, which is 0 for a stateless machine.
+    gb: f64,
+}
+
+/// The type of a component.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Balancer,
+    Service,
+    Cache,
+    Database,
+    Queue,
+    Cdn,
+    /// Object storage.
+    Blob,
+}
+
+impl Kind {
+    const ALL: [Self; 7] = [
+        Self::Balancer,
+        Self::Service,
+        Self::Cache,
+        Self::Database,
+        Self::Queue,
+        Self::Cdn,
+        Self::Blob,
+    ];
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Balancer => "balancer",
+            Self::Service => "service",
+            Self::Cache => "cache",
+            Self::Database => "database",
+            Self::Queue => "queue",
+            Self::Cdn => "cdn",
+            Self::Blob => "blob",
+        }
+    }
+
+    pub(super) fn limits(self) -> Limits {
+        let (rate, p99_ms, gb) = match self {
+            Self::Balancer => (50_000.0, 1.0, 0.0),
+            Self::Service => (2000.0, 20.0, 0.0),
+            Self::Cache => (50_000.0, 2.0, 64.0),
+            Self::Database => (5000.0, 10.0, 2000.0),
+            Self::Queue => (50_000.0, 5.0, 2000.0),
+            Self::Cdn => (f64::INFINITY, 10.0, f64::INFINITY),
+            Self::Blob => (200_000.0, 100.0, f64::INFINITY),
+        };
+        Limits { rate, p99_ms, gb }
+    }
+
+    fn options(self) -> &'static [&'static str] {
+        match self {
+            Self::Balancer | Self::Service => &["replicas"],
+            Self::Cache => &["shards", "replicas", "hit"],
+            Self::Database | Self::Queue => &["shards", "replicas"],
+            Self::Cdn => &["hit"],
+            Self::Blob => &[],
+        }
+    }
+
+    /// Whether a provider runs it, so that it is always up and uses none of the learner's machines.
+    pub(super) fn is_managed(self) -> bool {
+        matches!(self, Self::Cdn | Self::Blob)
+    }
+
+    /// Returns a table of all types and their limits.
+    pub(super) fn table() -> Vec<String> {
+        let row = |[kind, rate, p99, size, options]: [&str; 5]| {
+            let row = format!("{kind:<10}{rate:<12}{p99:<8}{size:<11}{options}");
+            row.trim_end().to_string()
+        };
+        let limit = |value: f64, format: fn(f64) -> String| match value {
+            0.0 => String::new(),
+            f64::INFINITY => "unlimited".into(),
+            _ => format(value),
+        };
+        let mut rows = vec![row(["type", "requests/s", "p99", "holds", "options"])];
+        rows.extend(Self::ALL.map(|kind| {
+            let machine = kind.limits();
+            row([
+                kind.name(),
+                &limit(machine.rate, units::count),
+                &format!("{} ms", machine.p99_ms),
+                &limit(machine.gb * 1e9, units::size),
+                &kind.options().join(", "),
+            ])
+        }));
+        rows
+    }
+}
+
+/// A component of the learner's architecture.
+#[derive(Clone, Debug)]
+pub(super) struct Component {
+    pub(super) name: String,
+    pub(super) kind: Kind,
+    shards: f64,
+    /// The number of machines per shard.
+    pub(super) replicas: f64,
+    /// The fraction of reads that stop here.
+    pub(super) hit: f64,
+}
+
+impl Component {
+    /// Parses a lowercase definition. The error says what to write instead.
+    pub(super) fn parse(name: &str, definition: &str) -> Result<Self, String> {
+        let definition = definition.replace(" %", "%");
+        let mut words = definition
+            .split([' ', '\t', '='])
+            .flat_map(split_at_commas)
+            .filter(|word| !word.is_empty());
+        let word = words.next().unwrap_or_default();
+        let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.name() == word) else {
+            let kinds = Kind::ALL.map(Kind::name).join(", ");
+            return Err(format!("expected a type ({kinds}), found `{word}`"));
+        };
+        let mut component = Self {
+            name: name.into(),
+            kind,
+            shards: 1.0,
+            replicas: 1.0,
+            hit: 0.0,
+        };
+        while let Some(option) = words.next() {
+            let value = words.next().unwrap_or_default();
+            match (option, kind.options().contains(&option)) {
+                ("shards", true) => component.shards = parse_count(option, value)?,
+                ("replicas", true) => component.replicas = parse_count(option, value)?,
+                ("hit", true) => component.hit = parse_hit(value)?,
+                _ if kind.options().is_empty() => {
+                    return Err(format!("a {word} has no options, so remove `{option}`"));
+                }
+                _ => {
+                    let options = kind.options().join("=N ");
+                    return Err(format!(
+                        "a {word} has no option `{option}`; write `{word} {options}=N`"
+                    ));
+                }
+            }
+        }
+        Ok(component)
+    }
+
+    /// Returns the requests per second on each machine. If the component is stateful, each write
+    /// goes to every replica of its shard.
+    pub(super) fn load(&self, reads: f64, writes: f64) -> f64 {
+        let copies = if self.gb() > 0.0 { self.replicas } else { 1.0 };
+        (reads + writes * copies) / (self.shards * self.replicas)
+    }
+
+    /// Returns the highest load that leaves enough headroom.
+    pub(super) fn safe_load(&self) -> f64 {
+        self.kind.limits().rate * MAX_UTILIZATION
+    }
+
+    /// Returns the storage capacity, to which replicas add nothing.
+    pub(super) fn gb(&self) -> f64 {
+        self.kind.limits().gb * self.shards
+    }
+
+    /// Returns how much a cache must hold to reach its hit ratio.
+    pub(super) fn working_set_gb(&self, gb_read_per_day: f64) -> f64 {
+        gb_read_per_day * self.hit / 4.0
+    }
+
+    /// Returns the probability that at least one replica is up.
+    pub(super) fn availability(&self) -> f64 {
+        1.0 - DOWNTIME.powf(self.replicas)
+    }
+
+    /// Returns the number of machines that count toward the budget.
+    pub(super) fn machines(&self) -> f64 {
+        if self.kind.is_managed() {
+            0.0
+        } else {
+            self.shards * self.replicas
+        }
+    }
+}
+
+/// Splits a word at its commas, unless they are the thousands separators of a number.
+fn split_at_commas(word: &str) -> Vec<&str> {
+    let word = word.trim_matches(',');
+    if units::integer(word).is_some() {
+        vec![word]
+    } else {
+        word.split(',').collect()
+    }
+}
+
+fn parse_count(option: &str, value: &str) -> Result<f64, String> {
+    match units::integer(value) {
+        Some(count) if (1.0..=MAX_COUNT.into()).contains(&count) => Ok(count),
+        _ => Err(format!(
+            "`{option}` must be an integer from 1 to {MAX_COUNT}, as in `{option}=3`"
+        )),
+    }
+}
+
+fn parse_hit(value: &str) -> Result<f64, String> {
+    let hit = match value.strip_suffix('%') {
+        Some(percent) => percent.parse::<f64>().map(|percent| percent / 100.0),
+        None => value.parse(),
+    };
+    let hit = hit.ok().filter(|hit| (0.0..=MAX_HIT).contains(hit));
+    hit.ok_or_else(|| {
+        format!(
+            "`hit` must be a ratio from 0% to {:.0}%, as in `hit=80%`",
+            MAX_HIT * 100.0
+        )
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_limits_are_those_that_the_design_doc_exercise_teaches() {
+        let course = backlings_course::Course::in_repository();
+        let exercise = course.exercise("prep_design_doc").unwrap();
+        let path = format!("{}/capacity.rs", exercise.dir());
+        let model = course.bundle().text(&path).unwrap().replace('_', "");
+        for kind in [Kind::Balancer, Kind::Service, Kind::Cache, Kind::Database] {
+            let (name, Limits { rate, p99_ms, gb }) = (kind.name().to_uppercase(), kind.limits());
+            let line = format!("{name}: Self = Self::new({rate:?}, {p99_ms:?}, {gb:?});");
+            assert!(model.contains(&line), "{line}");
+        }
+    }
+}

@@ -1,0 +1,153 @@
+//! Loads a design problem and generates the files that the learner fills in.
+
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
+
+use backlings_base::text;
+use backlings_course::{Course, Design, Scope, Step, unknown};
+
+use crate::interview::{Answer, Material, SHEET};
+
+/// The width of the text in generated Markdown files.
+const FILE_COLUMNS: usize = 80;
+const MAX_FILE_KB: usize = 64;
+/// The step in which the learner asks the questions. Its `asks` are only shown afterward.
+const CLARIFYING_STEP: &str = "requirements";
+pub const CLARIFYING_TITLE: &str = "Did you ask clarifying questions like these?";
+const CLARIFYING_PROMPTS: [&str; 2] = [
+    "Which questions would you ask the interviewer before you design anything?",
+    "Assume an answer to each, and list the requirements that follow.",
+];
+
+/// Everything that the course has about a design problem.
+pub struct DesignProblem {
+    pub design: Design,
+    /// The guide's steps, with the problem's own questions where it has any.
+    pub steps: Vec<Step>,
+    /// The self-review questions that apply to every problem.
+    pub review: Vec<String>,
+    pub material: Option<Material>,
+}
+
+impl DesignProblem {
+    pub fn load(course: &Course, name: &str) -> anyhow::Result<Self> {
+        let guide = course.guide()?;
+        let Some(design) = guide.design(name).cloned() else {
+            let known = guide.designs.iter().map(|design| design.name.as_str());
+            return Err(unknown("design problem", name, known).into());
+        };
+        let material = Material::load(course, &design)?;
+        let mut steps = guide.steps;
+        for step in &mut steps {
+            if let Some(asks) = material.as_ref().and_then(|own| own.asks.get(&step.name)) {
+                step.asks.clone_from(asks);
+            }
+        }
+        Ok(Self {
+            design,
+            steps,
+            review: guide.review,
+            material,
+        })
+    }
+
+    /// Returns the names and initial contents of the files that the learner fills in.
+    pub fn blank_files(&self) -> Vec<(String, String)> {
+        let steps = self.steps.iter().enumerate();
+        let steps = steps.map(|(index, step)| (step_file(index, step), self.template(step)));
+        let sheet = self.material.iter().map(|material| {
+            let workload = &material.workload;
+            (
+                SHEET.into(),
+                workload.blank_sheet(&self.design.title, "backlings mock check"),
+            )
+        });
+        steps.chain(sheet).collect()
+    }
+
+    fn template(&self, step: &Step) -> String {
+        format!(
+            "# {}: {}\n\n{}\n\nYou have {}.{}\n\n{}\n## Your answer\n\n",
+            self.design.title,
+            step.title,
+            self.task(),
+            text::count(step.minutes as usize, "minute"),
+            self.sheet_instruction(step),
+            markdown_list("- ", &prompts(step))
+        )
+    }
+
+    /// Returns the task, wrapped for a Markdown file.
+    pub fn task(&self) -> String {
+        text::wrap(&self.design.task, FILE_COLUMNS, "", "").join("\n")
+    }
+
+    /// Reads what the learner wrote in each step. A deleted file counts as an empty answer.
+    pub fn answers(&self, dir: &Path) -> Vec<anyhow::Result<Answer>> {
+        let each = self.steps.iter().enumerate().map(|(index, step)| {
+            let name = step_file(index, step);
+            let file = match read_answer_file(&dir.join(&name)) {
+                Err(error) if error.kind() == io::ErrorKind::NotFound => String::new(),
+                file => file.map_err(|error| anyhow::anyhow!("cannot read {name}: {error}"))?,
+            };
+            // Earlier releases also put the clarifying questions in the file.
+            let template = self.template(step) + &markdown_list("- ", &step.asks);
+            Ok(Answer::new(&step.title, &file, &template))
+        });
+        each.collect()
+    }
+
+    /// Returns the questions that the learner is expected to come up with.
+    pub fn clarifying_questions(&self) -> &[String] {
+        let step = self.steps.iter().find(|step| is_clarifying(step));
+        step.map_or(&[], |step| &step.asks)
+    }
+
+    /// Says which part of the capacity sheet belongs to a step. Unless it is empty, the sentence
+    /// starts with a space.
+    pub fn sheet_instruction(&self, step: &Step) -> String {
+        match step.checks.filter(|_| self.material.is_some()) {
+            Some(Scope::Estimates) => format!(" Fill in [estimates] in {SHEET}."),
+            Some(Scope::Architecture) => format!(" Fill in [components] and [flows] in {SHEET}."),
+            Some(Scope::All) => format!(" Complete {SHEET}."),
+            None => String::new(),
+        }
+    }
+}
+
+pub fn step_file(index: usize, step: &Step) -> String {
+    format!("{}-{}.md", index + 1, step.name)
+}
+
+pub(crate) fn markdown_list(marker: &str, items: &[String]) -> String {
+    let wrap = |item: &String| text::wrap(item, FILE_COLUMNS, marker, "  ");
+    let lines = items.iter().flat_map(wrap);
+    lines.map(|line| line + "\n").collect()
+}
+
+pub fn is_clarifying(step: &Step) -> bool {
+    step.name == CLARIFYING_STEP
+}
+
+/// Returns the questions that the learner sees during a step.
+pub fn prompts(step: &Step) -> Vec<String> {
+    if is_clarifying(step) {
+        CLARIFYING_PROMPTS.map(String::from).into()
+    } else {
+        step.asks.clone()
+    }
+}
+
+pub fn read_answer_file(path: &Path) -> io::Result<String> {
+    let limit = MAX_FILE_KB * 1000;
+    let mut bytes = Vec::new();
+    let mut file = File::open(path)?.take(limit as u64 + 1);
+    if file.read_to_end(&mut bytes)? > limit {
+        let error = format!("it is larger than {MAX_FILE_KB} KB; move your notes elsewhere");
+        return Err(io::Error::other(error));
+    }
+    let text = String::from_utf8(bytes).ok();
+    text.filter(|text| !text.contains('\0'))
+        .ok_or_else(|| io::Error::other("it is not valid UTF-8; save it as UTF-8"))
+}

@@ -1,0 +1,134 @@
+//! Draws the problems for a coding interview.
+
+use backlings_course::Difficulty::{self, Easy, Hard, Medium};
+use backlings_course::{Course, Exercise, Level};
+use backlings_progress::{Activity, Progress};
+
+use crate::today;
+
+/// The topic that problems are drawn from. A course without it draws from all of its exercises.
+const POOL: &str = "coding_practice";
+/// The maximum number of problems in one interview.
+const MAX_PROBLEMS: usize = 3;
+
+/// The mixes of difficulties that suit a level, best first.
+fn mixes(level: Level) -> &'static [&'static [Difficulty]] {
+    match level {
+        Level::Junior => &[&[Medium, Easy], &[Easy]],
+        Level::Senior => &[&[Hard, Medium], &[Hard, Easy], &[Medium], &[Easy]],
+        Level::Mid => &[&[Hard, Medium, Medium], &[Medium, Easy], &[Medium], &[Easy]],
+    }
+}
+
+/// Draws problems whose estimated times fit in `minutes`, and returns them easiest first. If no
+/// problem fits, returns the shortest one.
+pub fn draw<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    activity: &Activity,
+    company: Option<&str>,
+    minutes: u32,
+) -> Vec<&'c Exercise> {
+    let fits_company = |exercise: &&Exercise| {
+        company.is_none_or(|company| exercise.companies.iter().any(|name| name == company))
+    };
+    let all = || {
+        course
+            .exercises()
+            .iter()
+            .filter(|exercise| exercise.is_self_contained())
+            .filter(fits_company)
+    };
+    let mut exercises: Vec<&Exercise> = all().filter(|e| course.topic(e).id == POOL).collect();
+    if exercises.is_empty() {
+        exercises = all().collect();
+    }
+    exercises.retain(|exercise| !progress.is_skipped(&exercise.name));
+    fastrand::shuffle(&mut exercises);
+    let is_solved = |exercise: &&Exercise| progress.is_done(&exercise.name);
+    // The sort is stable, so unattempted problems stay shuffled.
+    exercises.sort_by_key(|exercise| {
+        let effort = activity.exercises.get(&exercise.name);
+        (is_solved(exercise), effort.and_then(|effort| effort.last))
+    });
+    let pool = Pool {
+        course,
+        exercises,
+        minutes,
+    };
+    let level = match progress.active_interview_plan(today()) {
+        Some(plan) => plan.level,
+        None => Level::of_roadmap(&progress.roadmap),
+    };
+    let draws = mixes(level).iter();
+    let draws = draws.filter_map(|mix| pool.fill(mix));
+    let best = draws.min_by_key(|drawn| drawn.iter().any(is_solved));
+    let mut drawn = best.unwrap_or_default();
+    let extras: &[Difficulty] = match level {
+        Level::Junior => &[Easy, Medium],
+        Level::Mid | Level::Senior => &[Medium, Easy],
+    };
+    while drawn.len() < MAX_PROBLEMS
+        && let Some(extra) = extras
+            .iter()
+            .filter_map(|&difficulty| pool.pick(difficulty, &drawn, 0))
+            .min_by_key(is_solved)
+    {
+        drawn.push(extra);
+    }
+    if drawn.is_empty() {
+        drawn.extend(pool.exercises.iter().copied().min_by_key(|e| e.minutes));
+    }
+    drawn.sort_by_key(|exercise| (exercise.difficulty, exercise.minutes));
+    drawn
+}
+
+struct Pool<'c> {
+    course: &'c Course,
+    /// The candidates, most preferred first.
+    exercises: Vec<&'c Exercise>,
+    /// The length of the interview.
+    minutes: u32,
+}
+
+impl<'c> Pool<'c> {
+    /// Picks one problem for each difficulty in `mix`, if they fit in the time.
+    fn fill(&self, mix: &[Difficulty]) -> Option<Vec<&'c Exercise>> {
+        let shortest = |difficulty: &Difficulty| {
+            let those = self
+                .exercises
+                .iter()
+                .filter(|e| e.difficulty == *difficulty);
+            those.map(|exercise| exercise.minutes).min()
+        };
+        let mut drawn = Vec::new();
+        for (index, &difficulty) in mix.iter().enumerate() {
+            let reserved: Option<u32> = mix[index + 1..].iter().map(shortest).sum();
+            drawn.push(self.pick(difficulty, &drawn, reserved?)?);
+        }
+        Some(drawn)
+    }
+
+    /// Picks a problem that leaves `reserved` minutes free, with a new pattern if possible.
+    fn pick(
+        &self,
+        difficulty: Difficulty,
+        drawn: &[&Exercise],
+        reserved: u32,
+    ) -> Option<&'c Exercise> {
+        let taken: u32 = drawn.iter().map(|exercise| exercise.minutes).sum();
+        let left = self.minutes.checked_sub(taken)?.checked_sub(reserved)?;
+        let candidates = self.exercises.iter().copied().filter(|exercise| {
+            let is_new = drawn.iter().all(|other| other.name != exercise.name);
+            is_new && exercise.difficulty == difficulty && exercise.minutes <= left
+        });
+        candidates.min_by_key(|one| drawn.iter().any(|two| self.share_pattern(one, two)))
+    }
+
+    /// Whether two problems have the same chapter or the same main concept.
+    fn share_pattern(&self, one: &Exercise, two: &Exercise) -> bool {
+        let chapter = |exercise| self.course.section_of(exercise).map(|section| &section.id);
+        let same = |one: Option<&String>, two: Option<&String>| one.is_some() && one == two;
+        same(chapter(one), chapter(two)) || same(one.concepts.first(), two.concepts.first())
+    }
+}

@@ -1,0 +1,21 @@
+//! Mock interviews: their records and timers, the draw, stubs, score and complexity questions of a
+//! coding interview, and the material and capacity check of a design interview.
+//!
+//! `workspace::interviews` decides where their files are in a workspace.
+
+mod attempt;
+mod complexity;
+pub mod design;
+mod draw;
+mod neutral_stub;
+mod record;
+mod score;
+mod timer;
+
+pub use attempt::{DesignAttempt, SelfScore};
+pub use complexity::{ComplexityAnswer, ComplexityAnswers};
+pub use design::{Answer, Material, Report, Rubric, SHEET, closest_passages};
+pub use draw::draw;
+pub use neutral_stub::neutral_stub;
+pub use record::{Help, Mock, MockKind, Problem};
+pub use timer::Stopwatch;

@@ -1,0 +1,24 @@
+//! Decides which exercises a learner gets, and in which order. It combines the course with the
+//! learner's progress and the installed lab servers, and never writes to the disk.
+
+pub mod agenda;
+pub mod interview;
+pub mod labs;
+pub mod placement;
+pub mod plan;
+pub mod quiz;
+pub mod reviews;
+mod sequence;
+
+pub use sequence::{
+    Completion, blocks, follow_sequence, is_in_roadmap, is_skipped, joining_note, next_pending,
+    project_note, reschedule, restart_sequence, roadmap_exercises, schedule, sequence, set_skipped,
+    set_warm_up, skipped_lab_note,
+};
+
+use jiff::civil::Date;
+
+/// Returns today's date in the local time zone.
+pub fn today() -> Date {
+    jiff::Zoned::now().date()
+}

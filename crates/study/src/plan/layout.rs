@@ -1,0 +1,159 @@
+//! Assigns tasks to days, around the recurring reviews and rehearsals.
+
+use backlings_course::Calendar;
+use backlings_progress::{InterviewPlan, Task, TaskKind};
+use jiff::civil::Date;
+
+use super::Planner;
+
+const REVIEW_MINUTES: u32 = 20;
+/// The share of the plan for reviews.
+const REVIEW_PERCENT: u32 = 8;
+/// Before this many days have passed, there is nothing to review.
+const DAYS_BEFORE_FIRST_REVIEW: i32 = 4;
+const REHEARSAL_MINUTES: u32 = 15;
+/// How many tasks ahead to look for a shorter one that still fits a day.
+const LOOKAHEAD: usize = 4;
+
+/// The study days from today until the interview.
+pub(super) struct Days {
+    /// Each day that can have new material, with its free minutes. The day before the interview
+    /// only has a review.
+    free: Vec<(Date, u32)>,
+    recurring: Vec<Task>,
+}
+
+impl Days {
+    pub(super) fn new(planner: &Planner<'_>, plan: &InterviewPlan, completed: &[Task]) -> Self {
+        let calendar = Calendar {
+            start: planner.today,
+            ..plan.calendar()
+        };
+        let daily = calendar.minutes_per_day(plan.weekly().minutes());
+        let dates = calendar.days_before(plan.until);
+        let mut days = Self {
+            free: Vec::new(),
+            recurring: Vec::new(),
+        };
+        // With very few hours, the recurring tasks of one day take time from the following days.
+        let mut debt = 0;
+        for (&date, study_days) in dates.iter().zip((1..=dates.len() as u32).rev()) {
+            let recurring = recurring(planner, plan, date, study_days);
+            let tasks = completed.iter().chain(&recurring);
+            let tasks = tasks.filter(|task| task.date == date);
+            let (extra, own): (Vec<&Task>, Vec<&Task>) =
+                tasks.partition(|task| task.kind.is_recurring());
+            let minutes = |tasks: Vec<&Task>| tasks.iter().map(|task| task.minutes).sum::<u32>();
+            // Working ahead today doesn't shorten the other days.
+            let available = daily.saturating_sub(minutes(own));
+            debt += minutes(extra);
+            // The last day is for rest, unless the plan has no other day.
+            if plan.days_left(date) > 1 || date == plan.calendar().day(0) {
+                days.free.push((date, available.saturating_sub(debt)));
+            }
+            debt = debt.saturating_sub(available);
+            days.recurring.extend(recurring);
+        }
+        days
+    }
+
+    /// Returns the time that is available for exercises and mock interviews.
+    pub(super) fn free_minutes(&self) -> u32 {
+        self.free.iter().map(|(_, minutes)| minutes).sum()
+    }
+
+    /// Gives each task a date, and adds the recurring tasks. The work is spread evenly: a long day
+    /// is followed by a short one or a day off.
+    pub(super) fn assign(self, mut pending: Vec<Task>) -> Vec<Task> {
+        let work: u32 = pending.iter().map(|task| task.minutes).sum();
+        let load = f64::from(work) / f64::from(self.free_minutes().max(1));
+        let mut tasks = self.recurring;
+        // The minutes by which the tasks assigned so far fall short of an even spread.
+        let mut credit = 0.0;
+        for (at, &(date, free)) in self.free.iter().enumerate() {
+            credit += f64::from(free) * load;
+            let is_last = at + 1 == self.free.len();
+            let mut used = 0;
+            loop {
+                let fits = |task: &Task| {
+                    let starts_today = at == 0 && used == 0 && free > 0;
+                    // A task that is longer than a day starts first and is paid off afterward.
+                    let needed = match used {
+                        0 if free > 0 => task.minutes.min(free),
+                        _ => task.minutes,
+                    };
+                    let is_due = f64::from(needed) / 2.0 <= credit;
+                    let has_room = used == 0 || used + task.minutes <= free + free / 4;
+                    is_last || starts_today || (is_due && has_room)
+                };
+                let may_start = |index: usize| {
+                    let mut earlier = pending[..index].iter();
+                    earlier.all(|earlier| may_overtake(&pending[index], earlier))
+                };
+                // On an empty day, wait for the first task, so that a long one isn't starved.
+                let reach = if used == 0 { 1 } else { LOOKAHEAD };
+                let mut next = 0..pending.len().min(reach);
+                let Some(index) = next.find(|&index| may_start(index) && fits(&pending[index]))
+                else {
+                    break;
+                };
+                let task = pending.remove(index);
+                used += task.minutes;
+                credit -= f64::from(task.minutes);
+                tasks.push(Task { date, ..task });
+            }
+        }
+        tasks
+    }
+}
+
+/// A task may only overtake tasks of other kinds, and never the warm-up. Mock interviews share
+/// chapters with other tasks, so they stay in order with any task that has chapters.
+fn may_overtake(task: &Task, earlier: &Task) -> bool {
+    let involves_mock = task.kind.is_mock() || earlier.kind.is_mock();
+    let may_need_chapter = involves_mock && !earlier.chapters.is_empty();
+    earlier.kind != task.kind && earlier.kind != TaskKind::WarmUp && !may_need_chapter
+}
+
+/// Returns the reviews and rehearsals of a day on which `study_days` are left, including that day.
+/// They are counted back from the interview, so rebuilding the plan never moves them.
+fn recurring(
+    planner: &Planner<'_>,
+    plan: &InterviewPlan,
+    date: Date,
+    study_days: u32,
+) -> Vec<Task> {
+    let daily = plan.calendar().minutes_per_day(plan.weekly().minutes());
+    let (left, length) = (plan.days_left(date), plan.days_left(plan.start));
+    let task = |kind, name, minutes| Task {
+        date,
+        kind,
+        name,
+        minutes,
+        chapters: Vec::new(),
+    };
+    let mut tasks = Vec::new();
+    let interval = (REVIEW_MINUTES * 100).div_ceil((daily * REVIEW_PERCENT).max(1));
+    let is_review_day = (study_days - 1).is_multiple_of(interval);
+    let is_due = left == 1 || (is_review_day && length - left >= DAYS_BEFORE_FIRST_REVIEW);
+    if is_due && (date > planner.today || !planner.progress.done.is_empty()) {
+        tasks.push(task(TaskKind::Review, None, REVIEW_MINUTES));
+    }
+    // The stories are written in the first half of the plan.
+    if left * 2 <= length.max(4) {
+        let guide = planner.guide;
+        let emphasis = guide.emphasis(plan.company.as_deref());
+        let general = guide.plan.as_ref();
+        let has_general = general.is_some_and(|plan| !plan.rehearsal.is_empty());
+        let has_specific = emphasis.is_some_and(|emphasis| !emphasis.rehearsal.is_empty());
+        let week = plan.calendar().days_per_week();
+        if has_general && study_days % week == 2 % week {
+            tasks.push(task(TaskKind::Rehearsal, None, REHEARSAL_MINUTES));
+        }
+        if has_specific && study_days % week == 5 % week {
+            let company = plan.company.clone();
+            tasks.push(task(TaskKind::Rehearsal, company, REHEARSAL_MINUTES));
+        }
+    }
+    tasks
+}

@@ -1,0 +1,234 @@
+//! Orders the course's exercises by how much they help with an interview.
+//!
+//! Each exercise has a base value. Exercises are then picked greedily, and every pick lowers the
+//! value of the others in its section and on its checklist items. Any prefix of the ranking
+//! therefore covers many patterns before it repeats one.
+
+use std::collections::HashMap;
+
+use backlings_course::{Course, Difficulty, Exercise, Guide, Level, PlanGuide, Section, Syllabus};
+use backlings_progress::TaskKind;
+
+/// The factor for essential sections and exercises.
+const ESSENTIAL: f64 = 4.0;
+/// The factor for an exercise's company tag, and again for the company's topics.
+const EMPHASIZED: f64 = 1.3;
+/// The factor for system design material that is first taught at a higher level.
+const ADVANCED: f64 = 0.6;
+/// Exercises that take longer than this are worth less per minute.
+const TYPICAL_MINUTES: u32 = 30;
+
+/// The exercises for each kind of interview, most valuable first.
+pub struct Ranking<'c> {
+    pub coding: Vec<&'c Exercise>,
+    pub design: Vec<&'c Exercise>,
+    pub behavioral: Vec<&'c Exercise>,
+}
+
+impl<'c> Ranking<'c> {
+    /// Returns each list with the kind of task that its exercises become.
+    pub fn lists(&self) -> [(TaskKind, &[&'c Exercise]); 3] {
+        [
+            (TaskKind::Coding, &self.coding),
+            (TaskKind::Design, &self.design),
+            (TaskKind::Behavioral, &self.behavioral),
+        ]
+    }
+}
+
+struct Candidate<'c> {
+    exercise: &'c Exercise,
+    section: Option<&'c Section>,
+    value: f64,
+    /// The indices of the checklist items that the exercise counts toward.
+    items: Vec<usize>,
+}
+
+/// Ranks the exercises that prepare for an interview. The lists are empty if the guide has no
+/// `[plan]` table.
+pub fn rank<'c>(
+    course: &'c Course,
+    guide: &Guide,
+    level: Level,
+    company: Option<&str>,
+) -> Ranking<'c> {
+    let no_plan = PlanGuide::default();
+    let plan = guide.plan.as_ref().unwrap_or(&no_plan);
+    let company_topics = company
+        .and_then(|name| guide.company(name))
+        .map_or(&[][..], |company| &company.topics);
+    let mut design = plan.design.clone();
+    if let Some(emphasis) = guide.emphasis(company) {
+        design.sections.extend(emphasis.sections.iter().cloned());
+    }
+    // A company's topics are system design material, unless they serve another kind of interview.
+    let serves_another = |id: &String| {
+        course.exercises().iter().any(|exercise| {
+            course.topic(exercise).id == *id
+                && (includes(course, &plan.coding, exercise)
+                    || includes(course, &plan.behavioral, exercise))
+        })
+    };
+    let added = company_topics.iter().filter(|id| !serves_another(id));
+    design.topics.extend(added.cloned());
+
+    let factor = |applies: bool, factor: f64| if applies { factor } else { 1.0 };
+    let candidates = |material: &Syllabus, weight: &dyn Fn(&Exercise) -> f64| {
+        let items = checklist_items(course, guide, material);
+        let exercises = course
+            .exercises()
+            .iter()
+            .filter(|it| it.is_self_contained());
+        let exercises = exercises.filter(|exercise| includes(course, material, exercise));
+        let each = exercises.map(|exercise| {
+            let is_tagged = exercise.companies.iter().any(|tag| Some(&**tag) == company);
+            let length = f64::from(TYPICAL_MINUTES) / f64::from(exercise.minutes.max(1));
+            let is_on = |item: &usize| items[*item].iter().any(|on| on.name == exercise.name);
+            Candidate {
+                exercise,
+                section: course.section_of(exercise),
+                value: weight(exercise)
+                    * length.min(1.0).sqrt()
+                    * factor(is_tagged, EMPHASIZED)
+                    * factor(is_essential(course, material, exercise), ESSENTIAL),
+                items: (0..items.len()).filter(is_on).collect(),
+            }
+        });
+        each.collect::<Vec<_>>()
+    };
+    let coding = candidates(&plan.coding, &|exercise| {
+        coding_fit(level, exercise.difficulty)
+    });
+    let design = candidates(&design, &|exercise| {
+        let is_advanced = first_taught(course, exercise).is_some_and(|taught| taught > level);
+        let is_emphasized = company_topics.contains(&course.topic(exercise).id);
+        design_fit(exercise.difficulty)
+            * factor(is_advanced, ADVANCED)
+            * factor(is_emphasized, EMPHASIZED)
+    });
+    Ranking {
+        coding: pick_greedily(coding, false),
+        design: pick_greedily(design, true),
+        behavioral: pick_greedily(candidates(&plan.behavioral, &|_| 1.0), true),
+    }
+}
+
+/// Returns the kind of task that an exercise is, if every plan can draw on it.
+pub fn kind_of(course: &Course, guide: &Guide, exercise: &Exercise) -> Option<TaskKind> {
+    if course.is_warm_up(exercise) {
+        return Some(TaskKind::WarmUp);
+    }
+    let plan = guide.plan.as_ref()?;
+    let kinds = [
+        (TaskKind::Coding, &plan.coding),
+        (TaskKind::Behavioral, &plan.behavioral),
+        (TaskKind::Design, &plan.design),
+    ];
+    let mut kinds = kinds.into_iter();
+    let found = kinds.find(|(_, material)| includes(course, material, exercise));
+    found.map(|(kind, _)| kind)
+}
+
+/// Returns the exercises of each item on the material's checklists.
+pub(super) fn checklist_items<'c>(
+    course: &'c Course,
+    guide: &Guide,
+    material: &Syllabus,
+) -> Vec<Vec<&'c Exercise>> {
+    let lists = guide.checklists.iter();
+    lists
+        .filter(|list| material.checklists.contains(&list.name))
+        .flat_map(|list| &list.items)
+        .map(|item| course.practice(item))
+        .collect()
+}
+
+fn includes(course: &Course, material: &Syllabus, exercise: &Exercise) -> bool {
+    material.topics.contains(&course.topic(exercise).id) || is_essential(course, material, exercise)
+}
+
+fn is_essential(course: &Course, material: &Syllabus, exercise: &Exercise) -> bool {
+    let section = course.section_of(exercise);
+    material.exercises.contains(&exercise.name)
+        || section.is_some_and(|section| material.sections.contains(&section.id))
+}
+
+/// Returns how typical a difficulty is of the coding interviews at a level.
+fn coding_fit(level: Level, difficulty: Difficulty) -> f64 {
+    let [easy, medium, hard] = match level {
+        Level::Junior => [1.0, 0.8, 0.1],
+        Level::Mid => [0.5, 1.0, 0.45],
+        Level::Senior => [0.35, 1.0, 0.65],
+    };
+    match difficulty {
+        Difficulty::Easy => easy,
+        Difficulty::Medium => medium,
+        Difficulty::Hard => hard,
+    }
+}
+
+/// A design interview rewards breadth. A section's chapter and its easy exercise teach the idea,
+/// and the harder ones mostly add implementation details.
+fn design_fit(difficulty: Difficulty) -> f64 {
+    match difficulty {
+        Difficulty::Easy => 1.0,
+        Difficulty::Medium => 0.7,
+        Difficulty::Hard => 0.6,
+    }
+}
+
+/// Returns the lowest level whose roadmap includes the exercise's section.
+fn first_taught(course: &Course, exercise: &Exercise) -> Option<Level> {
+    let section = course.section_of(exercise)?;
+    Level::ALL.into_iter().find(|level| {
+        let roadmap = course.roadmap(level.name());
+        roadmap.is_some_and(|roadmap| roadmap.sections().any(|id| *id == section.id))
+    })
+}
+
+/// Orders the candidates, which must be in course order. If `sequential` is set, each exercise
+/// builds on the ones before it in its section and is never ranked above them.
+fn pick_greedily(mut left: Vec<Candidate<'_>>, sequential: bool) -> Vec<&Exercise> {
+    /// The extra value of an exercise for a checklist item that has no exercise yet.
+    const UNCOVERED_ITEM: f64 = 1.5;
+    /// The extra value of an exercise that is on a checklist at all.
+    const ON_CHECKLIST: f64 = 0.3;
+    // How much each earlier pick from the same section counts against an exercise.
+    let repeat_penalty = if sequential { 1.0 } else { 0.5 };
+    let mut by_section: HashMap<Option<&str>, f64> = HashMap::new();
+    let mut by_item: HashMap<usize, f64> = HashMap::new();
+    let mut ranked = Vec::new();
+    loop {
+        let value = |candidate: &Candidate<'_>| {
+            let repeats = by_section.get(&candidate.section_id()).unwrap_or(&0.0);
+            let novelty = candidate.items.iter().map(|item| {
+                ON_CHECKLIST + UNCOVERED_ITEM / (1.0 + by_item.get(item).unwrap_or(&0.0))
+            });
+            candidate.value * (1.0 + novelty.fold(0.0, f64::max)) / (1.0 + repeat_penalty * repeats)
+        };
+        let is_ready = |at: &usize| {
+            let section = left[*at].section_id();
+            !sequential || *at == 0 || section.is_none() || left[at - 1].section_id() != section
+        };
+        // `max_by` returns the last of equal values, so reversing breaks ties by course order.
+        let values = (0..left.len()).rev().filter(is_ready);
+        let best = values
+            .map(|at| (at, value(&left[at])))
+            .max_by(|one, other| one.1.total_cmp(&other.1));
+        let Some((at, _)) = best else {
+            return ranked;
+        };
+        let picked = left.remove(at);
+        *by_section.entry(picked.section_id()).or_default() += 1.0;
+        for item in picked.items {
+            *by_item.entry(item).or_default() += 1.0;
+        }
+        ranked.push(picked.exercise);
+    }
+}
+
+impl<'c> Candidate<'c> {
+    fn section_id(&self) -> Option<&'c str> {
+        self.section.map(|section| section.id.as_str())
+    }
+}

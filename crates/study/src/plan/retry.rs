@@ -1,0 +1,45 @@
+//! Brings back the problems that the learner failed in mock interviews.
+
+use backlings_course::Calendar;
+use backlings_progress::{InterviewPlan, Task, TaskKind};
+
+use super::Planner;
+
+/// Returns a task for each failed problem that hasn't been passed since. They start on the study day
+/// after the mock interview, one per day. A problem that was passed before is a review.
+pub(super) fn retries(planner: &Planner<'_>, plan: &InterviewPlan) -> Vec<Task> {
+    let Planner {
+        course, progress, ..
+    } = planner;
+    let calendar = Calendar {
+        start: planner.today,
+        ..plan.calendar()
+    };
+    let days = calendar.days_before(plan.until);
+    let first_day = plan.first_day();
+    let mut tasks: Vec<Task> = Vec::new();
+    for mock in planner.mocks.iter().filter(|mock| mock.date >= first_day) {
+        for exercise in mock.failed.iter().filter_map(|name| course.exercise(name)) {
+            let name = &exercise.name;
+            let pass = progress.done.get(name);
+            let is_settled = pass.is_some_and(|pass| pass.at > mock.ended);
+            let is_listed = tasks.iter().any(|task| task.name.as_ref() == Some(name));
+            if is_settled || is_listed || progress.is_skipped(name) {
+                continue;
+            }
+            let mut free = days.iter().copied();
+            let free = free.find(|day| *day > mock.date && tasks.iter().all(|it| it.date != *day));
+            let Some(date) = free.or(days.last().copied()) else {
+                continue;
+            };
+            tasks.push(Task {
+                date,
+                kind: pass.map_or(TaskKind::Coding, |_| TaskKind::Review),
+                name: Some(name.clone()),
+                minutes: planner.minutes(TaskKind::Coding, exercise),
+                chapters: Vec::new(),
+            });
+        }
+    }
+    tasks
+}

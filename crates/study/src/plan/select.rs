@@ -1,0 +1,270 @@
+//! Chooses the exercises and mock interviews that fit the time, and puts them in order.
+//!
+//! Shares of time and positions are computed for the whole plan, including its completed tasks, so
+//! that they stay the same when the plan is rebuilt.
+
+use std::collections::HashSet;
+
+use backlings_course::{Exercise, Level};
+use backlings_progress::{InterviewPlan, Task, TaskKind};
+
+use super::order::teaching_order;
+use super::{Planner, rank};
+
+/// A 45-minute mock interview, plus time to go over it afterward.
+const MOCK_MINUTES: u32 = 55;
+/// The share of the plan for mock interviews.
+const MOCK_PERCENT: u32 = 20;
+/// The largest share of the plan for behavioral stories.
+const MAX_BEHAVIORAL_PERCENT: u32 = 25;
+
+/// A task and its position in the plan, from 0 (start) to 1 (interview).
+type Placed = (f64, Task);
+
+/// Returns the pending tasks in order. Together they take at most `minutes`. Their dates are
+/// placeholders. `completed` also holds the retries, which already have their dates.
+pub(super) fn select(
+    planner: &Planner<'_>,
+    plan: &InterviewPlan,
+    completed: &[Task],
+    minutes: u32,
+) -> Vec<Task> {
+    let Planner { course, guide, .. } = planner;
+    let ranking = rank(course, guide, plan.level, plan.company.as_deref());
+    let exercises = course.exercises().iter();
+    let started = exercises.filter(|exercise| planner.progress.is_done(&exercise.name));
+    let sections = started.filter_map(|exercise| course.section_of(exercise));
+    let mut read: HashSet<String> = sections.map(|section| section.id.clone()).collect();
+    read.extend(plan.read.iter().cloned());
+    let company_chapter = guide
+        .emphasis(plan.company.as_deref())
+        .and_then(|emphasis| course.section(emphasis.chapter.as_ref()?))
+        .map(|(_, section)| section)
+        .filter(|section| read.insert(section.id.clone()));
+    let mut selection = Selection {
+        planner,
+        plan,
+        completed,
+        tasks: Vec::new(),
+        left: minutes.saturating_sub(company_chapter.map_or(0, |section| section.minutes)),
+        read: read.clone(),
+    };
+    let total = minutes + completed.iter().map(|task| task.minutes).sum::<u32>();
+
+    let warm_up: Vec<&Exercise> = course.warm_up_exercises().collect();
+    if planner.progress.warm_up {
+        selection.fill(TaskKind::WarmUp, &warm_up, total);
+    }
+    let stories = total * MAX_BEHAVIORAL_PERCENT / 100;
+    selection.fill(TaskKind::Behavioral, &ranking.behavioral, stories);
+    let mocks = selection.mocks(total);
+    let shared = selection.left + selection.spent(TaskKind::Coding);
+    let shared = shared + selection.spent(TaskKind::Design);
+    let design = shared * (100 - selection.coding_percent()) / 100;
+    selection.fill(TaskKind::Design, &ranking.design, design);
+    // Either kind may use the time that the other one has no exercises for.
+    selection.fill(TaskKind::Coding, &ranking.coding, total);
+    selection.fill(TaskKind::Design, &ranking.design, total);
+
+    let mut placed = mocks;
+    placed.extend(selection.place(TaskKind::WarmUp, &warm_up, (-1.0, 0.0)));
+    placed.extend(selection.place(TaskKind::Coding, &ranking.coding, (0.0, 1.0)));
+    placed.extend(selection.place(TaskKind::Design, &ranking.design, (0.0, 0.95)));
+    // Stories come early, which leaves time to rehearse them.
+    placed.extend(selection.place(TaskKind::Behavioral, &ranking.behavioral, (0.1, 0.5)));
+    placed.sort_by(|one, other| one.0.total_cmp(&other.0));
+    selection.read = read;
+    let tasks = placed.into_iter().map(|(_, task)| task);
+    let mut tasks: Vec<Task> = tasks.map(|task| selection.with_chapters(task)).collect();
+    // The company's chapter comes first, because it says what the rest of the plan prepares for.
+    let first = tasks.iter_mut().find(|task| task.kind != TaskKind::WarmUp);
+    if let Some((task, section)) = first.zip(company_chapter) {
+        task.chapters.insert(0, section.id.clone());
+        task.minutes += section.minutes;
+    }
+    tasks
+}
+
+struct Selection<'a> {
+    planner: &'a Planner<'a>,
+    plan: &'a InterviewPlan,
+    completed: &'a [Task],
+    /// The exercises chosen so far.
+    tasks: Vec<Task>,
+    /// The minutes that are still free.
+    left: u32,
+    /// The sections whose chapters are already accounted for.
+    read: HashSet<String>,
+}
+
+impl Selection<'_> {
+    fn all(&self) -> impl Iterator<Item = &Task> {
+        self.completed.iter().chain(&self.tasks)
+    }
+
+    fn spent(&self, kind: TaskKind) -> u32 {
+        let tasks = self.all().filter(|task| task.kind == kind);
+        tasks.map(|task| task.minutes).sum()
+    }
+
+    /// Returns coding's share of the time for coding and system design exercises.
+    fn coding_percent(&self) -> u32 {
+        let usual: u32 = match self.plan.level {
+            Level::Junior => 75,
+            Level::Mid => 60,
+            Level::Senior => 45,
+        };
+        let emphasis = self.planner.guide.emphasis(self.plan.company.as_deref());
+        let shift = emphasis.map_or(0, |emphasis| emphasis.coding_shift);
+        usual.saturating_add_signed(shift.into()).min(100)
+    }
+
+    /// Adds exercises in ranking order until the next one would exceed `limit` minutes for this
+    /// kind.
+    fn fill(&mut self, kind: TaskKind, ranked: &[&Exercise], limit: u32) {
+        let progress = self.planner.progress;
+        for exercise in ranked {
+            let name = exercise.name.as_str();
+            let is_chosen = self.all().any(|task| task.exercise() == Some(name));
+            if is_chosen || progress.is_done(name) || progress.is_skipped(name) {
+                continue;
+            }
+            let task = self.task(kind, Some(name));
+            let task = self.estimate(task);
+            if task.minutes > self.left.min(limit.saturating_sub(self.spent(kind))) {
+                return;
+            }
+            self.left -= task.minutes;
+            self.read.extend(task.chapters.iter().cloned());
+            self.tasks.push(task);
+        }
+    }
+
+    fn task(&self, kind: TaskKind, name: Option<&str>) -> Task {
+        Task {
+            date: self.planner.today,
+            kind,
+            name: name.map(str::to_string),
+            minutes: 0,
+            chapters: Vec::new(),
+        }
+    }
+
+    /// Sets a task's unread chapters and its time.
+    fn estimate(&self, mut task: Task) -> Task {
+        let Planner {
+            course,
+            guide,
+            progress,
+            ..
+        } = self.planner;
+        let (minutes, ids) = match task.exercise().and_then(|name| course.exercise(name)) {
+            Some(exercise) => {
+                let section = course.section_of(exercise);
+                let minutes = self.planner.minutes(task.kind, exercise);
+                (minutes, Vec::from_iter(section.map(|section| &section.id)))
+            }
+            None => {
+                let ids = guide.plan.iter().flat_map(|plan| {
+                    let (material, own) = match &task.name {
+                        Some(design) => (&plan.design, plan.before_design.get(design)),
+                        None => (&plan.coding, None),
+                    };
+                    material.before_mock.iter().chain(own.into_iter().flatten())
+                });
+                (MOCK_MINUTES, ids.collect())
+            }
+        };
+        let unread = ids.into_iter().filter(|id| !self.read.contains(*id));
+        let mut sections: Vec<_> = unread.filter_map(|id| course.section(id)).collect();
+        sections.retain(|(_, section)| {
+            let mut exercises = section.exercises().peekable();
+            exercises.peek().is_none() || !exercises.all(|name| progress.is_skipped(name))
+        });
+        let sections = sections.iter().map(|(_, section)| section);
+        task.minutes = minutes + sections.clone().map(|section| section.minutes).sum::<u32>();
+        task.chapters = sections.map(|section| section.id.clone()).collect();
+        task
+    }
+
+    /// Like [`Self::estimate`], and marks the chapters as read, so that only the first task that
+    /// needs a chapter gets it.
+    fn with_chapters(&mut self, task: Task) -> Task {
+        let task = self.estimate(task);
+        self.read.extend(task.chapters.iter().cloned());
+        task
+    }
+
+    /// Chooses the mock interviews. The first one comes early enough to reveal weak spots, and they
+    /// become more frequent toward the end.
+    fn mocks(&mut self, total: u32) -> Vec<Placed> {
+        let Planner { guide, .. } = self.planner;
+        let days = self.plan.calendar().days_before(self.plan.until).len() as u32;
+        // Even a short plan gets one of each kind, as long as they take less than half of it.
+        let at_least = (total / 2 / MOCK_MINUTES).min(2);
+        let count = (total * MOCK_PERCENT / 100 / MOCK_MINUTES).max(at_least);
+        let count = count.min(days.saturating_sub(1));
+        let emphasis = guide.emphasis(self.plan.company.as_deref());
+        let first = emphasis.map_or(&[][..], |emphasis| &emphasis.designs);
+        let others = guide.designs.iter().map(|design| &design.name);
+        let others = others.filter(|name| !first.contains(name));
+        // The guide's order starts with the basics, which suits a junior candidate better.
+        let designs: Vec<&String> = match self.plan.level {
+            Level::Junior => guide.designs.iter().map(|design| &design.name).collect(),
+            _ => first.iter().chain(others).collect(),
+        };
+        let mut designs = designs.into_iter().cycle();
+        let design_every = if self.plan.level == Level::Junior {
+            3
+        } else {
+            2
+        };
+        let mut done: Vec<&Task> = self.completed.iter().collect();
+        let mut placed = Vec::new();
+        for number in 0..count {
+            let is_design = number % design_every == 1;
+            let task = match is_design.then(|| designs.next()).flatten() {
+                Some(name) => self.task(TaskKind::MockDesign, Some(name)),
+                None => self.task(TaskKind::MockCoding, None),
+            };
+            let is_same = |done: &&Task| done.kind == task.kind && done.name == task.name;
+            if let Some(at) = done.iter().position(is_same) {
+                done.remove(at);
+                continue;
+            }
+            let task = self.estimate(task);
+            let Some(left) = self.left.checked_sub(task.minutes) else {
+                break;
+            };
+            self.left = left;
+            self.read.extend(task.chapters.iter().cloned());
+            let share = (f64::from(number) + 0.5) / (f64::from(count) - 0.5);
+            placed.push((0.05 + 0.95 * share.powf(0.7), task));
+        }
+        placed
+    }
+
+    /// Spreads the chosen exercises of one kind over a span of the plan.
+    fn place(&self, kind: TaskKind, ranked: &[&Exercise], (from, to): (f64, f64)) -> Vec<Placed> {
+        let Planner { course, guide, .. } = self.planner;
+        let of_kind = |name: &str| {
+            self.all()
+                .find(|task| task.kind == kind && task.exercise() == Some(name))
+        };
+        let mut chosen = ranked.to_vec();
+        chosen.retain(|exercise| of_kind(&exercise.name).is_some());
+        let ordered = teaching_order(course, guide, kind, &chosen).into_iter();
+        let tasks = ordered.filter_map(|exercise| of_kind(&exercise.name));
+        let total = f64::from(self.spent(kind).max(1));
+        let mut before = 0;
+        let mut placed = Vec::new();
+        for task in tasks {
+            if !self.completed.contains(task) {
+                let position = from + (to - from) * f64::from(before) / total;
+                placed.push((position, task.clone()));
+            }
+            before += task.minutes;
+        }
+        placed
+    }
+}

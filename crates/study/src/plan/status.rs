@@ -1,0 +1,113 @@
+//! Compares an interview plan with what the learner has done.
+
+use std::fmt;
+
+use backlings_progress::{InterviewPlan, Progress, Task, TaskKind};
+use jiff::Timestamp;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+
+/// A mock interview that has ended.
+#[derive(Clone, Debug)]
+pub struct FinishedMock {
+    pub date: Date,
+    pub ended: Timestamp,
+    /// Whether the learner tested or wrote anything. Otherwise, it doesn't complete a task.
+    pub attempted: bool,
+    /// The names of the coding problems that the learner worked on and didn't solve.
+    pub failed: Vec<String>,
+    /// The name of the design problem, or `None` for a coding interview.
+    pub design: Option<String>,
+}
+
+/// The state of each task in a plan. It displays as a summary of a few words.
+pub struct Status<'p> {
+    plan: &'p InterviewPlan,
+    /// For each task, the day it was completed. Recurring tasks aren't tracked.
+    completed: Vec<Option<Date>>,
+    today: Date,
+}
+
+impl<'p> Status<'p> {
+    pub fn of(
+        plan: &'p InterviewPlan,
+        progress: &Progress,
+        mocks: &[FinishedMock],
+        today: Date,
+    ) -> Self {
+        let zone = TimeZone::system();
+        let mut unmatched: Vec<&FinishedMock> = mocks.iter().collect();
+        let first_day = plan.first_day();
+        unmatched.retain(|mock| mock.attempted && mock.date >= first_day);
+        let completed = plan.tasks.iter().map(|task| {
+            if task.kind.is_mock() {
+                let at = unmatched.iter().position(|mock| mock.design == task.name)?;
+                return Some(unmatched.remove(at).date);
+            }
+            let passed = zone.to_datetime(progress.done.get(task.exercise()?)?.at);
+            // A review updates the time of the pass, but doesn't move the task. Only a wrong clock
+            // puts a pass before the plan.
+            Some(passed.date().clamp(first_day, task.date))
+        });
+        Self {
+            plan,
+            completed: completed.collect(),
+            today,
+        }
+    }
+
+    /// Returns each task with the day it was completed.
+    pub fn tasks(&self) -> impl Iterator<Item = (&'p Task, Option<Date>)> {
+        self.plan.tasks.iter().zip(self.completed.iter().copied())
+    }
+
+    fn pending(&self) -> impl Iterator<Item = &'p Task> {
+        self.tasks()
+            .filter(|(task, completed)| completed.is_none() && !task.kind.is_recurring())
+            .map(|(task, _)| task)
+    }
+
+    /// Returns the number of exercises and mock interviews that are done.
+    pub fn done(&self) -> usize {
+        self.completed.iter().flatten().count()
+    }
+
+    /// Returns the number of exercises and mock interviews.
+    pub fn total(&self) -> usize {
+        self.done() + self.pending().count()
+    }
+
+    /// Returns the number of overdue tasks.
+    pub fn missed(&self) -> usize {
+        self.pending().filter(|task| task.date < self.today).count()
+    }
+
+    /// Returns the number of upcoming tasks that were completed before today.
+    pub fn early(&self) -> usize {
+        let is_early = |(task, completed): &(&Task, Option<Date>)| {
+            task.date >= self.today && completed.is_some_and(|day| day < self.today)
+        };
+        self.tasks().filter(is_early).count()
+    }
+}
+
+impl fmt::Display for Status<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.plan.days_left(self.today) {
+            ..0 => return write!(f, "the interview is over"),
+            0 => return write!(f, "the interview is today"),
+            _ => {}
+        }
+        let today = self.pending().filter(|task| task.date == self.today);
+        let today: Vec<TaskKind> = today.map(|task| task.kind).collect();
+        let mocks = today.iter().filter(|kind| kind.is_mock()).count();
+        let plural = |count: usize| if count == 1 { "" } else { "s" };
+        match (self.missed(), today.len() - mocks, mocks) {
+            (0, 0, 0) => write!(f, "no exercises left today"),
+            (0, 0, _) => write!(f, "mock interview today"),
+            (0, left, 0) => write!(f, "{left} left today"),
+            (0, left, _) => write!(f, "{left} left, then a mock"),
+            (missed, ..) => write!(f, "{missed} task{} behind", plural(missed)),
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! Checks the plans that the official course produces.
+
+use std::collections::{BTreeMap, HashSet};
+
+use backlings_course::{Course, Guide, Level};
+use backlings_progress::{InterviewPlan, Progress, TaskKind};
+use jiff::ToSpan;
+use jiff::civil::{Date, date};
+use jiff::tz::TimeZone;
+
+use super::Planner;
+
+const START: Date = date(2026, 3, 2);
+static COURSE_PACE: BTreeMap<TaskKind, u32> = BTreeMap::new();
+
+struct Learner {
+    course: Course,
+    guide: Guide,
+    progress: Progress,
+}
+
+impl Learner {
+    fn new() -> Self {
+        let course = Course::in_repository();
+        Self {
+            guide: course.guide().unwrap(),
+            course,
+            progress: Progress::default(),
+        }
+    }
+
+    fn on(&self, today: Date) -> Planner<'_> {
+        Planner {
+            course: &self.course,
+            guide: &self.guide,
+            progress: &self.progress,
+            mocks: &[],
+            pace: &COURSE_PACE,
+            today,
+        }
+    }
+
+    fn plan(&self, days: i32, hours: u32, level: Level, company: &str) -> InterviewPlan {
+        self.on(START).rebuild(&InterviewPlan {
+            company: Some(company.into()),
+            ..InterviewPlan::new(START, START + days.days(), hours, level)
+        })
+    }
+
+    /// Passes the exercises of the plan's first `days` days, all on the first day.
+    fn work(&mut self, plan: &InterviewPlan, days: i32) {
+        let noon = TimeZone::system().to_timestamp(START.at(12, 0, 0, 0));
+        let noon = noon.unwrap();
+        let tasks = plan.tasks.iter();
+        let tasks = tasks.filter(|task| task.date < START + days.days());
+        for name in tasks.filter_map(|task| task.exercise()) {
+            self.progress.pass(name, noon, "1");
+        }
+    }
+}
+
+fn minutes(plan: &InterviewPlan, kind: TaskKind) -> u32 {
+    let tasks = plan.tasks.iter().filter(|task| task.kind == kind);
+    tasks.map(|task| task.minutes).sum()
+}
+
+#[test]
+fn plans_fit_the_time_and_keep_the_last_day_light() {
+    let learner = Learner::new();
+    for (days, hours) in [(2, 1), (3, 20), (28, 1), (28, 10), (365, 100)] {
+        let plan = learner.plan(days, hours, Level::Mid, "amazon");
+        let eve = plan.until.yesterday().unwrap();
+        let (last, rest): (Vec<_>, Vec<_>) = plan.tasks.iter().partition(|task| task.date >= eve);
+        let last: Vec<_> = last.iter().map(|task| (task.date, task.kind)).collect();
+        assert_eq!(last, [(eve, TaskKind::Review)], "{days} days, {hours} h");
+        let planned: u32 = rest.iter().map(|task| task.minutes).sum();
+        let available = days.unsigned_abs() * hours * 60 / 7;
+        assert!(planned <= available, "{planned} of {available} minutes");
+        let names: HashSet<&str> = plan.exercises().collect();
+        assert_eq!(names.len(), plan.exercises().count());
+    }
+}
+
+#[test]
+fn every_mock_follows_its_chapters_and_no_task_is_on_a_day_off() {
+    let learner = Learner::new();
+    let guide = learner.guide.plan.as_ref().unwrap();
+    for (company, days, days_off) in [
+        ("amazon", 28, "none"),
+        ("google", 10, "mon,thu"),
+        ("meta", 90, "sat,sun"),
+    ] {
+        let plan = learner.on(START).rebuild(&InterviewPlan {
+            company: Some(company.into()),
+            days_off: days_off.parse().unwrap(),
+            ..InterviewPlan::new(START, START + days.days(), 10, Level::Mid)
+        });
+        assert!(minutes(&plan, TaskKind::MockDesign) > 0, "{company}");
+        let mut read = HashSet::new();
+        for task in &plan.tasks {
+            let weekday = task.date.strftime("%a").to_string().to_lowercase();
+            assert!(!days_off.contains(&weekday), "{task:?}");
+            read.extend(&task.chapters);
+            let mut needed = match (task.kind, &task.name) {
+                (TaskKind::MockCoding, _) => guide.coding.before_mock.clone(),
+                (TaskKind::MockDesign, Some(name)) => {
+                    [&guide.design.before_mock[..], &guide.before_design[name]].concat()
+                }
+                _ => continue,
+            };
+            needed.push(company.into());
+            assert!(needed.iter().all(|id| read.contains(id)), "{task:?}");
+        }
+    }
+}
+
+#[test]
+fn level_and_company_shift_the_balance() {
+    let learner = Learner::new();
+    let coding = |level, company| minutes(&learner.plan(28, 10, level, company), TaskKind::Coding);
+    assert!(coding(Level::Junior, "meta") > coding(Level::Senior, "meta"));
+    assert!(coding(Level::Mid, "google") > coding(Level::Mid, "netflix"));
+    let rehearsals = |company| {
+        let plan = learner.plan(28, 10, Level::Mid, company);
+        minutes(&plan, TaskKind::Rehearsal)
+    };
+    assert!(rehearsals("amazon") > rehearsals("google"));
+}
+
+#[test]
+fn a_plan_only_changes_when_the_learner_is_behind_or_ahead() {
+    let mut learner = Learner::new();
+    let plan = learner.plan(28, 10, Level::Mid, "amazon");
+    let (tomorrow, later) = (START + 1.day(), START + 7.days());
+
+    let behind = learner.on(later).adapt(&plan).unwrap();
+    assert!(behind.tasks.iter().all(|task| task.date >= later));
+    assert!(behind.exercises().count() < plan.exercises().count());
+    assert_eq!(learner.on(later).adapt(&behind), None);
+
+    learner.work(&plan, 1);
+    assert_eq!(learner.on(tomorrow).adapt(&plan), None);
+
+    learner.work(&plan, 4);
+    assert_eq!(learner.on(START).adapt(&plan), None);
+    let ahead = learner.on(tomorrow).adapt(&plan).unwrap();
+    assert!(ahead.exercises().count() > plan.exercises().count());
+    assert_eq!(learner.on(tomorrow).adapt(&ahead), None);
+}

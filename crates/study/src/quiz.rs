@@ -1,0 +1,111 @@
+//! Chooses the flashcards for a quiz session.
+
+use std::collections::HashMap;
+
+use backlings_course::{Course, CourseError, Flashcard, FlashcardKind};
+use backlings_progress::{Activity, CardSchedule, Progress, QuizLog};
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+
+/// The length of a default session.
+const DEFAULT_CARDS: usize = 10;
+/// The most new cards in a default session.
+const DEFAULT_NEW_CARDS: usize = 5;
+
+/// A flashcard and the learner's schedule for it.
+pub struct Card<'c> {
+    pub content: Flashcard<'c>,
+    /// `None` for a new card.
+    pub schedule: Option<CardSchedule>,
+}
+
+impl Card<'_> {
+    pub fn is_due(&self, today: Date) -> bool {
+        self.schedule.is_some_and(|schedule| schedule.due <= today)
+    }
+}
+
+/// Returns a card's schedule, including the ratings recorded under its former IDs.
+pub fn schedule(card: &Flashcard<'_>, log: &QuizLog) -> Option<CardSchedule> {
+    log.schedule(
+        card.former_ids.iter().chain([&card.id]),
+        &TimeZone::system(),
+    )
+}
+
+/// Counts the cards that are due without building the deck.
+///
+/// # Errors
+/// Fails if the guide is malformed or a chapter is unreadable.
+pub fn due_count(course: &Course, log: &QuizLog, today: Date) -> Result<usize, CourseError> {
+    let rated = log.card_ids();
+    if rated.is_empty() {
+        return Ok(0);
+    }
+    let (cards, zone) = (course.find_flashcards(&rated)?, TimeZone::system());
+    let schedules = cards.iter().filter_map(|ids| log.schedule(ids, &zone));
+    Ok(schedules.filter(|schedule| schedule.due <= today).count())
+}
+
+/// Pairs each flashcard with its schedule.
+pub fn deck<'c>(flashcards: Vec<Flashcard<'c>>, log: &QuizLog) -> Vec<Card<'c>> {
+    let card = |content| Card {
+        schedule: schedule(&content, log),
+        content,
+    };
+    flashcards.into_iter().map(card).collect()
+}
+
+/// Returns the cards that are due, most overdue first.
+pub fn due<'d, 'c>(deck: &'d [Card<'c>], today: Date) -> Vec<&'d Card<'c>> {
+    let mut due: Vec<&Card<'_>> = deck.iter().filter(|card| card.is_due(today)).collect();
+    due.sort_by_key(|card| card.schedule.map(|schedule| schedule.due));
+    due
+}
+
+/// Returns the new cards in the order in which to introduce them. Unless `any_topic` is set, they
+/// come from the topics in which the learner has passed or attempted an exercise.
+///
+/// Topics and kinds of cards take turns. Terms from chapters that the learner hasn't reached come
+/// last.
+pub fn new_cards<'d, 'c>(
+    deck: &'d [Card<'c>],
+    progress: &Progress,
+    activity: &Activity,
+    any_topic: bool,
+) -> Vec<&'d Card<'c>> {
+    let is_started = |name: &String| {
+        let effort = activity.exercises.get(name);
+        progress.is_done(name) || effort.is_some_and(|effort| effort.attempts > 0)
+    };
+    let mut turns = HashMap::new();
+    let mut new = Vec::new();
+    for card in deck {
+        let (topic, kind) = (card.content.topic, card.content.kind);
+        if !any_topic && !topic.exercises.iter().any(is_started) {
+            continue;
+        }
+        let section = card.content.section.filter(|_| kind == FlashcardKind::Term);
+        let is_ahead = section.is_some_and(|section| !section.exercises().any(is_started));
+        // Rated cards use up a turn too, so the rotation continues from one session to the next.
+        let turn = turns.entry((&topic.id, kind, is_ahead)).or_insert(0_usize);
+        *turn += 1;
+        if card.schedule.is_none() {
+            new.push(((is_ahead, *turn), card));
+        }
+    }
+    new.sort_by_key(|(order, _)| *order);
+    new.into_iter().map(|(_, card)| card).collect()
+}
+
+/// Fills a session with due cards and then new ones. An explicit `count` lifts the limit on new
+/// cards.
+pub fn session<'d, 'c>(
+    due: &[&'d Card<'c>],
+    new: &[&'d Card<'c>],
+    count: Option<usize>,
+) -> Vec<&'d Card<'c>> {
+    let new = new.iter().take(count.unwrap_or(DEFAULT_NEW_CARDS));
+    let cards = due.iter().chain(new).copied();
+    cards.take(count.unwrap_or(DEFAULT_CARDS)).collect()
+}

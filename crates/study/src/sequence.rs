@@ -1,0 +1,277 @@
+//! The learner's sequence: the exercises that watch mode steps through.
+
+use backlings_course::{
+    BlockExercises, Calendar, Course, DaysOff, Exercise, Hours, ScheduledBlock, schedule_blocks,
+};
+use backlings_judge::labs::missing_server;
+use backlings_judge::unavailable;
+use backlings_progress::{Plan, Progress};
+use jiff::civil::Date;
+
+use super::today;
+
+/// Returns the learner's exercises in order, without the skipped ones and the labs that have no
+/// server. They come from the interview plan until the day of the interview, and otherwise from the
+/// roadmap.
+pub fn sequence<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
+    let plan = progress.active_interview_plan(today());
+    let planned = plan.into_iter().flat_map(|plan| plan.exercises());
+    let mut exercises: Vec<&Exercise> = planned.filter_map(|name| course.exercise(name)).collect();
+    if exercises.is_empty() {
+        exercises = roadmap_exercises(course, progress);
+    }
+    exercises.retain(|it| is_included(progress, it));
+    exercises
+}
+
+fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
+    !progress.is_skipped(&exercise.name) && unavailable(exercise).is_none()
+}
+
+/// The count that every screen shows as the learner's progress. It includes the warm-up if they
+/// chose it, but no skipped exercises, labs without a server or mock interviews.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Completion {
+    pub done: usize,
+    pub total: usize,
+}
+
+impl Completion {
+    /// Counts the exercises that watch mode steps through.
+    pub(crate) fn of_sequence(course: &Course, progress: &Progress) -> Self {
+        Self::of(progress, sequence(course, progress))
+    }
+
+    /// Counts the learner's roadmap, which is their sequence unless they have an interview plan.
+    pub fn of_roadmap(course: &Course, progress: &Progress) -> Self {
+        Self::of(progress, roadmap_exercises(course, progress))
+    }
+
+    /// Counts a part of the course.
+    pub fn of<'c>(progress: &Progress, exercises: impl IntoIterator<Item = &'c Exercise>) -> Self {
+        let mut completion = Self { done: 0, total: 0 };
+        for exercise in exercises.into_iter().filter(|it| is_included(progress, it)) {
+            completion.done += usize::from(progress.is_done(&exercise.name));
+            completion.total += 1;
+        }
+        completion
+    }
+}
+
+/// Returns whether an exercise is pending but left out, because the learner skipped it or because it
+/// is a lab that has no server.
+pub fn is_skipped(progress: &Progress, exercise: &Exercise) -> bool {
+    let name = &exercise.name;
+    progress.is_skipped(name) || (!progress.is_done(name) && unavailable(exercise).is_some())
+}
+
+/// Returns the note that follows a pass if the course continues with a lab that has no server.
+pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<String> {
+    let all = course.exercises().iter();
+    let next = all.skip_while(|it| it.name != passed.name).nth(1)?;
+    let error = missing_server(next)?;
+    let kind = if next.is_stage() {
+        "project's stage"
+    } else {
+        "optional lab"
+    };
+    Some(format!(
+        "The {kind} {} is skipped: {}. {}",
+        next.name, error.what, error.help
+    ))
+}
+
+/// Returns the warm-up, if the learner has accepted it, followed by their roadmap. Skipped
+/// exercises are included.
+pub fn roadmap_exercises<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
+    let warm_up = course.warm_up_exercises().filter(|_| progress.warm_up);
+    let roadmap = course.exercises_in_order(&progress.roadmap).into_iter();
+    warm_up
+        .chain(roadmap.filter(|exercise| !course.is_warm_up(exercise)))
+        .collect()
+}
+
+/// Returns a roadmap's exercises by block. The warm-up is opt-in, so it isn't part of any block.
+pub fn blocks<'c>(course: &'c Course, roadmap: &str) -> Vec<BlockExercises<'c>> {
+    let mut blocks = course.exercises_by_block(roadmap);
+    for block in &mut blocks {
+        block
+            .exercises
+            .retain(|exercise| !course.is_warm_up(exercise));
+    }
+    blocks
+}
+
+/// Assigns dates to the learner's roadmap, leaving no time for skipped exercises. The result is
+/// empty if they have no schedule. `minutes_in` converts hours of study to minutes of estimated
+/// work.
+pub fn schedule<'c>(
+    progress: &Progress,
+    blocks: &[BlockExercises<'c>],
+    minutes_in: impl Fn(Hours) -> u32,
+) -> Vec<ScheduledBlock<'c>> {
+    let Some(plan) = &progress.plan else {
+        return Vec::new();
+    };
+    let mut blocks = blocks.to_vec();
+    for block in &mut blocks {
+        block
+            .exercises
+            .retain(|exercise| !is_skipped(progress, exercise));
+    }
+    let calendar = Calendar {
+        start: plan.start,
+        days_off: &plan.days_off,
+    };
+    schedule_blocks(&blocks, calendar, plan.weekly().map(minutes_in))
+}
+
+/// Returns the first pending exercise in the sequence that follows `after`, wrapping around at the
+/// end. If `after` is `None` or not in the sequence, the search starts at the beginning. A stage
+/// whose predecessor is pending comes last, so that an unfinished project holds nobody up.
+pub fn next_pending<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    after: Option<&str>,
+) -> Option<&'c Exercise> {
+    let mut exercises = sequence(course, progress);
+    let is_after = |exercise: &&Exercise| Some(exercise.name.as_str()) == after;
+    let start = exercises.iter().position(is_after).map_or(0, |at| at + 1);
+    exercises.rotate_left(start);
+    exercises.retain(|exercise| !progress.is_done(&exercise.name));
+    let is_blocked = |it: &&Exercise| pending_previous_stage(course, progress, it).is_some();
+    let ready = exercises.iter().copied().find(|it| !is_blocked(it));
+    ready.or(exercises.first().copied())
+}
+
+/// Returns the stage that `exercise` builds on, if that is still pending. A learner whose roadmap
+/// doesn't have it starts from the reference's code instead.
+fn pending_previous_stage<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    exercise: &Exercise,
+) -> Option<&'c Exercise> {
+    let previous = course.previous_stage(exercise);
+    previous.filter(|it| !progress.is_done(&it.name) && is_in_roadmap(course, progress, it))
+}
+
+/// Returns whether the learner's roadmap has an exercise, even if it is skipped.
+pub fn is_in_roadmap(course: &Course, progress: &Progress, exercise: &Exercise) -> bool {
+    let exercises = roadmap_exercises(course, progress);
+    exercises.iter().any(|it| it.name == exercise.name)
+}
+
+/// Returns the advice for a learner who joins a project at `stage`, because the stages before it
+/// belong to another roadmap.
+pub fn joining_note(course: &Course, progress: &Progress, stage: &Exercise) -> Option<String> {
+    let previous = course.previous_stage(stage)?;
+    let name = &previous.name;
+    (!progress.is_done(name) && !is_in_roadmap(course, progress, previous)).then(|| {
+        format!(
+            "This stage builds on {name}, which isn't in your roadmap. To start from the \
+             reference's code, run `backlings solution {name} --spoil --take`."
+        )
+    })
+}
+
+/// Returns the note that follows a pass if the learner could go on with a project, but the sequence
+/// doesn't take them there.
+pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<String> {
+    let Some(stage) = course.next_stage(passed) else {
+        return blocked_stage_note(course, progress, passed);
+    };
+    let next = next_pending(course, progress, Some(&passed.name));
+    let name = &stage.name;
+    (!progress.is_done(name) && next.is_none_or(|next| next.name != *name))
+        .then(|| format!("To go on with the project right away, run `backlings watch {name}`."))
+}
+
+/// Returns a note if the sequence continues with a stage that the learner isn't ready for, because
+/// they joined the project late or put a stage off.
+fn blocked_stage_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<String> {
+    let sequence = sequence(course, progress);
+    let next = sequence
+        .iter()
+        .skip_while(|it| it.name != passed.name)
+        .nth(1)?;
+    let is_open = |it: &&Exercise| !progress.is_done(&it.name) && it.name != passed.name;
+    pending_previous_stage(course, progress, next).filter(is_open)?;
+    let first = course.earlier_stages(next).into_iter().find(is_open)?;
+    (is_open(next) && !progress.is_skipped(&first.name)).then(|| {
+        format!(
+            "The project's stage {} would come next, but it builds on earlier stages. Run \
+             `backlings watch {}` to catch up.",
+            next.name, first.name
+        )
+    })
+}
+
+/// Makes the first pending exercise of the sequence the current one.
+pub fn restart_sequence(course: &Course, progress: &mut Progress) {
+    let first = || sequence(course, progress).first().copied();
+    if let Some(next) = next_pending(course, progress, None).or_else(first) {
+        progress.set_current(&next.name);
+    }
+}
+
+/// Like [`restart_sequence`], but keeps the current exercise if it is still in the sequence.
+pub fn follow_sequence(course: &Course, progress: &mut Progress) {
+    let is_current = |exercise: &&Exercise| progress.current.as_ref() == Some(&exercise.name);
+    if !sequence(course, progress).iter().any(is_current) {
+        restart_sequence(course, progress);
+    }
+}
+
+/// Adds the warm-up to the sequence or removes it, and moves the current exercise accordingly.
+pub fn set_warm_up(course: &Course, progress: &mut Progress, wanted: bool) {
+    progress.warm_up = wanted;
+    if wanted {
+        restart_sequence(course, progress);
+    } else {
+        follow_sequence(course, progress);
+    }
+}
+
+/// Creates or changes the roadmap's schedule. Settings that are `None` keep their values.
+pub fn reschedule(
+    progress: &mut Progress,
+    start: Option<Date>,
+    hours: Option<Hours>,
+    days_off: Option<DaysOff>,
+) {
+    let known = progress.plan.take();
+    let hours = hours.or(known.as_ref().and_then(Plan::weekly));
+    let start = start.or(known.as_ref().map(|plan| plan.start));
+    let days_off = days_off.or(known.map(|plan| plan.days_off));
+    progress.plan = Some(Plan {
+        start: start.unwrap_or_else(today),
+        hours: hours.map(|hours| hours.whole),
+        extra_minutes: hours.map(|hours| hours.extra_minutes).filter(|it| *it > 0),
+        days_off: days_off.unwrap_or_default(),
+    });
+}
+
+/// Skips exercises or stops skipping them, and returns those that changed. An exercise that is done
+/// can't be skipped.
+pub fn set_skipped(
+    course: &Course,
+    progress: &mut Progress,
+    names: &[String],
+    skip: bool,
+) -> Vec<String> {
+    let mut changed = names.to_vec();
+    changed.retain(|name| !progress.is_done(name) && progress.is_skipped(name) != skip);
+    let current = progress.current.clone();
+    let current = current.filter(|current| skip && changed.contains(current));
+    // Skip the current exercise last, because finding the next one depends on its position.
+    for name in changed.iter().filter(|it| Some(*it) != current.as_ref()) {
+        progress.set_skipped(name, skip);
+    }
+    if let Some(current) = current {
+        if let Some(next) = next_pending(course, progress, Some(&current)) {
+            progress.set_current(&next.name);
+        }
+        progress.set_skipped(&current, true);
+    }
+    changed
+}

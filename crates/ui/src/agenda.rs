@@ -1,0 +1,62 @@
+//! Puts the learner's agenda into words.
+
+use backlings_base::text::count;
+use backlings_study::agenda::{Agenda, MockChoice};
+
+/// A kind of work that can be due.
+#[derive(Clone, Copy, Debug)]
+pub enum DueKind {
+    Reviews,
+    Flashcards,
+    PlanTasks,
+}
+
+/// Describes how far the learner is, as in "3 of 53 done, 4-day streak".
+pub fn standing(agenda: &Agenda) -> String {
+    let done = format!(
+        "{} of {} done",
+        agenda.completion.done, agenda.completion.total
+    );
+    match agenda.streak {
+        0 => done,
+        days => format!("{done}, {days}-day streak"),
+    }
+}
+
+/// Says in one sentence what is due today, or else when the next review is. `suffix` returns the
+/// text that follows each amount, such as the key to press.
+pub fn due(agenda: &Agenda, suffix: impl Fn(DueKind) -> String) -> Option<String> {
+    let cards_due = agenda.cards_due.unwrap_or(0);
+    let amounts = [
+        (DueKind::Reviews, agenda.reviews_due, "review"),
+        (DueKind::Flashcards, cards_due, "flashcard"),
+        (DueKind::PlanTasks, agenda.tasks_due, "plan task"),
+    ];
+    let parts: Vec<String> = amounts
+        .into_iter()
+        .filter(|&(_, number, _)| number > 0)
+        .map(|(kind, number, noun)| count(number, noun) + &suffix(kind))
+        .collect();
+    if parts.is_empty() {
+        let when = when(agenda.next_review_in?);
+        return Some(format!("Your next review is {when}."));
+    }
+    Some(format!("Due today: {}.", parts.join(", ")))
+}
+
+/// Describes a day that is this many days away.
+pub fn when(days: usize) -> String {
+    match days {
+        0 => "today".into(),
+        1 => "tomorrow".into(),
+        days => format!("in {days} days"),
+    }
+}
+
+/// Names a mock interview in lowercase, without an article.
+pub fn mock(choice: &MockChoice) -> String {
+    match choice {
+        MockChoice::Coding { .. } => "mock coding interview".into(),
+        MockChoice::Design { title, .. } => format!("mock design interview ({title})"),
+    }
+}

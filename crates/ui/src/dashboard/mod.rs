@@ -1,0 +1,229 @@
+//! Renders an incident's evidence: its dashboard, queries, metrics and traces.
+
+mod graph;
+pub mod html;
+mod palette;
+mod sparklines;
+pub(super) mod timeline;
+pub mod traces;
+mod units;
+pub mod waterfall;
+
+use backlings_base::text;
+use backlings_judge::evidence::{Change, DASHBOARD, Dashboard, LOGS, METRICS, PAGE, Panel, TRACES};
+
+use super::table::{Column, Table};
+use super::{Mark, Style, Tone, invocation};
+use graph::Detail;
+
+/// The most series that one graph draws.
+const MAX_LINES: usize = 5;
+/// The narrowest panel that may share a row with another.
+const MIN_PANEL_WIDTH: usize = 64;
+/// The columns between panels.
+const GAP: usize = 4;
+/// The most changes from before the graphs begin that the first screen lists.
+const MAX_EARLIER_CHANGES: usize = 3;
+
+/// Renders a summary that fits on one screen, followed by every panel and the deploy history.
+pub fn overview(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
+    let mut lines = status(dashboard, width, style);
+    lines.extend(sparklines::lines(dashboard, width, style));
+    lines.extend(recent_changes(dashboard, width, style));
+    lines.extend(heading("Alert rule", width, style));
+    lines.extend(promql(&dashboard.alert.query, Tone::Dim, width, style));
+    let per_row = ((width + GAP) / (MIN_PANEL_WIDTH + GAP)).clamp(1, 3);
+    let panel_width = (width + GAP) / per_row - GAP;
+    let header = |panel: &Panel| {
+        let mut lines = heading(&panel.title, panel_width, style);
+        lines.extend(promql(&panel.query, Tone::Dim, panel_width, style));
+        lines
+    };
+    let body = |panel| graph::panel(dashboard, panel, Detail::Compact, panel_width, style);
+    for row in dashboard.panels.chunks(per_row) {
+        // Lay out the headers separately, so that the graphs in a row start on the same line.
+        lines.extend(side_by_side(row.iter().map(header).collect(), panel_width));
+        lines.extend(side_by_side(row.iter().map(body).collect(), panel_width));
+    }
+    lines.extend(history(dashboard, width, style));
+    lines
+}
+
+/// Renders the result of a query, and explains the markers on its time axis.
+pub fn query(dashboard: &Dashboard, panel: &Panel, width: usize, style: &Style) -> Vec<String> {
+    let mut lines = promql(&panel.query, Tone::Strong, width, style);
+    lines.extend(graph::panel(dashboard, panel, Detail::Full, width, style));
+    lines.push(String::new());
+    lines.extend(text::wrap(&timeline::period(dashboard), width, "", ""));
+    for (letter, change) in timeline::changes(dashboard) {
+        if let Some(letter) = letter {
+            let first = format!("  {} ", style.strong(Tone::Warn, letter.to_string()));
+            let what = format!("{}: {}", change.kind, change.summary);
+            lines.extend(text::wrap(&what, width, &first, "    "));
+        }
+    }
+    lines.extend(alert_marker(dashboard, width, style));
+    lines
+}
+
+/// Renders the names and labels of the metrics.
+pub fn metrics(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
+    const MAX_METRICS: usize = 200;
+    let metrics = &dashboard.metrics[..dashboard.metrics.len().min(MAX_METRICS)];
+    let mut table = Table::new([
+        ("metric", Column::Left),
+        ("type", Column::Left),
+        ("series", Column::Right),
+        ("labels", Column::Left),
+    ]);
+    let mut list = Vec::new();
+    for metric in metrics {
+        let labels: Vec<&str> = metric.labels.iter().take(50).map(|it| &**it).collect();
+        let labels = labels.join(", ");
+        let (name, kind, series) = (&metric.name, &metric.kind, metric.series);
+        let by = if labels.is_empty() { "" } else { " by " };
+        let facts = format!("{kind}, {series} series{by}{labels}");
+        list.extend(text::fold(&style.paint(Tone::Strong, &**name), width));
+        list.extend(text::wrap(&facts, width, "  ", "  "));
+        let (name, kind) = (name.to_string(), kind.to_string());
+        table.row([name, kind, series.to_string(), labels]);
+    }
+    // The learner needs the names in full, so use a list if the table would have to be truncated.
+    let mut lines = table.lines(None, style);
+    if lines.iter().any(|line| text::width(line) > width) {
+        lines = list;
+    }
+    let more = dashboard.metrics.len() - metrics.len();
+    lines.extend((more > 0).then(|| format!("and {more} more in {METRICS}")));
+    lines
+}
+
+/// Renders where the evidence files are and how to dig deeper. `dir` is quoted for the shell.
+pub fn next_steps(name: &str, dir: &str, width: usize, style: &Style) -> Vec<String> {
+    let mut lines = heading("Evidence", width, style);
+    let files = format!(
+        "Saved {LOGS}, {TRACES}, {METRICS}, {DASHBOARD} and {PAGE} in {dir}. Open {PAGE} in a \
+         browser, or dig deeper:"
+    );
+    lines.extend(text::wrap(&files, width, "  ", "  "));
+    for command in [
+        format!("grep -m 5 ERROR {dir}/{LOGS}"),
+        format!("jq -c 'select(.error)' {dir}/{TRACES}"),
+        format!("backlings inspect {name} --traces"),
+        format!("backlings inspect {name} --metrics"),
+        format!("backlings inspect {name} --query 'PROMQL'"),
+    ] {
+        let command = format!("    {}", invocation::command(&command));
+        let rows = text::fold_hanging(&command, width).into_iter();
+        lines.extend(rows.map(|row| style.paint(Tone::Info, row)));
+    }
+    lines
+}
+
+/// Joins blocks of lines that are each at most `width` columns wide.
+fn side_by_side(blocks: Vec<Vec<String>>, width: usize) -> Vec<String> {
+    let line = |index: usize| {
+        let parts = blocks.iter().map(|lines| lines.get(index));
+        let parts = parts.map(|part| text::pad(part.map_or("", String::as_str), width + GAP));
+        parts.collect::<String>().trim_end().into()
+    };
+    let height = blocks.iter().map(Vec::len).max().unwrap_or(0);
+    (0..height).map(line).collect()
+}
+
+fn promql(query: &str, tone: Tone, width: usize, style: &Style) -> Vec<String> {
+    let lines = text::fold_hanging(query, width).into_iter();
+    lines.map(|line| style.paint(tone, line)).collect()
+}
+
+/// Renders a blank line and a title.
+fn heading(title: &str, width: usize, style: &Style) -> Vec<String> {
+    let title = style.paint(Tone::Strong, style.cut(title, width));
+    vec![String::new(), title]
+}
+
+/// Renders the service's name, the alert and the objectives.
+fn status(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
+    let service = style.paint(Tone::Strong, &*dashboard.service);
+    let title = format!("{service}: {}", timeline::period(dashboard));
+    let mut lines = text::wrap(&title, width, "", "  ");
+    let mut add = |mark, message: &str| {
+        let sign = format!("{} ", style.sign(mark));
+        lines.extend(text::wrap(message, width, &sign, "  "));
+    };
+    let alert = &dashboard.alert;
+    let mark = match (alert.firing, alert.firing_since) {
+        (true, _) => Mark::Failed,
+        (false, Some(_)) => Mark::Attention,
+        (false, None) => Mark::Passed,
+    };
+    let state = timeline::alert_state(dashboard);
+    add(mark, &format!("Alert {} {state}", alert.name));
+    for objective in &dashboard.objectives {
+        let (mark, state) = if objective.met {
+            (Mark::Passed, "met")
+        } else {
+            (Mark::Failed, "missed")
+        };
+        let (goal, measured) = (&objective.objective, &objective.measured);
+        add(mark, &format!("SLO {state}: {goal} (measured: {measured})"));
+    }
+    lines
+}
+
+/// Returns the start of a change's line, which has its marker, and the rest.
+fn describe(
+    dashboard: &Dashboard,
+    (letter, change): (Option<char>, &Change),
+    style: &Style,
+) -> (String, String) {
+    let letter = letter.map_or(" ".into(), |it| style.strong(Tone::Warn, it.to_string()));
+    let when = timeline::change_time(dashboard, change);
+    (
+        format!("  {letter} "),
+        format!("{when}, {}: {}", change.kind, change.summary),
+    )
+}
+
+/// Renders the latest changes with one line each, and explains the markers.
+fn recent_changes(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
+    let mut lines = heading("Recent changes", width, style);
+    if dashboard.changes.is_empty() {
+        lines.push("  None".into());
+    }
+    let earlier = dashboard.changes.partition_point(|change| change.at < 0.0);
+    let changes = timeline::changes(dashboard).into_iter();
+    for change in changes.skip(earlier.saturating_sub(MAX_EARLIER_CHANGES)) {
+        let (marker, what) = describe(dashboard, change, style);
+        lines.push(style.cut(&(marker + &what), width).into());
+    }
+    lines.extend(alert_marker(dashboard, width, style));
+    lines
+}
+
+/// Renders every change with its details, oldest first.
+fn history(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
+    if dashboard.changes.is_empty() {
+        return Vec::new();
+    }
+    let mut lines = heading("Change history", width, style);
+    let bullet = format!("      {} ", style.sign(Mark::Bullet));
+    for (letter, change) in timeline::changes(dashboard) {
+        let (marker, what) = describe(dashboard, (letter, change), style);
+        lines.extend(text::wrap(&what, width, &marker, "    "));
+        for detail in &change.details {
+            lines.extend(text::wrap(detail, width, &bullet, "        "));
+        }
+    }
+    lines
+}
+
+/// Explains the alert's marker, if it fired.
+fn alert_marker(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
+    let Some(since) = dashboard.alert.firing_since else {
+        return Vec::new();
+    };
+    let marker = style.strong(Tone::Bad, timeline::ALERT.to_string());
+    let what = format!("{}, the alert fired", timeline::clock(dashboard, since));
+    text::wrap(&what, width, &format!("  {marker} "), "    ")
+}

@@ -1,0 +1,75 @@
+//! Chooses a series' color from its name, so that it is the same in every graph and every replay.
+
+use backlings_judge::evidence::{Panel, Series};
+
+use crate::{Style, Tone};
+
+/// The number of colors for series that are neither good nor bad.
+const NEUTRAL_COLORS: usize = 5;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Color {
+    /// Server errors and other failures, in red.
+    Failure,
+    /// Client errors and other rejections, in yellow.
+    Rejection,
+    /// Green.
+    Success,
+    Neutral(usize),
+}
+
+impl Color {
+    pub(super) fn of(panel: &Panel, series: &Series) -> Self {
+        let labels = series.labels();
+        let outcomes = labels.iter().filter(|(name, _)| {
+            ["status", "code", "outcome", "result", "state"]
+                .iter()
+                .any(|it| name.ends_with(it))
+        });
+        let title = panel.title.to_lowercase();
+        // The title of a learner's graph is its query, which may mention errors for other reasons.
+        let counts_errors = panel.title != panel.query
+            && labels.is_empty()
+            && (title.contains("error") || title.contains("fail"));
+        // A plain sum gives consecutive pods different colors.
+        let sum: usize = series.short_name().bytes().map(usize::from).sum();
+        (outcomes
+            .filter_map(|(_, value)| Self::of_outcome(value))
+            .next())
+        .or(counts_errors.then_some(Self::Failure))
+        .unwrap_or(Self::Neutral(sum % NEUTRAL_COLORS))
+    }
+
+    fn of_outcome(value: &str) -> Option<Self> {
+        let value = value.to_ascii_lowercase();
+        let is_any = |stems: &[&str]| stems.iter().any(|stem| value.starts_with(stem));
+        match value.as_bytes() {
+            [b'5', _, _] => Some(Self::Failure),
+            [b'4', _, _] => Some(Self::Rejection),
+            [b'2' | b'3', _, _] => Some(Self::Success),
+            _ if is_any(&["err", "fail", "timeout", "timed", "unavailable"]) => Some(Self::Failure),
+            _ if is_any(&["declined", "denied", "invalid", "rejected"]) => Some(Self::Rejection),
+            _ if is_any(&["ok", "succe", "accepted", "captured"]) => Some(Self::Success),
+            _ => None,
+        }
+    }
+
+    pub(super) fn paint(self, text: &str, style: &Style) -> String {
+        match self {
+            Self::Failure => style.paint(Tone::Bad, text),
+            Self::Rejection => style.paint(Tone::Warn, text),
+            Self::Success => style.paint(Tone::Good, text),
+            Self::Neutral(index) => style.series(index, text),
+        }
+    }
+
+    /// Returns the CSS class.
+    pub(super) fn class(self) -> String {
+        match self {
+            Self::Failure => "bad".into(),
+            Self::Rejection => "warn".into(),
+            Self::Success => "good".into(),
+            Self::Neutral(index) => format!("c{index}"),
+        }
+    }
+}

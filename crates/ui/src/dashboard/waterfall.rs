@@ -1,0 +1,214 @@
+//! Draws one trace as a waterfall, with a bar for each span.
+
+use std::collections::HashMap;
+use std::iter::successors;
+
+use backlings_base::text;
+use backlings_judge::evidence::{Span, TRACES, Text, Trace, Unit};
+use serde_json::Value;
+
+use super::units;
+use crate::{Mark, Style, Tone};
+
+/// The shortest run of similar siblings that is collapsed into one row.
+const MIN_RUN: usize = 4;
+/// The most siblings in a pattern that repeats, such as an attempt and its backoff.
+const MAX_PERIOD: usize = 4;
+const MAX_ROWS: usize = 200;
+const MAX_ATTRIBUTES: usize = 20;
+/// Deeper spans aren't indented any further.
+const MAX_INDENT: usize = 8;
+const UNFINISHED: &str = "unfinished";
+
+/// Formats a span's duration.
+pub(super) fn duration(milliseconds: Option<f64>) -> String {
+    milliseconds.map_or(UNFINISHED.into(), |it| {
+        units::format(it / 1e3, Unit::Seconds)
+    })
+}
+
+/// A span, or similar siblings that repeat. It is never empty.
+struct Row<'a>(Vec<&'a Span>);
+
+impl Row<'_> {
+    /// Returns when the last span ended, or `None` if the spans never did.
+    fn end(&self) -> Option<f64> {
+        let mut ends = self.0.iter().map(|it| Some(it.start_ms + it.duration_ms?));
+        ends.try_fold(f64::MIN, |latest, end| Some(latest.max(end?)))
+    }
+
+    fn indent(&self) -> String {
+        "  ".repeat(self.0[0].depth.min(MAX_INDENT))
+    }
+
+    /// Returns the name in at most `width` columns, without truncating the count or the error mark.
+    fn label(&self, width: usize, style: &Style) -> String {
+        let mut suffix = String::new();
+        if self.0.len() > 1 {
+            let times = if style.unicode() { '×' } else { 'x' };
+            let count = style.strong(Tone::Warn, format!("{times}{}", self.0.len()));
+            suffix += &format!(" {count}");
+        }
+        if self.0[0].error {
+            suffix += &format!(" {}", style.paint(Tone::Bad, "error"));
+        }
+        let name = self.indent() + &self.0[0].name;
+        let room = width.saturating_sub(text::width(&suffix));
+        format!("{}{suffix}", style.cut(&name, room))
+    }
+
+    /// Describes the first span's attributes, and how long each span of a run took.
+    fn details(&self) -> String {
+        let attributes = self.0[0].attributes.iter().take(MAX_ATTRIBUTES);
+        let attributes = attributes.map(|(key, value)| format!("{key}={}", scalar(value)));
+        let attributes = attributes.collect::<Vec<_>>().join(" ");
+        let total: Option<f64> = self.0.iter().map(|span| span.duration_ms).sum();
+        match total.filter(|_| self.0.len() > 1) {
+            Some(total) => {
+                let mean = duration(Some(total / self.0.len() as f64));
+                let first = if attributes.is_empty() {
+                    ""
+                } else {
+                    "; first: "
+                };
+                format!("{mean} each on average{first}{attributes}")
+            }
+            None => attributes,
+        }
+    }
+}
+
+fn scalar(value: &Value) -> Text {
+    match value.as_str() {
+        Some(word) if !word.contains(' ') => word.to_string().into(),
+        _ => value.to_string().into(),
+    }
+}
+
+/// Renders a trace in at most `width` columns.
+pub fn lines(trace: &Trace, width: usize, style: &Style) -> Vec<String> {
+    let (root, spans) = (trace.root(), trace.spans());
+    let id = style.paint(Tone::Strong, trace.id());
+    let count = text::count(spans.len(), "span");
+    let title = format!("Trace {id}: {count}, started at {}", root.start);
+    let mut lines = text::wrap(&title, width, "", "  ");
+    lines.push(String::new());
+
+    let (rows, omitted) = rows(spans);
+    let starts = spans.iter().map(|span| span.start_ms);
+    let begin = starts.fold(root.start_ms, f64::min);
+    let ends = spans
+        .iter()
+        .map(|it| it.start_ms + it.duration_ms.unwrap_or(0.0));
+    let total = ends.fold(begin, f64::max) - begin;
+    let took = |row: &Row<'_>| duration(row.end().map(|end| end - row.0[0].start_ms));
+    let took_width = rows.iter().map(|row| took(row).len()).max().unwrap_or(0);
+    let room = width.saturating_sub(took_width + 4);
+    let labels = rows.iter().map(|row| text::width(&row.label(width, style)));
+    let label_width = labels.max().unwrap_or(0).min(room * 3 / 5);
+    let bar_width = (room - label_width).max(1);
+
+    let axis = format!("0{}", text::pad_left(&duration(Some(total)), bar_width - 1));
+    let axis = text::pad_left(&style.paint(Tone::Dim, axis), width);
+    lines.push(style.cut(&axis, width).into());
+    let column = |time: f64| ((time - begin) / total * bar_width as f64).round() as usize;
+    for row in &rows {
+        let first = row.0[0];
+        let from = column(first.start_ms).min(bar_width - 1);
+        let to = row
+            .end()
+            .map_or(bar_width, column)
+            .clamp(from + 1, bar_width);
+        let (mark, tone) = match (row.end(), first.error) {
+            (None, _) => (Mark::Empty, Tone::Warn),
+            (_, true) => (Mark::Full, Tone::Bad),
+            (_, false) => (Mark::Full, Tone::Info),
+        };
+        lines.push(format!(
+            "{}  {:>took_width$}  {:from$}{}",
+            text::pad(&row.label(label_width, style), label_width),
+            took(row),
+            "",
+            style.paint(tone, style.mark(mark).repeat(to - from)),
+        ));
+        // Repeat a truncated name in full, because it may be an SQL statement.
+        let is_cut = text::width(&row.label(usize::MAX, style)) > label_width;
+        let name = is_cut.then(|| first.name.to_string());
+        let indent = row.indent() + "    ";
+        let notes = name.into_iter().chain([row.details()]);
+        for details in notes.filter(|note| !note.is_empty()) {
+            let details = text::wrap(&details, width, &indent, &indent);
+            lines.extend(details.iter().map(|line| style.paint(Tone::Dim, line)));
+        }
+    }
+    if omitted > 0 {
+        let note = format!("and {} in {TRACES}", text::count(omitted, "more span"));
+        lines.extend(text::wrap(&note, width, "", ""));
+    }
+    lines
+}
+
+/// Collapses siblings that repeat, alone or in a pattern, keeping only the descendants of the first of
+/// each kind. Also returns the number of spans that didn't fit.
+fn rows(spans: &[Span]) -> (Vec<Row<'_>>, usize) {
+    let mut rows = Vec::new();
+    let mut covered = vec![false; spans.len()];
+    // The repetitions of the spans that haven't been reached yet.
+    let mut runs = HashMap::<usize, Vec<&Span>>::new();
+    for at in 0..spans.len() {
+        if covered[at] || rows.len() == MAX_ROWS {
+            continue;
+        }
+        if !runs.contains_key(&at) {
+            let (period, siblings) = pattern(spans, at);
+            for (index, &sibling) in siblings.iter().enumerate() {
+                let run = runs.entry(siblings[index % period]).or_default();
+                run.push(&spans[sibling]);
+                if index >= period {
+                    covered[sibling..][..subtree(spans, sibling).len()].fill(true);
+                }
+            }
+        }
+        covered[at] = true;
+        rows.extend(runs.remove(&at).map(Row));
+    }
+    (rows, covered.iter().filter(|covered| !**covered).count())
+}
+
+fn subtree(spans: &[Span], at: usize) -> &[Span] {
+    let below = spans[at + 1..].iter();
+    &spans[at..=at + below.take_while(|it| it.depth > spans[at].depth).count()]
+}
+
+/// Finds the shortest pattern that repeats from a span on. Returns the number of siblings in the
+/// pattern, and the indices of all the siblings that follow it. Without one, that is just the span.
+fn pattern(spans: &[Span], at: usize) -> (usize, Vec<usize>) {
+    let siblings = successors(Some(at), |&index| {
+        let next = index + subtree(spans, index).len();
+        (spans.get(next)?.depth == spans[at].depth).then_some(next)
+    });
+    let repeats = |&(a, b): &(usize, usize)| {
+        let (a, b) = (subtree(spans, a), subtree(spans, b));
+        a.len() == b.len() && a.iter().zip(b).all(|(a, b)| similar(a, b))
+    };
+    let found = (1..=MAX_PERIOD).find_map(|period| {
+        let pairs = siblings.clone().zip(siblings.clone().skip(period));
+        let length = period + pairs.take_while(repeats).count();
+        // The last attempt has no backoff, so the third repetition may be incomplete.
+        let is_long = length >= MIN_RUN.max(2 * period + 1);
+        is_long.then(|| (period, siblings.clone().take(length).collect()))
+    });
+    found.unwrap_or((1, vec![at]))
+}
+
+/// Whether two spans are the same operation with the same outcome. Their attributes may differ in
+/// numbers, such as IDs.
+fn similar(a: &Span, b: &Span) -> bool {
+    let words = |span: &Span| -> String {
+        let values = span.attributes.values().filter_map(Value::as_str);
+        let characters = values.flat_map(str::chars);
+        characters.filter(|it| !it.is_ascii_digit()).collect()
+    };
+    let outcome = |span: &Span| (span.error, span.duration_ms.is_some());
+    (a.depth, &a.name, outcome(a)) == (b.depth, &b.name, outcome(b)) && words(a) == words(b)
+}

@@ -1,0 +1,318 @@
+//! Opens a file at a given line in the learner's editor.
+//!
+//! The editor is chosen in this order: the `--edit-cmd` command, the VS Code window or zellij
+//! session that hosts this terminal, `$VISUAL`, `$EDITOR`.
+
+pub mod command_line;
+
+use std::ffi::OsString;
+use std::io;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+
+use command_line::split;
+
+/// A position in a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Location {
+    /// The file's absolute path.
+    pub path: PathBuf,
+    /// The line number, starting at 1.
+    pub line: u32,
+    /// The column number, starting at 1.
+    pub column: u32,
+}
+
+impl Location {
+    /// The start of a file.
+    pub fn start(path: PathBuf) -> Self {
+        Self {
+            path,
+            line: 1,
+            column: 1,
+        }
+    }
+
+    /// Parses `path:line:column` as printed by compilers and panics. The path is relative to
+    /// `root`.
+    pub fn parse(root: &Path, text: &str) -> Option<Self> {
+        let (rest, column) = text.rsplit_once(':')?;
+        let (path, line) = rest.rsplit_once(':')?;
+        Some(Self {
+            path: root.join(path),
+            line: line.parse().ok()?,
+            column: column.parse().ok()?,
+        })
+    }
+}
+
+/// Why no editor could be chosen.
+#[derive(Debug, thiserror::Error, PartialEq, Eq)]
+pub enum NoEditor {
+    /// No editor is configured.
+    #[error(
+        "no editor is configured: set EDITOR, or restart with `--edit-cmd \"code -g \
+         {{file}}:{{line}}\"`"
+    )]
+    Unknown,
+    /// The editor command can't be parsed.
+    #[error(
+        "the editor command `{0}` is empty or has an unclosed quote: check `--edit-cmd`, VISUAL \
+         and EDITOR"
+    )]
+    Malformed(String),
+}
+
+/// An editor and how to invoke it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Editor {
+    program: String,
+    args: Vec<String>,
+    syntax: LocationSyntax,
+}
+
+/// The syntax in which an editor expects a location.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum LocationSyntax {
+    /// Placeholders in the arguments: `{file}`, `{line}`, `{column}`.
+    Template,
+    /// `+12 file`
+    PlusLine,
+    /// `+12:5 file`
+    PlusColonColumn,
+    /// `+12,5 file`
+    PlusCommaColumn,
+    /// `file:12:5`
+    Suffix,
+    /// `-g file:12:5`
+    Goto,
+    /// `--line 12 --column 5 file`
+    LineOption,
+    /// `file`
+    FileOnly,
+}
+
+type Env<'a> = &'a dyn Fn(&str) -> Option<String>;
+
+impl Editor {
+    /// Finds the learner's editor. `command` is the value of `--edit-cmd`.
+    ///
+    /// # Errors
+    /// Fails if no editor is configured or its command can't be parsed.
+    pub fn find(command: Option<&str>) -> Result<Self, NoEditor> {
+        Self::choose(command, &|name| std::env::var(name).ok())
+    }
+
+    fn choose(command: Option<&str>, env: Env) -> Result<Self, NoEditor> {
+        if let Some(command) = command {
+            return Self::parse(command);
+        }
+        let set = |name: &str| env(name).filter(|value| !value.trim().is_empty());
+        if set("TERM_PROGRAM").is_some_and(|program| program == "vscode") {
+            return Self::parse(vscode(env));
+        }
+        if set("ZELLIJ").is_some() {
+            return Self::parse("zellij edit --line-number {line} {file}");
+        }
+        match set("VISUAL").or_else(|| set("EDITOR")) {
+            Some(command) => Self::parse(&command),
+            None => Err(NoEditor::Unknown),
+        }
+    }
+
+    fn parse(command: &str) -> Result<Self, NoEditor> {
+        let malformed = || NoEditor::Malformed(command.to_string());
+        let mut words = split(command).ok_or_else(malformed)?.into_iter();
+        let program = words.next().ok_or_else(malformed)?;
+        let args: Vec<String> = words.collect();
+        let template = args.iter().any(|arg| arg.contains("{file}"));
+        let syntax = if template {
+            LocationSyntax::Template
+        } else {
+            syntax(&program)
+        };
+        Ok(Self {
+            program,
+            args,
+            syntax,
+        })
+    }
+
+    /// Whether the editor runs inside this terminal and needs it until it exits.
+    pub fn needs_terminal(&self) -> bool {
+        let windowed = [
+            "atom",
+            "clion",
+            "code",
+            "code-insiders",
+            "codium",
+            "cursor",
+            "gedit",
+            "gnome-text-editor",
+            "gvim",
+            "idea",
+            "kate",
+            "mate",
+            "mvim",
+            "notepad",
+            "notepad++",
+            "open",
+            "rustrover",
+            "subl",
+            "vscodium",
+            "windsurf",
+            "xdg-open",
+            "xed",
+            "zed",
+            "zeditor",
+            "zellij",
+        ];
+        let emacs_window = program_name(&self.program) == "emacsclient"
+            && self
+                .args
+                .iter()
+                .any(|arg| arg == "-n" || arg == "--no-wait");
+        !windowed.contains(&program_name(&self.program).as_str()) && !emacs_window
+    }
+
+    /// Returns the editor's name, for use in messages.
+    pub fn name(&self) -> &str {
+        &self.program
+    }
+
+    /// Starts the editor in this terminal. The caller must wait for it.
+    ///
+    /// # Errors
+    /// Fails if the editor can't be started.
+    pub fn open_in_terminal(&self, location: &Location) -> io::Result<Child> {
+        self.command(location).spawn()
+    }
+
+    /// Starts the editor in the background. The caller must wait for it to avoid leaving a zombie.
+    ///
+    /// # Errors
+    /// Fails if the editor can't be started.
+    pub fn open_in_background(&self, location: &Location) -> io::Result<Child> {
+        let mut command = self.command(location);
+        command
+            .stdin(Stdio::null())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null());
+        // A separate process group keeps Ctrl-C in our terminal from reaching the editor.
+        #[cfg(unix)]
+        std::os::unix::process::CommandExt::process_group(&mut command, 0);
+        command.spawn()
+    }
+
+    fn command(&self, location: &Location) -> Command {
+        let mut command = command_line::program(&self.program);
+        command.args(self.arguments(location));
+        command
+    }
+
+    fn arguments(&self, location: &Location) -> Vec<OsString> {
+        let Location { path, line, column } = location;
+        let suffixed = || {
+            let mut text = path.clone().into_os_string();
+            text.push(format!(":{line}:{column}"));
+            text
+        };
+        let mut all: Vec<OsString> = match self.syntax {
+            LocationSyntax::Template => {
+                return self
+                    .args
+                    .iter()
+                    .map(|arg| fill_template(arg, location))
+                    .collect();
+            }
+            _ => self.args.iter().map(OsString::from).collect(),
+        };
+        match self.syntax {
+            LocationSyntax::PlusLine => all.push(format!("+{line}").into()),
+            LocationSyntax::PlusColonColumn => all.push(format!("+{line}:{column}").into()),
+            LocationSyntax::PlusCommaColumn => all.push(format!("+{line},{column}").into()),
+            LocationSyntax::Goto if !self.args.iter().any(|arg| arg == "-g" || arg == "--goto") => {
+                all.push("-g".into())
+            }
+            LocationSyntax::LineOption => {
+                all.extend([
+                    "--line".into(),
+                    line.to_string().into(),
+                    "--column".into(),
+                    column.to_string().into(),
+                ]);
+            }
+            _ => {}
+        }
+        all.push(match self.syntax {
+            LocationSyntax::Suffix | LocationSyntax::Goto => suffixed(),
+            _ => path.clone().into_os_string(),
+        });
+        all
+    }
+}
+
+/// Returns the command for the editor that hosts this terminal. Forks of VS Code also identify
+/// themselves as `vscode`.
+fn vscode(env: Env) -> &'static str {
+    let hints = format!(
+        "{} {}",
+        env("VSCODE_GIT_ASKPASS_MAIN").unwrap_or_default(),
+        env("TERM_PROGRAM_VERSION").unwrap_or_default()
+    )
+    .to_lowercase();
+    let known = [
+        ("cursor", "cursor"),
+        ("windsurf", "windsurf"),
+        ("codium", "codium"),
+        ("insider", "code-insiders"),
+    ];
+    known
+        .iter()
+        .find(|(hint, _)| hints.contains(hint))
+        .map_or("code", |(_, command)| command)
+}
+
+fn program_name(program: &str) -> String {
+    let name = program
+        .rsplit(['/', '\\'])
+        .next()
+        .unwrap_or(program)
+        .to_lowercase();
+    let name = name
+        .strip_suffix(".exe")
+        .or_else(|| name.strip_suffix(".cmd"))
+        .unwrap_or(&name);
+    name.to_string()
+}
+
+fn syntax(program: &str) -> LocationSyntax {
+    match program_name(program).as_str() {
+        "code" | "code-insiders" | "codium" | "vscodium" | "cursor" | "windsurf" => {
+            LocationSyntax::Goto
+        }
+        "vi" | "vim" | "nvim" | "gvim" | "mvim" | "neovide" | "vis" | "joe" | "mcedit" | "ed"
+        | "ne" | "jed" | "gedit" | "gnome-text-editor" | "xed" => LocationSyntax::PlusLine,
+        "emacs" | "emacsclient" | "kak" | "micro" => LocationSyntax::PlusColonColumn,
+        "nano" | "pico" => LocationSyntax::PlusCommaColumn,
+        "hx" | "helix" | "zed" | "zeditor" | "subl" | "lapce" => LocationSyntax::Suffix,
+        "kate" | "idea" | "clion" | "rustrover" | "mate" => LocationSyntax::LineOption,
+        _ => LocationSyntax::FileOnly,
+    }
+}
+
+fn fill_template(arg: &str, location: &Location) -> OsString {
+    let arg = arg
+        .replace("{line}", &location.line.to_string())
+        .replace("{column}", &location.column.to_string());
+    let mut parts = arg.split("{file}");
+    let mut text = OsString::from(parts.next().unwrap_or_default());
+    for part in parts {
+        text.push(&location.path);
+        text.push(part);
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests;

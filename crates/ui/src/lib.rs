@@ -1,0 +1,26 @@
+//! Terminal output: styling, wrapping, tables, Markdown and verdicts.
+//!
+//! This layer renders verdicts but knows nothing about the workspace or the learner's progress.
+
+pub mod agenda;
+pub mod bar;
+pub mod complexity;
+pub mod dashboard;
+pub mod diff;
+pub mod editor;
+pub mod html;
+pub mod invocation;
+pub mod markdown;
+pub mod output;
+pub mod prompt;
+pub mod real_report;
+pub mod response;
+pub mod sanitize;
+pub mod status_line;
+pub mod style;
+pub mod table;
+pub mod terminal;
+pub mod verdict;
+
+pub use style::{Mark, Style, Tone};
+pub use terminal::screen::{Screen, Size};

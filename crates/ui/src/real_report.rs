@@ -1,0 +1,73 @@
+//! Renders the result of a check with real tools.
+
+use backlings_base::text;
+use backlings_judge::real_tools::{Outcome, Report, Step};
+
+use super::sanitize;
+use super::style::{Mark, Style, Tone};
+
+/// Renders a report. Unless `everything` is set, a step that has a summary shows only that. The
+/// tools' output keeps its own line breaks, and other text is wrapped to `width`.
+pub fn lines(
+    report: &Report,
+    everything: bool,
+    width: Option<usize>,
+    style: &Style,
+) -> Vec<String> {
+    let paragraph = |message: &str, first: &str| -> Vec<String> {
+        let mut lines = Vec::new();
+        for line in sanitize::lines(message, &Style::plain()) {
+            let indent = if lines.is_empty() { first } else { "  " };
+            lines.extend(text::wrap(&line, width.unwrap_or(usize::MAX), indent, "  "));
+        }
+        lines
+    };
+    let tools = report.tools.iter().map(|tool| match tool.version {
+        Some(version) => format!("{} {version}", tool.name),
+        None => tool.name.to_string(),
+    });
+    let tools = tools.collect::<Vec<_>>().join(", ");
+    let (mark, headline) = match &report.outcome {
+        Outcome::Passed => (Mark::Passed, format!("Accepted by {tools}")),
+        Outcome::Failed => (Mark::Failed, format!("Rejected by {tools}")),
+        Outcome::Unsupported(reason) => (
+            Mark::Attention,
+            format!(
+                "Not checked with the real tool: {reason}.\nThe check runs offline, so that it \
+                 can't affect your infrastructure. Remove that part to run it."
+            ),
+        ),
+        Outcome::CompileFailed => (
+            Mark::Attention,
+            "Not checked with the real tool, because your code doesn't compile.".into(),
+        ),
+        Outcome::Environment(error) => (
+            Mark::Attention,
+            format!("Not checked with the real tool: {}", error.what),
+        ),
+    };
+    let mut lines = paragraph(&headline, &format!("{} ", style.sign(mark)));
+    if let Outcome::Environment(error) = &report.outcome {
+        lines.extend(paragraph(&format!("To fix this: {}", error.help), "  "));
+    }
+    for step in &report.steps {
+        lines.extend(step_lines(step, everything, style));
+    }
+    for note in &report.notes {
+        lines.extend(paragraph(note, "  "));
+    }
+    lines
+}
+
+fn step_lines(step: &Step, everything: bool, style: &Style) -> Vec<String> {
+    let command = sanitize::one_line(&step.command, style);
+    let mut lines = vec![style.paint(Tone::Dim, format!("  $ {command}"))];
+    let summary = step.summary.as_ref().filter(|_| !everything);
+    let output = summary.unwrap_or(&step.output);
+    let output = sanitize::lines(output.trim_start_matches('\n').trim_end(), style);
+    lines.extend(output.map(|line| format!("  {line}").trim_end().to_string()));
+    if summary.is_some() {
+        lines.push(style.paint(Tone::Dim, "  (`run --real --all` shows the full output)"));
+    }
+    lines
+}

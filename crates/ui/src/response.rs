@@ -1,0 +1,164 @@
+//! Renders an incident's scenarios, the available actions and the effect of the learner's actions.
+
+use std::cmp::Ordering;
+
+use backlings_base::text;
+use backlings_judge::evidence::response::{Effect, Response};
+use backlings_judge::evidence::{Dashboard, Text};
+
+use super::dashboard::timeline::clock;
+use super::{Mark, Style, Tone, dashboard, invocation};
+
+/// A replay and how to display it.
+pub struct Replay<'a> {
+    /// The incident's name.
+    pub name: &'a str,
+    pub dashboard: &'a Dashboard,
+    pub response: &'a Response,
+    pub width: usize,
+    pub style: &'a Style,
+}
+
+impl Replay<'_> {
+    /// Renders the dashboard, below the scenario and the effect of the actions, and above what the
+    /// learner can do next.
+    pub fn overview(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        if let Some(scenario) = self.response.other_scenario() {
+            let name = self.style.paint(Tone::Strong, &*scenario.name);
+            lines.extend(self.wrap(&format!("Scenario {name}: {}", scenario.description)));
+            lines.push(String::new());
+        }
+        lines.extend(self.effects());
+        lines.extend(dashboard::overview(self.dashboard, self.width, self.style));
+        if !self.response.available_actions.is_empty() {
+            lines.push(String::new());
+            lines.extend(self.available_actions());
+        }
+        if self.response.scenarios.len() > 1 {
+            lines.push(String::new());
+            lines.extend(self.wrap(&format!(
+                "To list the other scenarios, run `backlings inspect {} --scenarios`.",
+                self.name
+            )));
+        }
+        lines
+    }
+
+    /// Renders the names and descriptions of the scenarios.
+    pub fn scenarios(&self) -> Vec<String> {
+        let all = &self.response.scenarios;
+        let Some(last) = all.last() else {
+            return self.wrap(&format!("{} has only one scenario.", self.name));
+        };
+        let mut lines = vec![self.style.paint(Tone::Strong, "Scenarios")];
+        lines.extend(self.list(all.iter().map(|it| (&it.name, &it.description)).collect()));
+        lines.push(String::new());
+        lines.extend(self.wrap("The first one is the default. To replay another:"));
+        lines.extend(self.command(&format!("--scenario {}", last.name)));
+        lines
+    }
+
+    /// Renders the actions that the learner can take, and how to take them.
+    pub fn available_actions(&self) -> Vec<String> {
+        let all = &self.response.available_actions;
+        let Some(first) = all.first() else {
+            return self.wrap(&format!("{} has no actions to take.", self.name));
+        };
+        let mut lines = vec![self.style.paint(Tone::Strong, "Actions you can take")];
+        lines.extend(self.list(all.iter().map(|it| (&it.action, &it.description)).collect()));
+        lines.push(String::new());
+        let now = self.clock(self.response.paged_at);
+        lines.extend(self.wrap(&format!(
+            "Some actions help, and others make things worse. Each is taken at {now}, unless you \
+             add a later time, as in `at {}`. Repeat --do to combine them.",
+            self.clock(self.response.paged_at.saturating_add(10))
+        )));
+        let scenario = self.response.other_scenario();
+        let scenario = scenario.map_or(String::new(), |it| format!("--scenario {} ", it.name));
+        lines.extend(self.command(&format!("{scenario}--do '{}'", first.action)));
+        if let Some(file) = &self.response.mitigation_file {
+            lines.extend(self.wrap(&format!(
+                "The tests require a working mitigation, so write yours in {file}."
+            )));
+        }
+        lines
+    }
+
+    fn effects(&self) -> Vec<String> {
+        if self.response.actions.is_empty() {
+            return Vec::new();
+        }
+        let mut lines = vec![self.style.paint(Tone::Strong, "Your mitigation")];
+        for action in &self.response.actions {
+            let time = format!("  {}  ", self.clock(action.at));
+            lines.extend(text::wrap(&action.action, self.width, &time, "    "));
+        }
+        for effect in &self.response.effects {
+            let (mark, comparison) = compare(effect);
+            let sign = format!("{} ", self.style.sign(mark));
+            lines.extend(text::wrap(&effect.objective, self.width, &sign, "  "));
+            lines.extend(text::wrap(&comparison, self.width, "  ", "  "));
+        }
+        lines.push(String::new());
+        lines
+    }
+
+    fn list(&self, rows: Vec<(&Text, &Text)>) -> Vec<String> {
+        let longest = rows.iter().map(|(name, _)| text::width(name)).max();
+        let column = longest.unwrap_or(0) + 4;
+        let mut lines = Vec::new();
+        for (name, description) in rows {
+            let name = format!("  {}", self.style.paint(Tone::Info, &**name));
+            if column > self.width / 2 {
+                lines.extend(text::fold(&name, self.width));
+                lines.extend(text::wrap(description, self.width, "    ", "    "));
+            } else {
+                let (first, rest) = (text::pad(&name, column), " ".repeat(column));
+                lines.extend(text::wrap(description, self.width, &first, &rest));
+            }
+        }
+        lines
+    }
+
+    fn command(&self, options: &str) -> Vec<String> {
+        let command = format!("backlings inspect {} {options}", self.name);
+        let command = format!("  {}", invocation::command(&command));
+        let rows = text::fold_hanging(&command, self.width).into_iter();
+        rows.map(|row| self.style.paint(Tone::Info, row)).collect()
+    }
+
+    fn clock(&self, second: u32) -> String {
+        clock(self.dashboard, second.into())
+    }
+
+    fn wrap(&self, message: &str) -> Vec<String> {
+        text::wrap(&invocation::message(message), self.width, "", "")
+    }
+}
+
+/// Describes how an objective fared compared with doing nothing.
+fn compare(effect: &Effect) -> (Mark, String) {
+    let Effect { with, without, .. } = effect;
+    let counts = with.bad_events.zip(without.bad_events);
+    let change = counts.map_or(with.met.cmp(&without.met), |(now, then)| then.cmp(&now));
+    let (mark, verb) = match change {
+        Ordering::Greater => (Mark::Passed, "Saved"),
+        Ordering::Equal => (Mark::Attention, "No effect:"),
+        Ordering::Less => (Mark::Failed, "Cost"),
+    };
+    let Some((now, then)) = counts else {
+        let (now, then) = (&with.measured, &without.measured);
+        return (mark, format!("Measured {now}, and {then} with no action."));
+    };
+    let events = if now == 1 { "event" } else { "events" };
+    let message = match effect.error_budget.filter(|budget| *budget > 0.0) {
+        _ if now == then => format!("{verb} {now} bad {events} either way."),
+        Some(budget) => format!(
+            "{verb} {:.1} times the replay's error budget: {now} bad {events} instead of {then}.",
+            now.abs_diff(then) as f64 / budget
+        ),
+        None => format!("{now} bad {events} instead of {then}."),
+    };
+    (mark, message)
+}

@@ -1,0 +1,167 @@
+//! Text tables with aligned columns, some of which can be truncated to fit the terminal.
+
+use backlings_base::text;
+
+use super::style::{Style, Tone};
+
+/// How a column is aligned and sized.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Column {
+    /// Left-aligned, and as wide as its widest cell.
+    Left,
+    /// Right-aligned, for numbers.
+    Right,
+    /// Left-aligned, and truncated if the table is too wide.
+    Flexible,
+}
+
+/// A header and rows of cells.
+#[derive(Clone, Debug)]
+pub struct Table {
+    columns: Vec<Column>,
+    head: Vec<String>,
+    rows: Vec<Vec<String>>,
+}
+
+const GAP: usize = 2;
+/// Flexible columns don't shrink below this width.
+const MIN_WIDTH: usize = 8;
+
+impl Table {
+    /// Creates an empty table with the given columns.
+    pub fn new<const N: usize>(columns: [(&str, Column); N]) -> Self {
+        Self {
+            columns: columns.iter().map(|(_, column)| *column).collect(),
+            head: columns
+                .iter()
+                .map(|(name, _)| (*name).to_string())
+                .collect(),
+            rows: Vec::new(),
+        }
+    }
+
+    /// Adds a row. Missing cells are left empty, and extra cells are dropped.
+    pub fn row<const N: usize>(&mut self, cells: [String; N]) {
+        let mut cells: Vec<String> = cells.into();
+        cells.resize(self.columns.len(), String::new());
+        self.rows.push(cells);
+    }
+
+    /// Whether the table has no rows.
+    pub fn is_empty(&self) -> bool {
+        self.rows.is_empty()
+    }
+
+    /// Renders the table, header first. If `width` is `None`, nothing is truncated.
+    pub fn lines(&self, width: Option<usize>, style: &Style) -> Vec<String> {
+        let widths = self.widths(width);
+        let head: Vec<String> = self
+            .head
+            .iter()
+            .map(|name| style.paint(Tone::Dim, name))
+            .collect();
+        std::iter::once(&head)
+            .chain(&self.rows)
+            .map(|cells| {
+                let line = self.line(cells, &widths, style);
+                width.map_or(line.clone(), |width| style.cut(&line, width).into_owned())
+            })
+            .collect()
+    }
+
+    fn widths(&self, width: Option<usize>) -> Vec<usize> {
+        let widest = |index: usize| {
+            let cells = self.rows.iter().map(|row| text::width(&row[index]));
+            cells
+                .chain([text::width(&self.head[index])])
+                .max()
+                .unwrap_or(0)
+        };
+        let mut widths: Vec<usize> = (0..self.columns.len()).map(widest).collect();
+        let gaps = GAP * widths.len().saturating_sub(1);
+        let mut surplus = width.map_or(0, |width| {
+            (widths.iter().sum::<usize>() + gaps).saturating_sub(width)
+        });
+        // Shrink the widest flexible column first.
+        while surplus > 0 {
+            let flexible =
+                (0..widths.len()).filter(|&index| self.columns[index] == Column::Flexible);
+            match flexible.max_by_key(|&index| widths[index]) {
+                Some(index) if widths[index] > MIN_WIDTH => widths[index] -= 1,
+                _ => break,
+            }
+            surplus -= 1;
+        }
+        widths
+    }
+
+    fn line(&self, cells: &[String], widths: &[usize], style: &Style) -> String {
+        let last = cells.len().saturating_sub(1);
+        let mut line = String::new();
+        for (index, cell) in cells.iter().enumerate() {
+            let cell = style.cut(cell, widths[index]);
+            match self.columns[index] {
+                Column::Right => line.push_str(&text::pad_left(&cell, widths[index])),
+                _ if index == last => line.push_str(&cell),
+                _ => line.push_str(&text::pad(&cell, widths[index])),
+            }
+            if index < last {
+                line.push_str(&" ".repeat(GAP));
+            }
+        }
+        line.truncate(line.trim_end().len());
+        line
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn table() -> Table {
+        let mut table = Table::new([
+            ("NAME", Column::Left),
+            ("TITLE", Column::Flexible),
+            ("MIN", Column::Right),
+        ]);
+        table.row([
+            "two_sum".into(),
+            "Two numbers that add up".into(),
+            "15".into(),
+        ]);
+        table.row(["lru".into(), "Ein 漢字 cache".into(), "120".into()]);
+        table
+    }
+
+    #[test]
+    fn columns_are_aligned() {
+        let lines = table().lines(None, &Style::plain());
+        assert_eq!(
+            lines,
+            [
+                "NAME     TITLE                    MIN",
+                "two_sum  Two numbers that add up   15",
+                "lru      Ein 漢字 cache           120",
+            ]
+        );
+    }
+
+    #[test]
+    fn the_flexible_column_shrinks() {
+        let lines = table().lines(Some(26), &Style::plain());
+        assert_eq!(lines[1], "two_sum  Two numbers…   15");
+        for width in 1..60 {
+            for line in table().lines(Some(width), &Style::plain()) {
+                assert!(text::width(&line) <= width, "{width}: {line}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_plain_table_has_no_escapes_or_trailing_spaces() {
+        let mut table = Table::new([("A", Column::Left), ("B", Column::Left)]);
+        assert!(table.is_empty());
+        table.row(["x".into()]);
+        assert_eq!(table.lines(None, &Style::plain()), ["A  B", "x"]);
+    }
+}

@@ -1,0 +1,359 @@
+//! Tests for rendering verdicts.
+
+use backlings_course::ContentHash;
+
+use super::*;
+
+fn verdict(kind: VerdictKind) -> Verdict {
+    Verdict {
+        kind,
+        passed: vec!["an_empty_map_has_nothing".into()],
+        compile: Duration::from_millis(120),
+        run: Duration::from_millis(30),
+        cpu: Duration::from_millis(30),
+        ..Verdict::empty("open_addressing", ContentHash::default())
+    }
+}
+
+fn failure(name: &str) -> Failure {
+    Failure {
+        test: name.into(),
+        message: "assertion `left == right` failed: 3 were removed\n  left: 3\n right: 0".into(),
+        location: Some("exercises/01_x/y/y.rs:41:9".into()),
+        output: String::new(),
+        details: String::new(),
+    }
+}
+
+fn error(number: usize, level: Level) -> Diagnostic {
+    let word = if level == Level::Error {
+        "error"
+    } else {
+        "warning"
+    };
+    Diagnostic {
+        level,
+        rendered: format!(
+            "\x1b[31m{word}\x1b[0m: number {number}\n --> y.rs:{number}:1\n  |\n  = note\n\n"
+        ),
+        location: Some(format!("y.rs:{number}:1")),
+    }
+}
+
+fn viewport(width: usize, height: usize) -> Viewport {
+    Viewport {
+        width: Some(width),
+        height: Some(height),
+        more: "press a",
+    }
+}
+
+fn plain(verdict: &Verdict, viewport: Viewport) -> String {
+    lines(verdict, viewport, &Style::plain()).join("\n")
+}
+
+#[test]
+fn a_failed_test_shows_its_name_message_values_and_location() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    verdict.failures = vec![failure("deleted_slots_are_reused")];
+    verdict.notes = vec!["Did you forget tombstones?".into()];
+    verdict.failures[0].output = "probe 1\nprobe 2\n".into();
+    insta::assert_snapshot!(plain(&verdict, Viewport::UNBOUNDED), @"
+    ✗ 1 of 2 tests failed
+    ! Did you forget tombstones?
+
+    ✗ deleted_slots_are_reused
+        3 were removed
+         left: 3
+        right: 0
+        at exercises/01_x/y/y.rs:41:9
+        output:
+          probe 1
+          probe 2
+    ");
+}
+
+#[test]
+fn errors_come_before_warnings_and_the_rest_is_counted() {
+    let mut verdict = verdict(VerdictKind::CompileFailed);
+    verdict.diagnostics = vec![
+        error(1, Level::Warning),
+        error(2, Level::Error),
+        error(3, Level::Error),
+        error(4, Level::Error),
+    ];
+    insta::assert_snapshot!(plain(&verdict, viewport(40, 13)), @"
+    ✗ Compilation failed: 3 errors
+
+    error: number 2
+     --> y.rs:2:1
+      |
+      = note
+
+    error: number 3
+     --> y.rs:3:1
+      |
+      = note
+    … 1 more error, 1 more warning: press a
+    ");
+    let everything = plain(&verdict, Viewport::UNBOUNDED);
+    assert!(everything.find("number 4").unwrap() < everything.find("number 1").unwrap());
+}
+
+#[test]
+fn the_first_error_is_truncated_if_it_does_not_fit() {
+    let mut verdict = verdict(VerdictKind::CompileFailed);
+    verdict.diagnostics = vec![error(1, Level::Error), error(2, Level::Error)];
+    insta::assert_snapshot!(plain(&verdict, viewport(30, 5)), @"
+    ✗ Compilation failed: 2 errors
+
+    error: number 1
+     --> y.rs:1:1
+    … press a
+    ");
+}
+
+#[test]
+fn no_truncation_note_appears_when_everything_fits() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    verdict.failures = vec![failure("one")];
+    let shown = plain(&verdict, viewport(80, 8));
+    assert!(shown.ends_with("y.rs:41:9"), "{shown}");
+}
+
+#[test]
+fn long_output_shows_only_its_last_lines() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    verdict.failures = vec![failure("one")];
+    verdict.failures[0].output = (0..60_000).map(|line| format!("line {line}\n")).collect();
+    let shown = plain(&verdict, viewport(80, 24));
+    assert!(
+        shown.contains("… (earlier output omitted)\n      line 59996\n"),
+        "{shown}"
+    );
+    assert!(shown.ends_with("line 59999"));
+    assert!(plain(&verdict, Viewport::UNBOUNDED).contains("line 30000"));
+}
+
+#[test]
+fn output_is_shown_after_a_crash() {
+    let mut verdict = verdict(VerdictKind::Crashed {
+        how: "stack overflow".into(),
+        test: Some("deep".into()),
+    });
+    verdict.output = "thread 'deep' has overflowed its stack\x1b[2J\n".into();
+    insta::assert_snapshot!(plain(&verdict, viewport(80, 24)), @"
+    ✗ Crashed: stack overflow in test `deep`
+
+    Test output:
+      thread 'deep' has overflowed its stack
+    ");
+    verdict.kind = VerdictKind::Passed;
+    assert!(!plain(&verdict, viewport(80, 24)).contains("overflowed"));
+}
+
+#[test]
+fn each_verdict_kind_has_a_headline() {
+    let kinds = [
+        (VerdictKind::Passed, "Passed: 1 test in 0.03 s"),
+        (
+            VerdictKind::TimedOut {
+                after: Duration::from_secs(10),
+                time: TimeLimit::Cpu,
+                test: None,
+            },
+            "Timed out after 10 s of CPU time",
+        ),
+        (
+            VerdictKind::OutOfMemory {
+                limit: 2 << 30,
+                test: Some("t".into()),
+            },
+            "more than 2048 MiB in test `t`",
+        ),
+        (
+            VerdictKind::TooMuchOutput { test: None },
+            "Too much output\n  The run was stopped.",
+        ),
+        (
+            VerdictKind::Tampered {
+                what: "`a` is ignored".into(),
+            },
+            "`a` is ignored",
+        ),
+        (
+            VerdictKind::NoTests {
+                what: "put `mod tests;` back".into(),
+            },
+            "put `mod tests;` back",
+        ),
+        (
+            VerdictKind::Environment {
+                what: "no rustc".into(),
+                help: "install it".into(),
+            },
+            "(not your fault): no rustc\n  install it",
+        ),
+    ];
+    for (kind, words) in kinds {
+        let shown = plain(&verdict(kind), Viewport::UNBOUNDED);
+        assert!(shown.contains(words), "{shown}");
+        assert!(!shown.contains('\x1b'));
+    }
+}
+
+#[test]
+fn the_summary_is_the_headline_without_its_symbol() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    verdict.failures = vec![failure("a")];
+    assert_eq!(summary(&verdict), "1 of 2 tests failed");
+}
+
+#[test]
+fn colors_follow_the_style() {
+    let mut verdict = verdict(VerdictKind::CompileFailed);
+    verdict.diagnostics = vec![error(1, Level::Error)];
+    assert!(!plain(&verdict, Viewport::UNBOUNDED).contains('\x1b'));
+    let colored = lines(&verdict, Viewport::UNBOUNDED, &Style::colored()).join("\n");
+    assert!(colored.contains("\x1b[31merror\x1b[0m"));
+}
+
+#[test]
+fn output_fits_every_viewport() {
+    let mut verdict = verdict(VerdictKind::CompileFailed);
+    verdict.notes = vec!["a note of some length to be wrapped".into()];
+    verdict.diagnostics = (0..9).map(|number| error(number, Level::Error)).collect();
+    verdict.failures = vec![failure("a"), failure("b")];
+    for width in [1, 2, 3, 10, 79] {
+        for height in 1..40 {
+            let shown = lines(&verdict, viewport(width, height), &Style::colored());
+            assert!(shown.len() <= height, "{width}x{height}");
+            assert!(
+                shown.iter().all(|line| text::width(line) <= width),
+                "{width}x{height}"
+            );
+        }
+    }
+}
+
+#[test]
+fn an_unimplemented_step_is_shown_once_with_its_tests() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    verdict.failures = ["a_comes_first", "b_comes_then", "c_comes_last"]
+        .map(|name| Failure {
+            message: "not yet implemented: step 1: remember where each amount was seen".into(),
+            ..failure(name)
+        })
+        .into();
+    verdict.failures.push(failure("d_fails_otherwise"));
+    insta::assert_snapshot!(plain(&verdict, viewport(50, 24)), @r"
+    ✗ 4 of 5 tests failed
+
+    ✗ d_fails_otherwise
+        3 were removed
+         left: 3
+        right: 0
+        at exercises/01_x/y/y.rs:41:9
+
+    · TODO: step 1: remember where each amount was
+      seen
+        blocks 3 tests
+        at exercises/01_x/y/y.rs:41:9
+    ");
+    let whole = plain(&verdict, Viewport::UNBOUNDED);
+    assert!(whole.contains("b_comes_then"), "{whole}");
+    assert!(plain(&verdict, viewport(50, 9)).contains("3 more failed tests"));
+}
+
+#[test]
+fn a_long_failure_message_is_wrapped() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    let message = "a word ".repeat(30) + "the end";
+    verdict.failures = vec![Failure {
+        message,
+        ..failure("a")
+    }];
+    let shown = plain(&verdict, viewport(40, 24));
+    let words: Vec<&str> = shown.split_whitespace().collect();
+    assert!(words.join(" ").contains("a word the end at"), "{shown}");
+    assert!(
+        shown.lines().all(|line| line.chars().count() <= 40),
+        "{shown}"
+    );
+}
+
+#[test]
+fn long_lines_are_wrapped_without_losing_text() {
+    let fix =
+        "none of the exercise's tests ran: its last lines must be `#[cfg(test)]` and `mod tests;`";
+    let no_tests = verdict(VerdictKind::NoTests { what: fix.into() });
+
+    let help = "the linker is missing, so install the build tools of your distribution with `apt install gcc`";
+    let environment = verdict(VerdictKind::Environment {
+        what: "no linker".into(),
+        help: help.into(),
+    });
+
+    let suggestion = "help: you can convert a `u8` to a `u32` without losing any information: `u32::from(count)`";
+    let mut compile_error = verdict(VerdictKind::CompileFailed);
+    compile_error.diagnostics = vec![Diagnostic {
+        rendered: format!("error: mismatched types\n\x1b[1m{suggestion}\x1b[0m\n"),
+        ..error(1, Level::Error)
+    }];
+
+    let location =
+        "exercises/01_data_structures/open_addressing_hash_map/open_addressing_hash_map.rs:41:9";
+    let mut failed = verdict(VerdictKind::TestsFailed);
+    failed.failures = vec![Failure {
+        location: Some(location.into()),
+        ..failure("a")
+    }];
+
+    let compact =
+        |text: &str| -> String { console::strip_ansi_codes(text).split_whitespace().collect() };
+    for (verdict, expected) in [
+        (no_tests, fix),
+        (environment, help),
+        (compile_error, suggestion),
+        (failed, location),
+    ] {
+        for width in 30..=80 {
+            let rows = lines(&verdict, viewport(width, 24), &Style::colored());
+            let shown = rows.join("\n");
+            assert!(compact(&shown).contains(&compact(expected)), "{shown}");
+            assert!(rows.iter().all(|row| text::width(row) <= width), "{shown}");
+        }
+    }
+}
+
+#[test]
+fn a_known_mistake_shows_its_hint() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    verdict.failures = vec![failure("deleted_slots_are_reused")];
+    verdict.known_mistake = Some(backlings_judge::KnownMistake {
+        name: "clears_the_slot".into(),
+        why: "An emptied slot breaks the probe sequence.".into(),
+        hint: "What stops a probe?".into(),
+    });
+    let shown = plain(&verdict, viewport(80, 24));
+    assert!(
+        shown.contains("Likely cause: What stops a probe?"),
+        "{shown}"
+    );
+    assert!(!shown.contains("breaks the probe sequence"), "{shown}");
+}
+
+#[test]
+fn a_failure_that_does_not_fit_fills_the_remaining_rows() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    let other = Failure {
+        message: "another\nlong\nmessage".into(),
+        ..failure("second_test")
+    };
+    verdict.failures = vec![failure("first_test"), other];
+    let text = plain(&verdict, viewport(80, 11));
+    assert!(
+        text.contains("second_test\n    another\n… more lines"),
+        "{text}"
+    );
+}

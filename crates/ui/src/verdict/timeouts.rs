@@ -1,0 +1,104 @@
+//! Tells code that is too slow from an infinite loop.
+//!
+//! A test that hits its own limit always asks about an infinite loop, and known mistakes are
+//! recognized by that message. So the question is only replaced when the failure is rendered.
+
+use std::borrow::Cow;
+
+use backlings_judge::{Failure, Verdict};
+
+const QUESTION: &str = "Is there an infinite loop?";
+const TOO_SLOW: &str = "The input is large and smaller ones pass, so your code is probably too \
+    slow. Check its time complexity.";
+const EITHER: &str = "Your code is either too slow or in an infinite loop.";
+/// The smallest number that makes an input large.
+const LARGE: u64 = 1_000;
+
+/// What a test's description of its input says about the size.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum InputSize {
+    /// The input is written out, as in `search([1, 2], 3)`.
+    Small,
+    /// The input is described with a large number, as in "200,000 meetings".
+    Large,
+    Unknown,
+}
+
+/// Returns whether the run shows that the code terminates on small inputs. A test that didn't finish
+/// may be stuck in a loop, so those must be the minority.
+pub(super) fn small_inputs_pass(verdict: &Verdict) -> bool {
+    let loops = |failure: &Failure| hit_a_limit(failure) && input_size(failure) != InputSize::Large;
+    verdict.passed.len() > verdict.unfinished && !verdict.failures.iter().any(loops)
+}
+
+/// Returns the failure's message, with the most likely cause if the test hit its limit.
+pub(super) fn message(failure: &Failure, small_inputs_pass: bool) -> Cow<'_, str> {
+    if !hit_a_limit(failure) {
+        return Cow::Borrowed(&failure.message);
+    }
+    let cause = match input_size(failure) {
+        InputSize::Small => QUESTION,
+        InputSize::Large if small_inputs_pass => TOO_SLOW,
+        InputSize::Large | InputSize::Unknown => EITHER,
+    };
+    Cow::Owned(failure.message.replacen(QUESTION, cause, 1))
+}
+
+/// Returns whether the test exceeded the kit's limit on time or on counted operations.
+fn hit_a_limit(failure: &Failure) -> bool {
+    let message = &failure.message;
+    message.contains(QUESTION)
+        && (message.starts_with("timed out after ") || message.contains("operations on elements"))
+}
+
+fn input_size(failure: &Failure) -> InputSize {
+    let context = failure.context().unwrap_or_default();
+    // A number in brackets is a value, not a size.
+    let mut depth = 0_usize;
+    let outside_brackets = |each: &char| {
+        match each {
+            '(' | '[' | '{' => depth += 1,
+            ')' | ']' | '}' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        depth == 0 && *each != ','
+    };
+    let prose: String = context.chars().filter(outside_brackets).collect();
+    let is_large = |word: &str| word == "million" || word.parse().is_ok_and(|n: u64| n >= LARGE);
+    let mut words = prose.split(|each: char| !each.is_alphanumeric());
+    if words.any(is_large) {
+        InputSize::Large
+    } else if context.contains(['(', '[']) {
+        InputSize::Small
+    } else {
+        InputSize::Unknown
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_cause_depends_on_the_input_and_on_the_other_tests() {
+        for (input, small_inputs_pass, cause) in [
+            ("the heights 1 to 200,000", true, TOO_SLOW),
+            ("the list 0..100000", true, TOO_SLOW),
+            ("a million nested brackets", true, TOO_SLOW),
+            ("find(0) among 66000 elements", true, TOO_SLOW),
+            ("the heights 1 to 200,000", false, EITHER),
+            ("the first placement of 17 queens", true, EITHER),
+            ("", true, EITHER),
+            ("search([1, 4294967295], 5000)", true, QUESTION),
+        ] {
+            let failure = Failure {
+                message: format!("timed out after 2.0 s. {QUESTION} While testing: {input}"),
+                ..Failure::default()
+            };
+            assert_eq!(
+                message(&failure, small_inputs_pass),
+                format!("timed out after 2.0 s. {cause} While testing: {input}")
+            );
+        }
+    }
+}

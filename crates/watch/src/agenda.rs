@@ -1,0 +1,71 @@
+//! Loads the agenda for watch mode, and runs the quiz and mock interviews from it.
+
+use std::io::{self, Write};
+use std::process::Command;
+
+use backlings_study::agenda::{Agenda, MockChoice};
+use backlings_ui::prompt;
+
+use super::effects::EffectRunner;
+use super::interview::Following;
+use super::session::{End, Event, Notice, Practice, Purpose};
+
+impl EffectRunner {
+    pub(super) fn agenda(&self) -> anyhow::Result<Agenda> {
+        self.workspace
+            .agenda(self.exercise_list.course(), &self.store)
+    }
+
+    /// Returns `None` during a mock interview, which has no agenda.
+    pub(super) fn load_agenda(&self, purpose: Purpose) -> Option<Event> {
+        if matches!(self.following, Following::Interview(..)) {
+            return None;
+        }
+        Some(match self.agenda() {
+            Ok(agenda) => Event::Agenda(Box::new(agenda), purpose),
+            Err(error) => Event::DeferredNotice(Notice::warn(error.to_string())),
+        })
+    }
+
+    /// Runs the command as a child process, like a terminal editor, so that it gets the keys and
+    /// Ctrl-C to itself. The session then ends, because the command may have changed any exercise.
+    pub(super) fn practice(&mut self, practice: &Practice) -> Event {
+        let (ran, back) = self.with_terminal_released(|| self.run_command(practice));
+        match (ran, back) {
+            (_, Err(_)) => Event::Gone,
+            (Ok(()), Ok(())) => Event::Leave(End::Practiced),
+            (Err(error), Ok(())) => Event::Notice(Notice::warn(format!(
+                "Couldn't run `backlings {}`: {error}. Quit and run it yourself.",
+                arguments(practice).join(" ")
+            ))),
+        }
+    }
+
+    fn run_command(&self, practice: &Practice) -> io::Result<()> {
+        let mut command = Command::new(std::env::current_exe()?);
+        command.arg("--workspace").arg(self.workspace.root());
+        if let Some(track) = &self.track {
+            command.arg("--track").arg(track);
+        }
+        writeln!(io::stdout())?;
+        // The command reports its own errors, so its exit code adds nothing.
+        command.args(arguments(practice)).status()?;
+        let course = self.exercise_list.course();
+        if self.workspace.live_coding_mock(course).is_none() {
+            writeln!(io::stdout(), "\nPress Enter to return to your exercise.")?;
+            prompt::enter()?;
+        }
+        Ok(())
+    }
+}
+
+fn arguments(practice: &Practice) -> Vec<&str> {
+    match practice {
+        Practice::Quiz => vec!["quiz"],
+        Practice::Mock(MockChoice::Coding { company }) => match company {
+            Some(company) => vec!["mock", "coding", "--company", company],
+            None => vec!["mock", "coding"],
+        },
+        Practice::Mock(MockChoice::Design { name, .. }) => vec!["mock", "design", name],
+    }
+}

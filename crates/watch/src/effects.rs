@@ -1,0 +1,523 @@
+//! Performs the session's effects on the workspace, the progress store, the judge and the editor.
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::mpsc::Sender;
+
+use backlings_course::{File, problem_text, schedule_status};
+use backlings_judge::{Judge, TestPlan, Verdict};
+use backlings_progress::{Entry, StateError, Store};
+use backlings_study::interview::Help;
+use backlings_ui::editor::{Editor, Location};
+use backlings_ui::terminal::{Terminal, with_default_stop};
+use backlings_workspace::{LearnerSpeed, Saved, Workspace, activity};
+use jiff::Timestamp;
+
+use super::Message;
+use super::background::BackgroundTask;
+use super::exercise_list::ExerciseList;
+use super::input::Signals;
+use super::interview::Following;
+use super::session::{Effect, Event, Judged, Notice, Purpose};
+use super::watcher::FileWatcher;
+use super::worker::{Job, Worker};
+
+/// Runs the session's effects and owns the resources they need.
+pub(super) struct EffectRunner {
+    pub(super) workspace: Workspace,
+    pub(super) store: Store,
+    pub(super) exercise_list: Arc<ExerciseList>,
+    pub(super) files: FileWatcher,
+    /// Declared before `terminal` so that it's dropped first, which stops any test run before the
+    /// terminal is restored.
+    pub(super) worker: Worker,
+    /// The latest check with a real tool. Replacing it cancels it.
+    pub(super) real_check: Option<BackgroundTask>,
+    /// The latest collection of an incident's evidence. Replacing it cancels it.
+    pub(super) inspection: Option<BackgroundTask>,
+    pub(super) judge: Judge,
+    pub(super) terminal: Terminal,
+    pub(super) signals: Signals,
+    pub(super) edit_command: Option<String>,
+    pub(super) track: Option<PathBuf>,
+    pub(super) tx: Sender<Message>,
+    /// The schedule status that was last reported.
+    pub(super) last_schedule_status: Option<String>,
+    /// The learner's pace, as estimated at startup. It stays fixed so that the schedule doesn't
+    /// shift mid-session.
+    pub(super) speed: LearnerSpeed,
+    pub(super) following: Following,
+}
+
+impl EffectRunner {
+    /// Performs an effect and returns any events that it produces immediately.
+    pub(super) fn perform(&mut self, effect: Effect) -> Vec<Event> {
+        match effect {
+            Effect::Watch(item) => self.files.watch(item, std::time::Instant::now()),
+            Effect::Judge(id, item, plan) => return self.judge(id, item, plan),
+            Effect::Add(name) => {
+                let item = self.exercise_list.add(&name, self.store.progress());
+                return Vec::from_iter(item.map(|item| Event::Added(Box::new(item))));
+            }
+            Effect::Check(id, mut items) => {
+                // An exercise under review was reset to its stub but still counts as done, so skip
+                // it. Skip the stages too, or a project in the middle of an edit would fail them all.
+                let progress = self.store.progress();
+                items.retain(|&item| {
+                    let exercise = self.exercise_list.exercise(item);
+                    !progress.in_review(&exercise.name) && !exercise.is_stage()
+                });
+                self.worker.submit(Job::Check { id, items });
+            }
+            Effect::LoadAgenda(purpose) => return Vec::from_iter(self.load_agenda(purpose)),
+            Effect::Review(name) => return self.review(&name),
+            Effect::Cancel => self.worker.cancel(),
+            Effect::Advise(item, judged) => self.worker.advise(item, judged),
+            Effect::LoadChapter(item) => {
+                let list = &self.exercise_list;
+                if let Some(section) = list.course().section_of(list.exercise(item)) {
+                    self.workspace.record_reading(&mut self.store, &section.id);
+                }
+                return vec![self.chapter(item)];
+            }
+            Effect::LoadReading(section) => {
+                self.workspace.record_reading(&mut self.store, &section);
+                return Vec::from_iter(self.reading(&section));
+            }
+            Effect::LoadAfter(item) => {
+                let exercise = self.workspace.variant(self.exercise_list.exercise(item));
+                let course = self.exercise_list.course();
+                let after = exercise.map_or(String::new(), |it| course.after(&it));
+                return vec![Event::After(item, after)];
+            }
+            Effect::LoadSolution(item) => return vec![self.solution(item)],
+            Effect::RecordHintUse(item) => {
+                return self.update_problem(item, |problem| problem.help.extend([Help::Hint]));
+            }
+            Effect::RecordSolutionUse(item) => {
+                let name = &self.exercise_list.exercise(item).name;
+                let entry =
+                    Entry::event(Timestamp::now(), name, backlings_progress::Event::Solution);
+                return error_notice(self.store.record(&entry));
+            }
+            Effect::RecordComplexity(item, answers) => {
+                return self.update_problem(item, |problem| problem.complexity = Some(*answers));
+            }
+            Effect::RealCheck(item) => return vec![self.start_real_check(item)],
+            Effect::Inspect(item) => return Vec::from_iter(self.start_inspection(item)),
+            Effect::SetCurrent(item) => {
+                // An interview's time per problem is measured between these entries.
+                if matches!(self.following, Following::Interview(..)) {
+                    self.record_open(item);
+                }
+                let name = self.exercise_list.exercise(item).name.clone();
+                let changed = self.store.update(|progress| progress.set_current(&name));
+                return error_notice(changed);
+            }
+            Effect::Record(item, judged) => return self.record(item, &judged),
+            Effect::SetPending(items) => {
+                let now = Timestamp::now();
+                let names = items
+                    .iter()
+                    .map(|&item| &self.exercise_list.exercise(item).name);
+                return names
+                    .flat_map(|name| error_notice(self.store.reopen(name, now)))
+                    .collect();
+            }
+            Effect::ShowHint(item, index) => {
+                let exercise = self.exercise_list.exercise(item);
+                return error_notice(self.workspace.record_hint(exercise, index, &mut self.store));
+            }
+            Effect::Reset(item) => return self.reset(item),
+            Effect::Undo(item) => return self.undo(item),
+            Effect::Restore(item) => return self.restore(item),
+            // The event loop handles these, because they affect the screen.
+            Effect::Open(..)
+            | Effect::Practice(_)
+            | Effect::Suspend
+            | Effect::Redraw
+            | Effect::Quit(_) => {}
+        }
+        Vec::new()
+    }
+
+    fn record_open(&mut self, item: usize) {
+        let name = &self.exercise_list.exercise(item).name;
+        let here = Entry::event(Timestamp::now(), name, backlings_progress::Event::Open);
+        // This only improves time tracking. If the store isn't writable, other operations report
+        // that.
+        let _ = self.store.record(&here);
+    }
+
+    /// Records that the learner opened `item`, and reports the schedule status.
+    pub(super) fn begin(&mut self, item: usize) -> Vec<Event> {
+        self.record_open(item);
+        if self.store.progress().plan.is_some() {
+            let course = self.exercise_list.course();
+            let activity = activity(course, &self.store).unwrap_or_default();
+            self.speed = LearnerSpeed::of(course, &activity);
+        }
+        self.schedule_status().into_iter().collect()
+    }
+
+    /// Returns the schedule status if it has changed.
+    fn schedule_status(&mut self) -> Option<Event> {
+        let progress = self.store.progress();
+        let (course, today) = (self.exercise_list.course(), backlings_study::today());
+        let status = match progress.active_interview_plan(today) {
+            Some(plan) => Some(
+                self.workspace
+                    .plan_status(course, progress, plan)
+                    .to_string(),
+            ),
+            None => progress.plan.as_ref().and_then(|_| {
+                let blocks = backlings_study::blocks(course, &progress.roadmap);
+                let stages =
+                    backlings_study::schedule(progress, &blocks, |h| self.speed.minutes_in(h));
+                let status = schedule_status(&stages, today, |name| progress.is_done(name));
+                status.map(|status| status.to_string())
+            }),
+        };
+        if status == self.last_schedule_status {
+            return None;
+        }
+        self.last_schedule_status.clone_from(&status);
+        Some(Event::ScheduleStatus(status))
+    }
+
+    fn review(&mut self, name: &str) -> Vec<Event> {
+        let course = self.exercise_list.course();
+        let Some(exercise) = course.exercise(name) else {
+            return Vec::new();
+        };
+        match self.workspace.review(course, exercise, &mut self.store) {
+            Ok(saved) => {
+                let backup_note = self.backup_note(&saved);
+                let notice = Notice::good(format!("Reset {name} for review.{backup_note}"));
+                vec![Event::ReviewStarted(name.into()), Event::Notice(notice)]
+            }
+            Err(error) => vec![Event::Notice(Notice::warn(error.to_string()))],
+        }
+    }
+
+    /// Picks up progress changes made by other processes.
+    pub(super) fn refresh(&mut self) -> Vec<Event> {
+        let mut events = Vec::from_iter(self.follow_interview());
+        if self.store.refresh().unwrap_or(false) {
+            events.push(Event::Done(self.exercise_list.done(self.store.progress())));
+        }
+        events.extend(self.schedule_status());
+        events.extend(self.notices());
+        events
+    }
+
+    /// Restores the exercise's tests if they were modified, and returns a notice about it.
+    pub(super) fn restore_tests(&mut self, item: usize) -> Option<Event> {
+        let exercise = self.exercise_list.exercise(item);
+        let notes =
+            self.workspace
+                .restore_tests(self.exercise_list.course(), exercise, &mut self.store);
+        (!notes.is_empty()).then(|| Event::Notice(Notice::warn(notes.join("; "))))
+    }
+
+    fn judge(&mut self, id: u64, item: usize, plan: TestPlan) -> Vec<Event> {
+        let sources = match self.files.read() {
+            Ok(sources) => sources,
+            Err(why) => return vec![Event::Unreadable(why)],
+        };
+        let (course, exercise) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        let untouched = self.workspace.is_untouched(course, exercise, &sources);
+        let (workspace, progress) = (&self.workspace, self.store.progress());
+        let untouched = untouched.then(|| workspace.joining_note(course, progress, exercise));
+        self.worker.submit(Job::Judge {
+            id,
+            item,
+            sources,
+            plan,
+        });
+        // The judge always uses the course's own tests, regardless of the copy in the workspace.
+        let restored = self.restore_tests(item);
+        Vec::from_iter(untouched.map(Event::Untouched).into_iter().chain(restored))
+    }
+
+    /// Verdicts on untouched stubs aren't recorded, but the editor still needs their dependencies.
+    pub(super) fn join_group(&self, verdict: &Verdict) {
+        let course = self.exercise_list.course();
+        if let Some(exercise) = course.exercise(&verdict.exercise) {
+            let notes = self.workspace.join_group(course, exercise, verdict);
+            if !notes.is_empty() {
+                let _ = self
+                    .tx
+                    .send(Message::DeferredNotice(Notice::warn(notes.join("; "))));
+            }
+        }
+    }
+
+    fn record(&mut self, item: usize, judged: &Judged) -> Vec<Event> {
+        let Judged {
+            verdict, sources, ..
+        } = judged;
+        // Only a summary is recorded, so don't clone the messages and output.
+        let mut record = Verdict {
+            exercise: verdict.exercise.clone(),
+            hash: verdict.hash,
+            kind: verdict.kind.clone(),
+            expected: Vec::new(),
+            passed: Vec::new(),
+            failures: Vec::new(),
+            filter: verdict.filter.clone(),
+            unfinished: verdict.unfinished,
+            printed: Vec::new(),
+            known_mistake: verdict.known_mistake.clone(),
+            diagnostics: Vec::new(),
+            endpoints: Vec::new(),
+            notes: Vec::new(),
+            output: String::new(),
+            compile: verdict.compile,
+            run: verdict.run,
+            cpu: verdict.cpu,
+        };
+        let exercise = self.exercise_list.exercise(item);
+        let course = self.exercise_list.course();
+        self.workspace
+            .record(course, exercise, &mut record, sources, &mut self.store);
+        let mut events: Vec<Event> = self.notices().collect();
+        if verdict.passed() {
+            let (course, progress) = (self.exercise_list.course(), self.store.progress());
+            let exercise = self.exercise_list.exercise(item);
+            let note = backlings_study::project_note(course, progress, exercise);
+            events.extend(note.map(|note| Event::DeferredNotice(Notice::info(note))));
+            events.extend(self.load_agenda(Purpose::Refresh));
+        }
+        if !record.notes.is_empty() {
+            events.push(Event::Notice(Notice::warn(record.notes.join("; "))));
+        }
+        events
+    }
+
+    fn chapter(&self, item: usize) -> Event {
+        let (course, exercise) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        let section = course.section_of(exercise);
+        let text = section.map_or(Ok(None), |section| {
+            course.chapter(course.topic(exercise), section)
+        });
+        match text {
+            Ok(text) => Event::Chapter(item, text.unwrap_or_default()),
+            Err(error) => Event::Notice(Notice::warn(error.to_string())),
+        }
+    }
+
+    fn reading(&self, section: &str) -> Option<Event> {
+        let course = self.exercise_list.course();
+        let (topic, section) = course.section(section)?;
+        Some(match course.chapter(topic, section) {
+            Ok(text) => Event::Reading {
+                minutes: section.minutes,
+                text: text.unwrap_or_default(),
+            },
+            Err(error) => Event::Notice(Notice::warn(error.to_string())),
+        })
+    }
+
+    fn solution(&self, item: usize) -> Event {
+        let (course, exercise) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        if exercise.is_stage() {
+            let language = self.workspace.reference_language(course, exercise);
+            return match course.changes(exercise, &language) {
+                Ok(diff) => Event::Solution(item, vec![(format!("{language}.diff"), diff)]),
+                Err(error) => Event::Notice(Notice::warn(error.to_string())),
+            };
+        }
+        if backlings_workspace::has_new_cause(exercise, self.store.progress()) {
+            let why = "This review has a different cause, so its solution unlocks when you pass.";
+            return Event::Notice(Notice::info(why));
+        }
+        let exercise = match self.workspace.variant(exercise) {
+            Ok(exercise) => exercise,
+            Err(error) => return Event::Notice(Notice::warn(error.to_string())),
+        };
+        match course.changed_by_solution(&exercise) {
+            Ok(files) => {
+                let code = |file: File| {
+                    let text = String::from_utf8_lossy(&file.bytes);
+                    // Skip the problem statement, which the learner has already read.
+                    let problem = problem_text::header(&file.name, &text).len();
+                    let code = text[problem..].trim_start().to_string();
+                    (file.name, code)
+                };
+                Event::Solution(item, files.into_iter().map(code).collect())
+            }
+            Err(error) => Event::Notice(Notice::warn(error.to_string())),
+        }
+    }
+
+    fn reset(&mut self, item: usize) -> Vec<Event> {
+        let exercise = self.exercise_list.exercise(item);
+        match self
+            .workspace
+            .reset(self.exercise_list.course(), exercise, &mut self.store)
+        {
+            Ok(saved) => {
+                let backup_note = self.backup_note(&saved);
+                let notice = format!("Reset {}.{backup_note}", exercise.name);
+                vec![
+                    Event::Done(self.exercise_list.done(self.store.progress())),
+                    Event::Replaced(Notice::good(notice)),
+                ]
+            }
+            Err(error) => vec![Event::Notice(Notice::warn(error.to_string()))],
+        }
+    }
+
+    /// Undoes a reset. Asks for confirmation first if that would replace newer work.
+    fn undo(&mut self, item: usize) -> Vec<Event> {
+        let exercise = self.exercise_list.exercise(item);
+        match self
+            .workspace
+            .is_newest(self.exercise_list.course(), exercise, &self.store)
+        {
+            Ok(true) => vec![Event::ConfirmRestore],
+            Ok(false) => self.restore(item),
+            Err(error) => vec![Event::Notice(Notice::warn(error.to_string()))],
+        }
+    }
+
+    fn restore(&mut self, item: usize) -> Vec<Event> {
+        let (course, exercise) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        match self.workspace.restore(course, exercise, 1, &mut self.store) {
+            Ok(saved) => {
+                let backup_note = self.backup_note(&saved);
+                let notice = format!("Restored your version of {}.{backup_note}", exercise.name);
+                vec![
+                    Event::Done(self.exercise_list.done(self.store.progress())),
+                    Event::Replaced(Notice::good(notice)),
+                ]
+            }
+            Err(error) => vec![Event::Notice(Notice::warn(error.to_string()))],
+        }
+    }
+
+    fn backup_note(&self, saved: &Saved) -> String {
+        let moved = saved.moved_notes(&self.workspace).into_iter();
+        let moved: String = moved.map(|note| format!(" {note}.")).collect();
+        let Some(path) = &saved.path else {
+            return moved;
+        };
+        format!(
+            " The replaced version is saved in {}. Press u to restore it.{moved}",
+            self.workspace.display_path(path)
+        )
+    }
+
+    fn notices(&mut self) -> impl Iterator<Item = Event> + use<> {
+        let notices = self.store.take_notices().into_iter();
+        notices.map(|notice| Event::Notice(Notice::warn(notice.to_string())))
+    }
+
+    /// Opens an item in the editor, at `location` if given. Returns a notice if that failed and,
+    /// for a terminal editor, the result of reentering full-screen mode.
+    pub(super) fn open(
+        &mut self,
+        item: usize,
+        location: Option<&str>,
+    ) -> (Option<Event>, Option<io::Result<()>>) {
+        let warning = |text: String| Some(Event::Notice(Notice::warn(text)));
+        let editor = match Editor::find(self.edit_command.as_deref()) {
+            Ok(editor) => editor,
+            Err(error) => return (warning(error.to_string()), None),
+        };
+        let location = location_or_start(
+            self.workspace.root(),
+            &self
+                .workspace
+                .file_to_open(self.exercise_list.exercise(item)),
+            location,
+        );
+        if editor.needs_terminal() {
+            let (ended, back) =
+                self.with_terminal_released(|| editor.open_in_terminal(&location)?.wait());
+            let error = match ended {
+                Ok(status) if status.success() => None,
+                Ok(status) => Some(format!("{} failed ({status})", editor.name())),
+                Err(error) => Some(format!(
+                    "Couldn't start {}: {error}. Check EDITOR or `--edit-cmd`.",
+                    editor.name()
+                )),
+            };
+            return (error.and_then(warning), Some(back));
+        }
+        match editor.open_in_background(&location) {
+            Ok(child) => {
+                self.reap_editor(child, editor.name().to_string());
+                (None, None)
+            }
+            Err(error) => (
+                warning(format!(
+                    "Couldn't start {}: {error}. Check EDITOR or `--edit-cmd`.",
+                    editor.name()
+                )),
+                None,
+            ),
+        }
+    }
+
+    /// Leaves full-screen mode while `work` runs.
+    pub(super) fn with_terminal_released<T>(
+        &self,
+        work: impl FnOnce() -> T,
+    ) -> (T, io::Result<()>) {
+        self.terminal.release();
+        self.signals.set_editor_active(true);
+        let result = with_default_stop(work);
+        self.signals.set_editor_active(false);
+        (result, self.terminal.take())
+    }
+
+    /// Waits for a GUI editor in the background, so that it doesn't become a zombie, and reports if
+    /// it fails.
+    fn reap_editor(&self, mut child: std::process::Child, name: String) {
+        let tx = self.tx.clone();
+        let wait = move || {
+            if let Ok(status) = child.wait()
+                && !status.success()
+            {
+                let _ = tx.send(Message::EditorFailed(format!("{name} failed ({status})")));
+            }
+        };
+        // The editor still works if the thread can't be spawned.
+        drop(
+            std::thread::Builder::new()
+                .name("editor".into())
+                .spawn(wait),
+        );
+    }
+}
+
+fn error_notice<T>(result: Result<T, StateError>) -> Vec<Event> {
+    let error = result.err();
+    error
+        .map(|error| Event::Notice(Notice::warn(error.to_string())))
+        .into_iter()
+        .collect()
+}
+
+/// Parses `location`. Falls back to the start of the main file if it doesn't name an existing file.
+fn location_or_start(root: &Path, main: &str, location: Option<&str>) -> Location {
+    location
+        .and_then(|location| Location::parse(root, location))
+        .filter(|location| location.path.is_file())
+        .unwrap_or_else(|| Location::start(root.join(main)))
+}

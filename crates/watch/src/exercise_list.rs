@@ -1,0 +1,210 @@
+//! The exercises that watch mode steps through. An *item* is an index into this list.
+
+use std::collections::{HashMap, HashSet};
+use std::ops::Range;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use backlings_course::{Course, Exercise, FULL_ROADMAP};
+use backlings_progress::Progress;
+use backlings_study::interview::Mock;
+
+use super::session::{Chapter, Item, Stage};
+
+/// The exercises on the learner's roadmap, in order, followed by any others that they switched to.
+#[derive(Debug)]
+pub(super) struct ExerciseList {
+    course: Arc<Course>,
+    /// For each item, the exercise's index in the course. Items are only ever appended, so they
+    /// stay valid across threads.
+    indices: Mutex<Vec<usize>>,
+    /// The items that count toward the learner's progress. The others are extras.
+    counted: Range<usize>,
+    /// Whether this is a mock interview, in which exercises under review count as not done.
+    interview: bool,
+}
+
+impl ExerciseList {
+    /// Lists the learner's sequence, or the whole course if the sequence is empty. If `start`
+    /// isn't among them, it's inserted at the front.
+    pub(super) fn new(course: Arc<Course>, progress: &Progress, start: Option<&str>) -> Self {
+        let mut names: Vec<&str> = names(backlings_study::sequence(&course, progress));
+        if names.is_empty() {
+            names = self::names(course.exercises_in_order(FULL_ROADMAP));
+        }
+        let extra =
+            start.filter(|start| !names.contains(start) && course.exercise(start).is_some());
+        names.splice(0..0, extra);
+        let mut list = Self::of(&course, &names);
+        list.counted.start = usize::from(extra.is_some());
+        list
+    }
+
+    /// Lists only the problems of a mock interview.
+    pub(super) fn only(course: Arc<Course>, mock: &Mock) -> Self {
+        let names: Vec<&str> = mock.problems.iter().map(|one| one.name.as_str()).collect();
+        Self {
+            interview: true,
+            ..Self::of(&course, &names)
+        }
+    }
+
+    /// Lists only the named exercises.
+    pub(super) fn of(course: &Arc<Course>, names: &[&str]) -> Self {
+        let all = course.exercises().iter().enumerate();
+        let positions: HashMap<&str, usize> = all
+            .map(|(position, exercise)| (exercise.name.as_str(), position))
+            .collect();
+        let indices: Vec<usize> = names
+            .iter()
+            .filter_map(|name| positions.get(name).copied())
+            .collect();
+        Self {
+            course: Arc::clone(course),
+            counted: 0..indices.len(),
+            indices: Mutex::new(indices),
+            interview: false,
+        }
+    }
+
+    fn indices(&self) -> MutexGuard<'_, Vec<usize>> {
+        self.indices.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Finds the exercise whose directory is `exercises/TOPIC/NAME`, if it may be added to the
+    /// list. The problems of a mock interview are fixed.
+    pub(super) fn addable(&self, topic: &str, name: &str) -> Option<&Exercise> {
+        let exercise = self.course.exercise(name);
+        exercise.filter(|exercise| !self.interview && exercise.topic_dir == topic)
+    }
+
+    /// Appends an exercise and returns its display data.
+    pub(super) fn add(&self, name: &str, progress: &Progress) -> Option<Item> {
+        let mut all = self.course.exercises().iter();
+        let position = all.position(|exercise| exercise.name == name)?;
+        let item = self.len();
+        self.indices().push(position);
+        Some(self.describe(item, progress))
+    }
+
+    pub(super) fn course(&self) -> &Course {
+        &self.course
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.indices().len()
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.indices().is_empty()
+    }
+
+    pub(super) fn exercise(&self, item: usize) -> &Exercise {
+        &self.course.exercises()[self.indices()[item]]
+    }
+
+    /// Finds an item by exercise name.
+    pub(super) fn item(&self, name: &str) -> Option<usize> {
+        let all = self.course.exercises();
+        self.indices()
+            .iter()
+            .position(|&index| all[index].name == name)
+    }
+
+    /// Finds the item whose directory is `exercises/TOPIC/NAME`.
+    pub(super) fn item_in(&self, topic: &str, name: &str) -> Option<usize> {
+        self.item(name)
+            .filter(|&item| self.exercise(item).topic_dir == topic)
+    }
+
+    fn is_done(&self, progress: &Progress, exercise: &Exercise) -> bool {
+        let name = &exercise.name;
+        progress.is_done(name) && !(self.interview && progress.in_review(name))
+    }
+
+    /// Returns whether each item is done.
+    pub(super) fn done(&self, progress: &Progress) -> Vec<bool> {
+        let items = 0..self.len();
+        items
+            .map(|item| self.is_done(progress, self.exercise(item)))
+            .collect()
+    }
+
+    /// Returns the exercise's chapter, if it has one.
+    fn chapter(&self, exercise: &Exercise) -> Option<Chapter> {
+        let section = self.course.section_of(exercise)?;
+        let path = section.chapter_path(self.course.topic(exercise));
+        self.course.bundle().contains(&path).then(|| Chapter {
+            title: section.title.clone(),
+            minutes: section.minutes,
+        })
+    }
+
+    fn stage(&self, exercise: &Exercise, progress: &Progress) -> Option<Stage> {
+        let project = exercise.project.clone()?;
+        let earlier = self.course.earlier_stages(exercise);
+        let statement = self.course.statement(exercise);
+        let previous = earlier.last();
+        let previous =
+            previous.filter(|it| backlings_study::is_in_roadmap(&self.course, progress, it));
+        Some(Stage {
+            number: earlier.len() + 1,
+            total: self.course.stages(&project).len(),
+            previous: previous.map(|stage| stage.name.clone()),
+
+            statement: statement.unwrap_or_else(|error| error.to_string()),
+            project,
+        })
+    }
+
+    /// Returns the display data for every item.
+    pub(super) fn items(&self, progress: &Progress) -> Vec<Item> {
+        let items = 0..self.len();
+        items.map(|item| self.describe(item, progress)).collect()
+    }
+
+    /// Returns the display data for the rest of the course, which a search also covers.
+    pub(super) fn unlisted(&self, progress: &Progress) -> Vec<Item> {
+        if self.interview {
+            return Vec::new();
+        }
+        let listed: HashSet<usize> = self.indices().iter().copied().collect();
+        let all = self.course.exercises().iter().enumerate();
+        all.filter(|(index, _)| !listed.contains(index))
+            .map(|(_, exercise)| self.describe_exercise(exercise, true, progress))
+            .collect()
+    }
+
+    fn describe(&self, item: usize, progress: &Progress) -> Item {
+        let is_extra = !self.counted.contains(&item);
+        self.describe_exercise(self.exercise(item), is_extra, progress)
+    }
+
+    fn describe_exercise(&self, exercise: &Exercise, is_extra: bool, progress: &Progress) -> Item {
+        Item {
+            name: exercise.name.clone(),
+            title: exercise.title.clone(),
+            other_titles: exercise.other_titles.clone(),
+            topic: self.course.topic(exercise).title.clone(),
+            // In an interview, the concepts and the chapter would give away the pattern.
+            concepts: if self.interview {
+                Vec::new()
+            } else {
+                exercise.concepts.clone()
+            },
+            chapter: self.chapter(exercise).filter(|_| !self.interview),
+            difficulty: exercise.difficulty,
+            minutes: exercise.minutes,
+            path: exercise.edit_path(),
+            is_incident: exercise.is_incident(),
+            stage: self.stage(exercise, progress),
+            hints: exercise.hints.clone(),
+            is_extra,
+            done: self.is_done(progress, exercise),
+        }
+    }
+}
+
+fn names(exercises: Vec<&Exercise>) -> Vec<&str> {
+    let names = exercises.into_iter().map(|exercise| exercise.name.as_str());
+    names.collect()
+}

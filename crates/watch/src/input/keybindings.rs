@@ -1,0 +1,421 @@
+//! The key bindings. The help screen is generated from these tables.
+
+use backlings_base::text;
+use backlings_ui::{Style, Tone};
+
+/// A key that watch mode recognizes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Key {
+    /// A character, in the case it was typed.
+    Char(char),
+    /// Ctrl plus a character.
+    Ctrl(char),
+    /// Enter.
+    Enter,
+    /// Escape.
+    Escape,
+    /// Backspace.
+    Backspace,
+    /// Up arrow.
+    Up,
+    /// Down arrow.
+    Down,
+    /// Page Up.
+    PageUp,
+    /// Page Down.
+    PageDown,
+    /// Home.
+    Home,
+    /// End.
+    End,
+}
+
+#[cfg(not(unix))]
+impl Key {
+    /// Converts a crossterm event. Returns `None` for key releases and unsupported keys.
+    pub fn from_event(event: crossterm::event::KeyEvent) -> Option<Self> {
+        use crossterm::event::{KeyCode, KeyEventKind, KeyModifiers};
+
+        if event.kind == KeyEventKind::Release {
+            return None;
+        }
+        let ctrl = event.modifiers.contains(KeyModifiers::CONTROL);
+        Some(match event.code {
+            KeyCode::Char(character) if ctrl => Self::Ctrl(character.to_ascii_lowercase()),
+            KeyCode::Char(character) => Self::Char(character),
+            KeyCode::Enter => Self::Enter,
+            KeyCode::Esc => Self::Escape,
+            KeyCode::Backspace => Self::Backspace,
+            KeyCode::Up => Self::Up,
+            KeyCode::Down => Self::Down,
+            KeyCode::PageUp => Self::PageUp,
+            KeyCode::PageDown => Self::PageDown,
+            KeyCode::Home => Self::Home,
+            KeyCode::End => Self::End,
+            _ => return None,
+        })
+    }
+}
+
+/// What a key does on the main screen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Shows the next hint.
+    Hint,
+    /// Shows the chapter.
+    Chapter,
+    /// Goes to the next exercise.
+    Next,
+    /// Goes to the previous exercise.
+    Previous,
+    /// Opens the exercise list.
+    List,
+    /// Reruns the tests.
+    Run,
+    /// Runs only the first failing test until it passes, or goes back to running all tests.
+    Focus,
+    /// Shows or hides the output of passing tests.
+    ShowOutput,
+    /// Shows the full verdict.
+    Everything,
+    /// Checks the exercise with the real tool.
+    RealCheck,
+    /// Shows a stage's instructions or an incident's dashboard.
+    Inspect,
+    /// Shows the solution.
+    Solution,
+    /// Resets the exercise.
+    Reset,
+    /// Undoes a reset.
+    Restore,
+    /// Opens the editor.
+    Open,
+    /// Shows or hides today's agenda.
+    Agenda,
+    /// Starts a review that is due.
+    Review,
+    /// Starts the flashcards.
+    Quiz,
+    /// Starts the interview plan's next task.
+    PlanTask,
+    /// Starts a mock interview.
+    Mock,
+    /// Rechecks all completed exercises.
+    Check,
+    /// Switches to the exercise whose file was just saved.
+    GoToSaved,
+    /// Continues after a pass, or dismisses the hint.
+    Continue,
+    /// Shows the help.
+    Help,
+    /// Quits watch mode.
+    Quit,
+    /// Suspends to the shell.
+    Suspend,
+    /// Redraws the screen.
+    Redraw,
+}
+
+/// Maps keys to an action and describes it for the help screen.
+#[derive(Clone, Copy, Debug)]
+pub struct Binding {
+    /// The keys. The footer shows the first one.
+    pub keys: &'static [Key],
+    /// The action that they trigger.
+    pub action: Action,
+    /// The label in the footer, or an empty string if the key isn't shown there.
+    pub short: &'static str,
+    /// The description on the help screen.
+    pub help: &'static str,
+}
+
+const fn binding(
+    keys: &'static [Key],
+    action: Action,
+    short: &'static str,
+    help: &'static str,
+) -> Binding {
+    Binding {
+        keys,
+        action,
+        short,
+        help,
+    }
+}
+
+/// The main screen's bindings, in the order that the help screen lists them.
+pub const MAIN: &[Binding] = &[
+    binding(
+        &[Key::Char('h')],
+        Action::Hint,
+        "hint",
+        "show the next hint (each reveals more)",
+    ),
+    binding(
+        &[Key::Char('i')],
+        Action::Inspect,
+        "inspect",
+        "show a stage's instructions or an incident's dashboard",
+    ),
+    binding(
+        &[Key::Char('t')],
+        Action::Chapter,
+        "chapter",
+        "read the chapter for this exercise",
+    ),
+    binding(
+        &[Key::Char('n')],
+        Action::Next,
+        "next",
+        "go to the next exercise",
+    ),
+    binding(
+        &[Key::Char('p')],
+        Action::Previous,
+        "previous",
+        "go to the previous exercise",
+    ),
+    binding(
+        &[Key::Char('l')],
+        Action::List,
+        "list",
+        "pick an exercise from the list",
+    ),
+    binding(
+        &[Key::Char('a')],
+        Action::Everything,
+        "all",
+        "show all messages, all output and the hints so far",
+    ),
+    binding(
+        &[Key::Char('f')],
+        Action::Focus,
+        "focus",
+        "run only the first failing test until it passes",
+    ),
+    binding(
+        &[Key::Char('w')],
+        Action::Agenda,
+        "today",
+        "show or hide what is due today",
+    ),
+    binding(
+        &[Key::Char('v')],
+        Action::Review,
+        "",
+        "review an exercise that is due (asks first)",
+    ),
+    binding(
+        &[Key::Char('z')],
+        Action::Quiz,
+        "",
+        "quiz yourself with flashcards",
+    ),
+    binding(
+        &[Key::Char('b')],
+        Action::PlanTask,
+        "",
+        "begin the next task of your interview plan",
+    ),
+    binding(
+        &[Key::Char('m')],
+        Action::Mock,
+        "",
+        "start a mock interview (asks first)",
+    ),
+    binding(
+        &[Key::Char('d')],
+        Action::ShowOutput,
+        "",
+        "show or hide the debug output of passing tests",
+    ),
+    binding(&[Key::Char('r')], Action::Run, "", "rerun the tests"),
+    binding(
+        &[Key::Char('e')],
+        Action::RealCheck,
+        "",
+        "check with the real external tool, such as Terraform",
+    ),
+    binding(
+        &[Key::Char('s')],
+        Action::Solution,
+        "",
+        "show the solution (after you pass)",
+    ),
+    binding(
+        &[Key::Char('o')],
+        Action::Open,
+        "",
+        "open the editor at the first error",
+    ),
+    binding(
+        &[Key::Char('x')],
+        Action::Reset,
+        "",
+        "reset the exercise (asks first and saves your version)",
+    ),
+    binding(
+        &[Key::Char('u')],
+        Action::Restore,
+        "",
+        "undo the last reset (asks before replacing newer work)",
+    ),
+    binding(
+        &[Key::Char('c')],
+        Action::Check,
+        "",
+        "check that all completed exercises still pass",
+    ),
+    binding(
+        &[Key::Char('g')],
+        Action::GoToSaved,
+        "",
+        "switch to the other exercise you just saved",
+    ),
+    binding(
+        &[Key::Enter, Key::Char(' '), Key::Escape],
+        Action::Continue,
+        "",
+        "continue after a pass, or dismiss the hint",
+    ),
+    binding(&[Key::Ctrl('l')], Action::Redraw, "", "redraw the screen"),
+    binding(
+        &[Key::Ctrl('z')],
+        Action::Suspend,
+        "",
+        "suspend to the shell (resume with `fg`)",
+    ),
+    binding(&[Key::Char('?')], Action::Help, "help", "show this help"),
+    binding(
+        &[Key::Char('q'), Key::Ctrl('c'), Key::Ctrl('d')],
+        Action::Quit,
+        "quit",
+        "quit",
+    ),
+];
+
+/// Returns the action for a key on the main screen, ignoring case.
+pub fn action(key: Key) -> Option<Action> {
+    let key = match key {
+        Key::Char(character) => Key::Char(character.to_ascii_lowercase()),
+        other => other,
+    };
+    MAIN.iter()
+        .find(|binding| binding.keys.contains(&key))
+        .map(|binding| binding.action)
+}
+
+/// Returns the display name of the first key for an action.
+pub fn key_name(action: Action) -> String {
+    let binding = MAIN.iter().find(|binding| binding.action == action);
+    binding.map_or_else(String::new, |binding| name(binding.keys[0]))
+}
+
+/// Returns the key's display name.
+pub fn name(key: Key) -> String {
+    match key {
+        Key::Char(' ') => "Space".into(),
+        Key::Char(character) => character.to_string(),
+        Key::Ctrl(character) => format!("Ctrl-{}", character.to_ascii_uppercase()),
+        Key::Enter => "Enter".into(),
+        Key::Escape => "Esc".into(),
+        Key::Backspace => "Backspace".into(),
+        Key::Up => "Up".into(),
+        Key::Down => "Down".into(),
+        Key::PageUp => "PgUp".into(),
+        Key::PageDown => "PgDn".into(),
+        Key::Home => "Home".into(),
+        Key::End => "End".into(),
+    }
+}
+
+/// The key bindings for the other screens, with their descriptions.
+pub const OTHERS: &[(&str, &[(&str, &str)])] = &[
+    (
+        "In the exercise list",
+        &[
+            ("j k g G", "move (or use the arrow keys, PgUp and PgDn)"),
+            ("Enter", "open the selected exercise"),
+            ("/", "search the whole course by title, topic or concept"),
+            ("d", "toggle showing only completed exercises"),
+            ("p", "toggle showing only pending exercises"),
+            ("q, Esc", "back"),
+        ],
+    ),
+    (
+        "In the pager",
+        &[
+            (
+                "j k g G Space",
+                "scroll (or use the arrow keys, PgUp and PgDn)",
+            ),
+            ("q, Esc", "back"),
+        ],
+    ),
+];
+
+/// Renders the help screen.
+pub fn help(style: &Style) -> Vec<String> {
+    let mut lines = Vec::new();
+    let line = |keys: &str, help: &str| {
+        let keys = style.paint(Tone::Info, text::pad(keys, 16));
+        format!("  {keys} {help}")
+    };
+    for binding in MAIN {
+        let names: Vec<String> = binding.keys.iter().map(|&key| name(key)).collect();
+        lines.push(line(&names.join(" "), binding.help));
+    }
+    for (title, keys) in OTHERS {
+        lines.push(String::new());
+        lines.push(style.paint(Tone::Strong, title));
+        lines.extend(keys.iter().map(|(keys, help)| line(keys, help)));
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    #[test]
+    fn no_key_is_bound_twice() {
+        let keys: Vec<Key> = MAIN
+            .iter()
+            .flat_map(|binding| binding.keys)
+            .copied()
+            .collect();
+        for (index, key) in keys.iter().enumerate() {
+            assert!(!keys[..index].contains(key), "{key:?}");
+            assert!(action(*key).is_some());
+        }
+    }
+
+    #[test]
+    fn the_docs_mention_every_key() {
+        let docs = include_str!("../../../../docs/commands.md");
+        let main = MAIN.iter().flat_map(|binding| binding.keys);
+        let others = OTHERS
+            .iter()
+            .flat_map(|(_, bindings)| *bindings)
+            .flat_map(|(keys, _)| keys.split_whitespace())
+            .map(|key| key.trim_end_matches(',').to_string());
+        let missing: BTreeSet<String> = main
+            .map(|&key| name(key))
+            .chain(others)
+            .map(|key| format!("`{key}`"))
+            .filter(|key| !docs.contains(key))
+            .collect();
+        assert!(
+            missing.is_empty(),
+            "docs/commands.md doesn't mention {missing:?}"
+        );
+    }
+
+    #[test]
+    fn caps_lock_makes_no_difference() {
+        assert_eq!(action(Key::Char('H')), Some(Action::Hint));
+        assert_eq!(action(Key::Char('#')), None);
+    }
+}

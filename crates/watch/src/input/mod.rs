@@ -1,0 +1,178 @@
+//! Reads keys and signals, each on its own thread.
+
+#[cfg(unix)]
+mod decode;
+pub mod keybindings;
+
+use std::io;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{Sender, channel};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use backlings_ui::terminal::Restorer;
+
+use super::Message;
+
+/// The session that receives keys. A blocked read can't be interrupted, so one thread reads the
+/// keys for all sessions of this process.
+static SESSION: Mutex<Option<Sender<Message>>> = Mutex::new(None);
+
+/// Accompanies a key. The next key isn't read until this is dropped, so that the reader can't steal
+/// input from an editor that the key opened in this terminal.
+pub(super) type KeyHandled = Sender<()>;
+
+/// Sends all further keys to `tx`.
+///
+/// # Errors
+/// Fails if the thread can't be spawned.
+pub(super) fn send_keys_to(tx: Sender<Message>) -> io::Result<()> {
+    let mut session = SESSION.lock().unwrap_or_else(PoisonError::into_inner);
+    if session.replace(tx).is_none() {
+        std::thread::Builder::new()
+            .name("keys".into())
+            .spawn(read)?;
+    }
+    Ok(())
+}
+
+/// Sends a message to the current session. Between sessions, it is discarded.
+fn send(message: Message) {
+    if let Some(tx) = &*SESSION.lock().unwrap_or_else(PoisonError::into_inner) {
+        let _ = tx.send(message);
+    }
+}
+
+/// Sends a key and waits until it has been handled.
+fn send_key(key: keybindings::Key) {
+    let (handled, dropped) = channel();
+    send(Message::Key(key, handled));
+    let _ = dropped.recv();
+}
+
+/// Reads keys directly from the terminal. The crossterm reader loses keys that arrive together with
+/// a resize, and it spins when the terminal is closed.
+#[cfg(unix)]
+fn read() {
+    use rustix::io::Errno;
+
+    let mut bytes = Vec::new();
+    let mut buffer = [0; 1024];
+    loop {
+        match rustix::io::read(rustix::stdio::stdin(), &mut buffer) {
+            Ok(read) if read > 0 => bytes.extend_from_slice(&buffer[..read]),
+            Err(Errno::INTR) => {}
+            // Another program may have left the terminal in nonblocking mode.
+            Err(Errno::AGAIN) => drop(wait_for_input()),
+            _ => return send(Message::Gone),
+        }
+        let mut keys = decode::keys(&mut bytes, false);
+        if !bytes.is_empty() && !wait_for_input() {
+            keys.extend(decode::keys(&mut bytes, true));
+        }
+        keys.into_iter().for_each(send_key);
+    }
+}
+
+/// Waits briefly for the rest of an escape sequence, which a network connection may split.
+#[cfg(all(unix, not(target_vendor = "apple")))]
+fn wait_for_input() -> bool {
+    use rustix::event::{PollFd, PollFlags, Timespec, poll};
+
+    const TIMEOUT: Timespec = Timespec {
+        tv_sec: 0,
+        tv_nsec: 30_000_000,
+    };
+    let stdin = rustix::stdio::stdin();
+    let mut terminal = [PollFd::new(&stdin, PollFlags::IN)];
+    poll(&mut terminal, Some(&TIMEOUT)).is_ok_and(|ready| ready > 0)
+}
+
+/// `poll` doesn't work on terminals on macOS, so a key must arrive in a single read.
+#[cfg(target_vendor = "apple")]
+fn wait_for_input() -> bool {
+    std::thread::sleep(std::time::Duration::from_millis(1));
+    false
+}
+
+#[cfg(not(unix))]
+fn read() {
+    use crossterm::event::{self, Event};
+    loop {
+        match event::read() {
+            Ok(Event::Key(key)) => {
+                if let Some(key) = keybindings::Key::from_event(key) {
+                    send_key(key);
+                }
+            }
+            Ok(Event::Resize(..)) => send(Message::Resized),
+            Ok(_) => {}
+            Err(_) => return send(Message::Gone),
+        }
+    }
+}
+
+/// Listens for signals. A second termination signal during shutdown exits immediately.
+pub(super) struct Signals {
+    editor_active: Arc<AtomicBool>,
+}
+
+impl Signals {
+    /// Ignores SIGINT while an editor has the terminal, because Ctrl-C is meant for the editor.
+    pub(super) fn set_editor_active(&self, editor_active: bool) {
+        self.editor_active.store(editor_active, Ordering::SeqCst);
+    }
+
+    /// Starts listening.
+    ///
+    /// # Errors
+    /// Fails if the handlers can't be registered or the thread can't be spawned.
+    #[cfg(unix)]
+    pub(super) fn start(tx: Sender<Message>, restorer: Restorer) -> io::Result<Self> {
+        use signal_hook::consts::{SIGCONT, SIGHUP, SIGINT, SIGTERM, SIGTSTP, SIGWINCH};
+
+        use super::session::Signal;
+
+        let editor_active = Arc::new(AtomicBool::new(false));
+        let ignore_sigint = Arc::clone(&editor_active);
+        let mut signals = signal_hook::iterator::Signals::new([
+            SIGINT, SIGTERM, SIGHUP, SIGTSTP, SIGCONT, SIGWINCH,
+        ])?;
+        let listen = move || {
+            let mut ending = false;
+            for number in &mut signals {
+                let message = match number {
+                    SIGWINCH => Message::Resized,
+                    SIGTSTP => Message::Signal(Signal::Stop),
+                    SIGCONT => Message::Signal(Signal::Continue),
+                    SIGINT if ignore_sigint.load(Ordering::SeqCst) => continue,
+                    number => {
+                        let number = u8::try_from(number).unwrap_or(SIGTERM as u8);
+                        if std::mem::replace(&mut ending, true) {
+                            restorer.restore();
+                            std::process::exit(128 + i32::from(number));
+                        }
+                        Message::Signal(Signal::End(number))
+                    }
+                };
+                if tx.send(message).is_err() {
+                    return;
+                }
+            }
+        };
+        std::thread::Builder::new()
+            .name("signals".into())
+            .spawn(listen)?;
+        Ok(Self { editor_active })
+    }
+
+    /// This platform has no signals. Ctrl-C arrives as a key.
+    ///
+    /// # Errors
+    /// Never fails.
+    #[cfg(not(unix))]
+    pub(super) fn start(_: Sender<Message>, _: Restorer) -> io::Result<Self> {
+        Ok(Self {
+            editor_active: Arc::new(AtomicBool::new(false)),
+        })
+    }
+}

@@ -1,0 +1,95 @@
+//! Connects watch mode to the stored mock coding interview.
+
+use std::time::Duration;
+
+use backlings_study::interview::{Help, Mock, Problem, Stopwatch};
+use jiff::SignedDuration;
+
+use super::effects::EffectRunner;
+use super::exercise_list::ExerciseList;
+use super::session::{End, Event, Interview, InterviewProblem, Item, Notice};
+
+/// What watch mode checks on disk in order to follow interviews.
+pub(super) enum Following {
+    /// The session runs this interview.
+    Interview(Box<Mock>, Stopwatch),
+    /// The session runs the course, and has already looked at this many stored interviews.
+    Course { mocks_seen: usize },
+}
+
+impl Following {
+    /// Starts timing the interview, if there is one.
+    pub(super) fn new(interview: Option<&Mock>) -> Self {
+        match interview {
+            Some(mock) => Self::Interview(Box::new(mock.clone()), Stopwatch::start(mock)),
+            None => Self::Course { mocks_seen: 0 },
+        }
+    }
+}
+
+/// Returns the session's state for a new or resumed interview.
+pub(super) fn state(mock: &Mock, list: &ExerciseList, items: &[Item]) -> Interview {
+    let problems = items.iter().enumerate().map(|(index, item)| {
+        let stored = mock.problems.iter().find(|one| one.name == item.name);
+        let complexity = list.exercise(index).complexity.clone();
+        let complexity = complexity.filter(|table| table.errors().is_empty());
+        let answered = stored.is_some_and(|problem| problem.complexity.is_some());
+        InterviewProblem {
+            debriefed: answered || (item.done && complexity.is_none()),
+            hints_unlocked: stored.is_some_and(|problem| problem.help.contains(&Help::Hint)),
+            complexity,
+        }
+    });
+    Interview::new(time_left(mock, mock.used()), problems.collect())
+}
+
+fn time_left(mock: &Mock, used: SignedDuration) -> Duration {
+    Duration::try_from(mock.limit().saturating_sub(used)).unwrap_or_default()
+}
+
+impl EffectRunner {
+    /// Reports the interview's stored state, or that another terminal started or ended one.
+    pub(super) fn follow_interview(&mut self) -> Option<Event> {
+        let (workspace, list) = (&self.workspace, &self.exercise_list);
+        match &mut self.following {
+            Following::Course { mocks_seen } => {
+                let count = workspace.mock_count();
+                if std::mem::replace(mocks_seen, count) == count {
+                    return None;
+                }
+                let started = workspace.live_coding_mock(list.course());
+                started.map(|_| Event::Leave(End::InterviewStarted))
+            }
+            Following::Interview(mock, stopwatch) => {
+                let mock = workspace.reload_mock(list.course(), mock);
+                if mock.ended.is_some() {
+                    return Some(Event::Leave(End::InterviewOver));
+                }
+                let used = stopwatch.keep_time(&workspace.state_dir(), Some(&self.store), &mock);
+                let answered = mock.problems.iter().filter(|one| one.complexity.is_some());
+                Some(Event::Interview {
+                    left: time_left(&mock, used),
+                    answered: answered.filter_map(|one| list.item(&one.name)).collect(),
+                })
+            }
+        }
+    }
+
+    /// Changes an item's entry in the stored interview.
+    pub(super) fn update_problem(
+        &self,
+        item: usize,
+        change: impl FnOnce(&mut Problem),
+    ) -> Vec<Event> {
+        let Following::Interview(mock, _) = &self.following else {
+            return Vec::new();
+        };
+        let list = &self.exercise_list;
+        let name = &list.exercise(item).name;
+        let saved = self
+            .workspace
+            .update_problem(list.course(), mock, name, change);
+        let warning = |error| Event::Notice(Notice::warn(format!("Not recorded: {error}")));
+        Vec::from_iter(saved.err().map(warning))
+    }
+}

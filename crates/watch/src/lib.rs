@@ -1,0 +1,450 @@
+//! Watch mode: judges the exercise on every save and advances when it passes.
+//!
+//! A single event loop receives messages from the key, signal, file watcher and judge threads. It
+//! passes them to the [`session`] as events, performs the resulting effects and redraws the screen.
+
+mod agenda;
+mod background;
+mod effects;
+mod exercise_list;
+mod input;
+mod inspect;
+mod interview;
+mod options;
+mod real_check;
+mod saves;
+pub mod serve;
+pub mod session;
+mod update_notice;
+mod view;
+mod watcher;
+mod worker;
+
+use std::io::{self, Stdout};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU16, Ordering};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::time::{Duration, Instant};
+
+pub use options::{Options, Summary, WatchContext, WatchError};
+
+pub use session::End;
+
+use effects::EffectRunner;
+use exercise_list::ExerciseList;
+use input::keybindings::Key;
+use input::{KeyHandled, Signals};
+use interview::Following;
+use session::{Checked, Effect, Event, Judged, Notice, Purpose, Session, Signal, Start};
+use watcher::{Change, FileWatcher, FsEvent};
+use worker::Worker;
+
+use backlings_judge::JudgeStep;
+use backlings_ui::editor::Editor;
+use backlings_ui::terminal::Terminal;
+use backlings_ui::{Screen, Style};
+use backlings_workspace::{LearnerSpeed, Workspace};
+
+/// How often to poll for changes that send no event: the clock, the terminal and the progress
+/// store.
+const TICK: Duration = Duration::from_secs(1);
+/// The polling interval while the elapsed time is on screen.
+const BUSY_TICK: Duration = Duration::from_millis(200);
+
+/// Replaces the course's farewell message if the exercises come from an interview plan.
+const PLAN_FINISHED: &str = "You've finished every exercise in your interview plan. Run \
+    `backlings plan` to see any remaining mock interviews and reviews, or `backlings plan --clear` \
+    to return to your roadmap.";
+
+/// A message from a background thread to the event loop.
+enum Message {
+    Key(Key, KeyHandled),
+    Resized,
+    Gone,
+    #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has signals"))]
+    Signal(Signal),
+    FsEvent(FsEvent),
+    Step(u64, JudgeStep),
+    Judged(u64, Option<Arc<Judged>>),
+    Checking {
+        id: u64,
+        done: usize,
+        total: usize,
+    },
+    Checked(u64, Option<Vec<(usize, Checked)>>),
+    Advice(usize, Vec<String>),
+    RealCheck(usize, Box<backlings_judge::real_tools::Report>),
+    Inspected(usize, session::Inspection),
+    EditorFailed(String),
+    DeferredNotice(Notice),
+    Broken,
+}
+
+/// Runs watch mode until the learner quits, a termination signal arrives or the terminal closes.
+///
+/// # Errors
+/// Fails if there are no exercises, the terminal can't be used or the judge thread panics.
+pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
+    let WatchContext {
+        workspace,
+        mut store,
+        course,
+        judge,
+        options,
+    } = context;
+    let renamed = update_notice::renamed(&workspace, &course, &mut store);
+    let progress = store.progress();
+    // An interview has its own exercise list and starts at the first unsolved problem.
+    let remembered = progress
+        .current
+        .as_deref()
+        .filter(|_| options.interview.is_none());
+    let start = options.start.as_deref().or(remembered);
+    let course = Arc::new(course);
+    let exercise_list = Arc::new(match &options.interview {
+        Some(interview) => ExerciseList::only(course, interview),
+        None => ExerciseList::new(course, progress, start),
+    });
+    if exercise_list.is_empty() {
+        return Err(WatchError::Empty);
+    }
+    let items = exercise_list.items(progress);
+    let pending = || items.iter().position(|item| !item.done);
+    let current = start
+        .and_then(|name| exercise_list.item(name))
+        .filter(|&item| options.interview.is_none() || !items[item].done)
+        .or_else(pending)
+        .unwrap_or(0);
+    let chapter = options.welcome && items[current].chapter.is_some();
+    let plan = progress.active_interview_plan(backlings_study::today());
+    let farewell = if plan.is_some_and(|plan| plan.exercises().next().is_some()) {
+        PLAN_FINISHED.to_string()
+    } else {
+        exercise_list.course().messages().farewell.clone()
+    };
+    let following = Following::new(options.interview.as_ref());
+    let (session, mut effects) = Session::new(Start {
+        course_name: exercise_list.course().name().to_string(),
+        root: workspace.root().to_path_buf(),
+        farewell,
+        interview: options
+            .interview
+            .as_ref()
+            .map(|mock| interview::state(mock, &exercise_list, &items)),
+        items,
+        current,
+        advance: !options.no_advance,
+        has_editor: Editor::find(options.edit_command.as_deref()).is_ok(),
+        notice: renamed.or(options.notice.map(Notice::info)),
+        style: Style::stdout(),
+        size: Terminal::size(),
+    });
+
+    if chapter {
+        effects.push(Effect::LoadChapter(current));
+    }
+
+    let (tx, messages) = mpsc::channel();
+    let terminal = Terminal::new();
+    // Install the handlers first, so that a signal can't leave the terminal in raw mode.
+    let signals = Signals::start(tx.clone(), terminal.restorer()).map_err(WatchError::Terminal)?;
+    terminal.take().map_err(WatchError::Terminal)?;
+    // Do this before drawing, or a key pressed right away could go to the previous session.
+    input::send_keys_to(tx.clone()).map_err(WatchError::Terminal)?;
+    let mut screen = Screen::new(io::stdout());
+    // Draw before the slow steps: starting the worker, finding the toolchain and watching hundreds
+    // of directories.
+    let drawn = screen.draw(view::frame(&session), session.size());
+    drawn.map_err(WatchError::Terminal)?;
+
+    let compiler_width = judge.width();
+    let worker = Worker::start(
+        judge.clone(),
+        workspace.clone(),
+        Arc::clone(&exercise_list),
+        tx.clone(),
+    )
+    .map_err(WatchError::Terminal)?;
+    let files = files(&workspace, &exercise_list, &tx);
+    if options.interview.is_none() {
+        update_notice::check_in_background(&workspace, &exercise_list, &tx);
+    }
+    let runner = EffectRunner {
+        real_check: None,
+        inspection: None,
+        judge,
+        workspace,
+        store,
+        exercise_list,
+        files,
+        worker,
+        terminal,
+        signals,
+        edit_command: options.edit_command,
+        track: options.track,
+        tx,
+        last_schedule_status: None,
+        speed: LearnerSpeed::default(),
+        following,
+    };
+    let mut watch = Watch {
+        compiler_width,
+        session,
+        screen,
+        runner,
+        messages,
+        started: Instant::now(),
+        deferred: Vec::new(),
+        end: None,
+    };
+    watch.begin(effects, options.poll);
+    watch.run()
+}
+
+fn files(
+    workspace: &Workspace,
+    exercise_list: &Arc<ExerciseList>,
+    tx: &Sender<Message>,
+) -> FileWatcher {
+    let tx = tx.clone();
+    let forward = move |fs_event| {
+        // Sending fails only during shutdown.
+        let _ = tx.send(Message::FsEvent(fs_event));
+    };
+    FileWatcher::new(
+        workspace.root(),
+        Arc::clone(exercise_list),
+        Arc::new(forward),
+    )
+}
+
+/// The event loop and its state.
+struct Watch {
+    /// The width that the compiler formats its diagnostics for.
+    compiler_width: Arc<AtomicU16>,
+    session: Session,
+    screen: Screen<Stdout>,
+    runner: EffectRunner,
+    messages: Receiver<Message>,
+    started: Instant,
+    /// Effects that are deferred until the screen has been drawn.
+    deferred: Vec<Effect>,
+    end: Option<End>,
+}
+
+impl Watch {
+    fn begin(&mut self, effects: Vec<Effect>, poll: bool) {
+        self.perform(effects);
+        for event in self.runner.begin(self.session.current()) {
+            self.event(event);
+        }
+        if poll {
+            let changes = self.runner.files.poll("Started with `--poll`".into());
+            self.changed(changes);
+        } else {
+            self.runner.files.listen();
+        }
+        let unlisted = self
+            .runner
+            .exercise_list
+            .unlisted(self.runner.store.progress());
+        self.event(Event::Unlisted(unlisted));
+        self.perform(vec![Effect::LoadAgenda(Purpose::Greet)]);
+    }
+
+    fn run(mut self) -> Result<Summary, WatchError> {
+        let mut next_tick = Instant::now() + TICK;
+        loop {
+            if self.end.is_none() && self.draw().is_err() {
+                self.end = Some(End::TerminalClosed);
+            }
+            // Do this even when quitting, so that a pass that just arrived is saved.
+            let deferred = std::mem::take(&mut self.deferred);
+            if !deferred.is_empty() {
+                self.perform_now(deferred);
+                continue;
+            }
+            if let Some(end) = self.end {
+                return Ok(self.summary(end));
+            }
+            let tick = if self.session.is_busy() {
+                BUSY_TICK
+            } else {
+                TICK
+            };
+            next_tick = next_tick.min(Instant::now() + tick);
+            let wake = next_tick.min(self.runner.files.next_scan());
+            match self
+                .messages
+                .recv_timeout(wake.saturating_duration_since(Instant::now()))
+            {
+                Ok(message) => self.handle_message(message)?,
+                Err(RecvTimeoutError::Timeout) => {}
+                // This can't happen, because the runner holds a sender.
+                Err(RecvTimeoutError::Disconnected) => return Err(WatchError::Broken),
+            }
+            while let Ok(message) = self.messages.try_recv() {
+                self.handle_message(message)?;
+            }
+            let now = Instant::now();
+            if now >= self.runner.files.next_scan() {
+                let changes = self.runner.files.scan(now);
+                self.changed(changes);
+            }
+            if now >= next_tick {
+                next_tick = now + tick;
+                self.tick();
+            }
+        }
+    }
+
+    fn draw(&mut self) -> io::Result<()> {
+        self.screen
+            .draw(view::frame(&self.session), self.session.size())
+    }
+
+    fn tick(&mut self) {
+        if !Terminal::is_open() {
+            return self.event(Event::Gone);
+        }
+        // A resize signal can be missed, and none is sent while the process is suspended.
+        if Terminal::size() != self.session.size() {
+            self.event(Event::Resized(Terminal::size()));
+        }
+        for event in self.runner.refresh() {
+            self.event(event);
+        }
+        self.event(Event::Tick);
+    }
+
+    fn handle_message(&mut self, message: Message) -> Result<(), WatchError> {
+        match message {
+            Message::Key(key, handled) => {
+                self.event(Event::Key(key));
+                drop(handled);
+            }
+            Message::Resized => {
+                // The terminal may have clipped its contents even if it's back to the same size.
+                self.screen.forget();
+                self.event(Event::Resized(Terminal::size()));
+            }
+            Message::Gone => self.event(Event::Gone),
+            Message::Signal(signal) => self.event(Event::Signal(signal)),
+            Message::FsEvent(fs_event) => {
+                let changes = self.runner.files.handle_event(fs_event, Instant::now());
+                self.changed(changes);
+            }
+            Message::Step(id, step) => self.event(Event::Step(id, step)),
+            Message::Judged(id, judged) => {
+                if let Some(judged) = &judged {
+                    self.runner.join_group(&judged.verdict);
+                }
+                let on_disk = self.runner.files.on_disk();
+                self.event(Event::Judged {
+                    id,
+                    judged,
+                    on_disk,
+                });
+            }
+            Message::Checking { id, done, total } => {
+                self.event(Event::Checking { id, done, total })
+            }
+            Message::Checked(id, results) => self.event(Event::Checked(id, results)),
+            Message::Advice(item, advice) => self.event(Event::Advice(item, advice)),
+            Message::Inspected(item, result) => self.event(Event::Inspected(item, result)),
+            Message::RealCheck(item, report) => self.event(Event::RealCheck(item, Some(report))),
+            Message::EditorFailed(why) => self.event(Event::Notice(Notice::warn(why))),
+            Message::DeferredNotice(notice) => self.event(Event::DeferredNotice(notice)),
+            Message::Broken => return Err(WatchError::Broken),
+        }
+        Ok(())
+    }
+
+    fn changed(&mut self, changes: Vec<Change>) {
+        for change in changes {
+            match change {
+                Change::Saved => self.event(Event::Saved),
+                Change::Elsewhere(item) => self.event(Event::SavedElsewhere(item)),
+                Change::Unlisted(name) => self.event(Event::SavedUnlisted(name)),
+                Change::Project(name) => self.event(Event::SavedProject(name)),
+                Change::Unreadable(why) => self.event(Event::Unreadable(why)),
+                Change::Polling(how) => self.event(Event::Watching(Some(how))),
+                Change::TestsTouched => {
+                    let notice = self.runner.restore_tests(self.session.current());
+                    notice.into_iter().for_each(|event| self.event(event));
+                }
+            }
+        }
+    }
+
+    fn event(&mut self, event: Event) {
+        if let Event::Resized(size) = &event {
+            let width = u16::try_from(size.width).unwrap_or(u16::MAX);
+            self.compiler_width.store(width, Ordering::Relaxed);
+        }
+        let effects = self.session.update(event, self.started.elapsed());
+        self.perform(effects);
+    }
+
+    fn perform(&mut self, effects: Vec<Effect>) {
+        let (deferred, now): (Vec<Effect>, Vec<Effect>) =
+            effects.into_iter().partition(Effect::can_wait);
+        self.deferred.extend(deferred);
+        self.perform_now(now);
+    }
+
+    fn perform_now(&mut self, effects: Vec<Effect>) {
+        for effect in effects {
+            match effect {
+                Effect::Quit(end) => self.end = Some(end),
+                Effect::Suspend => {
+                    let back = self.runner.terminal.suspend();
+                    self.resumed(back);
+                }
+                Effect::Redraw => {
+                    let back = self.runner.terminal.take();
+                    self.resumed(back);
+                }
+                Effect::Open(item, location) => {
+                    let (notice, back) = self.runner.open(item, location.as_deref());
+                    notice.into_iter().for_each(|event| self.event(event));
+                    if let Some(back) = back {
+                        self.resumed(back);
+                    }
+                }
+                Effect::Practice(practice) => {
+                    // The command must see a pass that has only just arrived.
+                    let deferred = std::mem::take(&mut self.deferred);
+                    self.perform_now(deferred);
+                    let event = self.runner.practice(&practice);
+                    self.resumed(Ok(()));
+                    self.event(event);
+                }
+                effect => {
+                    for event in self.runner.perform(effect) {
+                        self.event(event);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Forces a full redraw after another program has used the terminal.
+    fn resumed(&mut self, back: io::Result<()>) {
+        if back.is_err() {
+            self.end = Some(End::TerminalClosed);
+        }
+        self.screen.forget();
+        self.event(Event::Resized(Terminal::size()));
+    }
+
+    fn summary(&self, end: End) -> Summary {
+        Summary {
+            end,
+            agenda: (end == End::Quit)
+                .then(|| self.runner.agenda().ok())
+                .flatten(),
+            current: self.session.item().name.clone(),
+        }
+    }
+}

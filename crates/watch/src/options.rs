@@ -1,0 +1,76 @@
+//! The inputs and results of watch mode.
+
+use std::io;
+use std::path::PathBuf;
+
+use backlings_course::Course;
+use backlings_judge::Judge;
+use backlings_progress::Store;
+use backlings_study::agenda::Agenda;
+use backlings_study::interview::Mock;
+use backlings_workspace::Workspace;
+
+use super::session::End;
+
+/// Everything that watch mode needs to run.
+pub struct WatchContext {
+    /// The learner's workspace.
+    pub workspace: Workspace,
+    /// The workspace's progress store.
+    pub store: Store,
+    /// The course.
+    pub course: Course,
+    /// The judge for this workspace.
+    pub judge: Judge,
+    /// The options.
+    pub options: Options,
+}
+
+/// Options that control how watch mode behaves.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// The name of the exercise to start at. Defaults to the current exercise.
+    pub start: Option<String>,
+    /// Stay on an exercise after it passes instead of advancing automatically.
+    pub no_advance: bool,
+    /// Poll for saves instead of relying on file system events.
+    pub poll: bool,
+    /// The command that opens a file in an editor.
+    pub edit_command: Option<String>,
+    /// The `--track` option, to pass on to the commands that watch mode runs.
+    pub track: Option<PathBuf>,
+    /// Open the exercise's chapter first, because the workspace was just created.
+    pub welcome: bool,
+    /// A notice to show at startup.
+    pub notice: Option<String>,
+    /// Run this mock coding interview instead of the course.
+    pub interview: Option<Mock>,
+}
+
+/// Why watch mode failed.
+#[derive(Debug, thiserror::Error)]
+pub enum WatchError {
+    /// There are no exercises to watch.
+    #[error("the course has no exercises")]
+    Empty,
+    /// Setting up the terminal, a signal handler or a thread failed.
+    #[error("can't use the terminal: {0}; try `backlings run`, which doesn't need one")]
+    Terminal(#[source] io::Error),
+    /// The judge thread panicked.
+    #[error(
+        "the judge crashed because of a bug in backlings; please report it and include the \
+         output above"
+    )]
+    Broken,
+}
+
+/// The outcome of a session.
+#[derive(Clone, Debug)]
+pub struct Summary {
+    /// Why the session ended.
+    pub end: End,
+    /// The agenda, if the learner quit and their history is readable.
+    pub agenda: Option<Agenda>,
+    /// The name of the exercise that was open.
+    pub current: String,
+}

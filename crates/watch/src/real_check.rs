@@ -1,0 +1,62 @@
+//! Runs a check with the real tool on its own thread, so that saves are still judged meanwhile.
+
+use std::sync::Arc;
+
+use backlings_base::supervise::Cancel;
+use backlings_course::Exercise;
+use backlings_judge::real_tools::Request;
+use backlings_judge::{Sources, Verdict};
+
+use super::Message;
+use super::background::BackgroundTask;
+use super::effects::EffectRunner;
+use super::session::{Event, Notice};
+
+impl EffectRunner {
+    /// Starts checking an item, and returns the event that says so or explains why not.
+    pub(super) fn start_real_check(&mut self, item: usize) -> Event {
+        self.real_check = None;
+        let exercise = self.exercise_list.exercise(item);
+        let Some(check) = exercise.real.clone() else {
+            return Event::Notice(Notice::info(
+                "This exercise can't be checked with a real tool.",
+            ));
+        };
+        let sources = match Sources::read(self.workspace.root(), exercise) {
+            Ok(sources) => sources,
+            Err(error) => return Event::Notice(Notice::warn(error.to_string())),
+        };
+        let (list, state) = (Arc::clone(&self.exercise_list), self.workspace.state());
+        let (tx, judge) = (self.tx.clone(), self.judge.clone());
+        let work = move |cancel: &Cancel| {
+            let request = Request {
+                course: list.course(),
+                exercise: list.exercise(item),
+                check: &check,
+                sources: &sources,
+                judge: &judge,
+                state: &state,
+            };
+            if let Ok(report) = request.run(cancel, &|_| {}) {
+                // Sending fails only during shutdown.
+                let _ = tx.send(Message::RealCheck(item, Box::new(report)));
+            }
+        };
+        match BackgroundTask::spawn("real", work) {
+            Ok(task) => {
+                self.real_check = Some(task);
+                Event::RealCheck(item, None)
+            }
+            Err(error) => Event::Notice(Notice::warn(format!("Couldn't start the check: {error}"))),
+        }
+    }
+}
+
+/// Returns the note that follows a pass by a simulator.
+pub(super) fn note(exercise: &Exercise, verdict: &Verdict) -> Option<String> {
+    let check = exercise.real.as_ref().filter(|_| verdict.passed())?;
+    Some(format!(
+        "These tests use a simulator. Press e to also check your work with {}.",
+        check.tools()
+    ))
+}

@@ -1,0 +1,244 @@
+//! Runs an exercise or a project as a server, and restarts it on every save.
+
+use std::sync::Arc;
+use std::thread::{self, ScopedJoinHandle};
+use std::time::Duration;
+
+use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
+use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest};
+use backlings_judge::{Judge, JudgeError, ServerBuild, Service, Sources, system_stage};
+use backlings_ui::status_line::StepLine;
+use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::{Mark, Style, invocation, output, sanitize};
+use backlings_workspace::Workspace;
+
+use super::saves::Saves;
+
+/// How often to check for Ctrl-C while waiting for a save.
+pub const QUIT_INTERVAL: Duration = Duration::from_millis(50);
+
+/// Returns a token that is canceled by Ctrl-C or a termination signal, so that the port is free
+/// again by the time backlings exits.
+#[cfg(unix)]
+pub fn quit_on_signal() -> std::io::Result<Cancel> {
+    use signal_hook::consts::{SIGHUP, SIGINT, SIGTERM};
+
+    let quit = Cancel::new();
+    let mut signals = signal_hook::iterator::Signals::new([SIGINT, SIGTERM, SIGHUP])?;
+    let token = quit.clone();
+    thread::Builder::new()
+        .name("signals".into())
+        .spawn(move || signals.forever().for_each(|_| token.cancel()))?;
+    Ok(quit)
+}
+
+/// Without signals, Ctrl-C ends backlings, and the server ends with it.
+#[cfg(not(unix))]
+pub fn quit_on_signal() -> std::io::Result<Cancel> {
+    Ok(Cancel::new())
+}
+
+/// Everything that stays the same between restarts.
+pub struct Session {
+    pub workspace: Workspace,
+    pub course: Arc<Course>,
+    pub exercise: Exercise,
+    pub judge: Judge,
+    pub port: u16,
+    pub quit: Cancel,
+    pub style: Style,
+}
+
+/// What to run.
+enum Server {
+    Exercise(ServerBuild, ServerTest),
+    Project(Service),
+}
+
+/// The thread that supervises a server. Dropping this stops the server and waits until it is gone.
+struct Running<'scope> {
+    stop: Cancel,
+    thread: Option<ScopedJoinHandle<'scope, ()>>,
+}
+
+impl Running<'_> {
+    fn is_alive(&self) -> bool {
+        self.thread.as_ref().is_some_and(|it| !it.is_finished())
+    }
+}
+
+impl Drop for Running<'_> {
+    fn drop(&mut self) {
+        self.stop.cancel();
+        if let Some(thread) = self.thread.take() {
+            let _ = thread.join();
+        }
+    }
+}
+
+impl Session {
+    /// Starts the server and restarts it after every save, until the learner quits.
+    pub fn serve(&self) {
+        let root = self.workspace.root();
+        let mut saves = Saves::watch(root, Arc::clone(&self.course), &self.exercise);
+        thread::scope(|scope| {
+            let mut running: Option<Running<'_>> = None;
+            while !self.quit.is_cancelled() {
+                match self.build() {
+                    Some(server) => {
+                        // The old server has to release the port first.
+                        let verb = match running.take() {
+                            Some(_) => "Restarted",
+                            None => "Serving",
+                        };
+                        self.status(Mark::Passed, &self.announcement(verb, &server));
+                        let stop = Cancel::new();
+                        let token = stop.clone();
+                        let thread = scope.spawn(move || self.supervise(server, &token));
+                        running = Some(Running {
+                            stop,
+                            thread: Some(thread),
+                        });
+                    }
+                    None if self.quit.is_cancelled() => {}
+                    None if running.as_ref().is_some_and(Running::is_alive) => self.status(
+                        Mark::Attention,
+                        "The previous version is still running. Fix the error and save again.",
+                    ),
+                    None => self.status(
+                        Mark::Attention,
+                        "Fix the error and save to start the server, or press Ctrl-C to stop.",
+                    ),
+                }
+                while !self.quit.is_cancelled() && !saves.wait(QUIT_INTERVAL) {}
+            }
+        });
+        self.print("\nStopped.");
+    }
+
+    fn announcement(&self, verb: &str, server: &Server) -> String {
+        let keys = "Save to restart it, or press Ctrl-C to stop.";
+        let Some(project) = &self.exercise.project else {
+            return format!("{verb} {}. {keys}", self.exercise.name);
+        };
+        let url = format!("http://127.0.0.1:{}", self.port);
+        let data = self.judge.temporary_data_dir(&self.exercise, self.port);
+        let data = data.filter(|_| matches!(server, Server::Project(_)));
+        let data = data.map_or_else(String::new, |dir| {
+            format!(
+                " DATA_DIR is {}, which starts empty.",
+                self.workspace.display_path(&dir)
+            )
+        });
+        format!("{verb} {project} at {url}. {keys}{data}")
+    }
+
+    /// Compiles the files that are on disk now. If that fails, prints the reason.
+    fn build(&self) -> Option<Server> {
+        let (course, exercise) = (&*self.course, &self.exercise);
+        let sources = Sources::read(self.workspace.root(), exercise)
+            .map_err(|error| output::error(&self.workspace.explain_missing(exercise, error).into()))
+            .ok()?;
+        let line = StepLine::stderr();
+        let (judge, on) = (&self.judge, &mut |step| line.show(&step));
+        let system = exercise
+            .is_stage()
+            .then(|| system_stage(course, exercise, &sources));
+        let built = if matches!(system, Some(None)) {
+            let built = judge.build_project(course, exercise, &sources, &self.quit, on);
+            built.ok()?.map(|service| Ok(Server::Project(service)))
+        } else {
+            let exercise = system.flatten().unwrap_or(exercise);
+            let built = judge.build_server(course, exercise, &sources, &self.quit, on);
+            line.clear();
+            let server = |build| {
+                Ok(Server::Exercise(
+                    build,
+                    self.server_test(exercise, &sources)?,
+                ))
+            };
+            built.ok()?.map(server)
+        };
+        line.clear();
+        match built {
+            Ok(server) => server.map_err(|error| output::error(&error)).ok(),
+            Err(failure) => {
+                let viewport = Viewport {
+                    width: output::columns(),
+                    ..Viewport::UNBOUNDED
+                };
+                let lines = verdict::lines(&failure, viewport, &self.style);
+                self.print(&format!("\n{}", lines.join("\n")));
+                None
+            }
+        }
+    }
+
+    /// Finds the test that runs the server, and warns if it predates the stable port.
+    fn server_test(&self, exercise: &Exercise, sources: &Sources) -> anyhow::Result<ServerTest> {
+        let name = &exercise.name;
+        let Some(test) = self.course.server_test(exercise, &sources.files)? else {
+            anyhow::bail!(
+                "your code no longer has the ignored test `serve_until_stopped`, which starts the \
+                 server; undo that edit, or start over with `backlings reset {name}`"
+            );
+        };
+        let picks_its_own_port = sources.files.iter().any(|file| {
+            let text = String::from_utf8_lossy(&file.bytes);
+            file.name == test.file
+                && text.contains("\"127.0.0.1:0\"")
+                && !text.contains(PORT_VARIABLE)
+        });
+        if picks_its_own_port {
+            output::note(format!(
+                "`{}` in {} binds port 0, so the port changes on every restart; for a stable \
+                 port, make it bind the one in the {PORT_VARIABLE} environment variable",
+                test.function, test.file
+            ));
+        }
+        Ok(test)
+    }
+
+    /// Runs the server and prints its output. Explains why it ended, unless we stopped it.
+    fn supervise(&self, server: Server, stop: &Cancel) {
+        let mut print = |line: &str| {
+            let line = sanitize::lines(line, &self.style).next();
+            self.print(&line.unwrap_or_default());
+        };
+        let (judge, exercise, port) = (&self.judge, &self.exercise, self.port);
+        let ended = match server {
+            Server::Exercise(build, test) => {
+                judge.run_server(exercise, build, &test, port, stop, &mut print)
+            }
+            Server::Project(service) => {
+                judge.run_service(&self.course, exercise, service, port, stop, &mut print)
+            }
+        };
+        let what = match ended {
+            Ok(Termination::Cancelled) | Err(JudgeError::Cancelled) => return,
+            Ok(Termination::Exited(ExitKind::Code(0))) => "exited".into(),
+            Ok(Termination::Exceeded(LimitExceeded::Memory(used))) => {
+                format!("was stopped because it used {} MiB of memory", used >> 20)
+            }
+            Ok(_) => "crashed".into(),
+            Err(JudgeError::Environment(error)) => {
+                format!("could not run: {}; {}", error.what, error.help)
+            }
+        };
+        let message = format!("The server {what}. Save a change to start it again.");
+        self.status(Mark::Failed, &invocation::message(&message));
+    }
+
+    fn status(&self, mark: Mark, message: &str) {
+        let line = format!("{} {message}", self.style.sign(mark));
+        let line = output::wrap_message(&line, output::columns());
+        self.print(&format!("\n{line}"));
+    }
+
+    /// Prints a line. If nobody is reading the output anymore, the session ends.
+    fn print(&self, line: &str) {
+        if output::text(&format!("{line}\n")).is_err() {
+            self.quit.cancel();
+        }
+    }
+}

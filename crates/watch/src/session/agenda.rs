@@ -1,0 +1,104 @@
+//! Shows the agenda, and starts the things on it.
+
+use backlings_study::agenda::{Agenda, MockChoice, Review, Work};
+
+use super::{Effect, Notice, Overlay, Question, Session};
+
+/// Why the agenda is loaded. It is loaded again for every key, because the day may have changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    /// Greet a learner who is coming back.
+    Greet,
+    /// Keep it up to date after a pass.
+    Refresh,
+    /// Show it on request.
+    Show,
+    /// Start the first review that is due.
+    Review,
+    /// Start the interview plan's next task.
+    PlanTask,
+    /// Start a mock interview.
+    Mock,
+}
+
+/// A command that takes over the terminal until it ends.
+#[derive(Clone, Debug)]
+pub enum Practice {
+    /// `backlings quiz`.
+    Quiz,
+    /// `backlings mock coding` or `backlings mock design`.
+    Mock(MockChoice),
+}
+
+impl Session {
+    pub(super) fn agenda_loaded(&mut self, agenda: Agenda, purpose: Purpose) -> Vec<Effect> {
+        self.agenda = Some(agenda.clone());
+        let unavailable = match purpose {
+            Purpose::Refresh => return Vec::new(),
+            Purpose::Greet | Purpose::Show => {
+                self.is_agenda_open = purpose == Purpose::Show || !agenda.is_first_visit;
+                self.hint_dismissed |= purpose == Purpose::Show;
+                return Vec::new();
+            }
+            Purpose::Review => match agenda.review {
+                Some(review) => return self.start(Work::Review(review)),
+                None => "No reviews due. Run `backlings review --all` to see upcoming reviews.",
+            },
+            Purpose::PlanTask => match agenda.task {
+                Some(task) => return self.start(task.work),
+                None => "You have no planned tasks. `backlings plan` plans for an interview.",
+            },
+            Purpose::Mock => match agenda.mock {
+                Some(mock) => return self.start(Work::Mock(mock)),
+                None => "This course has no mock interviews.",
+            },
+        };
+        self.notice = Some(Notice::info(unavailable));
+        Vec::new()
+    }
+
+    pub(super) fn toggle_agenda(&mut self) -> Vec<Effect> {
+        if std::mem::take(&mut self.is_agenda_open) {
+            return Vec::new();
+        }
+        vec![Effect::LoadAgenda(Purpose::Show)]
+    }
+
+    /// Asks first if the work resets an exercise or starts a clock.
+    fn start(&mut self, work: Work) -> Vec<Effect> {
+        match work {
+            Work::Exercise { name, .. }
+            | Work::Review(Review {
+                name,
+                is_begun: true,
+                ..
+            }) => return self.open_exercise(name),
+            Work::Reading { section, .. } => {
+                return vec![
+                    Effect::LoadReading(section),
+                    Effect::LoadAgenda(Purpose::Refresh),
+                ];
+            }
+            Work::Review(review) => self.overlay = Some(Overlay::Confirm(Question::Review(review))),
+            Work::Mock(mock) => self.overlay = Some(Overlay::Confirm(Question::Mock(mock))),
+            Work::Rehearsal(instructions) => self.notice = Some(Notice::info(instructions)),
+        }
+        Vec::new()
+    }
+
+    /// Switches to an exercise, which doesn't have to be in the list.
+    pub(super) fn open_exercise(&mut self, name: String) -> Vec<Effect> {
+        self.is_agenda_open = false;
+        match self.items.iter().position(|item| item.name == name) {
+            Some(item) => self.go(item),
+            None => vec![Effect::Add(name)],
+        }
+    }
+
+    /// Whether the item belongs to a chapter in which every listed exercise is done.
+    pub(super) fn is_chapter_done(&self, item: usize) -> bool {
+        let item = &self.items[item];
+        let mut chapter = self.items.iter().filter(|it| it.chapter == item.chapter);
+        item.chapter.is_some() && !item.is_extra && chapter.all(|it| it.done || it.is_extra)
+    }
+}

@@ -1,0 +1,329 @@
+//! The session's inputs (events) and outputs (effects), as plain data.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use backlings_course::{ContentHash, Difficulty};
+use backlings_judge::real_tools::Report;
+use backlings_judge::{JudgeStep, Sources, TestPlan, Verdict};
+use backlings_study::agenda::Agenda;
+use backlings_study::interview::ComplexityAnswers;
+use backlings_ui::{Size, Tone};
+
+use crate::input::keybindings::Key;
+
+/// The display data for a chapter.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Chapter {
+    /// The chapter's title.
+    pub title: String,
+    /// The estimated reading time.
+    pub minutes: u32,
+}
+
+/// The display data for an exercise.
+#[derive(Clone, Debug)]
+pub struct Item {
+    /// The exercise's name.
+    pub name: String,
+    /// The exercise's title.
+    pub title: String,
+    /// Other names for the problem.
+    pub other_titles: Vec<String>,
+    /// The title of its topic.
+    pub topic: String,
+    /// The concepts that it teaches.
+    pub concepts: Vec<String>,
+    /// Its chapter, if it has one.
+    pub chapter: Option<Chapter>,
+    /// Its difficulty.
+    pub difficulty: Difficulty,
+    /// The estimated time to solve it.
+    pub minutes: u32,
+    /// The path of its main file or, for a stage, of its project, relative to the workspace.
+    pub path: String,
+    /// Whether it is a production incident.
+    pub is_incident: bool,
+    /// Its place in a project, if it is a stage.
+    pub stage: Option<super::Stage>,
+    /// Its hints.
+    pub hints: Vec<String>,
+    /// Whether it is outside the learner's sequence, and so doesn't count toward their progress.
+    pub is_extra: bool,
+    /// Whether it has passed.
+    pub done: bool,
+}
+
+impl Item {
+    /// Whether the lowercase `word` appears in the name, titles, topic, chapter or concepts, or is
+    /// a prefix of the difficulty.
+    pub fn mentions(&self, word: &str) -> bool {
+        let chapter = self.chapter.iter().map(|chapter| &chapter.title);
+        [&self.name, &self.title, &self.topic]
+            .into_iter()
+            .chain(&self.other_titles)
+            .chain(chapter)
+            .chain(&self.concepts)
+            .any(|text| text.to_lowercase().contains(word))
+            || self.difficulty.name().starts_with(word)
+    }
+}
+
+/// A verdict and the sources that it applies to.
+#[derive(Clone, Debug)]
+pub struct Judged {
+    /// The verdict.
+    pub verdict: Verdict,
+    /// The sources that were judged.
+    pub sources: Sources,
+    /// The indices of the hints that are only about finished steps.
+    pub finished_hints: Vec<usize>,
+    /// Whether the sources are a project.
+    pub is_stage: bool,
+}
+
+/// An input to the session.
+#[derive(Clone, Debug)]
+pub enum Event {
+    /// The current exercise's files changed.
+    Saved,
+    /// Another exercise's file was saved.
+    SavedElsewhere(usize),
+    /// A file of the named exercise, which isn't in the list, was saved.
+    SavedUnlisted(String),
+    /// The named project was saved, but the current exercise isn't one of its stages.
+    SavedProject(String),
+    /// The exercises that are not in the list were loaded.
+    Unlisted(Vec<Item>),
+    /// An exercise was added to the end of the list.
+    Added(Box<Item>),
+    /// The current exercise's files can't be read, for the given reason.
+    Unreadable(String),
+    /// A key was pressed.
+    Key(Key),
+    /// The files being judged are the unmodified stub. Contains the advice for a learner who joins
+    /// a project at this stage.
+    Untouched(Option<String>),
+    /// A run made progress.
+    Step(u64, JudgeStep),
+    /// A run finished.
+    Judged {
+        /// The run's ID.
+        id: u64,
+        /// The result, or `None` if the run was canceled.
+        judged: Option<Arc<Judged>>,
+        /// The hash of the files now on disk, if they are readable.
+        on_disk: Option<ContentHash>,
+    },
+    /// The recheck of completed exercises made progress.
+    Checking {
+        /// The run's ID.
+        id: u64,
+        /// How many exercises have been checked.
+        done: usize,
+        /// How many exercises are being checked.
+        total: usize,
+    },
+    /// The recheck finished. The results are `None` if it was canceled.
+    Checked(u64, Option<Vec<(usize, Checked)>>),
+    /// An item's chapter was loaded, as Markdown.
+    Chapter(usize, String),
+    /// A chapter of the interview plan was loaded, as Markdown.
+    Reading { minutes: u32, text: String },
+    /// An item's explanation (`after.md`) was loaded.
+    After(usize, String),
+    /// An item's solution was loaded, as file names and contents.
+    Solution(usize, Vec<(String, String)>),
+    /// An item's check with the real tool started (`None`) or finished.
+    RealCheck(usize, Option<Box<Report>>),
+    /// An incident's evidence was collected, or couldn't be.
+    Inspected(usize, super::Inspection),
+    /// A notice to show immediately.
+    Notice(Notice),
+    /// Clippy's rendered suggestions for an item that passed.
+    Advice(usize, Vec<String>),
+    /// Progress changed outside the session. Contains a done flag for each item.
+    Done(Vec<bool>),
+    /// A reset or an undo replaced the current exercise's files.
+    Replaced(Notice),
+    /// Undoing the reset would replace newer work.
+    ConfirmRestore,
+    /// A notice to show once no other notice is on screen.
+    DeferredNotice(Notice),
+    /// The watcher fell back to polling, with an explanation.
+    Watching(Option<String>),
+    /// The terminal was resized.
+    Resized(Size),
+    /// A description of the learner's position in the schedule.
+    ScheduleStatus(Option<String>),
+    /// The agenda was loaded.
+    Agenda(Box<Agenda>, super::Purpose),
+    /// The named exercise was reset for review.
+    ReviewStarted(String),
+    /// The stored state of the mock interview.
+    Interview {
+        /// The time remaining by the wall clock, which keeps running while the machine sleeps.
+        left: Duration,
+        /// The items whose complexity questions have been answered.
+        answered: Vec<usize>,
+    },
+    /// The session is over, for example because another terminal started a mock interview.
+    Leave(End),
+    /// Time passed.
+    Tick,
+    /// A signal arrived.
+    Signal(Signal),
+    /// The terminal was closed.
+    Gone,
+}
+
+/// The signals that the session handles.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(not(unix), allow(dead_code, reason = "only Unix has signals"))]
+pub enum Signal {
+    /// A termination signal, with its number.
+    End(u8),
+    /// The shell asked the process to suspend.
+    Stop,
+    /// The process resumed after being suspended.
+    Continue,
+}
+
+/// The result of rechecking an exercise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Checked {
+    /// It still passes.
+    Passes,
+    /// It no longer passes.
+    Fails,
+    /// It couldn't be checked.
+    Unknown,
+}
+
+/// A message that stays on screen until the next key press or save.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Notice {
+    /// How the message is styled.
+    pub tone: Tone,
+    /// The message.
+    pub text: String,
+}
+
+impl Notice {
+    /// Creates a success notice.
+    pub fn good(text: impl Into<String>) -> Self {
+        Self {
+            tone: Tone::Good,
+            text: text.into(),
+        }
+    }
+
+    /// Creates an informational notice.
+    pub fn info(text: impl Into<String>) -> Self {
+        Self {
+            tone: Tone::Info,
+            text: text.into(),
+        }
+    }
+
+    /// Creates a warning.
+    pub fn warn(text: impl Into<String>) -> Self {
+        Self {
+            tone: Tone::Warn,
+            text: text.into(),
+        }
+    }
+}
+
+/// An action that the session asks the event loop to perform.
+#[derive(Clone, Debug)]
+pub enum Effect {
+    /// Watch the files of this item.
+    Watch(usize),
+    /// Judge this item's files on disk, canceling any current run.
+    Judge(u64, usize, TestPlan),
+    /// Add the named exercise to the end of the list.
+    Add(String),
+    /// Recheck these items, canceling any current run.
+    Check(u64, Vec<usize>),
+    /// Cancel the current run.
+    Cancel,
+    /// Load this item's explanation (`after.md`).
+    LoadAfter(usize),
+    /// Load this item's chapter.
+    LoadChapter(usize),
+    /// Load the chapter of the section with this id, for the interview plan.
+    LoadReading(String),
+    /// Load this item's solution.
+    LoadSolution(usize),
+    /// Check this item's files on disk with the real tool.
+    RealCheck(usize),
+    /// Collect this incident's evidence from its files on disk.
+    Inspect(usize),
+    /// Save this item as the current exercise.
+    SetCurrent(usize),
+    /// Record a verdict for this item, as an attempt or as a pass.
+    Record(usize, Arc<Judged>),
+    /// Mark these items as pending, because they no longer pass.
+    SetPending(Vec<usize>),
+    /// Record that this item's hint with this index was shown.
+    ShowHint(usize, usize),
+    /// Record in the mock interview that this item's hints were used.
+    RecordHintUse(usize),
+    /// Record that this item's solution was shown before a pass.
+    RecordSolutionUse(usize),
+    /// Record in the mock interview the answers about this item's complexity.
+    RecordComplexity(usize, Box<ComplexityAnswers>),
+    /// Run Clippy on a passing solution once the judge is idle.
+    Advise(usize, Arc<Judged>),
+    /// Reset this item.
+    Reset(usize),
+    /// Undo this item's last reset, asking first if that would replace newer work.
+    Undo(usize),
+    /// Undo this item's last reset without asking.
+    Restore(usize),
+    /// Load the agenda.
+    LoadAgenda(super::Purpose),
+    /// Reset the named exercise for review.
+    Review(String),
+    /// Hand the terminal to the quiz or a mock interview.
+    Practice(super::Practice),
+    /// Open this item in the editor, at `path:line:column` if given.
+    Open(usize, Option<String>),
+    /// Suspend the process.
+    Suspend,
+    /// Reenter full-screen mode and redraw everything.
+    Redraw,
+    /// Quit watch mode.
+    Quit(End),
+}
+
+impl Effect {
+    /// Whether the effect blocks on a disk write and can be deferred until the screen has been
+    /// drawn.
+    pub fn can_wait(&self) -> bool {
+        match self {
+            // Passing a stage decides what the next one starts from.
+            Self::Record(_, judged) => !(judged.is_stage && judged.verdict.passed()),
+            Self::SetCurrent(_) | Self::SetPending(_) | Self::ShowHint(..) => true,
+            _ => false,
+        }
+    }
+}
+
+/// Why watch mode ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum End {
+    /// The learner quit.
+    Quit,
+    /// A signal was received. Contains the signal number.
+    Signal(u8),
+    /// The terminal was closed.
+    TerminalClosed,
+    /// The learner is back from the quiz or a mock interview, and needs a new session.
+    Practiced,
+    /// Another terminal started a mock interview.
+    InterviewStarted,
+    /// Every problem of the mock interview is solved, time is up, or the learner ended it.
+    InterviewOver,
+}

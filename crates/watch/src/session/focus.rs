@@ -1,0 +1,73 @@
+//! Decides which tests run, and whose output is shown.
+
+use backlings_judge::{Failure, TestFilter, TestPlan, Verdict, VerdictKind};
+
+use super::{Effect, Notice, Session};
+
+impl Session {
+    /// Returns the plan for the next run.
+    pub(super) fn test_plan(&self) -> TestPlan {
+        let filter = self.focus.clone().map(TestFilter::Exact);
+        TestPlan {
+            first: self.failed_first.clone(),
+            ..TestPlan::interactive(filter, self.show_output)
+        }
+    }
+
+    /// Returns the name of the failing test that the learner can focus on.
+    pub(crate) fn failure_to_focus(&self) -> Option<&str> {
+        if self.is_not_started() || self.passed.is_some() {
+            return None;
+        }
+        let verdict = &self.verdict.as_ref()?.verdict;
+        match &verdict.kind {
+            VerdictKind::TimedOut { test, .. }
+            | VerdictKind::Crashed { test, .. }
+            | VerdictKind::OutOfMemory { test, .. }
+            | VerdictKind::TooMuchOutput { test } => test.as_deref(),
+            _ => verdict.first_failure().map(|Failure { test, .. }| &**test),
+        }
+    }
+
+    pub(super) fn toggle_focus(&mut self) -> Vec<Effect> {
+        if self.focus.take().is_some() {
+            return self.judge(false);
+        }
+        let Some(test) = self.failure_to_focus().map(str::to_string) else {
+            self.notice = Some(Notice::info("There is no failing test to focus on."));
+            return Vec::new();
+        };
+        self.notice = Some(Notice::info(
+            "Only this test will run until it passes. Press f to run all tests again.",
+        ));
+        self.focus = Some(test);
+        self.judge(false)
+    }
+
+    pub(super) fn toggle_output(&mut self) -> Vec<Effect> {
+        self.show_output = !self.show_output;
+        self.notice = Some(Notice::info(if self.show_output {
+            "Showing the output of passing tests. Press d to hide it."
+        } else {
+            "Hiding the output of passing tests."
+        }));
+        self.judge(false)
+    }
+
+    /// Ends the focus if the test passed or no longer exists. Returns whether it did, in which case
+    /// all tests have to run.
+    pub(super) fn end_focus(&mut self, verdict: &Verdict) -> bool {
+        let ended = matches!(
+            verdict.kind,
+            VerdictKind::Passed | VerdictKind::NoTests { .. }
+        );
+        let Some(test) = self.focus.take_if(|_| ended) else {
+            return false;
+        };
+        if verdict.passed() {
+            let text = format!("{test} passes now. Running all tests again.");
+            self.notice = Some(Notice::good(text));
+        }
+        true
+    }
+}

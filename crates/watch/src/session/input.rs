@@ -1,0 +1,271 @@
+//! Handles key presses.
+
+use super::{
+    Effect, End, List, Notice, Overlay, Picked, Practice, Purpose, Question, Session, Source, Work,
+};
+use crate::input::keybindings;
+use crate::input::keybindings::{Action, Key};
+
+impl Session {
+    pub(super) fn key(&mut self, key: Key) -> Vec<Effect> {
+        // These keys work on every screen.
+        match keybindings::action(key) {
+            Some(Action::Quit) if key != Key::Char('q') && key != Key::Char('Q') => {
+                return vec![Effect::Quit(End::Quit)];
+            }
+            Some(action @ (Action::Suspend | Action::Redraw)) => return self.act(action),
+            _ => {}
+        }
+        if let Some(effects) = self.debrief_key(key) {
+            return effects;
+        }
+        self.notice = None;
+        match self.overlay.take() {
+            Some(Overlay::List(list)) => self.list_key(list, key),
+            Some(Overlay::Pager(mut pager)) => {
+                if pager.scroll(key, self.page()) {
+                    self.overlay = Some(Overlay::Pager(pager));
+                    return Vec::new();
+                }
+                self.leave_pager(&pager.source, key)
+            }
+            Some(Overlay::Confirm(question)) => self.answer(&question, key),
+            None => match keybindings::action(key) {
+                Some(action) => self.act(action),
+                None => {
+                    let name = keybindings::name(key);
+                    self.notice = Some(Notice::info(format!(
+                        "{name} does nothing here. Press ? for help."
+                    )));
+                    Vec::new()
+                }
+            },
+        }
+    }
+
+    fn list_key(&mut self, mut list: List, key: Key) -> Vec<Effect> {
+        match list.key(key, &[&self.items, &self.unlisted], self.page()) {
+            Picked::Nothing => self.overlay = Some(Overlay::List(list)),
+            Picked::Back => {}
+            Picked::Item(item) if item == self.current => self.passed = None,
+            Picked::Item(item) => return self.open_exercise(self.listed(item).name.clone()),
+        }
+        Vec::new()
+    }
+
+    /// Closes the pager. Unless the key is q, Esc or the one that opened the pager, it also
+    /// triggers its usual action on the main screen.
+    fn leave_pager(&mut self, source: &Source, key: Key) -> Vec<Effect> {
+        let opened_by = match source {
+            Source::Help => Action::Help,
+            Source::Chapter(_) => Action::Chapter,
+            Source::Everything | Source::After => Action::Everything,
+            Source::Solution(_) => Action::Solution,
+            Source::RealCheck(_) => Action::RealCheck,
+            Source::Dashboard(..) | Source::Statement(_) => Action::Inspect,
+        };
+        match keybindings::action(key) {
+            None | Some(Action::Quit | Action::Continue) => Vec::new(),
+            Some(action) if action == opened_by => Vec::new(),
+            Some(action) => self.act(action),
+        }
+    }
+
+    fn answer(&mut self, question: &Question, key: Key) -> Vec<Effect> {
+        let yes = matches!(key, Key::Char('y' | 'Y'));
+        match (question, yes) {
+            (Question::Reset, true) => return vec![Effect::Reset(self.current)],
+            (Question::Review(review), true) => return vec![Effect::Review(review.name.clone())],
+            (Question::Mock(mock), true) => {
+                return vec![Effect::Practice(Practice::Mock(mock.clone()))];
+            }
+            (Question::Mock(_), false) => {}
+            (Question::Restore, true) => return vec![Effect::Restore(self.current)],
+            (Question::Leave, true) => return vec![Effect::Quit(End::InterviewOver)],
+            (Question::Leave, false) if matches!(key, Key::Char('q' | 'Q')) => {
+                return vec![Effect::Quit(End::Quit)];
+            }
+            (Question::UnlockHints, true) => return self.unlock_hints(),
+            (Question::ShowSolution, true) => return self.reveal_solution(),
+            (Question::Leave | Question::UnlockHints | Question::ShowSolution, false) => {}
+            (Question::Restore, false) => {
+                self.notice = Some(Notice::info("Nothing was replaced."));
+            }
+            (Question::Reset, false) => self.notice = Some(Notice::info("Nothing was reset.")),
+            (Question::Review(..), false) => self.notice = Some(Notice::info("Review canceled.")),
+        }
+        Vec::new()
+    }
+
+    /// Whether the action is disabled during a mock interview. Undoing a reset would bring back the
+    /// learner's earlier solution.
+    pub(crate) fn is_disabled(&self, action: Action) -> bool {
+        use Action::{
+            Agenda, Chapter, Check, Mock, PlanTask, Quiz, Reset, Restore, Review, Solution,
+        };
+        self.interview.is_some()
+            && matches!(
+                action,
+                Chapter
+                    | Solution
+                    | Review
+                    | Check
+                    | Reset
+                    | Restore
+                    | Agenda
+                    | PlanTask
+                    | Quiz
+                    | Mock
+            )
+    }
+
+    fn act(&mut self, action: Action) -> Vec<Effect> {
+        if self.is_disabled(action) {
+            self.notice = Some(Notice::info(
+                "That isn't available during a mock interview. Press q to end the interview.",
+            ));
+            return Vec::new();
+        }
+        let mut effects = self.dismiss_pass_for(action);
+        match action {
+            Action::Hint if self.are_hints_locked() => {
+                self.overlay = Some(Overlay::Confirm(Question::UnlockHints))
+            }
+            Action::Hint => effects.extend(self.next_hint()),
+            Action::Chapter => effects.extend(self.chapter()),
+            Action::Next => effects.extend(self.next()),
+            Action::Previous => effects.extend(self.previous()),
+            Action::List => {
+                self.overlay = Some(Overlay::List(List::new(&self.items, self.current)))
+            }
+            Action::Run => effects.extend(self.judge(false)),
+            Action::Focus => effects.extend(self.toggle_focus()),
+            Action::ShowOutput => effects.extend(self.toggle_output()),
+            Action::Everything => self.everything(),
+            Action::Solution => effects.extend(self.solution()),
+            Action::RealCheck => effects.push(self.real_check()),
+            Action::Inspect => effects.extend(self.inspect()),
+            Action::Reset => self.overlay = Some(Overlay::Confirm(Question::Reset)),
+            Action::Agenda => effects.extend(self.toggle_agenda()),
+            Action::Review => effects.push(Effect::LoadAgenda(Purpose::Review)),
+            Action::PlanTask => effects.push(Effect::LoadAgenda(Purpose::PlanTask)),
+            Action::Mock => effects.push(Effect::LoadAgenda(Purpose::Mock)),
+            Action::Quiz => effects.push(Effect::Practice(Practice::Quiz)),
+            Action::Restore => effects.push(Effect::Undo(self.current)),
+            Action::Open => effects.push(Effect::Open(self.current, self.location())),
+            Action::Check => effects.extend(self.check_key()),
+            Action::GoToSaved => effects.extend(self.go_to_saved()),
+            Action::Continue if self.passed.is_none() => {
+                self.hint_dismissed = true;
+                self.is_agenda_open = false;
+            }
+            Action::Continue => effects.extend(self.go_on()),
+            Action::Help => self.open_pager(Source::Help, "Keys".into()),
+            Action::Quit if self.interview.is_some() => {
+                self.overlay = Some(Overlay::Confirm(Question::Leave))
+            }
+            Action::Quit => effects.push(Effect::Quit(End::Quit)),
+            Action::Suspend => effects.push(Effect::Suspend),
+            Action::Redraw => effects.push(Effect::Redraw),
+        }
+        effects
+    }
+
+    /// Dismisses the previous exercise's pass screen if the action applies to the current exercise.
+    fn dismiss_pass_for(&mut self, action: Action) -> Vec<Effect> {
+        let moved = self.passed.as_ref().is_some_and(|pass| pass.moved);
+        let about_current = matches!(
+            action,
+            Action::Hint
+                | Action::Chapter
+                | Action::Run
+                | Action::ShowOutput
+                | Action::Reset
+                | Action::Restore
+                | Action::Open
+        ) || (action == Action::Inspect && self.item().stage.is_some());
+        if moved && about_current {
+            self.go_on()
+        } else {
+            Vec::new()
+        }
+    }
+
+    fn chapter(&mut self) -> Vec<Effect> {
+        if self.item().chapter.is_some() {
+            return vec![Effect::LoadChapter(self.current)];
+        }
+        self.notice = Some(Notice::info("This exercise has no chapter."));
+        Vec::new()
+    }
+
+    fn next(&mut self) -> Vec<Effect> {
+        if self.passed.is_some() {
+            return self.go_on();
+        }
+        if self.current + 1 < self.items.len() {
+            return self.go(self.current + 1);
+        }
+        let text = match self.pending_after(self.current) {
+            Some(_) => "This is the last exercise. Press l to see what's still pending.",
+            None => "This is the last exercise.",
+        };
+        self.notice = Some(Notice::info(text));
+        Vec::new()
+    }
+
+    fn previous(&mut self) -> Vec<Effect> {
+        if let Some(pass) = &self.passed
+            && pass.moved
+        {
+            let item = pass.item;
+            return self.go(item);
+        }
+        if self.current > 0 {
+            return self.go(self.current - 1);
+        }
+        self.notice = Some(Notice::info("This is the first exercise."));
+        Vec::new()
+    }
+
+    fn everything(&mut self) {
+        match &self.passed {
+            Some(pass) if pass.moved => {
+                let title = format!("Explanation of {}", self.items[pass.item].name);
+                self.open_pager(Source::After, title);
+            }
+            _ => {
+                let title = format!("Details for {}", self.item().name);
+                self.open_pager(Source::Everything, title);
+            }
+        }
+    }
+
+    /// Starts a recheck, or cancels the one in progress.
+    fn check_key(&mut self) -> Vec<Effect> {
+        if matches!(self.work, Work::Checking { .. }) {
+            self.work = Work::Idle;
+            self.notice = Some(Notice::info("Check canceled."));
+            return vec![Effect::Cancel];
+        }
+        self.check()
+    }
+
+    /// Returns the location of the first diagnostic or failed test.
+    fn location(&self) -> Option<String> {
+        let verdict = &self.verdict.as_ref()?.verdict;
+        let errors = verdict
+            .diagnostics
+            .iter()
+            .filter_map(|one| one.location.as_ref());
+        let failures = verdict
+            .first_failure()
+            .into_iter()
+            .chain(&verdict.failures)
+            .filter_map(|one| one.location.as_ref())
+            // Tests that only see the symptoms don't know where the cause is.
+            .filter(|_| self.item().stage.is_none())
+            .filter(|place| !(self.item().is_incident && place.contains("/tests.rs:")));
+        errors.chain(failures).next().cloned()
+    }
+}

@@ -1,0 +1,88 @@
+//! Shows an incident's dashboard in the pager.
+
+use backlings_judge::evidence::{Dashboard, Response};
+use backlings_ui::response::Replay;
+use backlings_ui::{Mark, dashboard, invocation, sanitize};
+
+use super::{Effect, Notice, Overlay, Session, Source};
+
+/// The state of collecting an incident's evidence.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Inspection {
+    /// The workload is running.
+    Running,
+    /// The replay's results, and the directory that holds the evidence files.
+    Ready(Box<(Dashboard, Response)>, String),
+    /// The reason that there is no evidence.
+    Failed(String),
+}
+
+impl Session {
+    /// Returns the item on screen if it is an incident.
+    pub(crate) fn shown_incident(&self) -> Option<usize> {
+        let item = self.shown_item();
+        self.items[item].is_incident.then_some(item)
+    }
+
+    /// Opens the pager and starts collecting the evidence.
+    pub(super) fn inspect(&mut self) -> Option<Effect> {
+        if self.show_statement() {
+            return None;
+        }
+        let Some(item) = self.shown_incident() else {
+            self.notice = Some(Notice::info("Only production incidents have a dashboard."));
+            return None;
+        };
+        let title = format!("Dashboard for {}", self.items[item].name);
+        self.open_pager(Source::Dashboard(item, Inspection::Running), title);
+        Some(Effect::Inspect(item))
+    }
+
+    /// Collects the evidence again if the item's dashboard is open.
+    pub(super) fn reinspect(&mut self, item: usize) -> Option<Effect> {
+        self.open_dashboard(item).map(|_| Effect::Inspect(item))
+    }
+
+    /// Updates the dashboard, unless the learner has closed it.
+    pub(super) fn inspected(&mut self, item: usize, result: Inspection) {
+        if let Some(shown) = self.open_dashboard(item) {
+            *shown = result;
+            self.refresh_pager();
+        }
+    }
+
+    fn open_dashboard(&mut self, item: usize) -> Option<&mut Inspection> {
+        let Some(Overlay::Pager(pager)) = &mut self.overlay else {
+            return None;
+        };
+        match &mut pager.source {
+            Source::Dashboard(shown, inspection) if *shown == item => Some(inspection),
+            _ => None,
+        }
+    }
+
+    pub(super) fn dashboard_lines(&self, item: usize, inspection: &Inspection) -> Vec<String> {
+        let (width, style) = (self.size.width, &self.style);
+        match inspection {
+            Inspection::Running => vec!["Running the workload against your code.".into()],
+            Inspection::Ready(replay, dir) => {
+                let name = &self.items[item].name;
+                let (dashboard, response) = &**replay;
+                let replay = Replay {
+                    name,
+                    dashboard,
+                    response,
+                    width,
+                    style,
+                };
+                let mut lines = replay.overview();
+                lines.extend(dashboard::next_steps(name, dir, width, style));
+                lines
+            }
+            Inspection::Failed(why) => {
+                let why = format!("{} {}", style.sign(Mark::Failed), invocation::message(why));
+                sanitize::lines(&why, style).collect()
+            }
+        }
+    }
+}

@@ -1,0 +1,201 @@
+//! The state of a mock interview: its clock, its locked hints and the questions after each problem.
+
+use std::time::Duration;
+
+use backlings_course::{Complexity, MAX_COMPLEXITY_LENGTH, NotationError, Resource};
+use backlings_study::interview::{ComplexityAnswer, ComplexityAnswers};
+
+use super::{Effect, End, Session};
+use crate::input::keybindings::Key;
+
+/// A mock interview in progress.
+#[derive(Clone, Debug)]
+pub struct Interview {
+    /// The session time at which the interview ends.
+    deadline: Duration,
+    /// One entry for each item.
+    problems: Vec<InterviewProblem>,
+    /// The screen that follows a solved problem, while it is open.
+    pub(crate) debrief: Option<Debrief>,
+}
+
+/// The state of one problem.
+#[derive(Clone, Debug, Default)]
+pub struct InterviewProblem {
+    /// The reference solution's complexity, if the course provides it.
+    pub complexity: Option<Complexity>,
+    /// Whether the learner has been through the debrief.
+    pub debriefed: bool,
+    /// Whether the learner has agreed to have hints recorded.
+    pub hints_unlocked: bool,
+}
+
+/// The screen that follows a solved problem and asks for its complexity.
+#[derive(Clone, Debug)]
+pub struct Debrief {
+    /// The item that was solved.
+    pub item: usize,
+    /// The reference solution's complexity. Without it, there are no questions.
+    pub complexity: Option<Complexity>,
+    /// The answers so far, in the order of [`Resource::ALL`].
+    pub answers: Vec<ComplexityAnswer>,
+    /// The answer that is being typed.
+    pub input: String,
+    /// Why the input couldn't be read.
+    pub error: Option<NotationError>,
+}
+
+impl Interview {
+    /// Creates an interview that has `left` remaining when the session starts.
+    pub fn new(left: Duration, problems: Vec<InterviewProblem>) -> Self {
+        Self {
+            deadline: left,
+            problems,
+            debrief: None,
+        }
+    }
+}
+
+impl Debrief {
+    /// Returns the open question, or `None` if all of them have been answered.
+    pub fn question(&self) -> Option<Resource> {
+        self.complexity.as_ref()?;
+        Resource::ALL.get(self.answers.len()).copied()
+    }
+
+    /// Edits or submits the answer. Returns all answers once the last one has been submitted.
+    fn key(&mut self, key: Key) -> Option<ComplexityAnswers> {
+        self.error = None;
+        match key {
+            Key::Char(character) if self.input.chars().count() < MAX_COMPLEXITY_LENGTH => {
+                self.input.push(character);
+            }
+            Key::Backspace => drop(self.input.pop()),
+            Key::Ctrl('u') => self.input.clear(),
+            Key::Escape => return self.submit(None),
+            Key::Enter if !self.input.trim().is_empty() => {
+                return self.submit(Some(self.input.trim().to_string()));
+            }
+            _ => {}
+        }
+        None
+    }
+
+    fn submit(&mut self, answer: Option<String>) -> Option<ComplexityAnswers> {
+        let (resource, complexity) = (self.question()?, self.complexity.as_ref()?);
+        let checked = answer.as_ref().map(|text| complexity.check(resource, text));
+        match checked.unwrap_or(Ok(false)) {
+            Ok(accepted) => {
+                self.input.clear();
+                self.answers.push(ComplexityAnswer {
+                    answer,
+                    reference: complexity.reference(resource).into(),
+                    accepted,
+                });
+            }
+            Err(error) => self.error = Some(error),
+        }
+        let [time, space] = <[ComplexityAnswer; 2]>::try_from(self.answers.clone()).ok()?;
+        Some(ComplexityAnswers { time, space })
+    }
+}
+
+impl Session {
+    /// Returns the time remaining in a mock interview.
+    pub(crate) fn left(&self) -> Option<Duration> {
+        let interview = self.interview.as_ref()?;
+        Some(interview.deadline.saturating_sub(self.now))
+    }
+
+    /// Returns the debrief, if it is open.
+    pub(crate) fn debrief(&self) -> Option<&Debrief> {
+        self.interview.as_ref()?.debrief.as_ref()
+    }
+
+    /// Whether the interview ends when the debrief closes.
+    pub(crate) fn is_interview_over(&self) -> bool {
+        self.left() == Some(Duration::ZERO) || self.done() == self.total()
+    }
+
+    /// Opens the debrief for a newly solved problem, or ends the interview if it is over. A debrief
+    /// that is open when time runs out can still be completed.
+    pub(super) fn advance_interview(&mut self) -> Option<Effect> {
+        let (is_over, has_time) = (self.is_interview_over(), self.left()? > Duration::ZERO);
+        let interview = self.interview.as_mut()?;
+        if interview.debrief.is_some() {
+            return None;
+        }
+        let mut problems = interview.problems.iter_mut().zip(&self.items).enumerate();
+        let solved = problems.find(|(_, (problem, item))| item.done && !problem.debriefed);
+        let Some((item, (problem, _))) = solved.filter(|_| has_time) else {
+            return is_over.then_some(Effect::Quit(End::InterviewOver));
+        };
+        problem.debriefed = true;
+        interview.debrief = Some(Debrief {
+            item,
+            complexity: problem.complexity.clone(),
+            answers: Vec::new(),
+            input: String::new(),
+            error: None,
+        });
+        self.overlay = None;
+        self.notice = None;
+        None
+    }
+
+    /// Applies the stored state of the interview, which another terminal may have changed.
+    pub(super) fn sync_interview(&mut self, left: Duration, answered: &[usize]) -> Vec<Effect> {
+        let Some(interview) = &mut self.interview else {
+            return Vec::new();
+        };
+        interview.deadline = self.now + left;
+        for &item in answered {
+            interview.problems[item].debriefed = true;
+        }
+        let is_stale = |open: &Debrief| open.question().is_some() && answered.contains(&open.item);
+        if self.debrief().is_some_and(is_stale) {
+            self.close_debrief()
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Handles a key if the debrief is open.
+    pub(super) fn debrief_key(&mut self, key: Key) -> Option<Vec<Effect>> {
+        let debrief = self.interview.as_mut()?.debrief.as_mut()?;
+        if debrief.question().is_some() {
+            let answers = debrief.key(key).map(Box::new);
+            let record = answers.map(|answers| Effect::RecordComplexity(debrief.item, answers));
+            return Some(Vec::from_iter(record));
+        }
+        Some(match key {
+            Key::Enter | Key::Escape | Key::Char(' ' | 'n' | 'q') => self.close_debrief(),
+            _ => Vec::new(),
+        })
+    }
+
+    fn close_debrief(&mut self) -> Vec<Effect> {
+        if let Some(interview) = &mut self.interview {
+            interview.debrief = None;
+        }
+        let next = self.pending_after(self.current);
+        let next = next.filter(|_| self.item().done && !self.is_interview_over());
+        next.map_or_else(Vec::new, |next| self.go(next))
+    }
+
+    /// Whether showing a hint for the current problem needs the learner's confirmation.
+    pub(super) fn are_hints_locked(&self) -> bool {
+        let locked = |interview: &Interview| !interview.problems[self.current].hints_unlocked;
+        let item = self.item();
+        self.interview.as_ref().is_some_and(locked) && !item.done && !item.hints.is_empty()
+    }
+
+    pub(super) fn unlock_hints(&mut self) -> Vec<Effect> {
+        if let Some(interview) = &mut self.interview {
+            interview.problems[self.current].hints_unlocked = true;
+        }
+        let mut effects = vec![Effect::RecordHintUse(self.current)];
+        effects.extend(self.next_hint());
+        effects
+    }
+}

@@ -1,0 +1,163 @@
+//! The searchable list of exercises.
+
+use super::Item;
+use crate::input::keybindings::Key;
+
+/// The session's items, and the rest of the course, which only appears in search results.
+type Searchable<'a> = [&'a [Item]; 2];
+
+/// Which exercises the list shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Show {
+    /// All exercises.
+    All,
+    /// Only completed exercises.
+    Done,
+    /// Only pending exercises.
+    Pending,
+}
+
+/// The list's filter, search query and selection.
+#[derive(Clone, Debug)]
+pub struct List {
+    /// The status filter.
+    pub show: Show,
+    /// The search query, which may be empty.
+    pub query: String,
+    /// Whether typed characters go to the query.
+    pub typing: bool,
+    /// The selection, as an index into `visible`.
+    pub selected: usize,
+    /// The matching items, in roadmap order. Indices past the session's items refer to the rest of
+    /// the course.
+    pub visible: Vec<usize>,
+}
+
+/// The result of a key press in the list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Picked {
+    /// The list stays open.
+    Nothing,
+    /// The list was closed without a choice.
+    Back,
+    /// This item was chosen.
+    Item(usize),
+}
+
+impl List {
+    /// Creates an unfiltered list with `current` selected.
+    pub fn new(items: &[Item], current: usize) -> Self {
+        let mut list = Self {
+            show: Show::All,
+            query: String::new(),
+            typing: false,
+            selected: 0,
+            visible: Vec::new(),
+        };
+        list.refresh(&[items, &[]], Some(current));
+        list
+    }
+
+    /// Handles a key. `page` is the number of visible rows.
+    pub fn key(&mut self, key: Key, items: &Searchable<'_>, page: usize) -> Picked {
+        let last = self.visible.len().saturating_sub(1);
+        match key {
+            Key::Up => self.selected = self.selected.saturating_sub(1),
+            Key::Down => self.selected = (self.selected + 1).min(last),
+            Key::PageUp => self.selected = self.selected.saturating_sub(page.max(1)),
+            Key::PageDown => self.selected = self.selected.saturating_add(page.max(1)).min(last),
+            Key::Home => self.selected = 0,
+            Key::End => self.selected = last,
+            Key::Enter => {
+                return self.chosen().map_or(Picked::Nothing, Picked::Item);
+            }
+            Key::Escape if self.typing || !self.query.is_empty() => {
+                self.typing = false;
+                self.search(items, |query| query.clear());
+            }
+            Key::Escape => return Picked::Back,
+            Key::Backspace if self.typing => self.search(items, |query| {
+                query.pop();
+            }),
+            Key::Char(character) if self.typing => {
+                self.search(items, |query| query.push(character))
+            }
+            Key::Char(character) => return self.command(character, items, page),
+            _ => {}
+        }
+        Picked::Nothing
+    }
+
+    fn command(&mut self, character: char, items: &Searchable<'_>, page: usize) -> Picked {
+        let same = match character {
+            'k' => Key::Up,
+            'j' => Key::Down,
+            'g' => Key::Home,
+            'G' => Key::End,
+            ' ' => Key::PageDown,
+            '/' => {
+                self.typing = true;
+                return Picked::Nothing;
+            }
+            'd' => {
+                self.toggle(Show::Done, items);
+                return Picked::Nothing;
+            }
+            'p' => {
+                self.toggle(Show::Pending, items);
+                return Picked::Nothing;
+            }
+            'q' | 'l' => return Picked::Back,
+            _ => return Picked::Nothing,
+        };
+        self.key(same, items, page)
+    }
+
+    fn toggle(&mut self, show: Show, items: &Searchable<'_>) {
+        let kept = self.chosen();
+        self.show = if self.show == show { Show::All } else { show };
+        self.refresh(items, kept);
+    }
+
+    fn search(&mut self, items: &Searchable<'_>, change: impl FnOnce(&mut String)) {
+        let kept = self.chosen();
+        change(&mut self.query);
+        self.refresh(items, kept);
+    }
+
+    fn chosen(&self) -> Option<usize> {
+        self.visible.get(self.selected).copied()
+    }
+
+    /// Recomputes the visible items. Selects `kept` if it's still visible, and otherwise the next
+    /// item.
+    fn refresh(&mut self, items: &Searchable<'_>, kept: Option<usize>) {
+        let words: Vec<String> = self
+            .query
+            .split_whitespace()
+            .map(str::to_lowercase)
+            .collect();
+        let shown = |item: &Item| {
+            let right = match self.show {
+                Show::All => true,
+                Show::Done => item.done,
+                Show::Pending => !item.done,
+            };
+            right && words.iter().all(|word| item.mentions(word))
+        };
+        let [listed, unlisted] = *items;
+        let unlisted = unlisted.iter().filter(|_| !words.is_empty());
+        let visible = listed
+            .iter()
+            .chain(unlisted)
+            .enumerate()
+            .filter(|(_, item)| shown(item));
+        self.visible = visible.map(|(index, _)| index).collect();
+        let kept = kept.unwrap_or(0);
+        // Prefer the learner's own exercises to the rest of the course.
+        let own = self.visible.partition_point(|&index| index < listed.len());
+        let rows = if own > 0 { own } else { self.visible.len() };
+        let next = self.visible.partition_point(|&index| index < kept);
+        self.selected = next.min(rows.saturating_sub(1));
+    }
+}

@@ -1,0 +1,552 @@
+//! The state of watch mode, as a reducer that doesn't access the terminal, files or the clock.
+//!
+//! [`Session::update`] takes an event and returns the effects for the event loop to perform.
+//! [`super::view`] renders the state.
+
+mod agenda;
+mod event;
+mod focus;
+mod hints;
+mod input;
+mod inspect;
+mod interview;
+mod list;
+mod pager;
+mod real_check;
+mod stage;
+#[cfg(test)]
+pub(crate) mod tests;
+mod verdicts;
+
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use backlings_base::text;
+use backlings_judge::{Failure, JudgeStep, VerdictKind};
+use backlings_study::agenda::{Agenda, MockChoice, Review};
+use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::{Size, Style, Tone, markdown, sanitize};
+
+pub use agenda::{Practice, Purpose};
+pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Notice, Signal};
+pub use inspect::Inspection;
+pub use interview::{Debrief, Interview, InterviewProblem};
+pub use list::{List, Picked, Show};
+pub use pager::{Pager, Source};
+pub use stage::Stage;
+
+/// What the judge is doing.
+#[derive(Clone, Debug)]
+pub(super) enum Work {
+    Idle,
+    Judging {
+        id: u64,
+        since: Duration,
+        step: Option<JudgeStep>,
+        saved: bool,
+        /// The first failure of this run, not counting unimplemented steps.
+        failure: Option<Box<Failure>>,
+    },
+    Checking {
+        id: u64,
+        since: Duration,
+        done: usize,
+        total: usize,
+    },
+}
+
+/// An exercise other than the current one whose file was just saved.
+#[derive(Clone, Debug)]
+enum Elsewhere {
+    Item(usize),
+    /// The name of an exercise that isn't in the list.
+    Unlisted(String),
+}
+
+/// The contents of the pass screen.
+#[derive(Clone, Debug)]
+pub(super) struct Pass {
+    pub(super) item: usize,
+    /// The rendered verdict.
+    pub(super) lines: Vec<String>,
+    /// The exercise's explanation (`after.md`).
+    pub(super) after: String,
+    /// Clippy's rendered suggestions for the learner's solution.
+    pub(super) advice: Vec<String>,
+    /// The next pending item.
+    pub(super) next: Option<usize>,
+    /// Whether the session has already advanced to the next exercise.
+    pub(super) moved: bool,
+    pub(super) milestone: Option<Milestone>,
+}
+
+/// A pass after which the learner is reminded of their agenda.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Milestone {
+    /// It finished a chapter.
+    Chapter,
+    /// The exercise had passed before, as in a review.
+    Repeat,
+}
+
+/// A view shown on top of the main screen.
+#[derive(Clone, Debug)]
+pub(super) enum Overlay {
+    Pager(Pager),
+    List(List),
+    /// A yes-or-no question.
+    Confirm(Question),
+}
+
+/// An action that needs confirmation.
+#[derive(Clone, Debug)]
+pub(super) enum Question {
+    /// Reset the current exercise.
+    Reset,
+    /// Restore an older version of the current exercise.
+    Restore,
+    /// End or leave the mock interview.
+    Leave,
+    /// Show a hint during a mock interview.
+    UnlockHints,
+    /// Show the solution to a pending exercise.
+    ShowSolution,
+    /// Reset an exercise for review.
+    Review(Review),
+    /// Start a mock interview.
+    Mock(MockChoice),
+}
+
+/// The complete state of watch mode.
+#[derive(Clone, Debug)]
+pub struct Session {
+    pub(super) course_name: String,
+    pub(super) root: PathBuf,
+    pub(super) farewell: String,
+    pub(super) interview: Option<Interview>,
+    /// A description of the learner's position in the schedule.
+    pub(super) schedule_status: Option<String>,
+    /// `None` while it is being loaded, and during a mock interview.
+    pub(super) agenda: Option<Agenda>,
+    pub(super) is_agenda_open: bool,
+    pub(super) items: Vec<Item>,
+    /// The rest of the course.
+    pub(super) unlisted: Vec<Item>,
+    pub(super) has_editor: bool,
+    pub(super) current: usize,
+    pub(super) advance: bool,
+    pub(super) style: Style,
+    pub(super) size: Size,
+    pub(super) now: Duration,
+    pub(super) work: Work,
+    pub(super) verdict: Option<Arc<Judged>>,
+    /// Whether the current exercise's files are the unmodified stub.
+    untouched: bool,
+    /// How to get the code of the earlier stages. It only applies while `untouched` is set.
+    pub(super) joining_note: Option<String>,
+    /// A passing verdict for the next exercise that arrived while the previous pass screen was
+    /// still open.
+    held: Option<Arc<Judged>>,
+    pub(super) read_error: Option<String>,
+    pub(super) passed: Option<Pass>,
+    /// Whether every exercise is done and passed the final recheck.
+    pub(super) finished: bool,
+    /// The only test to run, until it passes.
+    pub(super) focus: Option<String>,
+    /// Whether to show the output of passing tests.
+    show_output: bool,
+    /// The tests to start first in the next run.
+    failed_first: Vec<String>,
+    /// The indices of the hints that have been shown, oldest first.
+    pub(super) hints: Vec<usize>,
+    /// Whether the latest hint was dismissed.
+    pub(super) hint_dismissed: bool,
+    pub(super) overlay: Option<Overlay>,
+    pub(super) notice: Option<Notice>,
+    /// A notice to show once no other notice is on screen.
+    deferred_notice: Option<Notice>,
+    pub(super) watching: Option<String>,
+    elsewhere: Option<Elsewhere>,
+    last_id: u64,
+}
+
+/// The initial state of a session.
+#[derive(Clone, Debug)]
+pub struct Start {
+    /// The course's name.
+    pub course_name: String,
+    /// The workspace's root directory.
+    pub root: PathBuf,
+    /// The message to show when every exercise is done.
+    pub farewell: String,
+    /// The mock interview, if this session runs one.
+    pub interview: Option<Interview>,
+    /// The exercises, in order. There must be at least one.
+    pub items: Vec<Item>,
+    /// The item to start at.
+    pub current: usize,
+    /// Whether to advance automatically after a pass.
+    pub advance: bool,
+    /// Whether an editor is configured.
+    pub has_editor: bool,
+    /// A notice to show at startup, such as a report of renamed exercises.
+    pub notice: Option<Notice>,
+    /// The styling that the terminal supports.
+    pub style: Style,
+    /// The terminal's size.
+    pub size: Size,
+}
+
+impl Session {
+    /// Creates a session and returns it with its initial effects.
+    pub fn new(start: Start) -> (Self, Vec<Effect>) {
+        let current = start.current.min(start.items.len().saturating_sub(1));
+        let mut session = Self {
+            course_name: start.course_name,
+            root: start.root,
+            farewell: start.farewell,
+            interview: start.interview,
+            schedule_status: None,
+            agenda: None,
+            is_agenda_open: false,
+            items: start.items,
+            unlisted: Vec::new(),
+            has_editor: start.has_editor,
+            current,
+            advance: start.advance,
+            style: start.style,
+            size: start.size,
+            now: Duration::ZERO,
+            work: Work::Idle,
+            verdict: None,
+            untouched: false,
+            joining_note: None,
+            held: None,
+            read_error: None,
+            passed: None,
+            finished: false,
+            focus: None,
+            show_output: false,
+            failed_first: Vec::new(),
+            hints: Vec::new(),
+            hint_dismissed: false,
+            overlay: None,
+            notice: start.notice,
+            deferred_notice: None,
+            watching: None,
+            elsewhere: None,
+            last_id: 0,
+        };
+        let notice = session.notice.take();
+        let mut effects = session.go(current);
+        session.notice = notice;
+        effects.extend(session.advance_interview());
+        (session, effects)
+    }
+
+    /// Applies an event and returns the effects to perform, in order. `now` is the time since the
+    /// session started.
+    pub fn update(&mut self, event: Event, now: Duration) -> Vec<Effect> {
+        self.now = now;
+        let mut effects = self.take(event);
+        effects.extend(self.advance_interview());
+        if self.notice.is_none() && self.overlay.is_none() {
+            self.notice = self.deferred_notice.take();
+        }
+        effects
+    }
+
+    fn take(&mut self, event: Event) -> Vec<Effect> {
+        match event {
+            Event::Saved => return self.saved(),
+            Event::SavedElsewhere(item) => return self.saved_elsewhere(item),
+            Event::SavedUnlisted(name) => self.offer_switch(Elsewhere::Unlisted(name)),
+            Event::SavedProject(name) => return self.saved_project(&name),
+            Event::Unlisted(items) => self.unlisted = items,
+            Event::Added(item) => {
+                self.unlisted.retain(|other| other.name != item.name);
+                self.items.push(*item);
+                return self.go(self.items.len() - 1);
+            }
+            Event::Unreadable(why) => return self.unreadable(why),
+            Event::Key(key) => return self.key(key),
+            Event::Untouched(note) => (self.untouched, self.joining_note) = (true, note),
+            Event::Step(id, step) => self.step(id, step),
+            Event::Judged {
+                id,
+                judged,
+                on_disk,
+            } => return self.judged(id, judged, on_disk),
+            Event::Checking { id, done, total } => self.checking(id, done, total),
+            Event::Checked(id, results) => return self.checked(id, results),
+            Event::After(item, after) => self.after(item, after),
+            Event::Chapter(item, text) => {
+                let chapter = self.items[item].chapter.as_ref();
+                self.open_chapter(chapter.map_or(0, |chapter| chapter.minutes), text);
+            }
+            Event::Reading { minutes, text } => self.open_chapter(minutes, text),
+            Event::Solution(item, files) => {
+                let title = format!("Solution to {}", self.items[item].name);
+                self.open_pager(Source::Solution(files), title);
+            }
+            Event::RealCheck(item, report) => self.show_real_check(item, report),
+            Event::Inspected(item, result) => self.inspected(item, result),
+            Event::Notice(notice) => self.notice = Some(notice),
+            Event::DeferredNotice(notice) => self.deferred_notice = Some(notice),
+            Event::ConfirmRestore => self.overlay = Some(Overlay::Confirm(Question::Restore)),
+            Event::Advice(item, advice) => self.advice(item, advice),
+            Event::Done(done) => {
+                for (item, done) in self.items.iter_mut().zip(done) {
+                    item.done = done;
+                }
+            }
+            Event::Replaced(notice) => {
+                self.focus = None;
+                self.hint_dismissed = true;
+                self.show_verdict();
+                self.notice = Some(notice);
+                return self.judge(false);
+            }
+            Event::Watching(how) => {
+                self.notice = how.as_ref().map(Notice::warn);
+                self.watching = how;
+            }
+            Event::Resized(size) => {
+                self.size = size;
+                self.refresh_pager();
+            }
+            Event::ScheduleStatus(schedule_status) => self.schedule_status = schedule_status,
+            Event::Agenda(agenda, purpose) => return self.agenda_loaded(*agenda, purpose),
+            Event::ReviewStarted(name) => return self.open_exercise(name),
+            Event::Interview { left, answered } => return self.sync_interview(left, &answered),
+            Event::Leave(end) => return vec![Effect::Quit(end)],
+            Event::Tick => {}
+            Event::Signal(Signal::End(number)) => return vec![Effect::Quit(End::Signal(number))],
+            Event::Signal(Signal::Stop) => return vec![Effect::Suspend],
+            Event::Signal(Signal::Continue) => return vec![Effect::Redraw],
+            Event::Gone => return vec![Effect::Quit(End::TerminalClosed)],
+        }
+        Vec::new()
+    }
+
+    /// Returns the number of completed exercises, without the extras.
+    pub fn done(&self) -> usize {
+        self.items
+            .iter()
+            .filter(|it| it.done && !it.is_extra)
+            .count()
+    }
+
+    /// Returns the total number of exercises, without the extras.
+    pub fn total(&self) -> usize {
+        self.items.iter().filter(|item| !item.is_extra).count()
+    }
+
+    /// Returns the exercise that a row of the list refers to. See [`List::visible`].
+    pub(super) fn listed(&self, index: usize) -> &Item {
+        let item = self.items.get(index);
+        item.unwrap_or_else(|| &self.unlisted[index - self.items.len()])
+    }
+
+    /// Returns the last known terminal size.
+    pub fn size(&self) -> Size {
+        self.size
+    }
+
+    /// Returns the current item.
+    pub fn current(&self) -> usize {
+        self.current
+    }
+
+    /// Whether the judge is running, in which case the elapsed time is shown.
+    pub fn is_busy(&self) -> bool {
+        !matches!(self.work, Work::Idle)
+    }
+
+    /// Returns the number of content rows in an overlay.
+    pub(super) fn page(&self) -> usize {
+        self.size.height.saturating_sub(2).max(1)
+    }
+
+    pub(super) fn item(&self) -> &Item {
+        &self.items[self.current]
+    }
+
+    /// Returns the index of the item on screen, which is the one that just passed if there is one.
+    fn shown_item(&self) -> usize {
+        self.passed.as_ref().map_or(self.current, |pass| pass.item)
+    }
+
+    /// Switches to an item and judges its files.
+    fn go(&mut self, item: usize) -> Vec<Effect> {
+        self.arrive(item);
+        let mut effects = vec![Effect::Watch(item), Effect::SetCurrent(item)];
+        effects.extend(self.judge(false));
+        effects
+    }
+
+    fn arrive(&mut self, item: usize) {
+        self.current = item;
+        self.focus = None;
+        self.failed_first.clear();
+        self.hints.clear();
+        self.hint_dismissed = false;
+        self.verdict = None;
+        self.untouched = false;
+        self.held = None;
+        self.read_error = None;
+        self.passed = None;
+        self.finished = false;
+        self.overlay = None;
+        self.notice = None;
+        self.elsewhere = None;
+    }
+
+    /// Whether to show the "Not started" screen. Environment errors and a stub that doesn't compile
+    /// take priority.
+    pub(super) fn is_not_started(&self) -> bool {
+        let verdict = self.verdict.as_ref().map(|judged| &judged.verdict.kind);
+        let error = matches!(
+            verdict,
+            Some(VerdictKind::Environment { .. } | VerdictKind::CompileFailed)
+        );
+        self.untouched && self.read_error.is_none() && !error
+    }
+
+    /// Whether the item belongs to a chapter in which no exercise is done yet.
+    pub(super) fn is_new_chapter(&self, item: usize) -> bool {
+        let chapter = &self.items[item].chapter;
+        let known = |other: &Item| other.done && other.chapter == *chapter;
+        chapter.is_some() && !self.items.iter().any(known)
+    }
+
+    fn judge(&mut self, saved: bool) -> Vec<Effect> {
+        if std::mem::take(&mut self.untouched) {
+            self.verdict = None;
+        }
+        self.last_id += 1;
+        self.work = Work::Judging {
+            id: self.last_id,
+            since: self.now,
+            step: None,
+            saved,
+            failure: None,
+        };
+        vec![Effect::Judge(self.last_id, self.current, self.test_plan())]
+    }
+
+    /// Returns the next pending item after `item`, wrapping around if necessary. A stage whose
+    /// predecessor is pending comes last.
+    fn pending_after(&self, item: usize) -> Option<usize> {
+        let after = item + 1..self.items.len();
+        let pending = after.chain(0..item).filter(|&it| !self.items[it].done);
+        pending.min_by_key(|&it| self.pending_previous_stage(it).is_some())
+    }
+
+    fn open_pager(&mut self, source: Source, title: String) {
+        let pager = Pager {
+            source,
+            title,
+            lines: Vec::new(),
+            top: 0,
+        };
+        self.overlay = Some(Overlay::Pager(pager));
+        self.refresh_pager();
+    }
+
+    fn open_chapter(&mut self, minutes: u32, text: String) {
+        let title = format!("Chapter, {minutes} min read");
+        self.open_pager(Source::Chapter(text), title);
+    }
+
+    /// Renders the pager's lines again after its content or the terminal width has changed.
+    fn refresh_pager(&mut self) {
+        let lines = match &self.overlay {
+            Some(Overlay::Pager(pager)) => self.pager_lines(&pager.source),
+            _ => return,
+        };
+        let page = self.page();
+        if let Some(Overlay::Pager(pager)) = &mut self.overlay {
+            pager.lines = lines;
+            pager.clamp(page);
+        }
+    }
+
+    fn pager_lines(&self, source: &Source) -> Vec<String> {
+        let width = self.size.width;
+        let lines = match source {
+            Source::Help => crate::input::keybindings::help(&self.style),
+            Source::Chapter(text) | Source::Statement(text) => {
+                markdown::lines(text, width, &self.style)
+            }
+            Source::After => {
+                let pass = self.passed.as_ref();
+                let mut lines = pass.map_or_else(Vec::new, |pass| pass.lines.clone());
+                lines.extend(self.after_lines());
+                lines
+            }
+            Source::Everything => {
+                let mut lines = self.hint_lines(width);
+                match &self.verdict {
+                    Some(judged) => {
+                        let room = Viewport::UNBOUNDED;
+                        lines.extend(verdict::lines(&judged.verdict, room, &self.style));
+                    }
+                    None => lines.push("No results yet.".into()),
+                }
+                if self.passed.as_ref().is_some_and(|pass| !pass.moved) {
+                    lines.extend(self.after_lines());
+                }
+                lines
+            }
+            Source::RealCheck(report) => self.real_check_lines(report.as_deref()),
+            Source::Dashboard(item, inspection) => self.dashboard_lines(*item, inspection),
+            Source::Solution(files) => {
+                pager::solution(files, self.shown_incident().is_some(), &self.style)
+            }
+        };
+        lines
+            .iter()
+            .flat_map(|line| text::fold_at_spaces(line, width))
+            .collect()
+    }
+
+    /// Renders the explanation and Clippy's suggestions.
+    fn after_lines(&self) -> Vec<String> {
+        let Some(pass) = &self.passed else {
+            return Vec::new();
+        };
+        let mut lines = vec![String::new()];
+        lines.extend(markdown::lines(&pass.after, self.size.width, &self.style));
+        for message in &pass.advice {
+            lines.push(String::new());
+            lines.extend(sanitize::lines(message.trim_end(), &self.style));
+        }
+        lines
+    }
+
+    /// Renders the hints shown so far, oldest first.
+    fn hint_lines(&self, width: usize) -> Vec<String> {
+        let hints = self.hints.iter().flat_map(|&index| {
+            let mut lines = self.hint(index, width);
+            lines.push(String::new());
+            lines
+        });
+        hints.collect()
+    }
+
+    /// Renders the hint with this index.
+    pub(super) fn hint(&self, index: usize, width: usize) -> Vec<String> {
+        let hints = &self.item().hints;
+        let title = format!("Hint {} of {}", index + 1, hints.len());
+        let text = hints.get(index);
+        let mut lines = vec![self.style.strong(Tone::Info, title)];
+        lines.extend(markdown::lines(
+            text.map_or("", String::as_str),
+            width,
+            &self.style,
+        ));
+        lines
+    }
+}

@@ -1,0 +1,91 @@
+//! A scrollable view of a long text.
+
+use backlings_judge::real_tools::Report;
+use backlings_ui::{Style, Tone, sanitize};
+
+use crate::input::keybindings::Key;
+
+/// The pager's content, which is kept so that it can be rendered again after a resize.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Source {
+    /// The key bindings.
+    Help,
+    /// A chapter, as Markdown.
+    Chapter(String),
+    /// A stage's statement, as Markdown.
+    Statement(String),
+    /// The full verdict and the hints shown so far.
+    Everything,
+    /// The explanation shown after a pass.
+    After,
+    /// The solution's file names and contents.
+    Solution(Vec<(String, String)>),
+    /// The result of a check with the real tool, or `None` while it is running.
+    RealCheck(Option<Box<Report>>),
+    /// The dashboard of the incident at this index.
+    Dashboard(usize, super::Inspection),
+}
+
+/// The rendered lines and the scroll position.
+#[derive(Clone, Debug)]
+pub struct Pager {
+    /// Where the lines come from.
+    pub source: Source,
+    /// The title.
+    pub title: String,
+    /// The lines, wrapped to the screen.
+    pub lines: Vec<String>,
+    /// The index of the first visible line.
+    pub top: usize,
+}
+
+impl Pager {
+    /// Scrolls in response to `key`, and returns whether it was a scrolling key. `page` is the
+    /// number of visible lines.
+    pub fn scroll(&mut self, key: Key, page: usize) -> bool {
+        let step = page.saturating_sub(1).max(1);
+        let top = match key {
+            Key::Up | Key::Char('k') => self.top.saturating_sub(1),
+            Key::Down | Key::Char('j') | Key::Enter => self.top.saturating_add(1),
+            Key::PageUp | Key::Char('b') => self.top.saturating_sub(step),
+            Key::PageDown | Key::Char(' ') => self.top.saturating_add(step),
+            Key::Home | Key::Char('g') => 0,
+            Key::End | Key::Char('G') => usize::MAX,
+            _ => return false,
+        };
+        self.top = top.min(self.last_top(page));
+        true
+    }
+
+    /// Keeps the scroll position in range after the text or the page size has changed.
+    pub fn clamp(&mut self, page: usize) {
+        self.top = self.top.min(self.last_top(page));
+    }
+
+    fn last_top(&self, page: usize) -> usize {
+        self.lines.len().saturating_sub(page.max(1))
+    }
+}
+
+/// Renders the solution's files one after another.
+pub(super) fn solution(
+    files: &[(String, String)],
+    is_incident: bool,
+    style: &Style,
+) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (name, source) in files {
+        if !lines.is_empty() {
+            lines.push(String::new());
+        }
+        if files.len() > 1 || is_incident {
+            lines.push(style.paint(Tone::Strong, name));
+        }
+        if name.ends_with(".diff") {
+            lines.extend(backlings_ui::diff::lines(source, style));
+        } else {
+            lines.extend(sanitize::lines(source, &Style::plain()));
+        }
+    }
+    lines
+}

@@ -1,0 +1,56 @@
+//! Handles what is specific to the stages of a project.
+
+use super::{Effect, Session, Source};
+
+/// The display data for a stage.
+#[derive(Clone, Debug)]
+pub struct Stage {
+    /// The project's name.
+    pub project: String,
+    /// The stage's position in the project, counted from 1.
+    pub number: usize,
+    /// The number of stages in the project.
+    pub total: usize,
+    /// The name of the stage that it builds on, if that is in the learner's roadmap.
+    pub previous: Option<String>,
+    /// The problem statement, as Markdown.
+    pub statement: String,
+}
+
+impl Session {
+    /// Returns the name of the stage that `item` builds on, if that is still pending.
+    pub(crate) fn pending_previous_stage(&self, item: usize) -> Option<&str> {
+        let previous = self.items[item].stage.as_ref()?.previous.as_deref()?;
+        let is_done = |item: &super::Item| item.name == previous && item.done;
+        (!self.items.iter().any(is_done)).then_some(previous)
+    }
+
+    /// Shows the current stage's statement. Returns `false` if the current item isn't a stage.
+    pub(super) fn show_statement(&mut self) -> bool {
+        let Some(stage) = &self.item().stage else {
+            return false;
+        };
+        let source = Source::Statement(stage.statement.clone());
+        let title = format!("Stage {} of {}", stage.number, stage.total);
+        self.open_pager(source, title);
+        true
+    }
+
+    /// Handles a save in a project while the current exercise isn't one of its stages.
+    pub(super) fn saved_project(&mut self, project: &str) -> Vec<Effect> {
+        let is_stage = |item: &usize| {
+            let stage = self.items[*item].stage.as_ref();
+            stage.is_some_and(|stage| stage.project == project)
+        };
+        let stages = || (0..self.items.len()).filter(is_stage);
+        let just_passed = self.passed.as_ref().map(|pass| pass.item).filter(is_stage);
+        let pending = || stages().find(|&item| !self.items[item].done);
+        match just_passed
+            .or_else(pending)
+            .or_else(|| stages().next_back())
+        {
+            Some(item) => self.saved_elsewhere(item),
+            None => Vec::new(),
+        }
+    }
+}

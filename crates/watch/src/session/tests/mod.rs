@@ -1,0 +1,221 @@
+//! Tests for the session reducer, and their shared fixtures.
+
+mod focus;
+mod interview;
+mod keys;
+mod lists;
+mod passes;
+mod saves;
+
+use backlings_course::{ContentHash, Difficulty, File};
+use backlings_judge::{Diagnostic, Failure, Level, Sources, Verdict, VerdictKind};
+
+use super::*;
+use crate::input::keybindings::Key;
+
+/// Drives a session and formats its effects as strings.
+pub struct TestSession {
+    pub session: Session,
+    pub now: Duration,
+}
+
+pub fn item(name: &str, done: bool) -> Item {
+    Item {
+        name: name.into(),
+        title: format!("All about {name}"),
+        other_titles: Vec::new(),
+        topic: "Data structures".into(),
+        concepts: vec!["hash tables".into()],
+        chapter: None,
+        difficulty: Difficulty::Medium,
+        minutes: 30,
+        path: format!("exercises/01_data_structures/{name}/{name}.rs"),
+        is_incident: false,
+        stage: None,
+        hints: vec![
+            "Look at `get`.".into(),
+            "Think of **tombstones**: what stops a probe?".into(),
+        ],
+        is_extra: false,
+        done,
+    }
+}
+
+pub fn chapter() -> Chapter {
+    Chapter {
+        title: "Hash tables".into(),
+        minutes: 15,
+    }
+}
+
+pub fn verdict(kind: VerdictKind, version: &str) -> Verdict {
+    let failed = kind == VerdictKind::TestsFailed;
+    Verdict {
+        kind,
+        passed: vec![
+            "an_empty_map_has_nothing".into(),
+            "what_is_put_is_got".into(),
+        ],
+        failures: failed.then(failure).into_iter().collect(),
+        compile: Duration::from_millis(120),
+        run: Duration::from_millis(30),
+        cpu: Duration::from_millis(30),
+        ..Verdict::empty("any", hash(version))
+    }
+}
+
+fn failure() -> Failure {
+    Failure {
+        test: "deleted_slots_are_reused".into(),
+        message: "assertion `left == right` failed: 3 were removed\n  left: 3\n right: 0".into(),
+        location: Some("exercises/01_data_structures/b/tests.rs:41:9".into()),
+        output: String::new(),
+        details: String::new(),
+    }
+}
+
+pub fn hash(version: &str) -> ContentHash {
+    sources(version).hash
+}
+
+fn sources(version: &str) -> Sources {
+    Sources::from_files(vec![File {
+        name: "x.rs".into(),
+        bytes: version.into(),
+    }])
+}
+
+fn judged(verdict: Verdict) -> Arc<Judged> {
+    Arc::new(Judged {
+        verdict,
+        sources: sources("v"),
+        finished_hints: Vec::new(),
+        is_stage: false,
+    })
+}
+
+impl TestSession {
+    /// Creates exercises a, b, c and so on with the given done flags, in an 80x24 terminal.
+    pub fn new(done: &[bool]) -> Self {
+        Self::with(done, true)
+    }
+
+    pub fn with(done: &[bool], advance: bool) -> Self {
+        let names = ["a", "b", "c", "d", "e", "f"];
+        let items: Vec<Item> = done
+            .iter()
+            .zip(names)
+            .map(|(&done, name)| item(name, done))
+            .collect();
+        let current = done.iter().position(|done| !done).unwrap_or(0);
+        let start = Start {
+            course_name: "backlings".into(),
+            root: "/work".into(),
+            interview: None,
+            farewell: "# Well done\n\nThat was *all* of it.".into(),
+            items,
+            current,
+            advance,
+            has_editor: true,
+            notice: None,
+            style: Style::plain(),
+            size: Size::new(80, 24),
+        };
+        let (session, effects) = Session::new(start);
+        assert_eq!(
+            brief(&effects),
+            [
+                format!("Watch({current})"),
+                format!("SetCurrent({current})"),
+                format!("Judge(1, {current})")
+            ]
+        );
+        Self {
+            session,
+            now: Duration::ZERO,
+        }
+    }
+
+    pub fn event(&mut self, event: Event) -> Vec<String> {
+        brief(&self.session.update(event, self.now))
+    }
+
+    pub fn keys(&mut self, keys: &str) -> Vec<String> {
+        let mut effects = Vec::new();
+        for key in keys.chars() {
+            effects = self.key(Key::Char(key));
+        }
+        effects
+    }
+
+    pub fn key(&mut self, key: Key) -> Vec<String> {
+        self.event(Event::Key(key))
+    }
+
+    /// Finishes the current run, with the judged version still on disk.
+    pub fn judged(&mut self, kind: VerdictKind) -> Vec<String> {
+        let verdict = verdict(kind, "v");
+        self.judgement(Some(verdict), Some(hash("v")))
+    }
+
+    pub(crate) fn judgement(
+        &mut self,
+        verdict: Option<Verdict>,
+        on_disk: Option<ContentHash>,
+    ) -> Vec<String> {
+        let id = self.running();
+        self.event(Event::Judged {
+            id,
+            judged: verdict.map(judged),
+            on_disk,
+        })
+    }
+
+    pub fn running(&self) -> u64 {
+        match self.session.work {
+            Work::Judging { id, .. } | Work::Checking { id, .. } => id,
+            Work::Idle => panic!("nothing is being judged"),
+        }
+    }
+
+    pub fn notice(&self) -> &str {
+        self.session
+            .notice
+            .as_ref()
+            .map_or("", |notice| &notice.text)
+    }
+
+    pub(crate) fn screen(&self) -> String {
+        let lines = crate::view::frame(&self.session);
+        let lines: Vec<&str> = lines.iter().map(|line| line.trim_end()).collect();
+        lines.join("\n")
+    }
+}
+
+pub(crate) fn brief(effects: &[Effect]) -> Vec<String> {
+    let one = |effect: &Effect| match effect {
+        Effect::Record(item, judged) => format!("Record({item}, {})", judged.verdict.kind.name()),
+        Effect::Judge(id, item, _) => format!("Judge({id}, {item})"),
+        Effect::ShowHint(item, index) => format!("ShowHint({item}, {})", index + 1),
+        Effect::Advise(item, _) => format!("Advise({item})"),
+        other => format!("{other:?}"),
+    };
+    effects.iter().map(one).collect()
+}
+
+pub fn broken() -> Verdict {
+    let diagnostic = |level, rendered: &str, location: &str| Diagnostic {
+        level,
+        rendered: rendered.into(),
+        location: Some(location.into()),
+    };
+    Verdict {
+        passed: Vec::new(),
+        diagnostics: vec![diagnostic(
+            Level::Error,
+            "error[E0308]: mismatched types\n --> exercises/01_data_structures/b/b.rs:12:5\n  |\n12 |     7u8\n  |     ^^^ expected `u32`, found `u8`\n",
+            "exercises/01_data_structures/b/b.rs:12:5",
+        )],
+        ..verdict(VerdictKind::CompileFailed, "v")
+    }
+}

@@ -1,0 +1,361 @@
+//! Handles saves, verdicts and passes.
+
+use std::sync::Arc;
+
+use backlings_base::text::count;
+use backlings_course::ContentHash;
+use backlings_judge::{JudgeStep, TODO_PREFIX, TestPlan, VerdictKind};
+use backlings_ui::verdict::{self, Viewport};
+
+use super::{
+    Checked, Effect, Elsewhere, Judged, Milestone, Notice, Overlay, Pass, Session, Source, Work,
+};
+
+/// The maximum number of rows for the verdict on the pass screen: the headline, notes and a
+/// warning.
+const PASS_ROWS: usize = 8;
+/// The maximum number of exercises to list in a notice before adding "and N more".
+const MAX_NAMES: usize = 5;
+
+impl Session {
+    /// Judges the saved files and shows the verdict, regardless of what is currently on screen.
+    pub(super) fn saved(&mut self) -> Vec<Effect> {
+        self.show_verdict();
+        self.is_agenda_open = false;
+        self.judge(true)
+    }
+
+    pub(super) fn show_verdict(&mut self) {
+        let follows_saves = matches!(
+            &self.overlay,
+            Some(Overlay::Pager(pager))
+                if matches!(pager.source, Source::Everything | Source::Dashboard(..))
+        );
+        if !follows_saves {
+            self.overlay = None;
+        }
+        self.passed = None;
+        self.held = None;
+        self.read_error = None;
+        self.notice = None;
+        self.elsewhere = None;
+        self.finished = false;
+    }
+
+    /// Switches back automatically only to the exercise that just passed, or to an unsolved
+    /// problem of a mock interview. Any other exercise needs a key press, because an update or a Git
+    /// checkout can change many files at once.
+    pub(super) fn saved_elsewhere(&mut self, item: usize) -> Vec<Effect> {
+        let just_passed = self
+            .passed
+            .as_ref()
+            .is_some_and(|pass| pass.moved && pass.item == item);
+        if just_passed || (self.interview.is_some() && !self.items[item].done) {
+            self.arrive(item);
+            let mut effects = vec![Effect::Watch(item), Effect::SetCurrent(item)];
+            effects.extend(self.judge(true));
+            return effects;
+        }
+        self.offer_switch(Elsewhere::Item(item));
+        Vec::new()
+    }
+
+    pub(super) fn offer_switch(&mut self, elsewhere: Elsewhere) {
+        let saved = match &elsewhere {
+            Elsewhere::Item(item) => &self.items[*item].name,
+            Elsewhere::Unlisted(name) => name,
+        };
+        let current = &self.item().name;
+        self.notice = Some(Notice::info(format!(
+            "You saved {saved}, but the current exercise is {current}. Press g to switch to {saved}."
+        )));
+        self.elsewhere = Some(elsewhere);
+    }
+
+    pub(super) fn go_to_saved(&mut self) -> Vec<Effect> {
+        match self.elsewhere.take() {
+            Some(Elsewhere::Item(item)) => self.go(item),
+            Some(Elsewhere::Unlisted(name)) => vec![Effect::Add(name)],
+            None => Vec::new(),
+        }
+    }
+
+    pub(super) fn unreadable(&mut self, why: String) -> Vec<Effect> {
+        self.show_verdict();
+        self.verdict = None;
+        self.work = Work::Idle;
+        self.read_error = Some(why);
+        vec![Effect::Cancel]
+    }
+
+    pub(super) fn step(&mut self, id: u64, new: JudgeStep) {
+        if let Work::Judging {
+            id: running,
+            step,
+            failure,
+            ..
+        } = &mut self.work
+            && *running == id
+        {
+            match new {
+                JudgeStep::Failed(new) if failure.is_none() && !new.is_todo() => {
+                    *failure = Some(Box::new(new));
+                }
+                JudgeStep::Failed(_) => {}
+                new => *step = Some(new),
+            }
+        }
+    }
+
+    pub(super) fn judged(
+        &mut self,
+        id: u64,
+        judged: Option<Arc<Judged>>,
+        on_disk: Option<ContentHash>,
+    ) -> Vec<Effect> {
+        let Work::Judging {
+            id: running, saved, ..
+        } = self.work
+        else {
+            return Vec::new();
+        };
+        if running != id {
+            return Vec::new();
+        }
+        self.work = Work::Idle;
+        let Some(mut judged) = judged else {
+            return Vec::new();
+        };
+        if self.interview.is_some() {
+            // Help isn't allowed during an interview, so hide known mistakes and the stub's step
+            // descriptions.
+            let verdict = &mut Arc::make_mut(&mut judged).verdict;
+            verdict.known_mistake = None;
+            for failure in &mut verdict.failures {
+                if failure.is_todo() {
+                    failure.message.truncate(TODO_PREFIX.len());
+                }
+            }
+        }
+        if on_disk.is_some_and(|hash| hash != judged.verdict.hash) {
+            // The verdict is stale: the file was saved again, and that event hasn't arrived yet.
+            return self.judge(true);
+        }
+        if self.end_focus(&judged.verdict) {
+            return self.judge(saved);
+        }
+        if judged.verdict.filter.is_none() && judged.verdict.kind != VerdictKind::CompileFailed {
+            self.failed_first = TestPlan::failed_first(&judged.verdict);
+        }
+        if judged.verdict.passed() && self.passed.as_ref().is_some_and(|pass| pass.moved) {
+            self.held = Some(judged);
+            return Vec::new();
+        }
+        self.accept(judged, saved)
+    }
+
+    fn accept(&mut self, judged: Arc<Judged>, saved: bool) -> Vec<Effect> {
+        let item = self.current;
+        self.read_error = None;
+        let mut effects = Vec::new();
+        if judged.verdict.passed() {
+            let is_new = saved || !self.items[item].done;
+            if is_new {
+                self.agenda = None;
+                effects.push(Effect::Record(item, Arc::clone(&judged)));
+            }
+            effects.extend(self.pass(item, judged));
+        } else {
+            if saved && !self.untouched && judged.verdict.counts() {
+                effects.push(Effect::Record(item, Arc::clone(&judged)));
+            }
+            self.finished = false;
+            // Hide the hint to make room for the compiler errors.
+            self.hint_dismissed |= saved && judged.verdict.kind == VerdictKind::CompileFailed;
+            self.verdict = Some(judged);
+        }
+        if saved {
+            effects.extend(self.reinspect(item));
+        }
+        self.refresh_pager();
+        effects
+    }
+
+    fn pass(&mut self, item: usize, judged: Arc<Judged>) -> Vec<Effect> {
+        let first_time = !std::mem::replace(&mut self.items[item].done, true);
+        if self.interview.is_some() {
+            // The debrief replaces the pass screen, whose explanation would reveal the complexity.
+            self.verdict = Some(judged);
+            return Vec::new();
+        }
+        let room = Viewport {
+            width: None,
+            height: Some(PASS_ROWS),
+            more: "",
+        };
+        let lines = verdict::lines(&judged.verdict, room, &self.style);
+        let next = self.pending_after(item);
+        let milestone = if first_time {
+            self.is_chapter_done(item).then_some(Milestone::Chapter)
+        } else {
+            Some(Milestone::Repeat)
+        };
+        let mut pass = Pass {
+            item,
+            lines,
+            after: String::new(),
+            advice: Vec::new(),
+            next,
+            moved: false,
+            milestone,
+        };
+        let mut effects = vec![Effect::LoadAfter(item)];
+        match next {
+            // Advance only on the first pass, because the learner may be experimenting with a
+            // completed exercise.
+            Some(next) if first_time && self.advance => {
+                effects.extend(self.go(next));
+                pass.moved = true;
+            }
+            None if first_time => {
+                self.verdict = Some(Arc::clone(&judged));
+                effects.extend(self.check());
+            }
+            _ => self.verdict = Some(Arc::clone(&judged)),
+        }
+        self.passed = Some(pass);
+        // This comes last, because submitting a job discards any pending Clippy run.
+        effects.push(Effect::Advise(item, judged));
+        effects
+    }
+
+    /// Dismisses the pass screen. If the next exercise passed in the meantime, shows that pass.
+    pub(super) fn go_on(&mut self) -> Vec<Effect> {
+        let Some(pass) = self.passed.take() else {
+            return Vec::new();
+        };
+        if !pass.moved {
+            return match pass.next.or_else(|| self.pending_after(pass.item)) {
+                Some(next) => self.go(next),
+                None => {
+                    self.passed = (!self.finished).then_some(pass);
+                    Vec::new()
+                }
+            };
+        }
+        match self.held.take() {
+            Some(judged) => self.accept(judged, false),
+            None => Vec::new(),
+        }
+    }
+
+    pub(super) fn after(&mut self, item: usize, after: String) {
+        if let Some(pass) = &mut self.passed
+            && pass.item == item
+        {
+            pass.after = after;
+        }
+        self.refresh_pager();
+    }
+
+    pub(super) fn advice(&mut self, item: usize, advice: Vec<String>) {
+        if let Some(pass) = &mut self.passed
+            && pass.item == item
+        {
+            pass.advice = advice;
+        }
+        self.refresh_pager();
+    }
+
+    /// Rechecks all completed exercises.
+    pub(super) fn check(&mut self) -> Vec<Effect> {
+        let done: Vec<usize> = (0..self.items.len())
+            .filter(|&index| self.items[index].done)
+            .collect();
+        if done.is_empty() {
+            self.notice = Some(Notice::info("No completed exercises to check yet."));
+            return Vec::new();
+        }
+        self.last_id += 1;
+        self.work = Work::Checking {
+            id: self.last_id,
+            since: self.now,
+            done: 0,
+            total: done.len(),
+        };
+        vec![Effect::Check(self.last_id, done)]
+    }
+
+    pub(super) fn checking(&mut self, id: u64, checked: usize, of: usize) {
+        if let Work::Checking {
+            id: running,
+            done,
+            total,
+            ..
+        } = &mut self.work
+            && *running == id
+        {
+            (*done, *total) = (checked, of);
+        }
+    }
+
+    pub(super) fn checked(
+        &mut self,
+        id: u64,
+        results: Option<Vec<(usize, Checked)>>,
+    ) -> Vec<Effect> {
+        if !matches!(self.work, Work::Checking { id: running, .. } if running == id) {
+            return Vec::new();
+        }
+        self.work = Work::Idle;
+        let Some(results) = results else {
+            return Vec::new();
+        };
+        let those = |wanted: &Checked| -> Vec<usize> {
+            let found = results.iter().filter(|(_, result)| result == wanted);
+            found.map(|(item, _)| *item).collect()
+        };
+        let (failing, unknown) = (those(&Checked::Fails), those(&Checked::Unknown));
+        for &item in &failing {
+            self.items[item].done = false;
+        }
+        self.notice = Some(if !failing.is_empty() {
+            let names = self.names(&failing);
+            Notice::warn(format!(
+                "{} failed the check and went back to pending: {names}",
+                count(failing.len(), "exercise"),
+            ))
+        } else if !unknown.is_empty() {
+            let names = self.names(&unknown);
+            Notice::warn(format!(
+                "Couldn't check {names}. Open an exercise to see why."
+            ))
+        } else {
+            Notice::good(format!(
+                "{} checked again: all passed.",
+                count(results.len(), "exercise")
+            ))
+        });
+        if failing.is_empty() {
+            self.finished = unknown.is_empty() && self.items.iter().all(|item| item.done);
+            return Vec::new();
+        }
+        if let Some(pass) = &mut self.passed {
+            pass.next = failing.first().copied();
+        }
+        vec![Effect::SetPending(failing)]
+    }
+
+    fn names(&self, items: &[usize]) -> String {
+        let mut names: Vec<&str> = items
+            .iter()
+            .take(MAX_NAMES)
+            .map(|&item| self.items[item].name.as_str())
+            .collect();
+        let others = format!("and {} more", items.len().saturating_sub(MAX_NAMES));
+        if items.len() > MAX_NAMES {
+            names.push(&others);
+        }
+        names.join(", ")
+    }
+}

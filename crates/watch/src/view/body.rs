@@ -1,0 +1,387 @@
+//! Renders the area between the header and the footer: a verdict, a pass or the farewell message,
+//! with any hint and notice below it.
+
+use backlings_base::text::{self, count};
+use backlings_course::incident::RUNBOOK;
+use backlings_judge::JudgeStep;
+use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
+
+use crate::session::{Chapter, Notice, Overlay, Pass, Question, Session, Work};
+
+pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
+    if let Some(debrief) = session.debrief() {
+        return super::debrief::lines(session, debrief, rows);
+    }
+    let below = bottom(session, rows);
+    let mut bottom = super::agenda::lines(session, (rows / 2).saturating_sub(below.len()));
+    bottom.extend(below);
+    let rows = rows.saturating_sub(bottom.len());
+    let mut lines = match &session.passed {
+        Some(pass) => pass_body(session, pass, rows),
+        None if session.finished => {
+            markdown::lines(&session.farewell, session.size.width, &session.style)
+        }
+        None if session.is_not_started() && session.item().is_incident => {
+            new_incident(session, rows)
+        }
+        None if session.is_not_started() => not_started(session, rows),
+        None => verdict_body(session, rows),
+    };
+    lines.resize(rows, String::new());
+    lines.extend(bottom);
+    lines
+}
+
+/// Renders the bottom of the body: a confirmation prompt if there is one, and otherwise the hint
+/// and the notice.
+fn bottom(session: &Session, rows: usize) -> Vec<String> {
+    let (style, width) = (&session.style, session.size.width);
+    if let Some(Overlay::Confirm(question)) = &session.overlay {
+        let question = match question {
+            Question::Reset => format!(
+                "Reset {}? Your version will be saved, and you can press u to restore it. (y/n)",
+                session.item().name
+            ),
+            Question::Leave => {
+                "End the interview now? Unsolved problems won't count. You can also quit and \
+                 resume it later, but the clock keeps running. (y/n/q)"
+                    .into()
+            }
+            Question::UnlockHints => {
+                "Hints are locked during the interview. Show one anyway? Your result \
+                 will say that you used a hint. (y/n)"
+                    .into()
+            }
+            Question::ShowSolution => {
+                invocation::message(&session.solution_question()).into_owned()
+            }
+            Question::Restore => format!(
+                "Restore an older version of {}? Your newer version will be saved, and you can \
+                 press u again to get it back. (y/n)",
+                session.item().name
+            ),
+            Question::Review(review) => format!(
+                "Review {} from scratch? You passed it {}. Your solution will be saved, and the \
+                 exercise stays completed. (y/n)",
+                review.name,
+                match review.days_since_pass {
+                    0 => "today".into(),
+                    days => format!("{} ago", count(days, "day")),
+                }
+            ),
+            Question::Mock(mock) => format!(
+                "Start a {}? The clock starts right away. (y/n)",
+                agenda::mock(mock)
+            ),
+        };
+        let sign = format!("{} ", style.sign(Mark::Attention));
+        return clip(text::wrap(&question, width, &sign, "  "), rows);
+    }
+    let mut notice = Vec::new();
+    if let Some(shown) = &session.notice {
+        notice.push(String::new());
+        notice.extend(notice_lines(shown, width, style));
+    }
+    // Allocate rows to the notice first, because the hint can be read in full elsewhere.
+    let room = rows.div_ceil(2).min(rows.saturating_sub(notice.len()));
+    let mut lines = Vec::new();
+    if room > 0
+        && !session.hint_dismissed
+        && session.passed.is_none()
+        && let Some(&latest) = session.hints.last()
+    {
+        let mut hint = session.hint(latest, width);
+        if let Some(title) = hint.first_mut() {
+            title.push_str(&style.paint(Tone::Dim, " (Esc to dismiss)"));
+        }
+        if hint.len() > room {
+            hint.truncate(room.saturating_sub(1));
+            let more = format!("{} press a to see the full hint", style.mark(Mark::Cut));
+            hint.push(style.paint(Tone::Dim, more));
+        }
+        lines.push(String::new());
+        lines.extend(hint);
+    }
+    lines.extend(notice);
+    clip(lines, rows)
+}
+
+fn notice_lines(notice: &Notice, width: usize, style: &Style) -> Vec<String> {
+    let mark = match notice.tone {
+        Tone::Good => Mark::Passed,
+        Tone::Warn | Tone::Bad => Mark::Attention,
+        _ => Mark::Bullet,
+    };
+    let sign = format!("{} ", style.paint(notice.tone, style.mark(mark)));
+    let message = sanitize::one_line(&invocation::message(&notice.text), &Style::plain());
+    text::wrap(&message, width, &sign, "  ")
+}
+
+fn clip(mut lines: Vec<String>, rows: usize) -> Vec<String> {
+    if lines.len() > rows && lines.first().is_some_and(String::is_empty) {
+        lines.remove(0);
+    }
+    lines.truncate(rows);
+    lines
+}
+
+/// Renders the instructions for an exercise that hasn't been started.
+fn not_started(session: &Session, rows: usize) -> Vec<String> {
+    let (style, width, item) = (&session.style, session.size.width, session.item());
+    let wrapped =
+        |mark, message: &str| text::wrap(message, width, &format!("{} ", style.sign(mark)), "  ");
+    let introduction = match &item.stage {
+        Some(stage) => format!(
+            "Not started. This is stage {} of {} of your own project, which is in {}. Press i for \
+             the instructions. The tests run every time you save.",
+            stage.number, stage.total, item.path
+        ),
+        None => "Not started. Open the file below and fill in the missing code. The tests run \
+            every time you save."
+            .into(),
+    };
+    let mut parts = vec![wrapped(Mark::Current, &introduction)];
+    parts.extend(previous_stage_warning(session));
+    let joining = session.joining_note.iter();
+    parts.extend(joining.map(|note| wrapped(Mark::Attention, note)));
+    if let Some(chapter) = &item.chapter {
+        let first = if session.is_new_chapter(session.current) {
+            "This exercise starts the chapter"
+        } else {
+            "This exercise belongs to the chapter"
+        };
+        let Chapter { title, minutes } = chapter;
+        let message = format!("{first} \"{title}\" ({minutes} min). Press t to read it.");
+        parts.push(wrapped(Mark::Bullet, &message));
+    }
+    let how_to_open = match item.stage {
+        Some(_) => Some(
+            "Open the project's directory in your editor, or press n to come back to it later.",
+        ),
+        None => session
+            .has_editor
+            .then_some("Press o to open the file in your editor."),
+    };
+    parts.extend(how_to_open.map(|how| wrapped(Mark::Bullet, how)));
+    if let Some(status) = status(session) {
+        parts.push(text::fold_hanging(&style.paint(Tone::Dim, status), width));
+    }
+    let spread = parts.iter().map(|part| part.len() + 1).sum::<usize>() <= rows;
+    let mut lines = Vec::new();
+    for part in parts {
+        if spread && !lines.is_empty() {
+            lines.push(String::new());
+        }
+        lines.extend(part);
+    }
+    lines.truncate(rows);
+    lines
+}
+
+/// Renders a warning if the current item is a stage whose predecessor is pending.
+fn previous_stage_warning(session: &Session) -> Option<Vec<String>> {
+    let previous = session.pending_previous_stage(session.current)?;
+    let warning = Notice::warn(format!(
+        "This stage builds on {previous}. Pass that first. If you're stuck, \
+         `backlings solution {previous} --spoil --take` gives you code that passes it."
+    ));
+    Some(notice_lines(&warning, session.size.width, &session.style))
+}
+
+/// Renders the instructions for an incident that hasn't been started, above its failing tests.
+fn new_incident(session: &Session, rows: usize) -> Vec<String> {
+    let mut message = format!(
+        "You are on call. The alert is in the file below, and {RUNBOOK} is next to it. Press i \
+         for the dashboard. Mitigate before you debug: `backlings inspect {} --actions` lists \
+         what you can do right now.",
+        session.item().name
+    );
+    if session.item().chapter.is_some() && session.is_new_chapter(session.current) {
+        message += " Press t to read the chapter.";
+    }
+    let sign = format!("{} ", session.style.sign(Mark::Current));
+    let mut lines = text::wrap(
+        &invocation::message(&message),
+        session.size.width,
+        &sign,
+        "  ",
+    );
+    lines.push(String::new());
+    lines.extend(verdict_body(session, rows.saturating_sub(lines.len())));
+    lines
+}
+
+fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
+    let (style, width) = (&session.style, session.size.width);
+    let mut lines = Vec::new();
+    let early_failure = match &session.work {
+        Work::Judging { failure, .. } => failure.as_deref(),
+        _ => None,
+    };
+    if let Work::Judging {
+        step: Some(JudgeStep::Regressions { passed, .. }),
+        ..
+    } = session.work
+    {
+        lines.extend([verdict::stage_passed(passed, style), String::new()]);
+        lines.extend(status(session).map(|status| style.strong(Tone::Info, status)));
+        return lines;
+    }
+    if let Some(mut status) = status(session) {
+        if session.verdict.is_some() && early_failure.is_none() {
+            status.push_str(" (previous result below)");
+        }
+        lines.extend(text::fold_hanging(&style.strong(Tone::Info, status), width));
+        if rows > 6 {
+            lines.push(String::new());
+        }
+    }
+    if let Some(read_error) = &session.read_error {
+        let read_error = sanitize::one_line(read_error, &Style::plain());
+        let sign = format!("{} ", style.sign(Mark::Failed));
+        lines.extend(text::wrap(&read_error, width, &sign, "  "));
+        return lines;
+    }
+    let is_idle = lines.is_empty();
+    lines.extend(previous_stage_warning(session).into_iter().flatten());
+    if let Some(failure) = early_failure {
+        lines.extend(verdict::failure(failure, width, style));
+    } else if let Some(judged) = &session.verdict {
+        let verdict = &judged.verdict;
+        let room = Viewport {
+            width: Some(width),
+            height: Some(rows.saturating_sub(lines.len())),
+            more: "press a to see everything",
+        };
+        if is_idle {
+            lines.extend(verdict::lines(verdict, room, style));
+        } else {
+            // Dim the previous verdict so that it isn't mistaken for the result of this save.
+            let old = verdict::lines(verdict, room, &style.without_color());
+            lines.extend(old.into_iter().map(|line| style.paint(Tone::Dim, line)));
+        }
+    }
+    lines
+}
+
+fn pass_body(session: &Session, pass: &Pass, rows: usize) -> Vec<String> {
+    let (style, width) = (&session.style, session.size.width);
+    let wrapped = |line: &String| text::fold_hanging(line, width);
+    let mut lines: Vec<String> = pass.lines.iter().flat_map(wrapped).collect();
+    let suggestions = pass.advice.len();
+    if suggestions > 0 {
+        let them = if suggestions == 1 { "it" } else { "them" };
+        let suggestions = count(suggestions, "suggestion");
+        let advice = format!("Clippy has {suggestions} for your solution. Press a to see {them}.");
+        let sign = style.sign(Mark::Bullet);
+        lines.extend(wrapped(&format!("{sign} {advice}")));
+    }
+    let next_up = next_up(session, pass);
+    let room = rows.saturating_sub(lines.len() + next_up.len() + 2);
+    let after = markdown::lines(&pass.after, width, style);
+    if !after.is_empty() && room > 0 {
+        lines.push(String::new());
+        let whole = after.len() <= room;
+        let kept = if whole { room } else { room - 1 };
+        let rest = after.len().saturating_sub(kept);
+        lines.extend(after.into_iter().take(kept));
+        if !whole {
+            let more = format!(
+                "{} {}: press a to see the rest",
+                style.mark(Mark::Cut),
+                count(rest, "more line")
+            );
+            lines.push(style.paint(Tone::Dim, more));
+        }
+    }
+    lines.truncate(rows.saturating_sub(next_up.len()));
+    lines.resize(rows.saturating_sub(next_up.len()), String::new());
+    lines.extend(next_up);
+    lines
+}
+
+/// Renders the line that tells the learner what's next after a pass.
+fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
+    let (style, width) = (&session.style, session.size.width);
+    let message = match (pass.next, status(session)) {
+        (Some(number), status) => {
+            let next = &session.items[number];
+            let dot = style.mark(Mark::Dot);
+            let facts = format!("{} {dot} {} min", next.difficulty.name(), next.minutes);
+            let how = match status {
+                _ if pass.moved => "Press Enter to open it.".to_string(),
+                Some(status) => format!("({status})"),
+                None => "Press Enter to continue.".to_string(),
+            };
+            let chapter = match (&next.chapter, session.is_new_chapter(number)) {
+                (Some(chapter), true) => format!(
+                    " It starts a new chapter, \"{}\" ({} min).",
+                    chapter.title, chapter.minutes
+                ),
+                _ => String::new(),
+            };
+            format!(
+                "Next: {} {dot} {} {dot} {facts}. {how}{chapter}",
+                next.name, next.title
+            )
+        }
+        (None, Some(status)) => status,
+        (None, None) if session.finished => {
+            "All exercises are done. Press Enter to continue.".into()
+        }
+        (None, None) => "All exercises are done.".into(),
+    };
+    let sign = format!("{} ", style.sign(Mark::Current));
+    text::wrap(&message, width, &sign, "  ")
+}
+
+/// Describes what the judge is doing, and adds the elapsed time after the first second.
+pub(super) fn status(session: &Session) -> Option<String> {
+    let (message, since) = match &session.work {
+        Work::Idle => return None,
+        Work::Judging { step, since, .. } => (describe_step(step.as_ref()), since),
+        Work::Checking {
+            done, total, since, ..
+        } => (
+            format!("Rechecking completed exercises: {done} of {total}"),
+            since,
+        ),
+    };
+    let elapsed = session.now.saturating_sub(*since).as_secs();
+    let clock = if elapsed > 0 {
+        format!(" {} {elapsed} s", session.style.mark(Mark::Dot))
+    } else {
+        String::new()
+    };
+    Some(format!("{message}{clock}"))
+}
+
+fn describe_step(step: Option<&JudgeStep>) -> String {
+    match step {
+        None => "Starting".into(),
+        Some(JudgeStep::Waiting) => {
+            "Waiting for another backlings process that is judging this exercise".into()
+        }
+        Some(JudgeStep::Dependencies {
+            group,
+            done,
+            total,
+            name,
+        }) => {
+            let name = sanitize::one_line(name, &Style::plain());
+            let message = format!("Building the `{group}` dependencies (first time only)");
+            match total {
+                0 => message,
+                total => format!("{message}: {done} of {total} {name}"),
+            }
+        }
+        Some(JudgeStep::Compiling) => "Compiling".into(),
+        Some(JudgeStep::StartingServer(server)) => format!("Starting {}", server.product()),
+        Some(JudgeStep::Regressions { done, total, .. }) => {
+            format!("Testing the earlier stages: {done} of {total}")
+        }
+        Some(JudgeStep::Testing { total: 0, .. } | JudgeStep::Failed(_)) => "Testing".into(),
+        Some(JudgeStep::Testing { done, total }) => format!("Testing: {done} of {total}"),
+    }
+}

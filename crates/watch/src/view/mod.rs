@@ -1,0 +1,246 @@
+//! Renders the session as a frame of lines, at any terminal size.
+
+mod agenda;
+mod body;
+mod debrief;
+mod overlays;
+
+use std::borrow::Cow;
+use std::time::Duration;
+
+use backlings_base::text;
+use backlings_ui::{Mark, Style, Tone, bar};
+
+use super::input::keybindings::{self, Action, MAIN};
+use super::session::{Overlay, Question, Session};
+
+/// An interview's clock changes color when this much time is left.
+const LOW_ON_TIME: Duration = Duration::from_secs(5 * 60);
+
+/// A long title is cut to make room for the facts next to it, but never to less than this.
+const MIN_TITLE_WIDTH: usize = 12;
+
+/// Returns the lines of the screen from top to bottom, clipped to the terminal size.
+pub fn frame(session: &Session) -> Vec<String> {
+    let mut lines = match &session.overlay {
+        Some(Overlay::Pager(pager)) => overlays::pager(session, pager),
+        Some(Overlay::List(list)) => overlays::list(session, list),
+        Some(Overlay::Confirm(_)) | None => main_frame(session),
+    };
+    lines.truncate(session.size.height);
+    for line in &mut lines {
+        if let Cow::Owned(cut) = session.style.cut(line, session.size.width) {
+            *line = cut;
+        }
+    }
+    lines
+}
+
+/// Returns the heights of the header and the footer, which shrink on small terminals.
+fn margins(height: usize) -> (usize, usize) {
+    match height {
+        18.. => (3, 4),
+        11.. => (2, 2),
+        5.. => (1, 1),
+        3.. => (0, 1),
+        _ => (0, 0),
+    }
+}
+
+fn main_frame(session: &Session) -> Vec<String> {
+    let (above, below) = margins(session.size.height);
+    let rows = session.size.height - above - below;
+    let mut lines = header(session, above);
+    let mut body = body::lines(session, rows);
+    body.resize(rows, String::new());
+    lines.extend(body);
+    lines.extend(footer(session, below));
+    lines
+}
+
+fn header(session: &Session, rows: usize) -> Vec<String> {
+    let (style, width) = (&session.style, session.size.width);
+    let passed = session.passed.as_ref().map(|pass| pass.item);
+    let solved = session.debrief().map(|debrief| debrief.item);
+    let index = passed.or(solved).unwrap_or(session.current);
+    let item = &session.items[index];
+    let dot = style.mark(Mark::Dot);
+    let position = if item.is_extra {
+        "(extra)".into()
+    } else {
+        let counted = session.items[..=index].iter().filter(|it| !it.is_extra);
+        format!("{}/{}", counted.count(), session.total())
+    };
+    let clock = session.left().map(|left| {
+        let tone = if left <= LOW_ON_TIME {
+            Tone::Warn
+        } else {
+            Tone::Info
+        };
+        let left = left.as_secs();
+        let clock = style.strong(tone, format!("{}:{:02} left", left / 60, left % 60));
+        format!(
+            "{clock} {}",
+            style.paint(Tone::Dim, format!("{dot} {position}"))
+        )
+    });
+    if rows == 1 {
+        let name = style.paint(Tone::Strong, &item.name);
+        let right = clock.unwrap_or_else(|| style.paint(Tone::Dim, position));
+        return vec![justify(&name, &right, width, style)];
+    }
+    let breadcrumb = format!(
+        "{} {dot} {}",
+        style.paint(Tone::Strong, &session.course_name),
+        if clock.is_some() {
+            "Mock interview"
+        } else {
+            &item.topic
+        }
+    );
+    let name = style.paint(Tone::Dim, format!("{dot} {}", item.name));
+    let title = format!("{} {name}", style.paint(Tone::Strong, &item.title));
+    let mut facts = format!("{} {dot} {} min", item.difficulty.name(), item.minutes);
+    if item.done {
+        facts = format!("{} done {dot} {facts}", style.mark(Mark::Passed));
+    }
+    let room = width.saturating_sub(text::width(&facts) + 2);
+    let room = if room < MIN_TITLE_WIDTH { width } else { room };
+    let title = style.cut(&title, room);
+    let mut right = format!("exercise {position}");
+    if let Some(schedule_status) = &session.schedule_status {
+        let both = format!("{schedule_status} {dot} {right}");
+        if text::width(&breadcrumb) + text::width(&both) + 2 <= width {
+            right = both;
+        }
+    }
+    let right = clock.unwrap_or_else(|| style.paint(Tone::Dim, right));
+    let lines = vec![
+        justify(&breadcrumb, &right, width, style),
+        justify(&title, &style.paint(Tone::Dim, facts), width, style),
+        rule(session),
+    ];
+    lines.into_iter().take(rows).collect()
+}
+
+fn footer(session: &Session, rows: usize) -> Vec<String> {
+    let (style, width) = (&session.style, session.size.width);
+    let keys = key_line(session);
+    let progress = bar::bar(session.done(), session.total(), width, style);
+    let item = session.item();
+    let path = style.cut(&item.path, width);
+    let path = style.link(&session.root.join(&item.path), &path);
+    let polling = session.watching.as_ref().map_or("", |_| "polling");
+    match rows {
+        0 => Vec::new(),
+        1 => vec![keys],
+        2 => vec![progress, keys],
+        _ => vec![
+            rule(session),
+            progress,
+            justify(&path, &style.paint(Tone::Warn, polling), width, style),
+            keys,
+        ],
+    }
+}
+
+fn key_line(session: &Session) -> String {
+    if let Some(debrief) = session.debrief() {
+        let keys = match debrief.question() {
+            Some(_) => vec![("Enter".into(), "submit"), ("Esc".into(), "skip")],
+            None => vec![("Enter".into(), "continue")],
+        };
+        return fit_keys(keys, session.size.width, &session.style);
+    }
+    let is_available = |action| match action {
+        Action::Chapter if session.item().chapter.is_none() => false,
+        Action::Inspect => session.shown_incident().is_some() || session.item().stage.is_some(),
+        Action::Focus => session.focus.is_some() || session.failure_to_focus().is_some(),
+        Action::Agenda => session.agenda.is_some() && !session.is_agenda_open,
+        action => !session.is_disabled(action),
+    };
+    let shorts = MAIN
+        .iter()
+        .filter(|binding| !binding.short.is_empty() && is_available(binding.action))
+        .map(|binding| {
+            let short = match binding.action {
+                Action::Focus if session.focus.is_some() => "unfocus",
+                Action::Inspect if session.item().stage.is_some() => "instructions",
+                _ => binding.short,
+            };
+            (keybindings::name(binding.keys[0]), short)
+        });
+    let shown: Vec<(String, &str)> = match (&session.overlay, &session.passed) {
+        (Some(Overlay::Confirm(question)), _) => {
+            let yes = match question {
+                Question::Leave => "end interview",
+                Question::UnlockHints => "show hint",
+                Question::ShowSolution => "show solution",
+                Question::Reset => "reset",
+                Question::Restore => "restore",
+                Question::Review(..) => "review",
+                Question::Mock(_) => "start",
+            };
+            let no = match question {
+                Question::Leave => "continue",
+                _ => "cancel",
+            };
+            let mut keys = vec![("y".into(), yes), ("any other key".into(), no)];
+            if matches!(question, Question::Leave) {
+                keys.insert(1, ("q".into(), "quit and resume later"));
+            }
+            keys
+        }
+        (_, Some(pass)) => {
+            let on = pass.next.map(|_| ("Enter".to_string(), "continue"));
+            let solution = ("s".to_string(), "solution");
+            let kept = shorts.filter(|(_, short)| {
+                !["hint", "instructions", "chapter", "next", "previous"].contains(short)
+            });
+            on.into_iter().chain([solution]).chain(kept).collect()
+        }
+        _ => shorts.collect(),
+    };
+    fit_keys(shown, session.size.width, &session.style)
+}
+
+/// Renders as many keys as fit. The last two (help and quit) are never dropped.
+fn fit_keys(mut shown: Vec<(String, &str)>, width: usize, style: &Style) -> String {
+    let needed = |shown: &[(String, &str)]| -> usize {
+        let words = shown
+            .iter()
+            .map(|(key, word)| text::width(key) + 1 + text::width(word));
+        words.sum::<usize>() + 2 * shown.len().saturating_sub(1)
+    };
+    while needed(&shown) > width && shown.len() > 2 {
+        shown.remove(shown.len() - 3);
+    }
+    let words: Vec<String> = shown
+        .iter()
+        .map(|(key, word)| {
+            format!(
+                "{} {}",
+                style.strong(Tone::Info, key),
+                style.paint(Tone::Dim, word)
+            )
+        })
+        .collect();
+    style.cut(&words.join("  "), width).into_owned()
+}
+
+/// Puts `left` and `right` at opposite ends of a line, dropping `right` if both don't fit.
+fn justify(left: &str, right: &str, width: usize, style: &Style) -> String {
+    let used = text::width(left) + text::width(right);
+    if used + 2 > width {
+        return style.cut(left, width).into_owned();
+    }
+    format!("{left}{:1$}{right}", "", width - used)
+}
+
+fn rule(session: &Session) -> String {
+    let style = &session.style;
+    style.paint(Tone::Dim, style.mark(Mark::Rule).repeat(session.size.width))
+}
+
+#[cfg(test)]
+mod tests;

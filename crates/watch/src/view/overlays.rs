@@ -1,0 +1,145 @@
+//! Renders the overlays: the pager and the exercise list.
+
+use backlings_base::text;
+use backlings_ui::{Mark, Style, Tone, sanitize};
+
+use super::body::status;
+use super::{fit_keys, justify};
+use crate::session::{List, Pager, Session, Show, Source};
+
+pub(super) fn pager(session: &Session, pager: &Pager) -> Vec<String> {
+    let (style, width) = (&session.style, session.size.width);
+    let page = session.page();
+    let end = (pager.top + page).min(pager.lines.len());
+    let position = format!("{}-{} of {}", pager.top + 1, end, pager.lines.len());
+    let position = if pager.lines.len() > page {
+        position
+    } else {
+        String::new()
+    };
+    let title = status(session).map_or(pager.title.clone(), |status| {
+        format!("{} ({status})", pager.title)
+    });
+    let title = style.strong(Tone::Info, title);
+    let back = match pager.source {
+        Source::Chapter(_) => "back to the exercise",
+        _ => "back",
+    };
+    let keys = vec![
+        ("arrows".to_string(), "scroll"),
+        ("Space".into(), "page"),
+        ("q".into(), back),
+    ];
+    let keys = fit_keys(keys, width, style);
+    let lines = pager.lines.iter().skip(pager.top).cloned();
+    framed(
+        session,
+        justify(&title, &style.paint(Tone::Dim, position), width, style),
+        lines,
+        keys,
+    )
+}
+
+pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
+    let (style, width) = (&session.style, session.size.width);
+    let page = session.page();
+    let what = match list.show {
+        Show::All => "Exercises",
+        Show::Done => "Completed exercises",
+        Show::Pending => "Pending exercises",
+    };
+    let mut title = style.strong(Tone::Info, what);
+    if list.typing || !list.query.is_empty() {
+        let cursor = if list.typing { "_" } else { "" };
+        let query = sanitize::one_line(&list.query, &Style::plain());
+        title = format!("{title}  / {query}{cursor}");
+    }
+    let listed = session.items.len();
+    let own = list.visible.partition_point(|&index| index < listed);
+    let mut found = format!("{own} of {listed}");
+    if own < list.visible.len() {
+        found += &format!(", and {} elsewhere in the course", list.visible.len() - own);
+    }
+    let found = style.paint(Tone::Dim, found);
+    let title = justify(&title, &found, width, style);
+    let last_top = list.visible.len().saturating_sub(page);
+    let top = list.selected.saturating_sub(page / 2).min(last_top);
+    let names = session
+        .items
+        .iter()
+        .chain(list.visible.iter().map(|&index| session.listed(index)))
+        .map(|item| item.name.len())
+        .max()
+        .unwrap_or(0)
+        .min(width / 2);
+    let shown = list.visible.iter().enumerate().skip(top).take(page);
+    let mut lines: Vec<String> = shown
+        .map(|(row, &index)| list_line(session, index, row == list.selected, names))
+        .collect();
+    if lines.is_empty() {
+        lines.push(style.paint(Tone::Dim, "No matches. Press Esc to clear the search."));
+    }
+    let keys = if list.typing {
+        vec![
+            ("Enter".to_string(), "open"),
+            ("Esc".into(), "clear search"),
+        ]
+    } else {
+        vec![
+            ("Enter".to_string(), "open"),
+            ("/".into(), "search"),
+            ("d".into(), "done"),
+            ("p".into(), "pending"),
+            ("q".into(), "back"),
+        ]
+    };
+    framed(session, title, lines, fit_keys(keys, width, style))
+}
+
+fn list_line(session: &Session, index: usize, selected: bool, names: usize) -> String {
+    let (style, width) = (&session.style, session.size.width);
+    let item = session.listed(index);
+    let (mark, word) = if item.done {
+        (Mark::Passed, "done")
+    } else {
+        (Mark::Pending, "")
+    };
+    let cursor = if selected { ">" } else { " " };
+    let here = if index == session.current {
+        style.mark(Mark::Bullet)
+    } else {
+        " "
+    };
+    let name = text::pad(&style.cut(&item.name, names), names);
+    let mark = style.mark(mark);
+    let difficulty = item.difficulty.name();
+    let line = format!(
+        "{cursor}{here} {mark} {name}  {word:4}  {difficulty:6}  {}",
+        item.title
+    );
+    let line = style.cut(&line, width);
+    match (selected, item.done) {
+        (true, _) => style.paint(Tone::Selected, text::pad(&line, width)),
+        (false, true) => style.paint(Tone::Good, line),
+        (false, false) => line.into_owned(),
+    }
+}
+
+/// Renders a title, as many lines as fit, and the keys. Very small terminals show only the lines.
+fn framed(
+    session: &Session,
+    title: String,
+    lines: impl IntoIterator<Item = String>,
+    keys: String,
+) -> Vec<String> {
+    let height = session.size.height;
+    let room = height > 2;
+    let rows = if room { height - 2 } else { height };
+    let mut shown: Vec<String> = lines.into_iter().take(rows).collect();
+    if room {
+        shown.resize(rows, String::new());
+        shown.insert(0, title);
+        shown.push(keys);
+    }
+    shown
+}

@@ -1,0 +1,192 @@
+//! Snapshot and layout tests at various terminal sizes.
+
+use backlings_judge::VerdictKind;
+use backlings_ui::Size;
+
+use super::*;
+use crate::input::keybindings::Key;
+use crate::session::tests::{TestSession, broken, chapter, hash, verdict};
+use crate::session::{Event, Notice};
+
+fn sized(play: &mut TestSession, width: usize, height: usize) -> String {
+    play.event(Event::Resized(Size::new(width, height)));
+    play.screen()
+}
+
+fn failed() -> TestSession {
+    let mut play = TestSession::new(&[true, false, false]);
+    play.judged(VerdictKind::TestsFailed);
+    play
+}
+
+#[test]
+fn a_failed_test_at_80x24() {
+    let mut play = failed();
+    play.keys("hh");
+    insta::assert_snapshot!(sized(&mut play, 80, 24));
+}
+
+#[test]
+fn an_exercise_that_is_not_started() {
+    let mut play = TestSession::new(&[true, false, false]);
+    play.session.items[1].chapter = Some(chapter());
+    play.event(Event::Untouched(None));
+    play.judged(VerdictKind::TestsFailed);
+    insta::assert_snapshot!("not_started_at_80x24", sized(&mut play, 80, 24));
+    insta::assert_snapshot!("not_started_at_30x8", sized(&mut play, 30, 8));
+}
+
+#[test]
+fn a_failed_test_at_60x20() {
+    insta::assert_snapshot!(sized(&mut failed(), 60, 20));
+}
+
+#[test]
+fn a_failed_test_at_30x8() {
+    insta::assert_snapshot!(sized(&mut failed(), 30, 8));
+}
+
+#[test]
+fn an_error_while_the_next_save_is_judged() {
+    let mut play = TestSession::new(&[true, false, false]);
+    play.judgement(Some(broken()), Some(hash("v")));
+    play.event(Event::Saved);
+    insta::assert_snapshot!(sized(&mut play, 80, 24));
+}
+
+#[test]
+fn a_pass_at_80x24() {
+    let mut play = failed();
+    play.event(Event::Saved);
+    play.judged(VerdictKind::Passed);
+    let after = "# What this proved\n\nA map that **reuses** deleted slots. It does not *shrink*.\n\n- Swiss tables use `SIMD` for this.\n\nA question: what if every key has the same hash?";
+    play.event(Event::After(1, after.into()));
+    insta::assert_snapshot!("a_pass_at_80x24", sized(&mut play, 80, 24));
+    insta::assert_snapshot!("a_pass_at_60x20", sized(&mut play, 60, 20));
+    insta::assert_snapshot!("a_pass_at_30x8", sized(&mut play, 30, 8));
+}
+
+#[test]
+fn the_list_at_60x20_and_30x8() {
+    let mut play = failed();
+    play.keys("l");
+    insta::assert_snapshot!("the_list_at_60x20", sized(&mut play, 60, 20));
+    insta::assert_snapshot!("the_list_at_30x8", sized(&mut play, 30, 8));
+}
+
+#[test]
+fn the_help_at_80x40() {
+    let mut play = failed();
+    play.keys("?");
+    insta::assert_snapshot!(sized(&mut play, 80, 40));
+}
+
+#[test]
+fn the_farewell_at_60x20() {
+    let mut play = TestSession::new(&[true, false]);
+    play.event(Event::Saved);
+    play.judged(VerdictKind::Passed);
+    let all = vec![
+        (0, crate::session::Checked::Passes),
+        (1, crate::session::Checked::Passes),
+    ];
+    play.event(Event::Checked(3, Some(all)));
+    play.key(Key::Enter);
+    insta::assert_snapshot!(sized(&mut play, 60, 20));
+}
+
+/// Tries every size up to 13x13, plus a few extremes.
+#[test]
+fn every_screen_fits_every_terminal() {
+    let scripts: [fn(&mut TestSession); 10] = [
+        |_| {},
+        |play| drop(play.event(Event::Untouched(None))),
+        |play| drop(play.judged(VerdictKind::TestsFailed)),
+        |play| drop(play.judgement(Some(broken()), Some(hash("v")))),
+        |play| {
+            play.judged(VerdictKind::Passed);
+            play.event(Event::After(1, "# Head\n\ntext ".repeat(40)));
+        },
+        |play| drop(play.keys("hx")),
+        |play| drop(play.keys("l/a")),
+        |play| drop(play.keys("?")),
+        |play| drop(play.event(Event::Unreadable("the file is missing".into()))),
+        |play| {
+            drop(play.event(Event::Notice(Notice::warn(
+                "a long notice of many words, ".repeat(9),
+            ))))
+        },
+    ];
+    let mut sizes: Vec<(usize, usize)> =
+        (1..14).flat_map(|w| (1..14).map(move |h| (w, h))).collect();
+    sizes.extend([(500, 200), (500, 1), (1, 200), (80, 24)]);
+    for script in scripts {
+        let mut play = TestSession::new(&[true, false, false]);
+        script(&mut play);
+        for &(width, height) in &sizes {
+            play.event(Event::Resized(Size::new(width, height)));
+            let lines = frame(&play.session);
+            assert!(
+                lines.len() <= height,
+                "{} rows at {width}x{height}",
+                lines.len()
+            );
+            for line in lines {
+                assert!(text::width(&line) <= width, "{line:?} at {width}x{height}");
+            }
+        }
+    }
+}
+
+#[test]
+fn long_messages_are_wrapped_instead_of_truncated() {
+    let message = "start of a long message, ".repeat(5) + "then the fix";
+    let shows_the_fix = |screen: String| {
+        let words: Vec<&str> = screen.split_whitespace().collect();
+        assert!(words.join(" ").contains("then the fix"), "{screen}");
+    };
+
+    let mut play = TestSession::new(&[false]);
+    play.judged(VerdictKind::NoTests {
+        what: message.clone(),
+    });
+    shows_the_fix(play.screen());
+
+    let mut play = TestSession::new(&[false, false]);
+    let mut passed = verdict(VerdictKind::Passed, "v");
+    passed.notes = vec![message.clone()];
+    play.judgement(Some(passed), Some(hash("v")));
+    shows_the_fix(play.screen());
+
+    let mut play = failed();
+    play.session.items[1].hints = vec!["A long hint. ".repeat(50)];
+    play.keys("h");
+    play.event(Event::Notice(Notice::warn(message)));
+    shows_the_fix(sized(&mut play, 40, 12));
+}
+
+#[test]
+fn a_long_title_leaves_room_for_the_done_mark() {
+    let mut play = TestSession::new(&[true]);
+    play.session.items[0].title = "A very long title, ".repeat(6);
+    assert!(play.screen().contains("✓ done · medium · 30 min"));
+}
+
+#[test]
+fn the_editor_key_is_only_suggested_if_there_is_an_editor() {
+    let mut play = TestSession::new(&[false]);
+    play.event(Event::Untouched(None));
+    assert!(play.screen().contains("Press o"));
+    play.session.has_editor = false;
+    assert!(!play.screen().contains("Press o"));
+}
+
+#[test]
+fn meaning_never_depends_on_color_alone() {
+    let mut play = failed();
+    assert!(!play.screen().contains('\x1b'));
+    assert!(play.screen().contains("✗ 1 of 3 tests failed"));
+    play.keys("l");
+    assert!(play.screen().contains("✓ a  done"));
+    assert!(play.screen().contains(">• · b"), "{}", play.screen());
+}

@@ -1,0 +1,448 @@
+//! Detects saves.
+//!
+//! File system events trigger a check, and the content hash determines whether anything changed. A
+//! scan every second catches saves that produced no event. If it finds one, the watcher switches to
+//! polling.
+
+mod events;
+mod projects;
+mod stamps;
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+pub(super) use events::{EventSink, FsEvent, TouchKind, Touched};
+
+use projects::ProjectDirs;
+use stamps::{Identity, Stamps, identity};
+
+use backlings_course::{ContentHash, Exercise};
+use backlings_judge::{Sources, Unreadable, is_project_source};
+
+use super::exercise_list::ExerciseList;
+
+/// The interval between scans while file system events are working.
+const SCAN_INTERVAL: Duration = Duration::from_secs(1);
+/// The interval between scans in polling mode.
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
+/// How long to wait after a write that may be incomplete. Editors may truncate a file and then
+/// write it.
+const SETTLE: Duration = Duration::from_millis(30);
+/// How long a file must stay missing or empty before that's reported. An editor may be replacing
+/// it.
+const GRACE: Duration = Duration::from_millis(150);
+/// After a scan finds a change, how long to wait for the corresponding event before switching to
+/// polling.
+const EVENT_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// A change that the watcher detected.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Change {
+    /// The current exercise's content changed.
+    Saved,
+    /// Another exercise was saved.
+    Elsewhere(usize),
+    /// The named exercise, which isn't in the list, was saved.
+    Unlisted(String),
+    /// The named project was saved, but the current exercise isn't one of its stages.
+    Project(String),
+    /// The current exercise can't be read, for the given reason.
+    Unreadable(String),
+    /// The current exercise's tests or provided files were touched.
+    TestsTouched,
+    /// The watcher switched to polling, with an explanation.
+    Polling(String),
+}
+
+/// The last known content of the current exercise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Known {
+    Nothing,
+    Version(ContentHash),
+    Unreadable(String),
+}
+
+/// How saves are detected.
+enum WatchMethod {
+    /// The file system watcher is still starting.
+    Starting,
+    Events {
+        watcher: notify::RecommendedWatcher,
+        projects: ProjectDirs,
+        prefix: PathBuf,
+        since: Instant,
+    },
+    Polling,
+}
+
+/// Watches all exercises in a workspace for events, and also scans the current one.
+pub(super) struct FileWatcher {
+    root: PathBuf,
+    exercise_list: Arc<ExerciseList>,
+    target: usize,
+    known: Known,
+    /// The previous exercise and its last known content hash.
+    left: Option<(usize, ContentHash)>,
+    stamps: Stamps,
+    /// The sources from the last detected change, cached so that the next run doesn't reread them.
+    fresh: Option<Sources>,
+    method: WatchMethod,
+    /// Identifies the `exercises` directory, so that the watcher can be restarted if it's replaced.
+    dir: Option<Identity>,
+    due: Option<Instant>,
+    doubtful: Option<Instant>,
+    awaiting_event_since: Option<Instant>,
+    next_scan: Instant,
+    on_event: EventSink,
+}
+
+impl FileWatcher {
+    /// Creates an idle watcher. `on_event` must forward events to [`Self::handle_event`].
+    pub(super) fn new(root: &Path, exercise_list: Arc<ExerciseList>, on_event: EventSink) -> Self {
+        Self {
+            root: root.to_path_buf(),
+            exercise_list,
+            target: 0,
+            known: Known::Nothing,
+            left: None,
+            stamps: Stamps::new(),
+            fresh: None,
+            method: WatchMethod::Polling,
+            dir: None,
+            due: None,
+            doubtful: None,
+            awaiting_event_since: None,
+            next_scan: Instant::now(),
+            on_event,
+        }
+    }
+
+    /// Subscribes to file system events. The setup is slow, so it runs in the background.
+    pub(super) fn listen(&mut self) {
+        self.method = WatchMethod::Starting;
+        self.awaiting_event_since = None;
+        self.dir = identity(&self.exercises());
+        events::listen(self.exercises(), Arc::clone(&self.on_event));
+    }
+
+    /// Makes `item` the current exercise.
+    pub(super) fn watch(&mut self, item: usize, now: Instant) {
+        if let Known::Version(hash) = self.known {
+            self.left = Some((self.target, hash));
+        }
+        self.target = item;
+        self.fresh = None;
+        self.known = Known::Nothing;
+        self.due = None;
+        self.doubtful = None;
+        self.awaiting_event_since = None;
+        self.next_scan = now + self.interval();
+    }
+
+    /// Reads the current exercise for judging. This content won't be reported as a save afterward.
+    pub(super) fn read(&mut self) -> Result<Sources, String> {
+        if let Some(sources) = self.fresh.take() {
+            return Ok(sources);
+        }
+        self.stamps = self.stamps_now();
+        match Sources::read(&self.root, self.exercise()) {
+            Ok(sources) => {
+                self.known = Known::Version(sources.hash);
+                Ok(sources)
+            }
+            Err(error) => {
+                let why = describe(&error, &self.root);
+                self.known = Known::Unreadable(why.clone());
+                Err(why)
+            }
+        }
+    }
+
+    /// Returns the hash of the files now on disk.
+    pub(super) fn on_disk(&self) -> Option<ContentHash> {
+        Sources::read(&self.root, self.exercise())
+            .ok()
+            .map(|sources| sources.hash)
+    }
+
+    /// Returns when [`Self::scan`] should be called next.
+    pub(super) fn next_scan(&self) -> Instant {
+        self.due
+            .map_or(self.next_scan, |due| due.min(self.next_scan))
+    }
+
+    /// Handles a file system event.
+    pub(super) fn handle_event(&mut self, event: FsEvent, now: Instant) -> Vec<Change> {
+        match event {
+            FsEvent::Ready(Ok((watcher, prefix))) => {
+                if !matches!(self.method, WatchMethod::Polling) {
+                    self.method = WatchMethod::Events {
+                        watcher,
+                        projects: ProjectDirs::default(),
+                        prefix,
+                        since: now,
+                    };
+                }
+                self.follow_projects();
+                // Catch saves that happened while the watcher was starting.
+                self.check(now).into_iter().collect()
+            }
+            FsEvent::Ready(Err(why)) => self.poll(why),
+            FsEvent::Touched(touched) => self.touched(&touched, now),
+        }
+    }
+
+    /// Runs any checks and scans that are due.
+    pub(super) fn scan(&mut self, now: Instant) -> Vec<Change> {
+        let mut changes = Vec::new();
+        if self
+            .awaiting_event_since
+            .is_some_and(|since| now >= since + EVENT_TIMEOUT)
+        {
+            let why = "This directory doesn't report file changes (is it a network drive or a \
+                container mount?)";
+            changes.extend(self.poll(why.into()));
+        }
+        if self.due.is_some_and(|due| now >= due) {
+            changes.extend(self.check(now));
+        }
+        if now < self.next_scan {
+            return changes;
+        }
+        self.next_scan = now + self.interval();
+        if self.due.is_none() && self.stamps_now() != self.stamps {
+            let found = self.check(now);
+            if found == Some(Change::Saved)
+                && matches!(self.method, WatchMethod::Events { since, .. } if now >= since + EVENT_TIMEOUT)
+            {
+                self.awaiting_event_since = Some(now);
+                self.next_scan = now + EVENT_TIMEOUT;
+            }
+            changes.extend(found);
+        }
+        self.follow_dir();
+        self.follow_projects();
+        changes
+    }
+
+    /// Switches to polling.
+    pub(super) fn poll(&mut self, why: String) -> Vec<Change> {
+        self.method = WatchMethod::Polling;
+        self.awaiting_event_since = None;
+        self.next_scan = Instant::now();
+        vec![Change::Polling(format!(
+            "{why}. Polling every {} ms.",
+            POLL_INTERVAL.as_millis()
+        ))]
+    }
+
+    fn touched(&mut self, touched: &Touched, now: Instant) -> Vec<Change> {
+        let WatchMethod::Events { prefix, .. } = &self.method else {
+            return Vec::new();
+        };
+        let prefix = prefix.clone();
+        let mut changes = Vec::new();
+        let mut affects_current = false;
+        for path in &touched.paths {
+            if let Some(project) = self.touched_project(path) {
+                if self.exercise().project.as_ref() == Some(&project) {
+                    affects_current = true;
+                } else if touched.kind != TouchKind::Other && is_project_source(path) {
+                    changes.push(Change::Project(project));
+                }
+            }
+            let Ok(inner) = path.strip_prefix(&prefix) else {
+                continue;
+            };
+            let parts: Vec<_> = inner.iter().map(|part| part.to_string_lossy()).collect();
+            match parts.as_slice() {
+                [topic, name, file, ..] => match self.exercise_list.item_in(topic, name) {
+                    Some(item) if item == self.target => {
+                        affects_current = true;
+                        if self.is_test_file(file) {
+                            changes.push(Change::TestsTouched);
+                        }
+                    }
+                    Some(item) if touched.kind != TouchKind::Other && self.is_save(item, file) => {
+                        changes.push(Change::Elsewhere(item));
+                    }
+                    None if touched.kind != TouchKind::Other => {
+                        let exercise = self.exercise_list.addable(topic, name);
+                        let saved = exercise.filter(|one| one.files.iter().any(|own| own == file));
+                        changes.extend(saved.map(|one| Change::Unlisted(one.name.clone())));
+                    }
+                    _ => {}
+                },
+                // An ancestor directory changed, so the exercise may have appeared or disappeared.
+                above => {
+                    let own = [
+                        self.exercise().topic_dir.as_str(),
+                        self.exercise().name.as_str(),
+                    ];
+                    affects_current |= own.iter().zip(above).all(|(own, part)| own == part);
+                }
+            }
+        }
+        if affects_current {
+            self.awaiting_event_since = None;
+            if touched.kind == TouchKind::Written {
+                changes.extend(self.check(now));
+            } else {
+                self.due = Some(now + SETTLE);
+            }
+        }
+        changes
+    }
+
+    fn touched_project(&mut self, path: &Path) -> Option<String> {
+        match &mut self.method {
+            WatchMethod::Events { projects, .. } => projects.touched(path),
+            WatchMethod::Starting | WatchMethod::Polling => None,
+        }
+    }
+
+    /// Watches the directories that have appeared in the projects.
+    fn follow_projects(&mut self) {
+        if let WatchMethod::Events {
+            watcher, projects, ..
+        } = &mut self.method
+        {
+            projects.refresh(watcher, &self.root, self.exercise_list.course());
+        }
+    }
+
+    fn is_test_file(&self, file: &str) -> bool {
+        file == "tests.rs" || self.exercise().given.iter().any(|given| given == file)
+    }
+
+    /// Whether an event on another exercise's file is a save. For the previous exercise, this
+    /// compares content hashes.
+    fn is_save(&mut self, item: usize, file: &str) -> bool {
+        let exercise = self.exercise_list.exercise(item);
+        if !exercise.files.iter().any(|own| own == file) {
+            return false;
+        }
+        let Some((left, hash)) = &mut self.left else {
+            return true;
+        };
+        if *left != item {
+            return true;
+        }
+        match Sources::read(&self.root, exercise) {
+            Ok(sources) => std::mem::replace(hash, sources.hash) != sources.hash,
+            Err(_) => false,
+        }
+    }
+
+    /// Reads the current exercise and compares it with the last known content.
+    fn check(&mut self, now: Instant) -> Option<Change> {
+        self.due = None;
+        if self.exercise().is_stage() {
+            // Do this before reading, so that no write falls between the two.
+            self.follow_projects();
+        }
+        self.stamps = self.stamps_now();
+        let own = self.exercise().files.len();
+        let sources = Sources::read(&self.root, self.exercise());
+        let (found, doubtful) = match &sources {
+            Ok(sources) => {
+                let mut files = sources.files.iter().take(own);
+                let empty = files.any(|file| file.bytes.is_empty());
+                (Known::Version(sources.hash), empty)
+            }
+            Err(error) => (Known::Unreadable(describe(error, &self.root)), true),
+        };
+        self.fresh = None;
+        if found == self.known {
+            self.doubtful = None;
+            return None;
+        }
+        if doubtful {
+            let since = *self.doubtful.get_or_insert(now);
+            if now < since + GRACE {
+                self.due = Some(since + GRACE);
+                return None;
+            }
+        }
+        self.doubtful = None;
+        self.known = found;
+        self.fresh = sources.ok();
+        Some(match &self.known {
+            Known::Unreadable(why) => Change::Unreadable(why.clone()),
+            _ => Change::Saved,
+        })
+    }
+
+    /// Restarts the watcher if the `exercises` directory was replaced.
+    fn follow_dir(&mut self) {
+        if matches!(self.method, WatchMethod::Polling) {
+            return;
+        }
+        let dir = identity(&self.exercises());
+        if dir == self.dir {
+            return;
+        }
+        if dir.is_some() {
+            self.listen();
+        }
+        self.dir = dir;
+    }
+
+    fn interval(&self) -> Duration {
+        if matches!(self.method, WatchMethod::Polling) {
+            POLL_INTERVAL
+        } else {
+            SCAN_INTERVAL
+        }
+    }
+
+    fn exercises(&self) -> PathBuf {
+        self.root.join("exercises")
+    }
+
+    fn exercise(&self) -> &Exercise {
+        self.exercise_list.exercise(self.target)
+    }
+
+    fn stamps_now(&self) -> Stamps {
+        let dir = self.root.join(self.exercise().code_dir());
+        if self.exercise().is_stage() {
+            stamps::of_project(&dir)
+        } else {
+            stamps::of(&dir)
+        }
+    }
+}
+
+/// Describes why the exercise can't be read and how to fix it.
+fn describe(error: &Unreadable, root: &Path) -> String {
+    let short = |path: &Path| {
+        path.strip_prefix(root)
+            .unwrap_or(path)
+            .display()
+            .to_string()
+    };
+    match error {
+        Unreadable::Missing { path, .. } => {
+            format!(
+                "{} is missing. Press x to restore the original.",
+                short(path)
+            )
+        }
+        Unreadable::NotAFile { path, .. } => {
+            format!(
+                "{} is not a file. Move it out of the way, then press x to restore the original.",
+                short(path)
+            )
+        }
+        Unreadable::Io { path, source } if source.kind() == io::ErrorKind::PermissionDenied => {
+            format!("Can't read {}. Check its permissions.", short(path))
+        }
+        other => other.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,372 @@
+//! The judge's thread. It runs one job at a time, and a new job cancels any running or queued job.
+
+use std::sync::mpsc::Sender;
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::thread::JoinHandle;
+
+use backlings_base::supervise::{Cancel, cores, run_parallel};
+use backlings_course::Exercise;
+use backlings_judge::labs::client_command;
+use backlings_judge::{
+    Fingerprints, Judge, JudgeStep, PassCache, Rechecked, Sources, TestPlan, Unreadable, Verdict,
+    VerdictKind, needed_servers,
+};
+use backlings_study::skipped_lab_note;
+use backlings_workspace::{Workspace, implemented_hints, only_steps_are_missing};
+
+use super::Message;
+use super::exercise_list::ExerciseList;
+use super::session::{Checked, Judged};
+
+/// A job for the thread.
+pub(super) enum Job {
+    /// Judge these sources for an item.
+    Judge {
+        id: u64,
+        item: usize,
+        sources: Sources,
+        plan: TestPlan,
+    },
+    /// Check that these items' files on disk still pass.
+    Check { id: u64, items: Vec<usize> },
+}
+
+/// An item's sources to run Clippy on when the thread is idle.
+type Advice = (usize, Arc<Judged>);
+
+/// A handle to the thread.
+pub(super) struct Worker {
+    queue: Arc<Queue>,
+    thread: Option<JoinHandle<()>>,
+}
+
+#[derive(Default)]
+struct Queue {
+    state: Mutex<QueueState>,
+    ready: Condvar,
+}
+
+#[derive(Default)]
+struct QueueState {
+    job: Option<Job>,
+    advice: Option<Advice>,
+    running: Cancel,
+    closed: bool,
+}
+
+impl Worker {
+    /// Starts the thread, which sends its results to `tx`.
+    ///
+    /// # Errors
+    /// Fails if the thread can't be spawned.
+    pub(super) fn start(
+        judge: Judge,
+        workspace: Workspace,
+        exercise_list: Arc<ExerciseList>,
+        tx: Sender<Message>,
+    ) -> std::io::Result<Self> {
+        let queue = Arc::new(Queue::default());
+        let worker = WorkerThread {
+            queue: Arc::clone(&queue),
+            judge,
+            workspace,
+            exercise_list,
+            tx,
+        };
+        let thread = std::thread::Builder::new()
+            .name("judge".into())
+            .spawn(move || worker.run())?;
+        Ok(Self {
+            queue,
+            thread: Some(thread),
+        })
+    }
+
+    /// Submits a job, canceling any running or queued work.
+    pub(super) fn submit(&self, job: Job) {
+        let mut state = self.queue.lock();
+        state.running.cancel();
+        state.advice = None;
+        state.job = Some(job);
+        self.queue.ready.notify_one();
+    }
+
+    /// Queues a Clippy run. It starts only when no job is queued, and any new job cancels it.
+    pub(super) fn advise(&self, item: usize, judged: Arc<Judged>) {
+        self.queue.lock().advice = Some((item, judged));
+        self.queue.ready.notify_one();
+    }
+
+    /// Cancels all running and queued work.
+    pub(super) fn cancel(&self) {
+        let mut state = self.queue.lock();
+        state.job = None;
+        state.advice = None;
+        state.running.cancel();
+    }
+}
+
+impl Drop for Worker {
+    fn drop(&mut self) {
+        self.cancel();
+        self.queue.lock().closed = true;
+        self.queue.ready.notify_one();
+        if let Some(thread) = self.thread.take() {
+            // If the thread panicked, that has already been reported.
+            let _ = thread.join();
+        }
+    }
+}
+
+impl Queue {
+    fn lock(&self) -> MutexGuard<'_, QueueState> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Waits for the next task. Returns `None` once the queue is closed.
+    fn next(&self) -> Option<(Task, Cancel)> {
+        let mut state = self.lock();
+        loop {
+            if state.closed {
+                return None;
+            }
+            let job = state.job.take().map(Task::Job);
+            let task = job.or_else(|| state.advice.take().map(Task::Advise));
+            if let Some(task) = task {
+                state.running = Cancel::new();
+                return Some((task, state.running.clone()));
+            }
+            state = self
+                .ready
+                .wait(state)
+                .unwrap_or_else(PoisonError::into_inner);
+        }
+    }
+}
+
+enum Task {
+    Job(Job),
+    Advise(Advice),
+}
+
+/// The state that the thread owns.
+struct WorkerThread {
+    queue: Arc<Queue>,
+    judge: Judge,
+    workspace: Workspace,
+    exercise_list: Arc<ExerciseList>,
+    tx: Sender<Message>,
+}
+
+impl Drop for WorkerThread {
+    fn drop(&mut self) {
+        if std::thread::panicking() {
+            self.send(Message::Broken);
+        }
+    }
+}
+
+impl WorkerThread {
+    fn run(self) {
+        // The servers of the exercise that the learner is working on. No others are kept running.
+        let mut servers = Vec::new();
+        while let Some((task, cancel)) = self.queue.next() {
+            match task {
+                Task::Job(Job::Judge {
+                    id,
+                    item,
+                    sources,
+                    plan,
+                }) => {
+                    servers = needed_servers(self.exercise_list.exercise(item), &sources);
+                    self.judge.servers().keep_only(&servers);
+                    let verdict = self.judge(id, item, &sources, plan, &cancel);
+                    let judged = verdict.map(|verdict| self.judged(item, verdict, sources));
+                    self.send(Message::Judged(id, judged));
+                    self.prepare(item);
+                    self.judge.evict_old_builds(&cancel);
+                }
+                Task::Job(Job::Check { id, items }) => {
+                    let results = self.check(id, &items, &cancel);
+                    self.send(Message::Checked(id, results));
+                    self.judge.servers().keep_only(&servers);
+                    self.judge.evict_old_builds(&cancel);
+                }
+                Task::Advise((item, judged)) => self.advise(item, &judged.sources, &cancel),
+            }
+        }
+    }
+
+    /// Sending fails only during shutdown.
+    fn send(&self, message: Message) {
+        let _ = self.tx.send(message);
+    }
+
+    fn judge(
+        &self,
+        id: u64,
+        item: usize,
+        sources: &Sources,
+        plan: TestPlan,
+        cancel: &Cancel,
+    ) -> Option<Verdict> {
+        let exercise = self.exercise_list.exercise(item);
+        let mut last: Option<JudgeStep> = None;
+        let mut on = |step: JudgeStep| {
+            if last.as_ref() != Some(&step) {
+                last = Some(step.clone());
+                self.send(Message::Step(id, step));
+            }
+        };
+        self.judge
+            .with_plan(plan)
+            .judge(
+                self.exercise_list.course(),
+                exercise,
+                sources,
+                cancel,
+                &mut on,
+            )
+            .ok()
+    }
+
+    fn judged(&self, item: usize, mut verdict: Verdict, sources: Sources) -> Arc<Judged> {
+        let (course, exercise) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        let note = self.workspace.stray_copy_note(course, exercise, &sources);
+        verdict.notes.extend(note);
+        verdict
+            .notes
+            .extend(super::real_check::note(exercise, &verdict));
+        verdict.notes.extend(connection_notes(exercise, &verdict));
+        let note = backlings_workspace::compiler_error_note(course, exercise, &verdict, "Press h");
+        verdict.notes.extend(note);
+        if verdict.passed() {
+            verdict.notes.extend(skipped_lab_note(course, exercise));
+        }
+        let finished_hints = if only_steps_are_missing(exercise, &verdict) {
+            implemented_hints(course, exercise, &sources)
+        } else {
+            Vec::new()
+        };
+        Arc::new(Judged {
+            verdict,
+            sources,
+            finished_hints,
+            is_stage: exercise.is_stage(),
+        })
+    }
+
+    /// Builds the dependencies of upcoming exercises while the learner works on this one.
+    fn prepare(&self, item: usize) {
+        /// Roughly the number of exercises in a topic.
+        const AHEAD: usize = 16;
+        /// A project's build is much larger, so it waits until the learner is about an hour away.
+        const PROJECT_AHEAD: usize = 4;
+        let current = item;
+        for item in (item + 1..self.exercise_list.len()).take(AHEAD) {
+            if self.exercise_list.exercise(item).is_stage() && item - current > PROJECT_AHEAD {
+                continue;
+            }
+            // Build one group at a time, because a learner who jumps elsewhere has to wait for that
+            // build.
+            if !self.judge.prepare(
+                self.exercise_list.course(),
+                self.exercise_list.exercise(item),
+            ) {
+                break;
+            }
+        }
+    }
+
+    fn advise(&self, item: usize, sources: &Sources, cancel: &Cancel) {
+        let exercise = self.exercise_list.exercise(item);
+        let advice = self
+            .judge
+            .advice(self.exercise_list.course(), exercise, sources, cancel);
+        let rendered: Vec<String> = advice
+            .into_iter()
+            .flatten()
+            .map(|one| one.rendered)
+            .collect();
+        if !rendered.is_empty() {
+            self.send(Message::Advice(item, rendered));
+        }
+    }
+
+    /// Rechecks items on all cores, skipping those that haven't changed since they passed.
+    fn check(&self, id: u64, items: &[usize], cancel: &Cancel) -> Option<Vec<(usize, Checked)>> {
+        let Ok(toolchain) = self.judge.toolchain() else {
+            return Some(items.iter().map(|&item| (item, Checked::Unknown)).collect());
+        };
+        let known = PassCache::open(&self.workspace.state());
+        let fingerprints = Fingerprints::new(self.exercise_list.course(), toolchain);
+        let work = |_, &item| self.check_one(item, &fingerprints, &known, cancel);
+        let (mut found, total) = (Vec::new(), items.len());
+        run_parallel(items, cores(), &work, &mut |index, (result, key)| {
+            found.push((items[index], result, key));
+            let done = found.len();
+            self.send(Message::Checking { id, done, total });
+        });
+        if found.len() < total {
+            return None;
+        }
+        let mut cache = known;
+        let mut results = Vec::with_capacity(total);
+        for (item, result, key) in found {
+            if let Some((key, tests)) = key {
+                cache.remember(self.exercise_list.exercise(item), key, tests);
+            }
+            results.push((item, result));
+        }
+        cache.save();
+        results.sort_by_key(|(item, _)| *item);
+        Some(results)
+    }
+
+    /// Rechecks one item and returns the result and its pass cache entry, or `None` if canceled.
+    fn check_one(
+        &self,
+        item: usize,
+        fingerprints: &Fingerprints<'_>,
+        known: &PassCache,
+        cancel: &Cancel,
+    ) -> Option<(Checked, Option<(String, usize)>)> {
+        let (course, exercise) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        let root = self.workspace.root();
+        let checked = self
+            .judge
+            .recheck(course, root, exercise, fingerprints, Some(known), cancel)
+            .ok()?;
+        Some(match checked {
+            Rechecked::Unchanged(_) => (Checked::Passes, None),
+            Rechecked::Judged { verdict, key, .. } => match verdict.kind {
+                VerdictKind::Passed => (Checked::Passes, Some((key, verdict.passed.len()))),
+                VerdictKind::Environment { .. } => (Checked::Unknown, None),
+                _ => (Checked::Fails, None),
+            },
+            Rechecked::Unreadable(Unreadable::Io { .. }) | Rechecked::Broken(_) => {
+                (Checked::Unknown, None)
+            }
+            Rechecked::Unreadable(_) => (Checked::Fails, None),
+        })
+    }
+}
+
+/// Says how to connect to the server that a lab's tests failed against.
+fn connection_notes(exercise: &Exercise, verdict: &Verdict) -> Vec<String> {
+    let Some(server) = exercise.server.filter(|_| !verdict.passed()) else {
+        return Vec::new();
+    };
+    let client = client_command(server).map(|client| format!("{client} "));
+    let client = client.unwrap_or_default();
+    let endpoints = verdict.endpoints.iter().zip(["Server", "Replica"]);
+    endpoints
+        .map(|(endpoint, label)| format!("{label}: {client}{}", endpoint.url))
+        .collect()
+}

@@ -1,0 +1,329 @@
+//! The generated cargo packages that make `cargo test --test NAME` and rust-analyzer work in a
+//! workspace.
+//!
+//! rust-analyzer only finds a file's cargo target if the target's path has no `..` in it. The
+//! exercises that need no registry therefore form one package, `exercises/Cargo.toml`, whose
+//! relative paths survive moving and cloning the workspace.
+//!
+//! cargo can't build anything in a workspace if one member's dependencies are unavailable. The
+//! dependency groups that need a registry therefore have their own cargo workspace in
+//! `.backlings/apart`, and each of their exercises has a forwarding test that runs cargo there.
+//! Once the judge has built a group, its package *joins* the learner's workspace. Joined packages
+//! use absolute paths and are ignored by git, because another machine may not have their crates.
+
+mod lock_file;
+pub(super) mod packages;
+pub(super) mod parent_workspace;
+
+use std::fmt::Write as _;
+use std::fs;
+use std::path::{Component, Path, PathBuf};
+
+use backlings_base::fs_util::{entries, write};
+use backlings_course::{Course, Exercise, File, Group};
+
+use super::Workspace;
+use super::files::Contents;
+use super::update::renames::move_to;
+use packages::{GENERATED, LOCAL, Package, header, needs_registry, packages};
+
+/// The directory of the workspace members other than `exercises`.
+const PACKAGES: &str = "packages";
+/// The name of both the cargo workspace for groups that need a registry and the package of
+/// forwarding tests.
+const APART: &str = "apart";
+/// The `exercises` directory, relative to a package in [`PACKAGES`] or [`APART`].
+const RELATIVE_EXERCISES: &str = "../../../exercises";
+/// The manifest of the exercises that need no registry, relative to the workspace root.
+const LOCAL_MANIFEST: &str = "exercises/Cargo.toml";
+/// The lock file for all registry crates.
+const GROUPS_LOCK: &str = "kit/groups/Cargo.lock";
+/// Overrides the root `.gitignore`, which excludes the kit, because clones of the workspace need
+/// it.
+const STATE_GITIGNORE: &str = "!/kit\n";
+/// An empty library, because cargo rejects both a package that has no targets and a `members` glob
+/// that matches nothing.
+const PLACEHOLDER: &str = "packages/empty.rs";
+
+impl Workspace {
+    /// Installs the course's kit in the workspace.
+    pub(super) fn install_kit(&self, course: &Course) -> anyhow::Result<()> {
+        backlings_judge::install_kit(course.bundle(), &self.state().join("kit"))
+    }
+
+    /// Writes all packages. Joined packages are removed, because a newer course may need crates
+    /// that aren't on this machine. Returns notes about the files that were saved.
+    pub(super) fn write_packages(&self, course: &Course) -> anyhow::Result<Vec<String>> {
+        let (apart, offline): (Vec<_>, Vec<_>) = packages(course)
+            .into_iter()
+            .partition(|package| package.needs_registry);
+        // This file is written last, so its absence means that the packages are incomplete.
+        let _ = fs::remove_file(self.state_gitignore());
+        let _ = fs::remove_dir_all(self.state().join(PACKAGES));
+        let _ = fs::remove_dir_all(self.state().join(APART));
+        write(&self.state().join(PLACEHOLDER), b"")?;
+        let mut notes = Vec::new();
+        for package in &offline {
+            if package.name == LOCAL {
+                notes = self.write_local_package(course, package)?;
+            } else {
+                self.write_package(course, package, PACKAGES, RELATIVE_EXERCISES)?;
+            }
+        }
+        let mut ignored = STATE_GITIGNORE.to_string();
+        if !apart.is_empty() {
+            self.write_apart(course, &apart)?;
+            self.write_forwarding_tests(&apart)?;
+            for package in &apart {
+                let _ = writeln!(ignored, "/{PACKAGES}/{}", package.name);
+            }
+        }
+        write(&self.state_gitignore(), ignored.as_bytes())?;
+        Ok(notes)
+    }
+
+    fn state_gitignore(&self) -> PathBuf {
+        self.state().join(".gitignore")
+    }
+
+    fn local_manifest(&self) -> PathBuf {
+        self.root.join(LOCAL_MANIFEST)
+    }
+
+    /// Returns the manifests of all members of the learner's cargo workspace.
+    pub(super) fn manifests(&self) -> impl Iterator<Item = PathBuf> {
+        let packages = entries(&self.state().join(PACKAGES)).into_iter();
+        packages
+            .map(|package| package.join("Cargo.toml"))
+            .chain([self.local_manifest()])
+            .filter(|manifest| manifest.is_file())
+    }
+
+    /// Replaces one of [`Self::manifests`]. Returns notes about the files that were saved.
+    pub(super) fn write_manifest(&self, path: &Path, text: String) -> anyhow::Result<Vec<String>> {
+        if path != self.local_manifest() {
+            write(path, text.as_bytes())?;
+            return Ok(Vec::new());
+        }
+        let file = File {
+            name: LOCAL_MANIFEST.into(),
+            bytes: text.into(),
+        };
+        Ok(self.write_generated(&[file], "update")?)
+    }
+
+    fn write_local_package(
+        &self,
+        course: &Course,
+        package: &Package<'_>,
+    ) -> anyhow::Result<Vec<String>> {
+        let mut manifest = package.manifest(course, ".", "../.backlings/kit")?;
+        if package.exercises.is_empty() {
+            let _ = write!(
+                manifest,
+                "\n[lib]\npath = \"../.backlings/{PLACEHOLDER}\"\n"
+            );
+        }
+        let path = self.local_manifest();
+        let mut notes = Vec::new();
+        // Earlier releases had no manifest here, so one that we didn't generate is the learner's.
+        let current = Contents::of(&path).text();
+        if current.is_some_and(|text| !text.contains(GENERATED))
+            && move_to(&path, &path.with_extension("toml.orig"))?
+        {
+            notes.push(format!(
+                "Your {LOCAL_MANIFEST} was renamed to {LOCAL_MANIFEST}.orig"
+            ));
+        }
+        notes.extend(self.write_manifest(&path, manifest)?);
+        notes.extend(self.add_exercises_member()?);
+        Ok(notes)
+    }
+
+    /// Writes a package into `.backlings/{parent}`. Its manifest refers to the `exercises`
+    /// directory by the given path.
+    fn write_package(
+        &self,
+        course: &Course,
+        package: &Package<'_>,
+        parent: &str,
+        exercises: &str,
+    ) -> anyhow::Result<()> {
+        let dir = self.state().join(parent).join(&package.name);
+        // Copy the data files, because cargo runs tests in their package's directory.
+        for exercise in &package.exercises {
+            for file in &exercise.data {
+                let bytes = course.bundle().file(&exercise.dir(), file)?.bytes;
+                write(&dir.join(file), &bytes)?;
+            }
+        }
+        let manifest = package.manifest(course, exercises, "../../kit")?;
+        Ok(write(&dir.join("Cargo.toml"), manifest.as_bytes())?)
+    }
+
+    fn write_apart(&self, course: &Course, packages: &[Package<'_>]) -> anyhow::Result<()> {
+        let names: Vec<&String> = packages.iter().map(|package| &package.name).collect();
+        let profile = include_str!("profile.toml.txt");
+        let manifest =
+            format!("{GENERATED}\n[workspace]\nresolver = \"3\"\nmembers = {names:?}\n\n{profile}");
+        let apart = self.state().join(APART);
+        write(&apart.join("Cargo.toml"), manifest.as_bytes())?;
+        if let Ok(lock) = course.bundle().read(GROUPS_LOCK) {
+            write(&apart.join("Cargo.lock"), &lock)?;
+        }
+        packages
+            .iter()
+            .try_for_each(|package| self.write_package(course, package, APART, RELATIVE_EXERCISES))
+    }
+
+    /// Writes the forwarding tests. Each gets its own source file, because cargo warns about a file
+    /// that several targets share.
+    fn write_forwarding_tests(&self, packages: &[Package<'_>]) -> anyhow::Result<()> {
+        let dir = self.state().join(PACKAGES).join(APART);
+        // A file watcher can miss a file in a newly created directory, so create the record's
+        // directory up front.
+        let ignored = self.joined_record().with_file_name(".gitignore");
+        write(&ignored, b"/Cargo.toml\n")?;
+        let mut manifest = header(APART);
+        for package in packages {
+            let source = include_str!("forward_test.rs.txt").replace("GROUP_NAME", &package.name);
+            for Exercise { name, .. } in &package.exercises {
+                write(&dir.join(format!("forward/{name}.rs")), source.as_bytes())?;
+                let _ = write!(
+                    manifest,
+                    "[[test]]\nname = \"{name}\"\npath = \"forward/{name}.rs\"\nharness = false\n\n"
+                );
+            }
+        }
+        Ok(write(&dir.join("Cargo.toml"), manifest.as_bytes())?)
+    }
+
+    /// Adds a dependency group to the learner's cargo workspace, so that rust-analyzer sees it. Its
+    /// crates must already be on this machine. Returns notes about the files that were saved.
+    ///
+    /// # Errors
+    /// Fails if the group's files are missing from the course, or the workspace isn't writable.
+    pub fn activate(&self, course: &Course, group: &Group) -> anyhow::Result<Vec<String>> {
+        let mut notes = Vec::new();
+        if self.is_newer_than(course) {
+            return Ok(notes);
+        }
+        if !self.state_gitignore().is_file() {
+            // The first release had no `.backlings/apart`.
+            notes = self.write_packages(course)?;
+        }
+        let in_group = |exercise: &Exercise| course.group(exercise).name == group.name;
+        let member = course
+            .exercises()
+            .iter()
+            .find(|exercise| in_group(exercise));
+        if !member.is_some_and(|exercise| needs_registry(course, exercise)) {
+            return Ok(notes);
+        }
+        let mut joining = packages(course);
+        joining.retain(|package| {
+            package.needs_registry && in_group(package.exercises[0]) && !self.has_joined(package)
+        });
+        if joining.is_empty() {
+            return Ok(notes);
+        }
+        // cargo prunes unused entries from a lock file, so each new group needs the complete file
+        // again.
+        let lock = [File {
+            name: "Cargo.lock".into(),
+            bytes: course.bundle().read(GROUPS_LOCK)?.to_vec(),
+        }];
+        let is_untouched = |_: &str, current: &Contents| {
+            current
+                .bytes()
+                .is_some_and(|bytes| lock_file::is_subset(bytes, &lock[0].bytes))
+        };
+        notes.extend(self.write_from_root(&lock, "dependencies", &is_untouched)?);
+        self.write_joined(course, &joining)?;
+        Ok(notes)
+    }
+
+    /// Rewrites the absolute paths of the joined packages if the workspace has been moved or
+    /// copied.
+    ///
+    /// # Errors
+    /// Fails if the workspace isn't writable.
+    pub fn follow_move(&self, course: &Course) -> anyhow::Result<()> {
+        let Ok(record) = fs::read_to_string(self.joined_record()) else {
+            return Ok(());
+        };
+        if record.starts_with(&self.joined_header()?) || self.is_newer_than(course) {
+            return Ok(());
+        }
+        self.write_joined(course, &[])
+    }
+
+    fn has_joined(&self, package: &Package<'_>) -> bool {
+        let dir = self.state().join(PACKAGES).join(&package.name);
+        dir.join("Cargo.toml").is_file()
+    }
+
+    /// Writes the newly joined packages and rewrites the previously joined ones.
+    fn write_joined(&self, course: &Course, joining: &[Package<'_>]) -> anyhow::Result<()> {
+        let exercises = self.absolute_exercises()?;
+        let mut joined = packages(course);
+        joined.retain(|package| package.needs_registry && self.has_joined(package));
+        let mut record = self.joined_header()?;
+        for package in joined.iter().chain(joining) {
+            self.write_package(course, package, PACKAGES, &exercises)?;
+            let _ = writeln!(record, "# {}", package.name);
+        }
+        Ok(write(&self.joined_record(), record.as_bytes())?)
+    }
+
+    /// Returns the path of the file that records which packages have joined and where the workspace
+    /// was at the time. cargo never reads this file. It is named `Cargo.toml` because rust-analyzer
+    /// reloads when such a file changes inside a package that it already knows.
+    fn joined_record(&self) -> PathBuf {
+        let forwarding = self.state().join(PACKAGES).join(APART);
+        forwarding.join("joined").join("Cargo.toml")
+    }
+
+    fn joined_header(&self) -> std::io::Result<String> {
+        Ok(format!(
+            "# Joined packages for {:?}:\n",
+            self.absolute_exercises()?
+        ))
+    }
+
+    /// Returns the absolute path of the `exercises` directory, without `..` and with forward
+    /// slashes.
+    fn absolute_exercises(&self) -> std::io::Result<String> {
+        let mut root = std::path::absolute(&self.root)?;
+        if root.components().any(|part| part == Component::ParentDir) {
+            root = fs::canonicalize(root)?;
+        }
+        let path = root.join("exercises").display().to_string();
+        Ok(path.replace(std::path::MAIN_SEPARATOR, "/"))
+    }
+
+    /// Points all packages at a kit in another directory. cargo identifies path dependencies by
+    /// their location, so this lets it reuse earlier builds of that kit.
+    ///
+    /// # Errors
+    /// Fails if that directory or the workspace isn't writable.
+    pub fn share_kit(&self, course: &Course, kit: &Path) -> anyhow::Result<()> {
+        backlings_judge::install_kit(course.bundle(), kit)?;
+        let kit = std::path::absolute(kit)?;
+        for file in self.manifests() {
+            let mut manifest: toml::Table = fs::read_to_string(&file)?.parse()?;
+            let dependencies = manifest
+                .get_mut("dependencies")
+                .and_then(toml::Value::as_table_mut);
+            for (_, dependency) in dependencies.into_iter().flatten() {
+                if let Some(toml::Value::String(path)) = dependency.get_mut("path")
+                    && let Some((_, name)) = path.split_once("/kit/")
+                {
+                    *path = kit.join(name).display().to_string();
+                }
+            }
+            self.write_manifest(&file, manifest.to_string())?;
+        }
+        Ok(())
+    }
+}

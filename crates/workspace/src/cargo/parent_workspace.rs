@@ -1,0 +1,86 @@
+//! Detects a parent cargo workspace that a new backlings workspace would break.
+//!
+//! cargo treats every directory that matches `members` as a package. If such a directory has no
+//! package, or is itself a workspace root like ours, cargo fails for the entire parent workspace.
+
+use std::path::{Path, PathBuf};
+
+use glob::{MatchOptions, Pattern};
+use serde::Deserialize;
+
+use crate::{STATE, lexical};
+
+/// The new directory would become a member of a parent cargo workspace.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "the cargo workspace in {} includes every directory that matches \"{member}\", so a \
+     backlings workspace here would break it: add \"{folder}\" to `exclude` under `[workspace]` \
+     in its Cargo.toml, or choose another directory",
+    root.display()
+)]
+pub struct InsideCargoWorkspace {
+    root: PathBuf,
+    member: String,
+    folder: String,
+}
+
+#[derive(Default, Deserialize)]
+struct Manifest {
+    workspace: Option<Members>,
+}
+
+#[derive(Default, Deserialize)]
+struct Members {
+    #[serde(default)]
+    members: Vec<String>,
+    #[serde(default)]
+    exclude: Vec<String>,
+}
+
+/// Checks `dir` against every cargo workspace above it.
+pub fn check(dir: &Path) -> Result<(), InsideCargoWorkspace> {
+    for root in dir.ancestors().skip(1) {
+        let text = std::fs::read_to_string(root.join("Cargo.toml")).unwrap_or_default();
+        // A manifest that cargo can't parse is already broken, so ignore it.
+        let manifest: Manifest = toml::from_str(&text).unwrap_or_default();
+        let members = manifest.workspace.unwrap_or_default();
+        if let Some(member) = members.matching(root, dir) {
+            let folder = dir.strip_prefix(root).unwrap_or(dir);
+            return Err(InsideCargoWorkspace {
+                root: root.into(),
+                member: member.clone(),
+                folder: folder.display().to_string(),
+            });
+        }
+    }
+    Ok(())
+}
+
+impl Members {
+    /// Returns the `members` entry that matches `dir` or a directory that we would create in it. As
+    /// in cargo, `exclude` entries are path prefixes rather than globs, and they don't override
+    /// members that are listed literally.
+    fn matching(&self, root: &Path, dir: &Path) -> Option<&String> {
+        let named = |paths: &[String]| {
+            let mut paths = paths.iter().map(|path| lexical(&root.join(path)));
+            paths.any(|path| dir.starts_with(path))
+        };
+        if named(&self.exclude) && !named(&self.members) {
+            return None;
+        }
+        let mut ours = vec![dir.to_path_buf()];
+        ours.extend([STATE, ".vscode", "exercises", "solutions"].map(|part| dir.join(part)));
+        let root = PathBuf::from(Pattern::escape(&root.to_string_lossy()));
+        let options = MatchOptions {
+            require_literal_separator: true,
+            ..MatchOptions::new()
+        };
+        self.members.iter().find(|member| {
+            let pattern = lexical(&root.join(member));
+            Pattern::new(&pattern.to_string_lossy()).is_ok_and(|pattern| {
+                ours.iter()
+                    .any(|path| pattern.matches_path_with(path, options))
+            })
+        })
+    }
+}

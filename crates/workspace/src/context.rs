@@ -1,0 +1,187 @@
+//! An open workspace with its progress store and its course, which most commands start from.
+
+use std::path::PathBuf;
+
+use backlings_base::exit::UsageError;
+use backlings_base::supervise::Supervisor;
+use backlings_course::{
+    BlockExercises, Course, Exercise, FULL_ROADMAP, Filter, ScheduleStatus, ScheduledBlock, Status,
+    names, schedule_status,
+};
+use backlings_judge::{Judge, Sources, Unreadable, unavailable};
+use backlings_progress::{Activity, StateError, Store};
+use backlings_study::today;
+use jiff::tz::TimeZone;
+
+use super::{LearnerSpeed, Workspace, current_names};
+
+/// An open workspace with its progress store and course.
+pub struct Context {
+    pub workspace: Workspace,
+    pub store: Store,
+    pub course: Course,
+    pub cwd: PathBuf,
+}
+
+impl Context {
+    /// Migrates progress recorded under an exercise's former name to its current name.
+    pub fn follow_renames(&mut self) {
+        let progress = self.store.progress();
+        let known = |name: &String| {
+            let current = progress.current.as_ref() == Some(name);
+            current
+                || progress.is_done(name)
+                || progress.is_skipped(name)
+                || progress.hints_shown(name) > 0
+        };
+        let mut renames = current_names(&self.course);
+        renames.retain(|former, _| known(former));
+        if !renames.is_empty() {
+            // In a read-only workspace, the progress simply stays under the old name.
+            let _ = self.store.rename(&renames);
+        }
+    }
+
+    /// Resolves an exercise argument. Without one, returns the exercise that contains the working
+    /// directory, or else the current exercise.
+    pub fn exercise(&self, name: Option<&str>) -> anyhow::Result<&Exercise> {
+        let Some(name) = name else {
+            let in_cwd = self.workspace.exercise_containing(&self.course, &self.cwd);
+            return in_cwd
+                .or_else(|| self.current())
+                .ok_or_else(|| UsageError("the course has no exercises".into()).into());
+        };
+        self.course.require_intact(&[name])?;
+        self.find_exercise(name).ok_or_else(|| {
+            let known = self
+                .course
+                .exercises()
+                .iter()
+                .map(|exercise| exercise.name.as_str());
+            let help = names::suggestion(name, known);
+            let help = help.unwrap_or("run `backlings list` to see all exercises".into());
+            UsageError(format!("unknown exercise \"{name}\"; {help}")).into()
+        })
+    }
+
+    /// Finds an exercise by name or path. A path may be relative to the working directory or, like
+    /// the paths that backlings prints, to the workspace root.
+    pub fn find_exercise(&self, name: &str) -> Option<&Exercise> {
+        let from = |dir| self.workspace.resolve_exercise(&self.course, name, dir);
+        from(&self.cwd).or_else(|| from(self.workspace.root()))
+    }
+
+    /// Returns the current exercise, falling back to the next pending one.
+    pub fn current(&self) -> Option<&Exercise> {
+        let progress = self.store.progress();
+        let current = progress
+            .current
+            .as_deref()
+            .and_then(|name| self.course.exercise(name));
+        current
+            .filter(|exercise| unavailable(exercise).is_none())
+            .or_else(|| {
+                backlings_study::next_pending(&self.course, progress, progress.current.as_deref())
+            })
+            .or_else(|| {
+                backlings_study::sequence(&self.course, progress)
+                    .first()
+                    .copied()
+            })
+    }
+
+    /// Returns the learner's roadmap, or the full roadmap if theirs no longer exists.
+    pub fn roadmap(&self) -> &str {
+        match self.store.progress().roadmap.as_str() {
+            name if self.course.roadmap(name).is_some() => name,
+            _ => FULL_ROADMAP,
+        }
+    }
+
+    /// Returns the learner's schedule, which is empty if they haven't planned one.
+    pub fn schedule<'t>(&self, blocks: &[BlockExercises<'t>]) -> Vec<ScheduledBlock<'t>> {
+        backlings_study::schedule(self.store.progress(), blocks, |hours| {
+            let activity = self.activity().unwrap_or_default();
+            LearnerSpeed::of(&self.course, &activity).minutes_in(hours)
+        })
+    }
+
+    /// Returns how the learner's progress compares to the schedule.
+    pub fn schedule_status(&self, schedule: &[ScheduledBlock<'_>]) -> Option<ScheduleStatus> {
+        let progress = self.store.progress();
+        schedule_status(schedule, today(), |name| progress.is_done(name))
+    }
+
+    /// Returns statistics aggregated from the history.
+    pub fn activity(&self) -> anyhow::Result<Activity> {
+        Ok(activity(&self.course, &self.store)?)
+    }
+
+    pub fn status(&self, exercise: &Exercise) -> Status {
+        if self.store.progress().is_done(&exercise.name) {
+            Status::Done
+        } else {
+            Status::Pending
+        }
+    }
+
+    pub fn is_skipped(&self, exercise: &Exercise) -> bool {
+        backlings_study::is_skipped(self.store.progress(), exercise)
+    }
+
+    /// Saves the result of [`backlings_study::set_skipped`], and rebuilds the interview plan accordingly.
+    pub fn set_skipped(&mut self, names: &[String], skip: bool) -> anyhow::Result<Vec<String>> {
+        if names.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (course, store) = (&self.course, &mut self.store);
+        let changed =
+            store.update(|progress| backlings_study::set_skipped(course, progress, names, skip))?;
+        if !changed.is_empty() {
+            self.workspace.rebuild_active_plan(course, store)?;
+        }
+        Ok(changed)
+    }
+
+    /// Returns the exercises that match `filters`: those in the learner's roadmap first, in roadmap
+    /// order, then the rest.
+    pub fn select(&self, filters: &[String]) -> anyhow::Result<Vec<&Exercise>> {
+        self.course.require_intact(filters)?;
+        let filter = Filter::parse(filters, &self.course)?;
+        let mut order = backlings_study::roadmap_exercises(&self.course, self.store.progress());
+        let mut seen: std::collections::HashSet<&str> = order
+            .iter()
+            .map(|exercise| exercise.name.as_str())
+            .collect();
+        order.extend(
+            self.course
+                .exercises()
+                .iter()
+                .filter(|exercise| seen.insert(&exercise.name)),
+        );
+        order.retain(|exercise| filter.matches(exercise, self.status(exercise)));
+        Ok(order)
+    }
+
+    /// Reads the learner's source files for an exercise.
+    pub fn sources(&self, exercise: &Exercise) -> Result<Sources, Unreadable> {
+        Sources::read(self.workspace.root(), exercise)
+            .map_err(|error| self.workspace.explain_missing(exercise, error))
+    }
+
+    /// Creates a judge for this workspace.
+    pub fn judge(&self) -> anyhow::Result<Judge> {
+        let state = self.workspace.build_dir(&self.course);
+        let judge = Judge::new(
+            Supervisor::from_current_exe()?,
+            self.workspace.root(),
+            &state,
+        );
+        Ok(judge.with_stage_starts(self.workspace.starts_dir()))
+    }
+}
+
+/// Aggregates the history in local time, under the exercises' current names.
+pub fn activity(course: &Course, store: &Store) -> Result<Activity, StateError> {
+    store.activity(&TimeZone::system(), &current_names(course))
+}

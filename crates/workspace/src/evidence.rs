@@ -1,0 +1,60 @@
+//! Saves an incident's evidence where the learner's own tools can read it.
+
+use std::fs;
+use std::time::SystemTime;
+
+use anyhow::Context as _;
+use backlings_course::{Course, Exercise, File};
+use backlings_judge::evidence::{Evidence, PAGE};
+
+use super::Workspace;
+
+fn evidence_dir(exercise: &Exercise) -> String {
+    format!("evidence/{}", exercise.name)
+}
+
+impl Workspace {
+    /// Replaces the files in `evidence/NAME`, each atomically, and returns that relative path and
+    /// notes about the edited files that were saved. The directory is outside `exercises`, so it is
+    /// neither watched nor judged.
+    pub fn save_evidence(
+        &self,
+        exercise: &Exercise,
+        evidence: &Evidence,
+        page: &str,
+    ) -> anyhow::Result<(String, Vec<String>)> {
+        let relative = evidence_dir(exercise);
+        let dir = self.root.join(&relative);
+        fs::create_dir_all(&dir).with_context(|| {
+            format!(
+                "cannot create {} (check the permissions, and that no file has that name)",
+                dir.display()
+            )
+        })?;
+        // The directory ignores itself, because the learner may have edited the root's .gitignore.
+        let own = [(".gitignore", b"*\n".as_slice()), (PAGE, page.as_bytes())];
+        let files = own.into_iter().chain(evidence.files());
+        let files = files.map(|(name, bytes)| File {
+            name: format!("{relative}/{name}"),
+            bytes: bytes.into(),
+        });
+        let notes = self.write_generated(&files.collect::<Vec<_>>(), "inspect")?;
+        // `last_inspected` relies on the page's modification time, even if the page is unchanged.
+        let page = fs::File::options().write(true).open(dir.join(PAGE));
+        let _ = page.and_then(|page| page.set_modified(SystemTime::now()));
+        Ok((relative, notes))
+    }
+
+    /// Returns the incident whose evidence was saved most recently.
+    pub fn last_inspected<'c>(&self, course: &'c Course) -> Option<&'c Exercise> {
+        let incidents = course
+            .exercises()
+            .iter()
+            .filter(|it| course.can_inspect(it));
+        let saved = incidents.filter_map(|incident| {
+            let page = self.root.join(evidence_dir(incident)).join(PAGE);
+            Some((page.metadata().ok()?.modified().ok()?, incident))
+        });
+        saved.max_by_key(|(time, _)| *time).map(|(_, it)| it)
+    }
+}

@@ -1,0 +1,94 @@
+//! Selects the dependencies of an exported project, and collects the kit crates among them.
+
+use std::collections::BTreeSet;
+
+use backlings_course::{Course, Exercise, File};
+
+use crate::cargo::packages::{Package, needs_registry};
+
+/// The dependencies of an exported project.
+pub(super) struct Dependencies {
+    /// The manifest's `[dependencies]` table.
+    pub(super) table: toml::Table,
+    /// The files of the kit crates that the project uses, directly or indirectly.
+    pub(super) kit: Vec<File>,
+}
+
+impl Dependencies {
+    /// Takes the dependencies of the exercise's group, except for kit crates that `code` never
+    /// mentions. All registry crates are kept, because one may enable a feature of another.
+    pub(super) fn of(course: &Course, exercise: &Exercise, code: &[File]) -> anyhow::Result<Self> {
+        let package = Package {
+            name: exercise.name.clone(),
+            exercises: vec![exercise],
+            needs_registry: needs_registry(course, exercise),
+        };
+        let mut table = package.dependencies(course)?;
+        table.retain(|name, dependency| dependency.get("path").is_none() || mentions(code, name));
+
+        let group_dir = format!("kit/groups/{}", course.group(exercise).name);
+        let mut pending = Vec::new();
+        for (_, dependency) in &mut table {
+            if let Some(toml::Value::String(path)) = dependency.get_mut("path") {
+                *path = resolve(&group_dir, path);
+                pending.push(path.clone());
+            }
+        }
+        let mut crate_dirs = BTreeSet::new();
+        while let Some(dir) = pending.pop() {
+            if crate_dirs.insert(dir.clone()) {
+                pending.extend(path_dependencies(course, &dir)?);
+            }
+        }
+        let bundle = course.bundle();
+        let mut names = BTreeSet::new();
+        for dir in &crate_dirs {
+            names.extend(bundle.list(dir)?);
+        }
+        let mut kit = Vec::new();
+        for name in names {
+            let bytes = bundle.read(&name)?.into_owned();
+            kit.push(File { name, bytes });
+        }
+        Ok(Self { table, kit })
+    }
+}
+
+/// Returns whether a Rust file contains the crate's name as a whole word.
+fn mentions(code: &[File], crate_name: &str) -> bool {
+    let identifier = crate_name.replace('-', "_");
+    let mut rust_files = code.iter().filter(|file| file.name.ends_with(".rs"));
+    rust_files.any(|file| {
+        String::from_utf8_lossy(&file.bytes)
+            .split(|each: char| !each.is_alphanumeric() && each != '_')
+            .any(|word| word == identifier)
+    })
+}
+
+/// Returns the directories of the crates that the crate in `dir` depends on by path.
+fn path_dependencies(course: &Course, dir: &str) -> anyhow::Result<Vec<String>> {
+    let (bundle, path) = (course.bundle(), format!("{dir}/Cargo.toml"));
+    let manifest: toml::Table = toml::from_str(&bundle.text(&path)?)
+        .map_err(|error| anyhow::anyhow!("{}: {}", bundle.describe(&path), error.message()))?;
+    Ok(["dependencies", "dev-dependencies", "build-dependencies"]
+        .into_iter()
+        .filter_map(|key| manifest.get(key)?.as_table())
+        .flat_map(toml::Table::values)
+        .filter_map(|dependency| dependency.get("path")?.as_str())
+        .map(|path| resolve(dir, path))
+        .collect())
+}
+
+/// Joins a relative path to a directory of the course. The result has no `..`, so it can't point
+/// outside the project.
+fn resolve(dir: &str, relative: &str) -> String {
+    let mut parts: Vec<&str> = dir.split('/').collect();
+    for part in relative.split(['/', '\\']) {
+        match part {
+            "" | "." => {}
+            ".." => drop(parts.pop()),
+            _ => parts.push(part),
+        }
+    }
+    parts.join("/")
+}

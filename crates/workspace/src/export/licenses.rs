@@ -1,0 +1,45 @@
+//! The license files that cover the course's code in an exported project.
+
+use std::fs;
+
+use anyhow::Context as _;
+use backlings_course::{Bundle, Course, File};
+
+const OURS: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
+
+/// Returns the license files for a project that contains the files `kit`. A third-party course has
+/// its own license, so ours only covers the kit crates that it copied from the official course.
+pub(super) fn of(course: &Course, official: &Bundle, kit: &[File]) -> anyhow::Result<Vec<File>> {
+    let ours = |dir: &str| -> anyhow::Result<Vec<File>> {
+        let license = |name| {
+            Ok(File {
+                name: format!("{dir}{name}"),
+                bytes: official.read(name)?.into_owned(),
+            })
+        };
+        OURS.into_iter().map(license).collect()
+    };
+    let Some(dir) = course.bundle().dir() else {
+        return ours("");
+    };
+    let mut files = Vec::new();
+    for entry in fs::read_dir(dir).with_context(|| format!("cannot list {}", dir.display()))? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        if is_license(&name) && course.bundle().contains(&name) {
+            let bytes = course.bundle().read(&name)?.into_owned();
+            files.push(File { name, bytes });
+        }
+    }
+    files.sort_by(|one, two| one.name.cmp(&two.name));
+    if kit.iter().any(|file| official.contains(&file.name)) {
+        files.extend(ours("kit/")?);
+    }
+    Ok(files)
+}
+
+fn is_license(name: &str) -> bool {
+    let name = name.to_uppercase();
+    ["LICENSE", "LICENCE", "COPYING", "NOTICE"]
+        .iter()
+        .any(|start| name.starts_with(start))
+}

@@ -1,0 +1,190 @@
+//! Turns an exercise into a cargo project that builds without backlings.
+//!
+//! The exercise's files go into `src` unchanged, so `mod` and `include_str!` keep working. The kit
+//! crates that they use go into `kit`, and data files go where cargo runs the tests.
+
+mod dependencies;
+mod licenses;
+mod main_function;
+mod readme;
+
+use std::fmt::Write as _;
+use std::fs;
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use backlings_base::fs_util;
+use backlings_course::{Bundle, Course, Exercise, File};
+use backlings_judge::{Sources, Toolchain};
+
+use super::Workspace;
+use super::cargo::packages::{features_of, needs_registry};
+use dependencies::Dependencies;
+
+/// Why a project can't be exported to a directory.
+#[derive(Debug, thiserror::Error)]
+pub enum UnsuitableDir {
+    #[error("{} is not empty; choose a new or empty directory", .0.display())]
+    NotEmpty(PathBuf),
+    #[error("{} is not a directory; choose a new or empty directory", .0.display())]
+    NotADirectory(PathBuf),
+    #[error(
+        "{} is inside a directory that backlings manages; choose one outside `exercises` and \
+         `.backlings`",
+        .0.display()
+    )]
+    Managed(PathBuf),
+}
+
+impl Workspace {
+    /// Checks that exporting to `dir` would neither overwrite anything nor add files to an
+    /// exercise.
+    pub fn check_export_dir(&self, dir: &Path) -> Result<(), UnsuitableDir> {
+        if dir.exists() && !dir.is_dir() {
+            return Err(UnsuitableDir::NotADirectory(dir.into()));
+        }
+        if super::is_new_or_empty(dir).is_ok_and(|is_empty| !is_empty) {
+            return Err(UnsuitableDir::NotEmpty(dir.into()));
+        }
+        let existing = super::nearest_existing(dir);
+        let contains = |managed: PathBuf| match (&existing, managed.canonicalize()) {
+            (Some(existing), Ok(managed)) => existing.starts_with(managed),
+            _ => false,
+        };
+        if contains(self.root.join("exercises")) || contains(self.state()) {
+            Err(UnsuitableDir::Managed(dir.into()))
+        } else {
+            Ok(())
+        }
+    }
+}
+
+/// The files of a standalone project, named by their paths in it.
+pub struct Project {
+    files: Vec<File>,
+    is_server: bool,
+}
+
+impl Project {
+    /// Combines the learner's files with the course's provided files and tests. Our licenses
+    /// come from the `official` bundle.
+    pub fn new(
+        course: &Course,
+        official: &Bundle,
+        exercise: &Exercise,
+        sources: &Sources,
+    ) -> anyhow::Result<Self> {
+        if exercise.is_stage() {
+            // The learner's project is already standalone.
+            return Ok(Self {
+                files: sources.files.clone(),
+                is_server: true,
+            });
+        }
+        let mut code = course.original_files(exercise)?;
+        code.retain(|file| !exercise.files.contains(&file.name));
+        code.extend(sources.files.iter().cloned());
+        let server = course.server_test(exercise, &sources.files)?;
+        if let Some(test) = &server {
+            main_function::add(&mut code, exercise.root_file(), test);
+        }
+        let is_server = server.is_some();
+        let dependencies = Dependencies::of(course, exercise, &code)?;
+
+        let text_file = |name: &str, text: String| File {
+            name: name.into(),
+            bytes: text.into_bytes(),
+        };
+        let manifest = manifest(course, exercise, &dependencies.table, is_server);
+        let licenses = licenses::of(course, official, &dependencies.kit)?;
+        let has_kit = !dependencies.kit.is_empty();
+        let readme = readme::render(course, exercise, is_server, has_kit, &licenses);
+        let mut files = vec![
+            text_file("Cargo.toml", manifest),
+            text_file("README.md", readme),
+            text_file(".gitignore", "/target\n".into()),
+        ];
+        if needs_registry(course, exercise) {
+            // Start from the versions that the course was tested with.
+            files.extend(course.bundle().file("kit/groups", "Cargo.lock"));
+        }
+        files.extend(licenses);
+        files.extend(dependencies.kit);
+        let data = code
+            .iter()
+            .filter(|file| exercise.data.contains(&file.name));
+        files.extend(data.cloned());
+        files.extend(code.into_iter().map(|file| File {
+            name: format!("src/{}", file.name),
+            bytes: file.bytes,
+        }));
+        Ok(Self { files, is_server })
+    }
+
+    /// Returns whether `cargo run` starts a server.
+    pub fn is_server(&self) -> bool {
+        self.is_server
+    }
+
+    /// Writes the project into `dir`. It never replaces an existing file.
+    pub fn write(&self, dir: &Path) -> anyhow::Result<()> {
+        for file in &self.files {
+            let path = dir.join(&file.name);
+            create(&path, &file.bytes).map_err(|error| {
+                let path = path.display();
+                anyhow::anyhow!(
+                    "cannot create {path}: {error}; check the permissions and the free disk space, \
+                     or choose another directory"
+                )
+            })?;
+        }
+        Ok(())
+    }
+
+    /// Has cargo reduce the lock file in `dir` to the project's own dependencies, without using the
+    /// network. Returns `false` if cargo can't, for example because it hasn't seen the crates yet.
+    pub fn lock(dir: &Path, toolchain: &Toolchain) -> bool {
+        let mut cargo = Command::new(&toolchain.cargo);
+        cargo.args(["update", "--workspace", "--offline"]);
+        cargo.env("RUSTC", &toolchain.rustc).current_dir(dir);
+        backlings_base::supervise::output(&mut cargo).is_ok_and(|output| output.status.success())
+    }
+}
+
+fn create(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    fs_util::create_parent(path)?;
+    fs::File::create_new(path)?.write_all(bytes)
+}
+
+fn manifest(
+    course: &Course,
+    exercise: &Exercise,
+    dependencies: &toml::Table,
+    is_server: bool,
+) -> String {
+    let name = &exercise.name;
+    let title = toml::Value::from(exercise.title.as_str());
+    let path = toml::Value::from(format!("src/{}", exercise.root_file()));
+    // The examples in a problem statement are not doctests.
+    let target = if is_server {
+        format!("[[bin]]\nname = \"{name}\"\npath = {path}")
+    } else {
+        format!("[lib]\npath = {path}\ndoctest = false")
+    };
+    let mut text = format!(
+        "[package]\nname = \"{name}\"\ndescription = {title}\nversion = \"0.1.0\"\n\
+         edition = \"2024\"\npublish = false\n\n{target}\n\n[dependencies]\n"
+    );
+    for (name, dependency) in dependencies {
+        let _ = writeln!(text, "{name} = {dependency}");
+    }
+    if !exercise.features.is_empty() {
+        let _ = write!(text, "\n{}", features_of(exercise));
+    }
+    text.push_str("\n[lints.rust]\n");
+    for lint in course.allowed_lints() {
+        let _ = writeln!(text, "{lint} = \"allow\"");
+    }
+    text + "\n# This keeps cargo from looking for a workspace in a parent directory.\n[workspace]\n"
+}

@@ -1,0 +1,162 @@
+//! Reads and writes exercise files in a workspace, and tracks their base versions.
+//!
+//! A file's *base version* is the course's copy as backlings last installed it. Base versions are
+//! stored in `.backlings/laid` and let us distinguish the learner's changes from the course's.
+
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+
+use backlings_base::fs_util::write;
+use backlings_course::{Exercise, File};
+use backlings_judge::{Sources, all_files};
+use backlings_progress::{Snapshot, StateError, Store, locks_work};
+
+use super::formatting::is_equivalent;
+use super::overwrite::{Overwrite, Saved};
+use super::{STATE, Workspace};
+
+/// What is at a path in the workspace.
+pub(super) enum Contents {
+    /// Nothing, or a broken symbolic link.
+    Missing,
+    /// A file with these contents.
+    Bytes(Vec<u8>),
+    /// Something that can't or mustn't be read: a large or unreadable file, a directory or a pipe.
+    Opaque,
+}
+
+impl Contents {
+    /// Reads a file that the learner may have replaced with anything.
+    pub(super) fn of(path: &Path) -> Self {
+        let absent = [io::ErrorKind::NotFound, io::ErrorKind::NotADirectory];
+        match fs::metadata(path) {
+            Ok(found) if found.is_file() && found.len() <= Snapshot::MAX_FILE_BYTES => {
+                fs::read(path).map_or(Self::Opaque, Self::Bytes)
+            }
+            Err(error) if absent.contains(&error.kind()) => Self::Missing,
+            _ => Self::Opaque,
+        }
+    }
+
+    /// Returns the contents of a file that could be read.
+    pub(super) fn bytes(&self) -> Option<&[u8]> {
+        match self {
+            Self::Bytes(bytes) => Some(bytes),
+            Self::Missing | Self::Opaque => None,
+        }
+    }
+
+    /// Returns whether this is a file with exactly these contents.
+    pub(super) fn is(&self, bytes: &[u8]) -> bool {
+        self.bytes() == Some(bytes)
+    }
+
+    /// Returns the contents of a UTF-8 file.
+    pub(super) fn text(&self) -> Option<String> {
+        String::from_utf8(self.bytes()?.into()).ok()
+    }
+}
+
+impl Workspace {
+    /// Returns an exercise's directory.
+    pub fn dir(&self, exercise: &Exercise) -> PathBuf {
+        self.root.join(exercise.dir())
+    }
+
+    /// Returns the directory that contains an exercise's base versions.
+    pub(super) fn base_dir(&self, exercise_dir: &str) -> PathBuf {
+        self.root.join(STATE).join("laid").join(exercise_dir)
+    }
+
+    /// Writes a course file into a new workspace and saves it as the base version.
+    pub(super) fn install_file(&self, exercise: &Exercise, file: &File) -> io::Result<()> {
+        let bytes = self.with_new_seed(exercise, file).bytes;
+        write(&self.dir(exercise).join(&file.name), &bytes)?;
+        self.save_base_version(exercise, file)
+    }
+
+    /// Saves a course file as the base version.
+    pub(super) fn save_base_version(&self, exercise: &Exercise, file: &File) -> io::Result<()> {
+        write(
+            &self.base_dir(&exercise.dir()).join(&file.name),
+            &file.bytes,
+        )
+    }
+
+    /// Reads the base version of an exercise's file.
+    pub(super) fn base_version(&self, exercise: &Exercise, name: &str) -> Option<Vec<u8>> {
+        fs::read(self.base_dir(&exercise.dir()).join(name)).ok()
+    }
+
+    /// Returns whether `bytes` is the base version of an exercise's file, apart from formatting.
+    pub(super) fn matches_base(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
+        let base = self.base_version(exercise, name);
+        base.is_some_and(|base| is_equivalent(name, &base, bytes))
+            || self.is_neutral_stub(exercise, name, bytes)
+    }
+
+    /// Returns the learner's files that differ from `stub`, excluding the tests and provided files.
+    pub(super) fn edited_files(&self, exercise: &Exercise, stub: &[File]) -> Vec<File> {
+        let mut files = all_files(&self.dir(exercise));
+        files.retain(|file| !stub.contains(file));
+        files.retain(|file| file.name != "tests.rs" && !exercise.given.contains(&file.name));
+        files
+    }
+
+    /// Returns the hash of the learner's current files, or an empty string if one is missing.
+    pub(super) fn current_hash(&self, exercise: &Exercise) -> String {
+        let sources = Sources::read(self.root(), exercise);
+        sources.map_or(String::new(), |sources| sources.hash.to_string())
+    }
+
+    /// Writes files into an exercise's directory with [`Self::overwrite`].
+    pub(super) fn write_exercise_files(
+        &self,
+        exercise: &Exercise,
+        files: &[File],
+        also_save: &[File],
+        why: &str,
+        store: &mut Store,
+    ) -> Result<Saved, StateError> {
+        let change = Overwrite {
+            dir: &exercise.dir(),
+            folder: &exercise.short_dir(),
+            why,
+            write: files,
+            delete: &[],
+            also_save,
+            is_untouched: &|name, current| {
+                // An earlier update may have written the base version next to the learner's file.
+                let name = name.strip_suffix(".new").unwrap_or(name);
+                current
+                    .bytes()
+                    .is_some_and(|bytes| self.matches_base(exercise, name, bytes))
+            },
+        };
+        self.overwrite(&change, store)
+    }
+
+    /// Returns a one-time warning if the file system doesn't support locks.
+    pub(super) fn filesystem_warning(&self) -> Option<String> {
+        let marker = self.state().join("cache").join("told-of-locks");
+        if marker.exists() || locks_work(&self.state().join("lock")) {
+            return None;
+        }
+        write(&marker, b"").ok()?;
+        Some(
+            "this file system does not support locks: run only one `backlings` process at a \
+             time in this workspace, or they may overwrite each other's progress"
+                .into(),
+        )
+    }
+}
+
+/// Converts files to the `(name, contents)` pairs that a snapshot stores.
+pub(super) fn snapshot_entries(files: &[File]) -> Vec<(&str, &[u8])> {
+    // Skipping a reserved name is safe, because such a file is moved before it is replaced.
+    files
+        .iter()
+        .filter(|file| !Snapshot::reserves(&file.name))
+        .map(|file| (file.name.as_str(), file.bytes.as_slice()))
+        .collect()
+}

@@ -1,0 +1,114 @@
+//! Writes the files that backlings generates outside the state directory, such as solutions, topic
+//! READMEs and evidence.
+//!
+//! The learner may edit these files too. A checksum of each one in `.backlings/cache/checksums`
+//! tells us whether they have. A file without a checksum is assumed to be edited.
+
+use std::fs;
+use std::path::PathBuf;
+
+use backlings_base::fs_util::write;
+use backlings_course::{ContentHash, File};
+use backlings_progress::{Snapshot, StateError, Store};
+
+use super::Workspace;
+use super::files::Contents;
+use super::overwrite::{IsUntouched, Overwrite};
+
+/// The snapshot directory for files that belong to no exercise. Its snapshots have the same layout
+/// as the workspace.
+const SNAPSHOTS: &str = "workspace";
+
+impl Workspace {
+    /// Writes generated files, whose names are relative to the workspace root. Returns notes about
+    /// the edited files that were saved first.
+    pub(super) fn write_generated(
+        &self,
+        files: &[File],
+        why: &str,
+    ) -> Result<Vec<String>, StateError> {
+        let is_recorded = |name: &str, checksum: &str| {
+            fs::read_to_string(self.checksum_path(name)).is_ok_and(|known| known == checksum)
+        };
+        let is_untouched = |name: &str, current: &Contents| {
+            self.checksum(name, current.bytes())
+                .is_some_and(|sum| is_recorded(name, &sum))
+        };
+        let notes = self.write_from_root(files, why, &is_untouched)?;
+        for File { name, bytes } in files {
+            if let Some(checksum) = self.checksum(name, Some(bytes))
+                && !is_recorded(name, &checksum)
+            {
+                // A missing checksum only causes an unnecessary snapshot.
+                let _ = write(&self.checksum_path(name), checksum.as_bytes());
+            }
+        }
+        Ok(notes)
+    }
+
+    /// Like [`Self::write_generated`], but `is_untouched` decides which files needn't be saved.
+    pub(super) fn write_from_root(
+        &self,
+        files: &[File],
+        why: &str,
+        is_untouched: &IsUntouched<'_>,
+    ) -> Result<Vec<String>, StateError> {
+        let is_current = |file: &File| Contents::of(&self.root.join(&file.name)).is(&file.bytes);
+        if files.iter().all(is_current) {
+            return Ok(Vec::new());
+        }
+        // Some callers run in a background thread, so they can't use the command's store.
+        let (mut store, _) = Store::open(&self.state())?;
+        let change = Overwrite {
+            dir: "",
+            folder: SNAPSHOTS,
+            why,
+            write: files,
+            delete: &[],
+            also_save: &[],
+            is_untouched,
+        };
+        Ok(self.overwrite(&change, &mut store)?.notes(self))
+    }
+
+    /// Returns where the checksum of a file, or the checksums of a directory, are stored.
+    pub(super) fn checksum_path(&self, path: &str) -> PathBuf {
+        self.state().join("cache").join("checksums").join(path)
+    }
+
+    /// Returns the hash of a file's contents. Evidence can be too large to read back, so such a
+    /// file is identified by its size and modification time instead.
+    fn checksum(&self, name: &str, bytes: Option<&[u8]>) -> Option<String> {
+        if let Some(bytes) = bytes.filter(|it| it.len() as u64 <= Snapshot::MAX_FILE_BYTES) {
+            return Some(ContentHash::of([("", bytes)]).to_string());
+        }
+        let found = fs::metadata(self.root.join(name)).ok()?;
+        Some(format!("{} {:?}", found.len(), found.modified().ok()?))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_generated_file_of_any_size_is_saved_only_if_it_was_edited() {
+        let root = tempfile::tempdir().unwrap();
+        let workspace = Workspace::at(root.path());
+        let generate = |size: u64| {
+            let file = File {
+                name: "evidence/logs".into(),
+                bytes: vec![0; usize::try_from(size).unwrap()],
+            };
+            workspace.write_generated(&[file], "inspect").unwrap()
+        };
+        for size in [1, Snapshot::MAX_FILE_BYTES + 1, 2] {
+            assert_eq!(generate(size), [""; 0]);
+        }
+        fs::write(root.path().join("evidence/logs"), "mine").unwrap();
+        let notes = generate(2);
+        let (_, snapshot) = notes[0].split_once(" was saved in ").unwrap();
+        let saved = root.path().join(snapshot).join("evidence/logs");
+        assert_eq!(fs::read(saved).unwrap(), b"mine");
+    }
+}

@@ -1,0 +1,157 @@
+//! Chooses the next hint, and remembers which hints the learner has seen.
+//!
+//! The progress file only counts the hints that were shown. That identifies them unless some were
+//! skipped, in which case `.backlings/hint_order.json` lists them.
+
+use std::collections::BTreeMap;
+use std::iter;
+
+use backlings_base::supervise::Cancel;
+use backlings_course::{Course, Exercise, ExerciseKind, hint_steps};
+use backlings_judge::{Failure, JudgeStep, Sources, TestPlan, Verdict, VerdictKind};
+use backlings_progress::{StateData, StateError, StateFile, Store};
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::{Context, Workspace, hint_for_error};
+
+/// The indices of the hints shown, oldest first, keyed by exercise name.
+#[derive(Default, PartialEq, Clone, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(crate) struct HintOrder(BTreeMap<String, Vec<usize>>);
+
+impl StateData for HintOrder {
+    fn merge(&mut self, copy: Self) {
+        for (name, theirs) in copy.0 {
+            let ours = self.0.entry(name).or_default();
+            for index in theirs {
+                if !ours.contains(&index) {
+                    ours.push(index);
+                }
+            }
+        }
+    }
+}
+
+/// Returns the indices of the first `count` hints that were shown.
+fn first_shown(order: &HintOrder, exercise: &Exercise, count: u32) -> Vec<usize> {
+    let mut names = iter::once(&exercise.name).chain(&exercise.aliases);
+    let listed = names.find_map(|name| order.0.get(name));
+    let total = exercise.hints.len();
+    let mut seen = Vec::new();
+    for index in listed.into_iter().flatten().copied().chain(0..total) {
+        if index < total && !seen.contains(&index) {
+            seen.push(index);
+        }
+    }
+    seen.truncate(count as usize);
+    seen
+}
+
+/// Returns the first of `total` hints that isn't in `seen`. Hints in `skip` come after all others.
+pub fn next_hint(total: usize, seen: &[usize], skip: &[usize]) -> Option<usize> {
+    let unseen = (0..total).filter(|index| !seen.contains(index));
+    unseen.min_by_key(|index| skip.contains(index))
+}
+
+/// Returns the indices of the hints that are only about steps that `sources` implements.
+pub fn implemented_hints(course: &Course, exercise: &Exercise, sources: &Sources) -> Vec<usize> {
+    let stub = course.original_files(exercise).unwrap_or_default();
+    hint_steps::implemented(exercise, &stub, &sources.files)
+}
+
+/// Returns whether the implemented steps appear to be correct. If they don't, the learner may still
+/// need their hints.
+pub fn only_steps_are_missing(exercise: &Exercise, verdict: &Verdict) -> bool {
+    // In other kinds of files, a step is a comment, so its failures look like any others.
+    let missing = |failure: &Failure| failure.is_todo() || exercise.kind == ExerciseKind::Files;
+    verdict.kind == VerdictKind::TestsFailed
+        && verdict.filter.is_none()
+        && verdict.failures.iter().all(missing)
+}
+
+impl Workspace {
+    /// Returns the indices of the hints that the learner has seen, oldest first.
+    pub fn seen_hints(&self, exercise: &Exercise, store: &Store) -> Vec<usize> {
+        // `repair_state` reports a corrupted file.
+        let order = self.hint_order_file().read().ok().flatten();
+        let count = store.progress().hints_shown(&exercise.name);
+        first_shown(&order.unwrap_or_default(), exercise, count)
+    }
+
+    /// Counts a hint as shown, unless the learner has seen it before.
+    ///
+    /// # Errors
+    /// Fails if the progress can't be written.
+    pub fn record_hint(
+        &self,
+        exercise: &Exercise,
+        index: usize,
+        store: &mut Store,
+    ) -> Result<(), StateError> {
+        let file = self.hint_order_file();
+        // The order is written first. An index that is listed but not counted is ignored.
+        let shown = store.show_hint_if(&exercise.name, Timestamp::now(), |lock, count| {
+            let mut order = file.read()?.unwrap_or_default();
+            let mut seen = first_shown(&order, exercise, count);
+            if seen.contains(&index) {
+                return Ok(false);
+            }
+            seen.push(index);
+            if seen != first_shown(&order, exercise, count.saturating_add(1)) {
+                order.0.insert(exercise.name.clone(), seen);
+                file.write(lock, &order)?;
+            }
+            Ok(true)
+        });
+        shown.map(drop)
+    }
+
+    pub(super) fn hint_order_file(&self) -> StateFile<HintOrder> {
+        StateFile::at(self.state().join("hint_order.json"))
+    }
+}
+
+/// What the learner's code says about the order of the hints.
+#[derive(Default)]
+pub struct HintAdvice {
+    /// The hint about the current compiler error.
+    pub for_error: Option<usize>,
+    /// The hints for steps that the learner has finished.
+    pub finished: Vec<usize>,
+}
+
+impl Context {
+    /// Judges the learner's code, but only if the verdict can affect which hint comes next.
+    pub fn hint_advice(
+        &self,
+        exercise: &Exercise,
+        seen: &[usize],
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> anyhow::Result<HintAdvice> {
+        let (workspace, course) = (&self.workspace, &self.course);
+        let Ok(sources) = self.sources(exercise) else {
+            return Ok(HintAdvice::default());
+        };
+        let mut finished = implemented_hints(course, exercise, &sources);
+        let all = exercise.hints.len();
+        let may_skip = next_hint(all, seen, &finished) != next_hint(all, seen, &[]);
+        let may_match =
+            exercise.has_hints_for_errors() && !workspace.is_untouched(course, exercise, &sources);
+        if !may_skip && !may_match {
+            return Ok(HintAdvice::default());
+        }
+        let judge = self.judge()?.with_plan(TestPlan::interactive(None, false));
+
+        let Ok(verdict) = judge.judge(course, exercise, &sources, &Cancel::new(), on) else {
+            return Ok(HintAdvice::default());
+        };
+        if !only_steps_are_missing(exercise, &verdict) {
+            finished.clear();
+        }
+        Ok(HintAdvice {
+            for_error: hint_for_error(&exercise.hints, &verdict),
+            finished,
+        })
+    }
+}

@@ -1,0 +1,205 @@
+//! Creates a new workspace.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use backlings_base::fs_util::write;
+use backlings_course::project::PROJECTS;
+use backlings_course::{Course, File};
+use backlings_progress::Store;
+
+use super::cargo::parent_workspace::{self, InsideCargoWorkspace};
+use super::{STATE, Workspace, resolved};
+
+/// Options for [`Workspace::init`].
+#[derive(Clone, Debug)]
+pub struct InitOptions {
+    /// The roadmap to follow.
+    pub roadmap: String,
+    /// Whether to create a git repository, unless the directory is already inside one.
+    pub git: bool,
+}
+
+/// The result of [`Workspace::init`].
+#[derive(Debug)]
+pub struct Created {
+    /// The new workspace.
+    pub workspace: Workspace,
+    /// The number of exercises installed.
+    pub exercises: usize,
+    /// Whether a git repository was created.
+    pub git: bool,
+}
+
+/// Why a workspace couldn't be created. Nothing was changed unless the error says otherwise.
+#[derive(Debug, thiserror::Error)]
+pub enum InitError {
+    /// The directory is already a workspace.
+    #[error("{dir} is already a workspace: open it with `backlings -C {dir}`", dir = .0.display())]
+    AlreadyOne(PathBuf),
+    /// The directory is inside another workspace.
+    #[error("{} is inside the workspace {}: choose a directory outside it", dir.display(), outer.display())]
+    Nested {
+        /// The requested directory.
+        dir: PathBuf,
+        /// The enclosing workspace.
+        outer: PathBuf,
+    },
+    /// The directory would become a member of a parent cargo workspace and break it.
+    #[error(transparent)]
+    InsideCargoWorkspace(#[from] InsideCargoWorkspace),
+    /// The directory isn't empty.
+    #[error("{} is not empty: choose another directory, or move its contents elsewhere", .0.display())]
+    NotEmpty(PathBuf),
+    /// The path exists but isn't a directory.
+    #[error("{} is not a directory: choose another name", .0.display())]
+    NotAFolder(PathBuf),
+    /// The path isn't valid UTF-8, which cargo requires.
+    #[error("the path {} is not valid UTF-8, which cargo requires: choose another directory", .0.display())]
+    NotUtf8(PathBuf),
+    /// Reading the course or writing the workspace failed.
+    #[error("cannot create the workspace in {}: {source:#}", dir.display())]
+    Failed {
+        /// The requested directory.
+        dir: PathBuf,
+        source: anyhow::Error,
+    },
+}
+
+impl Workspace {
+    /// Creates a workspace in a new or empty directory. Existing files are never overwritten.
+    ///
+    /// # Errors
+    /// See [`InitError`].
+    pub fn init(dir: &Path, course: &Course, options: &InitOptions) -> Result<Created, InitError> {
+        let dir = std::path::absolute(dir).unwrap_or_else(|_| dir.into());
+        check(&dir)?;
+        let is_new_dir = !dir.exists();
+        populate(&dir, course, options).map_err(|source| {
+            // Clean up, because a partial workspace would later be mistaken for a complete one.
+            // Files that others created in the meantime are left alone.
+            clean_up(&dir);
+            if is_new_dir {
+                let _ = fs::remove_dir(&dir);
+            }
+            InitError::Failed {
+                dir: dir.clone(),
+                source,
+            }
+        })
+    }
+}
+
+fn check(dir: &Path) -> Result<(), InitError> {
+    if dir.to_str().is_none() {
+        return Err(InitError::NotUtf8(dir.into()));
+    }
+    if Workspace::is_at(dir) {
+        return Err(InitError::AlreadyOne(dir.into()));
+    }
+    let real = resolved(dir).next().unwrap_or_else(|| dir.into());
+    if let Some(outer) = Workspace::find(&real) {
+        return Err(InitError::Nested {
+            dir: dir.into(),
+            outer: outer.root,
+        });
+    }
+    parent_workspace::check(&real)?;
+    match super::is_new_or_empty(dir) {
+        Ok(true) => Ok(()),
+        Ok(false) => Err(InitError::NotEmpty(dir.into())),
+        Err(_) if dir.is_dir() => Err(InitError::Failed {
+            dir: dir.into(),
+            source: anyhow::anyhow!("the directory is not readable; check its permissions"),
+        }),
+        Err(_) => Err(InitError::NotAFolder(dir.into())),
+    }
+}
+
+/// Removes the files that [`populate`] creates in a previously empty directory.
+fn clean_up(dir: &Path) {
+    for name in [STATE, "exercises", "solutions", PROJECTS, ".vscode"] {
+        let _ = fs::remove_dir_all(dir.join(name));
+    }
+    for name in ["Cargo.toml", ".gitignore", "Cargo.lock"] {
+        let _ = fs::remove_file(dir.join(name));
+    }
+}
+
+fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Created, anyhow::Error> {
+    let workspace = Workspace::at(dir);
+    for exercise in course.exercises() {
+        for file in course.original_files(exercise)? {
+            workspace.install_file(exercise, &file)?;
+        }
+    }
+    for file in workspace.missing_starters(course)? {
+        write(&dir.join(&file.name), &file.bytes)?;
+    }
+    workspace.install_topic_readmes(course)?;
+    fs::create_dir_all(dir.join("exercises"))?;
+    fs::create_dir_all(dir.join("solutions"))?;
+    for (path, text) in Workspace::config_files() {
+        write(&dir.join(path), text.as_bytes())?;
+        write(&workspace.state().join("laid").join(path), text.as_bytes())?;
+    }
+    workspace.install_kit(course)?;
+    workspace.write_packages(course)?;
+    workspace.record_installed(course)?;
+    // Write the progress last, once all other files are in place.
+    let (mut store, _) = Store::open(&workspace.state())?;
+    let source = course
+        .bundle()
+        .dir()
+        .map_or_else(|| "official".to_string(), |dir| dir.display().to_string());
+    store.update(|progress| {
+        progress.course = source.clone();
+        progress.set_roadmap(&options.roadmap);
+        backlings_study::restart_sequence(course, progress);
+    })?;
+    Ok(Created {
+        workspace,
+        exercises: course.exercises().len(),
+        git: options.git && !in_git(dir) && git_init(dir),
+    })
+}
+
+impl Workspace {
+    /// Installs each topic's README. Returns notes about the files that were saved.
+    pub(super) fn install_topic_readmes(&self, course: &Course) -> anyhow::Result<Vec<String>> {
+        let readmes = course.topics().iter().filter_map(|topic| {
+            let name = format!("exercises/{}/README.md", topic.dir());
+            let bytes = course.bundle().read(&name).ok()?.to_vec();
+            Some(File { name, bytes })
+        });
+        Ok(self.write_generated(&readmes.collect::<Vec<_>>(), "update")?)
+    }
+}
+
+fn in_git(dir: &Path) -> bool {
+    let real = resolved(dir).next().unwrap_or_else(|| dir.into());
+    real.ancestors().any(|above| above.join(".git").exists())
+}
+
+/// Runs `git init` and returns whether it succeeded. The workspace works without git.
+fn git_init(dir: &Path) -> bool {
+    let mut git = Command::new("git");
+    git.args(["init", "--quiet"])
+        .current_dir(dir)
+        .stdin(Stdio::null())
+        .stdout(Stdio::null())
+        .stderr(Stdio::null());
+    // Git hooks run with variables such as `GIT_DIR` set, which would redirect this command to the
+    // hook's repository.
+    let Ok(names) = Command::new("git")
+        .args(["rev-parse", "--local-env-vars"])
+        .output()
+    else {
+        return false;
+    };
+    for name in String::from_utf8_lossy(&names.stdout).lines() {
+        git.env_remove(name);
+    }
+    names.status.success() && git.status().is_ok_and(|status| status.success())
+}

@@ -1,0 +1,205 @@
+//! Stores mock interviews in `.backlings/mocks/`. Each has a TOML file, and design interviews also
+//! have a directory for their results.
+
+mod answers;
+mod coding;
+mod design;
+mod repair;
+mod stubs;
+
+use std::collections::BTreeSet;
+use std::io;
+use std::path::PathBuf;
+
+use backlings_course::Course;
+use backlings_progress::{Progress, StateError, StateFile, Store};
+use backlings_study::interview::{DesignAttempt, Mock, MockKind, Problem};
+
+use super::Workspace;
+
+impl Workspace {
+    pub(super) fn mocks_dir(&self) -> PathBuf {
+        self.state().join("mocks")
+    }
+
+    fn mock_paths(&self) -> io::Result<Vec<PathBuf>> {
+        let entries = match std::fs::read_dir(self.mocks_dir()) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+            entries => entries?,
+        };
+        let mut paths: Vec<PathBuf> = Vec::new();
+        for entry in entries {
+            paths.push(entry?.path());
+        }
+        paths.retain(|path| path.extension().is_some_and(|kind| kind == "toml"));
+        Ok(paths)
+    }
+
+    /// Counts the stored mock interviews without reading them.
+    pub fn mock_count(&self) -> usize {
+        self.mock_paths().map_or(0, |paths| paths.len())
+    }
+
+    /// Returns all readable mock interviews, oldest first. Renamed exercises appear under their
+    /// current names. [`Self::repair_state`] reports corrupted records and conflict copies, which
+    /// are left out here.
+    ///
+    /// # Errors
+    /// Fails if the directory is unreadable.
+    pub fn mocks(&self, course: &Course) -> io::Result<Vec<Mock>> {
+        let mut mocks = self.records()?;
+        mocks
+            .iter_mut()
+            .for_each(|mock| rename_problems(mock, course));
+        Ok(mocks)
+    }
+
+    fn records(&self) -> io::Result<Vec<Mock>> {
+        let paths = self.mock_paths()?;
+        let mut mocks: Vec<Mock> = paths.iter().filter_map(|path| Mock::read(path)).collect();
+        mocks.retain(|mock| mock.original().is_none());
+        mocks.sort_by_key(Mock::sort_time);
+        Ok(mocks)
+    }
+
+    /// Returns the most recent interview that hasn't ended.
+    ///
+    /// # Errors
+    /// Fails if the directory is unreadable.
+    pub fn running_mock(&self, course: &Course) -> io::Result<Option<Mock>> {
+        let mocks = self.mocks(course)?;
+        Ok(mocks.into_iter().rev().find(|mock| mock.ended.is_none()))
+    }
+
+    /// Returns the coding interview that is in progress and has time left. An unreadable record
+    /// counts as no interview, so that it can't break other commands.
+    pub fn live_coding_mock(&self, course: &Course) -> Option<Mock> {
+        let mock = self.running_mock(course).ok()??;
+        let exists = |problem: &Problem| course.exercise(&problem.name).is_some();
+        let is_live = mock.kind == MockKind::Coding && !mock.left().is_negative();
+        (is_live && mock.problems.iter().any(exists)).then_some(mock)
+    }
+
+    /// Returns the problems that the learner failed in a coding interview and hasn't solved or
+    /// skipped since, oldest first. A problem that they solved earlier is in review instead.
+    pub fn failed_mock_problems(&self, course: &Course, progress: &Progress) -> Vec<String> {
+        let mut mocks = self.mocks(course).unwrap_or_default();
+        mocks.retain(|mock| mock.kind == MockKind::Coding && mock.ended.is_some());
+        let problems = mocks.into_iter().flat_map(|mock| mock.problems);
+        let mut seen = BTreeSet::new();
+        problems
+            .filter(|problem| problem.passed.is_none())
+            .map(|problem| problem.name)
+            .filter(|name| !progress.is_done(name) && !progress.is_skipped(name))
+            .filter(|name| course.exercise(name).is_some() && seen.insert(name.clone()))
+            .collect()
+    }
+
+    /// Reads an interview again to pick up changes from other processes. Returns a copy of `mock`
+    /// if its file has become unreadable.
+    pub fn reload_mock(&self, course: &Course, mock: &Mock) -> Mock {
+        let mut mock = mock.reloaded();
+        rename_problems(&mut mock, course);
+        mock
+    }
+
+    /// Changes one problem in the latest stored version of an interview.
+    ///
+    /// # Errors
+    /// Fails if the file can't be written.
+    pub fn update_problem(
+        &self,
+        course: &Course,
+        mock: &Mock,
+        name: &str,
+        change: impl FnOnce(&mut Problem),
+    ) -> Result<(), StateError> {
+        let updated = self.update_mock(course, mock, |mock| {
+            if let Some(problem) = mock.problems.iter_mut().find(|one| one.name == name) {
+                change(problem);
+            }
+            Ok(())
+        });
+        updated.map(drop)
+    }
+
+    /// Changes the latest stored version of an interview while holding the lock, and returns the
+    /// result. `change` must not write any other state.
+    ///
+    /// # Errors
+    /// Fails if `change` fails, or the file is corrupted or can't be written. The file is then left
+    /// as it is.
+    pub fn update_mock(
+        &self,
+        course: &Course,
+        mock: &Mock,
+        change: impl FnOnce(&mut Mock) -> Result<(), StateError>,
+    ) -> Result<Mock, StateError> {
+        mock.update(&self.state_dir(), |mock| {
+            rename_problems(mock, course);
+            change(mock)
+        })
+    }
+
+    /// Saves a new mock interview, along with the details of a design interview.
+    ///
+    /// # Errors
+    /// Fails if another interview is in progress or a file can't be written.
+    pub fn begin_mock(
+        &self,
+        store: &Store,
+        mut mock: Mock,
+        attempt: Option<&DesignAttempt>,
+    ) -> Result<Mock, MockError> {
+        let (lock, dir) = (self.state_dir().lock()?, self.mocks_dir());
+        let earlier = std::fs::create_dir_all(&dir).and_then(|()| self.records());
+        let earlier = earlier.map_err(|source| MockError::Folder {
+            path: dir.clone(),
+            source,
+        })?;
+        if earlier.iter().any(|other| other.ended.is_none()) {
+            return Err(MockError::InProgress);
+        }
+        mock.start_timer(store, earlier.last())?;
+        let name = mock.file_stem();
+        let free = |name: &String| !dir.join(format!("{name}.toml")).exists();
+        let names = std::iter::once(name.clone()).chain((2..).map(|n| format!("{name}-{n}")));
+        let name = names.into_iter().find(free).unwrap_or(name);
+        mock.path = dir.join(format!("{name}.toml"));
+        // The record goes last, so that a crash can't leave an interview without its details.
+        if let Some(attempt) = attempt {
+            mock.attempt_file().write(&lock, attempt)?;
+        }
+        StateFile::at(&mock.path).write(&lock, &mock)?;
+        Ok(mock)
+    }
+}
+
+/// Why a mock interview couldn't be saved.
+#[derive(Debug, thiserror::Error)]
+pub enum MockError {
+    /// The directory couldn't be created.
+    #[error("cannot create {}: {source}; check the path and its permissions", path.display())]
+    Folder {
+        /// The directory.
+        path: PathBuf,
+        source: io::Error,
+    },
+    /// Another process started an interview first.
+    #[error("another mock interview was just started; run `backlings mock end` to end it")]
+    InProgress,
+    /// The file couldn't be written.
+    #[error(transparent)]
+    State(#[from] StateError),
+}
+
+/// Replaces former exercise names with the current ones.
+fn rename_problems(mock: &mut Mock, course: &Course) {
+    if mock.kind == MockKind::Coding {
+        for problem in &mut mock.problems {
+            if let Some(exercise) = course.exercise(&problem.name) {
+                problem.name.clone_from(&exercise.name);
+            }
+        }
+    }
+}

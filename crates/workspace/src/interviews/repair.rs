@@ -1,0 +1,42 @@
+//! Restores corrupted mock interview records and merges their conflict copies.
+
+use std::path::Path;
+
+use backlings_progress::{Notice, StateDir, StateFile, dir_copy_notices};
+use backlings_study::interview::{Mock, MockKind};
+
+use crate::Workspace;
+
+impl Workspace {
+    /// Restores corrupted records and design results, and merges their conflict copies.
+    pub(crate) fn repair_mocks(&self, state: &StateDir) -> Vec<Notice> {
+        // `backlings mock` reports an unreadable directory.
+        let mut paths = self.mock_paths().unwrap_or_default();
+        paths.sort();
+        let (mut notices, mut mocks) = (Vec::new(), Vec::new());
+        for path in &paths {
+            mocks.extend(Mock::read(path).or_else(|| {
+                notices.extend(StateFile::<Mock>::at(path).recover(state));
+                Mock::read(path)
+            }));
+        }
+        // Checking this once avoids listing the directory for every interview.
+        let has_record = |dir: &Path| dir.with_added_extension("toml").exists();
+        let entries = std::fs::read_dir(self.mocks_dir()).into_iter().flatten();
+        let mut dirs = entries.flatten().map(|entry| entry.path());
+        let has_stray_dirs = dirs.any(|dir| dir.is_dir() && !has_record(&dir));
+        for mut mock in mocks {
+            if let Some(original) = mock.original() {
+                notices.extend(StateFile::<Mock>::at(&original).merge_copy(state, &mock.path));
+                mock.path = original;
+            }
+            if mock.kind == MockKind::Design {
+                notices.extend(mock.attempt_file().repair(state));
+                if has_stray_dirs {
+                    notices.extend(dir_copy_notices(&mock.folder(), has_record));
+                }
+            }
+        }
+        notices
+    }
+}

@@ -1,0 +1,87 @@
+//! Replaces an exercise's stub with a neutral one for the duration of a mock coding interview.
+
+use backlings_course::{Course, Exercise, File};
+use backlings_judge::Sources;
+use backlings_progress::Store;
+use backlings_study::interview::neutral_stub;
+
+use crate::formatting::is_equivalent;
+use crate::{Saved, Workspace};
+
+impl Workspace {
+    /// Writes an exercise's neutral stub, after saving a snapshot of the learner's files.
+    ///
+    /// # Errors
+    /// Fails if a file can't be written. No file is replaced without a snapshot.
+    pub fn write_neutral_stub(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        store: &mut Store,
+    ) -> anyhow::Result<Saved> {
+        let mut files = self.starting_files(course, exercise)?.files;
+        let edited = self
+            .is_edited(course, exercise)
+            .then(|| self.edited_files(exercise, &files));
+        let tests = files.iter().find(|file| file.name == TESTS).cloned();
+        let tests = tests.map(|file| file.bytes).unwrap_or_default();
+        let originals = files.clone();
+        for file in &mut files {
+            if let Some(neutral) = neutral(exercise, &file.name, &file.bytes, &tests) {
+                file.bytes = neutral;
+            }
+        }
+        let edited = edited.unwrap_or_default();
+        let saved = self.write_exercise_files(exercise, &files, &edited, "reset", store)?;
+        for file in &originals {
+            self.save_base_version(exercise, file)?;
+        }
+        Ok(saved)
+    }
+
+    /// Brings back the steps in each of an exercise's files that is still a neutral stub.
+    ///
+    /// # Errors
+    /// Fails if a file can't be written.
+    pub fn restore_guided_stub(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        store: &mut Store,
+    ) -> anyhow::Result<()> {
+        let is_neutral = |file: &File| {
+            let current = std::fs::read(self.dir(exercise).join(&file.name));
+            current.is_ok_and(|bytes| self.is_neutral_stub(exercise, &file.name, &bytes))
+        };
+        let mut files = self.starting_files(course, exercise)?.files;
+        files.retain(is_neutral);
+        self.write_exercise_files(exercise, &files, &[], "reset", store)?;
+        Ok(())
+    }
+
+    /// Returns whether `bytes` is the neutral version of a file as backlings last installed it.
+    pub(crate) fn is_neutral_stub(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
+        // Most files can be ruled out without parsing anything.
+        if !str::from_utf8(bytes).is_ok_and(|text| text.contains("todo!()")) {
+            return false;
+        }
+        let tests = self.base_version(exercise, TESTS).unwrap_or_default();
+        let base = self.base_version(exercise, name);
+        base.and_then(|base| neutral(exercise, name, &base, &tests))
+            .is_some_and(|neutral| is_equivalent(name, &neutral, bytes))
+    }
+
+    fn is_edited(&self, course: &Course, exercise: &Exercise) -> bool {
+        let sources = Sources::read(self.root(), exercise);
+        !sources.is_ok_and(|sources| self.is_untouched(course, exercise, &sources))
+    }
+}
+
+const TESTS: &str = "tests.rs";
+
+/// Returns the neutral version of a Rust file that the learner edits.
+fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option<Vec<u8>> {
+    let (stub, tests) = (str::from_utf8(stub).ok()?, str::from_utf8(tests).ok()?);
+    let applies = name.ends_with(".rs") && exercise.files.iter().any(|own| own == name);
+    (applies && stub.contains("todo!(")).then(|| neutral_stub(stub, tests).into_bytes())
+}

@@ -1,0 +1,159 @@
+//! Finds, creates and modifies the learner's workspace. Every change that backlings makes to it
+//! goes through this module.
+
+mod agenda;
+mod cargo;
+mod clutter;
+mod compiler_errors;
+mod config_files;
+mod context;
+mod evidence;
+mod export;
+mod files;
+mod formatting;
+mod generated;
+mod hints;
+mod init;
+mod interviews;
+mod last_mistake;
+mod learner_speed;
+mod overwrite;
+mod plan;
+mod project;
+mod recheck;
+mod record;
+mod repair;
+mod reset;
+mod restore;
+mod seed;
+mod stray_copy;
+mod update;
+
+pub use cargo::packages::{needs_registry, package_of};
+pub use clutter::{is_clutter, is_new_or_empty};
+pub use compiler_errors::{compiler_error_note, hint_for_error};
+pub use context::{Context, activity};
+pub use export::Project;
+pub use hints::{HintAdvice, implemented_hints, next_hint, only_steps_are_missing};
+pub use init::{Created, InitError, InitOptions};
+pub use learner_speed::LearnerSpeed;
+pub use overwrite::Saved;
+pub use restore::RestoreError;
+pub use seed::has_new_cause;
+pub use update::Change;
+pub use update::course_version::older_course_warning;
+pub use update::renames::current_names;
+
+use std::path::{Path, PathBuf};
+
+use backlings_course::{Course, Exercise};
+
+/// The name of the state directory, where backlings stores its own files in a workspace.
+pub const STATE: &str = ".backlings";
+
+/// A learner's workspace.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Workspace {
+    root: PathBuf,
+}
+
+impl Workspace {
+    /// Finds the workspace that contains `start` by searching upward.
+    pub fn find(start: &Path) -> Option<Self> {
+        let start = std::path::absolute(start).ok()?;
+        start.ancestors().find(|dir| Self::is_at(dir)).map(Self::at)
+    }
+
+    /// Returns whether `dir` is the root of a workspace.
+    pub fn is_at(dir: &Path) -> bool {
+        dir.join(STATE).is_dir() && dir.join("exercises").exists()
+    }
+
+    pub fn at(dir: &Path) -> Self {
+        Self { root: dir.into() }
+    }
+
+    /// Returns the workspace's root directory.
+    pub fn root(&self) -> &Path {
+        &self.root
+    }
+
+    /// Returns the path of the state directory.
+    pub fn state(&self) -> PathBuf {
+        self.root.join(STATE)
+    }
+
+    /// Formats a path for a message: relative to the workspace if possible, and with forward
+    /// slashes on every platform.
+    pub fn display_path(&self, path: &Path) -> String {
+        let path = path.strip_prefix(&self.root).unwrap_or(path);
+        path.to_string_lossy()
+            .replace(std::path::MAIN_SEPARATOR, "/")
+    }
+
+    /// Resolves an exercise name or a path, such as `two_sum`, `exercises/01_…/two_sum/tests.rs` or
+    /// `.`.
+    pub fn resolve_exercise<'t>(
+        &self,
+        course: &'t Course,
+        word: &str,
+        cwd: &Path,
+    ) -> Option<&'t Exercise> {
+        course.exercise(word).or_else(|| {
+            let looks_like_a_path = word.contains(['/', '\\', '.']);
+            looks_like_a_path
+                .then(|| self.exercise_containing(course, &cwd.join(word)))
+                .flatten()
+        })
+    }
+
+    /// Returns the exercise whose directory contains `path`, following symbolic links if necessary.
+    pub fn exercise_containing<'t>(&self, course: &'t Course, path: &Path) -> Option<&'t Exercise> {
+        let path = std::path::absolute(path).ok()?;
+        let within = |path: &Path, root: &Path| exercise_at(course, path.strip_prefix(root).ok()?);
+        within(&lexical(&path), &self.root).or_else(|| {
+            let root = resolved(&self.root).next()?;
+            resolved(&path).find_map(|path| within(&path, &root))
+        })
+    }
+}
+
+/// Returns the exercise whose directory contains `path`, which is relative to the workspace root.
+fn exercise_at<'t>(course: &'t Course, path: &Path) -> Option<&'t Exercise> {
+    let mut parts = path.iter().map(|part| part.to_string_lossy());
+    let (part, topic, name) = (parts.next()?, parts.next()?, parts.next()?);
+    let exercise = course.exercise(&name)?;
+    ((part == "exercises" || part == "solutions") && topic == exercise.topic_dir.as_str())
+        .then_some(exercise)
+}
+
+/// Returns the canonical path of the nearest ancestor of `path` that exists, which may be `path`
+/// itself.
+pub fn nearest_existing(path: &Path) -> Option<PathBuf> {
+    let absolute = std::path::absolute(path).ok()?;
+    absolute.ancestors().find_map(|dir| dir.canonicalize().ok())
+}
+
+/// Yields variants of `path` with the symbolic links resolved: first in its longest existing
+/// prefix, then in each shorter one.
+fn resolved(path: &Path) -> impl Iterator<Item = PathBuf> {
+    path.ancestors().filter_map(move |above| {
+        let rest = path.strip_prefix(above).ok()?;
+        Some(lexical(&std::fs::canonicalize(above).ok()?.join(rest)))
+    })
+}
+
+/// Resolves `.` and `..` lexically, because the path may not exist.
+fn lexical(path: &Path) -> PathBuf {
+    let mut plain = PathBuf::new();
+    for part in path.components() {
+        match part {
+            std::path::Component::ParentDir => {
+                plain.pop();
+            }
+            std::path::Component::CurDir => {}
+            part => plain.push(part),
+        }
+    }
+    plain
+}

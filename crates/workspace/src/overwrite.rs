@@ -1,0 +1,304 @@
+//! Replaces and deletes files in the workspace, after saving whatever the learner wrote in them.
+//!
+//! Outside the state directory, every change to an existing file must go through
+//! [`Workspace::overwrite`].
+
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+
+use backlings_course::{Exercise, File};
+use backlings_progress::{Snapshot, StateError, Store, write_atomically};
+use jiff::Timestamp;
+
+use super::Workspace;
+use super::files::{Contents, snapshot_entries};
+
+/// How many bytes one overwrite may copy into its snapshot. Any further files are moved instead.
+const MAX_COPIED_BYTES: u64 = 4 * Snapshot::MAX_FILE_BYTES;
+
+/// How many file names a message lists.
+const MAX_NAMES: usize = 3;
+
+/// Given a file's name and contents, returns whether it contains none of the learner's work.
+pub(super) type IsUntouched<'a> = dyn Fn(&str, &Contents) -> bool + 'a;
+
+/// A set of changes to one directory. File names are relative to it, with `/` separators.
+pub(super) struct Overwrite<'a> {
+    /// The directory, relative to the workspace root. It is empty for the root itself.
+    pub(super) dir: &'a str,
+    /// The directory for the snapshot, relative to `.backlings/attempts`.
+    pub(super) folder: &'a str,
+    /// The reason to store in the snapshot, such as "reset".
+    pub(super) why: &'a str,
+    /// The files to create or replace.
+    pub(super) write: &'a [File],
+    /// The files to delete.
+    pub(super) delete: &'a [String],
+    /// Other files to include in the snapshot, so that it can be restored as a whole.
+    pub(super) also_save: &'a [File],
+    /// Decides which of the existing files needn't be saved.
+    pub(super) is_untouched: &'a IsUntouched<'a>,
+}
+
+/// What was saved before the learner's files were replaced.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Saved {
+    /// The snapshot's directory, or `None` if there was nothing to copy.
+    pub path: Option<PathBuf>,
+    /// The replaced and deleted files that the snapshot contains.
+    copied: Vec<PathBuf>,
+    /// The old and new path of each file that was moved because it couldn't be copied.
+    moved: Vec<(PathBuf, PathBuf)>,
+}
+
+impl Saved {
+    /// Returns lines that say where an exercise's snapshot is and how to restore it.
+    pub fn describe(&self, workspace: &Workspace, exercise: &Exercise) -> Vec<String> {
+        let mut lines = Vec::new();
+        if let Some(path) = &self.path {
+            lines.extend([
+                format!("Your code was saved in {}", workspace.display_path(path)),
+                format!("Run `backlings restore {}` to get it back.", exercise.name),
+            ]);
+        }
+        lines.extend(self.moved_notes(workspace));
+        lines
+    }
+
+    /// Returns notes that name the saved files and say where they are.
+    pub(super) fn notes(&self, workspace: &Workspace) -> Vec<String> {
+        let mut notes = Vec::new();
+        if let Some(path) = self.path.as_ref().filter(|_| !self.copied.is_empty()) {
+            let names = self.copied.iter().take(MAX_NAMES);
+            let names: Vec<String> = names.map(|file| workspace.display_path(file)).collect();
+            let more = match self.copied.len() - names.len() {
+                0 => String::new(),
+                more => format!(" and {more} more"),
+            };
+            notes.push(format!(
+                "Your copy of {}{more} was saved in {}",
+                names.join(", "),
+                workspace.display_path(path)
+            ));
+        }
+        notes.extend(self.moved_notes(workspace));
+        notes
+    }
+
+    /// Returns a note for each file that was moved.
+    pub fn moved_notes(&self, workspace: &Workspace) -> Vec<String> {
+        let note = |(from, to): &(PathBuf, PathBuf)| {
+            format!(
+                "{} couldn't be copied into a snapshot, so it was moved to {}",
+                workspace.display_path(from),
+                workspace.display_path(to)
+            )
+        };
+        self.moved.iter().map(note).collect()
+    }
+}
+
+/// What an overwrite has to do, given the files that exist now.
+#[derive(Default)]
+struct Steps<'a> {
+    copy: Vec<File>,
+    move_away: Vec<&'a str>,
+    write: Vec<&'a File>,
+}
+
+impl Workspace {
+    /// Saves the learner's versions of the affected files, then deletes and writes the files.
+    ///
+    /// Files are copied into a snapshot. Anything that a snapshot can't hold, such as a large or
+    /// unreadable file or a directory, is moved next to the snapshots without being read. A file
+    /// that already has its new contents is left alone.
+    ///
+    /// # Errors
+    /// Fails if a file can't be saved, deleted or written. Nothing is replaced or deleted until
+    /// everything has been saved.
+    pub(super) fn overwrite(
+        &self,
+        change: &Overwrite<'_>,
+        store: &mut Store,
+    ) -> Result<Saved, StateError> {
+        let dir = self.root.join(change.dir);
+        let steps = steps(&dir, change);
+        let mut saved = Saved::default();
+        // A snapshot keeps the last entry for each name, which is the one that was just read.
+        let mut entries = snapshot_entries(change.also_save);
+        entries.extend(snapshot_entries(&steps.copy));
+        if !entries.is_empty() {
+            let now = Timestamp::now();
+            saved.path = Some(store.save_snapshot(change.folder, &entries, change.why, now, "")?);
+            saved.copied = steps.copy.iter().map(|file| dir.join(&file.name)).collect();
+        }
+        for name in steps.move_away {
+            let from = dir.join(name);
+            // It may have been moved along with its directory.
+            if from.symlink_metadata().is_ok() {
+                let to = self.move_away(&from, change.folder);
+                saved
+                    .moved
+                    .push((from.clone(), to.map_err(failed("move", &from))?));
+            }
+        }
+        for name in change.delete {
+            delete(&dir, name)?;
+        }
+        for file in steps.write {
+            let path = dir.join(&file.name);
+            let parent = path.parent().unwrap_or(&dir);
+            fs::create_dir_all(parent).map_err(failed("create", parent))?;
+            write_atomically(&path, &file.bytes)?;
+        }
+        Ok(saved)
+    }
+
+    /// Moves a file into a new directory next to the snapshots in `folder`, and returns its path.
+    fn move_away(&self, from: &Path, folder: &str) -> io::Result<PathBuf> {
+        let snapshots = self.state().join("attempts").join(folder);
+        fs::create_dir_all(&snapshots)?;
+        let dir = tempfile::TempDir::with_prefix_in("moved-", snapshots)?;
+        let name = from.file_name().unwrap_or_default();
+        fs::rename(from, dir.path().join(name))?;
+        Ok(dir.keep().join(name))
+    }
+}
+
+fn steps<'a>(dir: &Path, change: &Overwrite<'a>) -> Steps<'a> {
+    let writes = change.write.iter().map(|file| (&file.name, Some(file)));
+    let deletions = change.delete.iter().map(|name| (name, None));
+    let (mut steps, mut room) = (Steps::default(), MAX_COPIED_BYTES);
+    for (name, new) in writes.chain(deletions) {
+        let current = Contents::of(&dir.join(name));
+        if new.is_some_and(|new| current.is(&new.bytes)) {
+            continue;
+        }
+        match current {
+            Contents::Missing => {}
+            _ if (change.is_untouched)(name, &current) => {}
+            Contents::Bytes(bytes) if bytes.len() as u64 <= room && !Snapshot::reserves(name) => {
+                room -= bytes.len() as u64;
+                let name = name.clone();
+                steps.copy.push(File { name, bytes });
+            }
+            _ => steps.move_away.push(name),
+        }
+        steps.write.extend(new);
+    }
+    steps
+}
+
+/// Deletes a file, and then its parent directories below `dir` if they are empty.
+fn delete(dir: &Path, name: &str) -> Result<(), StateError> {
+    let path = dir.join(name);
+    if path.symlink_metadata().is_ok() {
+        fs::remove_file(&path).map_err(failed("delete", &path))?;
+    }
+    let mut parents = path.ancestors().skip(1).take_while(|above| *above != dir);
+    // This stops at the first directory that isn't empty.
+    let _ = parents.try_for_each(fs::remove_dir);
+    Ok(())
+}
+
+fn failed(action: &'static str, path: &Path) -> impl FnOnce(io::Error) -> StateError {
+    move |source| StateError::Io {
+        action,
+        path: path.into(),
+        source,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use backlings_base::fs_util::write;
+
+    fn file(name: &str, text: &str) -> File {
+        File {
+            name: name.into(),
+            bytes: text.into(),
+        }
+    }
+
+    /// Creates `existing` in the directory `app` of a new workspace, and then overwrites it.
+    fn overwrite(
+        existing: &[File],
+        new: &[File],
+        delete: &[&str],
+    ) -> (tempfile::TempDir, Result<Saved, StateError>) {
+        let root = tempfile::tempdir().unwrap();
+        for file in existing {
+            write(&root.path().join("app").join(&file.name), &file.bytes).unwrap();
+        }
+        let workspace = Workspace::at(root.path());
+        let (mut store, _) = Store::open(&workspace.state()).unwrap();
+        let change = Overwrite {
+            dir: "app",
+            folder: "apps/app",
+            why: "reset",
+            write: new,
+            delete: &Vec::from_iter(delete.iter().map(ToString::to_string)),
+            also_save: &[],
+            is_untouched: &|_, current| current.is(b"original"),
+        };
+        let saved = workspace.overwrite(&change, &mut store);
+        (root, saved)
+    }
+
+    fn read(path: PathBuf) -> String {
+        fs::read_to_string(path).unwrap()
+    }
+
+    #[test]
+    fn replaced_and_deleted_files_are_saved_unless_they_are_untouched() {
+        let existing = [
+            file(".gitignore", "mine 1"),
+            file(".ci/deep/run", "mine 2"),
+            file("attempt.toml", "mine 3"),
+            file("main.rs", "original"),
+            file("notes.md", "mine 4"),
+        ];
+        let new = [file(".gitignore", "new"), file("main.rs", "new")];
+        let (root, saved) = overwrite(&existing, &new, &[".ci/deep/run", "attempt.toml", "gone"]);
+        let (app, saved) = (root.path().join("app"), saved.unwrap());
+        let snapshot = saved.path.unwrap();
+        assert_eq!(read(snapshot.join(".gitignore")), "mine 1");
+        assert_eq!(read(snapshot.join(".ci/deep/run")), "mine 2");
+        assert_eq!(read(saved.moved[0].1.clone()), "mine 3");
+        assert!(!snapshot.join("main.rs").exists());
+        assert_eq!(read(app.join(".gitignore")), "new");
+        assert_eq!(read(app.join("main.rs")), "new");
+        assert_eq!(read(app.join("notes.md")), "mine 4");
+        assert!(!app.join(".ci").exists() && !app.join("attempt.toml").exists());
+    }
+
+    #[test]
+    fn a_file_and_a_directory_can_replace_each_other() {
+        let existing = [
+            file("a/b", "mine 1"),
+            file("a/c", "mine 2"),
+            file("d", "mine 3"),
+        ];
+        let new = [file("a", "new"), file("d/e", "new")];
+        let (root, saved) = overwrite(&existing, &new, &["a/b", "d"]);
+        let saved = saved.unwrap();
+        assert_eq!(read(saved.moved[0].1.join("c")), "mine 2");
+        assert_eq!(read(saved.path.unwrap().join("d")), "mine 3");
+        assert_eq!(read(root.path().join("app/a")), "new");
+        assert_eq!(read(root.path().join("app/d/e")), "new");
+    }
+
+    #[test]
+    fn nothing_changes_if_the_snapshot_cannot_be_saved() {
+        let existing = [
+            file("a", "mine"),
+            file("b", "mine"),
+            file("../.backlings/progress.toml", "format_version = 99\n"),
+        ];
+        let (root, saved) = overwrite(&existing, &[file("a", "new")], &["b"]);
+        saved.unwrap_err();
+        assert_eq!(read(root.path().join("app/a")), "mine");
+        assert_eq!(read(root.path().join("app/b")), "mine");
+    }
+}

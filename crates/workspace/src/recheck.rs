@@ -1,0 +1,71 @@
+//! Judges many exercises in parallel, and records their verdicts.
+
+use backlings_base::supervise::{Cancel, run_parallel};
+use backlings_course::Exercise;
+use backlings_judge::{Fingerprints, PassCache, Rechecked};
+
+use super::Context;
+
+impl Context {
+    /// Skips the exercises that haven't changed since they passed, unless `force` is set. Calls `on`
+    /// after each exercise.
+    pub fn recheck(
+        &mut self,
+        selected: &[Exercise],
+        force: bool,
+        workers: usize,
+        on: &dyn Fn(&Exercise),
+    ) -> anyhow::Result<Vec<Rechecked>> {
+        let judge = self.judge()?;
+        let toolchain = judge.toolchain()?;
+        let mut pass_cache = PassCache::open(&self.workspace.state());
+        let known = PassCache::open(&self.workspace.state());
+        let mut notes: Vec<Vec<String>> = selected
+            .iter()
+            .map(|exercise| {
+                self.workspace
+                    .restore_tests(&self.course, exercise, &mut self.store)
+            })
+            .collect();
+
+        let mut results: Vec<Option<Rechecked>> = selected.iter().map(|_| None).collect();
+
+        let (workspace, course, store) = (&self.workspace, &self.course, &mut self.store);
+        let root = workspace.root();
+        let known = (!force).then_some(&known);
+        let fingerprints = &Fingerprints::new(course, toolchain);
+        let work = |_, exercise| {
+            judge
+                .recheck(course, root, exercise, fingerprints, known, &Cancel::new())
+                .ok()
+        };
+
+        // Record each result as it arrives, so that an interrupted check keeps its progress.
+        run_parallel(selected, workers, &work, &mut |index, mut checked| {
+            let exercise = &selected[index];
+            if let Rechecked::Judged {
+                verdict,
+                sources,
+                key,
+            } = &mut checked
+            {
+                verdict.notes.append(&mut notes[index]);
+                workspace.record(course, exercise, verdict, sources, store);
+                if verdict.passed() {
+                    pass_cache.remember(exercise, std::mem::take(key), verdict.passed.len());
+                }
+            }
+            if let Rechecked::Unreadable(error) = checked {
+                checked = Rechecked::Unreadable(workspace.explain_missing(exercise, error));
+            }
+            if matches!(checked, Rechecked::Judged { .. }) {
+                judge.evict_old_builds(&Cancel::new());
+            }
+            on(exercise);
+            results[index] = Some(checked);
+        });
+
+        pass_cache.save();
+        Ok(results.into_iter().flatten().collect())
+    }
+}

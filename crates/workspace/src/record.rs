@@ -1,0 +1,158 @@
+//! Records verdicts in the progress store, and installs the solution after a pass.
+
+use backlings_course::{Course, Exercise, File};
+use backlings_judge::{Sources, Verdict, VerdictKind};
+use backlings_progress::{Entry, Passed, StateError, Store};
+use jiff::Timestamp;
+
+use super::Workspace;
+use super::files::snapshot_entries;
+use super::update::renames::{current_names, hashes};
+
+impl Workspace {
+    /// Records a verdict, along with a snapshot if it is a pass. Judging an unmodified stub doesn't
+    /// count as an attempt.
+    ///
+    /// If recording fails, this adds a note to the verdict and returns `false`.
+    pub fn record(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        verdict: &mut Verdict,
+        sources: &Sources,
+        store: &mut Store,
+    ) -> bool {
+        let notes = self.join_group(course, exercise, verdict);
+        verdict.notes.extend(notes);
+        let started = verdict.passed() || !self.is_untouched(course, exercise, sources);
+        if !verdict.counts() || !started {
+            return true;
+        }
+        self.cache_mistake(exercise, verdict);
+        let result = if verdict.passed() {
+            self.pass(course, exercise, verdict, sources, store)
+        } else {
+            let hash = verdict.hash.to_string();
+            let entry = Entry::judged(
+                Timestamp::now(),
+                &exercise.name,
+                verdict.kind.name(),
+                verdict.compile,
+                verdict.run,
+                &hash,
+            );
+            store.record(&entry)
+        };
+        let recorded = result.is_ok();
+        if let Err(error) = result {
+            verdict
+                .notes
+                .push(format!("this result could not be recorded: {error}"));
+        }
+        if verdict.passed()
+            && let Some(exercise) = &exercise.variant_in(&sources.files)
+        {
+            match self.write_solution(course, exercise) {
+                Ok(notes) => verdict.notes.extend(notes),
+                Err(error) => verdict.notes.push(format!(
+                    "the solution could not be written to {}: {error:#}",
+                    exercise.solution_dir()
+                )),
+            }
+        }
+        recorded
+    }
+
+    /// Makes an exercise's dependency group available to rust-analyzer, if the verdict shows that
+    /// it was built. Returns notes about the files that were saved.
+    pub fn join_group(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        verdict: &Verdict,
+    ) -> Vec<String> {
+        if matches!(verdict.kind, VerdictKind::Environment { .. }) || exercise.is_stage() {
+            return Vec::new();
+        }
+        // A failure only affects the editor, and the next verdict tries again.
+        self.activate(course, course.group(exercise))
+            .unwrap_or_default()
+    }
+
+    fn pass(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        verdict: &Verdict,
+        sources: &Sources,
+        store: &mut Store,
+    ) -> Result<(), StateError> {
+        if let Some(next) = course.next_stage(exercise)
+            && !store.progress().is_done(&exercise.name)
+        {
+            self.begin_stage(next, &sources.files)?;
+        }
+        let mut hash = verdict.hash.to_string();
+        let known = hashes(exercise, sources);
+        // The learner may have undone a reset in the editor, so restore the earlier pass.
+        if !store.progress().is_done(&exercise.name)
+            && let Ok(done @ Some(_)) =
+                store.pass_with(&exercise.name, &known, &current_names(course))
+        {
+            // If this fails, the pass is simply recorded with the current time.
+            let _ = store.restore(&exercise.name, done.as_ref(), Timestamp::now());
+        }
+        // Reuse the recorded hash if these files already passed under a former exercise name.
+        if let Some(done) = store.progress().done.get(&exercise.name)
+            && known.contains(&done.hash)
+        {
+            hash.clone_from(&done.hash);
+        }
+        let folder = exercise.short_dir();
+        let passed = Passed {
+            exercise: &exercise.name,
+            folder: &folder,
+            hash: &hash,
+            at: Timestamp::now(),
+            compile: verdict.compile,
+            run: verdict.run,
+        };
+        store.pass_and(&passed, &snapshot_entries(&sources.files), |progress| {
+            let is_current = progress
+                .current
+                .as_deref()
+                .is_none_or(|current| current == exercise.name);
+            let next = backlings_study::next_pending(course, progress, Some(&exercise.name));
+            if let Some(next) = next.filter(|_| is_current) {
+                progress.set_current(&next.name);
+            }
+        })
+    }
+
+    /// Writes the solution and its explanation to the `solutions` directory. Returns notes about
+    /// the files that were saved.
+    fn write_solution(&self, course: &Course, exercise: &Exercise) -> anyhow::Result<Vec<String>> {
+        let dir = exercise.solution_dir();
+        if self.root().join(&dir).exists() && self.is_newer_than(course) {
+            return Ok(Vec::new());
+        }
+        let mut files = if exercise.is_stage() {
+            let language = self.reference_language(course, exercise);
+            vec![File {
+                bytes: course.changes(exercise, &language)?.into_bytes(),
+                name: format!("{language}.diff"),
+            }]
+        } else {
+            course.solution(exercise)?
+        };
+        files.retain(|file| !exercise.is_seed(&file.name));
+        files.push(File {
+            name: "after.md".into(),
+            bytes: course.after(exercise).as_bytes().into(),
+        });
+        for file in &mut files {
+            file.name = format!("{dir}/{}", file.name);
+        }
+        Ok(self.write_generated(&files, "solution")?)
+    }
+}

@@ -1,0 +1,36 @@
+//! Checks the state files that the progress store doesn't manage.
+
+use backlings_course::Course;
+use backlings_progress::{Notice, QuizLog, StateDir, Store, dir_copy_notices};
+
+use super::Workspace;
+
+impl Workspace {
+    /// Restores corrupted state files, merges conflict copies, and corrects the timer of a running
+    /// interview. Returns a notice for each problem with a file, so readers can skip such files.
+    pub fn repair_state(&self, course: &Course, store: &Store) -> Vec<Notice> {
+        let state = self.state_dir();
+        let mut notices = QuizLog::merge_conflict_copies(&state);
+        notices.extend(self.hint_order_file().repair(&state));
+        notices.extend(self.repair_mocks(&state));
+        for dir in [
+            self.state(),
+            self.mocks_dir(),
+            self.state().join("attempts"),
+        ] {
+            notices.extend(dir_copy_notices(&dir, |copy| {
+                // A similar name alone doesn't make a directory a copy of the whole state.
+                dir == self.state() && !copy.join("progress.toml").exists()
+            }));
+        }
+        if let Ok(Some(mock)) = self.running_mock(course) {
+            // If this fails, the timer stays at its start until the next command tries again.
+            let _ = mock.resume_timer(&state, store);
+        }
+        notices
+    }
+
+    pub fn state_dir(&self) -> StateDir {
+        StateDir(self.state())
+    }
+}

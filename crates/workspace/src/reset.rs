@@ -1,0 +1,212 @@
+//! Resets an exercise to its stub and restores edited tests, after saving a snapshot of anything
+//! that would be lost.
+
+use backlings_base::exit::bail_usage;
+use backlings_course::{Course, CourseError, Exercise};
+use backlings_judge::{Sources, Unreadable};
+use backlings_progress::{Entry, Event, StateError, Store};
+use jiff::Timestamp;
+
+use super::files::Contents;
+use super::formatting::is_equivalent;
+use super::overwrite::Saved;
+use super::update::course_version::{StartingFiles, older_course_warning};
+use super::{Context, Workspace};
+
+/// The reason stored in a snapshot of edited tests. Existing snapshots contain this exact string.
+pub(super) const EDITED_TESTS: &str = "edited tests";
+
+/// Why a reset failed.
+#[derive(Debug, thiserror::Error)]
+pub enum ResetError {
+    /// The progress or one of the learner's files couldn't be written. No file was replaced without
+    /// a snapshot.
+    #[error(transparent)]
+    State(#[from] StateError),
+    /// The course couldn't be read.
+    #[error(transparent)]
+    Course(#[from] CourseError),
+    /// The learner's project couldn't be read, so it couldn't be saved.
+    #[error(transparent)]
+    Project(#[from] Unreadable),
+}
+
+impl Workspace {
+    /// Restores an exercise's tests and provided files if they were changed or deleted, and returns
+    /// notes for the learner. Edited files are saved in a snapshot first, and files that were only
+    /// reformatted are left alone.
+    pub fn restore_tests(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        store: &mut Store,
+    ) -> Vec<String> {
+        let mut notes = match self.try_restore_tests(course, exercise, store) {
+            Ok(notes) => notes,
+            Err(error) => vec![format!(
+                "the course's tests are used for judging, but your copy differs and could not \
+                 be restored: {error:#}"
+            )],
+        };
+        notes.extend(self.filesystem_warning());
+        notes
+    }
+
+    fn try_restore_tests(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        store: &mut Store,
+    ) -> anyhow::Result<Vec<String>> {
+        let mut notes = Vec::new();
+        let StartingFiles { files, newer } = self.starting_files(course, exercise)?;
+        if newer {
+            notes.push(older_course_warning(course));
+        }
+        for file in files
+            .iter()
+            .filter(|file| !exercise.files.contains(&file.name))
+        {
+            let name = &file.name;
+            let note = match Contents::of(&self.dir(exercise).join(name)) {
+                Contents::Bytes(bytes) if is_equivalent(name, &bytes, &file.bytes) => continue,
+                Contents::Bytes(bytes) if self.matches_base(exercise, name, &bytes) => {
+                    self.record_installed(course)?;
+                    format!("{name} was updated")
+                }
+                Contents::Missing => format!("{name} was missing and has been restored"),
+                _ => format!("{name} was modified, so the original was restored"),
+            };
+            let write = std::slice::from_ref(file);
+            let saved = self.write_exercise_files(exercise, write, &[], EDITED_TESTS, store)?;
+            notes.push(match &saved.path {
+                Some(path) => format!("{note}; your copy was saved in {}", self.display_path(path)),
+                None => note,
+            });
+            notes.extend(saved.moved_notes(self));
+            self.save_base_version(exercise, file)?;
+        }
+        Ok(notes)
+    }
+
+    /// Resets an exercise to its stub, after saving a snapshot of the learner's files. For a stage,
+    /// it resets the project to the code that the stage began from. An incident with several causes
+    /// gets a different one.
+    ///
+    /// # Errors
+    /// Fails if a file can't be written. No file is replaced without a snapshot.
+    pub fn reset(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        store: &mut Store,
+    ) -> Result<Saved, ResetError> {
+        let before = self.current_hash(exercise);
+        let saved = self.reset_files(course, exercise, "reset", store)?;
+        record_reset(exercise, before, store)?;
+        Ok(saved)
+    }
+
+    /// Marks a stage as pending without changing any file, because an earlier stage was reset too.
+    ///
+    /// # Errors
+    /// Fails if the progress can't be written.
+    pub fn reopen_stage(&self, stage: &Exercise, store: &mut Store) -> Result<(), StateError> {
+        record_reset(stage, self.current_hash(stage), store)
+    }
+
+    /// Returns a note about the files that the learner added to an exercise, because a reset leaves
+    /// them in place.
+    pub fn added_files_note(&self, exercise: &Exercise) -> Option<String> {
+        if exercise.is_stage() {
+            return None;
+        }
+        match Sources::read(self.root(), exercise) {
+            Ok(sources) => (sources.files.len() > exercise.files.len())
+                .then(|| format!("The files that you added to {} were kept.", exercise.dir())),
+            Err(error) => Some(format!(
+                "The files that you added were kept, so the tests still can't run: {error}."
+            )),
+        }
+    }
+
+    /// Resets a completed exercise to its stub for a review, after saving a snapshot of the
+    /// learner's files. The exercise stays done.
+    ///
+    /// # Errors
+    /// See [`Self::reset`].
+    pub fn review(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        store: &mut Store,
+    ) -> Result<Saved, ResetError> {
+        let before = self.current_hash(exercise);
+        let saved = self.reset_files(course, exercise, "review", store)?;
+        store.review(&exercise.name, &before, Timestamp::now())?;
+        Ok(saved)
+    }
+
+    fn reset_files(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        why: &str,
+        store: &mut Store,
+    ) -> Result<Saved, ResetError> {
+        if exercise.is_stage() {
+            let start = self.stage_start(course, exercise)?;
+            return self.replace_project(course, exercise, &start, why, store);
+        }
+        let original_files = self.starting_files(course, exercise)?.files;
+        let edited = self.edited_files(exercise, &original_files);
+        let files = original_files
+            .iter()
+            .map(|it| self.with_new_seed(exercise, it));
+        let files: Vec<_> = files.collect();
+        let saved = self.write_exercise_files(exercise, &files, &edited, why, store)?;
+        for file in &original_files {
+            // If this fails, the stale base version only makes the next update more conservative.
+            let _ = self.save_base_version(exercise, file);
+        }
+        Ok(saved)
+    }
+}
+
+/// Records the reset of code that had the hash `before`.
+fn record_reset(exercise: &Exercise, before: String, store: &mut Store) -> Result<(), StateError> {
+    let now = Timestamp::now();
+    let mut reset = Entry::event(now, &exercise.name, Event::Reset);
+    reset.hash = before.into();
+    store.record(&reset)?;
+    let progress = store.progress();
+    // A reset during a review only restarts the review, so the exercise stays done.
+    if progress.is_done(&exercise.name) && !progress.in_review(&exercise.name) {
+        store.reopen(&exercise.name, now)?;
+    }
+    Ok(())
+}
+
+impl Context {
+    /// Saves a snapshot of a completed exercise and resets it for review.
+    pub fn reset_for_review(&mut self, exercise: &Exercise) -> anyhow::Result<Saved> {
+        let progress = self.store.progress();
+        let name = &exercise.name;
+        if exercise.is_stage() {
+            bail_usage!("{name} can't be reviewed, because your project builds on it");
+        }
+        if !progress.is_done(name) {
+            bail_usage!("you haven't passed {name} yet, so it can't be reviewed");
+        }
+        if progress.in_review(name) {
+            bail_usage!(
+                "you are already reviewing {name}; open {} to continue",
+                exercise.main_path()
+            );
+        }
+        let saved = self
+            .workspace
+            .review(&self.course, exercise, &mut self.store)?;
+        Ok(saved)
+    }
+}

@@ -1,0 +1,201 @@
+//! Restores a snapshot of the learner's files, along with its completion status.
+
+use backlings_course::{Course, Exercise, File};
+use backlings_judge::Sources;
+use backlings_progress::{Snapshot, StateError, Store};
+use jiff::Timestamp;
+
+use super::Workspace;
+use super::files::Contents;
+use super::overwrite::Saved;
+use super::reset::{EDITED_TESTS, ResetError};
+use super::update::renames::{current_file_name, current_names, hashes};
+
+/// Why a restore failed.
+#[derive(Debug, thiserror::Error)]
+pub enum RestoreError {
+    /// There is no snapshot to restore.
+    #[error(
+        "nothing to restore for {exercise}: there is no snapshot that differs from your current files"
+    )]
+    Nothing {
+        /// The exercise's name.
+        exercise: String,
+    },
+    /// The snapshot number is out of range.
+    #[error(
+        "no such snapshot ({exercise} has {there}): list them with `backlings restore {exercise} --list`"
+    )]
+    NoSuchVersion {
+        /// The exercise's name.
+        exercise: String,
+        /// The number of snapshots.
+        there: usize,
+    },
+    /// The progress or a snapshot couldn't be read or written.
+    #[error(transparent)]
+    State(#[from] StateError),
+    /// The learner's project couldn't be replaced.
+    #[error(transparent)]
+    Project(#[from] ResetError),
+}
+
+impl Workspace {
+    /// Returns the snapshots that differ from the current files, newest first.
+    ///
+    /// # Errors
+    /// Fails if the snapshots are unreadable.
+    pub fn restorable_snapshots(
+        &self,
+        exercise: &Exercise,
+        store: &Store,
+    ) -> Result<Vec<Snapshot>, StateError> {
+        let dir = self.dir(exercise);
+        let differs = |file: &File| !Contents::of(&dir.join(&file.name)).is(&file.bytes);
+        // A project's snapshot is restored as a whole, so an additional file is a difference too.
+        let project = exercise.is_stage().then(|| self.project_files(exercise));
+        let is_different = |files: Vec<File>| match &project {
+            Some(Ok(project)) => files != *project,
+            Some(Err(_)) => true,
+            None => files.iter().any(differs),
+        };
+        let mut snapshots = self.all_snapshots(exercise, store)?;
+        snapshots.retain(|snapshot| {
+            snapshot.why != EDITED_TESTS && files(exercise, snapshot, store).is_ok_and(is_different)
+        });
+        Ok(snapshots)
+    }
+
+    /// Returns the snapshots of edited tests and provided files, newest first. They can't be
+    /// restored, because the next run would replace them again.
+    ///
+    /// # Errors
+    /// Fails if the snapshots are unreadable.
+    pub fn edited_test_snapshots(
+        &self,
+        exercise: &Exercise,
+        store: &Store,
+    ) -> Result<Vec<Snapshot>, StateError> {
+        let mut snapshots = self.all_snapshots(exercise, store)?;
+        snapshots.retain(|snapshot| snapshot.why == EDITED_TESTS);
+        Ok(snapshots)
+    }
+
+    /// Returns all of an exercise's snapshots, newest first.
+    fn all_snapshots(
+        &self,
+        exercise: &Exercise,
+        store: &Store,
+    ) -> Result<Vec<Snapshot>, StateError> {
+        let mut snapshots = Vec::new();
+        let of_project = exercise.is_stage().then(|| exercise.code_dir());
+        for folder in self.snapshot_dirs(exercise).into_iter().chain(of_project) {
+            snapshots.extend(store.snapshots(&folder)?);
+        }
+        snapshots.sort_by(|one, two| two.at.cmp(&one.at).then_with(|| two.path.cmp(&one.path)));
+        Ok(snapshots)
+    }
+
+    /// Returns whether the current files contain the learner's work and are newer than the snapshot
+    /// that would be restored by default.
+    ///
+    /// # Errors
+    /// Fails if the snapshots are unreadable.
+    pub fn is_newest(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        store: &Store,
+    ) -> Result<bool, StateError> {
+        let current = if exercise.is_stage() {
+            let sources = Sources::read(self.root(), exercise).ok();
+            let edited = sources.filter(|it| !self.is_untouched(course, exercise, it));
+            edited.map_or_else(Vec::new, |sources| sources.files)
+        } else {
+            self.edited_files(exercise, &self.base_files(exercise))
+        };
+        let Some(first) = self
+            .restorable_snapshots(exercise, store)?
+            .into_iter()
+            .next()
+        else {
+            return Ok(false);
+        };
+        let older = self
+            .all_snapshots(exercise, store)?
+            .into_iter()
+            .any(|snapshot| {
+                let same = files(exercise, &snapshot, store)
+                    .is_ok_and(|files| current.iter().all(|file| files.contains(file)));
+                same && snapshot.at < first.at
+            });
+        Ok(current.iter().any(|file| !exercise.is_seed(&file.name)) && !older)
+    }
+
+    /// Backs up the current files, then restores a snapshot and its completion status. `number` is
+    /// a 1-based index into [`Self::restorable_snapshots`].
+    ///
+    /// # Errors
+    /// Fails if there is no such snapshot or a file can't be written.
+    pub fn restore(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        number: u32,
+        store: &mut Store,
+    ) -> Result<Saved, RestoreError> {
+        let snapshots = self.restorable_snapshots(exercise, store)?;
+        let name = || exercise.name.clone();
+        if snapshots.is_empty() {
+            return Err(RestoreError::Nothing { exercise: name() });
+        }
+        let index = usize::try_from(number)
+            .unwrap_or(usize::MAX)
+            .saturating_sub(1);
+        let snapshot = snapshots
+            .get(index)
+            .ok_or_else(|| RestoreError::NoSuchVersion {
+                exercise: name(),
+                there: snapshots.len(),
+            })?;
+        let files = files(exercise, snapshot, store)?;
+        let saved = if exercise.is_stage() {
+            self.replace_project(course, exercise, &files, "restore", store)?
+        } else {
+            let edited = self.edited_files(exercise, &self.base_files(exercise));
+            self.write_exercise_files(exercise, &files, &edited, "restore", store)?
+        };
+        let done = match Sources::read(self.root(), exercise) {
+            Ok(sources) => {
+                let hashes = hashes(exercise, &sources);
+                store.pass_with(&exercise.name, &hashes, &current_names(course))?
+            }
+            // One of the exercise's files is still missing, so there is no passing result to
+            // restore.
+            Err(_) => None,
+        };
+        store.restore(&exercise.name, done.as_ref(), Timestamp::now())?;
+        Ok(saved)
+    }
+
+    /// Returns the base versions of the files that the learner edits.
+    fn base_files(&self, exercise: &Exercise) -> Vec<File> {
+        let base = exercise.files.iter().filter_map(|name| {
+            Some(File {
+                name: name.clone(),
+                bytes: self.base_version(exercise, name)?,
+            })
+        });
+        base.collect()
+    }
+}
+
+/// Loads a snapshot's files under their current names.
+fn files(exercise: &Exercise, snapshot: &Snapshot, store: &Store) -> Result<Vec<File>, StateError> {
+    let files = store.load(snapshot)?.into_iter();
+    let files = files.map(|(name, bytes)| File {
+        name: current_file_name(exercise, &name),
+        bytes,
+    });
+    Ok(files.collect())
+}

@@ -1,0 +1,40 @@
+//! Detects work that was saved under the wrong file name, such as `two_sum (1).rs`.
+
+use backlings_course::{Course, Exercise, File};
+use backlings_judge::Sources;
+
+use super::Workspace;
+
+impl Workspace {
+    /// Returns a note for the learner if the exercise's own files are unmodified but there is an
+    /// edited copy of one next to them.
+    pub fn stray_copy_note(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        sources: &Sources,
+    ) -> Option<String> {
+        let (own, added) = sources.files.split_at_checked(exercise.files.len())?;
+        let (copy, original) = added.iter().find_map(|copy| {
+            let original = own.iter().find(|original| is_copy(copy, original))?;
+            Some((&copy.name, &original.name))
+        })?;
+        self.is_untouched(course, exercise, &Sources::from_files(own.to_vec()))
+            .then(|| {
+                format!(
+                    "{original} still has the starting code. If your work is in \"{copy}\", \
+                     rename that file to {original}."
+                )
+            })
+    }
+}
+
+fn is_copy(copy: &File, original: &File) -> bool {
+    let name = original.name.to_lowercase();
+    let stem = name.rsplit_once('.').map_or(&*name, |(stem, _)| stem);
+    // `update` writes a `.new` file when it can't merge.
+    !stem.is_empty()
+        && copy.name.to_lowercase().contains(stem)
+        && !copy.name.ends_with(".new")
+        && copy.bytes != original.bytes
+}

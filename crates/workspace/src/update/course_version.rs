@@ -1,0 +1,199 @@
+//! Tracks which course versions have been installed, so that an older course never overwrites the
+//! files of a newer one.
+//!
+//! `.backlings/laid/courses` has one line per installed course, newest last. Each line contains the
+//! backlings version (`-` for a course in a directory) and the course's fingerprint. Fingerprints
+//! are unordered, so a course counts as older if it appears on an earlier line or ships with an
+//! older backlings.
+
+use std::fs;
+use std::path::PathBuf;
+
+use backlings_base::fs_util::write;
+use backlings_course::{Bundle, Course, CourseError, Exercise, File};
+use backlings_judge::{Sources, Unreadable};
+
+use crate::Workspace;
+use crate::formatting::is_equivalent;
+
+/// The course is older than the one installed in the workspace.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "this workspace contains a newer version of the course, so nothing was changed: {help}. \
+     (To downgrade to the older course, remove {} first.)",
+    record.display()
+)]
+pub struct OlderCourse {
+    help: String,
+    record: PathBuf,
+}
+
+/// Returns the warning for using an older course in a workspace that contains a newer one.
+pub fn older_course_warning(course: &Course) -> String {
+    format!(
+        "this workspace contains a newer version of the course: its files are left unchanged, \
+         but your code is judged with the older tests; {}",
+        help(course)
+    )
+}
+
+fn help(course: &Course) -> String {
+    match course.bundle().dir() {
+        None => "update backlings".into(),
+        Some(dir) => format!("update the course in {}", dir.display()),
+    }
+}
+
+/// An exercise's files before the learner's changes.
+pub struct StartingFiles {
+    pub files: Vec<File>,
+    /// Whether they come from a newer course than the loaded one.
+    pub newer: bool,
+}
+
+impl Workspace {
+    fn courses_path(&self) -> PathBuf {
+        self.state().join("laid").join("courses")
+    }
+
+    /// Records that `course` has been installed in the workspace, fully or in part.
+    pub(crate) fn record_installed(&self, course: &Course) -> anyhow::Result<()> {
+        // Skip broken courses, or reverting the change that broke one would look like a downgrade.
+        if !course.broken_exercises().is_empty() {
+            return Ok(());
+        }
+        let own = format!("{} {}", version(course), course.bundle().fingerprint()?);
+        let known = fs::read_to_string(self.courses_path()).unwrap_or_default();
+        if known.lines().next_back() == Some(&own) {
+            return Ok(());
+        }
+        let mut lines: Vec<&str> = known.lines().filter(|line| *line != own).collect();
+        lines.push(&own);
+        write(&self.courses_path(), (lines.join("\n") + "\n").as_bytes())?;
+        Ok(())
+    }
+
+    /// Returns whether this exact version of the course is the most recently installed one.
+    pub(crate) fn was_last_installed(&self, course: &Bundle) -> bool {
+        let known = fs::read_to_string(self.courses_path()).unwrap_or_default();
+        course
+            .fingerprint()
+            .is_ok_and(|own| known.trim_end().ends_with(&own))
+    }
+
+    /// Returns whether the workspace contains a newer course than `course`.
+    pub fn is_newer_than(&self, course: &Course) -> bool {
+        let known = fs::read_to_string(self.courses_path()).unwrap_or_default();
+        let mut before: Vec<&str> = known.lines().collect();
+        let newest = before.pop().and_then(|line| line.split_once(' '));
+        let Some((newest, installed)) = newest else {
+            return false;
+        };
+        let ours = version(course);
+        let older = ours != "-" && numbers(ours) < numbers(newest);
+        // Return early, because fingerprinting a course directory is slow.
+        if !older && before.is_empty() {
+            return false;
+        }
+        let Ok(own) = course.bundle().fingerprint() else {
+            return false;
+        };
+        let superseded = || before.contains(&format!("{ours} {own}").as_str());
+        own != installed && (older || superseded())
+    }
+
+    /// Returns the judge's build directory. An older course gets a separate one, so that it doesn't
+    /// overwrite the newer kit.
+    pub fn build_dir(&self, course: &Course) -> PathBuf {
+        if self.is_newer_than(course) {
+            self.state().join("cache").join("older")
+        } else {
+            self.state()
+        }
+    }
+
+    /// Fails if installing `course` would be a downgrade.
+    pub(crate) fn reject_downgrade(&self, course: &Course) -> Result<(), OlderCourse> {
+        if self.is_newer_than(course) {
+            Err(OlderCourse {
+                help: help(course),
+                record: self.courses_path(),
+            })
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Returns whether the course has exercise files that haven't been installed yet, regardless of
+    /// the learner's changes.
+    pub fn is_behind(&self, course: &Course) -> bool {
+        let is_installed = |exercise: &Exercise| {
+            let files = course.original_files(exercise).unwrap_or_default();
+            files
+                .iter()
+                .all(|file| self.base_version(exercise, &file.name).as_ref() == Some(&file.bytes))
+        };
+        !course.exercises().iter().all(is_installed)
+    }
+
+    /// Replaces a "file is missing" error with advice to update if the workspace predates the file.
+    pub fn explain_missing(&self, exercise: &Exercise, error: Unreadable) -> Unreadable {
+        let is_new = |name: &str| self.base_version(exercise, name).is_none();
+        let is_new = is_new(exercise.main_file()) || exercise.files.iter().any(|it| is_new(it));
+        match error {
+            Unreadable::Missing { exercise: name, .. } if is_new => {
+                Unreadable::NeedsUpdate { exercise: name }
+            }
+            error => error,
+        }
+    }
+
+    /// Returns whether `sources` is the stub, apart from line endings and formatting.
+    pub fn is_untouched(&self, course: &Course, exercise: &Exercise, sources: &Sources) -> bool {
+        if exercise.is_stage() {
+            return self.is_stage_untouched(course, exercise, sources);
+        }
+        let start = self
+            .starting_files(course, exercise)
+            .map_or(Vec::new(), |start| start.files);
+        sources.files.iter().all(|file| {
+            let stub = start.iter().find(|stub| stub.name == file.name);
+            stub.is_some_and(|stub| is_equivalent(&file.name, &stub.bytes, &file.bytes))
+                || self.matches_base(exercise, &file.name, &file.bytes)
+                || exercise.is_seed(&file.name)
+        })
+    }
+
+    /// Returns an exercise's unmodified files. If the workspace contains a newer course, that
+    /// course's files are used.
+    pub(crate) fn starting_files(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+    ) -> Result<StartingFiles, CourseError> {
+        let mut files = course.original_files(exercise)?;
+        let base_version = |file: &File| self.base_version(exercise, &file.name);
+        let differs = |file: &File| base_version(file).is_some_and(|base| base != file.bytes);
+        let newer = files.iter().any(differs) && self.is_newer_than(course);
+        if newer {
+            for file in &mut files {
+                file.bytes = base_version(file).unwrap_or_else(|| std::mem::take(&mut file.bytes));
+            }
+        }
+        Ok(StartingFiles { files, newer })
+    }
+}
+
+/// Returns the backlings version that a course ships with, or `-` for a course in a directory.
+fn version(course: &Course) -> &'static str {
+    match course.bundle().dir() {
+        None => env!("CARGO_PKG_VERSION"),
+        Some(_) => "-",
+    }
+}
+
+/// Parses the numeric components of a version, for comparison.
+fn numbers(version: &str) -> Vec<u64> {
+    let parts = version.split(['.', '-', '+']);
+    parts.map_while(|part| part.parse().ok()).collect()
+}

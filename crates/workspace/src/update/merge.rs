@@ -1,0 +1,338 @@
+//! Three-way merges of a file that both the learner and a newer course have changed.
+//!
+//! `base` is the file as backlings last wrote it. Wherever the two sides conflict, the learner's
+//! side wins.
+
+use std::ops::Range;
+
+use diffy::{DiffOptions, Line};
+
+/// An exercise file after a merge.
+pub struct Merged {
+    pub bytes: Vec<u8>,
+    /// Whether the new stub has code changes that were not applied.
+    pub(crate) skipped_code: bool,
+}
+
+/// Updates an exercise file with the new problem statement and the new wording of comments and
+/// `todo!` messages.
+///
+/// Once the learner has edited any code, none of the stub's code changes are applied. Even a change
+/// that merges cleanly can break a working solution, for example a new trait bound, or an import
+/// that the learner has added elsewhere.
+///
+/// Returns `None` if the file is not UTF-8, or if it has no known comment syntax and the two sides
+/// conflict.
+pub(crate) fn merge_exercise(
+    name: &str,
+    base: &[u8],
+    learner: &[u8],
+    new: &[u8],
+) -> Option<Merged> {
+    let (base, learner, new) = (Text::new(base)?, Text::new(learner)?, Text::new(new)?);
+    let result = |text: &str, skipped_code| {
+        let bytes = learner.encode(text).into_bytes();
+        Some(Merged {
+            bytes,
+            skipped_code,
+        })
+    };
+    let Some(syntax) = Syntax::of(name) else {
+        return result(&diffy::merge(&base.lf, &learner.lf, &new.lf).ok()?, false);
+    };
+    let (old_statement, old_body) = syntax.split_statement(&base.lf);
+    let (new_statement, new_body) = syntax.split_statement(&new.lf);
+    let (header, body) = syntax.update_statement(&learner.lf, old_statement, new_statement);
+    let old_code = syntax.code(old_body);
+    let merged = (syntax.code(&format!("{header}{body}")) == old_code)
+        .then(|| diffy::merge(old_body, &body, new_body).ok())
+        .flatten();
+    let new_code = syntax.code(new_body);
+    let skipped_code = merged.is_none() && new_code != old_code;
+    let body = merged.unwrap_or_else(|| {
+        let body = replace_blocks(&body, &syntax.reworded_comments(old_body, new_body));
+        reword_todos(&body, old_body, new_body)
+    });
+    result(&(header + &body), skipped_code)
+}
+
+/// Merges a configuration file, applying each change whose lines the learner hasn't edited.
+pub(crate) fn merge_config(base: &[u8], learner: &[u8], new: &[u8]) -> Option<String> {
+    let (base, learner, new) = (Text::new(base)?, Text::new(learner)?, Text::new(new)?);
+    let (old, new) = (lines(&base.lf), lines(&new.lf));
+    let mut merged = format!("\n{}", learner.lf);
+    let (mut from_old, mut from_new) = (0, 0);
+    for (to_old, to_new) in align(&old, &new)
+        .into_iter()
+        .chain([(old.len(), new.len())])
+    {
+        // An insertion is anchored to the line above it.
+        let anchor = usize::from(from_old == to_old && from_old > 0);
+        let before = format!("\n{}", old[from_old - anchor..to_old].concat());
+        let after = format!("\n{}", new[from_new - anchor..to_new].concat());
+        let applied = after.len() > 1 && merged.contains(&after);
+        if before.len() > 1 && !applied {
+            merged = merged.replacen(&before, &after, 1);
+        }
+        (from_old, from_new) = (to_old + 1, to_new + 1);
+    }
+    Some(learner.encode(&merged[1..]))
+}
+
+/// Converts `new` to the line endings and byte order mark of the learner's file.
+pub(crate) fn encode_like(learner: &[u8], new: Vec<u8>) -> Vec<u8> {
+    match (Text::new(learner), Text::new(&new)) {
+        (Some(learner), Some(text)) => learner.encode(&text.lf).into_bytes(),
+        _ => new,
+    }
+}
+
+/// A text file normalized to LF line endings without a byte order mark, plus its original format.
+struct Text {
+    lf: String,
+    bom: bool,
+    crlf: bool,
+}
+
+impl Text {
+    fn new(bytes: &[u8]) -> Option<Self> {
+        let text = str::from_utf8(bytes).ok()?;
+        Some(Self {
+            lf: text.trim_start_matches('\u{feff}').replace("\r\n", "\n"),
+            bom: text.starts_with('\u{feff}'),
+            crlf: text.matches("\r\n").count() * 2 > text.matches('\n').count(),
+        })
+    }
+
+    /// Converts `text` to this file's line endings and byte order mark.
+    fn encode(&self, text: &str) -> String {
+        let bom = if self.bom { "\u{feff}" } else { "" };
+        let newline = if self.crlf { "\r\n" } else { "\n" };
+        format!("{bom}{}", text.replace('\n', newline))
+    }
+}
+
+/// The line comment syntax of a file type.
+#[derive(Clone, Copy)]
+struct Syntax {
+    marker: &'static str,
+}
+
+impl Syntax {
+    fn of(name: &str) -> Option<Self> {
+        let marker = match name.rsplit(['.', '/']).next()? {
+            "rs" | "proto" => "//",
+            "sql" => "--",
+            "yaml" | "yml" | "toml" | "tf" | "tfvars" | "graphql" | "sh" => "#",
+            "Dockerfile" | "dockerignore" => "#",
+            _ => return None,
+        };
+        Some(Self { marker })
+    }
+
+    fn is_comment(self, line: &str) -> bool {
+        line.trim_start().starts_with(self.marker)
+    }
+
+    /// Splits a stub into its problem statement, which is the leading comment, and the rest.
+    fn split_statement(self, stub: &str) -> (&str, &str) {
+        let statement = stub
+            .split_inclusive('\n')
+            .take_while(|line| line.starts_with(self.marker) && !line.starts_with("///"));
+        stub.split_at(statement.map(str::len).sum())
+    }
+
+    /// Splits the learner's file at the end of the problem statement, and replaces the statement if
+    /// it has changed.
+    fn update_statement(self, text: &str, old: &str, new: &str) -> (String, String) {
+        // An interrupted update may have replaced it already.
+        let outdated = old.len() > new.len() && text.contains(old);
+        if let Some((above, body)) = text.split_once(new).filter(|_| !outdated) {
+            return (format!("{above}{new}"), body.into());
+        }
+        if old == new {
+            return (String::new(), text.into());
+        }
+        let (above, body) = self.remove_statement(text, old);
+        // If the learner had deleted the statement, a blank line must separate it from what
+        // follows.
+        let deleted = above.len() + body.len() == text.len();
+        let gap = if deleted && !body.starts_with('\n') {
+            "\n"
+        } else {
+            ""
+        };
+        (format!("{above}{new}"), format!("{gap}{body}"))
+    }
+
+    /// Returns the text above the statement and the text below it. Any lines that the learner has
+    /// added or edited within the statement go at the start of the text below it.
+    fn remove_statement(self, text: &str, statement: &str) -> (String, String) {
+        let (text, statement) = (lines(text), lines(statement));
+        let same = |one: &str, two: &str| one.trim_end() == two.trim_end();
+        let has_words = |line: &str| line.contains(char::is_alphanumeric);
+        let in_statement = |line: &str| statement.iter().any(|known| same(known, line));
+        let start = text
+            .iter()
+            .position(|line| has_words(line) && in_statement(line));
+        let Some(start) = start else {
+            let directives = text.iter().take_while(|line| is_directive(line)).count();
+            return (text[..directives].concat(), text[directives..].concat());
+        };
+        let header = text[start..]
+            .iter()
+            .take_while(|line| self.is_comment(line) || line.trim().is_empty());
+        let end = start + header.count();
+        let (mut below, mut remaining) = (String::new(), statement.as_slice());
+        for line in &text[start..end] {
+            let found = remaining.iter().position(|known| same(known, line));
+            match found {
+                Some(index) if has_words(line) => remaining = &remaining[index + 1..],
+                Some(_) => {}
+                None => below.push_str(line),
+            }
+        }
+        (text[..start].concat(), below + &text[end..].concat())
+    }
+
+    /// Strips comments, whitespace and `todo!` messages, so that only the code is compared.
+    fn code(self, text: &str) -> String {
+        let mut text = text.to_string();
+        for message in todo_messages(&text).into_iter().rev() {
+            text.replace_range(message, "");
+        }
+        let trailing = format!(" {} ", self.marker);
+        let code = text.lines().filter(|line| !self.is_comment(line));
+        code.flat_map(|line| line.split(&trailing).next())
+            .flat_map(str::split_whitespace)
+            .collect()
+    }
+
+    /// Pairs each comment block of the old stub with the one at the same place in the new stub.
+    fn reworded_comments(self, old: &str, new: &str) -> Vec<(String, String)> {
+        let (old, new) = (self.outline(old), self.outline(new));
+        let keys = |outline: &[(String, String)]| -> Vec<String> {
+            outline.iter().map(|(key, _)| key.clone()).collect()
+        };
+        align(&keys(&old), &keys(&new))
+            .into_iter()
+            .map(|(one, two)| (old[one].1.clone(), new[two].1.clone()))
+            .filter(|(block, _)| self.is_comment(block))
+            .collect()
+    }
+
+    /// Splits a stub into lines of code and comment blocks, each with a key that rewording does not
+    /// change. A block's key is its indentation and marker, so a plain comment is never paired with
+    /// a doc comment.
+    fn outline(self, text: &str) -> Vec<(String, String)> {
+        let key = |line: &str| {
+            if self.is_comment(line) {
+                let indent = line.len() - line.trim_start().len();
+                let marker = line.split_whitespace().next().unwrap_or_default();
+                format!("{indent}{marker}\n")
+            } else {
+                self.code(line) + "\n"
+            }
+        };
+        lines(text)
+            .chunk_by(|one, two| self.is_comment(one) && key(one) == key(two))
+            .map(|block| (key(block[0]), block.concat()))
+            .collect()
+    }
+}
+
+/// Returns whether a line must stay at the top of its file: a shebang or a Dockerfile parser
+/// directive.
+fn is_directive(line: &str) -> bool {
+    let setting = line.strip_prefix('#').and_then(|rest| rest.split_once('='));
+    line.starts_with("#!/")
+        || setting.is_some_and(|(name, _)| ["syntax", "escape", "check"].contains(&name.trim()))
+}
+
+fn lines(text: &str) -> Vec<&str> {
+    text.split_inclusive('\n').collect()
+}
+
+/// Returns the index pairs of the lines that a diff leaves unchanged.
+fn align(old: &[impl AsRef<str>], new: &[impl AsRef<str>]) -> Vec<(usize, usize)> {
+    let old_text: String = old.iter().map(AsRef::as_ref).collect();
+    let new_text: String = new.iter().map(AsRef::as_ref).collect();
+    if old_text == new_text {
+        return (0..old.len()).zip(0..).collect();
+    }
+    let patch = DiffOptions::new()
+        .set_context_len(old.len() + new.len())
+        .create_patch(&old_text, &new_text);
+    let (mut pairs, mut one, mut two) = (Vec::new(), 0, 0);
+    for line in patch.hunks().iter().flat_map(diffy::Hunk::lines) {
+        if matches!(line, Line::Context(_)) {
+            pairs.push((one, two));
+        }
+        one += usize::from(!matches!(line, Line::Insert(_)));
+        two += usize::from(!matches!(line, Line::Delete(_)));
+    }
+    pairs
+}
+
+/// Replaces whole lines, preferring the longest block that matches. A block with two different
+/// replacements is left unchanged.
+fn replace_blocks(mut text: &str, blocks: &[(String, String)]) -> String {
+    let mut replaced = String::new();
+    while let Some(line) = text.split_inclusive('\n').next() {
+        let matching = blocks.iter().filter(|(old, _)| text.starts_with(old));
+        let (old, new) = matching
+            .max_by_key(|(old, _)| old.len())
+            .filter(|(old, new)| blocks.iter().all(|(one, two)| one != old || two == new))
+            .map_or((line, line), |(old, new)| (old, new));
+        replaced.push_str(new);
+        text = &text[old.len()..];
+    }
+    replaced
+}
+
+/// Rewords the `todo!` messages that the learner hasn't changed.
+fn reword_todos(text: &str, old: &str, new: &str) -> String {
+    fn messages(stub: &str) -> Vec<&str> {
+        let ranges = todo_messages(stub).into_iter();
+        ranges.map(|range| &stub[range]).collect()
+    }
+    let (old, new) = (messages(old), messages(new));
+    let mut text = text.to_string();
+    if old.len() != new.len() {
+        return text;
+    }
+    for range in todo_messages(&text).into_iter().rev() {
+        let index = old
+            .iter()
+            .position(|message| **message == text[range.clone()]);
+        // A placeholder could name a variable that the learner has renamed.
+        let plain = |index: &usize| !old[*index].contains('{') && !new[*index].contains('{');
+        if let Some(index) = index.filter(plain) {
+            text.replace_range(range, new[index]);
+        }
+    }
+    text
+}
+
+/// Returns the byte range of each `todo!` message, without its quotes.
+fn todo_messages(text: &str) -> Vec<Range<usize>> {
+    let (mut messages, mut from) = (Vec::new(), 0);
+    while let Some((_, rest)) = text[from..].split_once("todo!(") {
+        from = text.len() - rest.len();
+        let Some(rest) = rest.trim_start().strip_prefix('"') else {
+            continue;
+        };
+        let mut escaped = false;
+        let length = rest.find(|character| {
+            let end = character == '"' && !escaped;
+            escaped = character == '\\' && !escaped;
+            end
+        });
+        if let Some(length) = length {
+            let start = text.len() - rest.len();
+            from = start + length;
+            messages.push(start..from);
+        }
+    }
+    messages
+}

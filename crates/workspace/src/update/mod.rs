@@ -1,0 +1,357 @@
+//! Updates a workspace to a newer course without losing the learner's work.
+
+pub(super) mod course_version;
+pub(super) mod merge;
+mod relocate_course;
+pub(super) mod renames;
+
+use std::{fmt, fs};
+
+use backlings_base::fs_util::write;
+use backlings_course::{Course, Exercise, File};
+use backlings_progress::{Entry, Event, Store};
+use jiff::Timestamp;
+
+use super::files::Contents;
+use super::formatting::is_equivalent;
+use super::{STATE, Workspace, config_files};
+use merge::{Merged, encode_like, merge_exercise};
+use renames::exercise_name;
+
+/// The changes that an update will make.
+#[derive(Clone, Debug, Default)]
+pub struct Plan {
+    /// The changes, in the order in which they are applied.
+    pub changes: Vec<Change>,
+}
+
+/// One step of an update.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Change {
+    /// Adds a new or missing file.
+    Add(Target),
+    /// Replaces a file that the learner hasn't edited, apart from its formatting.
+    Replace(Target),
+    /// Replaces a test or provided file that the learner has edited, after saving a snapshot.
+    ReplaceEdited(Target),
+    /// Merges a file that both sides changed. It gets the new wording and keeps the learner's code.
+    Merge(Target),
+    /// Like [`Self::Merge`], but the new stub also has code changes, which are not applied.
+    MergeText(Target),
+    /// Writes the new file next to the learner's, because both sides changed it and it can't be
+    /// merged.
+    WriteAlongside(Target),
+    /// Moves an exercise whose name or topic has changed.
+    Rename {
+        /// The old directory, relative to the workspace root.
+        from: String,
+        /// The new directory.
+        to: String,
+    },
+    /// Stops tracking an exercise that was removed from the course. Its files are left in place.
+    Retire {
+        /// The exercise's directory.
+        dir: String,
+    },
+}
+
+/// A file to write during an update, and its new contents.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Target {
+    /// The exercise's name, or an empty string for configuration files and starters.
+    exercise: String,
+    /// The path relative to the workspace root.
+    path: String,
+    bytes: Vec<u8>,
+}
+
+impl Change {
+    fn target(&self) -> Option<&Target> {
+        match self {
+            Self::Add(target)
+            | Self::Replace(target)
+            | Self::ReplaceEdited(target)
+            | Self::Merge(target)
+            | Self::MergeText(target)
+            | Self::WriteAlongside(target) => Some(target),
+            Self::Rename { .. } | Self::Retire { .. } => None,
+        }
+    }
+
+    /// Returns the file that this change writes, with its name relative to `dir`.
+    fn file(&self, dir: &str) -> Option<File> {
+        let target = self.target()?;
+        let name = target.path.strip_prefix(dir)?.trim_start_matches('/');
+        let is_alongside = matches!(self, Self::WriteAlongside(_));
+        Some(File {
+            name: format!("{name}{}", if is_alongside { ".new" } else { "" }),
+            bytes: target.bytes.clone(),
+        })
+    }
+}
+
+impl fmt::Display for Change {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Add(target) => write!(f, "add       {}", target.path),
+            Self::Replace(target) => write!(f, "replace   {}", target.path),
+            Self::ReplaceEdited(target) => write!(
+                f,
+                "replace   {} (your changes are saved in a snapshot)",
+                target.path
+            ),
+            Self::Merge(target) => write!(f, "merge     {} (keeps your changes)", target.path),
+            Self::MergeText(Target { path, .. }) => write!(
+                f,
+                "merge     {path} (your code is unchanged, but the new stub's code differs; see \
+                 {STATE}/laid/{path})"
+            ),
+            Self::WriteAlongside(target) => {
+                write!(f, "add       {}.new (your file is unchanged)", target.path)
+            }
+            Self::Rename { from, to } => write!(f, "rename    {from} to {to}"),
+            Self::Retire { dir } => write!(
+                f,
+                "retire    {dir} (removed from the course; your files are kept)"
+            ),
+        }
+    }
+}
+
+impl Workspace {
+    /// Plans an update to `course` without changing anything.
+    ///
+    /// # Errors
+    /// Fails if the course is unreadable or older than the installed one.
+    pub fn plan_update(&self, course: &Course) -> anyhow::Result<Plan> {
+        self.reject_downgrade(course)?;
+        let mut plan = Plan::default();
+        let renamed = self.renamed(course);
+        for (path, text) in Self::config_files() {
+            plan.changes
+                .extend(self.plan_config_file(path, text.as_bytes()));
+        }
+        for exercise in course.exercises() {
+            let former = renamed
+                .iter()
+                .find(|(_, known)| known.name == exercise.name)
+                .map(|(from, _)| from.clone());
+            if let Some(from) = &former {
+                plan.changes.push(Change::Rename {
+                    from: from.clone(),
+                    to: exercise.dir(),
+                });
+            }
+            let old_dir = former.unwrap_or_else(|| exercise.dir());
+            for file in course.original_files(exercise)? {
+                plan.changes
+                    .extend(self.plan_file(exercise, &old_dir, file));
+            }
+        }
+        for File { name: path, bytes } in self.missing_starters(course)? {
+            plan.changes.push(Change::Add(Target {
+                exercise: String::new(),
+                path,
+                bytes,
+            }));
+        }
+        plan.changes.extend(
+            self.retired(course)
+                .into_iter()
+                .map(|dir| Change::Retire { dir }),
+        );
+        Ok(plan)
+    }
+
+    /// Applies an update plan, and adds to `notes` where the learner's files were saved.
+    ///
+    /// # Errors
+    /// Fails if a file can't be written. Earlier changes remain, and running the update again
+    /// resumes it.
+    pub fn update(
+        &self,
+        course: &Course,
+        plan: &Plan,
+        store: &mut Store,
+        notes: &mut Vec<String>,
+    ) -> anyhow::Result<()> {
+        let same_exercise = |one: &Change, other: &Change| {
+            let targets = one.target().zip(other.target());
+            targets.is_some_and(|(one, other)| one.exercise == other.exercise)
+        };
+        for changes in plan.changes.chunk_by(same_exercise) {
+            self.apply(course, changes, store, notes)?;
+        }
+        for (path, text) in Self::config_files() {
+            write(&self.state().join("laid").join(path), text.as_bytes())?;
+        }
+        // Refresh all base versions, including those of files that needed no change.
+        for exercise in course.exercises() {
+            for file in course.original_files(exercise)? {
+                self.save_base_version(exercise, &file)?;
+            }
+        }
+        notes.extend(self.install_topic_readmes(course)?);
+        self.install_kit(course)?;
+        notes.extend(self.write_packages(course)?);
+        self.record_installed(course)
+    }
+
+    fn plan_config_file(&self, path: &str, new: &[u8]) -> Option<Change> {
+        let target = |bytes: &[u8]| Target {
+            exercise: String::new(),
+            path: path.into(),
+            bytes: bytes.to_vec(),
+        };
+        let current = match Contents::of(&self.root().join(path)) {
+            Contents::Missing => return Some(Change::Add(target(new))),
+            Contents::Bytes(current) => current,
+            Contents::Opaque => return None,
+        };
+        let base = fs::read(self.state().join("laid").join(path)).ok()?;
+        if current == new || base == new {
+            return None;
+        }
+        if current == base {
+            return Some(Change::Replace(target(new)));
+        }
+        let merged = config_files::merge(path, &base, &current, new)?;
+        (merged != current).then(|| Change::Merge(target(&merged)))
+    }
+
+    fn plan_file(&self, exercise: &Exercise, old_dir: &str, new: File) -> Option<Change> {
+        let old_name = former_name(exercise, old_dir, &new.name);
+        let current = Contents::of(&self.root().join(old_dir).join(&old_name));
+        let base = fs::read(self.base_dir(old_dir).join(&old_name)).ok();
+        let path = format!("{}/{}", exercise.dir(), new.name);
+        let target = |bytes: Vec<u8>| Target {
+            exercise: exercise.name.clone(),
+            path: path.clone(),
+            bytes,
+        };
+        let is_editable = exercise.files.contains(&new.name);
+        let is_revised = base.as_ref() != Some(&new.bytes);
+        let current = match current {
+            Contents::Missing => {
+                return Some(Change::Add(target(
+                    self.with_new_seed(exercise, &new).bytes,
+                )));
+            }
+            _ if exercise.is_seed(&new.name) => return None,
+            Contents::Bytes(current) => current,
+            Contents::Opaque if is_editable => {
+                return is_revised.then(|| Change::WriteAlongside(target(new.bytes)));
+            }
+            Contents::Opaque => return Some(Change::ReplaceEdited(target(new.bytes))),
+        };
+        if base.as_ref() == Some(&current) {
+            return is_revised.then(|| Change::Replace(target(new.bytes)));
+        }
+        if is_equivalent(&new.name, &current, &new.bytes) {
+            return None;
+        }
+        if base
+            .as_ref()
+            .is_some_and(|base| is_equivalent(&new.name, base, &current))
+        {
+            return Some(Change::Replace(target(encode_like(&current, new.bytes))));
+        }
+        if !is_editable {
+            return Some(Change::ReplaceEdited(target(new.bytes)));
+        }
+        if !is_revised {
+            return None;
+        }
+        match base.and_then(|base| merge_exercise(&new.name, &base, &current, &new.bytes)) {
+            Some(Merged {
+                bytes,
+                skipped_code: true,
+            }) => Some(Change::MergeText(target(bytes))),
+            Some(Merged { bytes, .. }) => (bytes != current).then(|| Change::Merge(target(bytes))),
+            None => Some(Change::WriteAlongside(target(new.bytes))),
+        }
+    }
+
+    fn retired(&self, course: &Course) -> Vec<String> {
+        let known = |dir: &String| {
+            course.exercise(exercise_name(dir)).is_some()
+                || course.broken_exercise(exercise_name(dir)).is_some()
+        };
+        self.installed_exercises()
+            .into_iter()
+            .filter(|dir| !known(dir))
+            .collect()
+    }
+
+    /// Applies a rename, a retirement, or all changes to the files of one exercise or to the
+    /// configuration files.
+    fn apply(
+        &self,
+        course: &Course,
+        changes: &[Change],
+        store: &mut Store,
+        notes: &mut Vec<String>,
+    ) -> anyhow::Result<()> {
+        match changes {
+            [Change::Rename { from, to }] => {
+                if let Some(exercise) = course.exercise(exercise_name(to)) {
+                    notes.extend(self.rename(from, exercise, store)?);
+                    store.record(&Entry::event(
+                        Timestamp::now(),
+                        &exercise.name,
+                        Event::Update,
+                    ))?;
+                }
+            }
+            [Change::Retire { dir }] => fs::remove_dir_all(self.base_dir(dir))?,
+            _ => {
+                let target = changes.iter().find_map(Change::target);
+                if let Some(exercise) = target.and_then(|target| course.exercise(&target.exercise))
+                {
+                    return self.update_exercise(exercise, changes, store, notes);
+                }
+                for file in changes.iter().filter_map(|change| change.file("")) {
+                    notes.extend(self.write_config_file(file)?);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn update_exercise(
+        &self,
+        exercise: &Exercise,
+        changes: &[Change],
+        store: &mut Store,
+        notes: &mut Vec<String>,
+    ) -> anyhow::Result<()> {
+        let is_merge = |change: &Change| matches!(change, Change::Merge(_) | Change::MergeText(_));
+        let is_routine = |change: &Change| matches!(change, Change::Add(_) | Change::Replace(_));
+        let mut entry = Entry::event(Timestamp::now(), &exercise.name, Event::Update);
+        let mut own_files = Vec::new();
+        if changes.iter().any(is_merge) {
+            // Save all of the learner's files together, so that restoring them also restores the
+            // exercise's pass.
+            own_files = self.edited_files(exercise, &[]);
+            entry.hash = self.current_hash(exercise).into();
+        }
+        if !changes.iter().all(is_routine) {
+            store.record(&entry)?;
+        }
+        let dir = exercise.dir();
+        let files: Vec<File> = changes.iter().filter_map(|it| it.file(&dir)).collect();
+        let saved = self.write_exercise_files(exercise, &files, &own_files, "update", store)?;
+        notes.extend(saved.notes(self));
+        Ok(())
+    }
+}
+
+/// Returns the name that a file had when its exercise was in `old_dir`.
+fn former_name(exercise: &Exercise, old_dir: &str, name: &str) -> String {
+    let old = exercise_name(old_dir);
+    if name == format!("{}.rs", exercise.name) {
+        format!("{old}.rs")
+    } else {
+        name.to_string()
+    }
+}

@@ -1,0 +1,213 @@
+//! Handles exercises that the course has renamed or moved to another topic.
+
+use std::fs;
+use std::path::Path;
+
+use anyhow::Context as _;
+use backlings_base::fs_util::{self, entries};
+use backlings_course::{Course, Exercise, File};
+use backlings_judge::Sources;
+use backlings_progress::{Names, Store};
+
+use crate::Workspace;
+use crate::files::Contents;
+
+/// Returns a map from former exercise names to current ones.
+pub fn current_names(course: &Course) -> Names {
+    let exercises = course.exercises().iter();
+    let names = exercises.flat_map(|exercise| {
+        let aliases = exercise.aliases.iter();
+        aliases.map(|alias| (alias.clone(), exercise.name.clone()))
+    });
+    names.collect()
+}
+
+/// Returns the current name of a file that may have been saved under a former exercise name.
+pub(crate) fn current_file_name(exercise: &Exercise, file: &str) -> String {
+    let former = |alias: &String| file.strip_suffix(".rs") == Some(alias);
+    if exercise.aliases.iter().any(former) {
+        format!("{}.rs", exercise.name)
+    } else {
+        file.to_string()
+    }
+}
+
+/// Returns the hash of `sources` under each name that the exercise has had, because the hash covers
+/// file names.
+pub fn hashes(exercise: &Exercise, sources: &Sources) -> Vec<String> {
+    let main = format!("{}.rs", exercise.name);
+    let under = |alias: &String| {
+        let files = sources.files.iter().cloned().map(|file| File {
+            name: if file.name == main {
+                format!("{alias}.rs")
+            } else {
+                file.name
+            },
+            ..file
+        });
+        Sources::from_files(files.collect()).hash.to_string()
+    };
+    let former = exercise.aliases.iter().map(under);
+    std::iter::once(sources.hash.to_string())
+        .chain(former)
+        .collect()
+}
+
+/// Returns the exercise's name, which is the last component of its directory.
+pub(crate) fn exercise_name(dir: &str) -> &str {
+    dir.rsplit('/').next().unwrap_or_default()
+}
+
+impl Workspace {
+    /// Returns the exercises that are installed under another name or topic, each with its old
+    /// directory.
+    pub fn renamed<'t>(&self, course: &'t Course) -> Vec<(String, &'t Exercise)> {
+        let installed = self.installed_exercises();
+        let exercises = course.exercises().iter();
+        let missing: Vec<&Exercise> = exercises
+            .filter(|exercise| installed.binary_search(&exercise.dir()).is_err())
+            .collect();
+        // An older course has outdated exercise locations.
+        if missing.is_empty() || self.is_newer_than(course) {
+            return Vec::new();
+        }
+        let former = |exercise: &Exercise| {
+            let mut names = std::iter::once(&exercise.name).chain(&exercise.aliases);
+            names.find_map(|name| {
+                installed
+                    .iter()
+                    .find(|dir| exercise_name(dir) == name)
+                    .cloned()
+            })
+        };
+        let renamed = missing.into_iter();
+        renamed
+            .filter_map(|exercise| Some((former(exercise)?, exercise)))
+            .collect()
+    }
+
+    /// Moves the directories of renamed exercises and returns a note for each. If one can't be
+    /// moved, its note is the error, and the others are unaffected.
+    pub fn follow_renames(&self, course: &Course, store: &mut Store) -> Vec<String> {
+        let follow = |(from, exercise): (String, &Exercise)| {
+            let renamed = self.rename(&from, exercise, store);
+            match renamed.and_then(|notes| self.record_installed(course).map(|()| notes)) {
+                Ok(notes) => {
+                    let moved = format!("{from} has moved to {}: open it there", exercise.dir());
+                    [vec![moved], notes].concat()
+                }
+                Err(error) => vec![format!("{error:#}")],
+            }
+        };
+        self.renamed(course).into_iter().flat_map(follow).collect()
+    }
+
+    /// Moves an exercise's files and progress to its current name. Snapshots stay where they are,
+    /// because they are looked up under every name. Returns notes about the files that were saved.
+    pub fn rename(
+        &self,
+        from: &str,
+        exercise: &Exercise,
+        store: &mut Store,
+    ) -> anyhow::Result<Vec<String>> {
+        let (old, new) = (exercise_name(from), &exercise.name);
+        let solution = from.replacen("exercises", "solutions", 1);
+        let pairs = [
+            (self.root().join(from), self.dir(exercise)),
+            (
+                self.root().join(&solution),
+                self.root().join(exercise.solution_root()),
+            ),
+            (
+                self.checksum_path(&solution),
+                self.checksum_path(&exercise.solution_root()),
+            ),
+            // Move the base versions last, so that an interrupted rename is detected and retried.
+            (self.base_dir(from), self.base_dir(&exercise.dir())),
+        ];
+        for (from, to) in pairs {
+            fs_util::create_parent(&to)?;
+            move_to(&from, &to)?;
+            move_to(&to.join(format!("{old}.rs")), &to.join(format!("{new}.rs")))?;
+        }
+        let notes = self.rename_in_packages(from, exercise)?;
+        if old != new {
+            store.rename(&Names::from([(old.to_string(), new.clone())]))?;
+        }
+        Ok(notes)
+    }
+
+    /// Updates the paths in the generated manifests, because cargo rejects a package with a missing
+    /// file.
+    fn rename_in_packages(&self, from: &str, exercise: &Exercise) -> anyhow::Result<Vec<String>> {
+        let old = exercise_name(from);
+        // Manifests differ in how they refer to the `exercises` directory.
+        let below = |path: &str| path.trim_start_matches("exercises").to_string();
+        let pairs = [
+            (
+                below(&format!("{from}/{old}.rs\"")),
+                below(&format!("{}\"", exercise.main_path())),
+            ),
+            (below(from) + "/", below(&exercise.dir()) + "/"),
+            (
+                format!("name = \"{old}\"\n"),
+                format!("name = \"{}\"\n", exercise.name),
+            ),
+        ];
+        let mut notes = Vec::new();
+        for path in self.manifests() {
+            let Some(text) = Contents::of(&path).text() else {
+                continue;
+            };
+            let now = pairs
+                .iter()
+                .fold(text.clone(), |text, (old, new)| text.replace(old, new));
+            if now != text {
+                notes.extend(self.write_manifest(&path, now)?);
+            }
+        }
+        Ok(notes)
+    }
+
+    /// Returns the directories of all installed exercises, sorted.
+    pub(crate) fn installed_exercises(&self) -> Vec<String> {
+        let exercises = entries(&self.state().join("laid").join("exercises"));
+        let mut dirs: Vec<String> = exercises
+            .iter()
+            .flat_map(|topic| entries(topic))
+            .filter_map(|dir| {
+                let path = dir.strip_prefix(self.state().join("laid")).ok()?;
+                Some(path.to_str()?.replace('\\', "/"))
+            })
+            .collect();
+        dirs.sort();
+        dirs
+    }
+
+    /// Returns the directories (`NN_topic/NAME`) that contain an exercise's snapshots, for every
+    /// name and topic that it has had.
+    pub(crate) fn snapshot_dirs(&self, exercise: &Exercise) -> Vec<String> {
+        let names = || std::iter::once(&exercise.name).chain(&exercise.aliases);
+        let topics = entries(&self.state().join("attempts"));
+        let folders = topics.iter().flat_map(|topic| {
+            let existing = names().filter(|name| topic.join(name).is_dir());
+            existing.filter_map(|name| Some(format!("{}/{name}", topic.file_name()?.to_str()?)))
+        });
+        folders.collect()
+    }
+}
+
+/// Renames `from` to `to` and returns `true`, unless `from` is missing or `to` already exists. It
+/// never replaces anything.
+pub(crate) fn move_to(from: &Path, to: &Path) -> anyhow::Result<bool> {
+    if !from.exists() || to.symlink_metadata().is_ok() {
+        return Ok(false);
+    }
+    fs::rename(from, to).map(|()| true).with_context(|| {
+        format!(
+            "cannot rename {} to {}; check their permissions",
+            from.display(),
+            to.display()
+        )
+    })
+}

@@ -1,6 +1,0 @@
-//! Verification records and the local cache, which let `dev check` skip unchanged targets.
-
-pub(crate) mod fingerprint;
-pub(crate) mod local;
-pub(crate) mod proof;
-pub(crate) mod write;

@@ -1,0 +1,82 @@
+//! Checks the parts of the layering that the compiler doesn't. It rejects cycles between crates, but
+//! would allow a new dependency within a layer, or any import between the modules of one crate.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use super::{files, root};
+
+/// The directories in `crates`, from the highest layer to the lowest.
+const LAYERS: [&[&str]; 6] = [
+    &["watch", "dev", "grade", "report"],
+    &["ui", "workspace"],
+    &["study"],
+    &["judge", "progress"],
+    &["course"],
+    &["base"],
+];
+
+/// Modules that the rest of their crate must not use, each with the crate's source directory.
+const TOP_MODULES: [(&str, &str); 7] = [
+    ("src", "cli"),
+    ("crates/report/src", "book"),
+    ("crates/ui/src", "editor"),
+    ("crates/study/src", "interview"),
+    ("crates/judge/src", "real_tools"),
+    ("crates/judge/src", "evidence"),
+    ("crates/base/src", "supervise"),
+];
+
+fn layer(name: &str) -> usize {
+    let found = LAYERS.iter().position(|layer| layer.contains(&name));
+    found.unwrap_or_else(|| {
+        panic!(
+            "crates/{name} has no layer: add it to `LAYERS` in {}",
+            file!()
+        )
+    })
+}
+
+#[test]
+fn crates_depend_only_on_lower_layers() {
+    let mut paths = BTreeSet::new();
+    files("crates", &mut paths);
+    let names = paths
+        .iter()
+        .filter_map(|path| path.strip_prefix("crates/")?.strip_suffix("/Cargo.toml"));
+    let names: Vec<&str> = names.collect();
+    assert_eq!(names.len(), LAYERS.concat().len(), "{names:?}");
+    for name in names {
+        let manifest =
+            fs::read_to_string(root().join(format!("crates/{name}/Cargo.toml"))).unwrap();
+        let manifest: toml::Table = manifest.parse().unwrap();
+        let dependencies = manifest["dependencies"].as_table().unwrap().keys();
+        for used in dependencies.filter_map(|key| key.strip_prefix("backlings-")) {
+            assert!(
+                layer(used) > layer(name),
+                "{name} depends on {used}, which isn't in a lower layer"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_top_modules_of_a_crate_are_not_used_by_the_rest_of_it() {
+    let mut violations = Vec::new();
+    for (dir, module) in TOP_MODULES {
+        let mut paths = BTreeSet::new();
+        files(dir, &mut paths);
+        let inside = format!("{dir}/{module}");
+        assert!(
+            paths.iter().any(|path| path.starts_with(&inside)),
+            "{inside}"
+        );
+        for path in paths.iter().filter(|path| !path.starts_with(&inside)) {
+            let text = fs::read_to_string(root().join(path)).unwrap();
+            if text.contains(&format!("crate::{module}")) {
+                violations.push(format!("{path} uses crate::{module}"));
+            }
+        }
+    }
+    assert!(violations.is_empty(), "{violations:#?}");
+}
