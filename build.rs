@@ -9,8 +9,6 @@ use std::{env, fs};
 /// name.
 const PACKAGED_KIT: &str = ".package/kit";
 const PACKAGED_MANIFEST: &str = "manifest.toml";
-/// Verification records written by `dev check`. Learners don't need them, so they aren't embedded.
-const PROOFS: [&str; 2] = ["proof.toml", "full_run.toml"];
 /// The licenses are embedded because `export` copies them.
 const TOP_LEVEL_FILES: [&str; 5] = [
     "guide.toml",
@@ -115,7 +113,7 @@ fn walk(dir: &Path, shown: &str, files: &mut Vec<(String, PathBuf)>) {
             if name != "target" && !name.starts_with('.') {
                 walk(&path, &format!("{shown}/{name}"), files);
             }
-        } else if !PROOFS.contains(&name) {
+        } else {
             files.push((format!("{shown}/{name}"), path));
         }
     }

@@ -35,10 +35,7 @@ mod tests {
     fn embedded_course_matches_the_source_directory() {
         let folder = Bundle::folder(Path::new(env!("CARGO_MANIFEST_DIR"))).unwrap();
         for part in ["exercises", "solutions", "kit"] {
-            // Files that only authors need aren't embedded.
-            let mut there = folder.list(part).unwrap();
-            there
-                .retain(|path| !path.ends_with("/proof.toml") && !path.ends_with("/full_run.toml"));
+            let there = folder.list(part).unwrap();
             assert_eq!(bundle().list(part).unwrap(), there);
             for path in there {
                 assert!(

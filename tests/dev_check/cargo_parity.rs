@@ -67,9 +67,9 @@ fn a_record_that_falsely_claims_cargo_parity_is_reported() {
     course.clear_cache();
     course.change(
         "one",
-        "solution/proof.toml",
-        "cargo = false",
-        "cargo = true",
+        "solution/verification.toml",
+        "{ key = ",
+        "{ cargo = true, key = ",
     );
     let found = course.check(&["--format", "json", "--sample=a"]);
     let found = found.findings("one");

@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod cargo_parity;
+mod legacy_records;
 mod records;
 mod small_course;
 mod verdicts;
@@ -73,9 +74,9 @@ fn a_valid_course_passes_and_is_judged_again_only_after_an_edit() {
     assert_eq!(written.exercise("one")["judged"], false);
     assert_eq!(written.exercise("one")["tests"], 3);
     assert_eq!(written.exercise("one")["wrong_answers"], 3);
-    let failing = course.path("solutions/01_numbers/one/wrong/failing.toml");
+    let failing = course.path("solutions/01_numbers/one/verification.toml");
     let failing = std::fs::read_to_string(failing).unwrap();
-    assert!(failing.contains("[wrong.square]"), "{failing}");
+    assert!(failing.contains("\nsquare = { "), "{failing}");
 
     let file = Course::exercise_path("two", "tests.rs");
     course.write(&file, &TESTS.replace("double(7), 14", "double(8), 16"));

@@ -90,7 +90,7 @@ fn checking_records_names_the_stale_ones_without_judging() {
     };
     course.change(
         "one",
-        "solution/proof.toml",
+        "solution/verification.toml",
         "compiler = \"",
         "compiler = \"other ",
     );
@@ -116,40 +116,42 @@ fn checking_records_names_the_stale_ones_without_judging() {
 #[test]
 fn a_record_from_release_0_4_is_verified_again_and_replaced() {
     let course = verified_course();
-    let current = read(&course, "solution/proof.toml");
+    let current = read(&course, "solution/verification.toml");
     let compiler = current.lines().find(|line| line.starts_with("compiler"));
     let old = format!(
         "{}\n\n[proved]\nstub = {{ key = \"9ea54b84d42ca6cb8e488263830ef526\", cargo = true }}\nsolution = {{ key = \"f2daaf895e1859974ed10dcb018bdd11\", cargo = true, runs = 2 }}\n",
         compiler.unwrap()
     );
+    std::fs::remove_file(course.path(&file("solution/verification.toml"))).unwrap();
     course.write(&file("solution/proof.toml"), &old);
+    course.write(
+        &file("solution/wrong/failing.toml"),
+        crate::legacy_records::FAILING,
+    );
     assert_eq!(judged(&course, &["--write"]), 6);
-    assert_eq!(read(&course, "solution/proof.toml"), current);
+    assert_eq!(read(&course, "solution/verification.toml"), current);
 }
 
 #[test]
 fn editing_expected_failures_by_hand_invalidates_the_record() {
     let course = verified_course();
-    let failing = read(&course, "solution/wrong/failing.toml");
-    let (start, square) = failing.split_once("[wrong.square]").unwrap();
-    let square = square.replace("    \"negative_numbers_stay_negative\",\n", "");
-    course.write(
-        &file("solution/wrong/failing.toml"),
-        &format!("{start}[wrong.square]{square}"),
+    let record = read(&course, "solution/verification.toml");
+    let first_test = "square = { negative_numbers_stay_negative = \"";
+    course.change(
+        "one",
+        "solution/verification.toml",
+        first_test,
+        "square = { other = \"",
     );
     let checked = course.check(&NO_PARITY);
     assert_eq!(checked.exercise("one")["judged_versions"], 1);
     let found = checked.findings("one");
     assert!(found[0].contains("square fails differently"), "{found:?}");
-    course.write(&file("solution/wrong/failing.toml"), &failing);
-    let messages = read(&course, "solution/wrong/messages.toml");
-    let (start, square) = messages.split_once("[square]").unwrap();
-    let square = square.replacen(" = \"", " = \"0", 1);
-    let edited = format!("{start}[square]{square}");
-    course.write(&file("solution/wrong/messages.toml"), &edited);
+    let edited = record.replace(first_test, &format!("{first_test}0"));
+    course.write(&file("solution/verification.toml"), &edited);
     course.clear_cache();
     assert_eq!(judged(&course, &["--write"]), 1);
-    assert_eq!(read(&course, "solution/wrong/messages.toml"), messages);
+    assert_eq!(read(&course, "solution/verification.toml"), record);
 }
 
 #[test]
@@ -163,13 +165,10 @@ fn a_target_with_findings_is_not_recorded_as_verified() {
     );
     let course = Course::new(&[("one", files)]);
     course.check(&[&NO_PARITY[..], &["--write"]].concat());
-    let record = read(&course, "solution/proof.toml");
+    let record = read(&course, "solution/verification.toml");
     assert!(record.contains("\"square.diff\" = "), "{record}");
     assert!(!record.contains("same.diff"), "{record}");
-    assert!(
-        record.contains("cargo = false") && !record.contains("cargo = true"),
-        "{record}"
-    );
+    assert!(!record.contains("cargo = true"), "{record}");
     course.clear_cache();
     let checked = course.check(&NO_PARITY);
     assert_eq!(checked.exercise("one")["judged_versions"], 1);
@@ -192,7 +191,7 @@ fn a_sample_judges_the_stub_the_solution_and_seeded_wrong_answers() {
     assert!(counts.iter().any(|count| *count > 2), "{counts:?}");
     assert_eq!(sample(3), counts[3]);
     // A record from another compiler is accepted only when sampling.
-    let record = read(&course, "solution/proof.toml");
+    let record = read(&course, "solution/verification.toml");
     let compiler = record
         .lines()
         .find(|line| line.starts_with("compiler"))
@@ -200,7 +199,7 @@ fn a_sample_judges_the_stub_the_solution_and_seeded_wrong_answers() {
     course.clear_cache();
     course.change(
         "one",
-        "solution/proof.toml",
+        "solution/verification.toml",
         compiler,
         "compiler = \"1.2.3 elsewhere\"",
     );
@@ -215,7 +214,7 @@ fn a_full_run_checks_cargo_parity_everywhere_and_records_its_date() {
     let checked = course.check(&["--format", "json", "--write"]);
     assert_eq!(checked.code, Some(0));
     let agreed = || {
-        read(&course, "solution/proof.toml")
+        read(&course, "solution/verification.toml")
             .matches("cargo = true")
             .count()
     };

@@ -20,6 +20,7 @@ pub mod names;
 mod placement;
 mod plan_guide;
 pub mod project;
+mod record;
 mod roadmap;
 mod section;
 mod term_search;
@@ -55,6 +56,7 @@ pub(crate) use manifest::Messages;
 pub use names::{did_you_mean, is_name, unknown};
 pub use placement::{Question, Subject};
 pub use plan_guide::{Level, PlanGuide, Syllabus};
+pub use record::{LEGACY_RECORD_FILES, RECORD_FILE, Record, Verification, VerifiedTarget};
 pub use roadmap::schedule::{ScheduleStatus, ScheduledBlock, schedule_blocks, schedule_status};
 pub use roadmap::{BlockExercises, Phase, Practice, Roadmap};
 pub use topic::{Section, Topic};
@@ -369,36 +371,6 @@ impl Course {
         let path = format!("{}/wrong/{name}.diff", exercise.solution_dir());
         let text = self.bundle.text(&path)?;
         Ok(WrongAnswer::parse(name, &text))
-    }
-
-    /// Loads an exercise's expected failures, if they have been recorded.
-    ///
-    /// # Errors
-    /// Fails if the record exists but is unreadable or malformed.
-    pub fn expected_failures(
-        &self,
-        exercise: &Exercise,
-    ) -> Result<Option<ExpectedFailures>, CourseError> {
-        let path = Self::expected_failures_path(exercise);
-        if !self.bundle.contains(&path) {
-            return Ok(None);
-        }
-        let mut failures: ExpectedFailures = self.bundle.toml(&path)?;
-        let messages = Self::messages_path(exercise);
-        if self.bundle.contains(&messages) {
-            failures.add_messages(self.bundle.toml(&messages)?);
-        }
-        Ok(Some(failures))
-    }
-
-    /// Returns the path of `messages.toml`, relative to the course root.
-    pub fn messages_path(exercise: &Exercise) -> String {
-        format!("{}/wrong/messages.toml", exercise.solution_dir())
-    }
-
-    /// Returns the path of `failing.toml`, relative to the course root.
-    pub fn expected_failures_path(exercise: &Exercise) -> String {
-        format!("{}/wrong/failing.toml", exercise.solution_dir())
     }
 
     /// Returns the text to show after an exercise passes, or an empty string if there is none.

@@ -229,8 +229,9 @@ fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<
         ));
         notes.extend(unseen.into_iter().filter(|_| verbose));
     }
-    if report.exercises.len() == course.exercises().len() {
-        let last = check::last_full_run(course.bundle()).unwrap_or_else(|| "never".into());
+    if report.exercises.len() == course.exercises().len()
+        && let Some(last) = check::last_full_run(course.bundle())
+    {
         notes.push(format!(
             "Last full run: {last} (`backlings dev check --full --write`)"
         ));

@@ -69,8 +69,16 @@ fn dev_check_verifies_every_cause() {
     assert!(passed, "{report}");
     let (passed, report) = check(&["--records"]);
     assert!(passed, "{report}");
-    let proof = fs::read_to_string(course_file(&project, "solutions", "hot_tenant/proof.toml"));
-    assert_mentions(&proof.unwrap(), &["fix-for-bad_pod", "cargo = true"]);
+    let record = fs::read_to_string(course_file(&project, "solutions", "verification.toml"));
+    assert_mentions(
+        &record.unwrap(),
+        &[
+            "[bad_pod]",
+            "[hot_tenant]",
+            "fix-for-bad_pod",
+            "cargo = true",
+        ],
+    );
 
     assert!(project.init(&[]).status.success());
     write(&project.folder(NAME).join("seed.txt"), "3001\n");

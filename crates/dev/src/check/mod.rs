@@ -27,7 +27,6 @@ use std::path::Path;
 use verify::{calibration, expectations, run};
 
 use cache::fingerprint::Keys;
-use cache::proof::VerificationRecord;
 use target::{ExerciseCheck, Target, TargetKind, TargetResult, TargetResults};
 use verify::cargo_parity::{CargoParity, ParityJob};
 use verify::run::{Item, RunOutput};
@@ -124,13 +123,18 @@ impl Checker<'_> {
                 Scope::Records => TargetResults::new(),
                 _ => cache.get(exercise),
             };
-            let proof = VerificationRecord::read(self.course, exercise).filter(|_| !full);
+            let record = self
+                .course
+                .record(exercise)
+                .ok()
+                .flatten()
+                .filter(|_| !full);
             let mut check = ExerciseCheck::new(
                 self.course,
                 exercise,
                 &keys,
                 known,
-                proof.as_ref(),
+                record.as_ref(),
                 options.names,
             );
             if can_run(exercise) {

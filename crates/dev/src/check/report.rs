@@ -1,9 +1,8 @@
 //! Combines the results of the static checks and the judged targets into a report.
 
 use backlings_course::causes::OTHER_FIX;
-use backlings_course::{BrokenExercise, Course, Exercise, ExpectedFailures, HouseRule};
+use backlings_course::{BrokenExercise, Exercise, ExpectedFailures, HouseRule};
 
-use super::cache::proof::VerificationRecord;
 use super::finding::{Finding, Rule};
 use super::lint::{figures, layout, metadata, prose, terms};
 use super::target::{ExerciseCheck, TargetKind};
@@ -176,8 +175,7 @@ impl Checker<'_> {
             }),
             near_limit: near_limit.collect(),
             expected_failures,
-            unrecorded: can_run(exercise)
-                && self.proof(check, compiler).is_some_and(|(_, new)| new),
+            unrecorded: can_run(exercise) && self.is_unrecorded(check, compiler),
         }
     }
 
@@ -185,17 +183,17 @@ impl Checker<'_> {
     /// ones.
     fn stale(&self, exercise: &Exercise, seen: Option<&ExpectedFailures>) -> Option<Finding> {
         let seen = seen?;
-        let place = Course::expected_failures_path(exercise);
+        let place = exercise.record_path();
         let what = match self.course.expected_failures(exercise) {
             Ok(Some(known)) => format!(
-                "file is out of date ({}): run `backlings dev check --write` to update it",
+                "the expected failures are out of date ({}): run `backlings dev check --write` to update them",
                 known.difference(seen, exercise.varies)?
             ),
             Ok(None) if seen.wrong.is_empty() && !self.course.enforces(HouseRule::WrongAnswers) => {
                 return None;
             }
             Ok(None) => {
-                "file is missing: run `backlings dev check --write` to create it".to_string()
+                "the expected failures are missing: run `backlings dev check --write` to record them".to_string()
             }
             Err(error) => {
                 format!("{error}; run `backlings dev check --write` to regenerate the file")
@@ -216,6 +214,6 @@ fn unverified(check: &ExerciseCheck<'_>) -> Option<Finding> {
             stale.join(", "),
             check.exercise.name
         );
-        Finding::new(Rule::Record, VerificationRecord::path(check.exercise), what)
+        Finding::new(Rule::Record, check.exercise.record_path(), what)
     })
 }

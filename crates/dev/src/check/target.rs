@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use backlings_course::{
     ContentHash, Course, CourseError, Exercise, ExpectedFailure, ExpectedFailures, File, HouseRule,
+    Record,
 };
 use serde::{Deserialize, Serialize};
 
-use super::cache::fingerprint;
 use super::cache::fingerprint::Keys;
-use super::cache::proof::VerificationRecord;
+use super::cache::{fingerprint, record};
 use super::finding::{Finding, Rule};
 
 /// A part of an exercise that is verified independently. A wrong answer serializes as its file
@@ -141,24 +141,18 @@ impl<'a> ExerciseCheck<'a> {
         exercise: &'a Exercise,
         keys: &Keys<'_>,
         known: &TargetResults,
-        recorded: Option<&VerificationRecord>,
+        recorded: Option<&Record>,
         names: bool,
     ) -> Self {
         // The static checks report unreadable files.
         let context = keys.exercise(course, exercise);
         let targets = context.and_then(|context| targets(course, exercise, context, names));
         let targets = targets.unwrap_or_default();
-        let expected_failures = course.expected_failures(exercise).ok().flatten();
         let results = targets.iter().filter_map(|target| {
             let own = known
                 .get(&target.kind)
                 .filter(|result| result.key == target.key && result.is_reusable());
-            let outcome = expected_failures
-                .as_ref()
-                .and_then(|known| target.kind.expected(known));
-            let verified = recorded
-                .zip(outcome)
-                .and_then(|(proof, outcome)| proof.result(&target.kind, &target.key, outcome));
+            let verified = recorded.and_then(|recorded| record::result(recorded, target));
             let result = match (own.cloned(), verified) {
                 (Some(mut own), Some(verified)) if own.compiler == verified.compiler => {
                     own.cargo |= verified.cargo;

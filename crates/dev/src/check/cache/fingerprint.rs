@@ -48,8 +48,8 @@ pub(crate) fn target_key(context: ContentHash, kind: &TargetKind, files: &[File]
     hash(&context.to_string(), files).to_string()
 }
 
-/// Combines a target's key with its outcome, so that editing `failing.toml` or `messages.toml` by
-/// hand invalidates the record.
+/// Combines a target's key with its outcome, so that editing the expected failures by hand
+/// invalidates the record.
 pub(crate) fn seal(key: &str, outcome: &ExpectedFailure) -> String {
     let tests = outcome.tests.join(" ");
     let parts = [key, &outcome.verdict, &tests].map(|part| ("", part.as_bytes()));

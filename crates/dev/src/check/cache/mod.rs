@@ -2,5 +2,5 @@
 
 pub(crate) mod fingerprint;
 pub(crate) mod local;
-pub(crate) mod proof;
+pub(crate) mod record;
 pub mod write;

@@ -1,12 +1,13 @@
 //! Implements `--write`, which saves expected failures, verification records and the date of the
 //! last full run in the course.
 
-use std::path::Path;
+use std::fs;
+use std::path::{Path, PathBuf};
 
 use backlings_base::fs_util;
-use backlings_course::{Bundle, Course, ExpectedFailures};
+use backlings_course::{Bundle, Exercise, LEGACY_RECORD_FILES, Record};
 
-use super::proof::{self, VerificationRecord};
+use super::record;
 use crate::check::target::ExerciseCheck;
 use crate::check::{CheckError, Checker, can_run};
 
@@ -21,52 +22,38 @@ pub fn last_full_run(bundle: &Bundle) -> Option<String> {
 }
 
 impl Checker<'_> {
-    /// Writes each exercise's expected failures and verification record, if they have changed.
+    /// Writes the records that have changed or are still in the old format.
     pub(in crate::check) fn write(
         &self,
         checks: &[ExerciseCheck<'_>],
         compiler: &str,
     ) -> Result<(), CheckError> {
-        for check in checks.iter().filter(|check| can_run(check.exercise)) {
+        for check in checks {
             let exercise = check.exercise;
-            let Some(seen) = check.observed_failures() else {
+            let known = self.course.record(exercise).ok().flatten();
+            let Some(record) = updated(known, check, compiler) else {
                 continue;
             };
-            let known = self.course.expected_failures(exercise).ok().flatten();
-            let differs =
-                |known: &ExpectedFailures| known.difference(&seen, exercise.varies).is_some();
-            if known.as_ref().is_none_or(differs) {
-                self.write_file(&Course::expected_failures_path(exercise), &seen.to_toml())?;
+            let path = exercise.record_path();
+            let text = self.course.record_file_with(exercise, record);
+            if !self.course.bundle().text(&path).is_ok_and(|it| it == text) {
+                self.write_file(&path, &text)?;
             }
-            if known.is_none_or(|known| known.messages_toml() != seen.messages_toml()) {
-                self.write_file(&Course::messages_path(exercise), &seen.messages_toml())?;
-            }
-            if let Some((text, true)) = self.proof(check, compiler) {
-                self.write_file(&VerificationRecord::path(exercise), &text)?;
-            }
+            self.remove_legacy_record(exercise)?;
         }
         Ok(())
     }
 
-    /// Returns the text of an exercise's verification record, and whether it differs from the file
-    /// in the course.
-    pub(in crate::check) fn proof(
+    /// Returns whether an exercise's record lists other targets as verified than this check does.
+    pub(in crate::check) fn is_unrecorded(
         &self,
         check: &ExerciseCheck<'_>,
         compiler: &str,
-    ) -> Option<(String, bool)> {
-        let recorded = self
-            .course
-            .expected_failures(check.exercise)
-            .ok()
-            .flatten()?;
-        let text = proof::to_toml(&check.results, &recorded, compiler);
-        let known = self
-            .course
-            .bundle()
-            .text(&VerificationRecord::path(check.exercise));
-        let new = known.is_ok_and(|known| known == text);
-        Some((text, !new))
+    ) -> bool {
+        let known = self.course.record(check.exercise).ok().flatten();
+        known.is_some_and(|known| {
+            known.verification != record::verification(&check.results, &known.failures, compiler)
+        })
     }
 
     /// Records that a full run passed today.
@@ -78,16 +65,47 @@ impl Checker<'_> {
         self.write_file(FULL_RUN, &text)
     }
 
+    fn remove_legacy_record(&self, exercise: &Exercise) -> Result<(), CheckError> {
+        let dir = self.path(&exercise.solution_dir());
+        let paths = LEGACY_RECORD_FILES.iter().map(|name| dir.join(name));
+        for path in paths.filter(|path| path.exists()) {
+            fs::remove_file(&path).map_err(|source| write_error(&path, source))?;
+        }
+        Ok(())
+    }
+
     fn write_file(&self, path: &str, text: &str) -> Result<(), CheckError> {
-        let path = self
-            .course
-            .bundle()
-            .dir()
-            .unwrap_or(Path::new("."))
-            .join(path);
-        fs_util::write(&path, text).map_err(|source| CheckError::Write {
-            path: path.display().to_string(),
-            source,
-        })
+        let path = self.path(path);
+        fs_util::write(&path, text).map_err(|source| write_error(&path, source))
+    }
+
+    fn path(&self, path: &str) -> PathBuf {
+        let dir = self.course.bundle().dir();
+        dir.unwrap_or(Path::new(".")).join(path)
+    }
+}
+
+/// Returns the record to save. An exercise that couldn't be judged keeps the `known` one.
+fn updated(known: Option<Record>, check: &ExerciseCheck<'_>, compiler: &str) -> Option<Record> {
+    let exercise = check.exercise;
+    let Some(seen) = check.observed_failures().filter(|_| can_run(exercise)) else {
+        return known;
+    };
+    let failures = match known.map(|known| known.failures) {
+        Some(known) if known.difference(&seen, exercise.varies).is_none() => {
+            known.with_messages_of(seen)
+        }
+        _ => seen,
+    };
+    Some(Record {
+        verification: record::verification(&check.results, &failures, compiler),
+        failures,
+    })
+}
+
+fn write_error(path: &Path, source: std::io::Error) -> CheckError {
+    CheckError::Write {
+        path: path.display().to_string(),
+        source,
     }
 }

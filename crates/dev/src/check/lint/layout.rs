@@ -1,10 +1,9 @@
 //! Checks the course's directories for missing and unexpected files.
 
-use backlings_course::{Course, Exercise, HouseRule, Topic};
+use backlings_course::{Course, Exercise, HouseRule, LEGACY_RECORD_FILES, RECORD_FILE, Topic};
 use backlings_study::interview::design::Material;
 
 use super::prose::too_short;
-use crate::check::cache::proof::VerificationRecord;
 use crate::check::cache::write::FULL_RUN;
 use crate::check::finding::{Finding, Rule};
 
@@ -111,7 +110,7 @@ fn outside_causes(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let what = "unexpected file: move it to the directory of one of the `causes`, or remove it";
     let paths = course.bundle().list(&root).unwrap_or_default().into_iter();
     paths
-        .filter(|path| !is_known(path))
+        .filter(|path| !is_known(path) && *path != exercise.record_path())
         .map(|path| Finding::new(Rule::Files, path, what))
         .collect()
 }
@@ -137,11 +136,8 @@ fn directory(course: &Course, dir: &str, wanted: &[&str]) -> Vec<Finding> {
         .iter()
         .filter(|path| {
             let name = name(path);
-            let made = |file: &str| {
-                file.ends_with(".diff") || ["failing.toml", "messages.toml"].contains(&file)
-            };
-            let kept =
-                name == VerificationRecord::FILE || name.strip_prefix("wrong/").is_some_and(made);
+            let is_record = name == RECORD_FILE || LEGACY_RECORD_FILES.contains(&name.as_str());
+            let kept = is_record || name.starts_with("wrong/") && name.ends_with(".diff");
             let in_solution = dir.starts_with("solutions/");
             !(in_solution && kept || wanted.contains(&name.as_str()))
         })
