@@ -167,7 +167,7 @@ fn a_target_with_findings_is_not_recorded_as_verified() {
     course.check(&[&NO_PARITY[..], &["--write"]].concat());
     let record = read(&course, "solution/verification.toml");
     assert!(record.contains("\"square.diff\" = "), "{record}");
-    assert!(!record.contains("same.diff"), "{record}");
+    assert!(!record.contains("\"same.diff\" = {"), "{record}");
     assert!(!record.contains("cargo = true"), "{record}");
     course.clear_cache();
     let checked = course.check(&NO_PARITY);

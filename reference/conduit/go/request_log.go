@@ -1,0 +1,41 @@
+package main
+
+import (
+	"crypto/rand"
+	"log/slog"
+	"net/http"
+	"time"
+)
+
+// logRequests is middleware that gives each request an ID and logs one line for it.
+func logRequests(logger *slog.Logger, next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		started := time.Now()
+		// Unlike a counter, a random ID doesn't repeat after a restart.
+		requestID := rand.Text()
+		w.Header().Set("X-Request-Id", requestID)
+
+		recorder := &statusRecorder{ResponseWriter: w, status: http.StatusOK}
+		next.ServeHTTP(recorder, r)
+
+		// The query string, headers and body are left out because they may contain secrets.
+		logger.Info("request",
+			"request_id", requestID,
+			"method", r.Method,
+			"path", r.URL.Path,
+			"status", recorder.status,
+			"duration_ms", float64(time.Since(started).Microseconds())/1000,
+		)
+	})
+}
+
+// statusRecorder remembers the status, which a ResponseWriter doesn't expose.
+type statusRecorder struct {
+	http.ResponseWriter
+	status int
+}
+
+func (r *statusRecorder) WriteHeader(status int) {
+	r.status = status
+	r.ResponseWriter.WriteHeader(status)
+}
