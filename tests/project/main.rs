@@ -11,6 +11,7 @@ mod cross;
 mod install;
 mod kit;
 mod package;
+mod reference;
 #[path = "../common/skip.rs"]
 mod skip;
 
