@@ -5,7 +5,9 @@ use std::path::Path;
 use backlings_base::supervise::Supervisor;
 use backlings_course::{Course, LabServer, escape_controls};
 use backlings_judge::labs::find_server;
-use backlings_judge::{EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Toolchain, real_tools};
+use backlings_judge::{
+    EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Toolchain, disk_use, real_tools, self_test,
+};
 use backlings_ui::output;
 use backlings_workspace::{Context, STATE, Workspace};
 use serde::Serialize;
@@ -184,7 +186,7 @@ fn self_test(cwd: &Path, workspace: Option<&Workspace>, course: &Course) -> Opti
     };
     let supervisor = Supervisor::from_current_exe().ok()?;
     Some(
-        match Judge::new(supervisor, dir, &state).self_test(course) {
+        match self_test::run(&Judge::new(supervisor, dir, &state), course) {
             Ok(()) => Finding::good(
                 NAME,
                 "a sample program compiles, links and passes its tests",
@@ -255,7 +257,8 @@ pub(crate) fn workspace(opened: Option<anyhow::Result<Context>>) -> Finding {
 /// Reports the size of the workspace's cache.
 pub(crate) fn cache(workspace: &Workspace) -> Option<Finding> {
     let supervisor = Supervisor::from_current_exe().ok()?;
-    let size = Judge::new(supervisor, workspace.root(), &workspace.state()).cache_size();
+    let judge = Judge::new(supervisor, workspace.root(), &workspace.state());
+    let size = disk_use::cache_size(&judge);
     let detail = format!(
         "{} in {STATE}/cache ({} of dependencies)",
         format_size(size.total),

@@ -5,7 +5,7 @@ use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::supervise::Cancel;
 use backlings_course::{Exercise, RealCheck};
 use backlings_judge::real_tools::{Outcome, Report, Request};
-use backlings_judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind};
+use backlings_judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_use};
 use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, invocation, output, real_report};
@@ -100,7 +100,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         })?,
         Format::Text => print(&context, &exercise, &verdict, real, &sources, options)?,
     }
-    context.judge()?.evict_old_builds(&Cancel::new());
+    disk_use::evict_old_builds(&context.judge()?, &Cancel::new());
     Ok(match (exit(&verdict), real.map(|real| &real.outcome)) {
         _ if !recorded => Exit::Environment,
         (_, Some(Outcome::Environment(_))) => Exit::Environment,

@@ -3,4 +3,5 @@
 pub mod exit;
 pub mod fs_util;
 pub mod supervise;
+pub mod sync;
 pub mod text;

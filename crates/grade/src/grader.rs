@@ -2,12 +2,13 @@
 
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{Mutex, OnceLock};
 
 use anyhow::Result;
 use backlings_base::supervise::run_parallel;
+use backlings_base::sync::lock;
 use backlings_course::{ContentHash, Course, Exercise};
-use backlings_judge::{Confirmed, Fingerprints, Judge, Sources, fingerprint};
+use backlings_judge::{Confirmed, Fingerprints, Judge, Sources, fingerprint, untrusted};
 
 use super::journal::Header;
 use super::verdict::GradeVerdict;
@@ -69,7 +70,7 @@ impl Grader<'_> {
         let journal_id =
             ContentHash::of([("", journal.path.as_os_str().as_encoded_bytes())]).to_small_int();
         let shared = Mutex::new(&mut journal);
-        let lock_journal = || shared.lock().unwrap_or_else(PoisonError::into_inner);
+        let lock_journal = || lock(&shared);
         let (judged, failed) = (AtomicUsize::new(0), OnceLock::new());
         let grade = |worker: usize, submission: &Submission| -> Result<()> {
             let worker = format!("{journal_id}-{worker}");
@@ -151,11 +152,15 @@ impl Grader<'_> {
     fn answer(&self, task: &Task<'_>, sources: &Sources, worker: &str) -> Grade {
         let (course, exercise) = (self.course, task.exercise);
         let judge = |sources: &Sources| {
-            self.judge
-                .judge_untrusted(course, exercise, sources, worker, self.sandboxed)
-                .map_err(|error| {
-                    Grade::new(exercise, GradeVerdict::Environment, &error.to_string())
-                })
+            untrusted::judge(
+                self.judge,
+                course,
+                exercise,
+                sources,
+                worker,
+                self.sandboxed,
+            )
+            .map_err(|error| Grade::new(exercise, GradeVerdict::Environment, &error.to_string()))
         };
         let judge_solution = || {
             let solution = Sources::from_files(course.solution(exercise).ok()?);

@@ -10,8 +10,9 @@ use std::path::{Path, PathBuf};
 
 use backlings_base::supervise::Cancel;
 
+use super::Judge;
+use super::compile::{BINARIES, INCREMENTAL};
 use super::sources::staging;
-use super::{BINARIES, INCREMENTAL, Judge};
 
 /// The number of exercises whose build outputs are kept.
 const KEPT_BUILDS: usize = 8;
@@ -24,59 +25,57 @@ pub struct CacheSize {
     pub dependencies: u64,
 }
 
-impl Judge {
-    /// Deletes the build outputs of all but the most recently judged exercises. This can take a
-    /// while, so call it after showing a verdict. Errors are ignored, because the next call tries
-    /// again.
-    pub fn evict_old_builds(&self, cancel: &Cancel) {
-        let mut builds = Vec::new();
-        for (name, paths) in self.build_outputs() {
-            // Anything that doesn't belong to an exercise may be a running compiler's temporary file.
-            if let Some(used) = staging::last_used(&self.cache, &name) {
-                builds.push((Reverse(used), name, paths));
-            }
-        }
-        builds.sort();
-        for (_, name, paths) in builds.iter().skip(KEPT_BUILDS) {
-            if cancel.is_cancelled() {
-                return;
-            }
-            // Skip an exercise that another thread or process is judging.
-            if let Some(_lock) = staging::try_lock(&self.cache, name) {
-                paths.iter().for_each(|path| remove(path));
-            }
+/// Deletes the build outputs of all but the most recently judged exercises. This can take a
+/// while, so call it after showing a verdict. Errors are ignored, because the next call tries
+/// again.
+pub fn evict_old_builds(judge: &Judge, cancel: &Cancel) {
+    let mut builds = Vec::new();
+    for (name, paths) in build_outputs(judge) {
+        // Anything that doesn't belong to an exercise may be a running compiler's temporary file.
+        if let Some(used) = staging::last_used(&judge.cache, &name) {
+            builds.push((Reverse(used), name, paths));
         }
     }
+    builds.sort();
+    for (_, name, paths) in builds.iter().skip(KEPT_BUILDS) {
+        if cancel.is_cancelled() {
+            return;
+        }
+        // Skip an exercise that another thread or process is judging.
+        if let Some(_lock) = staging::try_lock(&judge.cache, name) {
+            paths.iter().for_each(|path| remove(path));
+        }
+    }
+}
 
-    /// Returns the files and directories that rustc has written, grouped by exercise name.
-    fn build_outputs(&self) -> BTreeMap<String, Vec<PathBuf>> {
-        let mut outputs: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for dir in [BINARIES, INCREMENTAL] {
-            for entry in entries(&self.cache.join(dir)) {
-                if let Some(name) = entry.path().file_prefix() {
-                    let name = name.to_string_lossy().into_owned();
-                    outputs.entry(name).or_default().push(entry.path());
-                }
+/// Returns the files and directories that rustc has written, grouped by exercise name.
+fn build_outputs(judge: &Judge) -> BTreeMap<String, Vec<PathBuf>> {
+    let mut outputs: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for dir in [BINARIES, INCREMENTAL] {
+        for entry in entries(&judge.cache.join(dir)) {
+            if let Some(name) = entry.path().file_prefix() {
+                let name = name.to_string_lossy().into_owned();
+                outputs.entry(name).or_default().push(entry.path());
             }
         }
-        outputs
     }
+    outputs
+}
 
-    /// Measures the cache by visiting every file in it.
-    pub fn cache_size(&self) -> CacheSize {
-        let mut size = CacheSize {
-            total: 0,
-            dependencies: 0,
-        };
-        for entry in entries(&self.cache) {
-            let bytes = tree_size(&entry);
-            size.total += bytes;
-            if self.groups.target.ends_with(entry.file_name()) {
-                size.dependencies += bytes;
-            }
+/// Measures the cache by visiting every file in it.
+pub fn cache_size(judge: &Judge) -> CacheSize {
+    let mut size = CacheSize {
+        total: 0,
+        dependencies: 0,
+    };
+    for entry in entries(&judge.cache) {
+        let bytes = tree_size(&entry);
+        size.total += bytes;
+        if judge.groups.target.ends_with(entry.file_name()) {
+            size.dependencies += bytes;
         }
-        size
     }
+    size
 }
 
 /// Removes a file or directory. A directory is renamed first, so that rustc never sees half of it if

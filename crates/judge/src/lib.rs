@@ -1,37 +1,35 @@
 //! Compiles an exercise, runs its tests and returns a verdict. Watch mode and all other commands
 //! share this code path.
 
-pub mod evidence;
-pub mod real_tools;
-mod self_test;
-
-mod clippy;
+pub mod clippy;
+mod compile;
 mod deps;
-mod disk_use;
+pub mod disk_use;
 mod environment_error;
-mod evidence_test;
+pub mod evidence;
 pub(crate) mod external;
 pub mod fingerprint;
 pub mod labs;
 mod line_buffer;
 mod mistakes;
 mod pass_cache;
-mod project;
+pub mod project;
+pub mod real_tools;
 mod runner;
 mod rustc;
-mod server;
+pub mod self_test;
+pub mod server;
 mod sources;
 mod toolchain;
-mod untrusted;
+pub mod untrusted;
 mod verdict;
 
 pub use deps::cargo_config::group_env;
 pub use deps::install_kit;
 pub use environment_error::{INSTALL_C_TOOLCHAIN, JudgeError};
-pub(crate) use evidence_test::MAX_EVIDENCE_SIZE;
 pub use fingerprint::Fingerprints;
 pub use pass_cache::PassCache;
-pub use pass_cache::recheck::Rechecked;
+pub use pass_cache::recheck::{Rechecked, recheck};
 pub use project::{Service, needed_servers, own_port, system_stage};
 pub(crate) use runner::failure::BACKTRACE_NOTE;
 pub use runner::plan::{TestFilter, TestPlan};
@@ -52,28 +50,21 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, OnceLock};
-use std::time::Duration;
 
+use compile::BuildError;
 use deps::Groups;
-use deps::artifacts::Artifacts;
 use labs::{Servers, with_servers};
 use project::FirstBuilds;
-use runner::TestRunner;
-use runner::libtest::Format;
+use runner::binary;
+use runner::binary::TestBinary;
 use runner::plan::COMPLETE;
-use rustc::{Compilation, Compiled, Output};
+use self_test::triage;
 use self_test::triage::Triage;
 use self_test::workarounds::Workarounds;
-use sources::staging::Stage;
 use untrusted::Trust;
 
 use backlings_base::supervise::{Cancel, Cancelled, Supervisor};
-use backlings_course::{Course, Exercise, File, LabServer};
-
-/// The cache subdirectory that holds test binaries.
-const BINARIES: &str = "bin";
-/// The cache subdirectory that holds rustc's incremental compilation state.
-const INCREMENTAL: &str = "incremental";
+use backlings_course::{Course, Exercise, LabServer};
 
 /// The judge's current activity, for progress reporting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -135,27 +126,6 @@ pub struct Judge {
     /// Whether to use incremental compilation.
     incremental: bool,
     plan: TestPlan,
-}
-
-/// A compiled exercise.
-struct Built {
-    /// Holds the lock that keeps other processes from replacing the binary.
-    stage: Stage,
-    artifacts: Arc<Artifacts>,
-    original_files: Vec<File>,
-    binary: PathBuf,
-    warnings: Vec<Diagnostic>,
-    compile: Duration,
-}
-
-/// A test binary and what it needs to run.
-struct TestBinary<'a> {
-    path: &'a Path,
-    original_files: &'a [File],
-    /// Additional environment variables.
-    env: &'a [(String, String)],
-    /// The build that produced it, if it contains the learner's code.
-    built: Option<&'a Built>,
 }
 
 /// Returns the reason that an exercise can't run on this machine: a server is missing, or it
@@ -279,7 +249,7 @@ impl Judge {
         let used = self.workarounds();
         let mut verdicts = self.attempt(course, exercise, sources, times, cancel, on)?;
         for verdict in &mut verdicts {
-            match self.triage(course, exercise, verdict, &used, cancel)? {
+            match triage::triage(self, course, exercise, verdict, &used, cancel)? {
                 Triage::Confirmed => {}
                 Triage::Retry => {
                     return self.attempt(course, exercise, sources, times, cancel, on);
@@ -300,7 +270,7 @@ impl Judge {
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Vec<Verdict>, Cancelled> {
         if exercise.is_stage() {
-            return self.attempt_stage(course, exercise, sources, times, cancel, on);
+            return project::attempt(self, course, exercise, sources, times, cancel, on);
         }
         let mut verdict = Verdict::new(exercise, sources);
         verdict.filter.clone_from(&self.plan.filter);
@@ -312,7 +282,7 @@ impl Judge {
                 return Ok(vec![verdict]);
             }
         };
-        match self.build(course, exercise, sources, cancel, on) {
+        match compile::build(self, course, exercise, sources, cancel, on) {
             Ok(built) => {
                 verdict.compile = built.compile;
                 verdict.diagnostics = built.warnings.clone();
@@ -325,7 +295,7 @@ impl Judge {
                 let mut run = || {
                     let mut verdict = verdict.clone();
                     let test = |on: &mut dyn FnMut(JudgeStep), verdict: &mut Verdict| {
-                        self.test(course, exercise, &binary, cancel, on, verdict)
+                        binary::test(self, course, exercise, &binary, cancel, on, verdict)
                     };
                     with_servers(&mut leases, cancel, on, &mut verdict, test)?;
                     verdict.known_mistake =
@@ -353,7 +323,7 @@ impl Judge {
                 .prepare(course.group(exercise), course.bundle(), toolchain)
         });
         // A project takes much longer to build than its tests' crates, so it doesn't wait for them.
-        let project = !exercise.is_stage() || self.prepare_project(exercise);
+        let project = !exercise.is_stage() || project::prepare(self, exercise);
         group && project
     }
 
@@ -370,137 +340,9 @@ impl Judge {
         Ok(self.toolchain.get_or_init(|| found))
     }
 
-    /// Returns the path of the exercise's most recently compiled test binary.
-    fn binary(&self, exercise: &Exercise) -> PathBuf {
-        self.cache.join(BINARIES).join(&exercise.name)
-    }
-
     /// Returns the linker to use, if it is not rustc's default.
     pub fn linker(&self) -> Option<String> {
         self.workarounds().linker
-    }
-
-    fn build(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        sources: &Sources,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<Built, BuildError> {
-        // The dependencies may have been built by a different compiler, or the incremental cache
-        // may be corrupt. In that case, rebuild everything once.
-        let mut retried = false;
-        loop {
-            match self.try_build(course, exercise, sources, cancel, on) {
-                Ok(built) => return Ok(built),
-                Err(TryBuildError::Failed(error)) => return Err(error),
-                Err(TryBuildError::Stale) if retried => {
-                    return Err(BuildError::Environment(EnvironmentError::new(
-                        "the compiler rejects the dependencies that it just built",
-                        "delete .backlings/cache, then save again",
-                    )));
-                }
-                Err(TryBuildError::Stale) => {
-                    self.groups.forget(course.group(exercise));
-                    let _ =
-                        std::fs::remove_dir_all(self.cache.join(INCREMENTAL).join(&exercise.name));
-                    retried = true;
-                }
-            }
-        }
-    }
-
-    fn try_build(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        sources: &Sources,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<Built, TryBuildError> {
-        let toolchain = self.toolchain()?;
-        let group = course.group(exercise);
-        let artifacts = self
-            .groups
-            .ready(group, course.bundle(), toolchain, cancel, on)?;
-        let mut original_files = course.original_files(exercise)?;
-        self.trust.guard(&mut original_files);
-        let stage = Stage::create(
-            &self.cache,
-            exercise,
-            &sources.files,
-            &original_files,
-            cancel,
-            &mut || on(JudgeStep::Waiting),
-        )?;
-
-        on(JudgeStep::Compiling);
-        self.cache_dir(BINARIES)?;
-        let binary = self.binary(exercise);
-        let incremental = self.cache_dir(INCREMENTAL)?.join(&exercise.name);
-        let path = binary.clone();
-        let output = match self.trust {
-            Trust::Trusted => Output::Binary {
-                path,
-                incremental: (self.incremental && stage.is_locked).then_some(incremental),
-            },
-            Trust::Untrusted { .. } => Output::Untrusted {
-                path,
-                scratch: self.cache_dir("tmp")?,
-            },
-        };
-        let compilation = self.compilation(
-            &toolchain.rustc,
-            &stage,
-            course,
-            exercise,
-            &artifacts,
-            output,
-        );
-        let (compiled, compile) =
-            rustc::compile(&self.supervisor_for(binary.parent()), &compilation, cancel)?;
-        self.trust.remove_secrets(&stage, exercise)?;
-        match compiled {
-            Compiled::Done(warnings) => Ok(Built {
-                stage,
-                artifacts,
-                original_files,
-                binary,
-                warnings,
-                compile,
-            }),
-            Compiled::Rejected(messages) => Err(TryBuildError::Failed(BuildError::Compile(
-                messages, compile,
-            ))),
-            Compiled::Stale => Err(TryBuildError::Stale),
-            Compiled::EnvironmentError(environment) => Err(environment.into()),
-            Compiled::Cancelled => Err(Cancelled.into()),
-        }
-    }
-
-    fn compilation<'a>(
-        &self,
-        program: &'a Path,
-        stage: &'a Stage,
-        course: &'a Course,
-        exercise: &'a Exercise,
-        artifacts: &'a Artifacts,
-        output: Output,
-    ) -> Compilation<'a> {
-        Compilation {
-            program,
-            root: &stage.root,
-            source: exercise.root_path(),
-            name: &exercise.name,
-            package: stage.data.clone().unwrap_or_else(|| stage.root.clone()),
-            features: &exercise.features,
-            allow: course.allowed_lints(),
-            artifacts,
-            linker: self.linker(),
-            output,
-            width: Some(self.width.load(Ordering::Relaxed)).filter(|width| *width > 0),
-        }
     }
 
     /// Returns the saved workarounds for this machine.
@@ -511,98 +353,10 @@ impl Judge {
         })
     }
 
-    /// Runs the tests and records the results in `verdict`.
-    fn test(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        binary: &TestBinary<'_>,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-        verdict: &mut Verdict,
-    ) -> Result<(), Cancelled> {
-        let scratch = match self.cache_dir("tmp") {
-            Ok(scratch) => scratch,
-            Err(error) => {
-                verdict.kind = EnvironmentError::from(error).into();
-                return Ok(());
-            }
-        };
-        let format = self.workarounds().format;
-        let endpoints = verdict.endpoints.clone();
-        let data = binary.built.and_then(|built| built.stage.data.as_deref());
-        cancel.with_child(|stop| {
-            let tests = TestRunner {
-                supervisor: &self.test_supervisor(data),
-                binary: binary.path.into(),
-                exercise,
-                endpoints: &endpoints,
-                env: binary.env,
-                seed: self.seed,
-                own: self.trust == Trust::Trusted,
-                backtrace: false,
-                format,
-                scratch: &scratch,
-                data,
-                plan: &self.plan,
-                cancel,
-                stop,
-            };
-            on(JudgeStep::Testing { done: 0, total: 0 });
-            let expected = || match format {
-                Format::Json => tests.list_required_tests(),
-                Format::Plain => Ok(tests_from_source(exercise, binary.original_files)),
-            };
-            match tests.run(&expected, on) {
-                Ok((results, expected)) => {
-                    verdict.fill(results, &expected, &self.plan, exercise);
-                    if let Some(built) = binary.built.filter(|_| self.trust == Trust::Trusted) {
-                        self.trace(course, exercise, built, &tests, verdict)?;
-                    }
-                }
-                Err(JudgeError::Environment(error)) => verdict.kind = error.into(),
-                Err(JudgeError::Cancelled) => return Err(Cancelled),
-            }
-            Ok(())
-        })
-    }
-
     fn cache_dir(&self, name: &str) -> io::Result<PathBuf> {
         let path = self.cache.join(name);
         std::fs::create_dir_all(&path)?;
         Ok(path)
-    }
-}
-
-/// Infers the required tests from the text of `tests.rs`. This is the fallback when libtest has no
-/// JSON output, because its text output doesn't say which file defines a test.
-fn tests_from_source(exercise: &Exercise, original_files: &[File]) -> Vec<String> {
-    let tests_file = original_files.iter().find(|file| file.name == "tests.rs");
-    let text = tests_file.map(|file| String::from_utf8_lossy(&file.bytes));
-    let names = backlings_course::apparent_tests(&text.unwrap_or_default());
-    let prefix = exercise.test_prefix();
-    names.iter().map(|name| format!("{prefix}{name}")).collect()
-}
-
-/// Why a build produced no test binary.
-enum BuildError {
-    Compile(Vec<Diagnostic>, Duration),
-    Environment(EnvironmentError),
-    Cancelled,
-}
-
-/// Why one build attempt failed. Only a stale cache is worth a retry.
-enum TryBuildError {
-    Failed(BuildError),
-    Stale,
-}
-
-impl<E: Into<JudgeError>> From<E> for TryBuildError {
-    fn from(error: E) -> Self {
-        Self::Failed(match error.into() {
-            JudgeError::Cancelled => BuildError::Cancelled,
-            JudgeError::Environment(error) => BuildError::Environment(error),
-        })
     }
 }
 

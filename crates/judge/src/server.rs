@@ -14,6 +14,8 @@ use super::{
     BACKTRACE_NOTE, BuildError, Judge, JudgeError, JudgeStep, Service, Sources, Verdict,
     VerdictKind, clean_env, set_env,
 };
+use crate::self_test::triage;
+use crate::{compile, project};
 
 /// The supervisor needs a wall-clock limit, but a server runs until the learner stops it.
 pub(super) const NO_TIME_LIMIT: Duration = Duration::from_secs(365 * 24 * 60 * 60);
@@ -45,106 +47,104 @@ impl ServerBuild {
     }
 }
 
-impl Judge {
-    /// Compiles `sources` without running the tests. If that fails, returns a verdict that explains
-    /// why.
-    pub fn build_server(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        sources: &Sources,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<Result<ServerBuild, Verdict>, Cancelled> {
-        if exercise.is_stage() {
-            return self.build_system(course, exercise, sources, cancel, on);
-        }
-        let mut retried = false;
-        loop {
-            let mut verdict = Verdict::new(exercise, sources);
-            let used = self.workarounds();
-            match self.build(course, exercise, sources, cancel, on) {
-                Ok(built) => {
-                    return Ok(Ok(ServerBuild {
-                        binary: built.binary,
-                        data: built.stage.data.clone(),
-                        env: Vec::new(),
-                        servers: Vec::new(),
-                        _lock: Lock::Exercise {
-                            _stage: built.stage,
-                        },
-                    }));
-                }
-                Err(BuildError::Compile(diagnostics, _)) => {
-                    verdict.diagnostics = diagnostics;
-                    verdict.kind = VerdictKind::CompileFailed;
-                }
-                Err(BuildError::Environment(error)) => verdict.kind = error.into(),
-                Err(BuildError::Cancelled) => return Err(Cancelled),
-            }
-            match self.triage(course, exercise, &verdict, &used, cancel)? {
-                Triage::Retry if !retried => {
-                    retried = true;
-                    continue;
-                }
-                Triage::EnvironmentError(error) => verdict.blame(error),
-                Triage::Retry | Triage::Confirmed => {}
-            }
-            return Ok(Err(verdict));
-        }
+/// Compiles `sources` without running the tests. If that fails, returns a verdict that explains
+/// why.
+pub fn build(
+    judge: &Judge,
+    course: &Course,
+    exercise: &Exercise,
+    sources: &Sources,
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<Result<ServerBuild, Verdict>, Cancelled> {
+    if exercise.is_stage() {
+        return project::build_system(judge, course, exercise, sources, cancel, on);
     }
+    let mut retried = false;
+    loop {
+        let mut verdict = Verdict::new(exercise, sources);
+        let used = judge.workarounds();
+        match compile::build(judge, course, exercise, sources, cancel, on) {
+            Ok(built) => {
+                return Ok(Ok(ServerBuild {
+                    binary: built.binary,
+                    data: built.stage.data.clone(),
+                    env: Vec::new(),
+                    servers: Vec::new(),
+                    _lock: Lock::Exercise {
+                        _stage: built.stage,
+                    },
+                }));
+            }
+            Err(BuildError::Compile(diagnostics, _)) => {
+                verdict.diagnostics = diagnostics;
+                verdict.kind = VerdictKind::CompileFailed;
+            }
+            Err(BuildError::Environment(error)) => verdict.kind = error.into(),
+            Err(BuildError::Cancelled) => return Err(Cancelled),
+        }
+        match triage::triage(judge, course, exercise, &verdict, &used, cancel)? {
+            Triage::Retry if !retried => {
+                retried = true;
+                continue;
+            }
+            Triage::EnvironmentError(error) => verdict.blame(error),
+            Triage::Retry | Triage::Confirmed => {}
+        }
+        return Ok(Err(verdict));
+    }
+}
 
-    /// Runs a server until it exits or is canceled, and passes each line that it prints to `print`.
-    pub fn run_server(
-        &self,
-        exercise: &Exercise,
-        build: ServerBuild,
-        test: &ServerTest,
-        port: u16,
-        cancel: &Cancel,
-        print: &mut dyn FnMut(&str),
-    ) -> Result<Termination, JudgeError> {
-        let program = self.cache_dir("serve")?.join(format!("server-{port}"));
-        let (data, servers) = (build.data.clone(), build.servers.clone());
-        let mut env = clean_env();
-        for (name, value) in &build.env {
-            // The learner's own environment overrides a project's configuration.
-            if name.starts_with("BACKLINGS_") || std::env::var_os(name).is_none() {
-                set_env(&mut env, name, value);
-            }
+/// Runs a server until it exits or is canceled, and passes each line that it prints to `print`.
+pub fn run(
+    judge: &Judge,
+    exercise: &Exercise,
+    build: ServerBuild,
+    test: &ServerTest,
+    port: u16,
+    cancel: &Cancel,
+    print: &mut dyn FnMut(&str),
+) -> Result<Termination, JudgeError> {
+    let program = judge.cache_dir("serve")?.join(format!("server-{port}"));
+    let (data, servers) = (build.data.clone(), build.servers.clone());
+    let mut env = clean_env();
+    for (name, value) in &build.env {
+        // The learner's own environment overrides a project's configuration.
+        if name.starts_with("BACKLINGS_") || std::env::var_os(name).is_none() {
+            set_env(&mut env, name, value);
         }
-        build.copy_to(&program)?;
-        set_env(&mut env, PORT_VARIABLE, port.to_string());
-        if let Some(data) = &data {
-            set_env(&mut env, "CARGO_MANIFEST_DIR", data);
-        }
-        let path = test.path();
-        // With a single thread, libtest doesn't warn about a test that runs for a long time.
-        let args = [
-            path.as_str(),
-            "--exact",
-            "--ignored",
-            "--nocapture",
-            "--quiet",
-            "--test-threads=1",
-        ];
-        let mut job = Job {
-            program,
-            args: args.map(Into::into).into(),
-            dir: data.unwrap_or_else(|| self.dir.clone()),
-            env,
-            scratch: Some(self.cache_dir("tmp")?),
-            limits: limits(exercise),
-        };
-        let _leases = self.servers.connect(&servers, &mut job, cancel)?;
-        let mut output = ServerOutput::new(&path);
-        let outcome = self.supervisor.run(&job, cancel, &mut |stream, bytes| {
-            output.push(stream, bytes, print);
-        });
-        output.finish(print);
-        let _ = fs::remove_file(&job.program);
-        Ok(outcome?.termination)
     }
+    build.copy_to(&program)?;
+    set_env(&mut env, PORT_VARIABLE, port.to_string());
+    if let Some(data) = &data {
+        set_env(&mut env, "CARGO_MANIFEST_DIR", data);
+    }
+    let path = test.path();
+    // With a single thread, libtest doesn't warn about a test that runs for a long time.
+    let args = [
+        path.as_str(),
+        "--exact",
+        "--ignored",
+        "--nocapture",
+        "--quiet",
+        "--test-threads=1",
+    ];
+    let mut job = Job {
+        program,
+        args: args.map(Into::into).into(),
+        dir: data.unwrap_or_else(|| judge.dir.clone()),
+        env,
+        scratch: Some(judge.cache_dir("tmp")?),
+        limits: limits(exercise),
+    };
+    let _leases = judge.servers.connect(&servers, &mut job, cancel)?;
+    let mut output = ServerOutput::new(&path);
+    let outcome = judge.supervisor.run(&job, cancel, &mut |stream, bytes| {
+        output.push(stream, bytes, print);
+    });
+    output.finish(print);
+    let _ = fs::remove_file(&job.program);
+    Ok(outcome?.termination)
 }
 
 /// Returns the limits for a server that runs until the learner stops it.

@@ -2,8 +2,9 @@
 
 use std::collections::{HashMap, HashSet};
 use std::ops::Range;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard};
 
+use backlings_base::sync::lock;
 use backlings_course::{Course, Exercise, FULL_ROADMAP};
 use backlings_progress::Progress;
 use backlings_study::interview::Mock;
@@ -67,7 +68,7 @@ impl ExerciseList {
     }
 
     fn indices(&self) -> MutexGuard<'_, Vec<usize>> {
-        self.indices.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.indices)
     }
 
     /// Finds the exercise whose directory is `exercises/TOPIC/NAME`, if it may be added to the

@@ -6,7 +6,9 @@ use std::time::Duration;
 
 use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
 use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest};
-use backlings_judge::{Judge, JudgeError, ServerBuild, Service, Sources, system_stage};
+use backlings_judge::{
+    Judge, JudgeError, ServerBuild, Service, Sources, project, server, system_stage,
+};
 use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, invocation, output, sanitize};
@@ -122,7 +124,7 @@ impl Session {
             return format!("{verb} {}. {keys}", self.exercise.name);
         };
         let url = format!("http://127.0.0.1:{}", self.port);
-        let data = self.judge.temporary_data_dir(&self.exercise, self.port);
+        let data = project::temporary_data_dir(&self.judge, &self.exercise, self.port);
         let data = data.filter(|_| matches!(server, Server::Project(_)));
         let data = data.map_or_else(String::new, |dir| {
             format!(
@@ -145,11 +147,11 @@ impl Session {
             .is_stage()
             .then(|| system_stage(course, exercise, &sources));
         let built = if matches!(system, Some(None)) {
-            let built = judge.build_project(course, exercise, &sources, &self.quit, on);
+            let built = project::build_project(judge, course, exercise, &sources, &self.quit, on);
             built.ok()?.map(|service| Ok(Server::Project(service)))
         } else {
             let exercise = system.flatten().unwrap_or(exercise);
-            let built = judge.build_server(course, exercise, &sources, &self.quit, on);
+            let built = server::build(judge, course, exercise, &sources, &self.quit, on);
             line.clear();
             let server = |build| {
                 Ok(Server::Exercise(
@@ -208,11 +210,17 @@ impl Session {
         let (judge, exercise, port) = (&self.judge, &self.exercise, self.port);
         let ended = match server {
             Server::Exercise(build, test) => {
-                judge.run_server(exercise, build, &test, port, stop, &mut print)
+                server::run(judge, exercise, build, &test, port, stop, &mut print)
             }
-            Server::Project(service) => {
-                judge.run_service(&self.course, exercise, service, port, stop, &mut print)
-            }
+            Server::Project(service) => project::run_service(
+                judge,
+                &self.course,
+                exercise,
+                service,
+                port,
+                stop,
+                &mut print,
+            ),
         };
         let what = match ended {
             Ok(Termination::Cancelled) | Err(JudgeError::Cancelled) => return,

@@ -5,11 +5,12 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::thread::JoinHandle;
 
 use backlings_base::supervise::{Cancel, cores, run_parallel};
+use backlings_base::sync::lock;
 use backlings_course::Exercise;
 use backlings_judge::labs::client_command;
 use backlings_judge::{
     Fingerprints, Judge, JudgeStep, PassCache, Rechecked, Sources, TestPlan, Unreadable, Verdict,
-    VerdictKind, needed_servers,
+    VerdictKind, clippy, disk_use, needed_servers,
 };
 use backlings_study::skipped_lab_note;
 use backlings_workspace::{Workspace, implemented_hints, only_steps_are_missing};
@@ -120,7 +121,7 @@ impl Drop for Worker {
 
 impl Queue {
     fn lock(&self) -> MutexGuard<'_, QueueState> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.state)
     }
 
     /// Waits for the next task. Returns `None` once the queue is closed.
@@ -184,13 +185,13 @@ impl WorkerThread {
                     let judged = verdict.map(|verdict| self.judged(item, verdict, sources));
                     self.send(Message::Judged(id, judged));
                     self.prepare(item);
-                    self.judge.evict_old_builds(&cancel);
+                    disk_use::evict_old_builds(&self.judge, &cancel);
                 }
                 Task::Job(Job::Check { id, items }) => {
                     let results = self.check(id, &items, &cancel);
                     self.send(Message::Checked(id, results));
                     self.judge.servers().keep_only(&servers);
-                    self.judge.evict_old_builds(&cancel);
+                    disk_use::evict_old_builds(&self.judge, &cancel);
                 }
                 Task::Advise((item, judged)) => self.advise(item, &judged.sources, &cancel),
             }
@@ -283,9 +284,13 @@ impl WorkerThread {
 
     fn advise(&self, item: usize, sources: &Sources, cancel: &Cancel) {
         let exercise = self.exercise_list.exercise(item);
-        let advice = self
-            .judge
-            .advice(self.exercise_list.course(), exercise, sources, cancel);
+        let advice = clippy::advice(
+            &self.judge,
+            self.exercise_list.course(),
+            exercise,
+            sources,
+            cancel,
+        );
         let rendered: Vec<String> = advice
             .into_iter()
             .flatten()
@@ -339,10 +344,16 @@ impl WorkerThread {
             self.exercise_list.exercise(item),
         );
         let root = self.workspace.root();
-        let checked = self
-            .judge
-            .recheck(course, root, exercise, fingerprints, Some(known), cancel)
-            .ok()?;
+        let checked = backlings_judge::recheck(
+            &self.judge,
+            course,
+            root,
+            exercise,
+            fingerprints,
+            Some(known),
+            cancel,
+        )
+        .ok()?;
         Some(match checked {
             Rechecked::Unchanged(_) => (Checked::Passes, None),
             Rechecked::Judged { verdict, key, .. } => match verdict.kind {

@@ -2,7 +2,7 @@
 
 use backlings_base::supervise::{Cancel, run_parallel};
 use backlings_course::Exercise;
-use backlings_judge::{Fingerprints, PassCache, Rechecked};
+use backlings_judge::{Fingerprints, PassCache, Rechecked, disk_use};
 
 use super::Context;
 
@@ -35,9 +35,16 @@ impl Context {
         let known = (!force).then_some(&known);
         let fingerprints = &Fingerprints::new(course, toolchain);
         let work = |_, exercise| {
-            judge
-                .recheck(course, root, exercise, fingerprints, known, &Cancel::new())
-                .ok()
+            backlings_judge::recheck(
+                &judge,
+                course,
+                root,
+                exercise,
+                fingerprints,
+                known,
+                &Cancel::new(),
+            )
+            .ok()
         };
 
         // Record each result as it arrives, so that an interrupted check keeps its progress.
@@ -59,7 +66,7 @@ impl Context {
                 checked = Rechecked::Unreadable(workspace.explain_missing(exercise, error));
             }
             if matches!(checked, Rechecked::Judged { .. }) {
-                judge.evict_old_builds(&Cancel::new());
+                disk_use::evict_old_builds(&judge, &Cancel::new());
             }
             on(exercise);
             results[index] = Some(checked);

@@ -8,12 +8,13 @@ pub(super) mod cargo_config;
 use std::collections::HashMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Condvar, Mutex};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
 use backlings_base::fs_util;
 use backlings_base::supervise::{Cancel, Supervisor};
+use backlings_base::sync::lock;
 use backlings_course::{Bundle, ContentHash, CourseError, Group};
 use serde::{Deserialize, Serialize};
 
@@ -223,10 +224,7 @@ impl Groups {
         let canary = self.canary(&build.toolchain);
         let name = format!("group {group}");
         let work = move || {
-            let guard = shared
-                .build_lock
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner);
+            let guard = lock(&shared.build_lock);
             let built = build_and_verify(&canary, &mut build, &quit, &mut |done, total, name| {
                 shared.set(
                     &group,
@@ -344,12 +342,6 @@ impl Shared {
         lock(&self.states).insert(group.to_string(), state);
         self.changed.notify_all();
     }
-}
-
-/// Ignores poisoning. Every update is a single assignment, so a panic can't leave the data
-/// inconsistent.
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn cannot_write(path: &Path, error: &std::io::Error) -> EnvironmentError {

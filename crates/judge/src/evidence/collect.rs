@@ -10,8 +10,9 @@ use backlings_course::incident::{
 };
 use backlings_course::{Course, Exercise};
 
+use super::run::{self, MAX_EVIDENCE_SIZE};
 use super::{DASHBOARD, Dashboard, Evidence, LOGS, METRICS, RESPONSE, Response, TRACES, Text};
-use crate::{BACKTRACE_NOTE, Judge, JudgeError, JudgeStep, MAX_EVIDENCE_SIZE, Sources, Verdict};
+use crate::{BACKTRACE_NOTE, Judge, JudgeError, JudgeStep, Sources, Verdict, server};
 
 /// How many lines of the program's output an error includes.
 const OUTPUT_LINES: usize = 12;
@@ -88,12 +89,11 @@ impl Request<'_> {
         cancel: &Cancel,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Evidence, CollectError> {
-        let build = judge
-            .build_server(self.course, self.exercise, self.sources, cancel, on)
+        let build = server::build(judge, self.course, self.exercise, self.sources, cancel, on)
             .map_err(|Cancelled| CollectError::Cancelled)?
             .map_err(|verdict| CollectError::Build(Box::new(verdict)))?;
         on(JudgeStep::Testing { done: 0, total: 0 });
-        let temporary = judge.evidence_dir()?;
+        let temporary = run::evidence_dir(judge)?;
         let dir = temporary.path();
         let actions = (!self.actions.is_empty()).then(|| self.actions.join("\n"));
         let variables = [
@@ -101,7 +101,7 @@ impl Request<'_> {
             (SCENARIO_VARIABLE, self.scenario),
             (ACTIONS_VARIABLE, actions.as_deref()),
         ];
-        let outcome = judge.run_evidence_test(self.exercise, build, dir, &variables, cancel)?;
+        let outcome = run::run_evidence_test(judge, self.exercise, build, dir, &variables, cancel)?;
         // Reaching the file size limit looks like a crash, so check for it first.
         for name in [LOGS, TRACES, METRICS, DASHBOARD, RESPONSE] {
             if fs::metadata(dir.join(name)).is_ok_and(|file| file.len() > MAX_EVIDENCE_SIZE) {

@@ -4,6 +4,7 @@
 mod collect;
 mod dashboard;
 pub mod response;
+mod run;
 mod text;
 mod traces;
 

@@ -8,8 +8,9 @@ mod kit;
 mod tokens;
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
+use std::sync::Mutex;
 
+use backlings_base::sync::lock;
 use backlings_course::project::STATEMENT;
 use backlings_course::{ContentHash, Course, CourseError, Exercise, Group};
 
@@ -100,7 +101,7 @@ impl<'a> Fingerprints<'a> {
     }
 
     fn group(&self, group: &'a Group) -> Result<ContentHash, CourseError> {
-        let mut groups = self.groups.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut groups = lock(&self.groups);
         if let Some(known) = groups.get(group.name.as_str()) {
             return Ok(*known);
         }

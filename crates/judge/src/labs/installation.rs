@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::process::Command;
-use std::sync::{Mutex, PoisonError};
+use std::sync::Mutex;
 
 use backlings_base::supervise::{self, User};
+use backlings_base::sync::lock;
 use backlings_course::{Exercise, LabServer};
 
 use super::{postgres, rabbitmq};
@@ -82,7 +83,7 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
             "Run backlings in WSL to do the labs.",
         ));
     }
-    let mut found = FOUND.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut found = lock(&FOUND);
     if let Some(program) = found.get(product) {
         return Ok(program.clone());
     }

@@ -11,12 +11,13 @@ mod redis;
 mod script;
 
 use std::ffi::OsString;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, MutexGuard};
 
 pub use installation::{client_command, find_server, missing_server};
 pub use instance::Endpoint;
 
 use backlings_base::supervise::{Cancel, Cancelled, Job, Supervisor};
+use backlings_base::sync::lock;
 use backlings_course::{Exercise, LabServer};
 
 use super::external::secret;
@@ -100,7 +101,7 @@ impl Servers {
     }
 
     fn idle(&self) -> MutexGuard<'_, Vec<Instance>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.idle)
     }
 }
 

@@ -27,37 +27,35 @@ pub enum Rechecked {
     Broken(CourseError),
 }
 
-impl Judge {
-    /// Judges an exercise in the workspace at `root`, unless `known` shows that the same sources
-    /// have already passed.
-    pub fn recheck(
-        &self,
-        course: &Course,
-        root: &Path,
-        exercise: &Exercise,
-        fingerprints: &Fingerprints<'_>,
-        known: Option<&PassCache>,
-        cancel: &Cancel,
-    ) -> Result<Rechecked, Cancelled> {
-        let sources = match Sources::read(root, exercise) {
-            Ok(sources) => sources,
-            Err(error) => return Ok(Rechecked::Unreadable(error)),
-        };
-        let key = match fingerprints.exercise(exercise) {
-            Ok(fingerprint) => fingerprints.verdict(fingerprint, &sources),
-            Err(error) => return Ok(Rechecked::Broken(error)),
-        };
-        if cancel.is_cancelled() {
-            return Err(Cancelled);
-        }
-        if let Some(tests) = known.and_then(|known| known.passed(exercise, &key)) {
-            return Ok(Rechecked::Unchanged(tests));
-        }
-        let verdict = self.judge(course, exercise, &sources, cancel, &mut |_| {})?;
-        Ok(Rechecked::Judged {
-            verdict: Box::new(verdict),
-            sources,
-            key,
-        })
+/// Judges an exercise in the workspace at `root`, unless `known` shows that the same sources
+/// have already passed.
+pub fn recheck(
+    judge: &Judge,
+    course: &Course,
+    root: &Path,
+    exercise: &Exercise,
+    fingerprints: &Fingerprints<'_>,
+    known: Option<&PassCache>,
+    cancel: &Cancel,
+) -> Result<Rechecked, Cancelled> {
+    let sources = match Sources::read(root, exercise) {
+        Ok(sources) => sources,
+        Err(error) => return Ok(Rechecked::Unreadable(error)),
+    };
+    let key = match fingerprints.exercise(exercise) {
+        Ok(fingerprint) => fingerprints.verdict(fingerprint, &sources),
+        Err(error) => return Ok(Rechecked::Broken(error)),
+    };
+    if cancel.is_cancelled() {
+        return Err(Cancelled);
     }
+    if let Some(tests) = known.and_then(|known| known.passed(exercise, &key)) {
+        return Ok(Rechecked::Unchanged(tests));
+    }
+    let verdict = judge.judge(course, exercise, &sources, cancel, &mut |_| {})?;
+    Ok(Rechecked::Judged {
+        verdict: Box::new(verdict),
+        sources,
+        key,
+    })
 }

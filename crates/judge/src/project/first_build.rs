@@ -4,11 +4,12 @@
 use std::collections::HashMap;
 use std::fs;
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 use backlings_base::supervise::Cancel;
+use backlings_base::sync::lock;
 
 use super::build::Build;
 use super::build_dir::BuildDir;
@@ -168,10 +169,4 @@ fn run(
         fs::write(dir.path.join(BUILT_KEY), build.dependencies_key())?;
     }
     Ok(())
-}
-
-/// Ignores poisoning. Every update is a single assignment, so a panic can't leave the data
-/// inconsistent.
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

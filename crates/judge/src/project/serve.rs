@@ -6,8 +6,8 @@ use std::{env, fs};
 use backlings_base::supervise::{Cancel, Cancelled, Job, Termination};
 use backlings_course::{Course, Exercise};
 
-use super::stage_tests::test_env;
-use super::{Service, needed_servers};
+use super::stage_tests::{stage_binary, test_env};
+use super::{Service, build_service, needed_servers, project_cache};
 use crate::line_buffer::{Line, LineBuffer};
 use crate::server::{Lock, ServerBuild, limits};
 use crate::{Judge, JudgeError, JudgeStep, Sources, Verdict, set_env};
@@ -36,108 +36,106 @@ pub fn system_stage<'c>(
     std::iter::successors(Some(stage), next).find(|it| course.is_server(it).unwrap_or(false))
 }
 
-impl Judge {
-    /// Builds a project and the stage's test binary, in order to run one of its ignored tests.
-    pub(crate) fn build_system(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        sources: &Sources,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<Result<ServerBuild, Verdict>, Cancelled> {
-        let service = match self.build_project(course, stage, sources, cancel, on)? {
-            Ok(service) => service,
-            Err(verdict) => return Ok(Err(verdict)),
-        };
-        match self.stage_binary(course, stage, cancel, on) {
-            Ok(binary) => Ok(Ok(ServerBuild {
-                binary,
-                data: None,
-                env: test_env(course, stage, &service),
-                servers: needed_servers(stage, sources),
-                _lock: Lock::Project { _service: service },
-            })),
-            Err(JudgeError::Cancelled) => Err(Cancelled),
-            Err(JudgeError::Environment(error)) => {
-                let mut verdict = Verdict::new(stage, sources);
-                verdict.blame(error);
-                Ok(Err(verdict))
-            }
+/// Builds a project and the stage's test binary, in order to run one of its ignored tests.
+pub(crate) fn build_system(
+    judge: &Judge,
+    course: &Course,
+    stage: &Exercise,
+    sources: &Sources,
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<Result<ServerBuild, Verdict>, Cancelled> {
+    let service = match build_project(judge, course, stage, sources, cancel, on)? {
+        Ok(service) => service,
+        Err(verdict) => return Ok(Err(verdict)),
+    };
+    match stage_binary(judge, course, stage, cancel, on) {
+        Ok(binary) => Ok(Ok(ServerBuild {
+            binary,
+            data: None,
+            env: test_env(course, stage, &service),
+            servers: needed_servers(stage, sources),
+            _lock: Lock::Project { _service: service },
+        })),
+        Err(JudgeError::Cancelled) => Err(Cancelled),
+        Err(JudgeError::Environment(error)) => {
+            let mut verdict = Verdict::new(stage, sources);
+            verdict.blame(error);
+            Ok(Err(verdict))
         }
     }
+}
 
-    /// Builds a project without running the tests. If that fails, returns a verdict that explains
-    /// why.
-    pub fn build_project(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        sources: &Sources,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<Result<Service, Verdict>, Cancelled> {
-        let mut verdict = Verdict::new(stage, sources);
-        let service = self.build_service(course, stage, sources, &mut verdict, cancel, on)?;
-        Ok(service.ok_or(verdict))
-    }
+/// Builds a project without running the tests. If that fails, returns a verdict that explains
+/// why.
+pub fn build_project(
+    judge: &Judge,
+    course: &Course,
+    stage: &Exercise,
+    sources: &Sources,
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<Result<Service, Verdict>, Cancelled> {
+    let mut verdict = Verdict::new(stage, sources);
+    let service = build_service(judge, course, stage, sources, &mut verdict, cancel, on)?;
+    Ok(service.ok_or(verdict))
+}
 
-    /// Returns the data directory that is emptied each time the service starts, or `None` if the
-    /// learner has chosen a directory of their own.
-    pub fn temporary_data_dir(&self, stage: &Exercise, port: u16) -> Option<PathBuf> {
-        let dir = self.project_cache(stage).join(format!("data-{port}"));
-        env::var_os(DATA_VARIABLE).is_none().then_some(dir)
-    }
+/// Returns the data directory that is emptied each time the service starts, or `None` if the
+/// learner has chosen a directory of their own.
+pub fn temporary_data_dir(judge: &Judge, stage: &Exercise, port: u16) -> Option<PathBuf> {
+    let dir = project_cache(judge, stage).join(format!("data-{port}"));
+    env::var_os(DATA_VARIABLE).is_none().then_some(dir)
+}
 
-    /// Runs a service until it exits or is canceled, and passes each line that it prints to
-    /// `print`. It gets the same configuration as in the tests, unless the learner's own environment
-    /// overrides that.
-    pub fn run_service(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        service: Service,
-        port: u16,
-        cancel: &Cancel,
-        print: &mut dyn FnMut(&str),
-    ) -> Result<Termination, JudgeError> {
-        let mut overrides = Vec::new();
-        for (name, value) in course.project_of(stage).iter().flat_map(|it| &it.env) {
-            if env::var_os(name).is_none() {
-                set_env(&mut overrides, name, value);
-            }
+/// Runs a service until it exits or is canceled, and passes each line that it prints to
+/// `print`. It gets the same configuration as in the tests, unless the learner's own environment
+/// overrides that.
+pub fn run_service(
+    judge: &Judge,
+    course: &Course,
+    stage: &Exercise,
+    service: Service,
+    port: u16,
+    cancel: &Cancel,
+    print: &mut dyn FnMut(&str),
+) -> Result<Termination, JudgeError> {
+    let mut overrides = Vec::new();
+    for (name, value) in course.project_of(stage).iter().flat_map(|it| &it.env) {
+        if env::var_os(name).is_none() {
+            set_env(&mut overrides, name, value);
         }
-        // An invalid port is passed on, so that the learner can see how their service handles it.
-        if env::var_os(PORT_VARIABLE).is_none() || own_port().is_some() {
-            set_env(&mut overrides, PORT_VARIABLE, port.to_string());
-        }
-        let data = match self.temporary_data_dir(stage, port) {
-            Some(dir) => {
-                let _ = fs::remove_dir_all(&dir);
-                fs::create_dir_all(&dir)?;
-                dir
-            }
-            // The service runs in another directory, so a relative path would mean something else.
-            None => env::current_dir()?.join(env::var_os(DATA_VARIABLE).unwrap_or_default()),
-        };
-        set_env(&mut overrides, DATA_VARIABLE, data);
-        let job = Job {
-            program: service.program.clone(),
-            args: service.args.iter().map(Into::into).collect(),
-            dir: service.dir.path.clone(),
-            env: overrides,
-            scratch: Some(self.cache_dir("tmp")?),
-            limits: limits(stage),
-        };
-        // Let watch mode build the project while this version runs.
-        drop(service);
-        let mut buffers = [LineBuffer::default(), LineBuffer::default()];
-        let mut forward = |line: Line| print(&String::from_utf8_lossy(&line.head));
-        let outcome = self.supervisor.run(&job, cancel, &mut |stream, bytes| {
-            buffers[stream as usize].push(bytes, &mut forward);
-        });
-        let rest = buffers.iter_mut().filter_map(LineBuffer::finish);
-        rest.for_each(forward);
-        Ok(outcome?.termination)
     }
+    // An invalid port is passed on, so that the learner can see how their service handles it.
+    if env::var_os(PORT_VARIABLE).is_none() || own_port().is_some() {
+        set_env(&mut overrides, PORT_VARIABLE, port.to_string());
+    }
+    let data = match temporary_data_dir(judge, stage, port) {
+        Some(dir) => {
+            let _ = fs::remove_dir_all(&dir);
+            fs::create_dir_all(&dir)?;
+            dir
+        }
+        // The service runs in another directory, so a relative path would mean something else.
+        None => env::current_dir()?.join(env::var_os(DATA_VARIABLE).unwrap_or_default()),
+    };
+    set_env(&mut overrides, DATA_VARIABLE, data);
+    let job = Job {
+        program: service.program.clone(),
+        args: service.args.iter().map(Into::into).collect(),
+        dir: service.dir.path.clone(),
+        env: overrides,
+        scratch: Some(judge.cache_dir("tmp")?),
+        limits: limits(stage),
+    };
+    // Let watch mode build the project while this version runs.
+    drop(service);
+    let mut buffers = [LineBuffer::default(), LineBuffer::default()];
+    let mut forward = |line: Line| print(&String::from_utf8_lossy(&line.head));
+    let outcome = judge.supervisor.run(&job, cancel, &mut |stream, bytes| {
+        buffers[stream as usize].push(bytes, &mut forward);
+    });
+    let rest = buffers.iter_mut().filter_map(LineBuffer::finish);
+    rest.for_each(forward);
+    Ok(outcome?.termination)
 }

@@ -7,11 +7,12 @@ use std::time::Instant;
 use backlings_base::supervise::{Cancel, Cancelled, cores, run_parallel};
 use backlings_course::{ContentHash, Course, Exercise};
 
-use super::Service;
+use super::{Service, project_cache};
+use crate::runner::binary;
 use crate::runner::plan::COMPLETE;
 use crate::{
     BuildError, EnvironmentError, Judge, JudgeError, JudgeStep, Sources, TestBinary, TestFilter,
-    TestPlan, Verdict, VerdictKind, deps,
+    TestPlan, Verdict, VerdictKind, compile, deps,
 };
 
 /// The environment variable that holds the service's working directory.
@@ -25,170 +26,182 @@ const PREVIOUS_START_VARIABLE: &str = "BACKLINGS_PREVIOUS_START";
 /// The environment variable that holds the name of the stage whose tests are running.
 const STAGE_VARIABLE: &str = "BACKLINGS_STAGE";
 
-impl Judge {
-    /// Runs the stage's own tests. A filter such as `earlier_stage::test` selects from that stage's
-    /// tests instead.
-    pub(super) fn test_service(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        service: &Service,
-        verdict: &mut Verdict,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<(), Cancelled> {
-        for earlier in course.earlier_stages(stage) {
-            let within = |filter: &TestFilter| filter.strip_prefix(&prefix(earlier));
-            if let Some(filter) = self.plan.filter.as_ref().and_then(within) {
-                let judge = self.with_plan(TestPlan {
-                    filter: Some(filter),
-                    ..self.plan.clone()
-                });
-                judge.test_stage(course, earlier, service, verdict, cancel, on)?;
-                qualify(verdict, earlier);
-                return Ok(());
-            }
+/// Runs the stage's own tests. A filter such as `earlier_stage::test` selects from that stage's
+/// tests instead.
+pub(super) fn test_service(
+    judge: &Judge,
+    course: &Course,
+    stage: &Exercise,
+    service: &Service,
+    verdict: &mut Verdict,
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<(), Cancelled> {
+    for earlier in course.earlier_stages(stage) {
+        let within = |filter: &TestFilter| filter.strip_prefix(&prefix(earlier));
+        if let Some(filter) = judge.plan.filter.as_ref().and_then(within) {
+            let judge = judge.with_plan(TestPlan {
+                filter: Some(filter),
+                ..judge.plan.clone()
+            });
+            test_stage(&judge, course, earlier, service, verdict, cancel, on)?;
+            qualify(verdict, earlier);
+            return Ok(());
         }
-        self.test_stage(course, stage, service, verdict, cancel, on)
     }
+    test_stage(judge, course, stage, service, verdict, cancel, on)
+}
 
-    /// Runs the earlier stages' tests as regression tests, and adds their results to a passing
-    /// verdict.
-    pub(super) fn test_earlier_stages(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        service: &Service,
-        verdict: &mut Verdict,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<(), Cancelled> {
-        let stages = course.earlier_stages(stage);
-        let (passed, total) = (verdict.passed.len(), stages.len());
-        let mut report = |done| {
-            if done < total {
-                on(JudgeStep::Regressions {
-                    passed,
-                    done,
-                    total,
-                });
-            }
-        };
-        report(0);
-        let started = Instant::now();
-        let judge = self.with_plan(TestPlan {
-            interactive: self.plan.interactive,
-            ..COMPLETE.clone()
-        });
-        let endpoints = &verdict.endpoints;
-        let work = |_, earlier: &&Exercise| {
-            let mut result = Verdict::new(earlier, &Sources::from_files(Vec::new()));
-            result.endpoints.clone_from(endpoints);
-            judge
-                .test_stage(course, earlier, service, &mut result, cancel, &mut |_| {})
-                .ok()?;
-            Some(result)
-        };
-        let mut results = Vec::new();
-        run_parallel(&stages, cores(), &work, &mut |index, result| {
-            results.push((index, result));
-            report(results.len());
-        });
-        if results.len() < total {
-            return Err(Cancelled);
+/// Runs the earlier stages' tests as regression tests, and adds their results to a passing
+/// verdict.
+pub(super) fn test_earlier_stages(
+    judge: &Judge,
+    course: &Course,
+    stage: &Exercise,
+    service: &Service,
+    verdict: &mut Verdict,
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<(), Cancelled> {
+    let stages = course.earlier_stages(stage);
+    let (passed, total) = (verdict.passed.len(), stages.len());
+    let mut report = |done| {
+        if done < total {
+            on(JudgeStep::Regressions {
+                passed,
+                done,
+                total,
+            });
         }
-        verdict.run += started.elapsed();
-        results.sort_by_key(|(index, _)| *index);
-        let mut broken = Vec::new();
-        for (index, mut result) in results {
-            qualify(&mut result, stages[index]);
-            if !result.passed() {
-                broken.push(stages[index].name.as_str());
-            }
-            if verdict.passed() {
-                verdict.kind = result.kind;
-                verdict.output = result.output;
-            }
-            verdict.expected.extend(result.expected);
-            verdict.passed.extend(result.passed);
-            verdict.failures.extend(result.failures);
-            verdict.unfinished += result.unfinished;
-        }
-        if !broken.is_empty() && !matches!(verdict.kind, VerdictKind::Environment { .. }) {
-            verdict.notes.push(format!(
-                "This stage's tests pass, but earlier stages must keep passing too. Failing: {}.",
-                broken.join(", ")
-            ));
-        }
-        Ok(())
+    };
+    report(0);
+    let started = Instant::now();
+    let judge = judge.with_plan(TestPlan {
+        interactive: judge.plan.interactive,
+        ..COMPLETE.clone()
+    });
+    let endpoints = &verdict.endpoints;
+    let work = |_, earlier: &&Exercise| {
+        let mut result = Verdict::new(earlier, &Sources::from_files(Vec::new()));
+        result.endpoints.clone_from(endpoints);
+        test_stage(
+            &judge,
+            course,
+            earlier,
+            service,
+            &mut result,
+            cancel,
+            &mut |_| {},
+        )
+        .ok()?;
+        Some(result)
+    };
+    let mut results = Vec::new();
+    run_parallel(&stages, cores(), &work, &mut |index, result| {
+        results.push((index, result));
+        report(results.len());
+    });
+    if results.len() < total {
+        return Err(Cancelled);
     }
+    verdict.run += started.elapsed();
+    results.sort_by_key(|(index, _)| *index);
+    let mut broken = Vec::new();
+    for (index, mut result) in results {
+        qualify(&mut result, stages[index]);
+        if !result.passed() {
+            broken.push(stages[index].name.as_str());
+        }
+        if verdict.passed() {
+            verdict.kind = result.kind;
+            verdict.output = result.output;
+        }
+        verdict.expected.extend(result.expected);
+        verdict.passed.extend(result.passed);
+        verdict.failures.extend(result.failures);
+        verdict.unfinished += result.unfinished;
+    }
+    if !broken.is_empty() && !matches!(verdict.kind, VerdictKind::Environment { .. }) {
+        verdict.notes.push(format!(
+            "This stage's tests pass, but earlier stages must keep passing too. Failing: {}.",
+            broken.join(", ")
+        ));
+    }
+    Ok(())
+}
 
-    fn test_stage(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        service: &Service,
-        verdict: &mut Verdict,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<(), Cancelled> {
-        let prepared = self.stage_binary(course, stage, cancel, on);
-        let prepared = prepared.and_then(|path| Ok((path, course.original_files(stage)?)));
-        let (path, original_files) = match prepared {
-            Ok(prepared) => prepared,
-            Err(JudgeError::Cancelled) => return Err(Cancelled),
-            Err(JudgeError::Environment(error)) => {
-                verdict.blame(error);
-                return Ok(());
-            }
-        };
-        let env = test_env(course, stage, service);
-        let binary = TestBinary {
-            path: &path,
-            original_files: &original_files,
-            env: &env,
-            built: None,
-        };
-        self.test(course, stage, &binary, cancel, on, verdict)
-    }
-
-    /// Returns a stage's test binary. It contains none of the learner's code, so it is compiled
-    /// only once. The caller must hold the project's [`Service`].
-    pub(super) fn stage_binary(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<PathBuf, JudgeError> {
-        let crates = deps::key(course.bundle(), course.group(stage), self.toolchain()?)?;
-        let files = course.original_files(stage)?;
-        let files = files.iter().map(|it| (it.name.as_str(), &*it.bytes));
-        let key = ContentHash::of(files.chain([("", crates.as_bytes())]));
-        let dir = self.project_cache(stage).join("tests").join(&stage.name);
-        let path = dir.join(key.to_string());
-        if path.is_file() {
-            return Ok(path);
+fn test_stage(
+    judge: &Judge,
+    course: &Course,
+    stage: &Exercise,
+    service: &Service,
+    verdict: &mut Verdict,
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<(), Cancelled> {
+    let prepared = stage_binary(judge, course, stage, cancel, on);
+    let prepared = prepared.and_then(|path| Ok((path, course.original_files(stage)?)));
+    let (path, original_files) = match prepared {
+        Ok(prepared) => prepared,
+        Err(JudgeError::Cancelled) => return Err(Cancelled),
+        Err(JudgeError::Environment(error)) => {
+            verdict.blame(error);
+            return Ok(());
         }
-        let (judge, none) = (self.clone().without_incremental(), Vec::new());
-        let built = match judge.build(course, stage, &Sources::from_files(none), cancel, on) {
-            Ok(built) => built,
-            Err(BuildError::Cancelled) => return Err(JudgeError::Cancelled),
-            Err(BuildError::Environment(error)) => return Err(error.into()),
-            Err(BuildError::Compile(errors, _)) => {
-                let first = errors.first().map_or("", |error| &error.rendered);
-                return Err(EnvironmentError::new(
-                    format!("the tests of {} don't compile: {first}", stage.name),
-                    "this is an error in the course; report it to the course's author",
-                )
-                .into());
-            }
-        };
-        let _ = fs::remove_dir_all(&dir);
-        fs::create_dir_all(&dir)?;
-        fs::rename(&built.binary, &path)?;
-        Ok(path)
+    };
+    let env = test_env(course, stage, service);
+    let binary = TestBinary {
+        path: &path,
+        original_files: &original_files,
+        env: &env,
+        built: None,
+    };
+    binary::test(judge, course, stage, &binary, cancel, on, verdict)
+}
+
+/// Returns a stage's test binary. It contains none of the learner's code, so it is compiled
+/// only once. The caller must hold the project's [`Service`].
+pub(super) fn stage_binary(
+    judge: &Judge,
+    course: &Course,
+    stage: &Exercise,
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<PathBuf, JudgeError> {
+    let crates = deps::key(course.bundle(), course.group(stage), judge.toolchain()?)?;
+    let files = course.original_files(stage)?;
+    let files = files.iter().map(|it| (it.name.as_str(), &*it.bytes));
+    let key = ContentHash::of(files.chain([("", crates.as_bytes())]));
+    let dir = project_cache(judge, stage).join("tests").join(&stage.name);
+    let path = dir.join(key.to_string());
+    if path.is_file() {
+        return Ok(path);
     }
+    let (judge, none) = (judge.clone().without_incremental(), Vec::new());
+    let built = match compile::build(
+        &judge,
+        course,
+        stage,
+        &Sources::from_files(none),
+        cancel,
+        on,
+    ) {
+        Ok(built) => built,
+        Err(BuildError::Cancelled) => return Err(JudgeError::Cancelled),
+        Err(BuildError::Environment(error)) => return Err(error.into()),
+        Err(BuildError::Compile(errors, _)) => {
+            let first = errors.first().map_or("", |error| &error.rendered);
+            return Err(EnvironmentError::new(
+                format!("the tests of {} don't compile: {first}", stage.name),
+                "this is an error in the course; report it to the course's author",
+            )
+            .into());
+        }
+    };
+    let _ = fs::remove_dir_all(&dir);
+    fs::create_dir_all(&dir)?;
+    fs::rename(&built.binary, &path)?;
+    Ok(path)
 }
 
 /// Returns the environment variables that tell a stage's tests how to start the service.

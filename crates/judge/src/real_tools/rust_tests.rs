@@ -8,7 +8,7 @@ use super::Request;
 use super::report::Step;
 use super::session::{Command, Session, Stop};
 use super::tool::Program;
-use crate::{BACKTRACE_NOTE, EnvironmentError, VerdictKind};
+use crate::{BACKTRACE_NOTE, EnvironmentError, VerdictKind, server};
 
 /// The start of the name of every test that needs the server.
 const PREFIX: &str = "real_server_";
@@ -34,7 +34,14 @@ impl RustTests {
             ..
         } = request;
         (session.on_step)("compiling the tests");
-        let built = judge.build_server(course, exercise, sources, session.cancel, &mut |_| {});
+        let built = server::build(
+            judge,
+            course,
+            exercise,
+            sources,
+            session.cancel,
+            &mut |_| {},
+        );
         let build = match built.map_err(|_| Stop::Cancelled)? {
             Ok(build) => build,
             Err(verdict) => {

@@ -8,56 +8,56 @@ use backlings_base::supervise::Cancelled;
 use backlings_course::{Course, Exercise};
 
 use super::TestRunner;
+use crate::compile::Built;
 use crate::rustc::{Compiled, Output};
-use crate::{Built, Judge, Verdict, rustc};
+use crate::{Judge, Verdict, compile, rustc};
 
 /// The maximum number of failures to trace, because each one keeps the learner waiting.
 const MAX_TRACED: usize = 3;
 
-impl Judge {
-    /// Replaces failure locations outside the exercise with the exercise line that led to them. A
-    /// location that can't be traced is left unchanged.
-    pub(crate) fn trace(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        built: &Built,
-        tests: &TestRunner<'_>,
-        verdict: &mut Verdict,
-    ) -> Result<(), Cancelled> {
-        let own = format!("{}/", exercise.dir());
-        let foreign = verdict.failures.iter_mut().filter(|failure| {
-            let location = failure.location.as_deref();
-            location.is_some_and(|location| !location.starts_with(&own))
-        });
-        let mut foreign = foreign.take(MAX_TRACED).peekable();
-        let (Some(_), Ok(toolchain)) = (foreign.peek(), self.toolchain()) else {
-            return Ok(());
-        };
-        let path = built.binary.with_extension("lines");
-        let output = Output::Traced { path: path.clone() };
-        let compilation = self.compilation(
-            &toolchain.rustc,
-            &built.stage,
-            course,
-            exercise,
-            &built.artifacts,
-            output,
-        );
-        match rustc::compile(&self.supervisor, &compilation, tests.cancel) {
-            Ok((Compiled::Done(_), _)) => {}
-            Ok((Compiled::Cancelled, _)) => return Err(Cancelled),
-            _ => return Ok(()),
-        }
-        let traced = tests.traced(path.clone());
-        for failure in foreign {
-            let name = format!("{}{}", exercise.test_prefix(), failure.test);
-            let text = traced.backtrace(&name)?;
-            failure.location = location_in(&text, &own).or(failure.location.take());
-        }
-        let _ = std::fs::remove_file(path);
-        Ok(())
+/// Replaces failure locations outside the exercise with the exercise line that led to them. A
+/// location that can't be traced is left unchanged.
+pub(crate) fn trace(
+    judge: &Judge,
+    course: &Course,
+    exercise: &Exercise,
+    built: &Built,
+    tests: &TestRunner<'_>,
+    verdict: &mut Verdict,
+) -> Result<(), Cancelled> {
+    let own = format!("{}/", exercise.dir());
+    let foreign = verdict.failures.iter_mut().filter(|failure| {
+        let location = failure.location.as_deref();
+        location.is_some_and(|location| !location.starts_with(&own))
+    });
+    let mut foreign = foreign.take(MAX_TRACED).peekable();
+    let (Some(_), Ok(toolchain)) = (foreign.peek(), judge.toolchain()) else {
+        return Ok(());
+    };
+    let path = built.binary.with_extension("lines");
+    let output = Output::Traced { path: path.clone() };
+    let compilation = compile::compilation(
+        judge,
+        &toolchain.rustc,
+        &built.stage,
+        course,
+        exercise,
+        &built.artifacts,
+        output,
+    );
+    match rustc::compile(&judge.supervisor, &compilation, tests.cancel) {
+        Ok((Compiled::Done(_), _)) => {}
+        Ok((Compiled::Cancelled, _)) => return Err(Cancelled),
+        _ => return Ok(()),
     }
+    let traced = tests.traced(path.clone());
+    for failure in foreign {
+        let name = format!("{}{}", exercise.test_prefix(), failure.test);
+        let text = traced.backtrace(&name)?;
+        failure.location = location_in(&text, &own).or(failure.location.take());
+    }
+    let _ = std::fs::remove_file(path);
+    Ok(())
 }
 
 /// Returns the innermost backtrace location in `dir`. A location in `tests.rs` is used only if

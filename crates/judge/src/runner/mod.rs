@@ -2,6 +2,7 @@
 //! crashes.
 
 mod backtrace;
+pub(crate) mod binary;
 mod evaluate;
 mod failed_first;
 pub(super) mod failure;

@@ -3,3 +3,5 @@
 pub(crate) mod canary;
 pub(crate) mod triage;
 pub(crate) mod workarounds;
+
+pub use triage::run;

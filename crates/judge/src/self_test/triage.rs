@@ -19,70 +19,66 @@ pub enum Triage {
     EnvironmentError(EnvironmentError),
 }
 
-impl Judge {
-    /// Runs the canary if the environment may have caused `verdict`. `used` must be read before the
-    /// attempt, because another job may have found better workarounds since then.
-    pub(crate) fn triage(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        verdict: &Verdict,
-        used: &Workarounds,
-        cancel: &Cancel,
-    ) -> Result<Triage, Cancelled> {
-        let Some(toolchain) = self
-            .toolchain()
-            .ok()
-            .filter(|_| may_be_environmental(verdict))
-        else {
-            return Ok(Triage::Confirmed);
-        };
-        let group = course.group(exercise);
-        // If the dependencies failed to build, the verdict already explains why.
-        let Some(artifacts) = self.groups.known(group, course.bundle(), toolchain) else {
-            return Ok(Triage::Confirmed);
-        };
-        let canary = self.groups.canary(toolchain);
-        match canary.run(&artifacts, cancel) {
-            Ok(workarounds) if workarounds == *used => Ok(Triage::Confirmed),
-            Ok(_) => Ok(Triage::Retry),
-            Err(JudgeError::Cancelled) => Err(Cancelled),
-            Err(JudgeError::Environment(error)) if group.crates.is_empty() => {
-                Ok(Triage::EnvironmentError(error))
-            }
-            Err(JudgeError::Environment(_)) => match canary.run(&Artifacts::default(), cancel) {
-                // The canary works without the group's crates, so they must be corrupt.
-                Ok(_) => {
-                    self.groups.forget(group);
-                    Ok(Triage::Retry)
-                }
-                Err(JudgeError::Cancelled) => Err(Cancelled),
-                Err(JudgeError::Environment(error)) => Ok(Triage::EnvironmentError(error)),
-            },
+/// Runs the canary if the environment may have caused `verdict`. `used` must be read before the
+/// attempt, because another job may have found better workarounds since then.
+pub(crate) fn triage(
+    judge: &Judge,
+    course: &Course,
+    exercise: &Exercise,
+    verdict: &Verdict,
+    used: &Workarounds,
+    cancel: &Cancel,
+) -> Result<Triage, Cancelled> {
+    let Some(toolchain) = judge
+        .toolchain()
+        .ok()
+        .filter(|_| may_be_environmental(verdict))
+    else {
+        return Ok(Triage::Confirmed);
+    };
+    let group = course.group(exercise);
+    // If the dependencies failed to build, the verdict already explains why.
+    let Some(artifacts) = judge.groups.known(group, course.bundle(), toolchain) else {
+        return Ok(Triage::Confirmed);
+    };
+    let canary = judge.groups.canary(toolchain);
+    match canary.run(&artifacts, cancel) {
+        Ok(workarounds) if workarounds == *used => Ok(Triage::Confirmed),
+        Ok(_) => Ok(Triage::Retry),
+        Err(JudgeError::Cancelled) => Err(Cancelled),
+        Err(JudgeError::Environment(error)) if group.crates.is_empty() => {
+            Ok(Triage::EnvironmentError(error))
         }
+        Err(JudgeError::Environment(_)) => match canary.run(&Artifacts::default(), cancel) {
+            // The canary works without the group's crates, so they must be corrupt.
+            Ok(_) => {
+                judge.groups.forget(group);
+                Ok(Triage::Retry)
+            }
+            Err(JudgeError::Cancelled) => Err(Cancelled),
+            Err(JudgeError::Environment(error)) => Ok(Triage::EnvironmentError(error)),
+        },
     }
 }
 
-impl Judge {
-    /// Checks that this machine can judge exercises. Runs the canary on its own, and then with each
-    /// dependency group that is already built.
-    ///
-    /// # Errors
-    /// Returns the first problem found, with a suggested fix.
-    pub fn self_test(&self, course: &Course) -> Result<(), EnvironmentError> {
-        let toolchain = self.toolchain()?;
-        let canary = self.groups.canary(toolchain);
-        let never = Cancel::new();
-        let known = |group| self.groups.known(group, course.bundle(), toolchain);
-        let built = course.groups().iter().filter_map(known);
-        let alone = std::iter::once(Artifacts::default());
-        for artifacts in alone.chain(built.filter(|artifacts| !artifacts.crates.is_empty())) {
-            if let Err(JudgeError::Environment(error)) = canary.run(&artifacts, &never) {
-                return Err(error);
-            }
+/// Checks that this machine can judge exercises. Runs the canary on its own, and then with each
+/// dependency group that is already built.
+///
+/// # Errors
+/// Returns the first problem found, with a suggested fix.
+pub fn run(judge: &Judge, course: &Course) -> Result<(), EnvironmentError> {
+    let toolchain = judge.toolchain()?;
+    let canary = judge.groups.canary(toolchain);
+    let never = Cancel::new();
+    let known = |group| judge.groups.known(group, course.bundle(), toolchain);
+    let built = course.groups().iter().filter_map(known);
+    let alone = std::iter::once(Artifacts::default());
+    for artifacts in alone.chain(built.filter(|artifacts| !artifacts.crates.is_empty())) {
+        if let Err(JudgeError::Environment(error)) = canary.run(&artifacts, &never) {
+            return Err(error);
         }
-        Ok(())
     }
+    Ok(())
 }
 
 /// Returns whether the environment may have caused `verdict`. This is false for a pass or an

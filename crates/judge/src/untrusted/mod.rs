@@ -43,88 +43,86 @@ pub(super) enum Trust {
     },
 }
 
-impl Judge {
-    /// Judges a submission in the private directory of `worker`, which no concurrent call may
-    /// share. The directory is removed before and after, so submissions can't see each other's
-    /// files. A pass is final only if the confirmed tests are [complete](Confirmed::is_complete).
-    ///
-    /// # Errors
-    /// Fails if there is no usable toolchain, or the files can't be prepared.
-    pub fn judge_untrusted(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        sources: &Sources,
-        worker: &str,
-        sandboxed: bool,
-    ) -> Result<(Verdict, Confirmed), EnvironmentError> {
-        self.toolchain()?;
-        let mut judge = self.for_worker(worker);
-        remove_dir(&judge.cache);
-        let files = course.original_files(exercise)?;
-        let tests = files.iter().find(|file| file.name == "tests.rs");
-        let tests = String::from_utf8_lossy(tests.map_or(&[], |file| &file.bytes));
-        let receipts = Arc::new(Receipts::new(
-            judge.cache.join("receipts"),
-            exercise,
-            &tests,
-        )?);
-        judge.trust = Trust::Untrusted {
-            sandboxed,
-            receipts: Arc::clone(&receipts),
-        };
-        let verdict = judge.judge(course, exercise, sources, &Cancel::new(), &mut |_| {});
-        let checked = verdict.map(|mut verdict| {
-            let confirmed = receipts.check(exercise, &mut verdict);
-            (verdict, confirmed)
-        });
-        remove_dir(&judge.cache);
-        checked.map_err(|_| EnvironmentError::new("judging was canceled", "try again"))
-    }
+/// Judges a submission in the private directory of `worker`, which no concurrent call may
+/// share. The directory is removed before and after, so submissions can't see each other's
+/// files. A pass is final only if the confirmed tests are [complete](Confirmed::is_complete).
+///
+/// # Errors
+/// Fails if there is no usable toolchain, or the files can't be prepared.
+pub fn judge(
+    judge: &Judge,
+    course: &Course,
+    exercise: &Exercise,
+    sources: &Sources,
+    worker: &str,
+    sandboxed: bool,
+) -> Result<(Verdict, Confirmed), EnvironmentError> {
+    judge.toolchain()?;
+    let mut judge = judge.for_worker(worker);
+    remove_dir(&judge.cache);
+    let files = course.original_files(exercise)?;
+    let tests = files.iter().find(|file| file.name == "tests.rs");
+    let tests = String::from_utf8_lossy(tests.map_or(&[], |file| &file.bytes));
+    let receipts = Arc::new(Receipts::new(
+        judge.cache.join("receipts"),
+        exercise,
+        &tests,
+    )?);
+    judge.trust = Trust::Untrusted {
+        sandboxed,
+        receipts: Arc::clone(&receipts),
+    };
+    let verdict = judge.judge(course, exercise, sources, &Cancel::new(), &mut |_| {});
+    let checked = verdict.map(|mut verdict| {
+        let confirmed = receipts.check(exercise, &mut verdict);
+        (verdict, confirmed)
+    });
+    remove_dir(&judge.cache);
+    checked.map_err(|_| EnvironmentError::new("judging was canceled", "try again"))
+}
 
-    /// Returns the supervisor for compiling the code. In the sandbox, the compiler can write only
-    /// to `write` and its temporary directory.
-    pub(super) fn supervisor_for(&self, write: Option<&Path>) -> Supervisor {
-        match self.trust {
-            Trust::Untrusted {
-                sandboxed: true, ..
-            } => self.supervisor.sandboxed(self.sandbox(write)),
-            _ => self.supervisor.clone(),
-        }
+/// Returns the supervisor for compiling the code. In the sandbox, the compiler can write only
+/// to `write` and its temporary directory.
+pub(crate) fn supervisor_for(judge: &Judge, write: Option<&Path>) -> Supervisor {
+    match judge.trust {
+        Trust::Untrusted {
+            sandboxed: true, ..
+        } => judge.supervisor.sandboxed(sandbox(judge, write)),
+        _ => judge.supervisor.clone(),
     }
+}
 
-    /// Returns the supervisor for running the tests. In the sandbox, they can also write receipts,
-    /// and they have no network if the system allows that.
-    pub(super) fn test_supervisor(&self, write: Option<&Path>) -> Supervisor {
-        let Trust::Untrusted {
-            sandboxed: true,
-            receipts,
-        } = &self.trust
-        else {
-            return self.supervisor.clone();
-        };
-        let mut sandbox = self.sandbox(write);
-        sandbox.write.push(receipts.dir.clone());
-        sandbox.offline = Sandbox::network_gap().is_none();
-        self.supervisor.sandboxed(sandbox)
-    }
+/// Returns the supervisor for running the tests. In the sandbox, they can also write receipts,
+/// and they have no network if the system allows that.
+pub(crate) fn test_supervisor(judge: &Judge, write: Option<&Path>) -> Supervisor {
+    let Trust::Untrusted {
+        sandboxed: true,
+        receipts,
+    } = &judge.trust
+    else {
+        return judge.supervisor.clone();
+    };
+    let mut sandbox = sandbox(judge, write);
+    sandbox.write.push(receipts.dir.clone());
+    sandbox.offline = Sandbox::network_gap().is_none();
+    judge.supervisor.sandboxed(sandbox)
+}
 
-    fn sandbox(&self, write: Option<&Path>) -> Sandbox {
-        let mut read = vec![self.cache.clone(), self.groups.target.clone()];
-        let sysroot = self
-            .toolchain()
-            .ok()
-            .and_then(|it| it.rustc.ancestors().nth(2));
-        read.extend(
-            sysroot
-                .into_iter()
-                .flat_map(|root| ["bin", "lib"].map(|dir| root.join(dir))),
-        );
-        Sandbox {
-            read,
-            write: Vec::from_iter(write.map(PathBuf::from)),
-            offline: false,
-        }
+fn sandbox(judge: &Judge, write: Option<&Path>) -> Sandbox {
+    let mut read = vec![judge.cache.clone(), judge.groups.target.clone()];
+    let sysroot = judge
+        .toolchain()
+        .ok()
+        .and_then(|it| it.rustc.ancestors().nth(2));
+    read.extend(
+        sysroot
+            .into_iter()
+            .flat_map(|root| ["bin", "lib"].map(|dir| root.join(dir))),
+    );
+    Sandbox {
+        read,
+        write: Vec::from_iter(write.map(PathBuf::from)),
+        offline: false,
     }
 }
 

@@ -2,7 +2,9 @@
 
 use std::io;
 #[cfg(unix)]
-use std::sync::{Mutex, PoisonError};
+use std::sync::Mutex;
+
+use backlings_base::sync::lock;
 
 #[cfg(not(unix))]
 pub use crossterm::terminal::disable_raw_mode as end;
@@ -16,18 +18,14 @@ static SAVED_MODES: Mutex<Option<Termios>> = Mutex::new(None);
 #[cfg(unix)]
 pub fn begin() -> io::Result<()> {
     let mut modes = tcgetattr(io::stdin())?;
-    *SAVED_MODES.lock().unwrap_or_else(PoisonError::into_inner) = Some(modes.clone());
+    *lock(&SAVED_MODES) = Some(modes.clone());
     modes.make_raw();
     Ok(tcsetattr(io::stdin(), OptionalActions::Now, &modes)?)
 }
 
 #[cfg(unix)]
 pub fn end() -> io::Result<()> {
-    if let Some(modes) = SAVED_MODES
-        .lock()
-        .unwrap_or_else(PoisonError::into_inner)
-        .take()
-    {
+    if let Some(modes) = lock(&SAVED_MODES).take() {
         tcsetattr(io::stdin(), OptionalActions::Now, &modes)?;
     }
     Ok(())

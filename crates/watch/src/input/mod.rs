@@ -7,8 +7,9 @@ pub mod keybindings;
 use std::io;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Sender, channel};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
+use backlings_base::sync::lock;
 use backlings_ui::terminal::Restorer;
 
 use super::Message;
@@ -26,7 +27,7 @@ pub(super) type KeyHandled = Sender<()>;
 /// # Errors
 /// Fails if the thread can't be spawned.
 pub(super) fn send_keys_to(tx: Sender<Message>) -> io::Result<()> {
-    let mut session = SESSION.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut session = lock(&SESSION);
     if session.replace(tx).is_none() {
         std::thread::Builder::new()
             .name("keys".into())
@@ -37,7 +38,7 @@ pub(super) fn send_keys_to(tx: Sender<Message>) -> io::Result<()> {
 
 /// Sends a message to the current session. Between sessions, it is discarded.
 fn send(message: Message) {
-    if let Some(tx) = &*SESSION.lock().unwrap_or_else(PoisonError::into_inner) {
+    if let Some(tx) = &*lock(&SESSION) {
         let _ = tx.send(message);
     }
 }

@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 
 use backlings_base::supervise::Cancel;
 use backlings_course::{Course, CourseError, Exercise};
-use backlings_judge::{Judge, JudgeError, Sources};
+use backlings_judge::{Judge, JudgeError, Sources, clippy};
 
 use super::expectations::format_diagnostic;
 use crate::check::finding::{Finding, Rule};
@@ -117,7 +117,7 @@ fn clippy(
 ) -> Result<Vec<Finding>, CourseError> {
     let solution = Sources::from_files(course.solution(exercise)?);
     let place = exercise.solution_path();
-    let messages = match judge.lints(course, exercise, &solution, &Cancel::new()) {
+    let messages = match clippy::lints(judge, course, exercise, &solution, &Cancel::new()) {
         Err(JudgeError::Cancelled) => return Ok(Vec::new()),
         Ok(messages) => messages,
         Err(JudgeError::Environment(environment)) => {
