@@ -44,7 +44,8 @@ fn cargo_runs(course: &Course, args: &[&str], env: &[(&str, &str)]) -> Vec<(Stri
 }
 
 #[test]
-fn sampling_builds_the_stub_the_solution_and_one_wrong_answer_with_cargo() {
+#[ignore = "slow tier"]
+fn slow_sampling_builds_the_stub_the_solution_and_one_wrong_answer_with_cargo() {
     let course = logging_course();
     for args in ["--write", "--sample=a"] {
         let runs = cargo_runs(&course, &[args], &[]);
@@ -57,7 +58,8 @@ fn sampling_builds_the_stub_the_solution_and_one_wrong_answer_with_cargo() {
 }
 
 #[test]
-fn a_record_that_falsely_claims_cargo_parity_is_reported() {
+#[ignore = "slow tier"]
+fn slow_a_record_that_falsely_claims_cargo_parity_is_reported() {
     let mut files = exercise("one");
     let assertion = format!("const _: () = assert!(!({BY_CARGO}));\n\n#[cfg(test)]");
     replace_once(&mut files, "one.rs", "#[cfg(test)]", &assertion);
@@ -80,7 +82,8 @@ fn a_record_that_falsely_claims_cargo_parity_is_reported() {
 
 #[cfg(unix)]
 #[test]
-fn cargo_uses_the_same_linker_as_the_judge() {
+#[ignore = "slow tier"]
+fn slow_cargo_uses_the_same_linker_as_the_judge() {
     use std::os::unix::fs::PermissionsExt;
 
     let course = logging_course();

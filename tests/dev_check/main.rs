@@ -21,7 +21,8 @@ fn each_violation_in_the_text_produces_exactly_the_expected_findings() {
 }
 
 #[test]
-fn each_violation_in_the_results_produces_exactly_the_expected_findings() {
+#[ignore = "slow tier"]
+fn slow_each_violation_in_the_results_produces_exactly_the_expected_findings() {
     assert_findings(IN_THE_RESULTS, &["--no-agree", "--write"]);
 }
 
@@ -60,7 +61,8 @@ fn assert_findings(cases: &[Case], options: &[&str]) {
 }
 
 #[test]
-fn a_valid_course_passes_and_is_judged_again_only_after_an_edit() {
+#[ignore = "slow tier"]
+fn slow_a_valid_course_passes_and_is_judged_again_only_after_an_edit() {
     let course = Course::new(&[("one", exercise("one")), ("two", exercise("two"))]);
     let missing = course.check(&["--format", "json"]);
     assert_eq!(missing.code, Some(1));
@@ -98,7 +100,8 @@ fn a_valid_course_passes_and_is_judged_again_only_after_an_edit() {
 }
 
 #[test]
-fn repeat_reruns_only_the_solution_and_detects_flaky_tests() {
+#[ignore = "slow tier"]
+fn slow_repeat_reruns_only_the_solution_and_detects_flaky_tests() {
     let course = Course::new(&[("one", exercise("one"))]);
     let runs = course.path("runs");
     // This test fails on its 25th run.
@@ -130,9 +133,10 @@ fn repeat_reruns_only_the_solution_and_detects_flaky_tests() {
     assert_eq!((again, unchanged), (found, after));
 }
 
+#[cfg(target_os = "linux")]
 #[test]
-#[cfg_attr(not(target_os = "linux"), ignore = "needs /proc")]
-fn a_wrong_answer_near_the_time_limit_is_listed_but_is_not_a_finding() {
+#[ignore = "slow tier"]
+fn slow_a_wrong_answer_near_the_time_limit_is_listed_but_is_not_a_finding() {
     // Fields 14 and 15 are user and system CPU time in hundredths of a second, so this uses the
     // same CPU time on every machine.
     let works = r#"while number == 0 && std::fs::read_to_string("/proc/self/stat").unwrap().split(' ').skip(13).take(2).map(|ticks| ticks.parse::<u32>().unwrap()).sum::<u32>() < 320 {} -number"#;
@@ -156,7 +160,8 @@ fn a_wrong_answer_near_the_time_limit_is_listed_but_is_not_a_finding() {
 }
 
 #[test]
-fn a_test_that_passes_in_the_judge_but_fails_in_cargo_is_reported() {
+#[ignore = "slow tier"]
+fn slow_a_test_that_passes_in_the_judge_but_fails_in_cargo_is_reported() {
     let mut files = exercise("one");
     replace_once(
         &mut files,
@@ -177,7 +182,8 @@ fn a_test_that_passes_in_the_judge_but_fails_in_cargo_is_reported() {
 }
 
 #[test]
-fn unlisted_directories_and_missing_chapters_are_reported() {
+#[ignore = "slow tier"]
+fn slow_unlisted_directories_and_missing_chapters_are_reported() {
     let course = Course::new(&[("one", exercise("one"))]);
     course.write("exercises/01_numbers/left_over/tests.rs", "");
     course.write("solutions/02_other/x/after.md", "");
@@ -192,7 +198,8 @@ fn unlisted_directories_and_missing_chapters_are_reported() {
 }
 
 #[test]
-fn a_figure_needs_alt_text_and_must_fit_in_a_terminal() {
+#[ignore = "slow tier"]
+fn slow_a_figure_needs_alt_text_and_must_fit_in_a_terminal() {
     let course = Course::new(&[("one", exercise("one"))]);
     let (fits, wide) = ("─".repeat(76), "-".repeat(77));
     let blocks = [
@@ -282,7 +289,8 @@ fn a_known_mistake_shows_its_hint() {
 }
 
 #[test]
-fn a_scaffolded_exercise_needs_only_its_content() {
+#[ignore = "slow tier"]
+fn slow_a_scaffolded_exercise_needs_only_its_content() {
     let course = Course::new(&[("one", exercise("one")), ("two", exercise("two"))]);
     let make = |args: &[&str]| backlings(course.dir.path(), &[&["dev", "new"], args].concat());
     assert!(

@@ -31,7 +31,8 @@ fn verified_course() -> Course {
 }
 
 #[test]
-fn only_targets_affected_by_a_change_are_judged_again() {
+#[ignore = "slow tier"]
+fn slow_only_targets_affected_by_a_change_are_judged_again() {
     let course = verified_course();
     assert_eq!(judged(&course, &[]), 0);
     // These edits can't affect a verdict.
@@ -81,7 +82,8 @@ fn only_targets_affected_by_a_change_are_judged_again() {
 }
 
 #[test]
-fn checking_records_names_the_stale_ones_without_judging() {
+#[ignore = "slow tier"]
+fn slow_checking_records_names_the_stale_ones_without_judging() {
     let course = verified_course();
     let records = || {
         let checked = course.check(&["--format", "json", "--records"]);
@@ -114,7 +116,8 @@ fn checking_records_names_the_stale_ones_without_judging() {
 }
 
 #[test]
-fn a_record_from_release_0_4_is_verified_again_and_replaced() {
+#[ignore = "slow tier"]
+fn slow_a_record_from_release_0_4_is_verified_again_and_replaced() {
     let course = verified_course();
     let current = read(&course, "solution/verification.toml");
     let compiler = current.lines().find(|line| line.starts_with("compiler"));
@@ -133,7 +136,8 @@ fn a_record_from_release_0_4_is_verified_again_and_replaced() {
 }
 
 #[test]
-fn editing_expected_failures_by_hand_invalidates_the_record() {
+#[ignore = "slow tier"]
+fn slow_editing_expected_failures_by_hand_invalidates_the_record() {
     let course = verified_course();
     let record = read(&course, "solution/verification.toml");
     let first_test = "square = { negative_numbers_stay_negative = \"";
@@ -155,7 +159,8 @@ fn editing_expected_failures_by_hand_invalidates_the_record() {
 }
 
 #[test]
-fn a_target_with_findings_is_not_recorded_as_verified() {
+#[ignore = "slow tier"]
+fn slow_a_target_with_findings_is_not_recorded_as_verified() {
     let mut files = exercise("one");
     replace_once(
         &mut files,
@@ -176,7 +181,8 @@ fn a_target_with_findings_is_not_recorded_as_verified() {
 }
 
 #[test]
-fn a_sample_judges_the_stub_the_solution_and_seeded_wrong_answers() {
+#[ignore = "slow tier"]
+fn slow_a_sample_judges_the_stub_the_solution_and_seeded_wrong_answers() {
     let course = verified_course();
     let sample = |seed: u32| {
         let checked = course.check(&[&NO_PARITY[..], &[&format!("--sample={seed}")]].concat());
@@ -209,7 +215,8 @@ fn a_sample_judges_the_stub_the_solution_and_seeded_wrong_answers() {
 }
 
 #[test]
-fn a_full_run_checks_cargo_parity_everywhere_and_records_its_date() {
+#[ignore = "slow tier"]
+fn slow_a_full_run_checks_cargo_parity_everywhere_and_records_its_date() {
     let course = verified_course();
     let checked = course.check(&["--format", "json", "--write"]);
     assert_eq!(checked.code, Some(0));
@@ -234,7 +241,8 @@ fn a_full_run_checks_cargo_parity_everywhere_and_records_its_date() {
 }
 
 #[test]
-fn a_full_run_resumes_until_it_completes_without_findings() {
+#[ignore = "slow tier"]
+fn slow_a_full_run_resumes_until_it_completes_without_findings() {
     let course = verified_course();
     let dated = || course.path("solutions/full_run.toml").exists();
     // A full run is incomplete without the cargo parity check.
@@ -255,7 +263,8 @@ fn a_full_run_resumes_until_it_completes_without_findings() {
 }
 
 #[test]
-fn a_solution_may_omit_the_problem_statement_and_diffs_still_apply() {
+#[ignore = "slow tier"]
+fn slow_a_solution_may_omit_the_problem_statement_and_diffs_still_apply() {
     let mut files = exercise("one");
     let solution = files.get_mut("solution/one.rs").unwrap();
     *solution = solution.replace(HEADER, "").trim_start().to_string();
@@ -268,7 +277,8 @@ fn a_solution_may_omit_the_problem_statement_and_diffs_still_apply() {
 }
 
 #[test]
-fn tests_that_break_when_a_learner_shadows_a_name_are_reported() {
+#[ignore = "slow tier"]
+fn slow_tests_that_break_when_a_learner_shadows_a_name_are_reported() {
     let with = |from: &str, to: &str| {
         let mut files = exercise("one");
         replace_once(&mut files, "tests.rs", "use super::*;", from);
@@ -286,7 +296,8 @@ fn tests_that_break_when_a_learner_shadows_a_name_are_reported() {
 }
 
 #[test]
-fn an_edited_solution_becomes_a_judged_wrong_answer() {
+#[ignore = "slow tier"]
+fn slow_an_edited_solution_becomes_a_judged_wrong_answer() {
     let course = verified_course();
     let run = |args: &[&str]| {
         let output = crate::small_course::backlings(

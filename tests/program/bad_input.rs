@@ -215,8 +215,7 @@ fn corrupted_progress_is_recovered_and_a_newer_format_is_left_unchanged() {
     ] {
         let project = course();
         project.init(&[]);
-        project.solve("first");
-        project.run(&["run", "first"]);
+        project.mark_done("first");
         fs::write(
             project.workspace().join(".backlings/progress.toml"),
             corrupted,

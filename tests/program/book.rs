@@ -181,7 +181,8 @@ fn the_sources_have_every_page_but_no_solutions_and_no_raw_html() {
 }
 
 #[test]
-fn the_official_book_has_no_dead_links() {
+#[ignore = "slow tier"]
+fn slow_the_official_book_has_no_dead_links() {
     let pages = sources(&TestProject::course(&[]), &[]);
     let mut targets = HashSet::new();
     for (path, page) in &pages {

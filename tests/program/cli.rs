@@ -433,8 +433,7 @@ fn check_skips_unchanged_passes_unless_forced() {
 #[test]
 fn progress_counts_completed_exercises() {
     let project = two_exercises();
-    project.solve("first");
-    project.run(&["run", "first"]);
+    project.mark_done("first");
     let (_, progress) = project.json(&["progress"]);
     assert_eq!(
         (&progress["done"], &progress["total"]),
@@ -473,8 +472,7 @@ fn progress_starts_with_what_is_done_and_leaves_out_what_is_not_started() {
     let project = TestProject::new(&["first", "second", "third"].map(Exercise::answer));
     assert!(!stdout(&project.run(&["progress"])).contains("Basics"));
     assert!(stdout(&project.run(&["progress", "--all"])).contains("Basics"));
-    project.solve("first");
-    project.run(&["run", "first"]);
+    project.mark_done("first");
     project.run(&["skip", "third"]);
     let text = stdout(&project.run(&["progress"]));
     let top: Vec<&str> = text.lines().take(3).collect();

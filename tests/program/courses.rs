@@ -36,7 +36,8 @@ fn two_exercises() -> TestProject {
 }
 
 #[test]
-fn a_new_course_works_and_can_opt_in_to_house_rules() {
+#[ignore = "slow tier"]
+fn slow_a_new_course_works_and_can_opt_in_to_house_rules() {
     let project = TestProject::course(&[]);
     let new = || project.run(&["dev", "new", "--course", "track"]);
     assert_output(new(), 2, &["not empty"]);
@@ -320,7 +321,8 @@ fn a_roadmap_includes_its_beside_sections() {
 }
 
 #[test]
-fn a_sampled_check_builds_the_kit_once_for_both_the_judge_and_cargo() {
+#[ignore = "slow tier"]
+fn slow_a_sampled_check_builds_the_kit_once_for_both_the_judge_and_cargo() {
     let tests = "#[test] fn it_is_one() { assert_eq!(super::answer(), 1); }";
     let answer = |body| format!("pub fn answer() -> u8 {{ {body} }}");
     let exercise = Exercise::rust("first", &answer("0"), &answer("one::ONE"), tests);
@@ -347,7 +349,8 @@ fn a_sampled_check_builds_the_kit_once_for_both_the_judge_and_cargo() {
 }
 
 #[test]
-fn a_kit_module_can_be_moved_between_checks() {
+#[ignore = "slow tier"]
+fn slow_a_kit_module_can_be_moved_between_checks() {
     let tests = "#[test] fn it_is_one() { assert_eq!(super::answer(), 1); }";
     let answer = |body| format!("pub fn answer() -> u8 {{ {body} }}");
     let exercise = Exercise::rust("first", &answer("0"), &answer("one::value::ONE"), tests);

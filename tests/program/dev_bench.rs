@@ -7,7 +7,8 @@ use backlings::dev::bench::{self, Plan};
 use crate::support::{Exercise, TestProject, write};
 
 #[test]
-fn every_benchmark_produces_a_value() {
+#[ignore = "slow tier"]
+fn slow_every_benchmark_produces_a_value() {
     let binary = Path::new(env!("CARGO_BIN_EXE_backlings"));
     let plan = Plan {
         samples: 1,
@@ -44,7 +45,8 @@ fn every_benchmark_produces_a_value() {
 }
 
 #[test]
-fn a_sample_compares_two_binaries_and_keeps_their_caches() {
+#[ignore = "slow tier"]
+fn slow_a_sample_compares_two_binaries_and_keeps_their_caches() {
     let mut exercise = Exercise::answer("first").with_toml("files = [\"first.rs\", \"part.rs\"]\n");
     exercise
         .files

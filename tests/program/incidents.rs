@@ -126,7 +126,8 @@ fn dashboard() -> Value {
 }
 
 #[test]
-fn dev_check_applies_the_rules_for_incidents() {
+#[ignore = "slow tier"]
+fn slow_dev_check_applies_the_rules_for_incidents() {
     let project = course();
     let check = |args: &[&str]| {
         let output = author(

@@ -266,7 +266,8 @@ fn a_served_lab_ends_when_backlings_is_killed() {
 }
 
 #[test]
-fn dev_check_records_a_lab_only_if_it_ran() {
+#[ignore = "slow tier"]
+fn slow_dev_check_records_a_lab_only_if_it_ran() {
     let project = project();
     let course = project.course_dir();
     let args = ["--track", course.to_str().unwrap(), "dev", "check"];

@@ -45,8 +45,7 @@ fn project() -> TestProject {
     let roadmap = "\n[[roadmap]]\nname = \"custom\"\ntitle = \"Custom roadmap\"\ngoal = \"there\"\nphase = [{ title = \"All\", block = [{ weeks = \"1\", topics = [\"basics\"] }] }]\n";
     write(&path, &format!("{info}{roadmap}"));
     assert!(project.init(&["--roadmap", "custom"]).status.success());
-    project.solve("first");
-    assert_eq!(project.verdict("first").0, 0);
+    project.mark_done("first");
     project
 }
 

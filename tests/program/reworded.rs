@@ -169,8 +169,7 @@ fn a_solved_exercise_still_passes_and_can_be_restored() {
 #[test]
 fn restoring_the_files_from_before_an_update_keeps_the_pass() {
     let project = TestProject::new(&[Exercise::answer("first")]);
-    project.solve("first");
-    assert_eq!(project.verdict("first").0, 0);
+    project.mark_done("first");
     let learner = fs::read_to_string(project.file("first")).unwrap() + "// added after the pass\n";
     write(&project.file("first"), &learner);
     let mut new = Exercise::answer("first");

@@ -144,10 +144,8 @@ fn run_ok(project: &TestProject, args: &[&str]) -> String {
 #[test]
 fn a_roadmap_covers_only_its_own_exercises() {
     let project = project();
-    project.solve("first");
-    run_ok(&project, &["run", "first"]);
-    project.solve("second");
-    run_ok(&project, &["run", "second"]);
+    project.mark_done("first");
+    project.mark_done("second");
     let (_, roadmap) = project.json(&["roadmap"]);
     assert_eq!(roadmap["name"], "short");
     assert_eq!(
@@ -179,8 +177,7 @@ fn an_optional_topic_is_suggested_without_counting_toward_the_roadmap() {
 #[test]
 fn switching_roadmaps_keeps_progress() {
     let project = project();
-    project.solve("first");
-    run_ok(&project, &["run", "first"]);
+    project.mark_done("first");
     let text = run_ok(&project, &["roadmap", "long"]);
     assert!(
         text.contains("Switched to the long roadmap") && text.contains("1/3 done"),
@@ -359,8 +356,7 @@ fn progress_summarizes_the_history() {
 #[test]
 fn checklists_companies_and_glossary_terms_come_from_the_guide() {
     let project = project();
-    project.solve("first");
-    run_ok(&project, &["run", "first"]);
+    project.mark_done("first");
     let (_, lists) = project.json(&["checklist"]);
     let item = &lists["checklists"][0]["items"][0];
     assert_eq!((&item["done"], &item["needed"]), (&1.into(), &3.into()));
@@ -421,8 +417,7 @@ fn reviewing_a_due_exercise_keeps_it_done() {
     assert_eq!(project.json(&["progress"]).1["repetitions"], 0);
     // Passing after starting over counts as a review.
     run_ok(&project, &["review", "first"]);
-    project.solve("first");
-    assert_eq!(project.verdict("first").0, 0);
+    project.mark_done("first");
     let (_, progress) = project.json(&["progress"]);
     assert_eq!(progress["repetitions"], 1);
     let (_, review) = project.json(&["review"]);
@@ -525,8 +520,7 @@ fn a_mock_interview_works_without_a_terminal() {
 fn a_mock_interview_does_not_change_the_current_exercise() {
     let project = project();
     for name in ["first", "second"] {
-        project.solve(name);
-        run_ok(&project, &["run", name]);
+        project.mark_done(name);
     }
     run_ok(&project, &["roadmap", "long"]);
     let (_, before) = project.json(&["progress"]);

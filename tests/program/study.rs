@@ -205,8 +205,7 @@ fn a_pass_removes_the_skip_and_advances_past_skipped_exercises() {
     project.solve("second");
     assert!(run(&project, &["run"]).contains("next: fourth"));
     assert_eq!(current(&project), "fourth");
-    project.solve("first");
-    run(&project, &["run", "first"]);
+    project.mark_done("first");
     run(&project, &["reset", "first"]);
     assert_eq!(skipped(&project), json!(["third"]));
 }

@@ -4,6 +4,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
+use backlings::course::Course;
+use backlings::progress::Store;
+use backlings_judge::{Sources, Verdict, VerdictKind};
+use backlings_workspace::Workspace;
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -164,6 +168,20 @@ impl TestProject {
             .join(exercise)
             .join(&file);
         fs::copy(solution, self.file(exercise)).unwrap();
+    }
+
+    /// Solves an exercise and records a pass, as `backlings run` would, but without compiling it.
+    pub fn mark_done(&self, exercise: &str) {
+        self.solve(exercise);
+        let course = Course::from_dir(&self.course_dir()).unwrap();
+        let exercise = course.exercise(exercise).unwrap();
+        let workspace = Workspace::find(&self.workspace()).unwrap();
+        let sources = Sources::read(workspace.root(), exercise).unwrap();
+        let mut verdict = Verdict::empty(&exercise.name, sources.hash);
+        verdict.kind = VerdictKind::Passed;
+        let (mut store, _) = Store::open(&workspace.state()).unwrap();
+        let recorded = workspace.record(&course, exercise, &mut verdict, &sources, &mut store);
+        assert!(recorded, "{:?}", verdict.notes);
     }
 
     /// Returns a command that runs backlings in the workspace. Environment variables that would

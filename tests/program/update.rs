@@ -160,8 +160,7 @@ fn edited_tests_are_replaced_and_saved_in_a_snapshot() {
 #[test]
 fn a_renamed_exercise_keeps_its_state() {
     let project = TestProject::new(&[exercise("first", STUB), exercise("old_name", STUB)]);
-    project.solve("old_name");
-    project.run(&["run", "old_name"]);
+    project.mark_done("old_name");
     project.save("old_name", "pub fn answer() -> u32 { 42 } // mine");
     project.write_course(&[
         exercise("first", STUB),
@@ -188,8 +187,7 @@ fn a_renamed_exercise_keeps_its_state() {
 #[test]
 fn a_retired_exercise_keeps_its_files_and_progress() {
     let project = TestProject::new(&[exercise("first", STUB), exercise("gone", STUB)]);
-    project.solve("gone");
-    project.run(&["run", "gone"]);
+    project.mark_done("gone");
     project.write_course(&[exercise("first", STUB)]);
     let text = update(&project);
     assert!(text.contains("retire"), "{text}");
@@ -198,8 +196,7 @@ fn a_retired_exercise_keeps_its_files_and_progress() {
     let progress =
         fs::read_to_string(project.workspace().join(".backlings/progress.toml")).unwrap();
     assert!(progress.contains("[done.gone]"), "{progress}");
-    project.solve("first");
-    project.run(&["run", "first"]);
+    project.mark_done("first");
     let progress =
         fs::read_to_string(project.workspace().join(".backlings/progress.toml")).unwrap();
     assert!(

@@ -179,7 +179,7 @@ fn run_with_cpu_limit(script: &str, limit: Duration) -> Termination {
 
 #[test]
 fn a_busy_loop_hits_the_cpu_limit_even_on_a_loaded_machine() {
-    let limit = Duration::from_secs(2);
+    let limit = Duration::from_secs(1);
     let busy = "for i in 1 2 3 4; do while :; do :; done & done; echo up; wait";
     let cancel = Cancel::new();
     thread::scope(|scope| {

@@ -94,8 +94,7 @@ fn a_large_file_in_the_place_of_a_course_file_is_moved() {
 #[test]
 fn generated_files_are_not_saved_unless_they_were_edited() {
     let project = TestProject::new(&[Exercise::answer("first")]);
-    project.solve("first");
-    run_ok(&project, &["run", "first"]);
+    project.mark_done("first");
     let mut revised = Exercise::answer("first");
     revised.solution[1].1.push_str("There is more.\n");
     project.write_course(&[revised, Exercise::answer("second")]);

@@ -125,8 +125,7 @@ fn a_chapter_is_only_ticked_once_it_is_opened() {
     write(&chapter, "# Early\n\nText.\n");
     assert!(project.init(&[]).status.success());
     super::create_plan(&project);
-    project.solve("first");
-    run(&project, &["run", "first"]);
+    project.mark_done("first");
     let is_read = || plan(&project)["days"][0]["tasks"][0]["chapters"][0]["read"].clone();
     assert_eq!(is_read(), false);
     assert!(run(&project, &["plan"]).contains("read early"));
@@ -152,8 +151,7 @@ fn a_problem_failed_in_a_mock_interview_comes_back_until_it_passes() {
     for kind in ["coding", "review"] {
         let project = workspace_for_mocks();
         let pass = || {
-            project.solve("first");
-            run(&project, &["run", "first"]);
+            project.mark_done("first");
         };
         if kind == "review" {
             pass();
@@ -240,8 +238,7 @@ metric = [{ line = "ship", filters = ["topic=basics"], requires = ["fourth"], sh
     let project = workspace_with("guide.toml", &format!("{metric}{GUIDE}"));
     assert!(run(&project, &["checklist"]).contains("of fourth (fourth)"));
     for (name, state) in [("first", "0 of 1 done"), ("fourth", "2 of 1 done")] {
-        project.solve(name);
-        run(&project, &["run", name]);
+        project.mark_done(name);
         let shown = run(&project, &["checklist", "readiness"]);
         assert!(shown.contains(state), "{shown}");
     }

@@ -48,8 +48,7 @@ fn workspace_after_a_break(name: &str) -> TestProject {
     let project = course();
     let output = project.init(&["--roadmap", "short"]);
     assert!(output.status.success(), "{}", stderr(&output));
-    project.solve(name);
-    assert!(project.run(&["run", name]).status.success());
+    project.mark_done(name);
     let pass = serde_json::json!({
         "at": "2020-01-05T10:00:00Z", "exercise": name, "verdict": "passed",
         "compile_ms": 1, "run_ms": 1, "hash": "ab",
