@@ -3,6 +3,7 @@
 
 usage: screenshot.py [BACKLINGS]   (default: target/debug/backlings)
 """
+
 import html
 import pathlib
 import re
@@ -20,19 +21,19 @@ CELL_WIDTH, LINE_HEIGHT, MARGIN = 8.4, 18, 16
 COLORS = ["#484f58", "#ff7b72", "#3fb950", "#d29922", "#58a6ff", "#bc8cff", "#39c5cf", "#e6edf3"]
 
 
-def capture(backlings, temp):
+def capture(backlings: pathlib.Path, temp: pathlib.Path) -> str:
     """Saves a known wrong answer in a new workspace and returns the screen that it produces."""
     workspace = temp / "my-backlings"
-    init = [backlings, "init", workspace, "--no-git", "--roadmap", "junior"]
+    init = [str(backlings), "init", str(workspace), "--no-git", "--roadmap", "junior"]
     subprocess.run(init, check=True, capture_output=True)
     name = EXERCISE.split("/")[1]
     solution = ROOT / "solutions" / EXERCISE
     answer = workspace / "exercises" / EXERCISE / f"{name}.rs"
-    patch = ["patch", "-s", "-o", answer, solution / answer.name, solution / f"wrong/{MISTAKE}.diff"]
-    subprocess.run(patch, check=True)
+    diff = solution / f"wrong/{MISTAKE}.diff"
+    subprocess.run(["patch", "-s", "-o", answer, solution / answer.name, diff], check=True)
 
-    def tmux(*args):
-        command = ["tmux", "-u", "-S", temp / "tmux", *args]
+    def tmux(*args: str) -> str:
+        command = ["tmux", "-u", "-S", str(temp / "tmux"), *args]
         return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
     watch = shlex.join([str(backlings), "-C", str(workspace), "watch", name])
@@ -51,7 +52,7 @@ def capture(backlings, temp):
         tmux("kill-server")
 
 
-def restyle(style, codes):
+def restyle(style: dict[str, str], codes: str) -> None:
     """Applies the parameters of one ANSI SGR sequence."""
     for code in re.findall(r"38;5;\d+|\d+", codes or "0"):
         number = int(code.split(";")[-1])
@@ -67,14 +68,16 @@ def restyle(style, codes):
             style.pop("fill", None)
 
 
-def to_svg(screen):
+def to_svg(screen: str) -> str:
     width, height = round(COLUMNS * CELL_WIDTH) + 2 * MARGIN, ROWS * LINE_HEIGHT + 2 * MARGIN
     lines = [
-        f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" fill="{COLORS[7]}" '
-        'font-family="Menlo, Consolas, DejaVu Sans Mono, monospace" font-size="14">',
+        (
+            f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" fill="{COLORS[7]}" '
+            'font-family="Menlo, Consolas, DejaVu Sans Mono, monospace" font-size="14">'
+        ),
         f'<rect width="{width}" height="{height}" rx="8" fill="#0d1117"/>',
     ]
-    style = {}
+    style: dict[str, str] = {}
     without_links = re.sub(r"\x1b\]8;.*?(?:\x1b\\|\x07)", "", screen)
     for row, line in enumerate(without_links.splitlines()):
         spans = ""
@@ -85,11 +88,15 @@ def to_svg(screen):
             else:
                 restyle(style, codes)
         if spans:
-            lines.append(f'<text x="{MARGIN}" y="{MARGIN + 14 + row * LINE_HEIGHT}" xml:space="preserve">{spans}</text>')
+            lines.append(
+                f'<text x="{MARGIN}" y="{MARGIN + 14 + row * LINE_HEIGHT}" xml:space="preserve">{spans}</text>'
+            )
     return "\n".join([*lines, "</svg>\n"])
 
 
 if __name__ == "__main__":
     binary = pathlib.Path(sys.argv[1]) if len(sys.argv) > 1 else ROOT / "target/debug/backlings"
     with tempfile.TemporaryDirectory() as directory:
-        (ROOT / "docs/watch.svg").write_text(to_svg(capture(binary.resolve(), pathlib.Path(directory))))
+        (ROOT / "docs/watch.svg").write_text(
+            to_svg(capture(binary.resolve(), pathlib.Path(directory)))
+        )

@@ -1,5 +1,5 @@
-# Pushes, pull requests and releases run every job except the deep tier, which runs weekly. It includes the
-# tests on nightly Rust, which catch changes in cargo before they reach learners.
+# The scripts in .ci define the checks. Every change gets `.ci/run`, and the quick tier on each system. `.ci/release`
+# runs weekly, because its tests on nightly Rust catch changes in cargo before they reach learners.
 name: CI
 
 on:
@@ -12,7 +12,7 @@ on:
   workflow_dispatch:
     inputs:
       deep:
-        description: Also run the deep tier
+        description: Also run the release checks
         type: boolean
         default: true
 
@@ -30,41 +30,29 @@ env:
   RUSTUP_TOOLCHAIN: "1.93"
 
 jobs:
-  lint:
-    name: Format and lint
-    if: github.event_name != 'schedule'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v5
-      - name: Install Rust
-        run: >
-          rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy,rustfmt
-          --target aarch64-apple-darwin,x86_64-pc-windows-msvc
-      - uses: Swatinem/rust-cache@v2
-      # `cargo fmt` skips the kit crates that are outside the workspace.
-      - name: Check formatting
-        run: |
-          cargo fmt --all --check
-          rustfmt --edition 2024 --check kit/*/src/lib.rs
-      - name: Run clippy for Linux, macOS and Windows
-        run: >
-          cargo clippy --workspace --all-targets --locked --keep-going
-          --target x86_64-unknown-linux-gnu --target aarch64-apple-darwin --target x86_64-pc-windows-msvc
-          -- -D warnings
-
-  kit:
-    name: Kit crates outside the workspace
+  run:
+    name: Tests, linters and deep checks
     if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
       - name: Install Rust
-        run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy
+        run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy,rustfmt
       - uses: Swatinem/rust-cache@v2
-      - name: Run their tests and clippy
-        run: cargo test --locked --test project -- --ignored deep_registry_kit deep_book_crate
+      - name: Install micromamba
+        uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      # `grade` needs them to isolate a submission's network, and Ubuntu restricts them by default.
+      - name: Allow unprivileged user namespaces
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Run the checks
+        env:
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+        run: .ci/run "$BASE"
 
   quick:
     name: Quick tier (${{ matrix.os }}, Rust ${{ matrix.rust }})
@@ -84,7 +72,6 @@ jobs:
       - name: Install Rust
         run: rustup toolchain install ${{ matrix.rust }} --profile minimal --component clippy,rustfmt
       - uses: Swatinem/rust-cache@v2
-      # `grade` needs them to isolate a submission's network, and Ubuntu restricts them by default.
       - name: Allow unprivileged user namespaces
         if: runner.os == 'Linux'
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
@@ -95,32 +82,34 @@ jobs:
         run: .ci/smoke target/debug/backlings${{ runner.os == 'Windows' && '.exe' || '' }}
 
   # This job relies on the runner image for Chromium and a kernel with Landlock (Linux 6.12 or newer).
-  deep:
-    name: Deep tier
+  release:
+    name: Release checks
     if: github.event_name == 'schedule' || inputs.deep
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     env:
       RUSTUP_TOOLCHAIN: stable
-      BACKLINGS_GROUPS: all
-      BACKLINGS_NO_SKIPS: 1
-      BACKLINGS_LAB_SERVERS: /var/tmp/servers
-      BACKLINGS_SERVER_PATH: /var/tmp/servers/bin
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
       - name: Install Rust
         run: rustup toolchain install stable nightly --profile minimal --component clippy,rustfmt
       - name: Install micromamba
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - name: Install the servers
-        run: tests/common/lab-servers.sh
       - name: Install Wine
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends wine wine64 gcc-mingw-w64-x86-64-win32
       - name: Allow unprivileged user namespaces
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Run the deep tier
-        run: cargo test --workspace --locked --no-fail-fast -- --ignored deep_
+      - name: Run the checks
+        run: .ci/release
+      - name: Upload the logs
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: release-checks
+          path: target/release-checks

@@ -1,11 +1,11 @@
-//! Tests that the workspace compiles without warnings on the oldest supported Rust, for Linux, macOS
-//! and Windows.
+//! Tests that the workspace compiles without warnings on the oldest supported Rust, for macOS and
+//! Windows. `.ci/lint` covers Linux.
 
 use super::{root, run};
 
 #[test]
 #[ignore = "deep tier"]
-fn deep_cross_clippy_accepts_every_system_on_the_oldest_rust() {
+fn deep_cross_clippy_accepts_macos_and_windows_on_the_oldest_rust() {
     let script = root().join("tests/cross/with-rust.sh");
     let clippy = [
         "cargo",
@@ -14,7 +14,6 @@ fn deep_cross_clippy_accepts_every_system_on_the_oldest_rust() {
         "--workspace",
         "--all-targets",
         "--keep-going",
-        "--target=x86_64-unknown-linux-gnu",
         "--target=aarch64-apple-darwin",
         "--target=x86_64-pc-windows-msvc",
         "--",

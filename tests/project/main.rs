@@ -1,6 +1,6 @@
 //! Tests of the repository as a whole: the official course, the kit and the package.
 //!
-//! Tests whose names start with `deep_` belong to the deep tier; see CONTRIBUTING.md.
+//! Tests whose names start with `slow_` or `deep_` belong to those tiers; see CONTRIBUTING.md.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
@@ -11,8 +11,11 @@ mod cross;
 mod install;
 mod kit;
 mod package;
+#[cfg(unix)]
 #[path = "../common/skip.rs"]
 mod skip;
+#[cfg(unix)]
+mod stages;
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,15 +1,10 @@
-//! Tests that the published package contains the whole course, builds on its own and can judge an
+//! Tests that the published crates contain the whole course, build on their own and can judge an
 //! exercise.
 
 use std::collections::BTreeSet;
-use std::fs;
-use std::path::Path;
 use std::process::{Command, Output};
 
 use super::{course_files, root, succeed};
-
-/// The package size limit on crates.io.
-const MAX_PACKAGE_BYTES: u64 = 10 << 20;
 
 fn package(more: &[&str]) -> Output {
     let mut command = Command::new(env!("CARGO"));
@@ -49,56 +44,34 @@ fn the_package_contains_every_course_file() {
     );
 }
 
+#[cfg(unix)]
+#[test]
+#[ignore = "slow tier"]
+fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
+    /// The package size limit on crates.io.
+    const MAX_PACKAGE_BYTES: u64 = 10 << 20;
+
+    let dir = tempfile::tempdir().unwrap();
+    let target = format!("--target-dir={}", dir.path().display());
+    package(&["--locked", "--no-verify", "--package=backlings*", &target]);
+    let internal = std::fs::read_dir(root().join("crates")).unwrap();
+    let internal = internal
+        .map(Result::unwrap)
+        .filter(|entry| entry.path().is_dir())
+        .map(|entry| format!("backlings-{}", entry.file_name().display()));
+    for name in internal.chain(["backlings".into()]) {
+        let name = format!("{name}-{}", env!("CARGO_PKG_VERSION"));
+        let packed = dir.path().join(format!("package/{name}.crate"));
+        let size = std::fs::metadata(&packed).expect(&name).len();
+        assert!(size < MAX_PACKAGE_BYTES, "{name} has {size} bytes");
+        let readme = format!("{name}/README.md");
+        succeed(Command::new("tar").arg("tzf").arg(packed).arg(readme));
+    }
+}
+
+#[cfg(target_os = "linux")]
 #[test]
 #[ignore = "deep tier"]
-fn deep_package_builds_on_its_own_and_judges_an_exercise() {
-    let dir = tempfile::tempdir().unwrap();
-    package(&["--no-verify", "--target-dir", dir.path().to_str().unwrap()]);
-    let name = concat!("backlings-", env!("CARGO_PKG_VERSION"));
-    let packed = dir.path().join("package").join(format!("{name}.crate"));
-    let size = fs::metadata(&packed).unwrap().len();
-    assert!(
-        size < MAX_PACKAGE_BYTES,
-        "{size} bytes exceeds the crates.io size limit"
-    );
-    succeed(
-        Command::new("tar")
-            // `m` sets modification times to now. Otherwise, cargo would consider an earlier build
-            // up to date.
-            .arg("xzmf")
-            .arg(&packed)
-            .current_dir(dir.path()),
-    );
-    let source = dir.path().join(name);
-    let target = dir.path().join("target");
-    // Reuse the dependencies from the repository's build. Cargo treats the package and the
-    // repository as the same crate, so a different profile setting keeps their artifacts apart.
-    let built = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().unwrap();
-    succeed(
-        Command::new(env!("CARGO"))
-            .args(["build", "--offline", "--locked", "--quiet"])
-            .arg("--config=profile.dev.package.backlings.codegen-units=2")
-            .env("CARGO_BUILD_BUILD_DIR", built)
-            .env("CARGO_TARGET_DIR", &target)
-            .current_dir(&source),
-    );
-    let program = target
-        .join("debug/backlings")
-        .with_extension(std::env::consts::EXE_EXTENSION);
-    // The binary must work without its source directory.
-    fs::remove_dir_all(&source).unwrap();
-    let here = |args: &[&str]| {
-        let mut command = Command::new(&program);
-        command.args(args).current_dir(dir.path());
-        command
-    };
-    succeed(&mut here(&["init", "mine", "--no-git"]));
-    let exercise = "01_data_structures/two_sum";
-    fs::copy(
-        root().join(format!("solutions/{exercise}/two_sum.rs")),
-        dir.path()
-            .join(format!("mine/exercises/{exercise}/two_sum.rs")),
-    )
-    .unwrap();
-    succeed(&mut here(&["--workspace", "mine", "run", "two_sum"]));
+fn deep_packages_install_on_their_own_and_judge_an_exercise_and_a_stage() {
+    succeed(Command::new(root().join(".ci/install")).args(["package", "--debug"]));
 }

@@ -1,0 +1,210 @@
+"""Chooses the deep checks for a change from the paths that it touches, and runs them.
+
+`.ci/run` calls this script. The choice depends only on the paths and on the fixed estimates below.
+"""
+
+import argparse
+import math
+import os
+import subprocess
+import sys
+import tomllib
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from fnmatch import fnmatch
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parent.parent
+
+# All costs are wall-clock seconds on two idle cores. The rest of `.ci/run` takes about 10 minutes.
+BUDGET = 540
+EXERCISE_COST = {"rust": 2, "files": 3, "incident": 15}
+LAB_COST = 10
+PYTHON_COST = 4
+# A stage's cost by the part of the project, including the earlier stages' tests.
+STAGE_COST = {1: 25, 2: 90, 3: 150}
+# The first check that needs a build pays for it.
+GROUP_COST = 35
+BUILD_COST = {"core": 0, "faults": 0, "part 1": 60, "part 2": 60, "part 3": 30}
+RELEASE_ONLY = math.inf
+
+# Patterns match whole paths, and `*` also matches a slash.
+# The other tiers cover prose and generated files.
+NOT_JUDGED = ("*.md", "solutions/*/verification.toml")
+SHARED_CODE = (
+    *("src/*", "crates/*", "kit/*", "build.rs", "Cargo.*", "info.toml", ".ci/*"),
+    *("tests/common/*", "tests/project/stages.rs"),
+)
+
+
+@dataclass(frozen=True)
+class Check:
+    """An exercise, or the deep tests whose names start with `name`."""
+
+    name: str
+    cost: float
+    builds: tuple[str, ...] = ()
+    paths: tuple[str, ...] = ()
+
+    @property
+    def is_test(self) -> bool:
+        return self.name.startswith("deep_")
+
+
+SAMPLE = (
+    Check("deep_stage_of_part_1", 5, ("project", "part 1")),
+    Check("deep_stage_of_part_2", 15, ("production", "part 2")),
+    Check("deep_stage_of_part_3", 20, ("payments", "part 2")),
+)
+
+# In order of priority. Each one is chosen if one of its paths changed and there is time left.
+OPTIONAL = (
+    Check("deep_python", 60, paths=("kit/python/*", "crates/judge/*", "tests/*python*")),
+    Check("deep_kernel", 10, paths=("crates/base/*", "crates/grade/*", "tests/program/grade*")),
+    Check("deep_cross", 180, paths=("Cargo.*", "build.rs", "src/*", "crates/*", "tests/*")),
+    Check("deep_package", 250, paths=("Cargo.*", "crates/*/Cargo.toml", "build.rs", ".package/*")),
+    Check("deep_labs", 300, paths=("crates/judge/src/labs/*", "tests/program/labs*")),
+    Check(
+        "deep_projects",
+        300,
+        paths=(
+            *("crates/judge/src/project/*", "tests/program/projects*"),
+            *("solutions/*/python.diff", "solutions/*/go.diff"),
+        ),
+    ),
+    Check("deep_production", 400, paths=("crates/judge/src/project/*", "tests/program/projects*")),
+    Check(
+        "deep_browser",
+        200,
+        paths=("crates/report/*", "kit/book/*", "tests/program/book*", "tests/program/progress_h*"),
+    ),
+    Check(
+        "deep_incidents",
+        500,
+        paths=("kit/prodsim/*", "crates/judge/src/evidence*", "tests/program/incidents*"),
+    ),
+    Check("deep_real_tools", RELEASE_ONLY, paths=("*/real_tools*",)),
+    Check("deep_promtool", RELEASE_ONLY, paths=("*/real_tools*", "kit/promsim/*")),
+    Check("deep_nightly", RELEASE_ONLY, paths=("crates/judge/src/deps/*", "tests/*/environment*")),
+    Check("deep_wine", RELEASE_ONLY, paths=("*/windows*", "tests/cross/*", "tests/program/wine*")),
+)
+
+
+def matches(path: str, patterns: Iterable[str]) -> bool:
+    return any(fnmatch(path, pattern) for pattern in patterns)
+
+
+def kit_checks() -> list[Check]:
+    """Returns the tests that lint the kit crates outside the workspace."""
+    workspace = tomllib.loads((ROOT / "Cargo.toml").read_text("utf-8"))["workspace"]
+    crates = tuple(f"{path}/*" for path in workspace["exclude"] if path.startswith("kit/"))
+    return [
+        Check("deep_registry_kit", 180, paths=(*crates, "tests/project/kit.rs", "*/lint.sh")),
+        Check("deep_book_crate", 120, paths=("kit/book/*", "tests/project/kit.rs")),
+    ]
+
+
+def exercise_check(directory: Path) -> Check:
+    """Estimates what `dev check --sample` costs for the exercise in `directory`."""
+    exercise = tomllib.loads((directory / "exercise.toml").read_text("utf-8"))
+    kind, group = exercise.get("kind", "rust"), exercise.get("group", "core")
+    if kind == "stage":
+        part = {"project": 1, "deploy": 1, "payments": 3}.get(group, 2)
+        builds = (group, *(f"part {number}" for number in range(1, part + 1)))
+        return Check(directory.name, STAGE_COST[part], builds)
+    cost = LAB_COST if "server" in exercise else EXERCISE_COST[kind]
+    if (directory / "python").is_dir():
+        cost += PYTHON_COST
+    return Check(directory.name, cost, (group,))
+
+
+def changed_exercises(paths: Iterable[str]) -> list[Check]:
+    """Returns a check for each changed exercise that still exists, sorted by topic."""
+    split = (path.split("/") for path in paths if matches(path, ("exercises/*", "solutions/*")))
+    directories = sorted({ROOT.joinpath("exercises", *parts[1:3]) for parts in split})
+    return [exercise_check(it) for it in directories if (it / "exercise.toml").is_file()]
+
+
+@dataclass
+class Plan:
+    chosen: list[Check] = field(default_factory=list)
+    postponed: list[Check] = field(default_factory=list)
+
+
+def total_cost(checks: list[Check]) -> float:
+    builds = {build for check in checks for build in check.builds}
+    return sum(it.cost for it in checks) + sum(BUILD_COST.get(it, GROUP_COST) for it in builds)
+
+
+def choose(changed: Iterable[str], is_complete: bool = True) -> Plan:
+    """Chooses the checks. If `changed` may be incomplete, it assumes that shared code changed."""
+    paths = [path for path in changed if not matches(path, NOT_JUDGED)]
+
+    def affected(checks: Iterable[Check]) -> list[Check]:
+        return [check for check in checks if any(matches(path, check.paths) for path in paths)]
+
+    # These are reserved first, so that no number of changed exercises can crowd them out.
+    plan = Plan(chosen=affected(kit_checks()))
+    if not is_complete or any(matches(path, SHARED_CODE) for path in paths):
+        plan.chosen += SAMPLE
+    for check in changed_exercises(paths) + affected(OPTIONAL):
+        fits = total_cost([*plan.chosen, check]) <= BUDGET
+        (plan.chosen if fits else plan.postponed).append(check)
+    return plan
+
+
+def git(repository: Path, *args: str) -> str:
+    """Returns the command's output, which is empty if it fails."""
+    command = ["git", *args]
+    result = subprocess.run(command, cwd=repository, check=False, capture_output=True, text=True)
+    return result.stdout.strip() if result.returncode == 0 else ""
+
+
+def find_changes(repository: Path, base: str) -> tuple[list[str], bool]:
+    """Returns the paths that changed since `base`, and whether that is known to be all of them."""
+    fork = git(repository, "merge-base", "HEAD", base or "origin/main")
+    # In a fresh clone of main, origin/main doesn't say how many of the commits are new.
+    is_known = bool(fork) and (bool(base) or fork != git(repository, "rev-parse", "HEAD"))
+    if not is_known:
+        fork = git(repository, "rev-parse", "--verify", "HEAD^") or "HEAD"
+    changed = git(repository, "diff", "--name-only", "--no-renames", "-z", fork, "--")
+    untracked = git(repository, "ls-files", "--others", "--exclude-standard", "-z")
+    return [path for path in f"{changed}\0{untracked}".split("\0") if path], is_known
+
+
+def run(checks: list[Check]) -> None:
+    exercises = [check.name for check in checks if not check.is_test]
+    tests = [check.name for check in checks if check.is_test]
+    servers = subprocess.check_output([ROOT / "tests/common/lab-servers.sh"], text=True).strip()
+    env = {**os.environ, "BACKLINGS_SERVER_PATH": servers, "BACKLINGS_NO_SKIPS": "1"}
+    if exercises:
+        dev_check = ["target/debug/backlings", "dev", "check", "--sample=fixed", "--repeat=1"]
+        subprocess.check_call([*dev_check, *exercises], cwd=ROOT, env=env)
+    if tests:
+        cargo_test = ["cargo", "test", "--workspace", "--no-fail-fast", "--", "--ignored"]
+        subprocess.check_call([*cargo_test, *tests], cwd=ROOT, env=env)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(prog=".ci/run")
+    parser.add_argument("--dry-run", action="store_true", help="only list the deep checks")
+    parser.add_argument("base", nargs="?", default="", help="the commit to compare with")
+    options = parser.parse_args()
+
+    changed, is_complete = find_changes(ROOT, options.base)
+    if not is_complete:
+        print("The base is unknown, so the deep checks cover the last commit and the fixed sample.")
+    plan = choose(changed, is_complete)
+    chosen = " ".join(check.name for check in plan.chosen) or "none"
+    print(f"Deep checks (about {total_cost(plan.chosen):.0f} s): {chosen}", flush=True)
+    if plan.postponed:
+        print("Left to .ci/release:", *(check.name for check in plan.postponed), flush=True)
+    if plan.chosen and not options.dry_run:
+        try:
+            run(plan.chosen)
+        except subprocess.CalledProcessError as error:
+            sys.exit(error.returncode)
+
+
+if __name__ == "__main__":
+    main()
