@@ -23,9 +23,13 @@ LAB_COST = 10
 PYTHON_COST = 4
 # A stage's cost by the part of the project, including the earlier stages' tests.
 STAGE_COST = {1: 25, 2: 90, 3: 150}
-# The first check that needs a build pays for it.
+# Builds are shared, so each one counts once. GROUP_COST is for the dependency groups not listed.
 GROUP_COST = 35
-BUILD_COST = {"core": 0, "faults": 0, "part 1": 60, "part 2": 60, "part 3": 30}
+BUILD_COST = {
+    **{"core": 0, "faults": 0, "project": 20, "production": 20, "payments": 20},
+    # The dependencies that the project's reference gains in each part.
+    **{"part 1": 50, "part 2": 55, "part 3": 30},
+}
 RELEASE_ONLY = math.inf
 
 # Patterns match whole paths, and `*` also matches a slash.
@@ -53,8 +57,8 @@ class Check:
 
 SAMPLE = (
     Check("deep_stage_of_part_1", 5, ("project", "part 1")),
-    Check("deep_stage_of_part_2", 15, ("production", "part 2")),
-    Check("deep_stage_of_part_3", 20, ("payments", "part 2")),
+    Check("deep_stage_of_part_2", 10, ("production", "part 2")),
+    Check("deep_stage_of_part_3", 10, ("payments", "part 2")),
 )
 
 # In order of priority. Each one is chosen if one of its paths changed and there is time left.
