@@ -22,13 +22,15 @@ EXERCISE_COST = {"rust": 2, "files": 3, "incident": 15}
 LAB_COST = 10
 PYTHON_COST = 4
 # A stage's cost by the part of the project, including the earlier stages' tests.
-STAGE_COST = {1: 25, 2: 90, 3: 150}
+STAGE_COST = {1: 20, 2: 90, 3: 150}
 # Builds are shared, so each one counts once. GROUP_COST is for the dependency groups not listed.
 GROUP_COST = 35
 BUILD_COST = {
     **{"core": 0, "faults": 0, "project": 20, "production": 20, "payments": 20},
     # The dependencies that the project's reference gains in each part.
     **{"part 1": 50, "part 2": 55, "part 3": 30},
+    # The tests of each part, which later stages run as regression tests.
+    **{"tests 1": 60, "tests 2": 70, "tests 3": 30},
 }
 RELEASE_ONLY = math.inf
 
@@ -114,8 +116,8 @@ def exercise_check(directory: Path) -> Check:
     kind, group = exercise.get("kind", "rust"), exercise.get("group", "core")
     if kind == "stage":
         part = {"project": 1, "deploy": 1, "payments": 3}.get(group, 2)
-        builds = (group, *(f"part {number}" for number in range(1, part + 1)))
-        return Check(directory.name, STAGE_COST[part], builds)
+        builds = (f"{build} {it}" for it in range(1, part + 1) for build in ("part", "tests"))
+        return Check(directory.name, STAGE_COST[part], (group, *builds))
     cost = LAB_COST if "server" in exercise else EXERCISE_COST[kind]
     if (directory / "python").is_dir():
         cost += PYTHON_COST
