@@ -26,11 +26,19 @@ STAGE_COST = {1: 20, 2: 90, 3: 150}
 # Builds are shared, so each one counts once. GROUP_COST is for the dependency groups not listed.
 GROUP_COST = 35
 BUILD_COST = {
-    **{"core": 0, "faults": 0, "project": 20, "production": 20, "payments": 20},
+    "core": 0,
+    "faults": 0,
+    "project": 20,
+    "production": 20,
+    "payments": 20,
     # The dependencies that the project's reference gains in each part.
-    **{"part 1": 50, "part 2": 55, "part 3": 30},
+    "part 1": 50,
+    "part 2": 55,
+    "part 3": 30,
     # The tests of each part, which later stages run as regression tests.
-    **{"tests 1": 60, "tests 2": 70, "tests 3": 30},
+    "tests 1": 60,
+    "tests 2": 70,
+    "tests 3": 30,
 }
 RELEASE_ONLY = math.inf
 
