@@ -541,12 +541,7 @@ fn deep_incidents_alert_until_they_are_fixed() {
     let (_, list) = project.json(&["list", "kind=incident"]);
     let incidents = list["exercises"].as_array().unwrap();
     assert!(!incidents.is_empty());
-    // CI tests a slice of the course, and then takes a quarter of the incidents.
-    let slice = std::env::var("BACKLINGS_SLICE").ok();
-    let slice = slice.map(|it| it.split('/').next().unwrap().parse::<usize>().unwrap());
-    let (first, step) = slice.map_or((0, 1), |number| (number % 4, 4));
-    let incidents = incidents.iter().skip(first).step_by(step);
-    for name in incidents.map(|it| it["name"].as_str().unwrap()) {
+    for name in incidents.iter().map(|it| it["name"].as_str().unwrap()) {
         let variants = course.exercise(name).unwrap().variants();
         for (cause, incident) in variants.iter().enumerate() {
             let dir = project.workspace().join(incident.dir());

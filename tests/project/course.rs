@@ -53,7 +53,8 @@ fn slow_a_fixed_set_of_exercises_is_judged_as_recorded() {
 /// of it.
 #[cfg(unix)]
 #[test]
-fn watch_mode_advances_through_a_roadmap_with_the_reference_solutions() {
+#[ignore = "slow tier"]
+fn slow_watch_mode_advances_through_a_roadmap_with_the_reference_solutions() {
     let walked = run(
         env!("CARGO_BIN_EXE_backlings"),
         &[
