@@ -1,0 +1,452 @@
+"""Node classes and test helpers for the coding problems. Needs only the standard library."""
+
+from __future__ import annotations
+
+import builtins
+import math
+import os
+import random
+import re
+import sys
+import threading
+import time
+import unittest
+from collections import deque
+from collections.abc import Callable, Iterator, MappingView, Sequence
+from functools import cached_property, partial, wraps
+from types import FrameType, ModuleType
+from typing import Any
+
+__unittest = __tracebackhide__ = True  # unittest and pytest omit this file from tracebacks.
+
+_PRELUDE = "typing string re collections heapq bisect copy math random itertools functools operator"
+_SCALARS = {int, float, str, bool, type(None)}
+_TOO_SLOW = "exceeded the CPU time limit (an infinite loop, or too slow)"
+
+
+class Rejected(BaseException):
+    """Fails a call with this message. `except Exception` doesn't catch it."""
+
+
+class ListNode:
+    def __init__(self, val: int = 0, next: ListNode | None = None) -> None:
+        self.val, self.next = val, next
+
+    def __repr__(self) -> str:
+        try:
+            return f"ListNode({show(list_values(self))})"
+        except Rejected:
+            return f"ListNode({self.val!r}, next=<a cycle or an invalid node>)"
+
+
+class TreeNode:
+    def __init__(
+        self, val: int = 0, left: TreeNode | None = None, right: TreeNode | None = None
+    ) -> None:
+        self.val, self.left, self.right = val, left, right
+
+    def __repr__(self) -> str:
+        try:
+            return f"TreeNode({show(tree_values(self))})"
+        except Rejected:
+            return f"TreeNode({self.val!r}, children=<a cycle or an invalid node>)"
+
+
+def make_list(values: Sequence[int]) -> ListNode | None:
+    head = None
+    for value in reversed(values):
+        head = ListNode(value, head)
+    return head
+
+
+def make_tree(values: Sequence[int | None]) -> TreeNode | None:
+    """Builds a tree from its values in level order, where None is a missing child."""
+    nodes = [None if value is None else TreeNode(value) for value in values]
+    children = iter(nodes[1:])
+    for node in filter(None, nodes):
+        node.left, node.right = next(children, None), next(children, None)
+    return nodes[0] if nodes else None
+
+
+def _walk(start: Any, kind: str, *links: str) -> list[Any]:
+    nodes, seen = [start], set()
+    for node in nodes:
+        if node is not None:
+            if not hasattr(node, links[0]):
+                raise Rejected(f"expected a {kind} or None, but found {show(node)}")
+            if id(node) in seen:
+                raise Rejected("the result has a cycle, or links to the same node twice")
+            seen.add(id(node))
+            for link in links:
+                nodes.append(getattr(node, link))
+    while nodes and nodes[-1] is None:
+        nodes.pop()
+    return nodes
+
+
+def list_nodes(head: Any) -> list[Any]:
+    return _walk(head, "ListNode", "next")
+
+
+def tree_nodes(root: Any) -> list[Any]:
+    """Returns the nodes in level order, where None is a missing child."""
+    return _walk(root, "TreeNode", "left", "right")
+
+
+def list_values(head: Any) -> list[Any]:
+    return [node.val for node in list_nodes(head)]
+
+
+def tree_values(root: Any) -> list[Any]:
+    return [None if node is None else node.val for node in tree_nodes(root)]
+
+
+class Argument:
+    """An argument that is shown as `value` and passed as a fresh `build(value)`."""
+
+    def __init__(self, value: Any, build: Callable[[Any], Any]) -> None:
+        self.value, self.build = value, build
+
+
+linked = partial(Argument, build=make_list)
+tree = partial(Argument, build=make_tree)
+
+
+def counted(values: list[Any], limit: int) -> Argument:
+    """A list that rejects a call once it has read more than `limit` elements."""
+
+    def build(values: list[Any]) -> Any:
+        reads = 0
+
+        def read(name: str, self: Any, *args: Any, **options: Any) -> Any:
+            nonlocal reads
+            result = getattr(list, name)(self, *args, **options)
+            if name == "__getitem__":
+                reads += len(result) if isinstance(args[0], slice) else 1
+            else:
+                reads += len(self)
+            if reads > limit:
+                raise Rejected(f"read more than {limit} elements of the list")
+            return result
+
+        def method(name: str) -> Callable[..., Any]:
+            return lambda *args, **options: read(name, *args, **options)
+
+        names = "__getitem__ __contains__ __add__ __mul__ copy count index insert remove sort"
+        methods = {name: method(name) for name in names.split()}
+        methods["__iter__"] = lambda self: (self[i] for i in range(len(self)))
+        methods["__reversed__"] = lambda self: (self[~i] for i in range(len(self)))
+        methods["__radd__"] = lambda self, other: other + self[:]
+        return type("CountedList", (list,), methods)(values)
+
+    return Argument(values, build)
+
+
+class Valid:
+    """An expected value that is shown as `description` and equals whatever `accepts` accepts."""
+
+    def __init__(self, description: str, accepts: Callable[[Any], object]) -> None:
+        self.description, self.accepts = description, accepts
+
+    def __repr__(self) -> str:
+        return self.description
+
+    def __eq__(self, actual: object) -> bool:
+        try:
+            return bool(self.accepts(actual))
+        except (TypeError, ValueError, LookupError, AttributeError):  # The shape is wrong.
+            return False
+
+
+def any_order(expected: list[Any], nested: bool = False) -> Valid:
+    """Matches any permutation. If `nested`, the inner lists may be in any order too."""
+
+    def normalize(items: list[Any]) -> list[Any]:
+        return sorted(map(sorted, items)) if nested else sorted(items)
+
+    return Valid(
+        f"{show(expected)} in any order",
+        lambda actual: isinstance(actual, list) and normalize(actual) == normalize(expected),
+    )
+
+
+def close_to(expected: float, tolerance: float = 1e-5) -> Valid:
+    close = partial(math.isclose, expected, rel_tol=tolerance, abs_tol=tolerance)
+    return Valid(f"{expected:.10g} (within {tolerance})", close)
+
+
+def _copy(value: Any) -> Any:
+    """Copies an argument or a result, turning other collections into lists."""
+    if isinstance(value, Argument):
+        return value.build(_copy(value.value))
+    if isinstance(value, (set, frozenset)):
+        value = sorted(value, key=repr)
+    if type(value) in _SCALARS or not isinstance(value, (list, tuple, deque, range, MappingView)):
+        return value
+    items: list[Any] = list.copy(value) if isinstance(value, list) else list(value)  # type: ignore
+    return items if set(map(type, items)) <= _SCALARS else [_copy(item) for item in items]
+
+
+def show(value: Any, width: int = 160) -> str:
+    """Like `repr`, but shortened and without addresses."""
+    if isinstance(value, Argument):
+        return show(value.value, width)
+    if isinstance(value, list):
+        parts = []
+        for item in list.__iter__(value):
+            if width <= 0:
+                parts.append(f"... {len(value):,} items in all")
+                break
+            parts.append(show(item, width - 2))
+            width -= len(parts[-1]) + 2
+        return f"[{', '.join(parts)}]"
+    if isinstance(value, str) and len(value) > 160:
+        return f"{value[:80]!r}... ({len(value):,} characters)"
+    if isinstance(value, int) and value.bit_length() > 500:
+        return f"<an integer of {value.bit_length():,} bits>"
+    text = re.sub(r" at 0x\w+", "", repr(value))
+    return text if len(text) <= 240 or isinstance(value, Valid) else text[:240] + "..."
+
+
+def _show_call(name: str, args: Sequence[Any]) -> str:
+    return f"{name}({', '.join(map(show, args))})"
+
+
+def _mismatch(actual: Any, expected: Any) -> str:
+    text = f"expected: {show(expected)}\nactual:   {show(actual)}"
+    if isinstance(actual, (list, str)) and type(actual) is type(expected) and "..." in text:
+        for i, (got, wanted) in enumerate(zip(actual, expected)):
+            if got != wanted:
+                return f"{text}\nat index {i}: expected {show(wanted)}, actual {show(got)}"
+    return text
+
+
+def cases(count: int, max_size: int, min_size: int = 1) -> Iterator[tuple[random.Random, int]]:
+    """Yields a seeded generator and a size `count` times, smallest sizes first."""
+    rng = random.Random(1)
+    for i in range(count):
+        yield rng, min_size + i * (max_size - min_size + 1) // count
+
+
+def random_tree(rng: random.Random, values: Sequence[int]) -> list[Any]:
+    """Arranges `values` in a tree of random shape and returns it in level order."""
+    top = TreeNode()
+    free = [(top, "left")]
+    for value in values:
+        node = TreeNode(value)
+        setattr(*free.pop(rng.randrange(len(free))), node)
+        free += [(node, "left"), (node, "right")]
+    return tree_values(top.left)
+
+
+def _debugging() -> bool:
+    monitoring = getattr(sys, "monitoring", None)
+    return bool(sys.gettrace() or "pydevd" in sys.modules or monitoring and monitoring.get_tool(0))
+
+
+_running: tuple[float, FrameType] | None = None  # The deadline and frame of the current call.
+
+
+def _limited(function: Callable[[], Any], seconds: float) -> Any:
+    """Calls `function` with a CPU time limit, which the watchdog in `_supervised` enforces."""
+    global _running
+    # A low limit for small inputs reports infinite recursion well before the time is up.
+    depth = sys.getrecursionlimit()
+    deep = seconds >= 1 and (sys.version_info >= (3, 11) or not _debugging())
+    sys.setrecursionlimit(120_000 if deep else 5_000)
+    deadline = time.process_time() + seconds
+    try:
+        _running = deadline, sys._getframe()
+        result = function()
+    finally:
+        _running = None
+        sys.setrecursionlimit(depth)
+    if time.process_time() > deadline and not _debugging():
+        raise Rejected
+    return result
+
+
+def _supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
+    """Runs a test on a thread with a large stack, and interrupts calls that run out of time."""
+
+    @wraps(test)
+    def run(self: Any) -> None:
+        if _debugging():
+            return test(self)
+        errors: list[BaseException] = []
+
+        def work() -> None:
+            try:
+                test(self)
+            except Rejected as error:
+                errors.append(AssertionError(str(error) or _TOO_SLOW))
+            except BaseException as error:
+                errors.append(error)
+
+        previous = threading.stack_size(255 << 20)  # Windows allows less than 256 MiB.
+        worker = threading.Thread(target=work, daemon=True)
+        worker.start()
+        threading.stack_size(previous)
+        while worker.is_alive():
+            call = _running
+            if call and time.process_time() > call[0] and not call[1].f_trace:
+                import ctypes  # Slow to import, and rarely needed.
+
+                if call is _running:
+                    interrupt = ctypes.pythonapi.PyThreadState_SetAsyncExc
+                    interrupt(ctypes.c_ulong(worker.ident or 0), ctypes.py_object(Rejected))
+            worker.join(0.05)
+        if errors:
+            raise errors.pop()
+
+    return run
+
+
+class TestCase(unittest.TestCase):
+    """Runs tests in the order they are written, with CPU time limits and a large stack."""
+
+    def __init_subclass__(cls) -> None:
+        super().__init_subclass__()
+        names = [name for name in vars(cls) if name.startswith("test")]
+        for name in names:
+            setattr(cls, name, _supervised(getattr(cls, name)))
+        rank = {name: i for i, name in enumerate(names)}
+        loader: Any = unittest.TestLoader
+        loader.sortTestMethodsUsing = staticmethod(lambda a, b: rank.get(a, 0) - rank.get(b, 0))
+
+
+def _attempt(function: Callable[[], Any], describe: Callable[[bool], str]) -> Any:
+    """Turns an error into a failure that shows the input, with the error as its cause."""
+    try:
+        return function()
+    except NotImplementedError:
+        raise
+    except Rejected as error:
+        raise AssertionError(f"{describe(not error.args)}\n{str(error) or _TOO_SLOW}") from None
+    except (Exception, SystemExit) as error:
+        frames, entry = deque[Any](maxlen=8), error.__traceback__
+        while entry:
+            if entry.tb_frame.f_globals is not globals():
+                frames.append(entry)
+            entry = entry.tb_next
+        # The error's own text differs between Python versions, so only the cause includes it.
+        cause = error.with_traceback(frames[0] if frames else None)
+        raise AssertionError(f"{describe(False)}\nraised {type(error).__name__}") from cause
+
+
+class _Answer:
+    def __init__(self, test_file: str, names: dict[str, Any] | None) -> None:
+        directory, test_name = os.path.split(os.path.abspath(test_file))
+        self.file = test_name.removeprefix("test_")
+        self.path = os.path.join(directory, self.file)
+        self.names = {"ListNode": ListNode, "TreeNode": TreeNode, **(names or {})}
+
+    @cached_property
+    def module(self) -> Any:
+        """The learner's module, in which the usual imports are already available."""
+        module = ModuleType(self.file.removesuffix(".py"))
+        libraries = {name: __import__(name) for name in _PRELUDE.split()}
+        for library in libraries.values():
+            for name in getattr(library, "__all__", dir(library)):
+                if not name.startswith("_") and not hasattr(builtins, name):
+                    setattr(module, name, getattr(library, name))
+        vars(module).update(libraries, sys=sys, maxsize=sys.maxsize, __file__=self.path)
+        vars(module).update(self.names, setrecursionlimit=sys.setrecursionlimit)
+        sys.modules[module.__name__] = module
+        with open(self.path, "rb") as source:
+            # This inherits lazy annotations, so `int | None` works on Python 3.9 too.
+            code = compile(source.read(), self.path, "exec")
+        load = partial(_limited, partial(exec, code, vars(module)), 2)
+        _attempt(load, lambda _: f"loading {self.file}")
+        return module
+
+    def find(self, class_name: str, *methods: str) -> Any:
+        """Returns one of the learner's classes, after checking that it has these methods."""
+        found = getattr(self.module, class_name, None)
+        if found is None:
+            raise AssertionError(f"{self.file} must define a class named {class_name}")
+        for method in methods:
+            if not hasattr(found, method):
+                raise AssertionError(f"class {class_name} must have a method named {method}")
+        return found
+
+
+class Problem(_Answer):
+    """A method of `Solution`, in the file that `test_file` is named after.
+
+    `call(method, *args)` replaces the plain call, and `view(result)` converts its result. With
+    `in_place`, the result is the first argument. `names` are predefined in the learner's module.
+    """
+
+    def __init__(
+        self,
+        test_file: str,
+        method: str,
+        *,
+        view: Callable[[Any], Any] = lambda result: result,
+        in_place: bool = False,
+        call: Callable[..., Any] = lambda method, *args: method(*args),
+        names: dict[str, Any] | None = None,
+        class_name: str = "Solution",
+    ) -> None:
+        super().__init__(test_file, names)
+        self.class_name, self.method = class_name, method
+        self.view, self.in_place, self.call = view, in_place, call
+
+    def check(self, *args: Any, expected: Any, seconds: float = 0.25) -> Any:
+        """Calls the method on copies of `args`, checks the result and returns it."""
+        solution = self.find(self.class_name, self.method)
+        copies = [_copy(arg) for arg in args]
+
+        def call() -> Any:
+            result = self.call(getattr(solution(), self.method), *copies)
+            return list(result) if isinstance(result, Iterator) else result
+
+        def run() -> Any:
+            result = _limited(call, seconds)
+            return _copy(self.view(copies[0] if self.in_place else result))
+
+        actual = _attempt(run, lambda _: _show_call(self.method, args))
+        if expected != actual:
+            note = "\nthe first argument after the call:" if self.in_place else ""
+            shown = _show_call(self.method, args)
+            raise AssertionError(f"{shown}{note}\n{_mismatch(actual, expected)}")
+        return actual
+
+
+class Design(_Answer):
+    """A class that must behave like `model`. Where the model returns None, any result passes."""
+
+    def __init__(
+        self, test_file: str, class_name: str, model: Any, names: dict[str, Any] | None = None
+    ) -> None:
+        super().__init__(test_file, names)
+        self.class_name, self.model = class_name, model
+
+    def check(self, args: Sequence[Any], steps: Sequence[Any], seconds: float = 0.25) -> None:
+        """Constructs the class from `args`, then runs steps such as `("put", 1, 2)`."""
+        design = self.find(self.class_name, *dict.fromkeys(step[0] for step in steps))
+        model = self.model(*map(_copy, args))
+        flat = {type(arg) for step in steps for arg in step} <= _SCALARS
+        wanted = [getattr(model, s[0])(*(s[1:] if flat else _copy(s[1:]))) for s in steps]
+        copies, calls, done = _copy(args), steps if flat else _copy(steps), 0
+
+        def run() -> None:
+            nonlocal done
+            instance = design(*copies)
+            for step, expected in zip(calls, wanted):
+                done += 1
+                actual = getattr(instance, step[0])(*step[1:])
+                if expected is not None:
+                    actual = actual if type(actual) in _SCALARS else _copy(actual)
+                    if expected != actual:
+                        raise Rejected(_mismatch(actual, expected))
+
+        def describe(timed_out: bool) -> str:
+            end = len(steps) if timed_out else done  # Where the time runs out varies.
+            start = max(0, end - (5 if end > 40 else 40))
+            shown = [f"... {start:,} operations ..."] if start else []
+            shown += [_show_call(step[0], step[1:]) for step in steps[start:end]]
+            return ", ".join([_show_call(self.class_name, args), *shown])
+
+        _attempt(partial(_limited, run, seconds), describe)
