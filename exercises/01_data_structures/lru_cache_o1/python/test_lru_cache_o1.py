@@ -1,0 +1,45 @@
+from collections import OrderedDict
+from random import Random
+
+from practice import Design, TestCase, cases
+
+
+class Model:
+    def __init__(self, capacity):
+        self.capacity, self.entries = capacity, OrderedDict()
+
+    def get(self, key):
+        if key in self.entries:
+            self.entries.move_to_end(key)
+        return self.entries.get(key, -1)
+
+    def put(self, key, value):
+        self.entries[key] = value
+        self.entries.move_to_end(key)
+        if len(self.entries) > self.capacity:
+            self.entries.popitem(last=False)
+
+
+check = Design(__file__, "LRUCache", Model).check
+
+
+class Tests(TestCase):
+    def test_returns_stored_values(self):
+        check([1], [("get", 1), ("put", 1, 0), ("get", 1)])
+
+    def test_get_marks_a_key_as_used(self):
+        check([2], [("put", 1, 10), ("put", 2, 20), ("get", 1), ("put", 3, 30), ("get", 2)])
+
+    def test_update_marks_a_key_as_used(self):
+        check([2], [("put", 1, 10), ("put", 2, 20), ("put", 1, 11), ("put", 3, 30), ("get", 1)])
+
+    def test_matches_the_model_on_random_operations(self):
+        for rng, size in cases(200, 30):
+            keys = rng.choices(range(6), k=size)
+            steps = [rng.choice([("get", key), ("put", key, i)]) for i, key in enumerate(keys)]
+            check([rng.randint(1, 4)], steps)
+
+    def test_large_cache_is_fast_enough(self):
+        steps = [("put", key, key) for key in range(22_000)]
+        steps += [("get", key) for key in Random(1).choices(range(22_000), k=18_000)]
+        check([20_000], steps, seconds=1)
