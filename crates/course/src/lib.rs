@@ -40,8 +40,8 @@ pub use exercise::test_names::apparent_tests;
 pub(crate) use exercise::wrong_answer::NamedWrongAnswer;
 pub use exercise::wrong_answer::{WrongAnswer, WrongAnswerError};
 pub use exercise::{
-    BrokenExercise, Difficulty, Exercise, ExerciseKind, ExerciseLimits, causes, hint_steps,
-    incident, problem_text, steps,
+    BrokenExercise, Difficulty, Exercise, ExerciseKind, ExerciseLimits, Language, causes,
+    hint_steps, incident, problem_text, python, steps,
 };
 pub use figure::Figure;
 pub use filter::{COMPANIES, Filter, FilterError, Status, no_match};
@@ -280,7 +280,8 @@ impl Course {
         let read = |name: &str| self.own_file(exercise, &exercise.dir(), name);
         let own = exercise.files.iter().map(|name| read(name));
         let given = exercise.given.iter().map(|name| self.given(exercise, name));
-        own.chain(given).chain([read("tests.rs")]).collect()
+        let tests = read(&exercise.tests_file());
+        own.chain(given).chain([tests]).collect()
     }
 
     /// Returns the code that the learner starts from. For a stage, that is the reference as of the

@@ -6,7 +6,9 @@ pub mod hint_steps;
 pub mod incident;
 mod includes;
 pub(super) mod lab;
+mod language;
 pub mod problem_text;
+pub mod python;
 pub(super) mod real_check;
 pub(super) mod server;
 pub mod steps;
@@ -17,6 +19,8 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use serde::Deserialize;
+
+pub use language::Language;
 
 use super::error::CourseError;
 use super::manifest::Manifest;
@@ -195,25 +199,40 @@ pub struct Exercise {
     pub causes: Vec<String>,
     /// An index into [`Self::causes`], if this is one of the exercise's [`Self::variants`].
     pub cause: Option<usize>,
+    /// The language of this version.
+    pub language: Language,
+    /// The same exercise in the other language. Use [`Self::in_language`] to switch to it.
+    pub other_version: Option<Box<Self>>,
 }
 
 impl Exercise {
-    /// Returns the exercise directory, such as `exercises/01_data_structures/two_sum`. The path is
-    /// the same in the course and in a workspace.
+    /// Returns the directory of this version's files, such as
+    /// `exercises/01_data_structures/two_sum`. The path is the same in the course and in a
+    /// workspace. A Python version has a subdirectory.
     pub fn dir(&self) -> String {
+        match self.language {
+            Language::Rust => self.shared_dir(),
+            Language::Python => format!("{}/{}", self.shared_dir(), python::DIR),
+        }
+    }
+
+    /// Returns the directory that contains the versions in all languages.
+    pub fn shared_dir(&self) -> String {
         format!("exercises/{}/{}", self.topic_dir, self.name)
     }
 
     /// Returns the solution directory, such as `solutions/01_data_structures/two_sum`. The path is
-    /// the same in the course and in a workspace. Each of an incident's causes has a subdirectory.
+    /// the same in the course and in a workspace. Each of an incident's causes has a subdirectory,
+    /// and so does a Python version.
     pub fn solution_dir(&self) -> String {
-        match self.cause_name() {
-            Some(cause) => format!("{}/{cause}", self.solution_root()),
+        let python = self.is_python().then_some(python::DIR);
+        match self.cause_name().or(python) {
+            Some(variant) => format!("{}/{variant}", self.solution_root()),
             None => self.solution_root(),
         }
     }
 
-    /// Returns the directory that contains the solutions for all causes.
+    /// Returns the directory that contains the solutions for all causes and languages.
     pub fn solution_root(&self) -> String {
         format!("solutions/{}", self.short_dir())
     }
@@ -271,6 +290,14 @@ impl Exercise {
         match self.kind {
             ExerciseKind::Rust | ExerciseKind::Incident => &self.files[0],
             ExerciseKind::Files | ExerciseKind::Stage => "tests.rs",
+        }
+    }
+
+    /// Returns the name of the file that holds the tests.
+    pub fn tests_file(&self) -> String {
+        match self.language {
+            Language::Rust => "tests.rs".into(),
+            Language::Python => format!("test_{}.py", self.name),
         }
     }
 
@@ -482,15 +509,10 @@ fn read(
                 names::hint(group, known)
             ))
         })?;
-    if spec.minutes == 0 || spec.limits.seconds == 0 || spec.limits.memory_mb == 0 {
-        return Err(invalid(
-            "`minutes`, `limits.seconds` and `limits.memory_mb` must be greater than 0".into(),
-        ));
-    }
-    if !spec.hint_steps.is_empty() && spec.hint_steps.len() != spec.hints.len() {
-        return Err(invalid(
-            "`hint_steps` must have one list of step numbers for each hint".into(),
-        ));
+    if let Some(what) = limits_error(spec.minutes, spec.limits)
+        .or_else(|| hint_steps_error(&spec.hints, &spec.hint_steps))
+    {
+        return Err(invalid(what));
     }
     if let Some(code) = spec.teaches_errors.iter().find(|it| !is_error_code(it)) {
         return Err(invalid(format!(
@@ -501,7 +523,7 @@ fn read(
         let known: Vec<&String> = files.iter().chain(&spec.given).collect();
         real.validate(&known).map_err(invalid)?;
     }
-    Ok(Exercise {
+    let exercise = Exercise {
         name: name.to_string(),
         topic_index,
         group_index,
@@ -535,7 +557,20 @@ fn read(
         previous_version: spec.previous_version,
         causes: spec.causes,
         cause: None,
-    })
+        language: Language::Rust,
+        other_version: None,
+    };
+    python::add_version(bundle, exercise)
+}
+
+fn limits_error(minutes: u32, limits: ExerciseLimits) -> Option<String> {
+    (minutes == 0 || limits.seconds == 0 || limits.memory_mb == 0)
+        .then(|| "`minutes`, `limits.seconds` and `limits.memory_mb` must be greater than 0".into())
+}
+
+fn hint_steps_error(hints: &[String], steps: &[Vec<u32>]) -> Option<String> {
+    (!steps.is_empty() && steps.len() != hints.len())
+        .then(|| "`hint_steps` must have one list of step numbers for each hint".into())
 }
 
 fn is_error_code(word: &str) -> bool {

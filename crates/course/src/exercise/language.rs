@@ -1,0 +1,92 @@
+//! The languages that an exercise can be solved in.
+//!
+//! An exercise's Python version is in its `python` directory. It has the same name as the Rust
+//! version, so they share one place in the roadmap and one record of progress.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use super::Exercise;
+use crate::Course;
+
+/// The language of an exercise's tests and, for a coding problem, of the learner's answer.
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
+#[serde(rename_all = "lowercase")]
+pub enum Language {
+    /// Also the language of the exercises whose tests check SQL, configuration or a project.
+    #[default]
+    Rust,
+    Python,
+}
+
+impl Language {
+    /// All languages, starting with the default.
+    pub const ALL: [Self; 2] = [Self::Rust, Self::Python];
+
+    /// Returns the name used in files, filters and options.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Rust => "rust",
+            Self::Python => "python",
+        }
+    }
+
+    /// Finds a language by its [name](Self::name).
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|it| it.name() == name)
+    }
+}
+
+/// Writes the name as it appears in a sentence.
+impl fmt::Display for Language {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::Rust => "Rust",
+            Self::Python => "Python",
+        })
+    }
+}
+
+impl Exercise {
+    /// Returns whether this is a Python version.
+    pub fn is_python(&self) -> bool {
+        self.language == Language::Python
+    }
+
+    /// Returns whether the exercise has a version in `language`, whichever one is selected.
+    pub fn has_version(&self, language: Language) -> bool {
+        self.versions().any(|it| it.language == language)
+    }
+
+    /// Returns this version, followed by the one in the other language if there is one.
+    pub fn versions(&self) -> impl Iterator<Item = &Self> {
+        std::iter::once(self).chain(self.other_version.as_deref())
+    }
+
+    /// Returns the exercise's version in `language`, if it has one.
+    pub fn in_language(&self, language: Language) -> Option<Self> {
+        let mut version = self.clone();
+        version.select(language);
+        (version.language == language).then_some(version)
+    }
+
+    fn select(&mut self, language: Language) {
+        if let Some(mut other) = self.other_version.take_if(|it| it.language == language) {
+            std::mem::swap(self, &mut other);
+            self.other_version = Some(other);
+        }
+    }
+}
+
+impl Course {
+    /// Replaces each exercise with its version in the language that `choose` returns. An exercise
+    /// that has no such version is left as it is. A course starts out with its Rust versions.
+    pub fn select_languages(&mut self, choose: impl Fn(&Exercise) -> Language) {
+        for exercise in &mut self.exercises {
+            exercise.select(choose(exercise));
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! Loads an exercise's Python version.
+
+use serde::Deserialize;
+
+use super::{Exercise, ExerciseKind, ExerciseLimits, Language};
+use crate::{Bundle, Complexity, CourseError};
+
+/// The subdirectory of an exercise, and of its solution, that holds the Python version.
+pub const DIR: &str = "python";
+/// The name of the test helper. An exercise gets a copy if its tests import it.
+pub const HELPER: &str = "practice.py";
+
+/// The contents of `python/exercise.toml`. Everything else is shared with the Rust version.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Spec {
+    #[serde(default)]
+    hints: Vec<String>,
+    #[serde(default)]
+    hint_steps: Vec<Vec<u32>>,
+    #[serde(default)]
+    limits: ExerciseLimits,
+    complexity: Option<Complexity>,
+}
+
+/// Adds the Python version to `exercise`, if it has one. Without a Rust stub and tests, that is its
+/// only version.
+pub(super) fn add_version(bundle: &Bundle, exercise: Exercise) -> Result<Exercise, CourseError> {
+    let dir = exercise.dir();
+    let path = format!("{dir}/{DIR}/exercise.toml");
+    if exercise.kind != ExerciseKind::Rust || !bundle.contains(&path) {
+        return Ok(exercise);
+    }
+    let spec: Spec = bundle.toml(&path)?;
+    if let Some(what) = super::limits_error(exercise.minutes, spec.limits)
+        .or_else(|| super::hint_steps_error(&spec.hints, &spec.hint_steps))
+    {
+        return Err(bundle.wrong(&path, what));
+    }
+    let mut python = Exercise {
+        language: Language::Python,
+        files: vec![format!("{}.py", exercise.name)],
+        given: Vec::new(),
+        data: Vec::new(),
+        features: Vec::new(),
+        hints: spec.hints,
+        hint_steps: spec.hint_steps,
+        teaches_errors: Vec::new(),
+        limits: spec.limits,
+        isolate: false,
+        varies: false,
+        equivalent_mutants: Vec::new(),
+        complexity: spec.complexity.or_else(|| exercise.complexity.clone()),
+        real: None,
+        server: None,
+        servers: Vec::new(),
+        ..exercise.clone()
+    };
+    if imports_helper(&bundle.text(&format!("{dir}/{DIR}/{}", python.tests_file()))?) {
+        python.given.push(HELPER.into());
+    }
+    let rust_files = [exercise.main_path(), format!("{dir}/tests.rs")];
+    if !rust_files.iter().any(|path| bundle.contains(path)) {
+        return Ok(python);
+    }
+    Ok(Exercise {
+        other_version: Some(Box::new(python)),
+        ..exercise
+    })
+}
+
+fn imports_helper(tests: &str) -> bool {
+    let imports = ["from practice import ", "import practice"];
+    let mut lines = tests.lines();
+    lines.any(|line| imports.iter().any(|import| line.starts_with(import)))
+}
