@@ -145,11 +145,14 @@ impl Course {
         let known = self.faults.len();
         // Restart the search each time, because an exercise may include the solution of one that
         // was just dropped.
-        while let Some((at, error)) = self
-            .exercises
-            .iter()
-            .enumerate()
-            .find_map(|(at, exercise)| Some((at, self.original_files(exercise).err()?)))
+        while let Some((at, error)) =
+            self.exercises
+                .iter()
+                .enumerate()
+                .find_map(|(at, exercise)| {
+                    let mut versions = exercise.versions();
+                    Some((at, versions.find_map(|it| self.original_files(it).err())?))
+                })
         {
             let Exercise {
                 name, topic_index, ..
@@ -404,8 +407,12 @@ impl Course {
 
     /// Returns the text to show after an exercise passes, or an empty string if there is none.
     pub fn after(&self, exercise: &Exercise) -> String {
+        let dir = match exercise.language {
+            Language::Rust => exercise.solution_dir(),
+            Language::Python => exercise.solution_root(),
+        };
         self.bundle
-            .file(&exercise.solution_dir(), "after.md")
+            .file(&dir, "after.md")
             .map(|file| String::from_utf8_lossy(&file.bytes).into_owned())
             .unwrap_or_default()
     }

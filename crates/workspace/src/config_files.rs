@@ -43,7 +43,8 @@ const EXTENSIONS: &str = r#"{
 }
 "#;
 
-const IGNORED: &str = "/target\n/.backlings/cache\n/.backlings/kit\n/.backlings/lock\n";
+const IGNORED: &str =
+    "/target\n/.backlings/cache\n/.backlings/kit\n/.backlings/lock\n__pycache__\n";
 
 impl Workspace {
     /// Returns each configuration file's path, relative to the root, and its contents.

@@ -97,9 +97,10 @@ impl Workspace {
 
     /// Returns the learner's files that differ from `stub`, excluding the tests and provided files.
     pub(super) fn edited_files(&self, exercise: &Exercise, stub: &[File]) -> Vec<File> {
-        let mut files = all_files(&self.dir(exercise));
+        let mut files = all_files(&self.dir(exercise), &|path| exercise.is_foreign(path));
         files.retain(|file| !stub.contains(file));
-        files.retain(|file| file.name != "tests.rs" && !exercise.given.contains(&file.name));
+        let tests = exercise.tests_file();
+        files.retain(|file| file.name != tests && !exercise.given.contains(&file.name));
         files
     }
 
@@ -120,7 +121,7 @@ impl Workspace {
     ) -> Result<Saved, StateError> {
         let change = Overwrite {
             dir: &exercise.dir(),
-            folder: &exercise.short_dir(),
+            folder: &exercise.snapshot_dir(),
             why,
             write: files,
             delete: &[],

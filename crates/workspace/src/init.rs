@@ -129,7 +129,7 @@ fn clean_up(dir: &Path) {
 
 fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Created, anyhow::Error> {
     let workspace = Workspace::at(dir);
-    for exercise in course.exercises() {
+    for exercise in &workspace.versions(course) {
         for file in course.original_files(exercise)? {
             workspace.install_file(exercise, &file)?;
         }

@@ -15,6 +15,7 @@ mod generated;
 mod hints;
 mod init;
 mod interviews;
+mod languages;
 mod last_mistake;
 mod learner_speed;
 mod overwrite;

@@ -71,7 +71,8 @@ impl Workspace {
         exercise: &Exercise,
         verdict: &Verdict,
     ) -> Vec<String> {
-        if matches!(verdict.kind, VerdictKind::Environment { .. }) || exercise.is_stage() {
+        let has_no_package = exercise.is_stage() || exercise.is_python();
+        if matches!(verdict.kind, VerdictKind::Environment { .. }) || has_no_package {
             return Vec::new();
         }
         // A failure only affects the editor, and the next verdict tries again.
@@ -108,7 +109,7 @@ impl Workspace {
         {
             hash.clone_from(&done.hash);
         }
-        let folder = exercise.short_dir();
+        let folder = exercise.snapshot_dir();
         let passed = Passed {
             exercise: &exercise.name,
             folder: &folder,

@@ -3,14 +3,21 @@
 //! The line `solution_of!(NAME);` expands to the solution of exercise `NAME`. A file that contains
 //! only `same_as!(NAME);` expands to that exercise's file of the same name.
 
-use super::problem_text;
+use super::{problem_text, python};
 use crate::{Course, CourseError, Exercise, File, names};
 
 impl Course {
     /// Reads one of an exercise's provided files and expands its includes.
     pub fn given(&self, exercise: &Exercise, name: &str) -> Result<File, CourseError> {
+        if exercise.is_python() {
+            return self.bundle.file(python::KIT, name);
+        }
         let find = |other: &str| {
-            self.exercise(other).ok_or_else(|| {
+            let versions = self
+                .exercise(other)
+                .into_iter()
+                .flat_map(Exercise::versions);
+            versions.min_by_key(|it| it.language).ok_or_else(|| {
                 let hint = names::hint(other, self.exercises.iter().map(|each| &*each.name));
                 let what = format!("there is no exercise \"{other}\"{hint}");
                 self.bundle

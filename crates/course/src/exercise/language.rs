@@ -66,6 +66,29 @@ impl Exercise {
         std::iter::once(self).chain(self.other_version.as_deref())
     }
 
+    /// Returns a key for the state that each version keeps separately: the exercise's name, with a
+    /// suffix for a Python version. It can't be another exercise's name.
+    pub fn version_key(&self) -> String {
+        self.version_key_for(&self.name)
+    }
+
+    /// Like [`Self::version_key`], but for any of the exercise's current and former names.
+    pub fn version_key_for(&self, name: &str) -> String {
+        match self.language {
+            Language::Rust => name.into(),
+            Language::Python => format!("{name}-python"),
+        }
+    }
+
+    /// Returns whether an entry in [`Self::dir`] isn't part of this version: it holds the other
+    /// version, or Python's bytecode.
+    pub fn is_foreign(&self, path: &str) -> bool {
+        match self.language {
+            Language::Rust => self.other_version.is_some() && path == super::python::DIR,
+            Language::Python => path.rsplit('/').next() == Some("__pycache__"),
+        }
+    }
+
     /// Returns the exercise's version in `language`, if it has one.
     pub fn in_language(&self, language: Language) -> Option<Self> {
         let mut version = self.clone();

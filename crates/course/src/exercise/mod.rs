@@ -270,6 +270,11 @@ impl Exercise {
         format!("{}/{}", self.topic_dir, self.name)
     }
 
+    /// Returns the directory that holds this version's snapshots, relative to all snapshots.
+    pub fn snapshot_dir(&self) -> String {
+        format!("{}/{}", self.topic_dir, self.version_key())
+    }
+
     /// Returns the name of the file that holds the problem statement.
     pub fn main_file(&self) -> &str {
         self.files.first().map_or(STATEMENT, String::as_str)

@@ -12,8 +12,22 @@ pub fn markers(file: &str) -> &'static [&'static str] {
     }
 }
 
-/// Returns a file's leading comment verbatim, or an empty string if there is none.
+/// Delimits a Python docstring.
+const QUOTES: &str = "\"\"\"";
+
+/// Returns the text of a Python module's docstring, which must be at the very start.
+pub fn docstring<'t>(file: &str, source: &'t str) -> Option<&'t str> {
+    let (text, _) = source.strip_prefix(QUOTES)?.split_once(QUOTES)?;
+    file.ends_with(".py").then_some(text)
+}
+
+/// Returns a file's leading comment or docstring verbatim, or an empty string if there is none.
 pub fn header<'t>(file: &str, source: &'t str) -> &'t str {
+    if let Some(text) = docstring(file, source) {
+        let end = text.len() + 2 * QUOTES.len();
+        let rest_of_line = source[end..].split_inclusive('\n').next();
+        return &source[..end + rest_of_line.map_or(0, str::len)];
+    }
     let Some(marker) = markers(file)
         .iter()
         .find(|marker| source.starts_with(**marker))
@@ -63,6 +77,8 @@ mod tests {
         assert_eq!(header("q.sql", "-- a\n-- b\nSELECT\n"), "-- a\n-- b\n");
         assert_eq!(header("Dockerfile", "# a"), "# a");
         assert_eq!(header("Dockerfile", ""), "");
+        let docstring = "\"\"\"A\n\n# B\n\"\"\"\r\n";
+        assert_eq!(header("a.py", &format!("{docstring}\nx = 1\n")), docstring);
     }
 
     #[test]

@@ -9,6 +9,8 @@ use crate::{Bundle, Complexity, CourseError};
 pub const DIR: &str = "python";
 /// The name of the test helper. An exercise gets a copy if its tests import it.
 pub const HELPER: &str = "practice.py";
+/// The course directory that contains the helper.
+pub const KIT: &str = "kit/python";
 
 /// The contents of `python/exercise.toml`. Everything else is shared with the Rust version.
 #[derive(Deserialize)]

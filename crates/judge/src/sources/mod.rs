@@ -95,8 +95,10 @@ impl Sources {
                 bytes: read(&dir.join(name), exercise)?,
             });
         }
+        let tests = exercise.tests_file();
         let known = |name: &str| {
-            name == "tests.rs"
+            name == tests
+                || exercise.is_foreign(name)
                 || exercise.files.iter().any(|own| own == name)
                 || exercise.given.iter().any(|given| given == name)
         };

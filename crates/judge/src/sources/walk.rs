@@ -28,9 +28,9 @@ pub fn sources(dir: &Path, known: &dyn Fn(&str) -> bool) -> Result<Vec<File>, Un
 }
 
 /// Returns the readable files in `dir`, sorted by name, for a snapshot. Files that would exceed
-/// the size limit are left out without being read.
-pub fn all_files(dir: &Path) -> Vec<File> {
-    let found = Walk::new(false, Vec::new()).files(dir, &|_| false);
+/// the size limit are left out without being read, and so is whatever `skip` matches.
+pub fn all_files(dir: &Path, skip: &dyn Fn(&str) -> bool) -> Vec<File> {
+    let found = Walk::new(false, Vec::new()).files(dir, skip);
     found.unwrap_or_default()
 }
 

@@ -21,7 +21,8 @@ pub struct Package<'t> {
 pub fn packages(course: &Course) -> Vec<Package<'_>> {
     let mut by_name: BTreeMap<_, Vec<_>> = BTreeMap::new();
     // `cargo test` can't run a stage, because nothing would build the project.
-    for exercise in course.exercises().iter().filter(|it| !it.is_stage()) {
+    let versions = course.exercises().iter().flat_map(Exercise::versions);
+    for exercise in versions.filter(|it| !it.is_stage() && !it.is_python()) {
         let name = package_of(course, exercise);
         by_name.entry(name).or_default().push(exercise);
     }

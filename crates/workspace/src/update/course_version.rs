@@ -133,7 +133,7 @@ impl Workspace {
                 .iter()
                 .all(|file| self.base_version(exercise, &file.name).as_ref() == Some(&file.bytes))
         };
-        !course.exercises().iter().all(is_installed)
+        !self.versions(course).iter().all(is_installed)
     }
 
     /// Replaces a "file is missing" error with advice to update if the workspace predates the file.

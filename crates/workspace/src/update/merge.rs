@@ -5,6 +5,7 @@
 
 use std::ops::Range;
 
+use backlings_course::problem_text;
 use diffy::{DiffOptions, Line};
 
 /// An exercise file after a merge.
@@ -37,6 +38,12 @@ pub(crate) fn merge_exercise(
             skipped_code,
         })
     };
+    if problem_text::docstring(name, &base.lf).is_some() {
+        let [old_text, new_text] = [&base, &new].map(|it| problem_text::header(name, &it.lf));
+        let skipped_code = base.lf[old_text.len()..] != new.lf[new_text.len()..];
+        // The learner may have pasted an answer over the statement, or edited it.
+        return result(&learner.lf.replacen(old_text, new_text, 1), skipped_code);
+    }
     let Some(syntax) = Syntax::of(name) else {
         return result(&diffy::merge(&base.lf, &learner.lf, &new.lf).ok()?, false);
     };

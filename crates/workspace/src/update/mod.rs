@@ -8,7 +8,7 @@ pub(super) mod renames;
 use std::{fmt, fs};
 
 use backlings_base::fs_util::write;
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Course, Exercise, File, Language};
 use backlings_progress::{Entry, Event, Store};
 use jiff::Timestamp;
 
@@ -60,6 +60,7 @@ pub enum Change {
 pub struct Target {
     /// The exercise's name, or an empty string for configuration files and starters.
     exercise: String,
+    language: Language,
     /// The path relative to the workspace root.
     path: String,
     bytes: Vec<u8>,
@@ -139,18 +140,20 @@ impl Workspace {
             if let Some(from) = &former {
                 plan.changes.push(Change::Rename {
                     from: from.clone(),
-                    to: exercise.dir(),
+                    to: exercise.shared_dir(),
                 });
             }
-            let old_dir = former.unwrap_or_else(|| exercise.dir());
-            for file in course.original_files(exercise)? {
-                plan.changes
-                    .extend(self.plan_file(exercise, &old_dir, file));
+            let old_dir = former.unwrap_or_else(|| exercise.shared_dir());
+            for version in &self.versions_in(exercise, &old_dir) {
+                for file in course.original_files(version)? {
+                    plan.changes.extend(self.plan_file(version, &old_dir, file));
+                }
             }
         }
         for File { name: path, bytes } in self.missing_starters(course)? {
             plan.changes.push(Change::Add(Target {
                 exercise: String::new(),
+                language: Language::default(),
                 path,
                 bytes,
             }));
@@ -177,7 +180,9 @@ impl Workspace {
     ) -> anyhow::Result<()> {
         let same_exercise = |one: &Change, other: &Change| {
             let targets = one.target().zip(other.target());
-            targets.is_some_and(|(one, other)| one.exercise == other.exercise)
+            targets.is_some_and(|(one, other)| {
+                (&one.exercise, one.language) == (&other.exercise, other.language)
+            })
         };
         for changes in plan.changes.chunk_by(same_exercise) {
             self.apply(course, changes, store, notes)?;
@@ -186,7 +191,7 @@ impl Workspace {
             write(&self.state().join("laid").join(path), text.as_bytes())?;
         }
         // Refresh all base versions, including those of files that needed no change.
-        for exercise in course.exercises() {
+        for exercise in &self.versions(course) {
             for file in course.original_files(exercise)? {
                 self.save_base_version(exercise, &file)?;
             }
@@ -200,6 +205,7 @@ impl Workspace {
     fn plan_config_file(&self, path: &str, new: &[u8]) -> Option<Change> {
         let target = |bytes: &[u8]| Target {
             exercise: String::new(),
+            language: Language::default(),
             path: path.into(),
             bytes: bytes.to_vec(),
         };
@@ -219,13 +225,18 @@ impl Workspace {
         (merged != current).then(|| Change::Merge(target(&merged)))
     }
 
-    fn plan_file(&self, exercise: &Exercise, old_dir: &str, new: File) -> Option<Change> {
-        let old_name = former_name(exercise, old_dir, &new.name);
+    /// `installed_in` is the directory that contains all of the exercise's versions before the update.
+    fn plan_file(&self, exercise: &Exercise, installed_in: &str, new: File) -> Option<Change> {
+        let old_name = renames::rename_file(&new.name, &exercise.name, exercise_name(installed_in));
+        let old_dir = &exercise
+            .dir()
+            .replacen(&exercise.shared_dir(), installed_in, 1);
         let current = Contents::of(&self.root().join(old_dir).join(&old_name));
         let base = fs::read(self.base_dir(old_dir).join(&old_name)).ok();
         let path = format!("{}/{}", exercise.dir(), new.name);
         let target = |bytes: Vec<u8>| Target {
             exercise: exercise.name.clone(),
+            language: exercise.language,
             path: path.clone(),
             bytes,
         };
@@ -306,8 +317,8 @@ impl Workspace {
             [Change::Retire { dir }] => fs::remove_dir_all(self.base_dir(dir))?,
             _ => {
                 let target = changes.iter().find_map(Change::target);
-                if let Some(exercise) = target.and_then(|target| course.exercise(&target.exercise))
-                {
+                let version = |it: &Target| course.exercise(&it.exercise)?.in_language(it.language);
+                if let Some(exercise) = &target.and_then(version) {
                     return self.update_exercise(exercise, changes, store, notes);
                 }
                 for file in changes.iter().filter_map(|change| change.file("")) {
@@ -343,15 +354,5 @@ impl Workspace {
         let saved = self.write_exercise_files(exercise, &files, &own_files, "update", store)?;
         notes.extend(saved.notes(self));
         Ok(())
-    }
-}
-
-/// Returns the name that a file had when its exercise was in `old_dir`.
-fn former_name(exercise: &Exercise, old_dir: &str, name: &str) -> String {
-    let old = exercise_name(old_dir);
-    if name == format!("{}.rs", exercise.name) {
-        format!("{old}.rs")
-    } else {
-        name.to_string()
     }
 }

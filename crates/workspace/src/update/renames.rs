@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::Context as _;
 use backlings_base::fs_util::{self, entries};
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Course, Exercise, File, python};
 use backlings_judge::Sources;
 use backlings_progress::{Names, Store};
 
@@ -22,27 +22,36 @@ pub fn current_names(course: &Course) -> Names {
     names.collect()
 }
 
+/// Returns the names of the files that are named after the exercise `name`.
+fn named_after(name: &str) -> [String; 3] {
+    [
+        format!("{name}.rs"),
+        format!("{name}.py"),
+        format!("test_{name}.py"),
+    ]
+}
+
+/// Returns the name that `file` has if its exercise is named `new` instead of `old`.
+pub(crate) fn rename_file(file: &str, old: &str, new: &str) -> String {
+    let mut names = named_after(old).into_iter().zip(named_after(new));
+    let renamed = names.find(|(old, _)| old == file);
+    renamed.map_or_else(|| file.into(), |(_, new)| new)
+}
+
 /// Returns the current name of a file that may have been saved under a former exercise name.
 pub(crate) fn current_file_name(exercise: &Exercise, file: &str) -> String {
-    let former = |alias: &String| file.strip_suffix(".rs") == Some(alias);
-    if exercise.aliases.iter().any(former) {
-        format!("{}.rs", exercise.name)
-    } else {
-        file.to_string()
-    }
+    let aliases = exercise.aliases.iter();
+    aliases.fold(file.into(), |file, alias| {
+        rename_file(&file, alias, &exercise.name)
+    })
 }
 
 /// Returns the hash of `sources` under each name that the exercise has had, because the hash covers
 /// file names.
 pub fn hashes(exercise: &Exercise, sources: &Sources) -> Vec<String> {
-    let main = format!("{}.rs", exercise.name);
     let under = |alias: &String| {
         let files = sources.files.iter().cloned().map(|file| File {
-            name: if file.name == main {
-                format!("{alias}.rs")
-            } else {
-                file.name
-            },
+            name: rename_file(&file.name, &exercise.name, alias),
             ..file
         });
         Sources::from_files(files.collect()).hash.to_string()
@@ -65,7 +74,7 @@ impl Workspace {
         let installed = self.installed_exercises();
         let exercises = course.exercises().iter();
         let missing: Vec<&Exercise> = exercises
-            .filter(|exercise| installed.binary_search(&exercise.dir()).is_err())
+            .filter(|exercise| installed.binary_search(&exercise.shared_dir()).is_err())
             .collect();
         // An older course has outdated exercise locations.
         if missing.is_empty() || self.is_newer_than(course) {
@@ -93,7 +102,10 @@ impl Workspace {
             let renamed = self.rename(&from, exercise, store);
             match renamed.and_then(|notes| self.record_installed(course).map(|()| notes)) {
                 Ok(notes) => {
-                    let moved = format!("{from} has moved to {}: open it there", exercise.dir());
+                    let moved = format!(
+                        "{from} has moved to {}: open it there",
+                        exercise.shared_dir()
+                    );
                     [vec![moved], notes].concat()
                 }
                 Err(error) => vec![format!("{error:#}")],
@@ -113,7 +125,10 @@ impl Workspace {
         let (old, new) = (exercise_name(from), &exercise.name);
         let solution = from.replacen("exercises", "solutions", 1);
         let pairs = [
-            (self.root().join(from), self.dir(exercise)),
+            (
+                self.root().join(from),
+                self.root().join(exercise.shared_dir()),
+            ),
             (
                 self.root().join(&solution),
                 self.root().join(exercise.solution_root()),
@@ -123,12 +138,16 @@ impl Workspace {
                 self.checksum_path(&exercise.solution_root()),
             ),
             // Move the base versions last, so that an interrupted rename is detected and retried.
-            (self.base_dir(from), self.base_dir(&exercise.dir())),
+            (self.base_dir(from), self.base_dir(&exercise.shared_dir())),
         ];
         for (from, to) in pairs {
             fs_util::create_parent(&to)?;
             move_to(&from, &to)?;
-            move_to(&to.join(format!("{old}.rs")), &to.join(format!("{new}.rs")))?;
+            let dirs = [to.clone(), to.join(python::DIR)];
+            for (old, new) in named_after(old).iter().zip(&named_after(new)) {
+                let dir = &dirs[usize::from(old.ends_with(".py"))];
+                move_to(&dir.join(old), &dir.join(new))?;
+            }
         }
         let notes = self.rename_in_packages(from, exercise)?;
         if old != new {
@@ -146,9 +165,9 @@ impl Workspace {
         let pairs = [
             (
                 below(&format!("{from}/{old}.rs\"")),
-                below(&format!("{}\"", exercise.main_path())),
+                below(&format!("{}/{}.rs\"", exercise.shared_dir(), exercise.name)),
             ),
-            (below(from) + "/", below(&exercise.dir()) + "/"),
+            (below(from) + "/", below(&exercise.shared_dir()) + "/"),
             (
                 format!("name = \"{old}\"\n"),
                 format!("name = \"{}\"\n", exercise.name),
@@ -187,7 +206,10 @@ impl Workspace {
     /// Returns the directories (`NN_topic/NAME`) that contain an exercise's snapshots, for every
     /// name and topic that it has had.
     pub(crate) fn snapshot_dirs(&self, exercise: &Exercise) -> Vec<String> {
-        let names = || std::iter::once(&exercise.name).chain(&exercise.aliases);
+        let names = || {
+            let names = std::iter::once(&exercise.name).chain(&exercise.aliases);
+            names.map(|name| exercise.version_key_for(name))
+        };
         let topics = entries(&self.state().join("attempts"));
         let folders = topics.iter().flat_map(|topic| {
             let existing = names().filter(|name| topic.join(name).is_dir());

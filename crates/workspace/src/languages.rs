@@ -1,0 +1,54 @@
+//! Decides which versions of an exercise a workspace contains, and installs them.
+//!
+//! The Rust version is always installed, so the cargo packages don't depend on the learner's
+//! language. A Python version is added when it is first selected, and is never removed.
+
+use backlings_course::{Course, Exercise, Language};
+
+use super::Workspace;
+use super::files::Contents;
+
+impl Workspace {
+    /// Installs the missing files of the versions that are selected in `course`. Existing files are
+    /// never changed. An exercise that is new or has been renamed is left to `update`.
+    ///
+    /// # Errors
+    /// Fails if a course file is unreadable or the workspace isn't writable.
+    pub fn install_selected_versions(&self, course: &Course) -> anyhow::Result<()> {
+        let is_known = |it: &&Exercise| self.base_dir(&it.shared_dir()).is_dir();
+        let selected = course.exercises().iter().filter(|it| it.is_python());
+        for exercise in selected.filter(is_known) {
+            for file in self.starting_files(course, exercise)?.files {
+                let path = self.dir(exercise).join(&file.name);
+                if matches!(Contents::of(&path), Contents::Missing) && !path.is_symlink() {
+                    self.install_file(exercise, &file)?;
+                } else if self.base_version(exercise, &file.name).is_none() {
+                    self.save_base_version(exercise, &file)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the versions of an exercise that belong in this workspace, if the exercise is or
+    /// will be installed in `shared_dir`.
+    pub(super) fn versions_in(&self, exercise: &Exercise, shared_dir: &str) -> Vec<Exercise> {
+        let has_python = || {
+            let dir = format!("{shared_dir}/{}", backlings_course::python::DIR);
+            exercise.is_python() || self.base_dir(&dir).is_dir()
+        };
+        let versions = Language::ALL.into_iter();
+        let versions = versions.filter_map(|language| exercise.in_language(language));
+        versions
+            .filter(|version| !version.is_python() || has_python())
+            .collect()
+    }
+
+    /// Returns all versions of all exercises that belong in this workspace.
+    pub(super) fn versions(&self, course: &Course) -> Vec<Exercise> {
+        let exercises = course.exercises().iter();
+        exercises
+            .flat_map(|exercise| self.versions_in(exercise, &exercise.shared_dir()))
+            .collect()
+    }
+}
