@@ -46,7 +46,15 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let stages = labs::remove_unless_requested(&mut selected, filters, Exercise::is_stage);
     let stages: Vec<String> = stages.iter().map(|stage| stage.name.clone()).collect();
     let skipped = SkippedLabs::remove(&mut selected, filters);
-    let selected: Vec<Exercise> = selected.into_iter().cloned().collect();
+    let (workspace, course, progress) = (
+        &context.workspace,
+        &context.course,
+        context.store.progress(),
+    );
+    let versions = selected
+        .into_iter()
+        .map(|it| workspace.version_to_recheck(course, it, progress));
+    let selected: Vec<Exercise> = versions.collect();
     let workers = options.jobs.map_or_else(cores, usize::from);
     let bar = progress_bar(selected.len(), format);
     let results = context.recheck(&selected, options.force, workers, &|exercise| {

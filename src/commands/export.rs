@@ -1,8 +1,9 @@
-//! `backlings export`: writes an exercise out as a standalone cargo project.
+//! `backlings export`: writes an exercise out as a standalone project.
 
 use std::path::PathBuf;
 
 use backlings_base::exit::{Exit, UsageError};
+use backlings_course::Language;
 use backlings_ui::{Mark, Style, invocation, output};
 use backlings_workspace::Project;
 
@@ -45,9 +46,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         return Ok(Exit::Passed);
     }
     let judge = context.judge()?;
-    if !judge
-        .toolchain()
-        .is_ok_and(|tools| Project::lock(dir, tools))
+    if !exercise.is_python()
+        && !judge
+            .toolchain()
+            .is_ok_and(|tools| Project::lock(dir, tools))
     {
         output::note("cargo will finish writing Cargo.lock the first time you build the project");
     }
@@ -56,7 +58,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         format!("{done} Exported {name}. To try it, run:"),
         String::new(),
         format!("  cd {}", invocation::quoted(dir)),
-        "  cargo test".into(),
+        match exercise.language {
+            Language::Rust => "  cargo test".into(),
+            Language::Python if cfg!(windows) => "  py -m unittest".into(),
+            Language::Python => "  python3 -m unittest".into(),
+        },
     ];
     lines.extend(project.is_server().then(|| "  cargo run".into()));
     lines.push(String::new());

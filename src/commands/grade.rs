@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use backlings_base::exit::{Exit, UsageError};
 use backlings_base::supervise::{Sandbox, Supervisor};
 use backlings_base::text::count;
-use backlings_course::{Course, Exercise, Filter, no_match};
+use backlings_course::{Course, Exercise, Filter, Language, no_match};
 use backlings_grade::report::{self, Assignment, GradeFormat, dry_run, feedback, moodle};
 use backlings_grade::{Class, Finder, Grader, Journal, Layout, Partition, Results};
 use backlings_judge::{Fingerprints, Judge};
@@ -30,6 +30,10 @@ pub struct Options {
     class: Option<PathBuf>,
     #[command(flatten)]
     filters: Filters,
+    /// Language of the answers to grade; with python, only exercises that have a Python version are
+    /// graded
+    #[arg(long, value_enum, default_value_t, conflicts_with = "merge")]
+    language: Language,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: GradeFormat,
@@ -103,8 +107,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             Partition { of: 1, .. } => "grades.jsonl".into(),
             Partition { number, of } => format!("grades-{number}-of-{of}.jsonl").into(),
         });
-    let course = load_course::from_options(global)?;
-    let exercises = assigned(&course, &options.filters.filters)?;
+    let mut course = load_course::from_options(global)?;
+    course.select_languages(|_| options.language);
+    let exercises = assigned(&course, &options.filters.filters, options.language)?;
     let supervisor = Supervisor::from_current_exe()?;
     let finder = Finder::new(&course, &exercises, &supervisor, !options.no_fence)?;
     let class = read(path, &finder, options)?;
@@ -142,12 +147,17 @@ fn publish(results: &Results<'_>, options: &Options) -> anyhow::Result<Exit> {
     report::print(results, options.format, &options.assignment)
 }
 
-fn assigned<'a>(course: &'a Course, filters: &[String]) -> anyhow::Result<Vec<&'a Exercise>> {
+fn assigned<'a>(
+    course: &'a Course,
+    filters: &[String],
+    language: Language,
+) -> anyhow::Result<Vec<&'a Exercise>> {
     course.require_intact(filters)?;
     let mut exercises = Filter::by_whole_names(filters, course)?.select(course);
     if exercises.is_empty() {
         return Err(no_match(filters).into());
     }
+    keep_language(&mut exercises, filters, language)?;
     let is_lab = |exercise: &Exercise| exercise.server.is_some();
     let why = "a submission could escape the sandbox through the lab's server";
     leave_out(&mut exercises, filters, is_lab, "lab", why)?;
@@ -160,6 +170,31 @@ fn assigned<'a>(course: &'a Course, filters: &[String]) -> anyhow::Result<Vec<&'
         why,
     )?;
     Ok(exercises)
+}
+
+/// Removes the exercises that have no version in `language`, and says so. Fails if the filters name
+/// one, or if none is left.
+fn keep_language(
+    exercises: &mut Vec<&Exercise>,
+    filters: &[String],
+    language: Language,
+) -> Result<(), UsageError> {
+    let others: Vec<&Exercise> = exercises
+        .extract_if(.., |it| it.language != language)
+        .collect();
+    let named = others.iter().find(|it| filters.contains(&it.name));
+    if let Some(other) = named.or(others.first().filter(|_| exercises.is_empty())) {
+        return Err(UsageError(format!(
+            "{} has no {language} version; grade it with `--language {}`",
+            other.name,
+            other.language.name()
+        )));
+    }
+    if !others.is_empty() {
+        let others = count(others.len(), "exercise");
+        output::note(format!("not graded: {others} without a {language} version"));
+    }
+    Ok(())
 }
 
 /// Removes the exercises of a kind that can't be graded, and says so. Fails if the filters ask for

@@ -28,7 +28,7 @@ pub(crate) fn run(global: &Global, word: Option<&str>, format: Format) -> anyhow
     let current = context
         .current()
         .is_some_and(|current| current.name == exercise.name);
-    let shown = context.store.progress().hints_shown(&exercise.name);
+    let shown = context.workspace.seen_hints(exercise, &context.store).len();
     if format == Format::Json {
         #[derive(Serialize)]
         struct Show<'a> {
@@ -38,7 +38,7 @@ pub(crate) fn run(global: &Global, word: Option<&str>, format: Format) -> anyhow
             prerequisites: &'a [String],
             group: &'a str,
             hints: usize,
-            hints_shown: u32,
+            hints_shown: usize,
         }
         output::json(&Show {
             exercise: ExerciseJson::new(&context, exercise, current),
@@ -146,14 +146,12 @@ pub(crate) fn run(global: &Global, word: Option<&str>, format: Format) -> anyhow
         });
         lines.push(row(title, format!("{name}{suffix}")));
     }
-    lines.push(row("crates", context.course.group(exercise).about.clone()));
+    if !exercise.is_python() {
+        lines.push(row("crates", context.course.group(exercise).about.clone()));
+    }
     lines.push(row(
         "hints",
-        format!(
-            "{} of {} shown",
-            (shown as usize).min(exercise.hints.len()),
-            exercise.hints.len()
-        ),
+        format!("{shown} of {} shown", exercise.hints.len()),
     ));
     lines.push(row("tests", String::new()));
     lines.extend(

@@ -5,10 +5,10 @@ use std::collections::HashSet;
 
 use backlings_base::exit::UsageError;
 
-use super::{Course, Difficulty, Exercise, names};
+use super::{Course, Difficulty, Exercise, Language, names};
 
 /// The valid filter keys.
-const KEYS: [&str; 8] = [
+const KEYS: [&str; 9] = [
     "topic",
     "section",
     "difficulty",
@@ -17,6 +17,7 @@ const KEYS: [&str; 8] = [
     "roadmap",
     "status",
     "kind",
+    "language",
 ];
 /// The companies that an exercise can be tagged with.
 pub const COMPANIES: [&str; 5] = ["google", "meta", "amazon", "apple", "netflix"];
@@ -64,6 +65,8 @@ enum Condition {
     OneOf(HashSet<String>),
     Status(Vec<Status>),
     Kind(Vec<String>),
+    /// The exercise has a version in one of these languages.
+    Language(Vec<Language>),
 }
 
 impl Filter {
@@ -145,6 +148,17 @@ impl Filter {
         all.filter(|it| self.matches(it, Status::Pending)).collect()
     }
 
+    /// Returns the languages that the filter doesn't rule out.
+    pub fn languages(&self) -> Vec<Language> {
+        let mut languages = Language::ALL.to_vec();
+        for condition in &self.conditions {
+            if let Condition::Language(wanted) = condition {
+                languages.retain(|language| wanted.contains(language));
+            }
+        }
+        languages
+    }
+
     /// Returns whether an exercise matches all conditions.
     pub fn matches(&self, exercise: &Exercise, status: Status) -> bool {
         self.conditions
@@ -173,6 +187,7 @@ impl Condition {
             Self::Company(companies) => any(companies, &exercise.companies),
             Self::Status(wanted) => wanted.contains(&status),
             Self::Kind(kinds) => kinds.iter().any(|kind| kind == exercise.kind.name()),
+            Self::Language(languages) => languages.iter().any(|it| exercise.has_version(*it)),
         }
     }
 }
@@ -217,6 +232,12 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
         "kind" => {
             let kinds = ["rust", "files", "incident", "stage"].map(|kind| (kind, kind.to_string()));
             Ok(Condition::Kind(parse_choices("kind", &values, &kinds)?))
+        }
+        "language" => {
+            let languages = Language::ALL.map(|language| (language.name(), language));
+            Ok(Condition::Language(parse_choices(
+                "language", &values, &languages,
+            )?))
         }
         "company" => {
             let companies = COMPANIES.map(|company| (company, company.to_string()));

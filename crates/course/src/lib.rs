@@ -301,12 +301,14 @@ impl Course {
     /// authoritative list from the test binary.
     ///
     /// # Errors
-    /// Fails if `tests.rs` is unreadable.
+    /// Fails if the tests are unreadable.
     pub fn apparent_tests(&self, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
-        let tests = self.bundle.file(&exercise.dir(), "tests.rs")?;
-        Ok(apparent_tests(&escape_controls(&String::from_utf8_lossy(
-            &tests.bytes,
-        ))))
+        let tests = self.bundle.file(&exercise.dir(), &exercise.tests_file())?;
+        let tests = String::from_utf8_lossy(&tests.bytes);
+        Ok(match exercise.language {
+            Language::Rust => apparent_tests(&escape_controls(&tests)),
+            Language::Python => python::apparent_tests(&escape_controls(&tests)),
+        })
     }
 
     /// Returns the solution's version of each file that the learner edits, including the problem
@@ -407,12 +409,8 @@ impl Course {
 
     /// Returns the text to show after an exercise passes, or an empty string if there is none.
     pub fn after(&self, exercise: &Exercise) -> String {
-        let dir = match exercise.language {
-            Language::Rust => exercise.solution_dir(),
-            Language::Python => exercise.solution_root(),
-        };
         self.bundle
-            .file(&dir, "after.md")
+            .file(&exercise.afterword_dir(), "after.md")
             .map(|file| String::from_utf8_lossy(&file.bytes).into_owned())
             .unwrap_or_default()
     }

@@ -63,10 +63,16 @@ impl EffectRunner {
             Effect::Check(id, mut items) => {
                 // An exercise under review was reset to its stub but still counts as done, so skip
                 // it. Skip the stages too, or a project in the middle of an edit would fail them all.
-                let progress = self.store.progress();
+                // An exercise that passed in another language has no answer in this one.
+                let (course, progress) = (self.exercise_list.course(), self.store.progress());
                 items.retain(|&item| {
                     let exercise = self.exercise_list.exercise(item);
-                    !progress.in_review(&exercise.name) && !exercise.is_stage()
+                    let answered = self
+                        .workspace
+                        .version_to_recheck(course, exercise, progress);
+                    !progress.in_review(&exercise.name)
+                        && !exercise.is_stage()
+                        && answered.language == exercise.language
                 });
                 self.worker.submit(Job::Check { id, items });
             }

@@ -1,10 +1,11 @@
 //! Chooses the next hint, and remembers which hints the learner has seen.
 //!
 //! The progress file only counts the hints that were shown. That identifies them unless some were
-//! skipped, in which case `.backlings/hint_order.json` lists them.
+//! skipped or belong to a Python version, in which case `.backlings/hint_order.json` lists them.
 
 use std::collections::BTreeMap;
 use std::iter;
+use std::ops::Range;
 
 use backlings_base::supervise::Cancel;
 use backlings_course::{Course, Exercise, ExerciseKind, hint_steps};
@@ -15,7 +16,10 @@ use serde::{Deserialize, Serialize};
 
 use super::{Context, Workspace, hint_for_error};
 
-/// The indices of the hints shown, oldest first, keyed by exercise name.
+/// The ID of a Python version's first hint. The IDs of other hints are their indices.
+const FIRST_PYTHON_ID: usize = 1_000;
+
+/// The IDs of the hints shown, oldest first, keyed by exercise name.
 #[derive(Default, PartialEq, Clone, Serialize, Deserialize)]
 #[serde(transparent)]
 pub(crate) struct HintOrder(BTreeMap<String, Vec<usize>>);
@@ -33,15 +37,26 @@ impl StateData for HintOrder {
     }
 }
 
-/// Returns the indices of the first `count` hints that were shown.
+/// Returns the IDs of one version's hints.
+fn ids(version: &Exercise) -> Range<usize> {
+    let first = if version.is_python() {
+        FIRST_PYTHON_ID
+    } else {
+        0
+    };
+    first..first + version.hints.len()
+}
+
+/// Returns the IDs of the first `count` hints that were shown, in any of the exercise's versions.
 fn first_shown(order: &HintOrder, exercise: &Exercise, count: u32) -> Vec<usize> {
     let mut names = iter::once(&exercise.name).chain(&exercise.aliases);
     let listed = names.find_map(|name| order.0.get(name));
-    let total = exercise.hints.len();
+    let mut all: Vec<usize> = exercise.versions().flat_map(ids).collect();
+    all.sort_unstable();
     let mut seen = Vec::new();
-    for index in listed.into_iter().flatten().copied().chain(0..total) {
-        if index < total && !seen.contains(&index) {
-            seen.push(index);
+    for id in listed.into_iter().flatten().chain(&all) {
+        if all.contains(id) && !seen.contains(id) {
+            seen.push(*id);
         }
     }
     seen.truncate(count as usize);
@@ -76,7 +91,12 @@ impl Workspace {
         // `repair_state` reports a corrupted file.
         let order = self.hint_order_file().read().ok().flatten();
         let count = store.progress().hints_shown(&exercise.name);
-        first_shown(&order.unwrap_or_default(), exercise, count)
+        let (seen, own) = (
+            first_shown(&order.unwrap_or_default(), exercise, count),
+            ids(exercise),
+        );
+        let seen = seen.into_iter().filter(|id| own.contains(id));
+        seen.map(|id| id - own.start).collect()
     }
 
     /// Counts a hint as shown, unless the learner has seen it before.
@@ -89,15 +109,15 @@ impl Workspace {
         index: usize,
         store: &mut Store,
     ) -> Result<(), StateError> {
-        let file = self.hint_order_file();
-        // The order is written first. An index that is listed but not counted is ignored.
+        let (file, id) = (self.hint_order_file(), ids(exercise).start + index);
+        // The order is written first. An ID that is listed but not counted is ignored.
         let shown = store.show_hint_if(&exercise.name, Timestamp::now(), |lock, count| {
             let mut order = file.read()?.unwrap_or_default();
             let mut seen = first_shown(&order, exercise, count);
-            if seen.contains(&index) {
+            if seen.contains(&id) {
                 return Ok(false);
             }
-            seen.push(index);
+            seen.push(id);
             if seen != first_shown(&order, exercise, count.saturating_add(1)) {
                 order.0.insert(exercise.name.clone(), seen);
                 file.write(lock, &order)?;

@@ -15,7 +15,6 @@ mod generated;
 mod hints;
 mod init;
 mod interviews;
-mod languages;
 mod last_mistake;
 mod learner_speed;
 mod overwrite;
@@ -29,6 +28,7 @@ mod restore;
 mod seed;
 mod stray_copy;
 mod update;
+mod versions;
 
 pub use cargo::packages::{needs_registry, package_of};
 pub use clutter::{is_clutter, is_new_or_empty};

@@ -9,7 +9,7 @@ use super::Workspace;
 use super::files::Contents;
 use super::overwrite::Saved;
 use super::reset::{EDITED_TESTS, ResetError};
-use super::update::renames::{current_file_name, current_names, hashes};
+use super::update::renames::{current_file_name, current_names};
 
 /// Why a restore failed.
 #[derive(Debug, thiserror::Error)]
@@ -165,15 +165,16 @@ impl Workspace {
             let edited = self.edited_files(exercise, &self.base_files(exercise));
             self.write_exercise_files(exercise, &files, &edited, "restore", store)?
         };
-        let done = match Sources::read(self.root(), exercise) {
-            Ok(sources) => {
-                let hashes = hashes(exercise, &sources);
-                store.pass_with(&exercise.name, &hashes, &current_names(course))?
-            }
-            // One of the exercise's files is still missing, so there is no passing result to
-            // restore.
-            Err(_) => None,
-        };
+        // A pass in either language counts. A version with a missing file has no pass to restore.
+        let versions = self.versions_in(exercise, &exercise.shared_dir());
+        let hashes = versions
+            .iter()
+            .flat_map(|version| self.current_hashes(version));
+        let done = store.pass_with(
+            &exercise.name,
+            &Vec::from_iter(hashes),
+            &current_names(course),
+        )?;
         store.restore(&exercise.name, done.as_ref(), Timestamp::now())?;
         Ok(saved)
     }

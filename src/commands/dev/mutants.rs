@@ -35,6 +35,8 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let course = Course::from_dir(&dir)?;
     let terms = &options.filters.filters;
     let mut selected = Filter::parse(terms, &course)?.select(&course);
+    // cargo-mutants only knows Rust.
+    selected.retain(|exercise| !exercise.is_python());
     if selected.is_empty() && !terms.is_empty() {
         bail_usage!("no exercise matches {}", terms.join(" "));
     }

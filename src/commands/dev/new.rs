@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use backlings_base::exit::Exit;
-use backlings_course::{Course, ExerciseKind};
+use backlings_course::{Course, ExerciseKind, Language};
 use backlings_dev::scaffold::exercise::{self, NewExercise};
 use backlings_dev::scaffold::{course, groups};
 use backlings_ui::output;
@@ -37,6 +37,8 @@ enum Kind {
     /// A Rust source file
     #[default]
     Rust,
+    /// A Python source file
+    Python,
     /// Other files, which the tests inspect
     Files,
     /// A running service with a fault to find
@@ -52,9 +54,13 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         topic: options.topic.as_deref().unwrap_or_default(),
         name: options.name.as_deref().unwrap_or_default(),
         kind: match options.kind {
-            Kind::Rust => ExerciseKind::Rust,
+            Kind::Rust | Kind::Python => ExerciseKind::Rust,
             Kind::Files => ExerciseKind::Files,
             Kind::Incident => ExerciseKind::Incident,
+        },
+        language: match options.kind {
+            Kind::Python => Language::Python,
+            _ => Language::Rust,
         },
         after: options.after.as_deref(),
     };

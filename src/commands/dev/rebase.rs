@@ -27,7 +27,8 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         output::note(format!("skipping {}: {}", broken.name, broken.error));
     }
     let terms = &options.filters.filters;
-    let selected = Filter::parse(terms, &course)?.select(&course);
+    let filter = Filter::parse(terms, &course)?;
+    let (selected, languages) = (filter.select(&course), filter.languages());
     if selected.is_empty() && !terms.is_empty() {
         return Err(no_match(terms).into());
     }
@@ -43,7 +44,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
     let style = Style::stdout();
     let (mut rebased, mut up_to_date, mut failed) = (0, 0, 0);
-    for exercise in selected.iter().flat_map(|it| it.variants()) {
+    for exercise in selected.iter().flat_map(|it| it.variants_in(&languages)) {
         for (path, outcome) in rebase::exercise(&dir, &course, &exercise, &history)? {
             match outcome {
                 Outcome::UpToDate => up_to_date += 1,

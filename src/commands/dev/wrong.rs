@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::supervise::Supervisor;
 use backlings_base::text::count;
-use backlings_course::{Course, Exercise, names};
+use backlings_course::{Course, Exercise, Language, names};
 use backlings_dev::check::{
     Checked, Checker, Options as CheckOptions, Rule, Scope, checks_shadowing_by_default,
 };
@@ -38,6 +38,9 @@ pub struct Options {
     /// The cause that the wrong answer belongs to, if the incident has several
     #[arg(long, value_name = "NAME")]
     cause: Option<String>,
+    /// The version that the wrong answer belongs to [default: rust, if the exercise has that version]
+    #[arg(long, value_enum)]
+    language: Option<Language>,
     /// Record which tests the wrong answer fails, as `dev check --write` does
     #[arg(long)]
     write: bool,
@@ -55,11 +58,15 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         let hint = names::hint(&options.exercise, names);
         UsageError(format!("unknown exercise \"{}\"{hint}", options.exercise))
     })?;
+    let language = options.language.unwrap_or(exercise.language);
+    let Some(exercise) = &exercise.in_language(language) else {
+        bail_usage!("{} has no {language} version", exercise.name);
+    };
     let exercise = &with_cause(exercise, options.cause.as_deref())?;
     labs::require_server(exercise)?;
     let state = state_dir(&dir);
     let mut draft = Draft::new(&course, exercise, &options.name)?;
-    let edit_dir = state.join("wrong").join(&exercise.name);
+    let edit_dir = state.join("wrong").join(exercise.version_key());
     let edit_dir = edit_dir
         .join(exercise.cause_name().unwrap_or_default())
         .join(&options.name);
@@ -99,6 +106,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         state: &state,
     };
     let check_options = CheckOptions {
+        languages: vec![language],
         repeat: 2,
         load: false,
         scope: Scope::Changed,

@@ -1,7 +1,7 @@
 //! JSON output types shared by several commands (format version 1). Fields may be added, but
 //! existing ones must never change.
 
-use backlings_course::{Exercise, LabServer};
+use backlings_course::{Exercise, LabServer, Language};
 use backlings_judge::{Failure, Verdict, VerdictKind};
 use backlings_workspace::Context;
 use serde::Serialize;
@@ -17,6 +17,8 @@ pub(crate) struct ExerciseJson<'a> {
     difficulty: &'a str,
     minutes: u32,
     kind: &'a str,
+    /// The language of the selected version.
+    language: Language,
     status: &'a str,
     /// Whether the learner has marked the exercise as known, or it is a lab that has no server. Its
     /// status is still `pending`.
@@ -46,6 +48,7 @@ impl<'a> ExerciseJson<'a> {
             difficulty: exercise.difficulty.name(),
             minutes: exercise.minutes,
             kind: exercise.kind.name(),
+            language: exercise.language,
             status: context.status(exercise).name(),
             skipped: context.is_skipped(exercise),
             server: exercise.server.map(LabServer::name),
@@ -87,6 +90,7 @@ struct FailureJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     context: Option<String>,
     /// For a stage: the request, the response, the service's log and how to reproduce the failure.
+    /// For Python: the traceback.
     #[serde(skip_serializing_if = "String::is_empty")]
     details: String,
 }

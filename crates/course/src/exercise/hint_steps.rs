@@ -35,12 +35,7 @@ fn open_steps(exercise: &Exercise, files: &[File]) -> OpenSteps {
         .filter(|file| exercise.files.contains(&file.name))
     {
         let source = String::from_utf8_lossy(&file.bytes);
-        let found = if file.name.ends_with(".rs") {
-            steps::todos(&source)
-        } else {
-            steps::todo_lines(&source)
-        };
-        for steps::Step { line, step } in found {
+        for steps::Step { line, step } in steps::in_file(exercise, &file.name, &source) {
             open.extend(step.map(|(number, _)| (number, function_at(&source, line))));
         }
     }
@@ -53,7 +48,7 @@ fn function_at(source: &str, line: usize) -> Option<String> {
     let code = code.filter(|line| !line.trim_start().starts_with("//"));
     let names = code.filter_map(|line| {
         let mut words = line.split(|each: char| !each.is_alphanumeric() && each != '_');
-        words.find(|word| *word == "fn")?;
+        words.find(|word| ["fn", "def"].contains(word))?;
         words.next().filter(|name| !name.is_empty())
     });
     names.last().map(str::to_string)

@@ -10,13 +10,24 @@ use serde::{Deserialize, Serialize};
 use super::Exercise;
 use crate::Course;
 
-/// The language of an exercise's tests and, for a coding problem, of the learner's answer.
+/// The language of an exercise's tests and, for a coding problem, of the learner's answer. The
+/// exercises about SQL, configuration or a project count as Rust.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    clap::ValueEnum,
 )]
 #[serde(rename_all = "lowercase")]
 pub enum Language {
-    /// Also the language of the exercises whose tests check SQL, configuration or a project.
     #[default]
     Rust,
     Python,
@@ -94,6 +105,12 @@ impl Exercise {
         let mut version = self.clone();
         version.select(language);
         (version.language == language).then_some(version)
+    }
+
+    /// Returns the [variants](Self::variants) of the exercise's versions in `languages`.
+    pub fn variants_in(&self, languages: &[Language]) -> Vec<Self> {
+        let versions = languages.iter().filter_map(|it| self.in_language(*it));
+        versions.flat_map(|version| version.variants()).collect()
     }
 
     fn select(&mut self, language: Language) {

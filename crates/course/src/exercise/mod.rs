@@ -237,6 +237,14 @@ impl Exercise {
         format!("solutions/{}", self.short_dir())
     }
 
+    /// Returns the course directory that contains `after.md`, which the languages share.
+    pub fn afterword_dir(&self) -> String {
+        match self.language {
+            Language::Rust => self.solution_dir(),
+            Language::Python => self.solution_root(),
+        }
+    }
+
     /// Returns the path of the solution's main file or, for a stage, of the solution directory.
     pub fn solution_path(&self) -> String {
         match self.files.first() {
@@ -306,9 +314,10 @@ impl Exercise {
         }
     }
 
-    /// Returns the module prefix of the exercise's tests in libtest's output.
+    /// Returns the prefix that the test harness adds to the names of the exercise's tests.
     pub fn test_prefix(&self) -> &'static str {
         match self.kind {
+            _ if self.is_python() => "test_",
             ExerciseKind::Rust | ExerciseKind::Incident => "tests::",
             ExerciseKind::Files | ExerciseKind::Stage => "",
         }

@@ -51,7 +51,12 @@ pub fn copy_header(stub: &File, solution: &mut File) {
         return;
     };
     let text = header(&stub.name, from);
-    if !text.is_empty() && header(&solution.name, to).is_empty() {
+    // A comment at the top of a Python solution doesn't replace the stub's docstring.
+    let has_own = match docstring(&stub.name, from) {
+        Some(_) => docstring(&solution.name, to).is_some(),
+        None => !header(&solution.name, to).is_empty(),
+    };
+    if !text.is_empty() && !has_own {
         solution.bytes = format!("{text}\n{}", to.trim_start()).into_bytes();
     }
 }

@@ -71,6 +71,19 @@ pub(super) fn add_version(bundle: &Bundle, exercise: Exercise) -> Result<Exercis
     })
 }
 
+/// Returns the names of the test methods in a test file, without `test_`, for display only.
+pub(crate) fn apparent_tests(source: &str) -> Vec<String> {
+    let names = source.lines().filter_map(|line| {
+        let line = line.trim_start().trim_start_matches("async ");
+        let (name, _) = line.strip_prefix("def test")?.split_once("(self")?;
+        Some(
+            name.strip_prefix('_')
+                .map_or(format!("test{name}"), String::from),
+        )
+    });
+    names.collect()
+}
+
 fn imports_helper(tests: &str) -> bool {
     let imports = ["from practice import ", "import practice"];
     let mut lines = tests.lines();

@@ -1,11 +1,26 @@
 //! Finds the numbered TODO steps in a stub and checks their order.
 
+use std::ops::Range;
+
+use super::Exercise;
+
 /// A step in a stub, with its 1-based line number.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Step {
     pub line: usize,
     /// The step number and text, or `None` if the message doesn't start with `step N: `.
     pub step: Option<(u32, String)>,
+}
+
+/// Returns the steps in one of an exercise's files.
+pub fn in_file(exercise: &Exercise, name: &str, source: &str) -> Vec<Step> {
+    if exercise.is_python() {
+        not_implemented(source)
+    } else if name.ends_with(".rs") {
+        todos(source)
+    } else {
+        todo_lines(source)
+    }
 }
 
 /// Returns the `todo!` calls in Rust source, ignoring those in comments.
@@ -30,6 +45,50 @@ pub fn todos(source: &str) -> Vec<Step> {
         });
     }
     found
+}
+
+/// Returns the steps of a Python version, which raise `NotImplementedError`.
+fn not_implemented(source: &str) -> Vec<Step> {
+    let calls = not_implemented_calls(source).into_iter();
+    let steps = calls.map(|(arguments, message)| Step {
+        line: source[..arguments.start].matches('\n').count() + 1,
+        step: step(&message),
+    });
+    steps.collect()
+}
+
+/// Finds each statement that raises `NotImplementedError`. Returns the range of its parentheses and
+/// its message, which are both empty if it has no literal message.
+pub fn not_implemented_calls(source: &str) -> Vec<(Range<usize>, String)> {
+    const RAISE: &str = "raise NotImplementedError";
+    let statements = source.match_indices(RAISE).filter(|(at, _)| {
+        let before = source[..*at].rsplit('\n').next().unwrap_or_default();
+        before.trim().is_empty()
+    });
+    let calls = statements.map(|(at, _)| {
+        let start = at + RAISE.len();
+        let (length, message) = string_argument(&source[start..]).unwrap_or_default();
+        (start..start + length, message)
+    });
+    calls.collect()
+}
+
+/// Parses the Python string literals between the parentheses that `text` starts with. Returns the
+/// length up to the closing parenthesis, and the joined text.
+fn string_argument(text: &str) -> Option<(usize, String)> {
+    let (mut message, mut quote) = (String::new(), None);
+    let mut characters = text.strip_prefix('(')?.char_indices();
+    loop {
+        match (characters.next()?, quote) {
+            ((at, ')'), None) => return Some((at + "()".len(), message)),
+            ((_, opening @ ('"' | '\'')), None) => quote = Some(opening),
+            ((_, other), None) if other.is_whitespace() || other == ',' => {}
+            (_, None) => return None,
+            ((_, '\\'), Some(_)) => message.push(characters.next()?.1),
+            ((_, closing), Some(opening)) if closing == opening => quote = None,
+            ((_, other), Some(_)) => message.push(other),
+        }
+    }
 }
 
 /// Returns the `TODO step N: …` lines in a non-Rust file.

@@ -130,13 +130,20 @@ impl WrongAnswer {
 
 /// Applies a patch, locating each hunk by its content if its lines have moved.
 fn apply_patch(file: &str, before: &str, patch: &diffy::Patch<'_, str>) -> Result<String, String> {
+    // A Python diff may count its lines from the start of the code, as in the course's own file.
+    let docstring = problem_text::docstring(file, before);
+    let code_start = docstring.map_or(0, |_| {
+        problem_text::header(file, before).lines().count() + 1
+    });
     let before: Vec<&str> = before.split_inclusive('\n').collect();
     let mut after = String::new();
     let (mut done, mut shift) = (0, 0);
     for (hunk, number) in patch.hunks().iter().zip(1..) {
         // Ignore context lines from the problem statement, which may have been reworded.
         let is_text = |line: &diffy::Line<'_, str>| match line {
-            diffy::Line::Context(line) => !problem_text::header(file, line).is_empty(),
+            diffy::Line::Context(line) => {
+                docstring.is_none() && !problem_text::header(file, line).is_empty()
+            }
             _ => false,
         };
         let above = hunk.lines().iter().take_while(|line| is_text(line)).count();
@@ -149,7 +156,15 @@ fn apply_patch(file: &str, before: &str, patch: &diffy::Patch<'_, str>) -> Resul
             })
             .collect();
         let expected = hunk.old_range().start().saturating_sub(1) + above;
-        let start = locate_hunk(&before, done, &old, expected.saturating_add_signed(shift))
+        let locate = |expected| locate_hunk(&before, done, &old, expected);
+        let start = locate(expected.saturating_add_signed(shift))
+            .or_else(|error| {
+                if code_start > 0 {
+                    locate(expected + code_start)
+                } else {
+                    Err(error)
+                }
+            })
             .map_err(|what| format!("hunk {number}: {what}"))?;
         shift = start as isize - expected as isize;
         after.extend(before[done..start].iter().copied());

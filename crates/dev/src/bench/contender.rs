@@ -8,6 +8,7 @@ use std::process::{Command, Output, Stdio};
 use std::time::Instant;
 
 use anyhow::{Context as _, ensure};
+use backlings_course::Language;
 use backlings_workspace::Workspace;
 use serde::Deserialize;
 
@@ -32,7 +33,12 @@ pub(super) struct Timing {
 impl Contender {
     /// Creates a workspace at `root` for `course`, or for the binary's own course if that is `None`.
     /// If an earlier benchmark left a workspace there, only its build cache is kept.
-    pub(super) fn new(program: &Path, root: &Path, course: Option<&Path>) -> anyhow::Result<Self> {
+    pub(super) fn new(
+        program: &Path,
+        root: &Path,
+        course: Option<&Path>,
+        language: Language,
+    ) -> anyhow::Result<Self> {
         #[derive(Deserialize)]
         struct List {
             exercises: Vec<Listed>,
@@ -55,6 +61,10 @@ impl Contender {
         init.arg("init").arg(root).arg("--no-git");
         if let Some(course) = course {
             init.arg("--track").arg(course);
+        }
+        // Earlier releases don't have this option.
+        if language != Language::default() {
+            init.args(["--language", language.name()]);
         }
         stdout(&mut init)?;
         if saved_cache.is_dir() {

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
-use backlings_course::{ContentHash, Course, Exercise, ExerciseKind};
+use backlings_course::{ContentHash, Course, Exercise, ExerciseKind, Language};
 use backlings_workspace::needs_registry;
 use serde::Serialize;
 
@@ -16,6 +16,8 @@ pub struct SamplePlan {
     /// The number of exercises.
     pub size: usize,
     pub seed: u64,
+    /// The language of the versions to measure. They must be selected in the course.
+    pub language: Language,
     /// The number of timed runs per exercise and binary.
     pub runs: usize,
     /// Whether to skip the exercises that need crates from a registry.
@@ -81,7 +83,12 @@ pub fn measure(
     on("creating workspaces");
     let contender = |program: &Path, name: &str| {
         let program = std::path::absolute(program)?;
-        Contender::new(&program, &dir.join(name), course.bundle().dir())
+        Contender::new(
+            &program,
+            &dir.join(name),
+            course.bundle().dir(),
+            plan.language,
+        )
     };
     let mut contenders = vec![contender(program, "bench-this")?];
     if let Some(other) = &plan.against {
@@ -127,7 +134,7 @@ fn choose<'c>(
 ) -> Vec<&'c Exercise> {
     let mut sample: Vec<&Exercise> = course.exercises().iter().collect();
     // `run` starts a lab's server every time, and stages have a benchmark of their own.
-    sample.retain(|exercise| exercise.is_self_contained());
+    sample.retain(|exercise| exercise.is_self_contained() && exercise.language == plan.language);
     sample.retain(|exercise| !(plan.offline && needs_registry(course, exercise)));
     sample.retain(|exercise| contenders.iter().all(|each| each.has(&exercise.name)));
     let seed = plan.seed.to_le_bytes();
@@ -151,7 +158,7 @@ fn time(
     for run in 0..=runs {
         for &index in &order {
             let (path, solution) = &solutions[index];
-            std::fs::write(path, edited(solution, exercise.kind, run))?;
+            std::fs::write(path, edited(solution, exercise, run))?;
             let timing = contenders[index].run(&exercise.name)?;
             // The first run builds the dependencies and fills the incremental cache.
             if run > 0 {
@@ -166,8 +173,8 @@ fn time(
 
 /// Returns a solution with an edit that is different for each `run`. In Rust, the edit is a
 /// statement in the first public function, so that rustc has to generate code again.
-fn edited(solution: &str, kind: ExerciseKind, run: usize) -> String {
-    if kind == ExerciseKind::Files {
+fn edited(solution: &str, exercise: &Exercise, run: usize) -> String {
+    if exercise.kind == ExerciseKind::Files || exercise.is_python() {
         // Blank lines are the only edit that is harmless in every file format.
         return solution.to_string() + &"\n".repeat(run);
     }

@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::fs_util::save;
 use backlings_course::incident::RUNBOOK;
-use backlings_course::{Course, ExerciseKind, Section, Topic, is_name, names};
+use backlings_course::{Course, ExerciseKind, Language, Section, Topic, is_name, names, python};
 
 /// The exercise to create.
 #[derive(Clone, Debug)]
@@ -17,6 +17,8 @@ pub struct NewExercise<'a> {
     pub name: &'a str,
     /// What kind of file the learner edits.
     pub kind: ExerciseKind,
+    /// The language of the exercise's only version.
+    pub language: Language,
     /// The exercise to insert it after, or `None` to append it.
     pub after: Option<&'a str>,
 }
@@ -70,7 +72,10 @@ pub fn make(dir: &Path, new: &NewExercise<'_>) -> anyhow::Result<Vec<String>> {
     })?;
     let mut written = Vec::new();
     let readme = format!("exercises/{}/README.md", topic.dir());
-    let mut files = files(&own, &solution, name, new.kind);
+    let mut files = match new.language {
+        Language::Rust => files(&own, &solution, name, new.kind),
+        Language::Python => python_files(&own, &solution, name),
+    };
     if !dir.join(&readme).exists() {
         files.push((readme, README.replace("TITLE", &topic.title)));
     }
@@ -268,6 +273,28 @@ fn files(own: &str, solution: &str, name: &str, kind: ExerciseKind) -> Vec<(Stri
     filled.collect()
 }
 
+fn python_files(own: &str, solution: &str, name: &str) -> Vec<(String, String)> {
+    // The hints and the limits belong to the Python version, and the rest is shared.
+    let (shared, _) = SPEC.split_once("KIND\n").unwrap_or_default();
+    let spec = PYTHON_SPEC.replace("HINTS", HINTS);
+    let dir = python::DIR;
+    let files = [
+        (format!("{own}/{dir}/{name}.py"), PYTHON_STUB),
+        (format!("{own}/{dir}/test_{name}.py"), PYTHON_TESTS),
+        (format!("{own}/{dir}/exercise.toml"), &spec),
+        (format!("{own}/exercise.toml"), shared),
+        (format!("{solution}/{dir}/{name}.py"), PYTHON_SOLUTION),
+        (format!("{solution}/after.md"), AFTER),
+    ];
+    files
+        .map(|(path, text)| (path, text.replace("NAME", name)))
+        .into()
+}
+
+const PYTHON_STUB: &str = include_str!("templates/python/stub.py.txt");
+const PYTHON_SOLUTION: &str = include_str!("templates/python/solution.py.txt");
+const PYTHON_TESTS: &str = include_str!("templates/python/tests.py.txt");
+const PYTHON_SPEC: &str = include_str!("templates/python/exercise.toml.txt");
 const RUST_STUB: &str = include_str!("templates/exercise/stub.rs.txt");
 const RUST_SOLUTION: &str = include_str!("templates/exercise/solution.rs.txt");
 const RUST_TESTS: &str = include_str!("templates/exercise/tests.rs.txt");

@@ -299,6 +299,7 @@ impl<'f> Attempt<'f> {
         let is_provided = |file: &Found| {
             let mut provided = target.exercise.files.iter().chain(&target.exercise.given);
             provided.any(|name| file.path.ends_with(name))
+                || target.exercise.is_python() && file.path.ends_with(&target.exercise.tests_file())
                 || stubs
                     .iter()
                     .take(MAX_CANDIDATES)
@@ -338,9 +339,7 @@ impl Candidate<'_> {
     /// the exercise's own directory.
     fn rank(&self, target: &Target<'_>) -> (Evidence, usize, bool) {
         let path = &self.file.path;
-        let in_own_dir = directories(path)
-            .next()
-            .is_some_and(|dir| target.is_named(dir));
+        let in_own_dir = target.is_in_own_dir(path);
         (self.evidence, path.matches(INSIDE).count(), !in_own_dir)
     }
 }

@@ -193,7 +193,7 @@ impl<'a> Finder<'a> {
             let path = path.to_lowercase();
             let is_state = directories(&path).any(|dir| dir == STATE)
                 && (split(&path).1 == PROGRESS
-                    || directories(&path).any(|dir| self.by_name.contains_key(dir)));
+                    || directories(&path).any(|dir| self.has_snapshots_in(dir)));
             if !self.owners(&path).is_empty() {
                 Need::Required
             } else if is_state || self.is_unclaimed_source(&path) {
@@ -215,6 +215,7 @@ impl<'a> Finder<'a> {
         }
         let mut owners: Vec<usize> = directories(path)
             .filter_map(|dir| self.by_name.get(dir).copied())
+            .filter(|&index| !self.targets[index].is_in_other_language(path))
             .collect();
         let is_provided = self.exercises.get(parent).is_some_and(|exercise| {
             exercise
@@ -232,6 +233,13 @@ impl<'a> Finder<'a> {
         owners
     }
 
+    /// Returns whether a directory with this name holds the snapshots of an assigned version.
+    fn has_snapshots_in(&self, dir: &str) -> bool {
+        let name = dir.split('-').next().unwrap_or(dir);
+        let target = self.by_name.get(name).map(|&index| &self.targets[index]);
+        target.is_some_and(|target| target.exercise.version_key_for(name) == dir)
+    }
+
     fn is_in_an_exercise(&self, path: &str) -> bool {
         directories(path).any(|dir| self.exercises.contains_key(dir))
             || is_under_topic(path, "exercises") && !directories(path).next().is_some_and(is_topic)
@@ -242,7 +250,10 @@ impl<'a> Finder<'a> {
         let name = split(path).1;
         self.extensions.contains(extension(name))
             && !["tests.rs", "cargo.toml"].contains(&name)
-            && !self.exercises.contains_key(name.trim_end_matches(".rs"))
+            && !self
+                .exercises
+                .contains_key(name.trim_end_matches(".rs").trim_end_matches(".py"))
+            && !(name.starts_with("test_") && name.ends_with(".py"))
             && !is_not_student_work(path)
             && !self.is_in_an_exercise(path)
     }

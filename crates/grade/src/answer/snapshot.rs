@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use backlings_course::python;
 use backlings_workspace::STATE;
 
 use super::Answer;
@@ -43,6 +44,12 @@ impl<'f> Reviews<'f> {
 pub(super) fn last_pass(target: &Target<'_>, path: &str, all: &[Found]) -> Option<Answer> {
     let root = workspace(path)?;
     let short_dir = split(path).0[root.len()..].strip_prefix("exercises/")?;
+    let short_dir = match short_dir.strip_suffix(&format!("/{}/", python::DIR)) {
+        Some(shared) if target.exercise.is_python() => {
+            target.exercise.version_key_for(shared) + "/"
+        }
+        _ => short_dir.into(),
+    };
     let snapshots = under(all, &format!("{root}{STATE}/{SNAPSHOTS}/{short_dir}"));
     let dirs = snapshots.iter().filter_map(|found| {
         let dir = found.path.strip_suffix(METADATA)?;
@@ -61,7 +68,7 @@ pub(super) fn last_pass(target: &Target<'_>, path: &str, all: &[Found]) -> Optio
         .map(|file| (file.name.clone(), file.bytes.clone()));
     let saved = under(snapshots, dir).iter().filter_map(|found| {
         let (name, bytes) = (&found.path[dir.len()..], found.bytes.as_ref()?);
-        let given = [METADATA, "tests.rs"].contains(&name)
+        let given = [METADATA, &target.exercise.tests_file()].contains(&name)
             || target.exercise.given.iter().any(|it| it == name);
         let is_text = name.ends_with(".rs") || target.exercise.files.iter().any(|it| it == name);
         (!given).then(|| {

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use backlings_course::{Course, CourseError, Exercise, File};
+use backlings_course::{Course, CourseError, Exercise, File, Language, python};
 use backlings_judge::Sources;
 
-use super::names::{canonical, directories, is_portable, names, split};
+use super::names::{canonical, directories, extension, is_portable, names, split};
 use super::text::{Signature, modules, normalize};
 use crate::extract::{Found, INSIDE};
 
@@ -39,14 +39,39 @@ impl<'a> Target<'a> {
 
     /// Returns whether the main file is named after the exercise, unlike `queries.sql`.
     pub(super) fn has_unique_main(&self) -> bool {
-        self.main().strip_suffix(".rs") == Some(&self.exercise.name)
+        self.main() == format!("{}.{}", self.exercise.name, self.source_extension())
+    }
+
+    fn source_extension(&self) -> &'static str {
+        match self.exercise.language {
+            Language::Rust => "rs",
+            Language::Python => "py",
+        }
+    }
+
+    /// Returns whether a file in the exercise's directory belongs to the version that isn't graded.
+    pub(super) fn is_in_other_language(&self, path: &str) -> bool {
+        let mut pairs = directories(path).zip(directories(path).skip(1));
+        match self.exercise.language {
+            Language::Rust => {
+                pairs.any(|(dir, above)| self.exercise.is_foreign(dir) && self.is_named(above))
+            }
+            Language::Python => extension(split(path).1) == "rs",
+        }
+    }
+
+    /// Returns whether `path` is directly in the directory of the graded version.
+    pub(super) fn is_in_own_dir(&self, path: &str) -> bool {
+        let mut dirs = directories(path).peekable();
+        dirs.next_if(|dir| self.exercise.is_python() && *dir == python::DIR);
+        dirs.next().is_some_and(|dir| self.is_named(dir))
     }
 
     /// Returns the current and former names of the main file.
     pub(super) fn main_names(&self) -> Vec<String> {
         if self.has_unique_main() {
             names(self.exercise)
-                .map(|name| format!("{name}.rs"))
+                .map(|name| format!("{name}.{}", self.source_extension()))
                 .collect()
         } else {
             vec![self.main().into()]
@@ -79,7 +104,8 @@ impl<'a> Target<'a> {
             let name = &found.path[dir.len()..];
             let same = |other: &&String| other.eq_ignore_ascii_case(name);
             if found.path == main.path
-                || name == "tests.rs"
+                || name == exercise.tests_file()
+                || self.is_in_other_language(&found.path)
                 || name.contains(INSIDE)
                 || name.eq_ignore_ascii_case(self.main())
                 || exercise.given.iter().any(|given| same(&given))
@@ -94,7 +120,7 @@ impl<'a> Target<'a> {
                 renamed.push((own, found));
             } else if self.encloses(&found.path) || modules.contains(module) {
                 let bytes = contents(found)?;
-                let bytes = if name.ends_with(".rs") {
+                let bytes = if extension(name) == self.source_extension() {
                     normalize(bytes)
                 } else {
                     bytes.into()
@@ -131,7 +157,8 @@ impl<'a> Target<'a> {
             ));
         }
         let all = files.keys().chain(&exercise.given).map(String::as_str);
-        let all: HashSet<&str> = all.chain(["tests.rs"]).collect();
+        let tests = exercise.tests_file();
+        let all: HashSet<&str> = all.chain([tests.as_str()]).collect();
         let dirs = all
             .iter()
             .flat_map(|name| name.match_indices('/').map(|(at, _)| &name[..at]));

@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use backlings_course::problem_text;
+
 /// Converts text to UTF-8 with Unix line endings and no byte order mark. Anything that is neither
 /// UTF-8 nor UTF-16 is returned unchanged.
 pub(super) fn normalize(bytes: &[u8]) -> Vec<u8> {
@@ -45,12 +47,19 @@ fn identifier(text: &str) -> &str {
     &text[..end.unwrap_or(text.len())]
 }
 
-/// The phrases of a stub that any answer is likely to keep: the public items of a Rust file, or the
-/// first line of another file.
+/// The phrases of a stub that any answer is likely to keep: the public items of a Rust file, the
+/// functions of a Python file, or the first line of another file.
 pub(super) struct Signature(Vec<String>);
 
 impl Signature {
     pub(super) fn of(name: &str, stub: &str) -> Self {
+        if problem_text::docstring(name, stub).is_some() {
+            let functions = stub
+                .lines()
+                .filter_map(|line| line.trim_start().strip_prefix("def "));
+            let names = functions.map(identifier).filter(|name| *name != "__init__");
+            return Self(names.map(|name| format!("def {name}")).collect());
+        }
         if !name.ends_with(".rs") {
             // A short line, such as `---` or `{`, could be in any file.
             let line = stub.lines().map(str::trim).find(|line| line.len() >= 20);

@@ -16,6 +16,6 @@ pub use attempt::{DesignAttempt, SelfScore};
 pub use complexity::{ComplexityAnswer, ComplexityAnswers};
 pub use design::{Answer, Material, Report, Rubric, SHEET, closest_passages};
 pub use draw::draw;
-pub use neutral_stub::neutral_stub;
+pub use neutral_stub::{neutral_stub, python as neutral_python};
 pub use record::{Help, Mock, MockKind, Problem};
 pub use timer::Stopwatch;

@@ -11,6 +11,7 @@ use std::iter;
 use std::time::Duration;
 
 use backlings_base::text::{self, count};
+use backlings_course::Language;
 use backlings_judge::{Diagnostic, Failure, Level, TestOutput, TimeLimit, Verdict, VerdictKind};
 
 use super::style::{Mark, Style, Tone};
@@ -160,6 +161,9 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
                 format!("The run stopped at the first timeout, so {unfinished} didn't finish.")
             }),
         ),
+        VerdictKind::CompileFailed if verdict.language == Language::Python => {
+            (Mark::Failed, "Python can't load your code".into(), None)
+        }
         VerdictKind::CompileFailed => {
             let errors = errors(verdict);
             let what = if errors == 0 {
@@ -429,8 +433,8 @@ fn failure_lines<'a>(
         .chain(outputs.flat_map(output))
 }
 
-/// Renders what a stage's test printed about its failure. Commands in it must stay on their lines,
-/// so that they can be copied.
+/// Renders a Python traceback, or what a stage's test printed about its failure. Commands in it must
+/// stay on their lines, so that they can be copied.
 fn details<'a>(details: &'a str, style: &'a Style) -> impl Iterator<Item = String> + 'a {
     sanitize::lines(details.trim_end(), style).map(|line| {
         if line.contains("backlings serve ") {

@@ -8,6 +8,7 @@ mod events;
 mod projects;
 mod stamps;
 
+use std::borrow::Cow;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -18,7 +19,7 @@ pub(super) use events::{EventSink, FsEvent, TouchKind, Touched};
 use projects::ProjectDirs;
 use stamps::{Identity, Stamps, identity};
 
-use backlings_course::{ContentHash, Exercise};
+use backlings_course::{ContentHash, Exercise, Language, python};
 use backlings_judge::{Sources, Unreadable, is_project_source};
 
 use super::exercise_list::ExerciseList;
@@ -258,19 +259,22 @@ impl FileWatcher {
             };
             let parts: Vec<_> = inner.iter().map(|part| part.to_string_lossy()).collect();
             match parts.as_slice() {
-                [topic, name, file, ..] => match self.exercise_list.item_in(topic, name) {
+                [topic, name, rest @ ..] if !rest.is_empty() => match self
+                    .exercise_list
+                    .item_in(topic, name)
+                {
                     Some(item) if item == self.target => {
                         affects_current = true;
-                        if self.is_test_file(file) {
+                        if self.is_test_file(file_of(self.exercise(), rest)) {
                             changes.push(Change::TestsTouched);
                         }
                     }
-                    Some(item) if touched.kind != TouchKind::Other && self.is_save(item, file) => {
+                    Some(item) if touched.kind != TouchKind::Other && self.is_save(item, rest) => {
                         changes.push(Change::Elsewhere(item));
                     }
                     None if touched.kind != TouchKind::Other => {
                         let exercise = self.exercise_list.addable(topic, name);
-                        let saved = exercise.filter(|one| one.files.iter().any(|own| own == file));
+                        let saved = exercise.filter(|one| is_edited_file(one, rest));
                         changes.extend(saved.map(|one| Change::Unlisted(one.name.clone())));
                     }
                     _ => {}
@@ -314,14 +318,15 @@ impl FileWatcher {
     }
 
     fn is_test_file(&self, file: &str) -> bool {
-        file == "tests.rs" || self.exercise().given.iter().any(|given| given == file)
+        file == self.exercise().tests_file()
+            || self.exercise().given.iter().any(|given| given == file)
     }
 
     /// Whether an event on another exercise's file is a save. For the previous exercise, this
     /// compares content hashes.
-    fn is_save(&mut self, item: usize, file: &str) -> bool {
+    fn is_save(&mut self, item: usize, path: &[Cow<'_, str>]) -> bool {
         let exercise = self.exercise_list.exercise(item);
-        if !exercise.files.iter().any(|own| own == file) {
+        if !is_edited_file(exercise, path) {
             return false;
         }
         let Some((left, hash)) = &mut self.left else {
@@ -414,6 +419,22 @@ impl FileWatcher {
             stamps::of(&dir)
         }
     }
+}
+
+/// Returns the entry of the selected version's directory that `path` leads to, or an empty string.
+/// `path` starts in the directory that contains all versions.
+fn file_of<'p>(exercise: &Exercise, path: &'p [Cow<'_, str>]) -> &'p str {
+    match (exercise.language, path) {
+        (Language::Rust, [file, ..]) => file,
+        (Language::Python, [dir, file, ..]) if dir == python::DIR => file,
+        _ => "",
+    }
+}
+
+/// Returns whether `path` leads to one of the files that the learner edits.
+fn is_edited_file(exercise: &Exercise, path: &[Cow<'_, str>]) -> bool {
+    let file = file_of(exercise, path);
+    exercise.files.iter().any(|own| own == file)
 }
 
 /// Describes why the exercise can't be read and how to fix it.

@@ -1,4 +1,5 @@
-//! Turns an exercise into a cargo project that builds without backlings.
+//! Turns an exercise into a cargo project, or a directory of Python files, that works without
+//! backlings.
 //!
 //! The exercise's files go into `src` unchanged, so `mod` and `include_str!` keep working. The kit
 //! crates that they use go into `kit`, and data files go where cargo runs the tests.
@@ -6,6 +7,7 @@
 mod dependencies;
 mod licenses;
 mod main_function;
+mod python;
 mod readme;
 
 use std::fmt::Write as _;
@@ -15,6 +17,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use backlings_base::fs_util;
+use backlings_course::python::KIT;
 use backlings_course::{Bundle, Course, Exercise, File};
 use backlings_judge::{Sources, Toolchain};
 
@@ -85,6 +88,17 @@ impl Project {
         let mut code = course.original_files(exercise)?;
         code.retain(|file| !exercise.files.contains(&file.name));
         code.extend(sources.files.iter().cloned());
+        if exercise.is_python() {
+            let helper = exercise.given.iter().map(|name| File {
+                name: format!("{KIT}/{name}"),
+                bytes: Vec::new(),
+            });
+            let licenses = licenses::of(course, official, &Vec::from_iter(helper))?;
+            return Ok(Self {
+                files: python::files(course, exercise, code, licenses),
+                is_server: false,
+            });
+        }
         let server = course.server_test(exercise, &sources.files)?;
         if let Some(test) = &server {
             main_function::add(&mut code, exercise.root_file(), test);

@@ -64,6 +64,12 @@ pub(super) fn render(
     if has_kit {
         text.push_str("| `kit` | The course's supporting crates |\n");
     }
+    text + &license_section(course, licenses)
+}
+
+/// Lists the license files.
+pub(super) fn license_section(course: &Course, licenses: &[File]) -> String {
+    let mut text = String::new();
     if !licenses.is_empty() {
         text.push_str(
             "\n## License\n\nThese files state the license for the parts that come from the course:\n\n",

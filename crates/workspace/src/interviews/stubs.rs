@@ -3,7 +3,7 @@
 use backlings_course::{Course, Exercise, File};
 use backlings_judge::Sources;
 use backlings_progress::Store;
-use backlings_study::interview::neutral_stub;
+use backlings_study::interview::{neutral_python, neutral_stub};
 
 use crate::formatting::is_equivalent;
 use crate::{Saved, Workspace};
@@ -62,7 +62,8 @@ impl Workspace {
     /// Returns whether `bytes` is the neutral version of a file as backlings last installed it.
     pub(crate) fn is_neutral_stub(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
         // Most files can be ruled out without parsing anything.
-        if !str::from_utf8(bytes).is_ok_and(|text| text.contains("todo!()")) {
+        let steps = ["todo!()", neutral_python::NEUTRAL_STEP.trim_end()];
+        if !str::from_utf8(bytes).is_ok_and(|text| steps.iter().any(|it| text.contains(it))) {
             return false;
         }
         let tests = self.base_version(exercise, TESTS).unwrap_or_default();
@@ -79,9 +80,12 @@ impl Workspace {
 
 const TESTS: &str = "tests.rs";
 
-/// Returns the neutral version of a Rust file that the learner edits.
+/// Returns the neutral version of a Rust or Python file that the learner edits.
 fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option<Vec<u8>> {
     let (stub, tests) = (str::from_utf8(stub).ok()?, str::from_utf8(tests).ok()?);
+    if exercise.is_python() && name == exercise.main_file() {
+        return Some(neutral_python::neutral_stub(stub).into_bytes());
+    }
     let applies = name.ends_with(".rs") && exercise.files.iter().any(|own| own == name);
     (applies && stub.contains("todo!(")).then(|| neutral_stub(stub, tests).into_bytes())
 }

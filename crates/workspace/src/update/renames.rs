@@ -68,6 +68,12 @@ pub(crate) fn exercise_name(dir: &str) -> &str {
 }
 
 impl Workspace {
+    /// Returns the [`hashes`] of the learner's current files, or none if they can't be read.
+    pub(crate) fn current_hashes(&self, exercise: &Exercise) -> Vec<String> {
+        let sources = Sources::read(self.root(), exercise);
+        sources.map_or_else(|_| Vec::new(), |sources| hashes(exercise, &sources))
+    }
+
     /// Returns the exercises that are installed under another name or topic, each with its old
     /// directory.
     pub fn renamed<'t>(&self, course: &'t Course) -> Vec<(String, &'t Exercise)> {

@@ -66,7 +66,8 @@ fn measure(global: &Global, options: &Options, on: &mut dyn FnMut(&str)) -> anyh
     let (rows, sample) = match (options.sample.plan(options.quick), &options.project) {
         (_, Some(name)) => (measure_project(global, &program, name, options, on)?, None),
         (Some(plan), None) => {
-            let course = load_course::from_options(global)?;
+            let mut course = load_course::from_options(global)?;
+            course.select_languages(|_| plan.language);
             let report = bench::sample::measure(&program, &course, &plan, on)?;
             (Vec::new(), Some(report))
         }

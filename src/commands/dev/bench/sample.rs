@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use backlings_course::Language;
 use backlings_dev::bench::sample::{Distribution, Measured, SamplePlan, SampleReport};
 use backlings_ui::Style;
 use backlings_ui::table::{Column, Table};
@@ -15,6 +16,9 @@ pub(super) struct SampleOptions {
     /// Time `run` after a one-line edit, on 30 random exercises from the course
     #[arg(long, value_name = "SEED", num_args = 0..=1, require_equals = true, default_missing_value = "0")]
     sample: Option<u64>,
+    /// Language of the exercises to sample
+    #[arg(long, value_enum, default_value_t, requires = "sample")]
+    language: Language,
     /// Time another backlings binary side by side, on exercises that both have
     #[arg(long, value_name = "BINARY", requires = "sample")]
     against: Option<PathBuf>,
@@ -32,6 +36,7 @@ impl SampleOptions {
         Some(SamplePlan {
             size: SIZE,
             seed: self.sample?,
+            language: self.language,
             runs: if quick { 1 } else { 5 },
             offline: self.offline,
             against: self.against.clone(),

@@ -29,7 +29,7 @@ pub fn roadmaps(course: &Course) -> Vec<Finding> {
 
 /// Validates an exercise's `exercise.toml`.
 pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
-    let place = format!("{}/exercise.toml", exercise.dir());
+    let place = format!("{}/exercise.toml", exercise.shared_dir());
     let mut found = by_house_rules(exercise, &place);
     let mut add = |rule: Rule, what: String| found.push(Finding::new(rule, &place, what));
     for needed in &exercise.prerequisites {
@@ -63,7 +63,9 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
 fn by_house_rules(exercise: &Exercise, place: &str) -> Vec<Finding> {
     let mut found = Vec::new();
     let mut add = |rule: Rule, what: String| {
-        let mut finding = Finding::new(rule, place, what);
+        // Each version has its own hints.
+        let own = format!("{}/exercise.toml", exercise.dir());
+        let mut finding = Finding::new(rule, if rule == Rule::Hints { &own } else { place }, what);
         finding.house_rule.get_or_insert(HouseRule::Metadata);
         found.push(finding);
     };

@@ -4,15 +4,17 @@ use backlings_course::{Course, Exercise, ExerciseKind, HouseRule, problem_text, 
 
 use super::{imports, incident, layout, metadata, stage};
 use crate::check::finding::{Finding, Rule};
-use crate::check::verify::shadowing;
+use crate::check::verify::{expectations, shadowing};
 
 /// The minimum length of `after.md`, in words.
 const MIN_AFTERWORD_WORDS: usize = 80;
 /// The minimum and maximum length of a problem statement, in lines.
 const STATEMENT_LINES: (usize, usize) = (15, 70);
+/// The minimum for a Python version, whose problems have fewer rules.
+const MIN_PYTHON_STATEMENT_LINES: usize = 8;
 const MAX_COLUMNS: usize = 110;
-/// The minimum number of wrong answers per exercise. Drills need fewer because there are fewer ways
-/// to get them wrong.
+/// The minimum number of wrong answers per exercise. Drills and Python versions need fewer because
+/// there are fewer ways to get them wrong.
 const MIN_WRONG_ANSWERS: usize = 3;
 const MIN_DRILL_WRONG_ANSWERS: usize = 2;
 const DRILLS: &str = "coding_practice";
@@ -45,7 +47,7 @@ pub(crate) fn too_short(place: &str, text: &str, minimum: usize) -> Vec<Finding>
 fn test_imports(course: &Course, exercise: &Exercise, named: bool) -> Option<Finding> {
     let place = format!("{}/tests.rs", exercise.dir());
     let text = |path: &str| course.bundle().text(path).ok();
-    if exercise.root_file() == "tests.rs" {
+    if exercise.root_file() == "tests.rs" || exercise.is_python() {
         return None;
     }
     let tests = text(&place)?;
@@ -86,7 +88,7 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         lines.map(str::trim_end).collect()
     };
     let (text, repeated) = (header(&stub), header(&solution));
-    let mut found = statement_length(&place, text.len());
+    let mut found = statement_length(exercise, &place, text.len());
     if !repeated.is_empty() && repeated != text {
         found.push(Finding::new(
             Rule::Header,
@@ -109,22 +111,18 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         let Ok(source) = course.bundle().text(&path) else {
             continue;
         };
-        let rust = file.ends_with(".rs");
-        let here = if rust {
-            steps::todos(&source)
-        } else {
-            steps::todo_lines(&source)
-        };
+        let here = steps::in_file(exercise, file, &source);
         if let Some((line, what)) = steps::gap(&here, steps + 1) {
             found.push(Finding::new(Rule::Steps, format!("{path}:{line}"), what));
         }
         steps += u32::try_from(here.len()).unwrap_or(u32::MAX);
-        if rust && file == main {
+        if file.ends_with(".rs") && file == main {
             found.extend(ending(&path, &source));
         }
     }
     if steps == 0 {
         let how = match exercise.kind {
+            _ if exercise.is_python() => "`raise NotImplementedError(\"step 1: …\")`",
             ExerciseKind::Rust | ExerciseKind::Incident => "`todo!(\"step 1: …\")`",
             ExerciseKind::Files | ExerciseKind::Stage => "a `TODO step 1: …` comment",
         };
@@ -135,26 +133,32 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         ));
     }
     if exercise.kind == ExerciseKind::Rust {
-        found.extend(ending(&solved, &solution));
-        for step in steps::todos(&solution) {
+        found.extend(ending(&solved, &solution).filter(|_| !exercise.is_python()));
+        for step in steps::in_file(exercise, main, &solution) {
             let place = format!("{solved}:{}", step.line);
             found.push(Finding::new(
                 Rule::Steps,
                 place,
-                "the solution still contains a `todo!`",
+                format!(
+                    "the solution still contains {}",
+                    expectations::a_step(exercise)
+                ),
             ));
         }
     }
     found
 }
 
-fn statement_length(place: &str, lines: usize) -> Vec<Finding> {
-    if (STATEMENT_LINES.0..=STATEMENT_LINES.1).contains(&lines) {
+fn statement_length(exercise: &Exercise, place: &str, lines: usize) -> Vec<Finding> {
+    let (mut fewest, most) = STATEMENT_LINES;
+    if exercise.is_python() {
+        fewest = MIN_PYTHON_STATEMENT_LINES;
+    }
+    if (fewest..=most).contains(&lines) {
         return Vec::new();
     }
     let what = format!(
-        "the problem statement (the comment at the top) has {lines} lines, but must have {} to {}",
-        STATEMENT_LINES.0, STATEMENT_LINES.1
+        "the problem statement (the comment at the top) has {lines} lines, but must have {fewest} to {most}"
     );
     vec![Finding::new(Rule::Header, place, what)]
 }
@@ -176,7 +180,7 @@ fn ending(path: &str, source: &str) -> Option<Finding> {
 }
 
 fn afterword(course: &Course, exercise: &Exercise) -> Vec<Finding> {
-    let place = format!("{}/after.md", exercise.solution_dir());
+    let place = format!("{}/after.md", exercise.afterword_dir());
     match course.bundle().text(&place) {
         Ok(text) => too_short(&place, &text, MIN_AFTERWORD_WORDS),
         Err(_) => Vec::new(),
@@ -191,7 +195,7 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     else {
         return Vec::new();
     };
-    let minimum = if course.topic(exercise).id == DRILLS {
+    let minimum = if course.topic(exercise).id == DRILLS || exercise.is_python() {
         MIN_DRILL_WRONG_ANSWERS
     } else {
         MIN_WRONG_ANSWERS

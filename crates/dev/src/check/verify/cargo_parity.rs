@@ -11,7 +11,7 @@ use std::time::Duration;
 use backlings_base::supervise::{
     Cancel, ExitKind, Job, Limits, Stream, Supervisor, Termination, run_parallel,
 };
-use backlings_course::{Course, Exercise, ExpectedFailure, File};
+use backlings_course::{Course, Exercise, ExpectedFailure, File, Language};
 use backlings_judge::labs::Servers;
 use backlings_judge::{Toolchain, group_env, set_env};
 use backlings_workspace::{InitOptions, Workspace, package_of};
@@ -114,7 +114,7 @@ impl CargoParity<'_> {
             comparisons.extend(entries.iter().map(|(job, version)| ParityResult {
                 index: job.index,
                 kind: version.kind.clone(),
-                mismatch: compare(job.exercise, version, &reported),
+                mismatch: compare(job.exercise, version, reported.get(&job.exercise.name)),
             }));
         }
         comparisons
@@ -172,7 +172,7 @@ impl CargoParity<'_> {
         &self,
         workspace: &Workspace,
         entries: &[RoundEntry<'_>],
-    ) -> BTreeMap<String, Result<CargoOutcome, String>> {
+    ) -> BTreeMap<String, Result<PlainOutcome, String>> {
         for (ParityJob { exercise, .. }, version) in entries {
             for file in version.files {
                 let path = workspace.dir(exercise).join(&file.name);
@@ -202,7 +202,7 @@ impl CargoParity<'_> {
         &self,
         workspace: &Workspace,
         names: &[&str],
-    ) -> BTreeMap<String, Result<CargoOutcome, String>> {
+    ) -> BTreeMap<String, Result<PlainOutcome, String>> {
         let mut job = self.job(workspace, names);
         // A lab is always alone in its batch.
         let first = names.first().and_then(|name| self.course.exercise(name));
@@ -302,28 +302,28 @@ fn first_error(err: &str) -> String {
     line.unwrap_or("cargo did not run any tests").to_string()
 }
 
-/// The outcome of `cargo test` for one exercise.
+/// The outcome of an exercise's tests without the judge.
 #[derive(Debug, Default, PartialEq, Eq)]
-struct CargoOutcome {
-    /// The failed tests, by their libtest names.
-    failed: Vec<String>,
+pub(super) struct PlainOutcome {
+    /// The failed tests, by the names that the test harness uses.
+    pub(super) failed: Vec<String>,
     /// Whether the summary line said "ok", or `None` if there was no summary.
-    ok: Option<bool>,
+    pub(super) ok: Option<bool>,
 }
 
 /// Parses cargo's output. The nth `Running tests/NAME.rs (…/NAME-hash)` line on stderr corresponds
 /// to the nth `running …` line on stdout.
-fn read(out: &str, err: &str) -> BTreeMap<String, CargoOutcome> {
+fn read(out: &str, err: &str) -> BTreeMap<String, PlainOutcome> {
     let names = err.lines().filter_map(|line| {
         let path = line.trim().strip_prefix("Running ")?;
         let binary = path.rsplit(['/', '\\']).next()?.trim_end_matches(')');
         Some(binary.rsplit_once('-')?.0.to_string())
     });
-    let mut blocks: Vec<CargoOutcome> = Vec::new();
+    let mut blocks: Vec<PlainOutcome> = Vec::new();
     for line in out.lines() {
         let words: Vec<&str> = line.split_whitespace().collect();
         match (words.as_slice(), blocks.last_mut()) {
-            (["running", _, "test" | "tests"], _) => blocks.push(CargoOutcome::default()),
+            (["running", _, "test" | "tests"], _) => blocks.push(PlainOutcome::default()),
             (["test", name, .., "FAILED"], Some(block)) => block.failed.push((*name).to_string()),
             (["test", "result:", result, ..], Some(block)) => {
                 block.ok = Some(*result == "ok.");
@@ -334,11 +334,16 @@ fn read(out: &str, err: &str) -> BTreeMap<String, CargoOutcome> {
     names.zip(blocks).collect()
 }
 
-fn compare(
+/// Returns a finding if the judge's outcome differs from the `reported` one.
+pub(super) fn compare(
     exercise: &Exercise,
     version: &Version<'_>,
-    reported: &BTreeMap<String, Result<CargoOutcome, String>>,
+    reported: Option<&Result<PlainOutcome, String>>,
 ) -> Option<Finding> {
+    let command = match exercise.language {
+        Language::Rust => "`cargo test`",
+        Language::Python => "`python -m unittest`",
+    };
     let judged = version.outcome;
     let finding = |what: String| {
         let label = match version.kind {
@@ -348,10 +353,10 @@ fn compare(
         let what = format!("{label}: {what}");
         Some(Finding::new(Rule::Agreement, exercise.dir(), what))
     };
-    let reported = match reported.get(&exercise.name) {
+    let reported = match reported {
         Some(Ok(reported)) => reported,
-        Some(Err(what)) => return finding(format!("`cargo test` did not run the tests: {what}")),
-        None => return finding("`cargo test` did not run the tests".into()),
+        Some(Err(what)) => return finding(format!("{command} did not run the tests: {what}")),
+        None => return finding(format!("{command} did not run the tests")),
     };
     let prefix = exercise.test_prefix();
     let mut failed: Vec<&str> = reported
@@ -385,9 +390,7 @@ fn compare(
         "tests_failed" => format!("tests_failed ({})", judged.tests.join(", ")),
         other => other.to_string(),
     };
-    finding(format!(
-        "the judge reports {ours}, but `cargo test` {theirs}"
-    ))
+    finding(format!("the judge reports {ours}, but {command} {theirs}"))
 }
 
 #[cfg(test)]
@@ -403,11 +406,11 @@ mod tests {
         assert_eq!(reported["one"].ok, Some(false));
         assert_eq!(
             reported["two_b"],
-            CargoOutcome {
+            PlainOutcome {
                 failed: Vec::new(),
                 ok: Some(true)
             }
         );
-        assert_eq!(reported["dead"], CargoOutcome::default());
+        assert_eq!(reported["dead"], PlainOutcome::default());
     }
 }

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use backlings_course::{Exercise, ExerciseKind, File, HouseRule};
+use backlings_course::{Exercise, ExerciseKind, File, HouseRule, Language};
 use backlings_judge::{Diagnostic, Failure, Level, Verdict, VerdictKind};
 
 use crate::check::finding::{Finding, Rule};
@@ -120,7 +120,7 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
         .collect();
     if verdict.kind != VerdictKind::TestsFailed {
         let how = match exercise.kind {
-            ExerciseKind::Rust => "the stub must fail the tests at a `todo!`",
+            ExerciseKind::Rust => &format!("the stub must fail the tests at {}", a_step(exercise)),
             ExerciseKind::Files => "the stub must fail the tests",
             ExerciseKind::Incident => "an incident's starting code must fail at least one test",
             ExerciseKind::Stage => "the code that a stage starts from must fail at least one test",
@@ -136,8 +136,9 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
                 .filter(|failure| !at_a_todo(failure))
                 .map(|failure| {
                     finding(format!(
-                        "test {} fails, but not at a `todo!`: {}",
+                        "test {} fails, but not at {}: {}",
                         failure.test,
+                        a_step(exercise),
                         first_line(&failure.message)
                     ))
                     .under(HouseRule::Steps)
@@ -154,6 +155,14 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
         );
     }
     found
+}
+
+/// Names the statement that marks a step in a coding problem.
+pub(crate) fn a_step(exercise: &Exercise) -> &'static str {
+    match exercise.language {
+        Language::Rust => "a `todo!`",
+        Language::Python => "a `NotImplementedError`",
+    }
 }
 
 fn at_a_todo(failure: &Failure) -> bool {

@@ -7,3 +7,4 @@ pub(crate) mod expectations;
 pub mod run;
 pub(crate) mod shadowing;
 pub(crate) mod style;
+pub(super) mod unittest_parity;

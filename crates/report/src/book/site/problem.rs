@@ -9,14 +9,17 @@ pub(super) fn markdown(course: &Course, exercise: &Exercise) -> Result<String, C
     }
     let file = exercise.main_file();
     let stub = course.bundle().text(&exercise.main_path())?;
-    let header = escape_controls(problem_text::header(file, &stub));
+    let header = problem_text::docstring(file, &stub).unwrap_or(problem_text::header(file, &stub));
+    let header = escape_controls(header);
     let mut markers = problem_text::markers(file).iter();
     let marker = markers.find(|marker| header.starts_with(**marker));
     let lines = header.lines().map(|line| {
         let line = marker
             .and_then(|marker| line.strip_prefix(marker))
             .unwrap_or(line);
-        line.strip_prefix(' ').unwrap_or(line)
+        line.strip_prefix(' ')
+            .filter(|_| marker.is_some())
+            .unwrap_or(line)
     });
     let text = lines.collect::<Vec<_>>().join("\n");
     let text = text

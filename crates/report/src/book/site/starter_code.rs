@@ -19,7 +19,7 @@ pub(super) fn html(course: &Course, exercise: &Exercise) -> Result<String, Cours
         let name = file.name.as_str();
         let Some(text) = str::from_utf8(&file.bytes)
             .ok()
-            .filter(|_| name != "tests.rs")
+            .filter(|_| *name != exercise.tests_file())
         else {
             continue;
         };

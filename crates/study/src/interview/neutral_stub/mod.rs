@@ -1,6 +1,7 @@
 //! Derives the stub for a mock interview from an exercise's own stub, which outlines the approach.
 
 mod items;
+pub mod python;
 
 use std::collections::BTreeSet;
 use std::ops::Range;

@@ -4,6 +4,8 @@
 //! language. A Python version is added when it is first selected, and is never removed.
 
 use backlings_course::{Course, Exercise, Language};
+use backlings_judge::Sources;
+use backlings_progress::Progress;
 
 use super::Workspace;
 use super::files::Contents;
@@ -28,6 +30,33 @@ impl Workspace {
             }
         }
         Ok(())
+    }
+
+    /// Returns the version to recheck. That is the selected one, unless the learner switched the
+    /// language after a pass and hasn't passed again since.
+    pub fn version_to_recheck(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        progress: &Progress,
+    ) -> Exercise {
+        let other = exercise.other_version.as_ref();
+        let other = other.and_then(|other| exercise.in_language(other.language));
+        let done = progress.done.get(&exercise.name);
+        let done = done.filter(|_| !progress.in_review(&exercise.name));
+        let is_started = |version: &Exercise| {
+            let sources = Sources::read(self.root(), version);
+            sources.is_ok_and(|sources| !self.is_untouched(course, version, &sources))
+        };
+        let holds_the_answer = |other: &Exercise| {
+            done.is_some_and(|done| {
+                self.current_hashes(other).contains(&done.hash)
+                    || is_started(other) && !is_started(exercise)
+            })
+        };
+        other
+            .filter(holds_the_answer)
+            .unwrap_or_else(|| exercise.clone())
     }
 
     /// Returns the versions of an exercise that belong in this workspace, if the exercise is or

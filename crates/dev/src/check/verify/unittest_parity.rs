@@ -1,0 +1,78 @@
+//! The counterpart of cargo parity for Python: `python -m unittest` in the exercise's directory
+//! must give the same result as the judge.
+
+use std::path::Path;
+
+use backlings_base::fs_util;
+use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Termination};
+use backlings_course::Exercise;
+use backlings_judge::Python;
+
+use super::cargo_parity::{ParityJob, ParityResult, PlainOutcome, Version, compare};
+use crate::check::Checker;
+
+/// Compares each version of one exercise.
+pub fn run(checker: &Checker<'_>, job: &ParityJob<'_>) -> Vec<ParityResult> {
+    let dir = checker.state.join("unittest").join(&job.exercise.name);
+    let results = job.versions.iter().map(|version| {
+        let outcome = unittest(checker, &dir, job.exercise, version);
+        let outcome = outcome.map_err(|error| format!("{error:#}"));
+        ParityResult {
+            index: job.index,
+            kind: version.kind.clone(),
+            mismatch: compare(job.exercise, version, Some(&outcome)),
+        }
+    });
+    results.collect()
+}
+
+fn unittest(
+    checker: &Checker<'_>,
+    dir: &Path,
+    exercise: &Exercise,
+    version: &Version<'_>,
+) -> anyhow::Result<PlainOutcome> {
+    backlings_base::supervise::remove_dir(dir);
+    let original_files = checker.course.original_files(exercise)?;
+    for file in original_files.iter().chain(version.files) {
+        fs_util::write(&dir.join(&file.name), &file.bytes)?;
+    }
+    let args = Python::OPTIONS.into_iter().chain(["-m", "unittest"]);
+    let job = Job {
+        program: checker.judge.python()?.path.clone(),
+        args: args.map(Into::into).collect(),
+        dir: dir.into(),
+        env: Python::env(),
+        scratch: None,
+        limits: Limits {
+            memory: Some(exercise.limits.memory()),
+            kept_output: 1 << 20,
+            ..Limits::timeout(exercise.limits.wall())
+        },
+    };
+    let outcome = checker
+        .supervisor
+        .run(&job, &Cancel::new(), &mut |_, _| {})?;
+    let report = outcome.stderr.text();
+    let has_summary = report.lines().any(|line| line.starts_with("Ran "));
+    let succeeded = outcome.termination == Termination::Exited(ExitKind::Code(0));
+    Ok(PlainOutcome {
+        failed: failed_tests(&report),
+        ok: has_summary.then_some(succeeded),
+    })
+}
+
+/// Finds the headings such as `FAIL: test_a (test_x.Tests)`. A test has one for each failed subtest.
+fn failed_tests(report: &str) -> Vec<String> {
+    let names = report.lines().filter_map(|line| {
+        let (result, rest) = line.split_once(": ")?;
+        let (name, _) = rest.split_once(" (")?;
+        ["FAIL", "ERROR"]
+            .contains(&result)
+            .then(|| name.to_string())
+    });
+    let mut names: Vec<String> = names.collect();
+    names.sort();
+    names.dedup();
+    names
+}

@@ -1,0 +1,147 @@
+//! Reads the events that `run_tests.py` sends. They have a pipe to themselves, so nothing that the
+//! learner prints is mistaken for one.
+
+use backlings_course::Exercise;
+use serde::Deserialize;
+
+use crate::runner::libtest::TestResult;
+use crate::{Diagnostic, Failure, JudgeStep, Level, TODO_PREFIX};
+
+/// How many bytes from the end of a test's output to retain.
+const KEEP_OUTPUT: usize = 32 << 10;
+
+/// Locations are `FILE` or `FILE:LINE`, relative to the exercise's directory.
+#[derive(Deserialize)]
+#[serde(tag = "event", rename_all = "snake_case")]
+enum Event {
+    /// Python has started, and none of the learner's code has run yet.
+    Ready,
+    /// The code has a syntax error, or importing the tests failed.
+    LoadError {
+        title: String,
+        location: String,
+        code: String,
+    },
+    Listed {
+        names: Vec<String>,
+        selected: usize,
+    },
+    Started {
+        name: String,
+    },
+    Output {
+        text: String,
+    },
+    /// The output so far belongs to inputs that passed.
+    NextInput,
+    Passed {
+        name: String,
+    },
+    Failed {
+        name: String,
+        message: String,
+        is_todo: bool,
+        traceback: String,
+        location: Option<String>,
+    },
+    Finished,
+}
+
+/// Everything that one run has reported.
+#[derive(Default)]
+pub(super) struct Report {
+    pub(super) is_ready: bool,
+    pub(super) is_finished: bool,
+    pub(super) load_error: Option<Diagnostic>,
+    /// All of the file's tests, whether or not the filter selects them.
+    pub(super) listed: Vec<String>,
+    selected: usize,
+    /// The test that has started but has no result yet.
+    pub(super) running: Option<String>,
+    pub(super) results: Vec<(String, Option<TestResult>)>,
+    /// The names and output of the passing tests that printed something.
+    pub(super) printed: Vec<(String, String)>,
+    /// The running test's output for its earlier inputs.
+    earlier_output: String,
+    /// The running test's output for its current input.
+    pub(super) output: String,
+}
+
+impl Report {
+    /// Applies one line, and calls `on` if there is progress to show.
+    pub(super) fn read(&mut self, line: &[u8], exercise: &Exercise, on: &mut dyn FnMut(JudgeStep)) {
+        let Ok(event) = serde_json::from_slice(line) else {
+            return;
+        };
+        let in_workspace = |location: String| format!("{}/{location}", exercise.dir());
+        match event {
+            Event::Ready => self.is_ready = true,
+            Event::Finished => self.is_finished = true,
+            Event::LoadError {
+                title,
+                location,
+                code,
+            } => {
+                let location = in_workspace(location);
+                self.load_error = Some(Diagnostic {
+                    level: Level::Error,
+                    rendered: format!("{title}\n  at {location}\n{code}"),
+                    location: Some(location),
+                });
+            }
+            Event::Listed { names, selected } => (self.listed, self.selected) = (names, selected),
+            Event::Started { name } => {
+                self.running = Some(name);
+                let (done, total) = (self.results.len(), self.selected);
+                on(JudgeStep::Testing { done, total });
+            }
+            Event::Output { text } => append(&mut self.output, &text),
+            Event::NextInput => append(&mut self.earlier_output, &std::mem::take(&mut self.output)),
+            Event::Passed { name } => {
+                let output = self.earlier_output.clone() + &self.output;
+                if !output.is_empty() {
+                    self.printed.push((name.clone(), output));
+                }
+                self.end(name, TestResult::Ok);
+            }
+            Event::Failed {
+                name,
+                message,
+                is_todo,
+                traceback,
+                location,
+            } => {
+                let test = name.strip_prefix(exercise.test_prefix()).unwrap_or(&name);
+                let failure = Failure {
+                    test: test.into(),
+                    message: if is_todo {
+                        format!("{TODO_PREFIX}: {message}")
+                    } else {
+                        message
+                    },
+                    location: location.map(in_workspace),
+                    output: self.output.trim_end().into(),
+                    details: traceback,
+                };
+                on(JudgeStep::Failed(failure.clone()));
+                self.end(name, TestResult::Described(failure));
+            }
+        }
+    }
+
+    fn end(&mut self, name: String, result: TestResult) {
+        self.results.push((name, Some(result)));
+        self.running = None;
+        self.earlier_output.clear();
+        self.output.clear();
+    }
+}
+
+/// Appends `text`, and drops the start of `output` if it has become too long.
+fn append(output: &mut String, text: &str) {
+    output.push_str(text);
+    if output.len() > 2 * KEEP_OUTPUT {
+        let start = (output.len() - KEEP_OUTPUT..).find(|at| output.is_char_boundary(*at));
+        output.replace_range(..start.unwrap_or_default(), "… earlier output cut …\n");
+    }
+}

@@ -1,0 +1,165 @@
+//! Finds a Python interpreter that is recent enough.
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::time::{SystemTime, UNIX_EPOCH};
+use std::{env, fs};
+
+use backlings_base::{fs_util, supervise};
+use serde::{Deserialize, Serialize};
+
+use crate::external::tool::Version;
+use crate::toolchain::identify;
+use crate::{EnvironmentError, set_env};
+
+const MINIMUM: Version = Version(3, 9, 0);
+
+/// The programs to try, in order. Some distributions have an old `python3` next to a newer one.
+const PROGRAMS: [&str; 9] = [
+    "python3",
+    "python",
+    "py",
+    "python3.14",
+    "python3.13",
+    "python3.12",
+    "python3.11",
+    "python3.10",
+    "python3.9",
+];
+
+/// Prints the version, the installation's directory and the interpreter behind any shim, launcher
+/// or virtual environment. It also works on Python 2.
+const PROBE: &str = "import sys; print(sys.version.split()[0]); \
+    print(getattr(sys, 'base_prefix', sys.prefix)); \
+    print(getattr(sys, '_base_executable', None) or sys.executable)";
+
+/// The files that pyenv, asdf and mise read in a directory and its parents to select a version.
+const VERSION_FILES: [&str; 3] = [".python-version", ".tool-versions", "mise.toml"];
+
+const INSTALL: &str = if cfg!(windows) {
+    "install Python with `winget install Python.Python.3.13`, then open a new terminal"
+} else if cfg!(target_os = "macos") {
+    "install Python with `brew install python` or `xcode-select --install`"
+} else {
+    "install Python 3.9 or later (Debian: `apt install python3`; Fedora: `dnf install python3`)"
+};
+
+/// An installed Python interpreter.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Python {
+    pub path: PathBuf,
+    /// The version, such as `3.12.1`.
+    pub version: String,
+    /// The directory that contains the standard library.
+    pub(crate) prefix: PathBuf,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Cached {
+    /// The result of [`selection_key`].
+    key: String,
+    /// Changes when the interpreter is updated or removed.
+    id: String,
+    python: Python,
+}
+
+impl Python {
+    /// Finds the first usable Python on the `PATH`, as a version manager would select it in `dir`.
+    ///
+    /// # Errors
+    /// Fails with the install command if there is none.
+    pub fn find(dir: &Path) -> Result<Self, EnvironmentError> {
+        let mut too_old = None;
+        for python in candidates().filter_map(|program| Self::probe(&program, dir)) {
+            if Version::find(&python.version).is_some_and(|version| version >= MINIMUM) {
+                return Ok(python);
+            }
+            too_old.get_or_insert(python);
+        }
+        let what = too_old.map_or("Python is not installed, or not on the PATH".into(), |old| {
+            let (path, version) = (old.path.display(), old.version);
+            format!("{path} is Python {version}, but 3.9 or later is required")
+        });
+        Err(EnvironmentError::new(what, INSTALL))
+    }
+
+    /// Like [`Self::find`], but reuses the result saved in `cache`, because a shim can take longer
+    /// than the tests.
+    pub(crate) fn find_cached(dir: &Path, cache: &Path) -> Result<Self, EnvironmentError> {
+        let (path, key) = (cache.join("python.json"), selection_key(dir));
+        let known = fs::read(&path).unwrap_or_default();
+        if let Ok(known) = serde_json::from_slice::<Cached>(&known)
+            && known.key == key
+            && known.id == identify(&known.python.path)
+        {
+            return Ok(known.python);
+        }
+        let python = Self::find(dir)?;
+        let id = identify(&python.path);
+        let cached = Cached { key, id, python };
+        // If this fails, the next run searches again.
+        let _ = serde_json::to_vec(&cached).map(|json| fs_util::write(&path, json));
+        Ok(cached.python)
+    }
+
+    /// Returns `None` for a program that isn't a working Python, such as the placeholder that
+    /// Windows installs for the Microsoft Store.
+    fn probe(program: &Path, dir: &Path) -> Option<Self> {
+        let mut command = Command::new(program);
+        command.args(["-S", "-c", PROBE]);
+        command.current_dir(dir).stdin(Stdio::null());
+        for (name, value) in Self::env() {
+            match value {
+                Some(value) => command.env(name, value),
+                None => command.env_remove(name),
+            };
+        }
+        let output = supervise::output(&mut command).ok()?;
+        let text = String::from_utf8(output.stdout).ok()?;
+        let [.., version, prefix, path] = Vec::from_iter(text.lines())[..] else {
+            return None;
+        };
+        (output.status.success() && Path::new(path).is_absolute()).then(|| Self {
+            path: path.into(),
+            version: version.into(),
+            prefix: prefix.into(),
+        })
+    }
+
+    /// The options that every run gets: no site packages or customizations, and no bytecode files.
+    pub const OPTIONS: [&str; 2] = ["-S", "-B"];
+
+    /// Returns environment overrides that make Python behave the same on every machine and in
+    /// every run.
+    pub fn env() -> Vec<(OsString, Option<OsString>)> {
+        let names = env::vars_os().map(|(name, _)| name);
+        let theirs = names.filter(|it| it.to_string_lossy().to_uppercase().starts_with("PYTHON"));
+        let mut env: Vec<_> = theirs.map(|name| (name, None)).collect();
+        set_env(&mut env, "PYTHONUTF8", "1");
+        set_env(&mut env, "PYTHONHASHSEED", "0");
+        // There is no terminal for a `breakpoint()` that was left in the code.
+        set_env(&mut env, "PYTHONBREAKPOINT", "0");
+        env
+    }
+}
+
+fn candidates() -> impl Iterator<Item = PathBuf> {
+    let found = PROGRAMS.into_iter().flat_map(which::which_all).flatten();
+    found.filter_map(|path| std::path::absolute(path).ok())
+}
+
+/// Describes what determines the result of a search in `dir`. It changes every day, because not
+/// every version manager's rules are known.
+fn selection_key(dir: &Path) -> String {
+    let now = SystemTime::now().duration_since(UNIX_EPOCH);
+    let day = now.unwrap_or_default().as_secs() / (24 * 60 * 60);
+    let first = candidates().next().unwrap_or_default();
+    let pyenv_default = first.ancestors().nth(2).map(|root| root.join("version"));
+    let local = dir.ancestors();
+    let local = local.flat_map(|dir| VERSION_FILES.map(|name| dir.join(name)));
+    let files = local.chain(pyenv_default).chain([first]);
+    let files: Vec<String> = files.filter(|it| it.exists()).map(|it| identify(&it)).collect();
+    let variables = ["PATH", "PYENV_VERSION", "ASDF_PYTHON_VERSION"].map(env::var_os);
+    format!("{day} {files:?} {variables:?}")
+}

@@ -1,0 +1,249 @@
+"""Runs one unittest file and reports each step to the judge as a line of JSON.
+
+Arguments: the exercise's directory, the learner's file, the test file and, optionally, `contains`
+or `exact` followed by a filter. `events.rs` reads the events.
+"""
+
+from __future__ import annotations
+
+import importlib
+import io
+import json
+import linecache
+import os
+import sys
+import traceback
+import unittest
+import warnings
+from collections.abc import Callable, Iterator
+from typing import Any
+
+DIRECTORY, ANSWER, TESTS, *FILTER = sys.argv[1:]
+HELPER = "practice.py"
+MAX_TEXT = 32_000
+MAX_FRAMES = 4
+
+# Only events go to the original stdout. Anything else that writes there ends up on stderr.
+EVENTS = os.fdopen(os.dup(1), "wb")
+os.dup2(2, 1)
+
+
+def send(event: str, **fields: object) -> None:
+    line = json.dumps({"event": event, **fields}, ensure_ascii=False) + "\n"
+    EVENTS.write(line.encode("utf-8", "replace"))
+    EVENTS.flush()
+
+
+class Output(io.TextIOBase):
+    """Sends what the code prints. The first writes aren't buffered, so a crash can't lose them."""
+
+    def __init__(self) -> None:
+        self.chunks: list[str] = []
+        self.size = self.writes = 0
+        self.has_printed = False
+
+    def write(self, text: str) -> int:
+        if not isinstance(text, str):
+            raise TypeError(f"write() argument must be str, not {type(text).__name__}")
+        self.chunks.append(text)
+        self.size += len(text)
+        self.writes += 1
+        self.has_printed = True
+        if self.writes < 200 or self.size > 8192:
+            self.flush()
+        return len(text)
+
+    def flush(self) -> None:
+        chunks, self.chunks, self.size = self.chunks, [], 0
+        if chunks:
+            send("output", text="".join(chunks)[-MAX_TEXT:])
+
+
+OUTPUT = Output()
+
+
+def announce_inputs() -> None:
+    """Reports each new input of the helper, so that a failure shows only its own output."""
+
+    def announced(check: Callable[..., Any]) -> Callable[..., Any]:
+        def call(*args: Any, **options: Any) -> Any:
+            if OUTPUT.has_printed:
+                OUTPUT.flush()
+                OUTPUT.has_printed = False
+                send("next_input")
+            return check(*args, **options)
+
+        return call
+
+    if os.path.exists(os.path.join(DIRECTORY, HELPER)):
+        for value in vars(importlib.import_module("practice")).values():
+            if isinstance(value, type) and "check" in vars(value):
+                setattr(value, "check", announced(vars(value)["check"]))  # noqa: B010
+
+
+def frames(error: BaseException) -> list[tuple[str, int, str]]:
+    """Returns the file, line and function of the exercise's frames, without the helper's."""
+    found: list[tuple[str, int, str]] = []
+    for frame, line in traceback.walk_tb(error.__traceback__):
+        code = frame.f_code
+        if code.co_filename.startswith(DIRECTORY + os.sep):
+            file = code.co_filename[len(DIRECTORY) + 1 :].replace(os.sep, "/")
+            entry = (file, line or code.co_firstlineno, code.co_name)
+            if file != HELPER and found[-1:] != [entry]:
+                found.append(entry)
+    return found
+
+
+def own_frames(error: BaseException | None) -> list[tuple[str, int, str]]:
+    return [frame for frame in frames(error) if frame[0] != TESTS] if error else []
+
+
+def summarize(error: BaseException) -> str:
+    text = traceback.format_exception_only(type(error), error)[-1].strip()[:500]
+    if isinstance(error, ModuleNotFoundError):
+        text += " (only the standard library is available)"
+    return text.replace(DIRECTORY + os.sep, "")
+
+
+def format_traceback(error: BaseException) -> list[str]:
+    lines = []
+    for file, line, function in own_frames(error)[-MAX_FRAMES:]:
+        code = linecache.getline(os.path.join(DIRECTORY, file), line).strip()
+        lines += [f'  File "{file}", line {line}, in {function}', f"    {code[:200]}"]
+    return ["Traceback (most recent call last):", *lines] if lines else []
+
+
+def describe(error: BaseException) -> dict[str, object]:
+    """Describes a failure. Its message is the same on every version of Python."""
+    raised: BaseException | None = error
+    message = f"raised {type(error).__name__}"
+    is_todo = isinstance(error, NotImplementedError)
+    if is_todo or isinstance(error, AssertionError) and not own_frames(error):
+        message, raised = str(error), error.__cause__
+    details = [*format_traceback(raised), summarize(raised)] if raised else []
+    # After a timeout, the context shows where the learner's code was interrupted.
+    places = own_frames(raised or error) or own_frames(error.__context__) or frames(error)
+    return {
+        "message": message[:MAX_TEXT],
+        "is_todo": is_todo,
+        "traceback": "\n".join(details),
+        "location": "{}:{}".format(*places[-1]) if places else None,
+    }
+
+
+def report_load_error(error: BaseException) -> None:
+    if isinstance(error, SyntaxError):
+        title = f"{type(error).__name__}: {error.msg}"
+        location = f"{os.path.basename(error.filename or ANSWER)}:{error.lineno or 1}"
+        lines = "".join(traceback.format_exception_only(type(error), error)).splitlines()
+        code = [line for line in lines if line.startswith("    ")]
+    else:
+        title, code = summarize(error), format_traceback(error)
+        location = "{}:{}".format(*own_frames(error)[-1]) if code else ANSWER
+    send("load_error", title=title, location=location, code="\n".join(code)[:MAX_TEXT])
+
+
+def check_syntax() -> None:
+    path = os.path.join(DIRECTORY, ANSWER)
+    with open(path, "rb") as file:
+        source = file.read()
+    if b"\0" in source:
+        raise SyntaxError("the file is not UTF-8 (is it UTF-16?); save it as UTF-8")
+    compile(source, path, "exec", dont_inherit=True)
+
+
+def flatten(suite: unittest.TestSuite) -> Iterator[unittest.TestCase]:
+    for test in suite:
+        if isinstance(test, unittest.TestSuite):
+            yield from flatten(test)
+        else:
+            yield test
+
+
+def load_tests() -> dict[str, unittest.TestCase]:
+    """Returns the tests by name, in the order they are written and without the disabled ones."""
+    module = importlib.import_module(TESTS.removesuffix(".py"))
+
+    def position(test: unittest.TestCase) -> list[int]:
+        owners = ((module, type(test).__name__), (type(test), test._testMethodName))
+        return [[*vars(owner), name].index(name) for owner, name in owners]
+
+    tests: dict[str, unittest.TestCase] = {}
+    for test in sorted(flatten(unittest.TestLoader().loadTestsFromModule(module)), key=position):
+        name = test._testMethodName
+        if not any(getattr(it, "__unittest_skip__", False) for it in (test, getattr(test, name))):
+            tests[f"{name}.{type(test).__name__}" if name in tests else name] = test
+    return tests
+
+
+def is_selected(name: str) -> bool:
+    if FILTER[:1] == ["exact"]:
+        return FILTER[1] in (name, name.removeprefix("test_"))
+    return not FILTER or FILTER[1] in name
+
+
+class Reporter(unittest.TestResult):
+    """Sends one result for each test, which is its first failure if it has several."""
+
+    def __init__(self, tests: dict[str, unittest.TestCase]) -> None:
+        super().__init__()
+        self.names = {id(test): name for name, test in tests.items()}
+        self.ended: set[str] = set()
+
+    def end(self, event: str, test: unittest.TestCase, **fields: object) -> None:
+        # An error in a fixture such as `setUpClass` doesn't belong to a test.
+        name = self.names.get(id(test)) or test.id()
+        if name not in self.ended:
+            self.ended.add(name)
+            OUTPUT.flush()
+            send(event, name=name, **fields)
+
+    def startTest(self, test: unittest.TestCase) -> None:
+        OUTPUT.writes = 0
+        send("started", name=self.names[id(test)])
+
+    def addSuccess(self, test: unittest.TestCase) -> None:
+        self.end("passed", test)
+
+    def addError(self, test: unittest.TestCase, err: Any) -> None:
+        self.end("failed", test, **describe(err[1]))
+
+    addFailure = addError
+
+    def addSubTest(self, test: unittest.TestCase, subtest: unittest.TestCase, err: Any) -> None:
+        if err:
+            failure = describe(err[1])
+            if not failure["is_todo"]:
+                parameters = subtest.id().removeprefix(test.id()).strip()
+                failure["message"] = f"{parameters}\n{failure['message']}"
+            self.end("failed", test, **failure)
+
+    def addExpectedFailure(self, test: unittest.TestCase, err: Any) -> None:
+        self.addSuccess(test)
+
+    def addUnexpectedSuccess(self, test: unittest.TestCase) -> None:
+        self.end("failed", test, **describe(AssertionError("this test was expected to fail")))
+
+
+def main() -> None:
+    sys.stdout = sys.stderr = OUTPUT
+    sys.path[0] = DIRECTORY
+    del sys.argv[1:]
+    warnings.simplefilter("ignore")
+    send("ready")
+    try:
+        check_syntax()
+        announce_inputs()
+        tests = load_tests()
+    except BaseException as error:
+        report_load_error(error)
+    else:
+        selected = {name: test for name, test in tests.items() if is_selected(name)}
+        send("listed", names=list(tests), selected=len(selected))
+        unittest.TestSuite(selected.values()).run(Reporter(selected))
+    send("finished")
+    # Don't wait for threads that the code left running, or free its objects one by one.
+    os._exit(0)
+
+
+main()
