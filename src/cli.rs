@@ -2,7 +2,6 @@
 
 mod help;
 
-use std::path::PathBuf;
 use std::process::ExitCode;
 
 use backlings_base::exit::Exit;
@@ -37,21 +36,7 @@ pub struct Cli {
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Create a workspace
-    Init {
-        /// Directory to create
-        #[arg(default_value = "my-backlings", value_hint = clap::ValueHint::DirPath)]
-        dir: PathBuf,
-        /// Roadmap to follow: junior, mid, senior or full [default: prompt if interactive,
-        /// otherwise full]
-        #[arg(long, value_name = "NAME", add = roadmaps())]
-        roadmap: Option<String>,
-        /// Start with the course's warm-up exercises
-        #[arg(long)]
-        warm_up: bool,
-        /// Don't initialize a Git repository
-        #[arg(long)]
-        no_git: bool,
-    },
+    Init(commands::init::Options),
     /// Run the tests on every save, and move to the next exercise when they pass
     Watch(commands::watch::Options),
     /// Run an exercise's tests once
@@ -179,10 +164,6 @@ enum Command {
     Dev(commands::dev::Command),
 }
 
-fn roadmaps() -> ArgValueCandidates {
-    ArgValueCandidates::new(commands::shared::candidates::roadmaps)
-}
-
 fn checklists() -> ArgValueCandidates {
     ArgValueCandidates::new(commands::shared::candidates::checklists)
 }
@@ -214,12 +195,7 @@ fn run(cli: Cli) -> anyhow::Result<Exit> {
     let global = &cli.global;
     match cli.command {
         None => commands::default::run(global),
-        Some(Command::Init {
-            dir,
-            roadmap,
-            warm_up,
-            no_git,
-        }) => commands::init::run(global, &dir, roadmap.as_deref(), warm_up, !no_git),
+        Some(Command::Init(options)) => commands::init::run(global, &options),
         Some(Command::Watch(options)) => commands::watch::run(global, &options),
         Some(Command::Run(options)) => commands::run::run(global, &options),
         Some(Command::Serve(options)) => commands::serve::run(global, &options),

@@ -1,9 +1,6 @@
 //! `backlings` without a subcommand: starts watch mode, first creating a workspace if needed.
 
-use std::path::Path;
-
 use backlings_base::exit::{Exit, UsageError};
-use backlings_course::Course;
 use backlings_ui::{Style, Tone, markdown, output, prompt, terminal};
 
 use super::shared::open;
@@ -19,7 +16,7 @@ pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
         return Err(no_workspace().into());
     }
     if terminal::is_dumb() {
-        return init::run(global, Path::new(DEFAULT_WORKSPACE_DIR), None, false, true);
+        return init::run(global, &init::Options::default());
     }
     let course = super::shared::load_course::from_options(global)?;
     let style = Style::stdout();
@@ -33,8 +30,16 @@ pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
     ]);
     lines.extend(init::shortcuts(&course));
     output::lines(lines)?;
-    if !create_workspace(&course)? {
+    let Some(created) = init::create(global, &course, &init::Options::default())? else {
         return Ok(Exit::Passed);
+    };
+    if !created.language_note.is_empty() {
+        // Watch mode would cover the note before the learner could read it.
+        output::lines(created.language_note)?;
+        output::lines(["Press Enter to start the roadmap, or Esc to quit."])?;
+        if !prompt::enter()? {
+            return Ok(Exit::Passed);
+        }
     }
     watch::welcome(global, open::context(global)?)
 }
@@ -55,7 +60,7 @@ pub(crate) fn in_workspace(
         "Your results are saved in a workspace, and you don't have one yet. Choose a roadmap to \
          create one in ./{DEFAULT_WORKSPACE_DIR}. You can switch roadmaps later."
     )))?;
-    if !create_workspace(&course)? {
+    if init::create(global, &course, &init::Options::default())?.is_none() {
         return Ok(Exit::Passed);
     }
     output::lines([&format!("Created ./{DEFAULT_WORKSPACE_DIR}."), ""])?;
@@ -73,14 +78,4 @@ fn no_workspace() -> UsageError {
         "the current directory is not in a workspace; create one with `backlings init \
          {DEFAULT_WORKSPACE_DIR}`, then run the same command again"
     ))
-}
-
-/// Asks for a roadmap and creates the default workspace. Returns `false` if the learner cancels.
-fn create_workspace(course: &Course) -> anyhow::Result<bool> {
-    let Some(choices) = init::prompt_choices(course, false)? else {
-        output::lines(["Canceled. No workspace was created."])?;
-        return Ok(false);
-    };
-    init::create(course, Path::new(DEFAULT_WORKSPACE_DIR), choices, true)?;
-    Ok(true)
 }

@@ -1,53 +1,82 @@
 //! `backlings init`: creates a workspace.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use backlings_base::exit::{Exit, UsageError};
 use backlings_base::text::{self, count};
-use backlings_course::{Course, Exercise, FULL_ROADMAP, Roadmap, Section};
-use backlings_progress::Store;
+use backlings_course::{Course, Exercise, FULL_ROADMAP, Language, Roadmap, Section};
+use backlings_report::language;
 use backlings_ui::table::{Column, Table};
 use backlings_ui::terminal::{self, Terminal};
 use backlings_ui::{Style, Tone, invocation, markdown, output, prompt};
-use backlings_workspace::{Created, InitError, InitOptions, Workspace};
+use backlings_workspace::{InitError, InitOptions, LanguageChoice, Workspace};
+use clap_complete::engine::ArgValueCandidates;
 
-use super::shared::open::DEFAULT_WORKSPACE_DIR;
+use super::shared::language::LanguageOptions;
+use super::shared::open::{self, DEFAULT_WORKSPACE_DIR};
 use super::shared::options::Global;
+use super::shared::{candidates, load_course};
+
+/// Options for `backlings init`.
+#[derive(Debug, clap::Args)]
+pub struct Options {
+    /// Directory to create
+    #[arg(default_value = DEFAULT_WORKSPACE_DIR, value_hint = clap::ValueHint::DirPath)]
+    dir: PathBuf,
+    /// Roadmap to follow: junior, mid, senior or full [default: prompt if interactive,
+    /// otherwise full]
+    #[arg(long, value_name = "NAME", add = ArgValueCandidates::new(candidates::roadmaps))]
+    roadmap: Option<String>,
+    #[command(flatten)]
+    language: LanguageOptions,
+    /// Start with the course's warm-up exercises
+    #[arg(long)]
+    warm_up: bool,
+    /// Don't initialize a Git repository
+    #[arg(long)]
+    no_git: bool,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Self {
+            dir: DEFAULT_WORKSPACE_DIR.into(),
+            roadmap: None,
+            language: LanguageOptions::default(),
+            warm_up: false,
+            no_git: false,
+        }
+    }
+}
 
 /// What a new learner has chosen to work on.
-#[derive(Clone, Copy)]
-pub(super) struct Choices<'a> {
+struct Choices<'a> {
     roadmap: &'a str,
+    /// `None` if the learner wasn't asked.
+    languages: Option<LanguageChoice>,
     warm_up: bool,
 }
 
-pub(crate) fn run(
-    global: &Global,
-    dir: &Path,
-    roadmap: Option<&str>,
-    warm_up: bool,
+/// A new workspace.
+pub(super) struct NewWorkspace {
     git: bool,
-) -> anyhow::Result<Exit> {
-    let course = super::shared::load_course::from_options(global)?;
-    if warm_up {
-        require_warm_up(&course)?;
-    }
-    let picked = match roadmap {
-        Some(roadmap) => Some(Choices { roadmap, warm_up }),
-        None => prompt_choices(&course, warm_up)?,
-    };
-    let Some(choices) = picked else {
-        output::lines(["Canceled. No workspace was created."])?;
+    /// What the learner should know about their languages, followed by a blank line.
+    pub(super) language_note: Vec<String>,
+}
+
+pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
+    let course = load_course::from_options(global)?;
+    let Some(created) = create(global, &course, options)? else {
         return Ok(Exit::Passed);
     };
-    let created = create(&course, dir, choices, git)?;
+    let dir = &options.dir;
     let style = Style::stdout();
     let shown = dir.display().to_string();
     let mut lines = vec![
         format!(
             "Created {} with {}{}.",
             style.strong(Tone::Info, &shown),
-            count(created.exercises, "exercise"),
+            count(course.exercises().len(), "exercise"),
             if created.git {
                 " and a Git repository"
             } else {
@@ -62,6 +91,7 @@ pub(crate) fn run(
         lines.push(String::new());
     }
     lines.extend(shortcuts(&course));
+    lines.extend(created.language_note);
     lines.push("To get started, run:".to_string());
     for command in next_commands(dir) {
         lines.push(format!("  {}", style.paint(Tone::Info, command)));
@@ -111,18 +141,36 @@ pub(super) fn require_warm_up(course: &Course) -> Result<(), UsageError> {
     }
 }
 
-/// Prompts for a roadmap and offers the warm-up, unless `warm_up` already asks for it. Returns
+/// Asks for what the options leave open. With `--roadmap`, the defaults apply instead. Returns
 /// `None` if the learner cancels.
-pub(super) fn prompt_choices(
-    course: &Course,
-    warm_up: bool,
-) -> anyhow::Result<Option<Choices<'_>>> {
-    let Some(roadmap) = prompt_roadmap(course)? else {
+fn choose<'a>(course: &'a Course, options: &'a Options) -> anyhow::Result<Option<Choices<'a>>> {
+    let may_ask = options.roadmap.is_none() && prompt::possible();
+    let roadmap = match &options.roadmap {
+        Some(name) => Some(course.require_roadmap(name)?.name.as_str()),
+        None => prompt_roadmap(course)?,
+    };
+    let Some(roadmap) = roadmap else {
         return Ok(None);
     };
-    let topic = course.warm_up().filter(|_| !warm_up && prompt::possible());
-    let Some(topic) = topic else {
-        return Ok(Some(Choices { roadmap, warm_up }));
+    let mut choices = Choices {
+        roadmap,
+        languages: None,
+        warm_up: options.warm_up,
+    };
+    if options.language.is_given() || (may_ask && LanguageChoice::names(course).len() > 1) {
+        let Some(choice) = options.language.choice(course, Language::default())? else {
+            return Ok(None);
+        };
+        choices.languages = Some(choice);
+    }
+    // The warm-up teaches Rust.
+    let writes_rust = choices
+        .languages
+        .iter()
+        .all(|it| it.problems == Language::Rust);
+    let topic = course.warm_up();
+    let Some(topic) = topic.filter(|_| may_ask && writes_rust && !options.warm_up) else {
+        return Ok(Some(choices));
     };
     let offer = format!(
         "\"{}\" is optional ({}). You can add it later with `backlings roadmap --warm-up`, or drop \
@@ -137,8 +185,8 @@ pub(super) fn prompt_choices(
     ];
     let picked = prompt::pick("Take the warm-up?", &answers.map(String::from))?;
     Ok(picked.map(|index| Choices {
-        roadmap,
         warm_up: index == 0,
+        ..choices
     }))
 }
 
@@ -204,26 +252,46 @@ fn size(course: &Course, ordered: &[&Exercise]) -> String {
     format!("{}, {hours} h", count(ordered.len(), "exercise"))
 }
 
-/// Creates a workspace. Errors caused by the arguments are reported as usage errors.
+/// Asks the questions and creates a workspace. Returns `None` if the learner cancels. Errors caused
+/// by the arguments are reported as usage errors.
 pub(super) fn create(
+    global: &Global,
     course: &Course,
-    dir: &Path,
-    choices: Choices<'_>,
-    git: bool,
-) -> anyhow::Result<Created> {
-    let Choices { roadmap, warm_up } = choices;
-    course.require_roadmap(roadmap)?;
-    let options = InitOptions {
-        roadmap: roadmap.to_string(),
-        git,
+    options: &Options,
+) -> anyhow::Result<Option<NewWorkspace>> {
+    if options.warm_up {
+        require_warm_up(course)?;
+    }
+    let Some(choices) = choose(course, options)? else {
+        output::lines(["Canceled. No workspace was created."])?;
+        return Ok(None);
     };
-    let created = Workspace::init(dir, course, &options).map_err(|error| match error {
+    let init = InitOptions {
+        roadmap: choices.roadmap.to_string(),
+        git: !options.no_git,
+    };
+    let created = Workspace::init(&options.dir, course, &init).map_err(|error| match error {
         InitError::Failed { .. } => anyhow::Error::from(error),
         error => UsageError(error.to_string()).into(),
     })?;
-    if warm_up {
-        let (mut store, _) = Store::open(&created.workspace.state())?;
-        store.update(|progress| backlings_study::set_warm_up(course, progress, true))?;
+    let mut language_note = Vec::new();
+    if choices.warm_up || choices.languages.is_some() {
+        let mut context = open::again(&created.workspace, global)?;
+        if choices.warm_up {
+            let store = &mut context.store;
+            store.update(|progress| backlings_study::set_warm_up(course, progress, true))?;
+        }
+        if let Some(choice) = &choices.languages {
+            let mut sentences = context.choose_languages(choice)?;
+            sentences.extend(language::roadmap_note(&context, choices.roadmap));
+            if choice.project != Language::Rust.name() || choice.problems != Language::Rust {
+                language_note = output::paragraph(&sentences.join(" "));
+                language_note.push(String::new());
+            }
+        }
     }
-    Ok(created)
+    Ok(Some(NewWorkspace {
+        git: created.git,
+        language_note,
+    }))
 }

@@ -5,11 +5,13 @@ use backlings_base::text::wrap;
 use backlings_course::{DaysOff, Hours, Level};
 use backlings_report::plan::{Report, ics, text};
 use backlings_study::plan::{Settings, example_command};
+use backlings_study::today;
 use backlings_ui::output;
 use backlings_workspace::Context;
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 use jiff::civil::Date;
 
+use super::shared::language::LanguageOptions;
 use super::shared::open;
 use super::shared::options::{CalendarFormat, Global, parse_date};
 
@@ -32,11 +34,13 @@ pub struct Options {
     /// [default: your roadmap's level, or mid]
     #[arg(long, add = ArgValueCandidates::new(level_candidates))]
     level: Option<String>,
+    #[command(flatten)]
+    language: LanguageOptions,
     /// Show every day of the plan and what it leaves out
     #[arg(long)]
     all: bool,
     /// Delete the plan and return to your roadmap
-    #[arg(long, conflicts_with_all = ["until", "hours", "days_off", "company", "level", "all", "format"])]
+    #[arg(long, conflicts_with_all = ["until", "hours", "days_off", "company", "level", "language", "all", "format"])]
     clear: bool,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
@@ -53,12 +57,6 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         return clear(&mut context);
     }
     let guide = context.course.guide()?;
-    if guide.plan.is_none() {
-        bail_usage!(
-            "this course doesn't support interview plans; to schedule your roadmap, run \
-                    `backlings roadmap --hours N`"
-        );
-    }
     let settings = Settings {
         until: options.until,
         hours: options.hours,
@@ -66,7 +64,24 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         company: options.company.clone(),
         level: options.level.clone(),
     };
-    let changed = settings.apply(&guide, context.store.progress(), context.roadmap())?;
+    let is_only_a_switch = options.language.is_given() && settings == Settings::default();
+    if guide.plan.is_none() && !is_only_a_switch {
+        bail_usage!(
+            "this course doesn't support interview plans; to schedule your roadmap, run \
+                    `backlings roadmap --hours N`"
+        );
+    }
+    let mut changed = settings.apply(&guide, context.store.progress(), context.roadmap())?;
+    if options.language.is_given() {
+        if !switch_language(&mut context, options)? {
+            return Ok(Exit::Passed);
+        }
+        let active = context.store.progress().active_interview_plan(today());
+        changed = changed.or_else(|| active.cloned());
+        if guide.plan.is_none() && options.format == CalendarFormat::Text {
+            return Ok(Exit::Passed);
+        }
+    }
     let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
     match &changed {
         Some(plan) => workspace.rebuild_plan(course, store, plan)?,
@@ -84,6 +99,30 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         CalendarFormat::Text => output::lines(text::today(&report))?,
     }
     Ok(Exit::Passed)
+}
+
+/// Saves the languages and says what changed. Returns `false` if the learner cancels.
+fn switch_language(context: &mut Context, options: &Options) -> anyhow::Result<bool> {
+    let current = context.store.progress().languages.problems();
+    let Some(choice) = options.language.choice(&context.course, current)? else {
+        output::lines(["Canceled. Nothing was changed."])?;
+        return Ok(false);
+    };
+    let mut sentences = vec![format!("The coding problems are in {}.", choice.problems)];
+    if choice.problems != current {
+        sentences.push(format!(
+            "Your passes still count, and your {current} code is kept."
+        ));
+    }
+    sentences.extend(context.choose_languages(&choice)?);
+    let message = sentences.join(" ");
+    match options.format {
+        CalendarFormat::Text => {
+            output::lines([output::paragraph(&message), vec![String::new()]].concat())?
+        }
+        CalendarFormat::Json | CalendarFormat::Ics => output::note(message),
+    }
+    Ok(true)
 }
 
 fn no_plan(format: CalendarFormat) -> anyhow::Result<Exit> {

@@ -2,9 +2,9 @@
 
 use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::text::{self, count};
-use backlings_course::{Course, Exercise, no_match};
+use backlings_course::{Course, Exercise, Language, no_match};
 use backlings_ui::{output, prompt};
-use backlings_workspace::Context;
+use backlings_workspace::{Context, find_language};
 use clap_complete::engine::ArgValueCandidates;
 
 use super::shared::options::Global;
@@ -19,7 +19,8 @@ pub struct Options {
     /// Reset several exercises without asking for confirmation
     #[arg(long, short)]
     yes: bool,
-    /// Start a project's stage from the starter or reference in this language, instead of your code
+    /// Switch an exercise to this language, keeping your code, or start a project's stage from
+    /// the starter or reference in this language
     #[arg(long, value_name = "NAME")]
     language: Option<String>,
 }
@@ -29,7 +30,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let exercises = match options.exercises.as_slice() {
         [word] if !is_filter(&context, word) => vec![context.exercise(Some(word))?.clone()],
         _ if options.language.is_some() => {
-            bail_usage!("`--language` needs the name of one stage");
+            bail_usage!("`--language` needs the name of one exercise or stage");
         }
         words => {
             let exercises = select_started(&context, words)?;
@@ -44,6 +45,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             exercises
         }
     };
+    if let (Some(language), [exercise]) = (&options.language, exercises.as_slice())
+        && !exercise.is_stage()
+    {
+        return switch_language(&mut context, exercise, language);
+    }
     let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
     // Resetting a stage also undoes the later ones, so their own starting code doesn't apply.
     let is_selected = |stage: &&Exercise| exercises.iter().any(|it| it.name == stage.name);
@@ -83,6 +89,35 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         lines.extend(workspace.added_files_note(exercise));
         output::lines(lines)?;
     }
+    Ok(Exit::Passed)
+}
+
+/// Switches an exercise to another language. Neither version's code is reset.
+fn switch_language(
+    context: &mut Context,
+    exercise: &Exercise,
+    language: &str,
+) -> anyhow::Result<Exit> {
+    let name = &exercise.name;
+    if !exercise.has_version(Language::Python) {
+        bail_usage!(
+            "`--language` only applies to the stages of a project and to exercises that have a \
+             Python version, and {name} is neither"
+        );
+    }
+    let known = Vec::from_iter(exercise.versions().map(|it| it.language));
+    let language = find_language(language, &known)?;
+    let message = if exercise.language == language {
+        format!("{name} is already in {language}. To start over, run `backlings reset {name}`.")
+    } else {
+        context.switch_exercise(exercise, language)?;
+        format!(
+            "Switched {name} to {language}. Your {} code is kept.",
+            exercise.language
+        )
+    };
+    let path = context.exercise(Some(name))?.main_path();
+    output::lines([message, format!("Open {path}")])?;
     Ok(Exit::Passed)
 }
 

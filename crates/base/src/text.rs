@@ -152,6 +152,13 @@ pub fn hours(seconds: u64) -> String {
     }
 }
 
+/// Returns `name` with its first letter in uppercase.
+pub fn capitalized(name: &str) -> String {
+    let mut letters = name.chars();
+    let first = letters.next().into_iter().flat_map(char::to_uppercase);
+    first.chain(letters).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use std::time::Duration;

@@ -4,7 +4,7 @@
 //!
 //! | File | Contents |
 //! | --- | --- |
-//! | `progress.toml` | Completed and skipped exercises, the current one, and plans. Replaced atomically. |
+//! | `progress.toml` | Completed and skipped exercises, the current one, languages and plans. Replaced atomically. |
 //! | `progress.toml.bak` | The previous version of `progress.toml`. |
 //! | `history.jsonl` | An append-only log with one line per verdict or event. |
 //! | `quiz.jsonl` | An append-only log of quiz ratings, managed by `QuizLog`. |
@@ -26,6 +26,7 @@ mod activity;
 mod error;
 mod history;
 mod interview_plan;
+mod languages;
 mod quiz_log;
 mod snapshots;
 mod spaced_repetition;
@@ -40,6 +41,7 @@ pub use activity::Activity;
 pub use error::{Notice, StateError};
 pub use history::{Entry, Event, Names};
 pub use interview_plan::{Adjustment, InterviewPlan, Task, TaskKind};
+pub use languages::Languages;
 pub use quiz_log::{CardSchedule, QuizLog, RatedCard};
 pub use snapshots::Snapshot;
 pub use spaced_repetition::{Due, Rating, due};

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::history::{Entry, Event};
 use super::interview_plan::InterviewPlan;
+use super::languages::Languages;
 
 /// The learner's results and settings. Unknown keys and exercise names are preserved.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -28,6 +29,9 @@ pub struct Progress {
     /// The names of the exercises that the learner has marked as known.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(super) skipped: BTreeSet<String>,
+    /// The programming languages that the learner has chosen.
+    #[serde(skip_serializing_if = "Languages::is_unset")]
+    pub languages: Languages,
     /// The schedule for the roadmap, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub plan: Option<Plan>,
@@ -43,6 +47,9 @@ pub struct Progress {
     /// Whether each answer in the placement test was correct, keyed by subject.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub placement: BTreeMap<String, Vec<bool>>,
+    /// The day on which each practice capacity sheet was last checked, keyed by design problem.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub capacity_sheets: BTreeMap<String, Date>,
     /// The plan for an interview, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub interview_plan: Option<InterviewPlan>,
@@ -201,6 +208,7 @@ impl Progress {
         if self.skipped.remove(old) {
             self.skipped.insert(new.to_string());
         }
+        self.languages.rename(old, new);
         if let Some(plan) = &mut self.interview_plan {
             plan.rename(old, new);
         }
@@ -236,6 +244,8 @@ impl Progress {
         self.plan = later.plan.or_else(|| self.plan.take());
         self.interview_plan = later.interview_plan.or_else(|| self.interview_plan.take());
         self.warm_up |= later.warm_up;
+        self.languages.merge(later.languages);
+        self.capacity_sheets.extend(later.capacity_sheets);
         self.skipped.extend(later.skipped);
         self.placement.extend(later.placement);
         self.review.extend(later.review);

@@ -4,6 +4,7 @@
 pub mod book;
 pub mod checklist;
 mod ics;
+pub mod language;
 pub mod plan;
 pub mod progress;
 pub mod roadmap;

@@ -33,6 +33,7 @@ impl Context {
                 || progress.is_done(name)
                 || progress.is_skipped(name)
                 || progress.hints_shown(name) > 0
+                || progress.languages.of(name) != progress.languages.problems()
         };
         let mut renames = current_names(&self.course);
         renames.retain(|former, _| known(former));

@@ -113,6 +113,33 @@ impl Workspace {
         self.reset(course, stage, store)
     }
 
+    /// Replaces the project with the starter in `language`, unless the learner has edited it.
+    /// Returns whether it was replaced.
+    pub(super) fn switch_starter(
+        &self,
+        course: &Course,
+        first: &Exercise,
+        language: &str,
+        store: &mut Store,
+    ) -> Result<bool, ResetError> {
+        // A project that can't be read may well hold the learner's work.
+        let Ok(current) = self.project_files(first) else {
+            return Ok(false);
+        };
+        let is_starter = |language: &String| {
+            let starter = course.starter(first, language);
+            starter.is_ok_and(|starter| is_same_code(&starter, &current))
+        };
+        let languages = course.project_of(first).into_iter();
+        if !current.is_empty() && !languages.flat_map(|it| &it.languages).any(is_starter) {
+            return Ok(false);
+        }
+        let starter = course.starter(first, language)?;
+        self.begin_stage(first, &starter)?;
+        self.replace_project(course, first, &starter, "reset", store)?;
+        Ok(true)
+    }
+
     /// Records `files` as the code that a stage begins from.
     pub(super) fn begin_stage(&self, stage: &Exercise, files: &[File]) -> Result<(), StateError> {
         let (starts, dir) = (self.starts_dir(), self.starts_dir().join(&stage.name));

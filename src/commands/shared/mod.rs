@@ -5,6 +5,7 @@ pub(crate) mod filters;
 pub(crate) mod interview_help;
 pub(crate) mod interview_result;
 pub(crate) mod json;
+pub(crate) mod language;
 pub(crate) mod load_course;
 pub(crate) mod open;
 pub mod options;

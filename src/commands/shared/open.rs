@@ -59,6 +59,7 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
         cwd,
     };
     context.follow_renames();
+    context.apply_languages();
     // A failure only affects cargo and the editor, and the next command tries again.
     let _ = context.workspace.follow_move(&context.course);
     Ok(context)

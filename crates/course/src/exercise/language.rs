@@ -7,7 +7,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::Exercise;
+use super::{Exercise, ExerciseKind};
 use crate::Course;
 
 /// The language of an exercise's tests and, for a coding problem, of the learner's answer.
@@ -54,6 +54,16 @@ impl Exercise {
     /// Returns whether this is a Python version.
     pub fn is_python(&self) -> bool {
         self.language == Language::Python
+    }
+
+    /// Returns whether the learner writes Rust in this version.
+    pub fn is_in_rust(&self) -> bool {
+        !self.is_python() && matches!(self.kind, ExerciseKind::Rust | ExerciseKind::Incident)
+    }
+
+    /// Returns whether the exercise can't be solved without writing Rust.
+    pub fn needs_rust(&self) -> bool {
+        self.versions().all(Self::is_in_rust)
     }
 
     /// Returns whether the exercise has a version in `language`, whichever one is selected.

@@ -98,6 +98,10 @@ impl Parser {
                 "warm_up" => self.progress.warm_up = self.get(&key, value).unwrap_or_default(),
                 "skipped" => self.progress.skipped = self.get(&key, value).unwrap_or_default(),
                 "placement" => self.progress.placement = self.get(&key, value).unwrap_or_default(),
+                "languages" => self.progress.languages = self.get(&key, value).unwrap_or_default(),
+                "capacity_sheets" => {
+                    self.progress.capacity_sheets = self.get(&key, value).unwrap_or_default();
+                }
                 "done" => self.each(&key, value, Self::done),
                 "review" => self.each(&key, value, |parser, name, value| {
                     if let Some(since) = parser.time(value) {

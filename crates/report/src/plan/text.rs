@@ -1,6 +1,6 @@
 //! Renders a plan as text.
 
-use backlings_base::text::{self, count};
+use backlings_base::text::{self, capitalized, count};
 use backlings_course::{Countdown, Course};
 use backlings_progress::{Adjustment, TaskKind};
 use backlings_study::Completion;
@@ -404,10 +404,4 @@ fn duration(minutes: u32) -> String {
         600.. => format!("{} h", (minutes + 30) / 60),
         _ => text::hours(u64::from(minutes) * 60),
     }
-}
-
-fn capitalized(name: &str) -> String {
-    let mut letters = name.chars();
-    let first = letters.next().into_iter().flat_map(char::to_uppercase);
-    first.chain(letters).collect()
 }

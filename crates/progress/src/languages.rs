@@ -1,0 +1,71 @@
+//! The programming languages that the learner has chosen.
+
+use std::collections::BTreeMap;
+
+use backlings_course::Language;
+use serde::{Deserialize, Serialize};
+
+/// The learner's languages. Earlier releases preserve this table without reading it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Languages {
+    /// The language of the coding problems, if the learner has chosen one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    problems: Option<Language>,
+    /// The language of the projects' starters, if the learner has chosen one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    project: Option<String>,
+    /// The exercises that were switched individually, keyed by name.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    exercises: BTreeMap<String, Language>,
+}
+
+impl Languages {
+    /// Returns the language of the coding problems.
+    pub fn problems(&self) -> Language {
+        self.problems.unwrap_or_default()
+    }
+
+    /// Returns the language of the projects' starters, if the learner has chosen one.
+    pub fn project(&self) -> Option<&str> {
+        self.project.as_deref()
+    }
+
+    /// Returns the language that the learner wants for an exercise, which may have no such version.
+    pub fn of(&self, exercise: &str) -> Language {
+        let own = self.exercises.get(exercise);
+        own.copied().unwrap_or(self.problems())
+    }
+
+    /// Records a choice. A new language for the problems also applies to those that were switched
+    /// individually.
+    pub fn choose(&mut self, problems: Language, project: &str) {
+        if problems != self.problems() {
+            self.exercises.clear();
+        }
+        self.problems = Some(problems);
+        self.project = Some(project.into());
+    }
+
+    /// Switches one exercise.
+    pub fn switch(&mut self, exercise: &str, language: Language) {
+        self.exercises.insert(exercise.into(), language);
+    }
+
+    pub(super) fn is_unset(&self) -> bool {
+        *self == Self::default()
+    }
+
+    pub(super) fn rename(&mut self, old: &str, new: &str) {
+        if let Some(language) = self.exercises.remove(old) {
+            self.exercises.entry(new.into()).or_insert(language);
+        }
+    }
+
+    /// Merges in a later version, which wins if both have a value.
+    pub(super) fn merge(&mut self, later: Self) {
+        self.problems = later.problems.or(self.problems);
+        self.project = later.project.or_else(|| self.project.take());
+        self.exercises.extend(later.exercises);
+    }
+}

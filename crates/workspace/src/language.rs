@@ -1,0 +1,108 @@
+//! Switches the language of the coding problems, of one exercise or of a project's starter.
+//!
+//! Each version of an exercise has its own files, so switching never replaces the learner's code.
+
+use backlings_base::exit::{UsageError, bail_usage};
+use backlings_base::text::capitalized;
+use backlings_course::{Course, Exercise, Language, unknown};
+
+use super::Context;
+
+/// The languages that a learner asks for.
+#[derive(Clone, Debug)]
+pub struct LanguageChoice {
+    /// The language of the coding problems.
+    pub problems: Language,
+    /// The language of the projects' starters.
+    pub project: String,
+}
+
+impl LanguageChoice {
+    /// Returns the languages that a course has coding problems in.
+    pub fn for_problems(course: &Course) -> Vec<Language> {
+        let has_problems = |language: &Language| {
+            let mut exercises = course.exercises().iter();
+            *language == Language::default() || exercises.any(|it| it.has_version(*language))
+        };
+        Language::ALL.into_iter().filter(has_problems).collect()
+    }
+
+    /// Returns the names of the languages that a course has coding problems or starters in.
+    pub fn names(course: &Course) -> Vec<&str> {
+        let problems = Self::for_problems(course).into_iter();
+        let mut names: Vec<&str> = problems.map(|language| language.name()).collect();
+        for name in course.projects().iter().flat_map(|it| &it.languages) {
+            if !names.contains(&name.as_str()) {
+                names.push(name);
+            }
+        }
+        names
+    }
+}
+
+/// Finds the language that the user named among `known`, ignoring case.
+pub fn find_language(name: &str, known: &[Language]) -> Result<Language, UsageError> {
+    let found = Language::from_name(&name.to_lowercase()).filter(|it| known.contains(it));
+    found.ok_or_else(|| unknown("language", name, known.iter().map(|it| it.name())))
+}
+
+impl Context {
+    /// Selects the version of each exercise that the learner has chosen.
+    pub fn apply_languages(&mut self) {
+        let languages = &self.store.progress().languages;
+        self.course.select_languages(|it| languages.of(&it.name));
+    }
+
+    /// Saves the choice, and replaces the starters that the learner hasn't edited. Returns a
+    /// sentence about each project. The caller rebuilds the interview plan.
+    pub fn choose_languages(&mut self, choice: &LanguageChoice) -> anyhow::Result<Vec<String>> {
+        self.require_no_coding_mock()?;
+        let LanguageChoice { problems, project } = choice;
+        self.store
+            .update(|progress| progress.languages.choose(*problems, project))?;
+        self.apply_languages();
+        let mut notes = Vec::new();
+        for known in self.course.projects() {
+            let stages = self.course.stages(&known.name);
+            let Some(first) = stages.first().filter(|_| known.languages.contains(project)) else {
+                continue;
+            };
+            let (workspace, dir) = (&self.workspace, first.code_dir());
+            let is_switched = workspace.project_language(first).as_ref() == Some(project)
+                || workspace.switch_starter(&self.course, first, project, &mut self.store)?;
+            notes.push(if is_switched {
+                format!("The project in {dir} is in {}.", capitalized(project))
+            } else {
+                format!(
+                    "The project in {dir} has your changes, so it was left as it is. To start it \
+                     over, run `backlings reset {} --language {project}`.",
+                    first.name
+                )
+            });
+        }
+        Ok(notes)
+    }
+
+    /// Switches one exercise to its version in `language`.
+    pub fn switch_exercise(
+        &mut self,
+        exercise: &Exercise,
+        language: Language,
+    ) -> anyhow::Result<()> {
+        self.require_no_coding_mock()?;
+        self.store
+            .update(|progress| progress.languages.switch(&exercise.name, language))?;
+        self.apply_languages();
+        Ok(())
+    }
+
+    /// An interview has prepared the files of one language, and the others may hold a solution.
+    fn require_no_coding_mock(&self) -> anyhow::Result<()> {
+        if self.workspace.live_coding_mock(&self.course).is_some() {
+            bail_usage!(
+                "the language can't change during a coding interview; run `backlings mock end` first"
+            );
+        }
+        Ok(())
+    }
+}
