@@ -59,7 +59,9 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
         cwd,
     };
     context.follow_renames();
-    context.apply_languages();
+    if let Err(error) = context.apply_languages() {
+        output::note(output::describe_error(&error));
+    }
     // A failure only affects cargo and the editor, and the next command tries again.
     let _ = context.workspace.follow_move(&context.course);
     Ok(context)

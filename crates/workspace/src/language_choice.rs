@@ -2,6 +2,7 @@
 //!
 //! Each version of an exercise has its own files, so switching never replaces the learner's code.
 
+use anyhow::Context as _;
 use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::text::capitalized;
 use backlings_course::{Course, Exercise, Language, unknown};
@@ -47,10 +48,13 @@ pub fn find_language(name: &str, known: &[Language]) -> Result<Language, UsageEr
 }
 
 impl Context {
-    /// Selects the version of each exercise that the learner has chosen.
-    pub fn apply_languages(&mut self) {
+    /// Selects the version of each exercise that the learner has chosen, and installs its files if
+    /// they are missing.
+    pub fn apply_languages(&mut self) -> anyhow::Result<()> {
         let languages = &self.store.progress().languages;
         self.course.select_languages(|it| languages.of(&it.name));
+        let installed = self.workspace.install_selected_versions(&self.course);
+        installed.context("cannot install the Python versions of the exercises")
     }
 
     /// Saves the choice, and replaces the starters that the learner hasn't edited. Returns a
@@ -60,7 +64,7 @@ impl Context {
         let LanguageChoice { problems, project } = choice;
         self.store
             .update(|progress| progress.languages.choose(*problems, project))?;
-        self.apply_languages();
+        self.apply_languages()?;
         let mut notes = Vec::new();
         for known in self.course.projects() {
             let stages = self.course.stages(&known.name);
@@ -92,8 +96,7 @@ impl Context {
         self.require_no_coding_mock()?;
         self.store
             .update(|progress| progress.languages.switch(&exercise.name, language))?;
-        self.apply_languages();
-        Ok(())
+        self.apply_languages()
     }
 
     /// An interview has prepared the files of one language, and the others may hold a solution.
