@@ -22,6 +22,7 @@ mod mock_coding;
 mod mock_design;
 mod pass_cache;
 mod progress_html;
+mod python;
 mod read;
 mod released;
 mod required_tests;
