@@ -3,10 +3,11 @@
 use std::path::Path;
 
 use backlings_base::supervise::Supervisor;
-use backlings_course::{Course, LabServer, escape_controls};
+use backlings_course::{Course, Exercise, LabServer, escape_controls};
 use backlings_judge::labs::find_server;
 use backlings_judge::{
-    EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Toolchain, disk_use, real_tools, self_test,
+    EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Python, Toolchain, disk_use, real_tools,
+    self_test,
 };
 use backlings_ui::output;
 use backlings_workspace::{Context, STATE, Workspace};
@@ -69,6 +70,7 @@ pub(crate) fn tools(
     // On Windows, rustc locates Visual Studio's linker itself, so only the self-test can check it.
     findings.extend(cfg!(unix).then(linker));
     findings.extend(course.and_then(|course| self_test(cwd, workspace, course)));
+    findings.push(python(workspace.map_or(cwd, Workspace::root), course));
     findings.extend(OPTIONAL.iter().map(|(name, program, purpose, remedy)| {
         match which::which(program) {
             Ok(path) => Finding::good(name, path.display().to_string()),
@@ -155,6 +157,22 @@ fn rust(cwd: &Path) -> Finding {
         NAME,
         format!("rustc {}, {}", toolchain.version, toolchain.rustc.display()),
     )
+}
+
+/// Python is required once the course has a Python version selected.
+fn python(dir: &Path, course: Option<&Course>) -> Finding {
+    const NAME: &str = "Python";
+    let is_needed = course.is_some_and(|course| course.exercises().iter().any(Exercise::is_python));
+    match Python::find(dir) {
+        Ok(Python { version, path, .. }) => {
+            Finding::good(NAME, format!("{version}, {}", path.display()))
+        }
+        Err(error) if is_needed => Finding::problem(NAME, State::Missing, error.what, error.help),
+        Err(error) => {
+            let detail = format!("for the coding problems in Python: {}", error.what);
+            Finding::problem(NAME, State::Optional, detail, error.help)
+        }
+    }
 }
 
 /// Looks for a C compiler, which rustc uses as its linker.

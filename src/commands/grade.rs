@@ -278,7 +278,7 @@ fn grade(
         &std::env::current_dir()?,
         &std::path::absolute(cache)?.join("backlings"),
     );
-    let fingerprints = Fingerprints::new(course, judge.toolchain()?);
+    let compiler = judge.compiler(options.language)?;
     let journal = Journal::open(path).with_context(|| {
         format!(
             "cannot save the grades to {} (use --journal to choose a different file)",
@@ -298,7 +298,8 @@ fn grade(
         course,
         exercises,
         judge: &judge,
-        fingerprints,
+        fingerprints: Fingerprints::new(course),
+        compiler,
         finder,
         sandboxed: !options.no_fence,
         force: options.force,

@@ -24,6 +24,8 @@ pub struct Grader<'a> {
     pub exercises: &'a [&'a Exercise],
     pub judge: &'a Judge,
     pub fingerprints: Fingerprints<'a>,
+    /// The [compiler](Judge::compiler) for the language of `exercises`.
+    pub compiler: String,
     /// Finds the answers to `exercises`.
     pub finder: &'a Finder<'a>,
     pub sandboxed: bool,
@@ -128,7 +130,7 @@ impl Grader<'_> {
         let known = before.into_iter().flat_map(|record| &record.results);
         let known: HashMap<_, _> = known.map(|grade| (&grade.key, grade)).collect();
         let judge = |task: &Task<'_>, sources: &Sources| {
-            let key = self.fingerprints.verdict(task.fingerprint, sources);
+            let key = Fingerprints::verdict(task.fingerprint, sources, &self.compiler);
             if let Some(&grade) = known.get(&key) {
                 return grade.clone();
             }

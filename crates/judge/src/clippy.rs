@@ -18,7 +18,7 @@ pub fn advice(
     cancel: &Cancel,
 ) -> Option<Vec<Diagnostic>> {
     // Checking a project would mean compiling all of its dependencies a second time.
-    if exercise.is_stage() {
+    if exercise.is_stage() || exercise.is_python() {
         return None;
     }
     let messages = lints(judge, course, exercise, sources, cancel).ok()?;

@@ -101,7 +101,7 @@ fn try_build(
             path,
             incremental: (judge.incremental && stage.is_locked).then_some(incremental),
         },
-        Trust::Untrusted { .. } => Output::Untrusted {
+        Trust::Untrusted { .. } | Trust::UntrustedPython { .. } => Output::Untrusted {
             path,
             scratch: judge.cache_dir("tmp")?,
         },

@@ -14,6 +14,7 @@ mod line_buffer;
 mod mistakes;
 mod pass_cache;
 pub mod project;
+mod python;
 pub mod real_tools;
 mod runner;
 mod rustc;
@@ -31,6 +32,7 @@ pub use fingerprint::Fingerprints;
 pub use pass_cache::PassCache;
 pub use pass_cache::recheck::{Rechecked, recheck};
 pub use project::{Service, needed_servers, own_port, system_stage};
+pub use python::Python;
 pub(crate) use runner::failure::BACKTRACE_NOTE;
 pub use runner::plan::{TestFilter, TestPlan};
 pub use server::ServerBuild;
@@ -64,7 +66,7 @@ use self_test::workarounds::Workarounds;
 use untrusted::Trust;
 
 use backlings_base::supervise::{Cancel, Cancelled, Supervisor};
-use backlings_course::{Course, Exercise, LabServer};
+use backlings_course::{Course, Exercise, LabServer, Language};
 
 /// The judge's current activity, for progress reporting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -118,6 +120,7 @@ pub struct Judge {
     /// The directory with the code that each of the learner's stages began from.
     stage_starts: Option<PathBuf>,
     toolchain: Arc<OnceLock<Toolchain>>,
+    python: Arc<OnceLock<Python>>,
     /// The terminal width in columns, or 0 if there is no terminal.
     width: Arc<AtomicU16>,
     /// If set, randomized tests run only the case with this seed.
@@ -149,6 +152,7 @@ impl Judge {
             first_builds: Arc::default(),
             stage_starts: None,
             toolchain: Arc::default(),
+            python: Arc::default(),
             width: Arc::default(),
             seed: None,
             trust: Trust::Trusted,
@@ -246,6 +250,10 @@ impl Judge {
         cancel: &Cancel,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Vec<Verdict>, Cancelled> {
+        if exercise.is_python() {
+            let run = |_| python::attempt(self, course, exercise, sources, cancel, on);
+            return (0..times).map(run).collect();
+        }
         let used = self.workarounds();
         let mut verdicts = self.attempt(course, exercise, sources, times, cancel, on)?;
         for verdict in &mut verdicts {
@@ -318,6 +326,9 @@ impl Judge {
     /// Starts building an upcoming exercise's dependencies in the background. Returns whether they
     /// are already built.
     pub fn prepare(&self, course: &Course, exercise: &Exercise) -> bool {
+        if exercise.is_python() {
+            return true;
+        }
         let group = self.toolchain().is_ok_and(|toolchain| {
             self.groups
                 .prepare(course.group(exercise), course.bundle(), toolchain)
@@ -338,6 +349,29 @@ impl Judge {
         }
         let found = Toolchain::find_cached(&self.dir, &self.cache)?;
         Ok(self.toolchain.get_or_init(|| found))
+    }
+
+    /// Returns the Python interpreter, which is cached like the [toolchain](Self::toolchain).
+    ///
+    /// # Errors
+    /// Fails with installation instructions if there is no usable interpreter.
+    pub fn python(&self) -> Result<&Python, EnvironmentError> {
+        if let Some(found) = self.python.get() {
+            return Ok(found);
+        }
+        let found = Python::find_cached(&self.dir, &self.cache)?;
+        Ok(self.python.get_or_init(|| found))
+    }
+
+    /// Identifies the compiler or interpreter for `language`, for [`Fingerprints::verdict`].
+    ///
+    /// # Errors
+    /// Fails with installation instructions if there is none.
+    pub fn compiler(&self, language: Language) -> Result<String, EnvironmentError> {
+        Ok(match language {
+            Language::Rust => self.toolchain()?.describe(),
+            Language::Python => format!("Python {}", self.python()?.version),
+        })
     }
 
     /// Returns the linker to use, if it is not rustc's default.

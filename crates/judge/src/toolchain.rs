@@ -35,6 +35,11 @@ pub struct Toolchain {
 }
 
 impl Toolchain {
+    /// Returns the compiler's version, commit and host triple.
+    pub fn describe(&self) -> String {
+        format!("{} {} {}", self.version, self.commit, self.host)
+    }
+
     /// Finds the toolchain that is active in `dir`. If it is unusable, for example because a parent
     /// directory has another project's `rust-toolchain.toml`, falls back to the default toolchain.
     ///
@@ -162,7 +167,7 @@ fn exe(name: &str) -> String {
 
 /// Identifies a compiler by its path, size and modification time. Querying its version would take
 /// 11 ms.
-fn identify(rustc: &Path) -> String {
+pub(crate) fn identify(rustc: &Path) -> String {
     let (size, changed) = stamp(rustc).unwrap_or_default();
     format!("{} {size} {changed}", rustc.display())
 }

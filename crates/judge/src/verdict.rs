@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use backlings_course::{ContentHash, Exercise, ExpectedFailure};
+use backlings_course::{ContentHash, Exercise, ExpectedFailure, Language};
 
 use super::labs::Endpoint;
 use super::mistakes::normalize;
@@ -16,6 +16,8 @@ pub const TODO_PREFIX: &str = "not yet implemented";
 pub struct Verdict {
     /// The exercise's name.
     pub exercise: String,
+    /// The language of the version that was judged.
+    pub language: Language,
     /// The hash of the sources that were judged.
     pub hash: ContentHash,
     /// The overall result.
@@ -57,7 +59,7 @@ pub enum VerdictKind {
     Passed,
     /// At least one test failed.
     TestsFailed,
-    /// The code does not compile.
+    /// The code does not compile, or Python can't load it.
     CompileFailed,
     /// The tests exceeded a time limit.
     TimedOut {
@@ -139,13 +141,17 @@ impl VerdictKind {
 impl Verdict {
     /// Creates an empty verdict to be filled in.
     pub(super) fn new(exercise: &Exercise, sources: &Sources) -> Self {
-        Self::empty(&exercise.name, sources.hash)
+        Self {
+            language: exercise.language,
+            ..Self::empty(&exercise.name, sources.hash)
+        }
     }
 
     /// Like [`Self::new`], from the exercise's name and the hash of its sources.
     pub fn empty(exercise: &str, hash: ContentHash) -> Self {
         Self {
             exercise: exercise.into(),
+            language: Language::default(),
             hash,
             kind: VerdictKind::NoTests {
                 what: String::new(),
@@ -264,7 +270,8 @@ pub struct Failure {
     pub location: Option<String>,
     /// The test's output without the panic, possibly truncated.
     pub output: String,
-    /// What a stage's test printed to explain the failure, such as the request and the response.
+    /// A Python traceback, or what a stage's test printed to explain the failure, such as the request
+    /// and the response.
     pub details: String,
 }
 

@@ -303,11 +303,8 @@ impl WorkerThread {
 
     /// Rechecks items on all cores, skipping those that haven't changed since they passed.
     fn check(&self, id: u64, items: &[usize], cancel: &Cancel) -> Option<Vec<(usize, Checked)>> {
-        let Ok(toolchain) = self.judge.toolchain() else {
-            return Some(items.iter().map(|&item| (item, Checked::Unknown)).collect());
-        };
         let known = PassCache::open(&self.workspace.state());
-        let fingerprints = Fingerprints::new(self.exercise_list.course(), toolchain);
+        let fingerprints = Fingerprints::new(self.exercise_list.course());
         let work = |_, &item| self.check_one(item, &fingerprints, &known, cancel);
         let (mut found, total) = (Vec::new(), items.len());
         run_parallel(items, cores(), &work, &mut |index, (result, key)| {

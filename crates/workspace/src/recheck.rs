@@ -17,7 +17,9 @@ impl Context {
         on: &dyn Fn(&Exercise),
     ) -> anyhow::Result<Vec<Rechecked>> {
         let judge = self.judge()?;
-        let toolchain = judge.toolchain()?;
+        for exercise in selected {
+            judge.compiler(exercise.language)?;
+        }
         let mut pass_cache = PassCache::open(&self.workspace.state());
         let known = PassCache::open(&self.workspace.state());
         let mut notes: Vec<Vec<String>> = selected
@@ -33,7 +35,7 @@ impl Context {
         let (workspace, course, store) = (&self.workspace, &self.course, &mut self.store);
         let root = workspace.root();
         let known = (!force).then_some(&known);
-        let fingerprints = &Fingerprints::new(course, toolchain);
+        let fingerprints = &Fingerprints::new(course);
         let work = |_, exercise| {
             backlings_judge::recheck(
                 &judge,

@@ -12,6 +12,14 @@ pub const HELPER: &str = "practice.py";
 /// The course directory that contains the helper.
 pub const KIT: &str = "kit/python";
 
+/// Returns whether a course file is the helper or its configuration, which cargo has no use for.
+pub fn is_in_kit(path: &str) -> bool {
+    let name = path
+        .strip_prefix(KIT)
+        .and_then(|rest| rest.strip_prefix('/'));
+    name.is_some_and(|name| [HELPER, "ruff.toml"].contains(&name))
+}
+
 /// The contents of `python/exercise.toml`. Everything else is shared with the Rust version.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

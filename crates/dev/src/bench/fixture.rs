@@ -193,11 +193,15 @@ pub(super) fn all_done(
     toolchain: &Toolchain,
 ) -> anyhow::Result<()> {
     let mut cache = PassCache::open(&workspace.state());
-    let fingerprints = Fingerprints::new(course, toolchain);
+    let fingerprints = Fingerprints::new(course);
     let mut hashes = Vec::new();
     for exercise in course.exercises() {
         let sources = Sources::read(workspace.root(), exercise)?;
-        let key = fingerprints.verdict(fingerprints.exercise(exercise)?, &sources);
+        let key = Fingerprints::verdict(
+            fingerprints.exercise(exercise)?,
+            &sources,
+            &toolchain.describe(),
+        );
         cache.remember(exercise, key, course.apparent_tests(exercise)?.len());
         hashes.push((exercise.name.as_str(), sources.hash.to_string()));
     }

@@ -132,7 +132,7 @@ impl MutantRunner<'_> {
             .collect();
         let mut failed: BTreeMap<String, String> = BTreeMap::new();
         let mut pending = Vec::new();
-        let fingerprints = Fingerprints::new(self.course, self.toolchain);
+        let fingerprints = Fingerprints::new(self.course);
         for exercise in &selected {
             match self.key(&fingerprints, exercise, &tool) {
                 Err(error) => drop(failed.insert(exercise.name.clone(), error.to_string())),
@@ -256,7 +256,11 @@ impl MutantRunner<'_> {
         tool: &Path,
     ) -> Result<String, backlings_course::CourseError> {
         let solution = Sources::from_files(self.course.solution(exercise)?);
-        let verdict = fingerprints.verdict(fingerprints.exercise(exercise)?, &solution);
+        let verdict = Fingerprints::verdict(
+            fingerprints.exercise(exercise)?,
+            &solution,
+            &self.toolchain.describe(),
+        );
         let tool = fs::metadata(tool).map_or(0, |found| found.len());
         Ok(format!("{verdict} {tool}"))
     }

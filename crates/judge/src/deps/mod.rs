@@ -362,6 +362,7 @@ fn kit_files(bundle: &Bundle) -> Result<Vec<KitFile>, CourseError> {
     let mut files = bundle
         .list("kit")?
         .into_iter()
+        .filter(|path| !backlings_course::python::is_in_kit(path))
         .map(|path| bundle.read(&path).map(|bytes| (path, bytes)))
         .collect::<Result<Vec<KitFile>, _>>()?;
     if !files.is_empty() {

@@ -14,26 +14,26 @@ use backlings_base::sync::lock;
 use backlings_course::project::STATEMENT;
 use backlings_course::{ContentHash, Course, CourseError, Exercise, Group};
 
-use super::{Sources, Toolchain};
+use super::Sources;
 
 /// The version of the judge's behavior. Increment it when a verdict in
 /// `tests/dev_check/verdicts.rs` changes, or when `dev check` becomes stricter about verdicts. That
 /// invalidates every cached verdict and verification record.
 const JUDGE_VERSION: u32 = 3;
+/// The same for Python versions, so that a change to one judge doesn't invalidate the other's.
+const PYTHON_JUDGE_VERSION: u32 = 1;
 
 /// Computes the fingerprints of one course's exercises.
 pub struct Fingerprints<'a> {
     course: &'a Course,
-    toolchain: &'a Toolchain,
     /// Each group is hashed on first use, because most commands need only a few.
     groups: Mutex<BTreeMap<&'a str, ContentHash>>,
 }
 
 impl<'a> Fingerprints<'a> {
-    pub fn new(course: &'a Course, toolchain: &'a Toolchain) -> Self {
+    pub fn new(course: &'a Course) -> Self {
         Self {
             course,
-            toolchain,
             groups: Mutex::default(),
         }
     }
@@ -42,6 +42,33 @@ impl<'a> Fingerprints<'a> {
     /// files, the limits and settings, and the crates of the exercise's dependency group. It is the
     /// same on every machine.
     pub fn exercise(&self, exercise: &Exercise) -> Result<ContentHash, CourseError> {
+        let settings = if exercise.is_python() {
+            let limits = exercise.limits;
+            serde_json::json!([
+                PYTHON_JUDGE_VERSION,
+                exercise.name,
+                limits.seconds,
+                limits.memory_mb
+            ])
+        } else {
+            self.rust_settings(exercise)?
+        };
+        let given = self.course.original_files(exercise)?.into_iter();
+        let given = given
+            .filter(|file| !exercise.files.contains(&file.name))
+            .filter(|file| !(exercise.is_stage() && file.name == STATEMENT))
+            .map(|file| {
+                let content = if exercise.data.contains(&file.name) {
+                    text(&file.bytes)
+                } else {
+                    code(&file.name, &file.bytes)
+                };
+                (file.name, content)
+            });
+        Ok(hash(&settings.to_string(), given))
+    }
+
+    fn rust_settings(&self, exercise: &Exercise) -> Result<serde_json::Value, CourseError> {
         let mut settings = serde_json::json!([
             JUDGE_VERSION,
             exercise.name,
@@ -68,35 +95,14 @@ impl<'a> Fingerprints<'a> {
             let previous = previous.map(|hash| hash.to_string());
             settings.push(serde_json::json!([project.env, previous]));
         }
-        let given = self.course.original_files(exercise)?.into_iter();
-        let given = given
-            .filter(|file| !exercise.files.contains(&file.name))
-            .filter(|file| !(exercise.is_stage() && file.name == STATEMENT))
-            .map(|file| {
-                let content = if exercise.data.contains(&file.name) {
-                    text(&file.bytes)
-                } else {
-                    code(&file.name, &file.bytes)
-                };
-                (file.name, content)
-            });
-        Ok(hash(&settings.to_string(), given))
+        Ok(settings)
     }
 
-    /// Identifies a verdict: the exercise's fingerprint, the submitted code, the compiler and the
-    /// backlings version.
-    pub fn verdict(&self, exercise: ContentHash, answer: &Sources) -> String {
-        let Toolchain {
-            version,
-            commit,
-            host,
-            ..
-        } = self.toolchain;
+    /// Identifies a verdict: the exercise's fingerprint, the submitted code, the
+    /// [compiler](crate::Judge::compiler) and the backlings version.
+    pub fn verdict(exercise: ContentHash, answer: &Sources, compiler: &str) -> String {
         let release = env!("CARGO_PKG_VERSION");
-        let context = format!(
-            "{exercise} {} {version} {commit} {host} {release}",
-            answer.hash
-        );
+        let context = format!("{exercise} {} {compiler} {release}", answer.hash);
         hash(&context, []).to_string()
     }
 

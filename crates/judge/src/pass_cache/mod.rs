@@ -37,13 +37,13 @@ impl PassCache {
 
     /// Returns the test count if a pass is cached for the exercise under this key.
     pub fn passed(&self, exercise: &Exercise, key: &str) -> Option<usize> {
-        let (known, tests) = self.passed.get(&exercise.name)?;
+        let (known, tests) = self.passed.get(&exercise.version_key())?;
         (known == key).then_some(*tests)
     }
 
     /// Records that the exercise passed `tests` tests with this key.
     pub fn remember(&mut self, exercise: &Exercise, key: String, tests: usize) {
-        self.passed.insert(exercise.name.clone(), (key, tests));
+        self.passed.insert(exercise.version_key(), (key, tests));
     }
 
     /// Writes the cache. Errors are ignored, because at worst the next check is slower.

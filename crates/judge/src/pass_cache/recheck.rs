@@ -42,8 +42,10 @@ pub fn recheck(
         Ok(sources) => sources,
         Err(error) => return Ok(Rechecked::Unreadable(error)),
     };
+    // Without a compiler, no cached pass matches, and the verdict says how to install one.
+    let compiler = judge.compiler(exercise.language).unwrap_or_default();
     let key = match fingerprints.exercise(exercise) {
-        Ok(fingerprint) => fingerprints.verdict(fingerprint, &sources),
+        Ok(fingerprint) => Fingerprints::verdict(fingerprint, &sources, &compiler),
         Err(error) => return Ok(Rechecked::Broken(error)),
     };
     if cancel.is_cancelled() {

@@ -77,10 +77,13 @@ impl Python {
             }
             too_old.get_or_insert(python);
         }
-        let what = too_old.map_or("Python is not installed, or not on the PATH".into(), |old| {
-            let (path, version) = (old.path.display(), old.version);
-            format!("{path} is Python {version}, but 3.9 or later is required")
-        });
+        let what = too_old.map_or(
+            "Python is not installed, or not on the PATH".into(),
+            |old| {
+                let (path, version) = (old.path.display(), old.version);
+                format!("{path} is Python {version}, but 3.9 or later is required")
+            },
+        );
         Err(EnvironmentError::new(what, INSTALL))
     }
 
@@ -159,7 +162,10 @@ fn selection_key(dir: &Path) -> String {
     let local = dir.ancestors();
     let local = local.flat_map(|dir| VERSION_FILES.map(|name| dir.join(name)));
     let files = local.chain(pyenv_default).chain([first]);
-    let files: Vec<String> = files.filter(|it| it.exists()).map(|it| identify(&it)).collect();
+    let files: Vec<String> = files
+        .filter(|it| it.exists())
+        .map(|it| identify(&it))
+        .collect();
     let variables = ["PATH", "PYENV_VERSION", "ASDF_PYTHON_VERSION"].map(env::var_os);
     format!("{day} {files:?} {variables:?}")
 }

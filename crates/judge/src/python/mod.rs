@@ -66,7 +66,7 @@ fn run(
         &mut || on(JudgeStep::Waiting),
     )?;
     on(JudgeStep::Testing { done: 0, total: 0 });
-    let job = job(judge, &python, exercise, &stage.root)?;
+    let job = job(judge, python, exercise, &stage.root)?;
     let (mut lines, mut report) = (LineBuffer::default(), Report::default());
     let outcome = cancel.with_child(|stop| {
         let mut on = |step: JudgeStep| match &step {
@@ -75,10 +75,12 @@ fn run(
             JudgeStep::Failed(failure) if failure.message.ends_with(TOO_SLOW) => stop.cancel(),
             _ => on(step),
         };
-        let supervisor = untrusted::python_supervisor(judge, &python);
+        let supervisor = untrusted::python_supervisor(judge, python);
         supervisor.run(&job, stop, &mut |stream, bytes| {
             if stream == Stream::Out {
-                lines.push(bytes, &mut |line| report.read(&line.head, exercise, &mut on));
+                lines.push(bytes, &mut |line| {
+                    report.read(&line.head, exercise, &mut on)
+                });
             }
         })
     })?;

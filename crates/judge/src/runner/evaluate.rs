@@ -70,6 +70,7 @@ impl Verdict {
                     self.failures
                         .push(failure(&name, &output, message, exercise));
                 }
+                Some(TestResult::Described(failure)) => self.failures.push(failure),
                 None if culprit.as_ref() == Some(&name) => {
                     let panic = panic_before_exit(&short(&name), &results.crash_output);
                     self.failures
@@ -99,16 +100,20 @@ impl Verdict {
                 },
                 _ => VerdictKind::Passed,
             },
-            // In this kind of exercise, the learner has no control over the crate root.
-            None if expected.is_empty() && exercise.root_file() == "tests.rs" => {
+            // In these kinds of exercises, the learner can't leave the tests out.
+            None if expected.is_empty()
+                && (exercise.root_file() == "tests.rs" || exercise.is_python()) =>
+            {
                 VerdictKind::Environment {
-                    what: "tests.rs contains no tests".into(),
+                    what: format!("{} contains no tests", exercise.tests_file()),
                     help: "this is an error in the course; report it to the course's author".into(),
                 }
             }
-            None if missing.len() == expected.len() => VerdictKind::NoTests {
-                what: "the exercise file must end with `#[cfg(test)]` and `mod tests;`".into(),
-            },
+            None if missing.len() == expected.len() && !exercise.is_python() => {
+                VerdictKind::NoTests {
+                    what: "the exercise file must end with `#[cfg(test)]` and `mod tests;`".into(),
+                }
+            }
             None if !missing.is_empty() => {
                 let names: Vec<String> = missing.iter().map(|name| short(name)).collect();
                 VerdictKind::Tampered {

@@ -63,7 +63,12 @@ pub(crate) fn abnormal_exit(
             if text.contains("memory allocation of ") && text.contains(" bytes failed") {
                 return Some(AbnormalExit::OutOfMemory(limits.memory()));
             }
-            Some(AbnormalExit::Crashed(describe_crash(exit, &text)))
+            let mut how = describe_crash(exit, &text);
+            if exercise.is_python() {
+                // The examples are about Rust.
+                how.truncate(how.find(", for example").unwrap_or(how.len()));
+            }
+            Some(AbnormalExit::Crashed(how))
         }
     }
 }

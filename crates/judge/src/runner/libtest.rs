@@ -9,6 +9,7 @@ use std::time::Instant;
 use serde::{Deserialize, Serialize};
 
 use super::libtest_text::Plain;
+use crate::Failure;
 use crate::line_buffer::{Line, LineBuffer};
 
 /// libtest's output format.
@@ -78,6 +79,8 @@ pub enum TestResult {
         /// libtest's own explanation, if it gave one.
         message: Option<String>,
     },
+    /// A failure that needs no parsing, because the test runner described it.
+    Described(Failure),
 }
 
 /// How many bytes of other output to retain.

@@ -30,7 +30,7 @@ use plan::TestPlan;
 /// A run is killed after this many bytes of output.
 pub(super) const MAX_OUTPUT: u64 = 16 << 20;
 /// The largest file that a test may write.
-const MAX_FILE_SIZE: u64 = 256 << 20;
+pub(super) const MAX_FILE_SIZE: u64 = 256 << 20;
 
 /// The environment variable that tells `kit/seeded` which case to run.
 const SEED: &str = "SEEDED_CASE";

@@ -15,7 +15,7 @@ use backlings_base::supervise::{Cancel, Sandbox, Supervisor, remove_dir};
 use backlings_course::{Course, Exercise, File};
 
 use super::sources::staging::Stage;
-use super::{EnvironmentError, Judge, Sources, Verdict};
+use super::{EnvironmentError, Judge, Python, Sources, Verdict};
 
 /// Code appended to `tests.rs` to detect redefined assertions. A `macro_rules!` above `mod tests;`
 /// would silently shadow these macros, but this import makes the name ambiguous (E0659). The
@@ -41,6 +41,8 @@ pub(super) enum Trust {
         sandboxed: bool,
         receipts: Arc<Receipts>,
     },
+    /// Python code can read everything in its process, so a receipt would prove nothing.
+    UntrustedPython { sandboxed: bool },
 }
 
 /// Judges a submission in the private directory of `worker`, which no concurrent call may
@@ -57,24 +59,30 @@ pub fn judge(
     worker: &str,
     sandboxed: bool,
 ) -> Result<(Verdict, Confirmed), EnvironmentError> {
-    judge.toolchain()?;
+    judge.compiler(exercise.language)?;
     let mut judge = judge.for_worker(worker);
     remove_dir(&judge.cache);
-    let files = course.original_files(exercise)?;
-    let tests = files.iter().find(|file| file.name == "tests.rs");
-    let tests = String::from_utf8_lossy(tests.map_or(&[], |file| &file.bytes));
-    let receipts = Arc::new(Receipts::new(
-        judge.cache.join("receipts"),
-        exercise,
-        &tests,
-    )?);
-    judge.trust = Trust::Untrusted {
-        sandboxed,
-        receipts: Arc::clone(&receipts),
+    judge.trust = if exercise.is_python() {
+        Trust::UntrustedPython { sandboxed }
+    } else {
+        let tests = course.bundle().file(&exercise.dir(), "tests.rs")?;
+        let tests = String::from_utf8_lossy(&tests.bytes);
+        let receipts = Arc::new(Receipts::new(
+            judge.cache.join("receipts"),
+            exercise,
+            &tests,
+        )?);
+        Trust::Untrusted {
+            sandboxed,
+            receipts,
+        }
     };
     let verdict = judge.judge(course, exercise, sources, &Cancel::new(), &mut |_| {});
     let checked = verdict.map(|mut verdict| {
-        let confirmed = receipts.check(exercise, &mut verdict);
+        let confirmed = match &judge.trust {
+            Trust::Untrusted { receipts, .. } => receipts.check(exercise, &mut verdict),
+            _ => Confirmed::as_reported(&verdict),
+        };
         (verdict, confirmed)
     });
     remove_dir(&judge.cache);
@@ -106,6 +114,21 @@ pub(crate) fn test_supervisor(judge: &Judge, write: Option<&Path>) -> Supervisor
     sandbox.write.push(receipts.dir.clone());
     sandbox.offline = Sandbox::network_gap().is_none();
     judge.supervisor.sandboxed(sandbox)
+}
+
+/// Returns the supervisor for running Python tests. In the sandbox, they can write only to their
+/// temporary directory, and they have no network if the system allows that.
+pub(crate) fn python_supervisor(judge: &Judge, python: &Python) -> Supervisor {
+    if judge.trust != (Trust::UntrustedPython { sandboxed: true }) {
+        return judge.supervisor.clone();
+    }
+    let mut read = vec![judge.cache.clone(), python.path.clone()];
+    read.extend(["lib", "lib64"].map(|dir| python.prefix.join(dir)));
+    judge.supervisor.sandboxed(Sandbox {
+        read,
+        write: Vec::new(),
+        offline: Sandbox::network_gap().is_none(),
+    })
 }
 
 fn sandbox(judge: &Judge, write: Option<&Path>) -> Sandbox {
@@ -144,7 +167,7 @@ impl Trust {
     /// Deletes the staged files that the compiler needed but untrusted code must not read.
     pub(super) fn remove_secrets(&self, stage: &Stage, exercise: &Exercise) -> io::Result<()> {
         match self {
-            Self::Trusted => Ok(()),
+            Self::Trusted | Self::UntrustedPython { .. } => Ok(()),
             Self::Untrusted { receipts, .. } => {
                 receipts.remove_key_file(&stage.root.join(exercise.dir()))
             }

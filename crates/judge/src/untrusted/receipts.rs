@@ -114,6 +114,16 @@ impl Receipts {
 }
 
 impl Confirmed {
+    /// Takes the verdict's word for tests that can't write receipts. They are still compared with
+    /// the reference solution's.
+    pub(super) fn as_reported(verdict: &Verdict) -> Self {
+        Self {
+            tests: verdict.passed.iter().cloned().collect(),
+            listed: verdict.expected.clone(),
+            is_complete: false,
+        }
+    }
+
     /// Corrects `verdict` unless it has all the receipts that the reference solution
     /// earned. If there is no working `reference`, it must have at least one.
     pub fn require(&self, reference: Option<&Self>, verdict: &mut Verdict) {
