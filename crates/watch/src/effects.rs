@@ -269,6 +269,7 @@ impl EffectRunner {
         } = judged;
         // Only a summary is recorded, so don't clone the messages and output.
         let mut record = Verdict {
+            language: verdict.language,
             exercise: verdict.exercise.clone(),
             hash: verdict.hash,
             kind: verdict.kind.clone(),
