@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use backlings_base::exit::Exit;
 use backlings_base::text::{self, count};
-use backlings_course::{Course, Exercise, Filter, Level, Status};
+use backlings_course::{Course, Exercise, Filter, Language, Level, Status};
 use backlings_judge::labs::missing_server;
 use backlings_study::plan::rank;
 use backlings_study::today;
@@ -125,7 +125,13 @@ fn rank_for_company<'c>(
     }
     let plan = context.store.progress().active_interview_plan(today());
     let level = plan.map_or_else(|| Level::of_roadmap(context.roadmap()), |plan| plan.level);
-    let ranking = rank(&context.course, &guide, level, Some(company));
+    let ranking = rank(
+        &context.course,
+        &guide,
+        level,
+        Some(company),
+        Language::Rust,
+    );
     let lists = [
         ("Coding, most valuable first", &ranking.coding),
         ("System design, most valuable first", &ranking.design),

@@ -62,18 +62,19 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if !is_json {
         output::lines(results(&scores))?;
     }
-    let mut accepted = Vec::new();
-    for score in scores.iter().filter(|score| !score.suggested.is_empty()) {
-        if options.apply || (is_interactive && confirm(&context, score)?) {
-            accepted.extend(score.suggested.iter().cloned());
-        }
+    let mut offered = Vec::from_iter(scores.iter().filter(|it| !it.suggested.is_empty()));
+    if is_interactive && !offered.is_empty() {
+        offered = confirm(&context, &offered)?;
+    } else if !options.apply {
+        offered.clear();
     }
+    let accepted = Vec::from_iter(offered.iter().flat_map(|it| it.suggested.clone()));
     let skipped = context.set_skipped(&accepted, true)?;
     if is_json {
         output::json(&serde_json::json!({ "subjects": scores, "skipped": skipped }))?;
     } else if !skipped.is_empty() {
-        let kept: Vec<String> = scores.iter().flat_map(|it| it.kept.clone()).collect();
-        output::lines(kept_note(&context, &kept, ""))?;
+        let kept: Vec<String> = offered.iter().flat_map(|it| it.kept.clone()).collect();
+        output::lines(kept_note(&context, &kept))?;
         output::lines(skip::confirmation(&context, &skipped))?;
     } else {
         output::lines(paragraph(next_step(&scores, is_interactive)))?;
@@ -194,21 +195,54 @@ fn results(scores: &[Score<'_>]) -> Vec<String> {
 }
 
 /// Names the problems that aren't skipped along with their subjects.
-fn kept_note(context: &Context, kept: &[String], indent: &str) -> Vec<String> {
+fn kept_note(context: &Context, kept: &[String]) -> Vec<String> {
     if kept.is_empty() {
         return Vec::new();
     }
     let titles = skip::titles(context, kept);
     let note = format!("Kept because interviewers often ask them: {titles}.");
-    text::wrap(&note, output::page(), indent, "  ")
+    text::wrap(&note, output::page(), "", "  ")
 }
 
-/// Asks whether to skip a subject. Anything but yes means no.
-fn confirm(context: &Context, score: &Score<'_>) -> anyhow::Result<bool> {
-    let first = format!("{}: ", Style::stdout().strong(Tone::Strong, score.title));
-    let titles = skip::titles(context, &score.suggested);
-    output::lines(text::wrap(&titles, output::page(), &first, "  "))?;
-    output::lines(kept_note(context, &score.kept, "  "))?;
-    let exercises = count(score.suggested.len(), "exercise");
-    Ok(prompt::confirm(&format!("  Skip {exercises}?"))?)
+/// Lists the suggestions, and returns the subjects that the learner agrees to skip.
+fn confirm<'s, 'c>(
+    context: &Context,
+    offered: &[&'s Score<'c>],
+) -> anyhow::Result<Vec<&'s Score<'c>>> {
+    for (number, score) in (1..).zip(offered) {
+        let title = Style::stdout().strong(Tone::Strong, score.title);
+        let titles = skip::titles(context, &score.suggested);
+        let first = format!("{number:>2}. {title}: ");
+        output::lines(text::wrap(&titles, output::page(), &first, "    "))?;
+    }
+    output::lines([""])?;
+    let total = offered.iter().map(|score| score.suggested.len()).sum();
+    let some = if offered.len() > 1 {
+        ", or the numbers of the subjects to skip"
+    } else {
+        ""
+    };
+    let question = format!("Skip {}? [y/N{some}]", count(total, "exercise"));
+    loop {
+        let reply = prompt::line(&question)?.trim().to_lowercase();
+        let words = reply.split([',', ' ']).filter(|word| !word.is_empty());
+        let subject = |word: &str| {
+            offered
+                .get(word.parse::<usize>().ok()?.checked_sub(1)?)
+                .copied()
+        };
+        match (
+            reply.as_str(),
+            words.map(subject).collect::<Option<Vec<_>>>(),
+        ) {
+            ("y" | "yes", _) => return Ok(offered.to_vec()),
+            ("n" | "no" | "q", _) => return Ok(Vec::new()),
+            (_, Some(mut chosen)) => {
+                chosen.sort_by_key(|score| score.subject);
+                chosen.dedup_by_key(|score| score.subject);
+                return Ok(chosen);
+            }
+            (_, None) => {}
+        }
+    }
 }

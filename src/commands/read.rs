@@ -2,7 +2,7 @@
 
 use backlings_base::exit::{Exit, bail_usage};
 use backlings_base::text::count;
-use backlings_course::{Section, Status, Topic, unknown};
+use backlings_course::{Exercise, Language, Section, Status, Topic, unknown};
 use backlings_report::book::SinglePage;
 use backlings_ui::{Mark, Style, Tone, invocation, markdown, output};
 use backlings_workspace::Context;
@@ -74,6 +74,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         bail_usage!("the chapter \"{title}\" has not been written yet");
     };
     let style = Style::stdout();
+    let languages = &context.store.progress().languages;
+    let language =
+        named_exercise(&context, word)?.map_or(languages.problems(), |it| languages.of(&it.name));
+    let chapter = markdown::in_language(&chapter, language);
     let mut lines = markdown::lines(&chapter, output::page(), &style);
     lines.push(String::new());
     lines.extend(exercises(&context, section, &style));
@@ -111,14 +115,19 @@ impl<'a> SectionJson<'a> {
     }
 }
 
+/// Returns the exercise that `word` names. An empty `word` selects the current exercise.
+fn named_exercise<'t>(context: &'t Context, word: &str) -> anyhow::Result<Option<&'t Exercise>> {
+    Ok(match word {
+        "" => Some(context.exercise(None)?),
+        word => context.find_exercise(word),
+    })
+}
+
 /// Finds a section by its ID, one of its exercises or a term that it defines. An empty `word`
 /// selects the current exercise's section.
 fn find<'t>(context: &'t Context, word: &str) -> anyhow::Result<(&'t Topic, &'t Section)> {
     let course = &context.course;
-    let exercise = match word {
-        "" => Some(context.exercise(None)?),
-        word => context.find_exercise(word),
-    };
+    let exercise = named_exercise(context, word)?;
     let of_exercise = exercise.and_then(|exercise| {
         let section = course.section_of(exercise)?;
         Some((course.topic(exercise), section))
@@ -202,7 +211,13 @@ fn exercises(context: &Context, section: &Section, style: &Style) -> Vec<String>
                 Status::Done => Mark::Passed,
                 Status::Pending => Mark::Pending,
             };
-            let (sign, name, title) = (style.sign(mark), &exercise.name, &exercise.title);
+            let (sign, name) = (style.sign(mark), &exercise.name);
+            let mut title = exercise.title.clone();
+            if exercise.is_in_rust()
+                && context.store.progress().languages.problems() != Language::Rust
+            {
+                title += " (in Rust)";
+            }
             lines.push(format!(
                 "  {sign} {name}  {}",
                 style.paint(Tone::Dim, title)

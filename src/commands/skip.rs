@@ -117,7 +117,15 @@ pub(super) fn confirmation(context: &Context, changed: &[String]) -> Vec<String>
     /// Longer lists are left to `backlings skip`.
     const MAX_NAMED: usize = 12;
     let (style, page) = (Style::stdout(), output::page());
-    let what = count(changed.len(), "exercise");
+    let mut what = count(changed.len(), "exercise");
+    let roadmap = backlings_study::roadmap_exercises(&context.course, context.store.progress());
+    let in_roadmap = roadmap
+        .iter()
+        .filter(|it| changed.contains(&it.name))
+        .count();
+    if in_roadmap < changed.len() {
+        what += &format!(" ({in_roadmap} in your roadmap)");
+    }
     let summary = match changed.len() {
         ..=MAX_NAMED => format!("Skipped {what}: {}.", titles(context, changed)),
         _ => format!("Skipped {what}. `backlings skip` lists them."),

@@ -86,7 +86,10 @@ pub(crate) fn start(
     let (workspace, mut context) = (context.workspace.clone(), context);
     loop {
         let summary = run_session(global, context, session)?;
-        if !matches!(summary.end, End::InterviewStarted | End::Practiced) {
+        if !matches!(
+            summary.end,
+            End::InterviewStarted | End::Practiced | End::LanguageChanged
+        ) {
             exit_if_interrupted(summary.end);
             output::lines(goodbye(summary.agenda.as_ref()))?;
             return Ok(Exit::Passed);
@@ -100,6 +103,12 @@ pub(crate) fn start(
             Some(mock) => {
                 session.notice = Some("A mock interview was started in another terminal.".into());
                 return run_interview(global, context, mock, Some(summary.current), session);
+            }
+            None if summary.end == End::LanguageChanged => {
+                // The other terminal may not have replanned yet.
+                open::adapt_plan(&mut context);
+                session.start = context.current().map(|exercise| exercise.name.clone());
+                session.notice = Some("The language was changed in another terminal.".into());
             }
             None => session.start = Some(summary.current),
         }
@@ -193,6 +202,10 @@ fn exit_if_interrupted(end: End) {
     match end {
         End::Signal(number) => std::process::exit(128 + i32::from(number)),
         End::TerminalClosed => std::process::exit(129),
-        End::Quit | End::Practiced | End::InterviewStarted | End::InterviewOver => {}
+        End::Quit
+        | End::Practiced
+        | End::LanguageChanged
+        | End::InterviewStarted
+        | End::InterviewOver => {}
     }
 }

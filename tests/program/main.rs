@@ -18,6 +18,8 @@ mod export;
 mod grade;
 mod hints;
 mod incidents;
+mod interview_prep;
+mod languages;
 mod mock_coding;
 mod mock_design;
 mod pass_cache;

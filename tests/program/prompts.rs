@@ -67,6 +67,8 @@ fn the_selected_roadmap_is_saved() {
     let mut terminal = Terminal::spawn(dir.path(), &["init", "mine", "--no-git"]);
     terminal.wait_for_text("Which roadmap?");
     terminal.send("senior\r");
+    terminal.wait_for_text("Which language?");
+    terminal.send("\r");
     terminal.wait_for_text("Take the warm-up?");
     terminal.send("No,\r");
     terminal.wait_for_text("Created mine");
@@ -85,6 +87,8 @@ fn the_first_run_opens_a_chapter_and_then_an_exercise() {
     for expected in ["Each time you save", "./my-backlings", "Press q to quit"] {
         assert!(welcome.contains(expected), "{welcome}");
     }
+    terminal.send("\r");
+    terminal.wait_for_text("Which language?");
     terminal.send("\r");
     terminal.wait_for_text("Take the warm-up?");
     terminal.send("No,\r");

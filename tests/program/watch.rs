@@ -507,6 +507,8 @@ fn typing_filters_the_roadmap_prompt() {
         text.contains("junior") && !text.contains("senior")
     });
     init.send("\r");
+    init.wait_for_text("Which language?");
+    init.send("\r");
     init.wait_for_text("Take the warm-up?");
     init.send("\r");
     init.wait_for_text("Created work");

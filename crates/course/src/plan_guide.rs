@@ -50,6 +50,8 @@ pub struct PlanGuide {
     pub design: Syllabus,
     /// The material for behavioral interviews.
     pub behavioral: Syllabus,
+    /// More system design material, for plans without Rust.
+    pub design_without_rust: Syllabus,
     /// The instructions for the weekly behavioral rehearsal. If empty, there is none.
     pub rehearsal: String,
     /// The ids of the sections whose chapters precede a mock interview, keyed by design problem.
@@ -69,6 +71,10 @@ pub struct Syllabus {
     pub sections: Vec<String>,
     /// The names of the essential exercises, in any topic.
     pub exercises: Vec<String>,
+    /// The names of the best-known problems, starting with those that are asked most often.
+    pub classics: Vec<String>,
+    /// The names of the exercises that are too specialized for an interview.
+    pub excluded: Vec<String>,
     /// The names of the checklists whose items a plan should cover evenly.
     pub checklists: Vec<String>,
     /// The ids of the sections whose chapters are read before the first mock interview.
@@ -129,15 +135,22 @@ impl Course {
             }));
         };
         let is_section = |id: &str| self.section(id).is_some();
-        for material in [&plan.coding, &plan.design, &plan.behavioral] {
+        for material in [
+            &plan.coding,
+            &plan.design,
+            &plan.design_without_rust,
+            &plan.behavioral,
+        ] {
             check("topic", &material.topics, &|id| {
                 self.topic_of_id(id).is_some()
             });
             check("section", &material.sections, &is_section);
             check("section", &material.before_mock, &is_section);
-            check("exercise", &material.exercises, &|name| {
-                self.exercise(name).is_some_and(|found| found.name == name)
-            });
+            for names in [&material.exercises, &material.classics, &material.excluded] {
+                check("exercise", names, &|name| {
+                    self.exercise(name).is_some_and(|found| found.name == name)
+                });
+            }
             check("checklist", &material.checklists, &|name| {
                 guide.checklists.iter().any(|list| list.name == name)
             });

@@ -43,7 +43,7 @@ pub struct InterviewPlan {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub adjustment: Option<Adjustment>,
     /// The tasks, ordered by date.
-    #[serde(default, rename = "task")]
+    #[serde(default, rename = "task", with = "stored_tasks")]
     pub tasks: Vec<Task>,
 }
 
@@ -54,7 +54,8 @@ pub struct Task {
     pub date: Date,
     /// The type of task.
     pub kind: TaskKind,
-    /// The name of the exercise or design problem, or the company that a rehearsal is specific to.
+    /// The name of the exercise, section or design problem, or the company that a rehearsal is
+    /// specific to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// The estimated time, including the chapters.
@@ -74,8 +75,12 @@ pub enum TaskKind {
     Review,
     /// A coding problem.
     Coding,
+    /// Reading a system design chapter without doing its exercises.
+    Reading,
     /// A system design exercise.
     Design,
+    /// Filling in a design problem's capacity sheet without a clock.
+    CapacitySheet,
     /// An exercise in which the learner writes behavioral stories.
     Behavioral,
     /// Telling behavioral stories out loud.
@@ -117,7 +122,10 @@ impl TaskKind {
 
     /// Returns whether the task is to pass an exercise for the first time.
     pub fn is_exercise(self) -> bool {
-        !self.is_recurring() && !self.is_mock()
+        matches!(
+            self,
+            Self::WarmUp | Self::Coding | Self::Design | Self::Behavioral
+        )
     }
 }
 
@@ -197,5 +205,41 @@ impl InterviewPlan {
                 task.name = Some(new.to_string());
             }
         }
+    }
+}
+
+/// Earlier releases treat an unknown kind of task as corruption, so the newer kinds are stored as
+/// design exercises with a prefixed name. To those releases, such a task is an exercise that was
+/// removed from the course, which makes them replan.
+mod stored_tasks {
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    use super::{Task, TaskKind};
+
+    const PREFIXES: [(TaskKind, &str); 2] = [
+        (TaskKind::Reading, "chapter:"),
+        (TaskKind::CapacitySheet, "sheet:"),
+    ];
+
+    pub(super) fn serialize<S: Serializer>(tasks: &[Task], to: S) -> Result<S::Ok, S::Error> {
+        to.collect_seq(tasks.iter().cloned().map(|mut task| {
+            if let Some((_, prefix)) = PREFIXES.iter().find(|(kind, _)| *kind == task.kind) {
+                task.kind = TaskKind::Design;
+                task.name = task.name.map(|name| format!("{prefix}{name}"));
+            }
+            task
+        }))
+    }
+
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<Task>, D::Error> {
+        let mut tasks = Vec::<Task>::deserialize(from)?;
+        for task in &mut tasks {
+            for (kind, prefix) in PREFIXES {
+                if let Some(name) = task.name.as_ref().and_then(|it| it.strip_prefix(prefix)) {
+                    (task.kind, task.name) = (kind, Some(name.into()));
+                }
+            }
+        }
+        Ok(tasks)
     }
 }

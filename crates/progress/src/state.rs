@@ -47,7 +47,7 @@ pub struct Progress {
     /// Whether each answer in the placement test was correct, keyed by subject.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub placement: BTreeMap<String, Vec<bool>>,
-    /// The day on which each practice capacity sheet was last checked, keyed by design problem.
+    /// The day on which each practice capacity sheet was first checked, keyed by design problem.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub capacity_sheets: BTreeMap<String, Date>,
     /// The plan for an interview, if there is one.

@@ -72,8 +72,18 @@ pub enum Work {
 /// A mock interview that can be started.
 #[derive(Clone, Debug)]
 pub enum MockChoice {
-    Coding { company: Option<String> },
-    Design { name: String, title: String },
+    Coding {
+        company: Option<String>,
+    },
+    Design {
+        name: String,
+        title: String,
+    },
+    /// A design problem's capacity sheet, which isn't timed.
+    CapacitySheet {
+        name: String,
+        title: String,
+    },
 }
 
 /// Everything that an agenda is derived from.
@@ -95,6 +105,7 @@ impl AgendaSources<'_> {
         let tasks = self.pending_tasks(&reviews);
         let due = || tasks.iter().filter(|task| task.in_days == 0);
         let planned_mock = due().find_map(|task| match &task.work {
+            Work::Mock(MockChoice::CapacitySheet { .. }) => None,
             Work::Mock(mock) => Some(mock.clone()),
             _ => None,
         });
@@ -172,13 +183,20 @@ impl AgendaSources<'_> {
                 Work::Rehearsal(specific.or(general)?.clone())
             }
             TaskKind::MockCoding => Work::Mock(self.coding_mock()),
-            TaskKind::MockDesign => {
-                let mut designs = self.guide.designs.iter();
-                let design = designs.find(|design| Some(design.name.as_str()) == name)?;
-                Work::Mock(MockChoice::Design {
-                    name: design.name.clone(),
-                    title: design.title.clone(),
+            TaskKind::MockDesign | TaskKind::CapacitySheet => {
+                let design = self.guide.design(name?)?;
+                let (name, title) = (design.name.clone(), design.title.clone());
+                Work::Mock(match task.kind {
+                    TaskKind::MockDesign => MockChoice::Design { name, title },
+                    _ => MockChoice::CapacitySheet { name, title },
                 })
+            }
+            TaskKind::Reading => {
+                let (_, section) = self.course.section(name?)?;
+                Work::Reading {
+                    section: section.id.clone(),
+                    title: section.title.clone(),
+                }
             }
             _ => {
                 let exercise = self.course.exercise(name?)?;

@@ -10,6 +10,7 @@ pub mod quiz;
 pub mod reviews;
 mod sequence;
 
+use sequence::is_in_language;
 pub use sequence::{
     Completion, blocks, follow_sequence, is_in_roadmap, is_skipped, joining_note, next_pending,
     project_note, reschedule, restart_sequence, roadmap_exercises, schedule, sequence, set_skipped,

@@ -1,7 +1,8 @@
 //! The learner's sequence: the exercises that watch mode steps through.
 
 use backlings_course::{
-    BlockExercises, Calendar, Course, DaysOff, Exercise, Hours, ScheduledBlock, schedule_blocks,
+    BlockExercises, Calendar, Course, DaysOff, Exercise, Hours, Language, ScheduledBlock,
+    schedule_blocks,
 };
 use backlings_judge::labs::missing_server;
 use backlings_judge::unavailable;
@@ -26,6 +27,11 @@ pub fn sequence<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise
 
 fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
     !progress.is_skipped(&exercise.name) && unavailable(exercise).is_none()
+}
+
+/// Returns whether plans and mock interviews may use an exercise, given the learner's language.
+pub(crate) fn is_in_language(progress: &Progress, exercise: &Exercise) -> bool {
+    progress.languages.problems() == Language::Rust || !exercise.needs_rust()
 }
 
 /// The count that every screen shows as the learner's progress. It includes the warm-up if they

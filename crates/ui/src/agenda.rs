@@ -58,5 +58,6 @@ pub fn mock(choice: &MockChoice) -> String {
     match choice {
         MockChoice::Coding { .. } => "mock coding interview".into(),
         MockChoice::Design { title, .. } => format!("mock design interview ({title})"),
+        MockChoice::CapacitySheet { title, .. } => format!("capacity sheet ({title})"),
     }
 }

@@ -67,5 +67,6 @@ fn arguments(practice: &Practice) -> Vec<&str> {
             None => vec!["mock", "coding"],
         },
         Practice::Mock(MockChoice::Design { name, .. }) => vec!["mock", "design", name],
+        Practice::Mock(MockChoice::CapacitySheet { name, .. }) => vec!["mock", "practice", name],
     }
 }

@@ -7,9 +7,10 @@ use std::sync::mpsc::Sender;
 
 use backlings_course::{File, problem_text, schedule_status};
 use backlings_judge::{Judge, TestPlan, Verdict};
-use backlings_progress::{Entry, StateError, Store};
+use backlings_progress::{Entry, Languages, StateError, Store};
 use backlings_study::interview::Help;
 use backlings_ui::editor::{Editor, Location};
+use backlings_ui::markdown::in_language;
 use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::{LearnerSpeed, Saved, Workspace, activity};
 use jiff::Timestamp;
@@ -19,7 +20,7 @@ use super::background::BackgroundTask;
 use super::exercise_list::ExerciseList;
 use super::input::Signals;
 use super::interview::Following;
-use super::session::{Effect, Event, Judged, Notice, Purpose};
+use super::session::{Effect, End, Event, Judged, Notice, Purpose};
 use super::watcher::FileWatcher;
 use super::worker::{Job, Worker};
 
@@ -48,6 +49,8 @@ pub(super) struct EffectRunner {
     /// shift mid-session.
     pub(super) speed: LearnerSpeed,
     pub(super) following: Following,
+    /// The languages that the exercises were loaded in.
+    pub(super) languages: Languages,
 }
 
 impl EffectRunner {
@@ -207,6 +210,9 @@ impl EffectRunner {
         if self.store.refresh().unwrap_or(false) {
             events.push(Event::Done(self.exercise_list.done(self.store.progress())));
         }
+        if self.store.progress().languages != self.languages {
+            events.push(Event::Leave(End::LanguageChanged));
+        }
         events.extend(self.schedule_status());
         events.extend(self.notices());
         events
@@ -309,7 +315,10 @@ impl EffectRunner {
             course.chapter(course.topic(exercise), section)
         });
         match text {
-            Ok(text) => Event::Chapter(item, text.unwrap_or_default()),
+            Ok(text) => {
+                let language = self.languages.of(&exercise.name);
+                Event::Chapter(item, in_language(&text.unwrap_or_default(), language))
+            }
             Err(error) => Event::Notice(Notice::warn(error.to_string())),
         }
     }
@@ -320,7 +329,7 @@ impl EffectRunner {
         Some(match course.chapter(topic, section) {
             Ok(text) => Event::Reading {
                 minutes: section.minutes,
-                text: text.unwrap_or_default(),
+                text: in_language(&text.unwrap_or_default(), self.languages.problems()),
             },
             Err(error) => Event::Notice(Notice::warn(error.to_string())),
         })

@@ -172,6 +172,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
     let runner = EffectRunner {
         real_check: None,
         inspection: None,
+        languages: store.progress().languages.clone(),
         judge,
         workspace,
         store,

@@ -4,6 +4,8 @@ use backlings_base::exit::{Exit, bail_usage};
 use backlings_base::text::count;
 use backlings_course::{COMPANIES, Exercise, unknown};
 use backlings_study::interview::{Mock, draw};
+use backlings_study::plan::NO_COMPANY;
+use backlings_study::today;
 use backlings_ui::output;
 use backlings_ui::terminal::Terminal;
 use backlings_workspace::Context;
@@ -19,15 +21,21 @@ pub(super) fn run(
     minutes: u32,
 ) -> anyhow::Result<Exit> {
     ensure_none_running(&context)?;
-    if let Some(company) = company
-        && !COMPANIES.contains(&company)
-    {
-        return Err(unknown("company", company, COMPANIES).into());
-    }
     let activity = context.activity()?;
     let progress = context.store.progress();
-    let drawn = draw(&context.course, progress, &activity, company, minutes);
-    let drawn: Vec<Exercise> = drawn.into_iter().cloned().collect();
+    let draw = |company: Option<&str>| draw(&context.course, progress, &activity, company, minutes);
+    let company = match company.map(str::to_lowercase) {
+        Some(name) if name == NO_COMPANY => None,
+        Some(name) if COMPANIES.contains(&name.as_str()) => Some(name),
+        Some(name) => return Err(unknown("company", &name, COMPANIES).into()),
+        None => {
+            let plan = progress.active_interview_plan(today());
+            let company = plan.and_then(|plan| plan.company.clone());
+            company.filter(|name| !draw(Some(name)).is_empty())
+        }
+    };
+    let company = company.as_deref();
+    let drawn: Vec<Exercise> = draw(company).into_iter().cloned().collect();
     if drawn.is_empty() {
         bail_usage!("the course has no matching interview problems that you haven't skipped");
     }

@@ -30,7 +30,7 @@ pub struct Options {
 enum Command {
     /// Solve coding problems against the clock and state their complexity
     Coding {
-        /// Only use problems that fit this company's emphasis
+        /// Only use problems that fit this company's emphasis, or none [default: your plan's company]
         #[arg(long, value_name = "NAME")]
         company: Option<String>,
         /// Time limit in minutes
@@ -52,6 +52,8 @@ enum Command {
         #[arg(long)]
         spoil: bool,
     },
+    /// Get the interviewer's answers to the clarifying questions of your design interview
+    Ask,
     /// Check the estimates and architecture of your latest design interview
     Check,
     /// End the current interview and record the result
@@ -71,7 +73,7 @@ enum Command {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let context = match &options.command {
+    let mut context = match &options.command {
         Some(Command::Coding { .. }) => open::for_editing(global)?,
         _ => open::context(global)?,
     };
@@ -88,10 +90,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
         Some(Command::Practice { problem, spoil }) => {
             match design::choose(&context, problem.as_deref(), "practice")? {
-                Some(name) => design::practice(&context, &name, *spoil),
+                Some(name) => design::practice(&mut context, &name, *spoil),
                 None => Ok(Exit::Passed),
             }
         }
+        Some(Command::Ask) => design::ask(&context),
         Some(Command::Check) => design::check(&context),
         Some(Command::Review {
             problem,

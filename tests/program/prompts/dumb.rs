@@ -35,7 +35,11 @@ fn a_menu_becomes_a_numbered_list() {
     let output = converse(dir.path(), "init mine", &[("Which roadmap? (1-", "q")]);
     assert!(output.contains("Canceled."), "{output}");
     // A number that is out of range repeats the question.
-    let dialog = [("1. junior", "9\rSen"), ("Take the warm-up?", "2")];
+    let dialog = [
+        ("1. junior", "9\rSen"),
+        ("Which language?", "1"),
+        ("Take the warm-up?", "2"),
+    ];
     let output = converse(dir.path(), "", &dialog);
     assert!(output.contains("  backlings run"), "{output}");
     let progress = fs::read_to_string(dir.path().join("my-backlings/.backlings/progress.toml"));

@@ -1,6 +1,7 @@
 //! Exports a plan as a calendar.
 
 use backlings_base::text::{count, hours};
+use backlings_progress::TaskKind;
 
 use super::{Day, Report};
 use crate::ics::{self, Event};
@@ -43,6 +44,9 @@ fn description(day: &Day<'_>) -> String {
     for task in &day.tasks {
         let chapters = task.chapters.iter();
         lines.extend(chapters.map(|chapter| format!("Read: {}", chapter.title)));
+        if task.kind == TaskKind::Reading {
+            continue;
+        }
         lines.push(match &task.command {
             Some(command) => format!("{} ({command})", task.title),
             None => task.title.clone(),

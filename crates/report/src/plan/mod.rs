@@ -5,7 +5,7 @@ pub mod text;
 
 use std::collections::BTreeMap;
 
-use backlings_course::{Countdown, Course, DaysOff, Guide, Hours, Level};
+use backlings_course::{Countdown, Course, DaysOff, Guide, Hours, Language, Level};
 use backlings_progress::{Activity, Adjustment, InterviewPlan, Task, TaskKind};
 use backlings_study::plan::{LeftOut, Reason, left_out, rank};
 use backlings_study::reviews::{Reviews, reviewed_for};
@@ -14,6 +14,8 @@ use backlings_workspace::Context;
 use jiff::ToSpan;
 use jiff::civil::Date;
 use serde::Serialize;
+
+use crate::language::count_rust;
 
 /// A plan and the learner's progress on it.
 #[derive(Serialize)]
@@ -30,13 +32,19 @@ pub struct Report<'a> {
     days_off: &'a DaysOff,
     company: Option<&'a str>,
     emphasis: &'a [String],
+    /// The language of the coding problems.
+    language: Language,
+    /// The number of the plan's exercises in which the learner writes Rust.
+    in_rust: usize,
+    /// The next stage of the project to suggest to a learner who doesn't write Rust.
+    suggested_stage: Option<&'a str>,
     level: Level,
     /// What the company calls the level.
     company_level: Option<&'a str>,
     /// The time that each kind of task gets, as a percentage of the course's estimates.
     pace: &'a BTreeMap<TaskKind, u32>,
     pace_changed: Option<Date>,
-    /// The number of exercises and mock interviews that are done.
+    /// The number of tasks that are done, without the recurring ones.
     done: usize,
     total: usize,
     /// The count for people to read, which matches watch mode.
@@ -62,7 +70,7 @@ struct Day<'a> {
 #[derive(Serialize)]
 struct TaskJson<'a> {
     kind: TaskKind,
-    /// The name of the exercise or design problem.
+    /// The name of the exercise, section or design problem.
     name: Option<&'a str>,
     title: String,
     difficulty: Option<&'static str>,
@@ -122,7 +130,15 @@ impl<'a> Report<'a> {
                 countdown: countdown(guide, plan, date),
             }
         });
-        let ranking = rank(course, guide, plan.level, company);
+        let language = progress.languages.problems();
+        let ranking = rank(course, guide, plan.level, company, language);
+        let exercises = || plan.exercises().filter_map(|name| course.exercise(name));
+        let stages = course
+            .projects()
+            .iter()
+            .flat_map(|it| course.stages(&it.name));
+        let mut stages =
+            stages.filter(|it| language != Language::Rust && !progress.is_done(&it.name));
         let left_out = left_out(course, progress, plan, &ranking);
         Ok(Self {
             start: plan.first_day(),
@@ -137,6 +153,9 @@ impl<'a> Report<'a> {
             emphasis: company
                 .and_then(|name| guide.company(name))
                 .map_or(&[], |company| &company.emphasis),
+            language,
+            in_rust: count_rust(exercises()),
+            suggested_stage: stages.next().map(|stage| stage.name.as_str()),
             level: plan.level,
             company_level: guide
                 .emphasis(company)
@@ -146,10 +165,7 @@ impl<'a> Report<'a> {
             course,
             done: status.done(),
             total: status.total(),
-            exercises: Completion::of(
-                progress,
-                plan.exercises().filter_map(|name| course.exercise(name)),
-            ),
+            exercises: Completion::of(progress, exercises()),
             adjustment: plan.adjustment.as_ref(),
             days: days.collect(),
             left_out: left_out
@@ -208,6 +224,17 @@ fn describe<'a>(
             let title = design.map_or(name, |design| &design.title);
             let command = format!("backlings mock design {name}");
             (format!("Mock design interview: {title}"), Some(command))
+        }
+        TaskKind::CapacitySheet => {
+            let title = guide.design(name).map_or(name, |design| &design.title);
+            let command = format!("backlings mock practice {name}");
+            (format!("Capacity sheet: {title}"), Some(command))
+        }
+        TaskKind::Reading => {
+            let title = course
+                .section(name)
+                .map_or(name, |(_, section)| &section.title);
+            (title.into(), Some(format!("backlings read {name}")))
         }
         TaskKind::Rehearsal => {
             let specific = guide.emphasis(task.name.as_deref());

@@ -1,7 +1,7 @@
 //! Renders a plan as text.
 
 use backlings_base::text::{self, capitalized, count};
-use backlings_course::{Countdown, Course};
+use backlings_course::{Countdown, Course, Language};
 use backlings_progress::{Adjustment, TaskKind};
 use backlings_study::Completion;
 use backlings_study::plan::Reason;
@@ -9,6 +9,7 @@ use backlings_ui::bar::bar;
 use backlings_ui::{Mark, Style, Tone, invocation, output};
 
 use super::{Day, LeftOutJson, Report, TaskJson};
+use crate::language::has_python;
 
 /// How many exercises of a list are named.
 const EXAMPLES: usize = 3;
@@ -88,10 +89,12 @@ pub fn all(report: &Report<'_>) -> Vec<String> {
 
 const DAY: &str = "%a, %b %-d";
 
-const NOUNS: [(TaskKind, &str); 8] = [
+const NOUNS: [(TaskKind, &str); 10] = [
     (TaskKind::WarmUp, "warm-up exercise"),
     (TaskKind::Coding, "coding problem"),
+    (TaskKind::Reading, "system design chapter"),
     (TaskKind::Design, "system design exercise"),
+    (TaskKind::CapacitySheet, "capacity sheet"),
     (TaskKind::Behavioral, "behavioral exercise"),
     (TaskKind::MockCoding, "coding mock"),
     (TaskKind::MockDesign, "design mock"),
@@ -189,12 +192,44 @@ impl<'r> Page<'r> {
         let parts: Vec<String> = parts.collect();
         let minutes = days.map(|day| day.minutes).sum();
         self.paragraph(&format!("{}: {}.", duration(minutes), parts.join(", ")));
+        self.language();
         if !self.report.days_off.is_empty() {
             self.paragraph(&format!("Days off: {}.", self.report.days_off));
         }
         if self.report.pace_changed.is_some() {
             self.pace();
         }
+    }
+
+    /// Says how much of the plan is in Rust, and what the alternative is.
+    fn language(&mut self) {
+        let report = self.report;
+        if report.language == Language::Rust {
+            if has_python(report.course) {
+                self.paragraph(&format!(
+                    "Rust is needed for {} of the {}. For a plan in Python instead, run \
+                     `backlings plan --language python`.",
+                    report.in_rust,
+                    count(report.exercises.total, "exercise")
+                ));
+            }
+            return;
+        }
+        let mut message = format!(
+            "The coding problems are in {}, and nothing that is left needs Rust.",
+            report.language
+        );
+        let stage = report
+            .suggested_stage
+            .and_then(|name| report.course.exercise(name));
+        if let Some((stage, project)) = stage.and_then(|it| Some((it, it.project.as_ref()?))) {
+            message += &format!(
+                " If you have time to build a backend too, try the {} project: `backlings watch {}`.",
+                capitalized(project),
+                stage.name
+            );
+        }
+        self.paragraph(&message);
     }
 
     /// Says how the learner's pace has changed the estimates.
@@ -259,10 +294,12 @@ impl<'r> Page<'r> {
             minutes = minutes.saturating_sub(chapter.minutes);
         }
         let label = match task.kind {
+            // The chapter is the whole task.
+            TaskKind::Reading => return,
             TaskKind::WarmUp => "warm-up",
             TaskKind::Review => "review",
             TaskKind::Coding => "coding",
-            TaskKind::Design => "design",
+            TaskKind::Design | TaskKind::CapacitySheet => "design",
             TaskKind::Behavioral | TaskKind::Rehearsal => "stories",
             TaskKind::MockCoding | TaskKind::MockDesign => "mock",
         };
@@ -330,6 +367,10 @@ fn explanation(course: &Course, group: &LeftOutJson<'_>, in_detail: bool) -> Str
                 duration(group.minutes)
             ),
             format!("Next in line: {}.", examples(course, &group.exercises)),
+        ),
+        Reason::NeedsRust => (
+            "only available in Rust".into(),
+            "`backlings plan --language rust` makes a plan that draws on them.".into(),
         ),
         Reason::Skipped => (
             "marked as known".into(),

@@ -139,6 +139,11 @@ pub struct Progress<'a> {
     exercises: Vec<EffortJson<'a>>,
     #[serde(skip)]
     agenda: Agenda,
+    /// The number of exercises that the learner has skipped, in any roadmap.
+    skipped_by_learner: usize,
+    /// The number of the roadmap's exercises that are left out because they have no server.
+    #[serde(skip)]
+    without_server: usize,
     /// The titles of the latest passes, newest first.
     #[serde(skip)]
     recent: Vec<&'a str>,
@@ -180,7 +185,11 @@ impl<'a> Progress<'a> {
             .exercises
             .values()
             .map(|effort| effort.repetitions());
+        let is_marked = |it: &&Exercise| context.store.progress().is_skipped(&it.name);
+        let unmarked = ordered.iter().filter(|it| !is_marked(it));
         Ok(Self {
+            skipped_by_learner: course.exercises().iter().filter(is_marked).count(),
+            without_server: unmarked.filter(|it| context.is_skipped(it)).count(),
             tally: of(&|_| true),
             current: context.current().map(|exercise| exercise.name.as_str()),
             roadmap: context.roadmap(),

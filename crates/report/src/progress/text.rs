@@ -119,8 +119,16 @@ fn statistics(progress: &Progress<'_>) -> String {
             "hint",
         ),
     ];
-    if progress.tally.skipped > 0 {
-        parts.push(format!("{} skipped", progress.tally.skipped));
+    if progress.skipped_by_learner > 0 {
+        let mut skipped = format!("{} skipped", progress.skipped_by_learner);
+        let in_roadmap = progress.tally.skipped - progress.without_server;
+        if in_roadmap != progress.skipped_by_learner {
+            skipped += &format!(" ({in_roadmap} in your roadmap)");
+        }
+        parts.push(skipped);
+    }
+    if progress.without_server > 0 {
+        parts.push(format!("{} waiting for a server", progress.without_server));
     }
     if progress.repetitions > 0 {
         parts.push(count(progress.repetitions, "review"));

@@ -10,6 +10,7 @@ use jiff::civil::Date;
 use serde::Serialize;
 
 use super::checklist::ItemJson;
+use super::language::count_rust;
 
 /// The `phase` value in the JSON output for the block that runs throughout the roadmap.
 const ONGOING_PHASE: &str = "Beside all weeks";
@@ -63,6 +64,8 @@ pub struct RoadmapJson<'a> {
     done: usize,
     skipped: usize,
     total: usize,
+    /// The number of exercises in which the learner writes Rust.
+    in_rust: usize,
     /// Whether the learner takes the warm-up first. It doesn't count toward the totals.
     warm_up: bool,
     standing: Option<String>,
@@ -109,6 +112,7 @@ impl<'a> RoadmapJson<'a> {
             chosen: name == context.roadmap(),
             done: blocks.iter().map(|block| block.done).sum(),
             skipped: blocks.iter().map(|block| block.skipped).sum(),
+            in_rust: count_rust(entries.iter().flat_map(|it| it.exercises.iter().copied())),
             warm_up: context.store.progress().warm_up,
             total: blocks.iter().map(|block| block.total).sum(),
             standing: standing.map(|standing| standing.to_string()),

@@ -4,11 +4,12 @@ use backlings_base::text;
 use backlings_study::plan::example_command;
 use backlings_study::{Completion, today};
 use backlings_ui::bar::bar;
-use backlings_ui::{Mark, Style, Tone, output};
+use backlings_ui::{Mark, Style, Tone, invocation, output};
 use backlings_workspace::{Context, LearnerSpeed};
 use jiff::civil::Date;
 
 use super::{BlockJson, ONGOING_PHASE, RoadmapJson};
+use crate::language::roadmap_note;
 use crate::plan::text::time_difference;
 
 pub fn lines(
@@ -43,7 +44,10 @@ pub fn lines(
     };
     lines.push(format!("  {}", bar(done, total, page - 2, &style)));
     if roadmap.skipped > 0 {
-        lines.push(format!("  {} skipped", roadmap.skipped));
+        lines.push(format!("  {} skipped in this roadmap", roadmap.skipped));
+    }
+    if let Some(note) = roadmap_note(context, roadmap.name) {
+        lines.extend(text::wrap(&invocation::message(&note), page, "  ", "  "));
     }
     if let Some(standing) = &roadmap.standing {
         lines.push(format!("  {}", style.paint(Tone::Info, standing)));

@@ -4,7 +4,7 @@ use backlings_course::Difficulty::{self, Easy, Hard, Medium};
 use backlings_course::{Course, Exercise, Level};
 use backlings_progress::{Activity, Progress};
 
-use crate::today;
+use crate::{is_in_language, today};
 
 /// The topic that problems are drawn from. A course without it draws from all of its exercises.
 const POOL: &str = "coding_practice";
@@ -36,7 +36,7 @@ pub fn draw<'c>(
         course
             .exercises()
             .iter()
-            .filter(|exercise| exercise.is_self_contained())
+            .filter(|exercise| exercise.is_self_contained() && is_in_language(progress, exercise))
             .filter(fits_company)
     };
     let mut exercises: Vec<&Exercise> = all().filter(|e| course.topic(e).id == POOL).collect();

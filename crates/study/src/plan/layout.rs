@@ -107,11 +107,12 @@ impl Days {
     }
 }
 
-/// A task may only overtake tasks of other kinds, and never the warm-up. Mock interviews share
-/// chapters with other tasks, so they stay in order with any task that has chapters.
+/// A task may only overtake tasks of other kinds, and never the warm-up. Mock interviews,
+/// capacity sheets and reading share chapters with other tasks, so they stay in order with any task
+/// that has chapters.
 fn may_overtake(task: &Task, earlier: &Task) -> bool {
-    let involves_mock = task.kind.is_mock() || earlier.kind.is_mock();
-    let may_need_chapter = involves_mock && !earlier.chapters.is_empty();
+    let shares_chapters = !task.kind.is_exercise() || !earlier.kind.is_exercise();
+    let may_need_chapter = shares_chapters && !earlier.chapters.is_empty();
     earlier.kind != task.kind && earlier.kind != TaskKind::WarmUp && !may_need_chapter
 }
 

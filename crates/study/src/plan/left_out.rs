@@ -14,6 +14,8 @@ pub enum Reason {
     NoTime,
     /// The learner has marked them as known.
     Skipped,
+    /// They would help, but they need Rust, and the learner has chosen another language.
+    NeedsRust,
     /// The guide doesn't list them as preparation for this interview.
     OutOfScope,
 }
@@ -54,7 +56,13 @@ pub fn left_out<'c>(
             exercises: exercises.collect(),
         });
     }
-    for (reason, exercises) in [(Reason::Skipped, skipped), (Reason::OutOfScope, rest)] {
+    let needs_rust = |it: &&Exercise| ranking.in_rust.iter().any(|other| other.name == it.name);
+    let (in_rust, rest) = rest.into_iter().partition(needs_rust);
+    for (reason, exercises) in [
+        (Reason::NeedsRust, in_rust),
+        (Reason::Skipped, skipped),
+        (Reason::OutOfScope, rest),
+    ] {
         groups.push(LeftOut {
             reason,
             kind: None,

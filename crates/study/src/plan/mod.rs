@@ -20,7 +20,7 @@ mod tests;
 pub use left_out::{LeftOut, Reason, left_out};
 pub(crate) use rank::Ranking;
 pub use rank::{kind_of, rank};
-pub use settings::{Settings, example_command};
+pub use settings::{NO_COMPANY, Settings, example_command};
 pub use status::{FinishedMock, Status};
 
 use std::collections::BTreeMap;
@@ -28,6 +28,8 @@ use std::collections::BTreeMap;
 use backlings_course::{Course, Exercise, Guide};
 use backlings_progress::{Adjustment, InterviewPlan, Progress, Task, TaskKind};
 use jiff::civil::Date;
+
+use crate::is_in_language;
 
 /// Everything that a plan is built from, other than its own settings.
 #[derive(Clone, Copy)]
@@ -82,16 +84,19 @@ impl Planner<'_> {
     }
 
     /// Rebuilds the plan if the learner is behind or ahead, has failed a problem in a mock
-    /// interview, if an exercise has been removed from the course, or if the clock was set back.
+    /// interview, if an exercise has been removed from the course or needs the wrong language, or
+    /// if the clock was set back.
     /// Returns `None` if the plan can stay as it is.
     pub fn adapt(&self, plan: &InterviewPlan) -> Option<InterviewPlan> {
         let status = Status::of(plan, self.progress, self.mocks, self.today);
         let (missed, early) = (status.missed(), status.early());
-        let is_removed = |name: &str| {
+        let is_unusable = |name: &str| {
             let found = self.course.exercise(name);
-            !self.progress.is_done(name) && found.is_none_or(|found| found.name != name)
+            let is_usable =
+                |found: &Exercise| found.name == name && is_in_language(self.progress, found);
+            !self.progress.is_done(name) && !found.is_some_and(is_usable)
         };
-        let is_outdated = missed > 0 || early > 0 || plan.exercises().any(is_removed);
+        let is_outdated = missed > 0 || early > 0 || plan.exercises().any(is_unusable);
         let mut retries = retry::retries(self, plan);
         retries.retain(|retry| {
             let is_same = |task: &Task| task.kind == retry.kind && task.name == retry.name;

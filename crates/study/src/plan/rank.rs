@@ -4,13 +4,19 @@
 //! value of the others in its section and on its checklist items. Any prefix of the ranking
 //! therefore covers many patterns before it repeats one.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
-use backlings_course::{Course, Difficulty, Exercise, Guide, Level, PlanGuide, Section, Syllabus};
+use backlings_course::{
+    Course, Difficulty, Exercise, Guide, Language, Level, PlanGuide, Section, Syllabus,
+};
 use backlings_progress::TaskKind;
 
 /// The factor for essential sections and exercises.
 const ESSENTIAL: f64 = 4.0;
+/// The factor for the last of the classics. It rises to twice that for the first one.
+const CLASSIC: f64 = 2.5;
+/// The factor for system design exercises that aren't essential.
+const SUPPLEMENTARY: f64 = 0.5;
 /// The factor for an exercise's company tag, and again for the company's topics.
 const EMPHASIZED: f64 = 1.3;
 /// The factor for system design material that is first taught at a higher level.
@@ -23,6 +29,10 @@ pub struct Ranking<'c> {
     pub coding: Vec<&'c Exercise>,
     pub design: Vec<&'c Exercise>,
     pub behavioral: Vec<&'c Exercise>,
+    /// The sections whose chapters are read on their own, because no ranked exercise leads to them.
+    pub reading: Vec<&'c Section>,
+    /// The exercises that would have been ranked if they didn't need Rust.
+    pub in_rust: Vec<&'c Exercise>,
 }
 
 impl<'c> Ranking<'c> {
@@ -45,12 +55,13 @@ struct Candidate<'c> {
 }
 
 /// Ranks the exercises that prepare for an interview. The lists are empty if the guide has no
-/// `[plan]` table.
+/// `[plan]` table. `language` is that of the coding problems.
 pub fn rank<'c>(
     course: &'c Course,
     guide: &Guide,
     level: Level,
     company: Option<&str>,
+    language: Language,
 ) -> Ranking<'c> {
     let no_plan = PlanGuide::default();
     let plan = guide.plan.as_ref().unwrap_or(&no_plan);
@@ -60,6 +71,12 @@ pub fn rank<'c>(
     let mut design = plan.design.clone();
     if let Some(emphasis) = guide.emphasis(company) {
         design.sections.extend(emphasis.sections.iter().cloned());
+    }
+    if language != Language::Rust {
+        let more = plan.design_without_rust.clone();
+        design.topics.extend(more.topics);
+        design.sections.extend(more.sections);
+        design.exercises.extend(more.exercises);
     }
     // A company's topics are system design material, unless they serve another kind of interview.
     let serves_another = |id: &String| {
@@ -78,7 +95,7 @@ pub fn rank<'c>(
         let exercises = course
             .exercises()
             .iter()
-            .filter(|it| it.is_self_contained());
+            .filter(|it| it.is_self_contained() && !material.excluded.contains(&it.name));
         let exercises = exercises.filter(|exercise| includes(course, material, exercise));
         let each = exercises.map(|exercise| {
             let is_tagged = exercise.companies.iter().any(|tag| Some(&**tag) == company);
@@ -90,7 +107,7 @@ pub fn rank<'c>(
                 value: weight(exercise)
                     * length.min(1.0).sqrt()
                     * factor(is_tagged, EMPHASIZED)
-                    * factor(is_essential(course, material, exercise), ESSENTIAL),
+                    * importance(course, material, exercise),
                 items: (0..items.len()).filter(is_on).collect(),
             }
         });
@@ -99,18 +116,72 @@ pub fn rank<'c>(
     let coding = candidates(&plan.coding, &|exercise| {
         coding_fit(level, exercise.difficulty)
     });
-    let design = candidates(&design, &|exercise| {
+    let design_candidates = candidates(&design, &|exercise| {
         let is_advanced = first_taught(course, exercise).is_some_and(|taught| taught > level);
         let is_emphasized = company_topics.contains(&course.topic(exercise).id);
         design_fit(exercise.difficulty)
             * factor(is_advanced, ADVANCED)
             * factor(is_emphasized, EMPHASIZED)
+            * factor(!is_essential(course, &design, exercise), SUPPLEMENTARY)
     });
-    Ranking {
-        coding: pick_greedily(coding, false),
-        design: pick_greedily(design, true),
+    let mut ranking = Ranking {
+        coding: with_hard_problems(pick_greedily(coding, false), level),
+        design: pick_greedily(design_candidates, true),
         behavioral: pick_greedily(candidates(&plan.behavioral, &|_| 1.0), true),
+        reading: Vec::new(),
+        in_rust: Vec::new(),
+    };
+    let essential = design.sections.iter().filter_map(|id| course.section(id));
+    let mut sections: Vec<&Section> = essential.map(|(_, section)| section).collect();
+    if language == Language::Rust {
+        let is_ranked = |name: &String| ranking.design.iter().any(|it| it.name == *name);
+        sections.retain(|section| !section.exercises().any(is_ranked));
+    } else {
+        sections.extend(ranking.design.iter().filter_map(|it| course.section_of(it)));
+        for list in [
+            &mut ranking.coding,
+            &mut ranking.design,
+            &mut ranking.behavioral,
+        ] {
+            ranking
+                .in_rust
+                .extend(list.extract_if(.., |it| it.needs_rust()));
+        }
     }
+    let mut seen = HashSet::new();
+    sections.retain(|section| seen.insert(&section.id));
+    ranking.reading = sections;
+    ranking
+}
+
+/// Returns the factor for an exercise that is essential or a classic.
+fn importance(course: &Course, material: &Syllabus, exercise: &Exercise) -> f64 {
+    let classics = &material.classics;
+    match classics.iter().position(|name| *name == exercise.name) {
+        Some(at) => CLASSIC * (2.0 - at as f64 / classics.len() as f64),
+        None if !is_essential(course, material, exercise) => 1.0,
+        // The essential exercises rank with the best-known classics.
+        None if !classics.is_empty() => CLASSIC * 2.0,
+        None => ESSENTIAL,
+    }
+}
+
+/// Moves the most valuable hard problems up, so that every stretch of the ranking has one. On value
+/// alone, they would all come after the medium problems.
+fn with_hard_problems(mut ranked: Vec<&Exercise>, level: Level) -> Vec<&Exercise> {
+    let stretch = match level {
+        Level::Junior => return ranked,
+        Level::Mid => 8,
+        Level::Senior => 5,
+    };
+    for start in (0..ranked.len()).step_by(stretch) {
+        let rest = &mut ranked[start..];
+        let next = rest.iter().position(|it| it.difficulty == Difficulty::Hard);
+        if let Some(at) = next.filter(|at| *at >= stretch) {
+            rest[stretch - 1..=at].rotate_right(1);
+        }
+    }
+    ranked
 }
 
 /// Returns the kind of task that an exercise is, if every plan can draw on it.

@@ -4,6 +4,7 @@ use backlings_course::Calendar;
 use backlings_progress::{InterviewPlan, Task, TaskKind};
 
 use super::Planner;
+use crate::is_in_language;
 
 /// Returns a task for each failed problem that hasn't been passed since. They start on the study day
 /// after the mock interview, one per day. A problem that was passed before is a review.
@@ -24,7 +25,11 @@ pub(super) fn retries(planner: &Planner<'_>, plan: &InterviewPlan) -> Vec<Task> 
             let pass = progress.done.get(name);
             let is_settled = pass.is_some_and(|pass| pass.at > mock.ended);
             let is_listed = tasks.iter().any(|task| task.name.as_ref() == Some(name));
-            if is_settled || is_listed || progress.is_skipped(name) {
+            if is_settled
+                || is_listed
+                || progress.is_skipped(name)
+                || !is_in_language(progress, exercise)
+            {
                 continue;
             }
             let mut free = days.iter().copied();

@@ -5,16 +5,23 @@
 
 use std::collections::HashSet;
 
-use backlings_course::{Exercise, Level};
+use backlings_course::{Exercise, Language, Level};
 use backlings_progress::{InterviewPlan, Task, TaskKind};
 
 use super::order::teaching_order;
 use super::{Planner, rank};
+use crate::interview::Material;
 
 /// A 45-minute mock interview, plus time to go over it afterward.
 const MOCK_MINUTES: u32 = 55;
 /// The share of the plan for mock interviews.
 const MOCK_PERCENT: u32 = 20;
+/// The time to fill in a capacity sheet and fix what its check finds.
+const SHEET_MINUTES: u32 = 30;
+/// Without Rust, the shares of the design time for capacity sheets and for exercises. Chapters get
+/// the rest.
+const SHEET_PERCENT: u32 = 20;
+const EXERCISE_PERCENT: u32 = 40;
 /// The largest share of the plan for behavioral stories.
 const MAX_BEHAVIORAL_PERCENT: u32 = 25;
 
@@ -30,7 +37,8 @@ pub(super) fn select(
     minutes: u32,
 ) -> Vec<Task> {
     let Planner { course, guide, .. } = planner;
-    let ranking = rank(course, guide, plan.level, plan.company.as_deref());
+    let language = planner.progress.languages.problems();
+    let ranking = rank(course, guide, plan.level, plan.company.as_deref(), language);
     let exercises = course.exercises().iter();
     let started = exercises.filter(|exercise| planner.progress.is_done(&exercise.name));
     let sections = started.filter_map(|exercise| course.section_of(exercise));
@@ -52,30 +60,54 @@ pub(super) fn select(
     let total = minutes + completed.iter().map(|task| task.minutes).sum::<u32>();
 
     let warm_up: Vec<&Exercise> = course.warm_up_exercises().collect();
-    if planner.progress.warm_up {
-        selection.fill(TaskKind::WarmUp, &warm_up, total);
+    if planner.progress.warm_up && language == Language::Rust {
+        selection.fill(TaskKind::WarmUp, &names(&warm_up), total);
     }
     let stories = total * MAX_BEHAVIORAL_PERCENT / 100;
-    selection.fill(TaskKind::Behavioral, &ranking.behavioral, stories);
+    selection.fill(TaskKind::Behavioral, &names(&ranking.behavioral), stories);
     let mocks = selection.mocks(total);
-    let shared = selection.left + selection.spent(TaskKind::Coding);
-    let shared = shared + selection.spent(TaskKind::Design);
+
+    let shared = selection.left + selection.spent(TaskKind::Coding) + selection.spent_on_design();
     let design = shared * (100 - selection.coding_percent()) / 100;
-    selection.fill(TaskKind::Design, &ranking.design, design);
-    // Either kind may use the time that the other one has no exercises for.
-    selection.fill(TaskKind::Coding, &ranking.coding, total);
-    selection.fill(TaskKind::Design, &ranking.design, total);
+    let (exercises, mut sheets) = (names(&ranking.design), Vec::new());
+    let chapters = Vec::from_iter(ranking.reading.iter().map(|section| section.id.as_str()));
+    let mut for_reading = design;
+    if language != Language::Rust {
+        sheets = sheet_order(planner, plan);
+        selection.fill(
+            TaskKind::CapacitySheet,
+            &sheets,
+            design * SHEET_PERCENT / 100,
+        );
+        selection.fill(
+            TaskKind::Design,
+            &exercises,
+            design * EXERCISE_PERCENT / 100,
+        );
+        for_reading = selection.design_limit(TaskKind::Reading, design);
+    }
+    selection.fill(TaskKind::Reading, &chapters, for_reading);
+    let for_exercises = selection.design_limit(TaskKind::Design, design);
+    selection.fill(TaskKind::Design, &exercises, for_exercises);
+    // Each kind may use the time that the others have no material for.
+    selection.fill(TaskKind::Coding, &names(&ranking.coding), total);
+    selection.fill(TaskKind::Design, &exercises, total);
+    selection.fill(TaskKind::CapacitySheet, &sheets, total);
+    selection.fill(TaskKind::Reading, &chapters, total);
 
     let mut placed = mocks;
     placed.extend(selection.place(TaskKind::WarmUp, &warm_up, (-1.0, 0.0)));
     placed.extend(selection.place(TaskKind::Coding, &ranking.coding, (0.0, 1.0)));
     placed.extend(selection.place(TaskKind::Design, &ranking.design, (0.0, 0.95)));
+    placed.extend(selection.spread(TaskKind::Reading, &chapters, (0.0, 0.9)));
+    placed.extend(selection.spread(TaskKind::CapacitySheet, &sheets, (0.2, 0.9)));
     // Stories come early, which leaves time to rehearse them.
     placed.extend(selection.place(TaskKind::Behavioral, &ranking.behavioral, (0.1, 0.5)));
     placed.sort_by(|one, other| one.0.total_cmp(&other.0));
     selection.read = read;
     let tasks = placed.into_iter().map(|(_, task)| task);
     let mut tasks: Vec<Task> = tasks.map(|task| selection.with_chapters(task)).collect();
+    tasks.retain(|task| task.kind != TaskKind::Reading || !task.chapters.is_empty());
     // The company's chapter comes first, because it says what the rest of the plan prepares for.
     let first = tasks.iter_mut().find(|task| task.kind != TaskKind::WarmUp);
     if let Some((task, section)) = first.zip(company_chapter) {
@@ -85,11 +117,40 @@ pub(super) fn select(
     tasks
 }
 
+fn names<'c>(exercises: &[&'c Exercise]) -> Vec<&'c str> {
+    exercises.iter().map(|it| it.name.as_str()).collect()
+}
+
+/// Returns the design problems in the order that mock interviews use them.
+fn design_order<'a>(planner: &Planner<'a>, plan: &InterviewPlan) -> Vec<&'a str> {
+    let emphasis = planner.guide.emphasis(plan.company.as_deref());
+    // The guide's order starts with the basics, which suits a junior candidate better.
+    let emphasis = emphasis.filter(|_| plan.level != Level::Junior);
+    let first = emphasis.map_or(&[][..], |emphasis| &emphasis.designs);
+    let others = planner.guide.designs.iter().map(|design| &design.name);
+    let others = others.filter(|name| !first.contains(name));
+    first.iter().chain(others).map(String::as_str).collect()
+}
+
+/// Returns the design problems that have a capacity sheet. The first one prepares for the first
+/// mock interview, and the others start with those that the mock interviews are least likely to use.
+fn sheet_order<'a>(planner: &Planner<'a>, plan: &InterviewPlan) -> Vec<&'a str> {
+    let mut names = design_order(planner, plan);
+    names.retain(|name| {
+        let design = planner.guide.design(name);
+        design.is_some_and(|design| Material::exists(planner.course, design))
+    });
+    if let Some((_, others)) = names.split_first_mut() {
+        others.reverse();
+    }
+    names
+}
+
 struct Selection<'a> {
     planner: &'a Planner<'a>,
     plan: &'a InterviewPlan,
     completed: &'a [Task],
-    /// The exercises chosen so far.
+    /// The tasks chosen so far.
     tasks: Vec<Task>,
     /// The minutes that are still free.
     left: u32,
@@ -107,26 +168,42 @@ impl Selection<'_> {
         tasks.map(|task| task.minutes).sum()
     }
 
+    fn spent_on_design(&self) -> u32 {
+        let kinds = [TaskKind::Reading, TaskKind::Design, TaskKind::CapacitySheet];
+        kinds.into_iter().map(|kind| self.spent(kind)).sum()
+    }
+
+    /// Returns the part of `minutes` that the other kinds of system design leave for `kind`.
+    fn design_limit(&self, kind: TaskKind, minutes: u32) -> u32 {
+        minutes.saturating_sub(self.spent_on_design() - self.spent(kind))
+    }
+
     /// Returns coding's share of the time for coding and system design exercises.
     fn coding_percent(&self) -> u32 {
         let usual: u32 = match self.plan.level {
             Level::Junior => 75,
-            Level::Mid => 60,
-            Level::Senior => 45,
+            Level::Mid => 65,
+            Level::Senior => 50,
         };
         let emphasis = self.planner.guide.emphasis(self.plan.company.as_deref());
         let shift = emphasis.map_or(0, |emphasis| emphasis.coding_shift);
         usual.saturating_add_signed(shift.into()).min(100)
     }
 
-    /// Adds exercises in ranking order until the next one would exceed `limit` minutes for this
-    /// kind.
-    fn fill(&mut self, kind: TaskKind, ranked: &[&Exercise], limit: u32) {
+    /// Adds tasks in ranking order until the next one would exceed `limit` minutes for this kind.
+    fn fill(&mut self, kind: TaskKind, ranked: &[&str], limit: u32) {
         let progress = self.planner.progress;
-        for exercise in ranked {
-            let name = exercise.name.as_str();
-            let is_chosen = self.all().any(|task| task.exercise() == Some(name));
-            if is_chosen || progress.is_done(name) || progress.is_skipped(name) {
+        for &name in ranked {
+            let is_same = |task: &Task| {
+                let is_alike = task.kind == kind || (task.kind.is_exercise() && kind.is_exercise());
+                is_alike && task.name.as_deref() == Some(name)
+            };
+            let is_settled = match kind {
+                TaskKind::Reading => false,
+                TaskKind::CapacitySheet => progress.capacity_sheets.contains_key(name),
+                _ => progress.is_done(name) || progress.is_skipped(name),
+            };
+            if is_settled || self.all().any(is_same) {
                 continue;
             }
             let task = self.task(kind, Some(name));
@@ -164,6 +241,7 @@ impl Selection<'_> {
                 let minutes = self.planner.minutes(task.kind, exercise);
                 (minutes, Vec::from_iter(section.map(|section| &section.id)))
             }
+            None if task.kind == TaskKind::Reading => (0, Vec::from_iter(&task.name)),
             None => {
                 let ids = guide.plan.iter().flat_map(|plan| {
                     let (material, own) = match &task.name {
@@ -172,7 +250,12 @@ impl Selection<'_> {
                     };
                     material.before_mock.iter().chain(own.into_iter().flatten())
                 });
-                (MOCK_MINUTES, ids.collect())
+                let minutes = if task.kind.is_mock() {
+                    MOCK_MINUTES
+                } else {
+                    SHEET_MINUTES
+                };
+                (minutes, ids.collect())
             }
         };
         let unread = ids.into_iter().filter(|id| !self.read.contains(*id));
@@ -198,22 +281,12 @@ impl Selection<'_> {
     /// Chooses the mock interviews. The first one comes early enough to reveal weak spots, and they
     /// become more frequent toward the end.
     fn mocks(&mut self, total: u32) -> Vec<Placed> {
-        let Planner { guide, .. } = self.planner;
         let days = self.plan.calendar().days_before(self.plan.until).len() as u32;
         // Even a short plan gets one of each kind, as long as they take less than half of it.
         let at_least = (total / 2 / MOCK_MINUTES).min(2);
         let count = (total * MOCK_PERCENT / 100 / MOCK_MINUTES).max(at_least);
         let count = count.min(days.saturating_sub(1));
-        let emphasis = guide.emphasis(self.plan.company.as_deref());
-        let first = emphasis.map_or(&[][..], |emphasis| &emphasis.designs);
-        let others = guide.designs.iter().map(|design| &design.name);
-        let others = others.filter(|name| !first.contains(name));
-        // The guide's order starts with the basics, which suits a junior candidate better.
-        let designs: Vec<&String> = match self.plan.level {
-            Level::Junior => guide.designs.iter().map(|design| &design.name).collect(),
-            _ => first.iter().chain(others).collect(),
-        };
-        let mut designs = designs.into_iter().cycle();
+        let mut designs = design_order(self.planner, self.plan).into_iter().cycle();
         let design_every = if self.plan.level == Level::Junior {
             3
         } else {
@@ -244,18 +317,28 @@ impl Selection<'_> {
         placed
     }
 
-    /// Spreads the chosen exercises of one kind over a span of the plan.
-    fn place(&self, kind: TaskKind, ranked: &[&Exercise], (from, to): (f64, f64)) -> Vec<Placed> {
+    /// Spreads the chosen exercises of one kind over a span of the plan, in teaching order.
+    fn place(&self, kind: TaskKind, ranked: &[&Exercise], span: (f64, f64)) -> Vec<Placed> {
         let Planner { course, guide, .. } = self.planner;
-        let of_kind = |name: &str| {
-            self.all()
-                .find(|task| task.kind == kind && task.exercise() == Some(name))
-        };
         let mut chosen = ranked.to_vec();
-        chosen.retain(|exercise| of_kind(&exercise.name).is_some());
-        let ordered = teaching_order(course, guide, kind, &chosen).into_iter();
-        let tasks = ordered.filter_map(|exercise| of_kind(&exercise.name));
-        let total = f64::from(self.spent(kind).max(1));
+        chosen.retain(|exercise| self.find(kind, &exercise.name).is_some());
+        let ordered = teaching_order(course, guide, kind, &chosen);
+        self.spread(kind, &names(&ordered), span)
+    }
+
+    /// Spreads the chosen tasks of one kind over a span of the plan, in the order of `names`.
+    fn spread(&self, kind: TaskKind, names: &[&str], (from, to): (f64, f64)) -> Vec<Placed> {
+        let tasks = names.iter().filter_map(|name| self.find(kind, name));
+        // A chapter takes up room even if its time was counted with another task.
+        let length = |task: &Task| {
+            if kind == TaskKind::Reading {
+                1
+            } else {
+                task.minutes
+            }
+        };
+        let of_kind = self.all().filter(|task| task.kind == kind);
+        let total = f64::from(of_kind.map(length).sum::<u32>().max(1));
         let mut before = 0;
         let mut placed = Vec::new();
         for task in tasks {
@@ -263,8 +346,13 @@ impl Selection<'_> {
                 let position = from + (to - from) * f64::from(before) / total;
                 placed.push((position, task.clone()));
             }
-            before += task.minutes;
+            before += length(task);
         }
         placed
+    }
+
+    fn find(&self, kind: TaskKind, name: &str) -> Option<&Task> {
+        self.all()
+            .find(|task| task.kind == kind && task.name.as_deref() == Some(name))
     }
 }

@@ -9,8 +9,8 @@ use jiff::civil::Date;
 use crate::today;
 
 const MAX_DAYS: i32 = InterviewPlan::MAX_DAYS;
-/// The `--company` value that removes the company from a plan.
-const NO_COMPANY: &str = "none";
+/// The `--company` value that removes the company from a plan or a mock interview.
+pub const NO_COMPANY: &str = "none";
 
 /// The settings to change. Those that are `None` keep their values from the active plan.
 #[derive(Default, PartialEq)]

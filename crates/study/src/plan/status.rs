@@ -44,6 +44,20 @@ impl<'p> Status<'p> {
                 let at = unmatched.iter().position(|mock| mock.design == task.name)?;
                 return Some(unmatched.remove(at).date);
             }
+            let name = task.name.as_ref()?;
+            match task.kind {
+                TaskKind::Reading => {
+                    return plan
+                        .read
+                        .contains(name)
+                        .then(|| task.date.min(today).max(first_day));
+                }
+                TaskKind::CapacitySheet => {
+                    let checked = progress.capacity_sheets.get(name);
+                    return checked.map(|day| *day.clamp(&first_day, &task.date));
+                }
+                _ => {}
+            }
             let passed = zone.to_datetime(progress.done.get(task.exercise()?)?.at);
             // A review updates the time of the pass, but doesn't move the task. Only a wrong clock
             // puts a pass before the plan.
@@ -67,12 +81,12 @@ impl<'p> Status<'p> {
             .map(|(task, _)| task)
     }
 
-    /// Returns the number of exercises and mock interviews that are done.
+    /// Returns the number of tasks that are done, without the recurring ones.
     pub fn done(&self) -> usize {
         self.completed.iter().flatten().count()
     }
 
-    /// Returns the number of exercises and mock interviews.
+    /// Returns the number of tasks, without the recurring ones.
     pub fn total(&self) -> usize {
         self.done() + self.pending().count()
     }

@@ -1,6 +1,7 @@
 //! Renders Markdown (CommonMark with tables) as wrapped text for a terminal.
 
 mod inline;
+mod language;
 mod table;
 
 use backlings_base::text;
@@ -10,6 +11,7 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use super::style::{Mark, Style, Tone};
 use super::{invocation, sanitize};
 use inline::Inline;
+pub use language::in_language;
 
 const CODE_INDENT: &str = "    ";
 const QUOTE_INDENT: &str = "  ";

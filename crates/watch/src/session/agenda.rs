@@ -80,6 +80,9 @@ impl Session {
                 ];
             }
             Work::Review(review) => self.overlay = Some(Overlay::Confirm(Question::Review(review))),
+            Work::Mock(sheet @ MockChoice::CapacitySheet { .. }) => {
+                return vec![Effect::Practice(Practice::Mock(sheet))];
+            }
             Work::Mock(mock) => self.overlay = Some(Overlay::Confirm(Question::Mock(mock))),
             Work::Rehearsal(instructions) => self.notice = Some(Notice::info(instructions)),
         }

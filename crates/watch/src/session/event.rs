@@ -322,6 +322,8 @@ pub enum End {
     TerminalClosed,
     /// The learner is back from the quiz or a mock interview, and needs a new session.
     Practiced,
+    /// Another terminal changed the language, so the exercises have to be loaded again.
+    LanguageChanged,
     /// Another terminal started a mock interview.
     InterviewStarted,
     /// Every problem of the mock interview is solved, time is up, or the learner ended it.

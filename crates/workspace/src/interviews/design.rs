@@ -77,6 +77,20 @@ impl Context {
         }
     }
 
+    /// Records for the interview plan that a practice sheet was checked, unless it is blank.
+    pub fn record_practice(&mut self, name: &str, material: &Material) {
+        let sheet = read_answer_file(&self.workspace.practice_sheet(name));
+        if sheet.is_ok_and(|text| !material.workload.is_blank(&text)) {
+            // The check must work even if the progress can't be written.
+            let _ = self.store.update(|progress| {
+                progress
+                    .capacity_sheets
+                    .entry(name.into())
+                    .or_insert_with(backlings_study::today);
+            });
+        }
+    }
+
     /// Returns whether the folder contains nothing but the interview's files, without any answers.
     fn is_blank(&self, mock: &Mock, problem: &DesignProblem) -> bool {
         let dir = self.workspace.answers_dir(mock);

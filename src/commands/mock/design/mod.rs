@@ -20,7 +20,7 @@ use backlings_base::text::{self, count};
 use backlings_course::Step;
 use backlings_study::interview::design::DesignProblem;
 use backlings_study::interview::design::problem::{self, CLARIFYING_TITLE, step_file};
-use backlings_study::interview::{Mock, SHEET, Stopwatch};
+use backlings_study::interview::{Mock, MockKind, SHEET, Stopwatch};
 use backlings_ui::output::{self, paragraph};
 use backlings_ui::{Mark, Style, Tone, prompt};
 use backlings_workspace::{Context, Workspace};
@@ -101,7 +101,7 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
             return Ok(Exit::Passed);
         }
         if problem::is_clarifying(step) {
-            output::lines(clarifying_lines(&problem))?;
+            output::lines(interviewer_lines(&problem))?;
         }
         if let (Some(scope), Some(material)) = (step.checks, &problem.material) {
             let report = context.check_sheet(&mock, material, scope);
@@ -125,6 +125,23 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
     Ok(Exit::Passed)
 }
 
+/// Shows what the interviewer says after the clarifying questions.
+pub(super) fn ask(context: &Context) -> anyhow::Result<Exit> {
+    let mock = running(context)?.filter(|mock| mock.kind == MockKind::Design);
+    let Some(asked) = mock.as_ref().and_then(|mock| mock.problems.first()) else {
+        bail_usage!("no design interview is in progress; start one with `backlings mock design`");
+    };
+    let lines = interviewer_lines(&DesignProblem::load(&context.course, &asked.name)?);
+    if lines.is_empty() {
+        bail_usage!(
+            "this course has no answers for \"{}\"; state your own assumptions",
+            asked.name
+        );
+    }
+    output::lines(&lines[1..])?;
+    Ok(Exit::Passed)
+}
+
 /// Lists the steps and their files, for a learner who isn't at a terminal.
 fn schedule(context: &Context, mock: &Mock, problem: &DesignProblem) -> Vec<String> {
     let mut lines = vec![String::new()];
@@ -135,6 +152,9 @@ fn schedule(context: &Context, mock: &Mock, problem: &DesignProblem) -> Vec<Stri
     lines.push("Write your answers in these files in order, then run `backlings mock end`.".into());
     if problem.material.is_some() {
         let sheet = shown_path(context, mock, SHEET);
+        lines.push(
+            "After the first step, get the interviewer's answers with `backlings mock ask`.".into(),
+        );
         lines.push(format!("Put your estimates and architecture in {sheet}."));
         lines.push("You can check them at any time with `backlings mock check`.".into());
     }
@@ -155,7 +175,7 @@ fn step_lines(
         style.paint(Tone::Dim, count(step.minutes as usize, "minute"))
     );
     let mut lines = vec![String::new(), heading];
-    lines.extend(marked(Mark::Bullet, &problem::prompts(step)));
+    lines.extend(marked(Mark::Bullet, &problem.prompts(step)));
     let instruction = format!(
         "Write your answer in {}.{} Then press Enter (or Esc to leave).",
         shown_path(context, mock, &step_file(index, step)),
@@ -216,10 +236,32 @@ fn marked(mark: Mark, items: &[String]) -> Vec<String> {
     items.iter().flat_map(wrap).collect()
 }
 
+/// Lists the clarifying questions, each with the interviewer's answer if the course has one.
 fn clarifying_lines(problem: &DesignProblem) -> Vec<String> {
-    let mut lines = marked(Mark::Bullet, problem.clarifying_questions());
+    let (style, mut answers) = (Style::stdout(), problem.clarifying_answers().iter());
+    let mut lines = Vec::new();
+    for question in problem.clarifying_questions() {
+        lines.extend(marked(Mark::Bullet, std::slice::from_ref(question)));
+        if let Some(answer) = answers.next() {
+            let answer = text::wrap(answer, output::page(), "    Interviewer: ", "    ");
+            lines.extend(answer.iter().map(|line| style.paint(Tone::Info, line)));
+        }
+    }
     if !lines.is_empty() {
         lines.splice(..0, [String::new(), CLARIFYING_TITLE.into()]);
+    }
+    lines
+}
+
+/// Lists the interviewer's answers and numbers, after a blank line.
+fn interviewer_lines(problem: &DesignProblem) -> Vec<String> {
+    let (mut lines, numbers) = (clarifying_lines(problem), problem.numbers());
+    if !numbers.is_empty() {
+        lines.extend([
+            String::new(),
+            "The interviewer gives you these numbers:".into(),
+        ]);
+        lines.extend(marked(Mark::Bullet, &numbers));
     }
     lines
 }

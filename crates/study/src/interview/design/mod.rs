@@ -39,6 +39,9 @@ pub struct Material {
     /// The questions for each step, by step name. They replace the step's generic questions.
     #[serde(default)]
     pub asks: BTreeMap<String, Vec<String>>,
+    /// The interviewer's answer to each clarifying question.
+    #[serde(default)]
+    pub answers: Vec<String>,
     /// What a good answer contains.
     pub rubric: Rubric,
     /// The load that the design must handle.
@@ -96,6 +99,12 @@ impl Material {
         [INTERVIEW, ANSWER, SHEET].map(|file| format!("solutions/designs/{}/{file}", design.name))
     }
 
+    /// Returns whether a design has material.
+    pub(crate) fn exists(course: &Course, design: &Design) -> bool {
+        let [interview, ..] = Self::paths(design);
+        course.bundle().contains(&interview)
+    }
+
     /// Loads a design's material, which is optional.
     ///
     /// # Errors
@@ -139,6 +148,16 @@ impl Material {
                     "{interview}: `asks` refers to the step \"{name}\", which does not exist"
                 ));
             }
+        }
+        let questions = material
+            .asks
+            .get(problem::CLARIFYING_STEP)
+            .map_or(0, Vec::len);
+        if ![0, questions].contains(&material.answers.len()) {
+            errors.push(format!(
+                "{interview}: `answers` needs one entry for each question in `asks.{}`",
+                problem::CLARIFYING_STEP
+            ));
         }
         let report = material.workload.check(&material.sheet, Scope::All);
         errors.extend(report.findings.iter().map(|finding| {

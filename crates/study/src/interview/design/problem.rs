@@ -13,12 +13,14 @@ use crate::interview::{Answer, Material, SHEET};
 const FILE_COLUMNS: usize = 80;
 const MAX_FILE_KB: usize = 64;
 /// The step in which the learner asks the questions. Its `asks` are only shown afterward.
-const CLARIFYING_STEP: &str = "requirements";
+pub(super) const CLARIFYING_STEP: &str = "requirements";
 pub const CLARIFYING_TITLE: &str = "Did you ask clarifying questions like these?";
 const CLARIFYING_PROMPTS: [&str; 2] = [
     "Which questions would you ask the interviewer before you design anything?",
-    "Assume an answer to each, and list the requirements that follow.",
+    "List the requirements that you expect. The interviewer answers after this step.",
 ];
+/// The second prompt if the course has no answers, and in the files of earlier releases.
+const ASSUMING_PROMPT: &str = "Assume an answer to each, and list the requirements that follow.";
 
 /// Everything that the course has about a design problem.
 pub struct DesignProblem {
@@ -74,7 +76,7 @@ impl DesignProblem {
             self.task(),
             text::count(step.minutes as usize, "minute"),
             self.sheet_instruction(step),
-            markdown_list("- ", &prompts(step))
+            markdown_list("- ", &self.prompts(step))
         )
     }
 
@@ -92,7 +94,8 @@ impl DesignProblem {
                 file => file.map_err(|error| anyhow::anyhow!("cannot read {name}: {error}"))?,
             };
             // Earlier releases also put the clarifying questions in the file.
-            let template = self.template(step) + &markdown_list("- ", &step.asks);
+            let earlier = [&step.asks[..], &[ASSUMING_PROMPT.into()]].concat();
+            let template = self.template(step) + &markdown_list("- ", &earlier);
             Ok(Answer::new(&step.title, &file, &template))
         });
         each.collect()
@@ -102,6 +105,28 @@ impl DesignProblem {
     pub fn clarifying_questions(&self) -> &[String] {
         let step = self.steps.iter().find(|step| is_clarifying(step));
         step.map_or(&[], |step| &step.asks)
+    }
+
+    /// Returns the interviewer's answer to each clarifying question, if the course has them.
+    pub fn clarifying_answers(&self) -> &[String] {
+        self.material.as_ref().map_or(&[], |it| &it.answers)
+    }
+
+    /// Returns the numbers that the interviewer gives, which the estimates are based on.
+    pub fn numbers(&self) -> Vec<String> {
+        let material = self.material.iter();
+        material.flat_map(|it| it.workload.numbers()).collect()
+    }
+
+    /// Returns the questions that the learner sees during a step.
+    pub fn prompts(&self, step: &Step) -> Vec<String> {
+        if !is_clarifying(step) {
+            step.asks.clone()
+        } else if self.clarifying_answers().is_empty() {
+            vec![CLARIFYING_PROMPTS[0].into(), ASSUMING_PROMPT.into()]
+        } else {
+            CLARIFYING_PROMPTS.map(String::from).into()
+        }
     }
 
     /// Says which part of the capacity sheet belongs to a step. Unless it is empty, the sentence
@@ -128,15 +153,6 @@ pub(crate) fn markdown_list(marker: &str, items: &[String]) -> String {
 
 pub fn is_clarifying(step: &Step) -> bool {
     step.name == CLARIFYING_STEP
-}
-
-/// Returns the questions that the learner sees during a step.
-pub fn prompts(step: &Step) -> Vec<String> {
-    if is_clarifying(step) {
-        CLARIFYING_PROMPTS.map(String::from).into()
-    } else {
-        step.asks.clone()
-    }
 }
 
 pub fn read_answer_file(path: &Path) -> io::Result<String> {

@@ -187,6 +187,26 @@ impl Workload {
         })
     }
 
+    /// Describes the traffic of each flow, and the targets.
+    pub(super) fn numbers(&self) -> Vec<String> {
+        let flows = self.flows.iter().map(|flow| {
+            let about = Vec::from_iter(flow.about.split_whitespace()).join(" ");
+            format!(
+                "{}: {about} The p99 latency target is {} ms.",
+                flow.name, flow.p99_ms
+            )
+        });
+        flows.chain([self.limits()]).collect()
+    }
+
+    fn limits(&self) -> String {
+        format!(
+            "Every flow must be {} available, and you can use up to {} machines.",
+            percent(self.availability),
+            self.machines
+        )
+    }
+
     /// Returns the capacity sheet for the learner to fill in. `check` is the command that checks it.
     pub fn blank_sheet(&self, title: &str, check: &str) -> String {
         let mut sheet = format!(
@@ -199,12 +219,11 @@ impl Workload {
             sheet.extend(flow.about.lines().map(|line| format!("#   {line}\n")));
         }
         sheet += &format!(
-            "#\n# Every flow must be {} available, and you can use up to {} machines.\n\n\
+            "#\n# {}\n\n\
              [estimates]\n\
              # Be within 20%. QPS and bandwidth are at peak, and storage excludes replicas.\n\
              # Write values such as 12k, 40 TB or 300 MB/s. A day has 86,400 seconds.\n",
-            percent(self.availability),
-            self.machines
+            self.limits()
         );
         let estimates = self.estimates().into_iter();
         sheet.extend(estimates.map(|estimate| format!("{} = \n", estimate.name)));

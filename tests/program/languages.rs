@@ -1,0 +1,250 @@
+//! Tests choosing and switching languages. Nothing here runs Python or the compiler.
+
+use std::fs;
+use std::path::PathBuf;
+
+use serde_json::Value;
+
+use crate::interview_prep::{create_plan, official, run, tasks};
+#[cfg(unix)]
+use crate::pty::Terminal;
+use crate::support::{Exercise, TestProject, stderr, write};
+
+const INFO: &str = r#"
+format_version = 1
+name = "sandbox"
+project = [{ name = "shop", languages = ["rust", "python", "go"] }]
+
+[[topic]]
+id = "basics"
+number = 1
+title = "Basics"
+category = "Fundamentals"
+weeks = "1"
+section = [
+    { id = "sums", title = "Sums", minutes = 5, core = ["both", "rust_only"] },
+    { id = "building", title = "Building", minutes = 5, core = ["stage"] },
+]
+"#;
+
+const CHAPTER: &str = "# Sums\n\n```rust\nlet paired = 1;\n```\n\n```python\npaired = True\n```\n\n\
+    Between.\n\n```rust\nlet alone = 2;\n```\n\nAfter.\n\n```python\nalone = None\n```\n";
+
+/// Creates a course with a problem in both languages, one in Rust and a project, but no workspace.
+fn course() -> TestProject {
+    let mut both = Exercise::answer("both");
+    for name in ["exercise.toml", "both.py", "test_both.py"] {
+        both.files
+            .push((format!("python/{name}"), "# Python\n".into()));
+    }
+    both.solution
+        .push(("python/both.py".into(), "# Solved\n".into()));
+    let mut stage = Exercise::answer("stage").with_toml("kind = \"stage\"\nproject = \"shop\"\n");
+    stage.files[0] = ("README.md".into(), "# Stage\n".into());
+    for language in ["rust", "python", "go"] {
+        let diff = format!(
+            "--- /dev/null\n+++ b/backlings.toml\n@@ -0,0 +1,2 @@\n\
+             +language = \"{language}\"\n+start = [\"shop\"]\n"
+        );
+        stage.files.push((format!("starter/{language}.diff"), diff));
+    }
+    stage.solution[0] = ("rust.diff".into(), String::new());
+    let project = TestProject::course(&[both, Exercise::answer("rust_only"), stage]);
+    let dir = project.course_dir();
+    write(&dir.join("info.toml"), INFO);
+    write(
+        &dir.join("guide.toml"),
+        "[plan.coding]\ntopics = [\"basics\"]\n",
+    );
+    write(&dir.join("exercises/01_basics/sums.md"), CHAPTER);
+    project
+}
+
+fn workspace(args: &[&str]) -> TestProject {
+    let project = course();
+    let output = project.init(args);
+    assert!(output.status.success(), "{}", stderr(&output));
+    project
+}
+
+fn is_in_python(project: &TestProject) -> bool {
+    run(project, &["show", "both"]).contains("both.py")
+}
+
+fn config(project: &TestProject) -> PathBuf {
+    project.workspace().join("projects/shop/backlings.toml")
+}
+
+fn has_starter(project: &TestProject, language: &str) -> bool {
+    let config = fs::read_to_string(config(project)).unwrap();
+    config.contains(&format!("\"{language}\""))
+}
+
+fn planned(project: &TestProject) -> Vec<Value> {
+    let tasks = tasks(project).into_iter();
+    let coding = tasks.filter(|task| task["kind"] == "coding");
+    coding.map(|mut task| task["name"].take()).collect()
+}
+
+#[test]
+fn init_applies_the_language_to_the_problems_and_the_starter() {
+    for (args, in_python, starter) in [
+        (&[][..], false, "rust"),
+        (&["--language", "Python"], true, "python"),
+        (&["--language", "go"], false, "go"),
+        (
+            &["--language", "go", "--problem-language", "python"],
+            true,
+            "go",
+        ),
+    ] {
+        let project = workspace(args);
+        let has_stub = project.folder("both").join("python/both.py").exists();
+        assert_eq!((has_stub, is_in_python(&project)), (in_python, in_python));
+        assert!(has_starter(&project, starter), "{args:?}");
+        run(&project, &["reset", "stage"]);
+        assert!(has_starter(&project, starter), "{args:?}");
+    }
+}
+
+#[test]
+fn an_unknown_language_changes_nothing() {
+    let project = course();
+    for args in [
+        &["--language", "java"][..],
+        &["--language", "go", "--problem-language", "go"],
+    ] {
+        let output = project.init(args);
+        assert_eq!(output.status.code(), Some(2));
+        assert!(stderr(&output).contains("python"), "{}", stderr(&output));
+        assert!(!project.workspace().exists());
+    }
+    let project = workspace(&[]);
+    for args in [
+        &["plan", "--language", "python", "--until", "2001-01-01"][..],
+        &["reset", "both", "--language", "go"],
+        &["reset", "rust_only", "--language", "python"],
+    ] {
+        assert_eq!(project.run(args).status.code(), Some(2), "{args:?}");
+    }
+    assert!(!is_in_python(&project));
+}
+
+#[test]
+fn switching_keeps_the_work_in_both_languages_and_an_edited_project() {
+    let project = workspace(&[]);
+    let python = project.folder("both").join("python/both.py");
+    write(&project.file("both"), "// mine");
+    let edited = "language = \"rust\"\nstart = [\"mine\"]\n";
+    write(&config(&project), edited);
+    run(&project, &["reset", "both", "--language", "python"]);
+    assert!(is_in_python(&project));
+    write(&python, "# mine");
+    run(&project, &["reset", "both", "--language", "python"]);
+    run(&project, &["reset", "both", "--language", "rust"]);
+    assert!(!is_in_python(&project));
+    let switched = run(&project, &["plan", "--language", "python"]);
+    assert!(switched.contains("has your changes"), "{switched}");
+    assert!(is_in_python(&project));
+    let files = [project.file("both"), python, config(&project)];
+    let files = files.map(|path| fs::read_to_string(path).unwrap());
+    assert_eq!(files, ["// mine", "# mine", edited]);
+}
+
+#[test]
+fn switching_replans_and_plans_and_roadmaps_count_their_rust() {
+    let project = workspace(&[]);
+    let plan = create_plan(&project, &[]);
+    assert!(
+        plan.contains("Rust is needed for 2 of the 2 exercises"),
+        "{plan}"
+    );
+    assert!(run(&project, &["roadmap"]).contains("2 of this roadmap's 3 exercises"));
+    let plan = run(&project, &["plan", "--language", "python"]);
+    assert!(plan.contains("`backlings watch stage`"), "{plan}");
+    assert_eq!(planned(&project), ["both"]);
+    assert_eq!(project.json(&["roadmap"]).1["in_rust"], 1);
+    run(&project, &["plan", "--language", "rust"]);
+    assert_eq!(planned(&project), ["both", "rust_only"]);
+}
+
+#[test]
+fn a_python_mock_draws_no_rust_and_blocks_switching() {
+    let project = workspace(&["--language", "python"]);
+    let started = run(&project, &["mock", "coding"]);
+    assert!(
+        started.contains("both.py") && !started.contains(".rs"),
+        "{started}"
+    );
+    let output = project.run(&["plan", "--language", "rust"]);
+    assert!(stderr(&output).contains("mock end"), "{}", stderr(&output));
+    assert!(is_in_python(&project));
+}
+
+#[test]
+fn the_language_in_a_conflict_copy_is_merged() {
+    let (ours, theirs) = (workspace(&[]), workspace(&["--language", "python"]));
+    let copy = theirs.workspace().join(".backlings/progress.toml");
+    let state = ours.workspace().join(".backlings");
+    fs::copy(copy, state.join("progress (conflicted copy).toml")).unwrap();
+    assert!(is_in_python(&ours));
+    assert!(ours.folder("both").join("python/both.py").exists());
+}
+
+#[test]
+fn a_chapter_shows_one_half_of_a_pair_of_examples() {
+    for (language, shown, hidden) in [
+        ("rust", "let paired", "paired = True"),
+        ("python", "paired = True", "let paired"),
+    ] {
+        let chapter = run(&workspace(&["--language", language]), &["read", "sums"]);
+        for text in [shown, "Between.", "let alone", "alone = None"] {
+            assert!(chapter.contains(text), "{chapter}");
+        }
+        assert!(!chapter.contains(hidden), "{chapter}");
+    }
+}
+
+#[test]
+fn the_official_python_plan_has_no_rust_and_tracks_chapters_and_sheets() {
+    let project = official(&["--language", "python", "--warm-up"]);
+    create_plan(&project, &["--company", "amazon"]);
+    assert_eq!(project.json(&["plan"]).1["plan"]["in_rust"], 0);
+    let first = |kind: &str| {
+        let mut tasks = tasks(&project).into_iter();
+        tasks.find(|task| task["kind"] == kind).unwrap()
+    };
+    let (chapter, sheet) = (first("reading"), first("capacity_sheet"));
+    run(&project, &["read", chapter["name"].as_str().unwrap()]);
+    assert_eq!(first("reading")["done"], true);
+
+    let practice = ["mock", "practice", sheet["name"].as_str().unwrap()];
+    let created = run(&project, &practice);
+    project.run(&practice);
+    assert_eq!(first("capacity_sheet")["done"], false);
+    let path = project.workspace().join(created.split(' ').nth(1).unwrap());
+    write(&path, "[estimates]\nshorten_qps = 347\n");
+    project.run(&practice);
+    assert_eq!(first("capacity_sheet")["done"], true);
+
+    // Earlier releases would take an unknown kind of task for corruption.
+    let stored = fs::read_to_string(project.workspace().join(".backlings/progress.toml")).unwrap();
+    for kind in ["reading", "capacity_sheet"] {
+        assert!(!stored.contains(&format!("kind = \"{kind}\"")));
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn init_asks_a_go_programmer_for_the_language_of_the_problems() {
+    let project = course();
+    let args = ["init", "workspace", "--no-git", "--track", "track"];
+    let mut terminal = Terminal::spawn(project.path(), &args);
+    terminal.wait_for_text("Which language?");
+    terminal.send("Go\r");
+    terminal.wait_for_text("And for the coding problems?");
+    terminal.send("Python\r");
+    terminal.wait_for_text("Created workspace");
+    assert_eq!(terminal.wait_for_exit().code(), Some(0));
+    assert!(is_in_python(&project) && has_starter(&project, "go"));
+}
