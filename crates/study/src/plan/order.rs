@@ -2,14 +2,15 @@
 
 use std::collections::HashMap;
 
-use backlings_course::{Course, Exercise, FULL_ROADMAP, Guide};
+use backlings_course::{Course, Difficulty, Exercise, FULL_ROADMAP, Guide};
 use backlings_progress::TaskKind;
 
 use super::rank::checklist_items;
 
 /// Reorders exercises that are ranked by value. The most valuable two thirds come first, so that a
 /// learner who falls behind loses the least. Within each of the two passes, coding problems are
-/// grouped by pattern, and system design follows the guide's list of essential sections.
+/// grouped by pattern, and system design follows the guide's list of essential sections. Hard
+/// problems wait for the second pass.
 pub(super) fn teaching_order<'c>(
     course: &'c Course,
     guide: &Guide,
@@ -48,6 +49,7 @@ pub(super) fn teaching_order<'c>(
                 let leads_in = (0..first_pass)
                     .any(|at| groups[at] == group && ranked[at].difficulty > exercise.difficulty);
                 let is_later = rank(exercise) >= first_pass && !leads_in;
+                let is_later = is_later || exercise.difficulty == Difficulty::Hard;
                 (is_later, group, exercise.difficulty, position(exercise))
             });
         }

@@ -125,7 +125,7 @@ pub fn rank<'c>(
             * factor(!is_essential(course, &design, exercise), SUPPLEMENTARY)
     });
     let mut ranking = Ranking {
-        coding: with_hard_problems(pick_greedily(coding, false), level),
+        coding: with_hard_problems(pick_greedily(coding, false), &plan.coding, level),
         design: pick_greedily(design_candidates, true),
         behavioral: pick_greedily(candidates(&plan.behavioral, &|_| 1.0), true),
         reading: Vec::new(),
@@ -160,25 +160,37 @@ fn importance(course: &Course, material: &Syllabus, exercise: &Exercise) -> f64 
     match classics.iter().position(|name| *name == exercise.name) {
         Some(at) => CLASSIC * (2.0 - at as f64 / classics.len() as f64),
         None if !is_essential(course, material, exercise) => 1.0,
-        // The essential exercises rank with the best-known classics.
-        None if !classics.is_empty() => CLASSIC * 2.0,
+        // Even an easy essential exercise ranks with the best-known classics.
+        None if !classics.is_empty() => CLASSIC * ESSENTIAL,
         None => ESSENTIAL,
     }
 }
 
-/// Moves the most valuable hard problems up, so that every stretch of the ranking has one. On value
-/// alone, they would all come after the medium problems.
-fn with_hard_problems(mut ranked: Vec<&Exercise>, level: Level) -> Vec<&Exercise> {
+/// Moves hard problems up, the best-known first, so that every stretch of the ranking has one. On
+/// value alone, they would all come after the medium problems.
+fn with_hard_problems<'c>(
+    mut ranked: Vec<&'c Exercise>,
+    material: &Syllabus,
+    level: Level,
+) -> Vec<&'c Exercise> {
     let stretch = match level {
         Level::Junior => return ranked,
         Level::Mid => 8,
         Level::Senior => 5,
     };
-    for start in (0..ranked.len()).step_by(stretch) {
-        let rest = &mut ranked[start..];
-        let next = rest.iter().position(|it| it.difficulty == Difficulty::Hard);
-        if let Some(at) = next.filter(|at| *at >= stretch) {
-            rest[stretch - 1..=at].rotate_right(1);
+    let is_hard = |exercise: &Exercise| exercise.difficulty == Difficulty::Hard;
+    let fame = |exercise: &Exercise| {
+        let mut known = material.exercises.iter().chain(&material.classics);
+        let at = known.position(|name| *name == exercise.name);
+        at.unwrap_or(usize::MAX)
+    };
+    for end in (stretch..ranked.len()).step_by(stretch) {
+        if ranked[end - stretch..end].iter().any(|it| is_hard(it)) {
+            continue;
+        }
+        let hard = (end..ranked.len()).filter(|at| is_hard(ranked[*at]));
+        if let Some(at) = hard.min_by_key(|at| fame(ranked[*at])) {
+            ranked[end - 1..=at].rotate_right(1);
         }
     }
     ranked

@@ -99,7 +99,9 @@ pub(super) fn select(
     placed.extend(selection.place(TaskKind::WarmUp, &warm_up, (-1.0, 0.0)));
     placed.extend(selection.place(TaskKind::Coding, &ranking.coding, (0.0, 1.0)));
     placed.extend(selection.place(TaskKind::Design, &ranking.design, (0.0, 0.95)));
-    placed.extend(selection.spread(TaskKind::Reading, &chapters, (0.0, 0.9)));
+    // With Rust, the exercises teach the basics, so the few other chapters can wait.
+    let reading_from = if language == Language::Rust { 0.5 } else { 0.0 };
+    placed.extend(selection.spread(TaskKind::Reading, &chapters, (reading_from, 0.9)));
     placed.extend(selection.spread(TaskKind::CapacitySheet, &sheets, (0.2, 0.9)));
     // Stories come early, which leaves time to rehearse them.
     placed.extend(selection.place(TaskKind::Behavioral, &ranking.behavioral, (0.1, 0.5)));
