@@ -3,9 +3,12 @@
 use std::path::Path;
 
 use backlings_base::supervise::Supervisor;
-use backlings_course::{Course, LabServer, escape_controls};
+use backlings_course::{Course, Exercise, LabServer, escape_controls};
 use backlings_judge::labs::find_server;
-use backlings_judge::{EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Toolchain, real_tools};
+use backlings_judge::{
+    EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Python, Toolchain, disk_use, real_tools,
+    self_test,
+};
 use backlings_ui::output;
 use backlings_workspace::{Context, STATE, Workspace};
 use serde::Serialize;
@@ -67,6 +70,7 @@ pub(crate) fn tools(
     // On Windows, rustc locates Visual Studio's linker itself, so only the self-test can check it.
     findings.extend(cfg!(unix).then(linker));
     findings.extend(course.and_then(|course| self_test(cwd, workspace, course)));
+    findings.push(python(workspace.map_or(cwd, Workspace::root), course));
     findings.extend(OPTIONAL.iter().map(|(name, program, purpose, remedy)| {
         match which::which(program) {
             Ok(path) => Finding::good(name, path.display().to_string()),
@@ -155,6 +159,22 @@ fn rust(cwd: &Path) -> Finding {
     )
 }
 
+/// Python is required once the course has a Python version selected.
+fn python(dir: &Path, course: Option<&Course>) -> Finding {
+    const NAME: &str = "Python";
+    let is_needed = course.is_some_and(|course| course.exercises().iter().any(Exercise::is_python));
+    match Python::find(dir) {
+        Ok(Python { version, path, .. }) => {
+            Finding::good(NAME, format!("{version}, {}", path.display()))
+        }
+        Err(error) if is_needed => Finding::problem(NAME, State::Missing, error.what, error.help),
+        Err(error) => {
+            let detail = format!("for the coding problems in Python: {}", error.what);
+            Finding::problem(NAME, State::Optional, detail, error.help)
+        }
+    }
+}
+
 /// Looks for a C compiler, which rustc uses as its linker.
 fn linker() -> Finding {
     const NAME: &str = "linker";
@@ -184,7 +204,7 @@ fn self_test(cwd: &Path, workspace: Option<&Workspace>, course: &Course) -> Opti
     };
     let supervisor = Supervisor::from_current_exe().ok()?;
     Some(
-        match Judge::new(supervisor, dir, &state).self_test(course) {
+        match self_test::run(&Judge::new(supervisor, dir, &state), course) {
             Ok(()) => Finding::good(
                 NAME,
                 "a sample program compiles, links and passes its tests",
@@ -255,7 +275,8 @@ pub(crate) fn workspace(opened: Option<anyhow::Result<Context>>) -> Finding {
 /// Reports the size of the workspace's cache.
 pub(crate) fn cache(workspace: &Workspace) -> Option<Finding> {
     let supervisor = Supervisor::from_current_exe().ok()?;
-    let size = Judge::new(supervisor, workspace.root(), &workspace.state()).cache_size();
+    let judge = Judge::new(supervisor, workspace.root(), &workspace.state());
+    let size = disk_use::cache_size(&judge);
     let detail = format!(
         "{} in {STATE}/cache ({} of dependencies)",
         format_size(size.total),

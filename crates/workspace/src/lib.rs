@@ -16,7 +16,6 @@ mod hints;
 mod init;
 mod interviews;
 mod language_choice;
-mod languages;
 mod last_mistake;
 mod learner_speed;
 mod overwrite;
@@ -30,6 +29,7 @@ mod restore;
 mod seed;
 mod stray_copy;
 mod update;
+mod versions;
 
 pub use cargo::packages::{needs_registry, package_of};
 pub use clutter::{is_clutter, is_new_or_empty};

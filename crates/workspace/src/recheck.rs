@@ -2,7 +2,7 @@
 
 use backlings_base::supervise::{Cancel, run_parallel};
 use backlings_course::Exercise;
-use backlings_judge::{Fingerprints, PassCache, Rechecked};
+use backlings_judge::{Fingerprints, PassCache, Rechecked, disk_use};
 
 use super::Context;
 
@@ -17,7 +17,9 @@ impl Context {
         on: &dyn Fn(&Exercise),
     ) -> anyhow::Result<Vec<Rechecked>> {
         let judge = self.judge()?;
-        let toolchain = judge.toolchain()?;
+        for exercise in selected {
+            judge.compiler(exercise.language)?;
+        }
         let mut pass_cache = PassCache::open(&self.workspace.state());
         let known = PassCache::open(&self.workspace.state());
         let mut notes: Vec<Vec<String>> = selected
@@ -33,11 +35,18 @@ impl Context {
         let (workspace, course, store) = (&self.workspace, &self.course, &mut self.store);
         let root = workspace.root();
         let known = (!force).then_some(&known);
-        let fingerprints = &Fingerprints::new(course, toolchain);
+        let fingerprints = &Fingerprints::new(course);
         let work = |_, exercise| {
-            judge
-                .recheck(course, root, exercise, fingerprints, known, &Cancel::new())
-                .ok()
+            backlings_judge::recheck(
+                &judge,
+                course,
+                root,
+                exercise,
+                fingerprints,
+                known,
+                &Cancel::new(),
+            )
+            .ok()
         };
 
         // Record each result as it arrives, so that an interrupted check keeps its progress.
@@ -59,7 +68,7 @@ impl Context {
                 checked = Rechecked::Unreadable(workspace.explain_missing(exercise, error));
             }
             if matches!(checked, Rechecked::Judged { .. }) {
-                judge.evict_old_builds(&Cancel::new());
+                disk_use::evict_old_builds(&judge, &Cancel::new());
             }
             on(exercise);
             results[index] = Some(checked);

@@ -12,6 +12,14 @@ pub const HELPER: &str = "practice.py";
 /// The course directory that contains the helper.
 pub const KIT: &str = "kit/python";
 
+/// Returns whether a course file is the helper or its configuration, which cargo has no use for.
+pub fn is_in_kit(path: &str) -> bool {
+    let name = path
+        .strip_prefix(KIT)
+        .and_then(|rest| rest.strip_prefix('/'));
+    name.is_some_and(|name| [HELPER, "ruff.toml"].contains(&name))
+}
+
 /// The contents of `python/exercise.toml`. Everything else is shared with the Rust version.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -69,6 +77,19 @@ pub(super) fn add_version(bundle: &Bundle, exercise: Exercise) -> Result<Exercis
         other_version: Some(Box::new(python)),
         ..exercise
     })
+}
+
+/// Returns the names of the test methods in a test file, without `test_`, for display only.
+pub(crate) fn apparent_tests(source: &str) -> Vec<String> {
+    let names = source.lines().filter_map(|line| {
+        let line = line.trim_start().trim_start_matches("async ");
+        let (name, _) = line.strip_prefix("def test")?.split_once("(self")?;
+        Some(
+            name.strip_prefix('_')
+                .map_or(format!("test{name}"), String::from),
+        )
+    });
+    names.collect()
 }
 
 fn imports_helper(tests: &str) -> bool {
