@@ -54,6 +54,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if options.real && exercise.real.is_none() {
         return Err(no_real_check(&context, &exercise).into());
     }
+    if options.seed.is_some() && exercise.is_python() {
+        bail_usage!("the Python tests always use the same seed, so run them without `--seed`");
+    }
     let sources = match context.sources(&exercise) {
         Ok(sources) => sources,
         Err(error) if format == Format::Json => {

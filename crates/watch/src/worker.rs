@@ -267,7 +267,10 @@ impl WorkerThread {
         /// A project's build is much larger, so it waits until the learner is about an hour away.
         const PROJECT_AHEAD: usize = 4;
         let current = item;
-        for item in (item + 1..self.exercise_list.len()).take(AHEAD) {
+        // A learner who works in Python may never reach the Rust exercises further on.
+        let is_python = self.exercise_list.exercise(current).is_python();
+        let ahead = if is_python { 1 } else { AHEAD };
+        for item in (item + 1..self.exercise_list.len()).take(ahead) {
             if self.exercise_list.exercise(item).is_stage() && item - current > PROJECT_AHEAD {
                 continue;
             }

@@ -100,6 +100,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         None => Scope::Changed,
     };
     let check_options = check::Options {
+        languages: check::languages(&course, terms),
         repeat: options.repeat,
         load: options.load,
         scope: scope.clone(),

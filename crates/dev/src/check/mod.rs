@@ -19,21 +19,21 @@ pub use cache::write::last_full_run;
 pub use finding::{Finding, Rule};
 pub use plan::Scope;
 pub use report::{Checked, Report};
-pub use select::{default_seed, select};
+pub use select::{default_seed, languages, select};
 pub use verify::shadowing::enabled_by_default as checks_shadowing_by_default;
 
 use std::cell::LazyCell;
 use std::path::Path;
-use verify::{calibration, expectations, run};
+use verify::{calibration, expectations, run, unittest_parity};
 
 use cache::fingerprint::Keys;
 use target::{ExerciseCheck, Target, TargetKind, TargetResult, TargetResults};
-use verify::cargo_parity::{CargoParity, ParityJob};
+use verify::cargo_parity::{CargoParity, ParityJob, ParityResult};
 use verify::run::{Item, RunOutput};
 
-use backlings_base::supervise::Supervisor;
+use backlings_base::supervise::{Supervisor, run_parallel};
 use backlings_course::causes::OTHER_FIX;
-use backlings_course::{BrokenExercise, Course, CourseError, Exercise, ExpectedFailure};
+use backlings_course::{BrokenExercise, Course, CourseError, Exercise, ExpectedFailure, Language};
 use backlings_judge::{EnvironmentError, Judge, unavailable};
 
 use verify::cpu_load::Load;
@@ -41,6 +41,8 @@ use verify::cpu_load::Load;
 /// Options for a check.
 #[derive(Clone, Debug)]
 pub struct Options {
+    /// The languages of the versions to check.
+    pub languages: Vec<Language>,
     /// How many times each solution is run.
     pub repeat: u32,
     /// Whether to keep every core busy during the check.
@@ -116,8 +118,11 @@ impl Checker<'_> {
         } else {
             LocalCache::open(self.state)
         };
-        let keys = Keys::new(self.course, self.judge.toolchain()?);
-        let variants: Vec<Exercise> = selected.iter().flat_map(|it| it.variants()).collect();
+        let variants = selected
+            .iter()
+            .flat_map(|it| it.variants_in(&options.languages));
+        let variants: Vec<Exercise> = variants.collect();
+        let keys = Keys::new(self.course, self.judge, &variants)?;
         let checks = variants.iter().map(|exercise| {
             let known = &match options.scope {
                 Scope::Records => TargetResults::new(),
@@ -138,7 +143,7 @@ impl Checker<'_> {
                 options.names,
             );
             if can_run(exercise) {
-                plan::schedule(&mut check, &keys.compiler, options);
+                plan::schedule(&mut check, keys.compiler(exercise), options);
             }
             check
         });
@@ -147,16 +152,16 @@ impl Checker<'_> {
         self.judge_scheduled(&mut checks, &keys, options, &cache, on);
         drop(load);
         if options.agree {
-            self.check_cargo_parity(&mut checks, options, &cache, on);
+            self.check_parity(&mut checks, options, &cache, on);
         }
         if options.write {
-            self.write(&checks, &keys.compiler)?;
+            self.write(&checks, &keys)?;
         }
-        let report = self.report(&checks, broken_exercises, whole, &keys.compiler, options);
+        let report = self.report(&checks, broken_exercises, whole, &keys, options);
         let complete = whole && selected.iter().all(|exercise| can_run(exercise));
         if full && complete && options.agree && report.findings().count() == 0 {
             if options.write {
-                self.write_full_run(&keys.compiler)?;
+                self.write_full_run(&keys.compilers())?;
             }
             cache.end_full_run();
         }
@@ -247,7 +252,7 @@ impl Checker<'_> {
     ) -> Option<TargetResult> {
         let mut result = TargetResult {
             key: target.key.clone(),
-            compiler: keys.compiler.clone(),
+            compiler: keys.compiler(exercise).into(),
             outcome: ExpectedFailure::new("passed", Vec::new()),
             findings: Vec::new(),
             cargo: false,
@@ -296,17 +301,14 @@ impl Checker<'_> {
         Some(result)
     }
 
-    /// Checks cargo parity for targets that have no other findings.
-    fn check_cargo_parity(
+    /// Compares the targets that have no other findings with `cargo test` or `python -m unittest`.
+    fn check_parity(
         &self,
         checks: &mut [ExerciseCheck<'_>],
         options: &Options,
         cache: &LocalCache,
         on: &mut dyn FnMut(Progress),
     ) {
-        let Ok(toolchain) = self.judge.toolchain() else {
-            return;
-        };
         let mut results: Vec<TargetResults> = checks.iter().map(|it| it.results.clone()).collect();
         let parity_jobs = checks.iter().enumerate().map(|(index, check)| ParityJob {
             index,
@@ -318,21 +320,8 @@ impl Checker<'_> {
             // `cargo test` can't run a stage, because nothing would build the project.
             .filter(|job| !job.exercise.is_stage())
             .collect();
-        if parity_jobs.is_empty() {
-            return;
-        }
-        let parity = CargoParity {
-            course: self.course,
-            supervisor: self.supervisor,
-            toolchain,
-            servers: self.judge.servers(),
-            state: self.state,
-            linker: self.judge.linker(),
-            unify_features: options.scope.is_sample(),
-            jobs: options.jobs,
-        };
         let (mut done, total) = (0, parity_jobs.iter().map(|it| it.versions.len()).sum());
-        parity.run(parity_jobs, &mut |comparisons| {
+        let mut apply = |command: &str, comparisons: Vec<ParityResult>| {
             for comparison in comparisons {
                 let results = &mut results[comparison.index];
                 if let Some(result) = results.get_mut(&comparison.kind) {
@@ -345,9 +334,31 @@ impl Checker<'_> {
                 cache.save(checks[comparison.index].exercise, results);
                 done += 1;
             }
-            let name = "cargo test".into();
+            let name = command.into();
             on(Progress { done, total, name });
+        };
+        let (python, rust): (Vec<_>, Vec<_>) = parity_jobs
+            .into_iter()
+            .partition(|job| job.exercise.is_python());
+        let work = |_, job: &ParityJob<'_>| Some(unittest_parity::run(self, job));
+        run_parallel(&python, options.jobs, &work, &mut |_, it| {
+            apply("unittest", it)
         });
+        if !rust.is_empty()
+            && let Ok(toolchain) = self.judge.toolchain()
+        {
+            let parity = CargoParity {
+                course: self.course,
+                supervisor: self.supervisor,
+                toolchain,
+                servers: self.judge.servers(),
+                state: self.state,
+                linker: self.judge.linker(),
+                unify_features: options.scope.is_sample(),
+                jobs: options.jobs,
+            };
+            parity.run(rust, &mut |it| apply("cargo test", it));
+        }
         for (check, results) in checks.iter_mut().zip(results) {
             check.results = results;
         }

@@ -3,6 +3,7 @@
 use backlings_course::causes::OTHER_FIX;
 use backlings_course::{BrokenExercise, Exercise, ExpectedFailures, HouseRule};
 
+use super::cache::fingerprint::Keys;
 use super::finding::{Finding, Rule};
 use super::lint::{figures, layout, metadata, prose, terms};
 use super::target::{ExerciseCheck, TargetKind};
@@ -44,8 +45,8 @@ pub struct Checked {
 }
 
 impl Checked {
-    /// Adds the result for another cause of the same incident.
-    fn add_cause(&mut self, other: Self) {
+    /// Adds the result for another cause or language of the same exercise.
+    fn add_variant(&mut self, other: Self) {
         self.findings.extend(other.findings);
         self.findings.sort();
         self.findings.dedup();
@@ -71,7 +72,7 @@ impl Checker<'_> {
         checks: &[ExerciseCheck<'_>],
         broken_exercises: &[&BrokenExercise],
         whole: bool,
-        compiler: &str,
+        keys: &Keys<'_>,
         options: &Options,
     ) -> Report {
         let topics = self.course.topics();
@@ -94,9 +95,9 @@ impl Checker<'_> {
             ));
         }
         for check in checks {
-            let checked = self.checked(check, compiler, options);
+            let checked = self.checked(check, keys.compiler(check.exercise), options);
             match exercises.last_mut() {
-                Some((_, last)) if last.name == checked.name => last.add_cause(checked),
+                Some((_, last)) if last.name == checked.name => last.add_variant(checked),
                 _ => exercises.push((check.exercise.topic_index, checked)),
             }
         }

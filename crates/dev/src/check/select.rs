@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
-use backlings_course::{BrokenExercise, Course, Exercise, Filter, no_match};
+use backlings_course::{BrokenExercise, Course, Exercise, Filter, Language, no_match};
 
 /// Returns the exercises that match the filters. A broken exercise can only be matched by name.
 pub fn select<'t>(
@@ -28,6 +28,12 @@ pub fn select<'t>(
         return Err(no_match(terms).into());
     }
     Ok((selected, broken_exercises))
+}
+
+/// Returns the languages whose versions the filters select.
+pub fn languages(course: &Course, terms: &[String]) -> Vec<Language> {
+    // `select` reports an invalid filter.
+    Filter::parse(terms, course).unwrap_or_default().languages()
 }
 
 /// Returns the default sampling seed: the commit hash, so that each commit gets a different sample.

@@ -160,7 +160,7 @@ impl<'a> ExerciseCheck<'a> {
                     own
                 }
                 // Prefer a result from the current compiler to one from another compiler.
-                (Some(own), _) if own.compiler == keys.compiler => own,
+                (Some(own), _) if own.compiler == keys.compiler(exercise) => own,
                 (own, verified) => verified.or(own)?,
             };
             Some((target.kind.clone(), result))
@@ -223,10 +223,11 @@ fn targets(
     for (name, files) in course.other_fixes(exercise)? {
         add(TargetKind::Wrong(name), files);
     }
-    if course.enforces(HouseRule::Style) {
+    if course.enforces(HouseRule::Style) && !exercise.is_python() {
         add(TargetKind::Lints, sources);
     }
     if names
+        && !exercise.is_python()
         && let Some(files) = super::verify::shadowing::with_shadowed_prelude(exercise, solution)
     {
         add(TargetKind::Names, files);

@@ -227,7 +227,7 @@ class Reporter(unittest.TestResult):
 
 def main() -> None:
     sys.stdout = sys.stderr = OUTPUT
-    sys.path[0] = DIRECTORY
+    sys.path[:] = [DIRECTORY, *filter(None, sys.path)]
     del sys.argv[1:]
     warnings.simplefilter("ignore")
     send("ready")

@@ -1,26 +1,60 @@
 //! The keys that identify verification records. They extend the judge's fingerprints with the house
 //! rules and the files of each target.
 
-use backlings_course::{ContentHash, Course, CourseError, Exercise, ExpectedFailure, File};
+use std::collections::{BTreeMap, BTreeSet};
+
+use backlings_course::{
+    ContentHash, Course, CourseError, Exercise, ExpectedFailure, File, Language,
+};
 use backlings_judge::fingerprint::{code, hash, text};
-use backlings_judge::{Fingerprints, Toolchain};
+use backlings_judge::{EnvironmentError, Fingerprints, Judge};
 
 use crate::check::target::TargetKind;
 
 /// Computes the record keys for one course.
 pub struct Keys<'a> {
-    /// The compiler version and host triple. A record stores them separately from its keys, so the
-    /// keys can be checked with any compiler.
-    pub compiler: String,
+    /// For each language that is being checked, the compiler's version and host triple, or the
+    /// interpreter's version. A record stores it separately from its keys, so the keys can be
+    /// checked with any compiler.
+    compilers: BTreeMap<Language, String>,
     fingerprints: Fingerprints<'a>,
 }
 
 impl<'a> Keys<'a> {
-    pub fn new(course: &'a Course, toolchain: &'a Toolchain) -> Self {
-        Self {
-            compiler: format!("{} {}", toolchain.version, toolchain.host),
-            fingerprints: Fingerprints::new(course, toolchain),
+    /// Looks up the compilers that `variants` need. A missing Python isn't an error here: checking
+    /// the records doesn't need it, and a verdict says how to install it.
+    pub fn new(
+        course: &'a Course,
+        judge: &Judge,
+        variants: &[Exercise],
+    ) -> Result<Self, EnvironmentError> {
+        let mut compilers = BTreeMap::new();
+        for language in BTreeSet::from_iter(variants.iter().map(|it| it.language)) {
+            let compiler = match language {
+                Language::Rust => {
+                    let toolchain = judge.toolchain()?;
+                    format!("{} {}", toolchain.version, toolchain.host)
+                }
+                Language::Python => judge.compiler(language).unwrap_or_default(),
+            };
+            compilers.insert(language, compiler);
         }
+        Ok(Self {
+            compilers,
+            fingerprints: Fingerprints::new(course),
+        })
+    }
+
+    /// Returns the compiler that judges `exercise`.
+    pub fn compiler(&self, exercise: &Exercise) -> &str {
+        self.compilers
+            .get(&exercise.language)
+            .map_or("", String::as_str)
+    }
+
+    /// Lists all of the compilers.
+    pub fn compilers(&self) -> String {
+        Vec::from_iter(self.compilers.values().map(String::as_str)).join(", ")
     }
 
     /// Hashes the inputs that all targets of an exercise share.

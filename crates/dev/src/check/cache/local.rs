@@ -75,5 +75,5 @@ fn path(dir: &Path, exercise: &Exercise) -> PathBuf {
     let cause = exercise
         .cause_name()
         .map_or(String::new(), |it| format!(".{it}"));
-    dir.join(format!("{}{cause}.json", exercise.name))
+    dir.join(format!("{}{cause}.json", exercise.version_key()))
 }

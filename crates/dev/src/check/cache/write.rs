@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use backlings_base::fs_util;
 use backlings_course::{Bundle, Exercise, LEGACY_RECORD_FILES, Record};
 
+use super::fingerprint::Keys;
 use super::record;
 use crate::check::target::ExerciseCheck;
 use crate::check::{CheckError, Checker, can_run};
@@ -26,12 +27,12 @@ impl Checker<'_> {
     pub(in crate::check) fn write(
         &self,
         checks: &[ExerciseCheck<'_>],
-        compiler: &str,
+        keys: &Keys<'_>,
     ) -> Result<(), CheckError> {
         for check in checks {
             let exercise = check.exercise;
             let known = self.course.record(exercise).ok().flatten();
-            let Some(record) = updated(known, check, compiler) else {
+            let Some(record) = updated(known, check, keys.compiler(exercise)) else {
                 continue;
             };
             let path = exercise.record_path();

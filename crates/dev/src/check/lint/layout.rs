@@ -1,6 +1,8 @@
 //! Checks the course's directories for missing and unexpected files.
 
-use backlings_course::{Course, Exercise, HouseRule, LEGACY_RECORD_FILES, RECORD_FILE, Topic};
+use backlings_course::{
+    Course, Exercise, HouseRule, LEGACY_RECORD_FILES, Language, RECORD_FILE, Topic, python,
+};
 use backlings_study::interview::design::Material;
 
 use super::prose::too_short;
@@ -80,20 +82,61 @@ pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
 pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let own = exercise.files.iter().map(String::as_str);
     let own = own.filter(|name| !exercise.is_seed(name));
-    let given = exercise.given.iter().map(String::as_str);
+    // A Python version's helper comes from the kit.
+    let given = exercise.given.iter().filter(|_| !exercise.is_python());
+    let (given, tests) = (given.map(String::as_str), exercise.tests_file());
     let [starters, references] = super::stage::diffs(course, exercise);
     let exercise_files: Vec<&str> = own
         .clone()
         .chain(given)
         .chain(starters.iter().map(String::as_str))
-        .chain(["tests.rs", "exercise.toml"])
+        .chain([&tests, "exercise.toml"])
         .collect();
     let solved = own.filter(|name| course.solution_dir_of(exercise, name) != exercise.dir());
     let solved = solved.chain(references.iter().map(String::as_str));
-    let solution_files: Vec<&str> = solved.chain(["after.md"]).collect();
-    let mut found = directory(course, &exercise.dir(), &exercise_files);
-    found.extend(directory(course, &exercise.solution_dir(), &solution_files));
+    let mut solution_files: Vec<&str> = solved.collect();
+    let mut found = directory(course, exercise, &exercise.dir(), &exercise_files);
+    if exercise.is_python() {
+        found.extend(around_python(course, exercise));
+    } else {
+        solution_files.push("after.md");
+    }
+    found.extend(directory(
+        course,
+        exercise,
+        &exercise.solution_dir(),
+        &solution_files,
+    ));
     found.extend(outside_causes(course, exercise));
+    found
+}
+
+/// Checks the files that a Python version needs outside its own directories. A Rust version's check
+/// covers the shared ones.
+fn around_python(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+    let helper = exercise
+        .given
+        .iter()
+        .map(|name| format!("{}/{name}", python::KIT));
+    let missing = helper.filter(|path| !course.bundle().contains(path));
+    let what = "file is missing: the tests import it, so copy it from the backlings repository";
+    let mut found: Vec<Finding> = missing
+        .map(|path| Finding::new(Rule::Files, path, what))
+        .collect();
+    if !exercise.has_version(Language::Rust) {
+        found.extend(directory(
+            course,
+            exercise,
+            &exercise.shared_dir(),
+            &["exercise.toml"],
+        ));
+        found.extend(directory(
+            course,
+            exercise,
+            &exercise.solution_root(),
+            &["after.md"],
+        ));
+    }
     found
 }
 
@@ -115,8 +158,9 @@ fn outside_causes(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         .collect()
 }
 
-/// Checks that `dir` contains exactly the `wanted` files. Wrong answers are checked elsewhere.
-fn directory(course: &Course, dir: &str, wanted: &[&str]) -> Vec<Finding> {
+/// Checks that `dir` contains exactly the `wanted` files. Wrong answers and the subdirectory of a
+/// Python version are checked elsewhere.
+fn directory(course: &Course, exercise: &Exercise, dir: &str, wanted: &[&str]) -> Vec<Finding> {
     let present = match course.bundle().list(dir) {
         Ok(present) => present,
         Err(error) => return vec![Finding::new(Rule::Files, dir, error.to_string())],
@@ -139,7 +183,12 @@ fn directory(course: &Course, dir: &str, wanted: &[&str]) -> Vec<Finding> {
             let is_record = name == RECORD_FILE || LEGACY_RECORD_FILES.contains(&name.as_str());
             let kept = is_record || name.starts_with("wrong/") && name.ends_with(".diff");
             let in_solution = dir.starts_with("solutions/");
-            !(in_solution && kept || wanted.contains(&name.as_str()))
+            let is_python = exercise.has_version(Language::Python)
+                && name
+                    .split('/')
+                    .next()
+                    .is_some_and(|it| [python::DIR, "__pycache__"].contains(&it));
+            !(in_solution && kept || is_python || wanted.contains(&name.as_str()))
         })
         .map(|path| {
             Finding::new(
