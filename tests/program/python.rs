@@ -40,6 +40,11 @@ fn course() -> TestProject {
         toml: toml.into(),
         ..rust
     }]);
+    let info = project.course_dir().join("info.toml");
+    write(
+        &info,
+        &format!("house_rules = []\n{}", fs::read_to_string(&info).unwrap()),
+    );
     for (path, text) in [
         (
             format!("{DIR}/double.py"),
@@ -450,7 +455,7 @@ fn deep_python_is_graded_only_on_request() {
             .args(options)
             .output()
             .unwrap();
-        stdout(&output) + &stderr(&output)
+        stdout(&output).replace('"', "") + &stderr(&output)
     };
     assert_contains(
         &verdicts(&[]),
