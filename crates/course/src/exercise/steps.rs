@@ -47,9 +47,11 @@ pub fn todos(source: &str) -> Vec<Step> {
     found
 }
 
-/// Returns the steps of a Python version, which raise `NotImplementedError`.
+/// Returns the steps of a Python version, which raise `NotImplementedError` with a message. Without
+/// one, it marks a placeholder that the tests replace, or an abstract method.
 fn not_implemented(source: &str) -> Vec<Step> {
     let calls = not_implemented_calls(source).into_iter();
+    let calls = calls.filter(|(arguments, _)| !arguments.is_empty());
     let steps = calls.map(|(arguments, message)| Step {
         line: source[..arguments.start].matches('\n').count() + 1,
         step: step(&message),
@@ -149,6 +151,14 @@ mod tests {
         assert_eq!(gap(&found[..2], 1), None);
         assert_eq!(gap(&found[1..], 1).unwrap().0, 5);
         assert_eq!(gap(&found[1..2], 2), None);
+    }
+
+    #[test]
+    fn python_steps_need_a_message() {
+        let source = "raise NotImplementedError\n# raise NotImplementedError(\"step 9: no\")\n    \
+            raise NotImplementedError(\n\"step 1: \" 'one'\n)\n";
+        let step = Some((1, "one".into()));
+        assert_eq!(not_implemented(source), [Step { line: 3, step }]);
     }
 
     #[test]
