@@ -43,8 +43,18 @@ pub fn lines(
         Completion::of(context.store.progress(), counted)
     };
     lines.push(format!("  {}", bar(done, total, page - 2, &style)));
-    if roadmap.skipped > 0 {
-        lines.push(format!("  {} skipped in this roadmap", roadmap.skipped));
+    let names = roadmap.blocks.iter().flat_map(|block| &block.exercises);
+    let skipped = names
+        .filter(|name| context.store.progress().is_skipped(name))
+        .count();
+    if skipped > 0 {
+        lines.push(format!("  {skipped} skipped in this roadmap"));
+    }
+    if roadmap.skipped > skipped {
+        lines.push(format!(
+            "  {} waiting for a server",
+            roadmap.skipped - skipped
+        ));
     }
     if let Some(note) = roadmap_note(context, roadmap.name) {
         lines.extend(text::wrap(&invocation::message(&note), page, "  ", "  "));
