@@ -100,6 +100,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         None => Scope::Changed,
     };
     let check_options = check::Options {
+        languages: check::languages(&course, terms),
         repeat: options.repeat,
         load: options.load,
         scope: scope.clone(),
@@ -229,8 +230,9 @@ fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<
         ));
         notes.extend(unseen.into_iter().filter(|_| verbose));
     }
-    if report.exercises.len() == course.exercises().len() {
-        let last = check::last_full_run(course.bundle()).unwrap_or_else(|| "never".into());
+    if report.exercises.len() == course.exercises().len()
+        && let Some(last) = check::last_full_run(course.bundle())
+    {
         notes.push(format!(
             "Last full run: {last} (`backlings dev check --full --write`)"
         ));

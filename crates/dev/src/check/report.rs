@@ -1,9 +1,9 @@
 //! Combines the results of the static checks and the judged targets into a report.
 
 use backlings_course::causes::OTHER_FIX;
-use backlings_course::{BrokenExercise, Course, Exercise, ExpectedFailures, HouseRule};
+use backlings_course::{BrokenExercise, Exercise, ExpectedFailures, HouseRule};
 
-use super::cache::proof::VerificationRecord;
+use super::cache::fingerprint::Keys;
 use super::finding::{Finding, Rule};
 use super::lint::{figures, layout, metadata, prose, terms};
 use super::target::{ExerciseCheck, TargetKind};
@@ -45,8 +45,8 @@ pub struct Checked {
 }
 
 impl Checked {
-    /// Adds the result for another cause of the same incident.
-    fn add_cause(&mut self, other: Self) {
+    /// Adds the result for another cause or language of the same exercise.
+    fn add_variant(&mut self, other: Self) {
         self.findings.extend(other.findings);
         self.findings.sort();
         self.findings.dedup();
@@ -72,7 +72,7 @@ impl Checker<'_> {
         checks: &[ExerciseCheck<'_>],
         broken_exercises: &[&BrokenExercise],
         whole: bool,
-        compiler: &str,
+        keys: &Keys<'_>,
         options: &Options,
     ) -> Report {
         let topics = self.course.topics();
@@ -95,9 +95,9 @@ impl Checker<'_> {
             ));
         }
         for check in checks {
-            let checked = self.checked(check, compiler, options);
+            let checked = self.checked(check, keys.compiler(check.exercise), options);
             match exercises.last_mut() {
-                Some((_, last)) if last.name == checked.name => last.add_cause(checked),
+                Some((_, last)) if last.name == checked.name => last.add_variant(checked),
                 _ => exercises.push((check.exercise.topic_index, checked)),
             }
         }
@@ -176,8 +176,7 @@ impl Checker<'_> {
             }),
             near_limit: near_limit.collect(),
             expected_failures,
-            unrecorded: can_run(exercise)
-                && self.proof(check, compiler).is_some_and(|(_, new)| new),
+            unrecorded: can_run(exercise) && self.is_unrecorded(check, compiler),
         }
     }
 
@@ -185,17 +184,17 @@ impl Checker<'_> {
     /// ones.
     fn stale(&self, exercise: &Exercise, seen: Option<&ExpectedFailures>) -> Option<Finding> {
         let seen = seen?;
-        let place = Course::expected_failures_path(exercise);
+        let place = exercise.record_path();
         let what = match self.course.expected_failures(exercise) {
             Ok(Some(known)) => format!(
-                "file is out of date ({}): run `backlings dev check --write` to update it",
+                "the expected failures are out of date ({}): run `backlings dev check --write` to update them",
                 known.difference(seen, exercise.varies)?
             ),
             Ok(None) if seen.wrong.is_empty() && !self.course.enforces(HouseRule::WrongAnswers) => {
                 return None;
             }
             Ok(None) => {
-                "file is missing: run `backlings dev check --write` to create it".to_string()
+                "the expected failures are missing: run `backlings dev check --write` to record them".to_string()
             }
             Err(error) => {
                 format!("{error}; run `backlings dev check --write` to regenerate the file")
@@ -216,6 +215,6 @@ fn unverified(check: &ExerciseCheck<'_>) -> Option<Finding> {
             stale.join(", "),
             check.exercise.name
         );
-        Finding::new(Rule::Record, VerificationRecord::path(check.exercise), what)
+        Finding::new(Rule::Record, check.exercise.record_path(), what)
     })
 }
