@@ -11,15 +11,20 @@ use super::Workspace;
 use super::files::Contents;
 
 impl Workspace {
-    /// Installs the missing files of the versions that are selected in `course`. Existing files are
-    /// never changed. An exercise that is new or has been renamed is left to `update`.
+    /// Installs the versions that are selected in `course` and that the workspace has never had.
+    /// Existing files are never changed. An exercise that is new or has been renamed is left to
+    /// `update`.
     ///
     /// # Errors
     /// Fails if a course file is unreadable or the workspace isn't writable.
     pub fn install_selected_versions(&self, course: &Course) -> anyhow::Result<()> {
-        let is_known = |it: &&Exercise| self.base_dir(&it.shared_dir()).is_dir();
+        // Every command does this, so it checks only the file that is installed last.
+        let is_missing = |it: &&Exercise| {
+            !self.base_dir(&it.dir()).join(it.tests_file()).exists()
+                && self.base_dir(&it.shared_dir()).is_dir()
+        };
         let selected = course.exercises().iter().filter(|it| it.is_python());
-        for exercise in selected.filter(is_known) {
+        for exercise in selected.filter(is_missing) {
             for file in self.starting_files(course, exercise)?.files {
                 let path = self.dir(exercise).join(&file.name);
                 if matches!(Contents::of(&path), Contents::Missing) && !path.is_symlink() {

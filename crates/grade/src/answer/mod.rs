@@ -248,12 +248,13 @@ impl<'a> Finder<'a> {
     /// Returns whether a lowercase path names no exercise, but could be an answer or a part of one.
     fn is_unclaimed_source(&self, path: &str) -> bool {
         let name = split(path).1;
+        let is_python_test = name.starts_with("test_") && name.ends_with(".py");
         self.extensions.contains(extension(name))
             && !["tests.rs", "cargo.toml"].contains(&name)
             && !self
                 .exercises
                 .contains_key(name.trim_end_matches(".rs").trim_end_matches(".py"))
-            && !(name.starts_with("test_") && name.ends_with(".py"))
+            && !is_python_test
             && !is_not_student_work(path)
             && !self.is_in_an_exercise(path)
     }
