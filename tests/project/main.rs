@@ -1,6 +1,6 @@
 //! Tests of the repository as a whole: the official course, the kit and the package.
 //!
-//! Tests whose names start with `deep_` belong to the deep tier; see CONTRIBUTING.md.
+//! Tests whose names start with `slow_` or `deep_` belong to those tiers; see CONTRIBUTING.md.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
@@ -12,8 +12,11 @@ mod install;
 mod kit;
 mod package;
 mod reference;
+#[cfg(unix)]
 #[path = "../common/skip.rs"]
 mod skip;
+#[cfg(unix)]
+mod stages;
 
 use std::collections::BTreeSet;
 use std::fs;
