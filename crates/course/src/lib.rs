@@ -41,8 +41,8 @@ pub use exercise::test_names::apparent_tests;
 pub(crate) use exercise::wrong_answer::NamedWrongAnswer;
 pub use exercise::wrong_answer::{WrongAnswer, WrongAnswerError};
 pub use exercise::{
-    BrokenExercise, Difficulty, Exercise, ExerciseKind, ExerciseLimits, causes, hint_steps,
-    incident, problem_text, steps,
+    BrokenExercise, Difficulty, Exercise, ExerciseKind, ExerciseLimits, Language, causes,
+    hint_steps, incident, problem_text, python, steps,
 };
 pub use figure::Figure;
 pub use filter::{COMPANIES, Filter, FilterError, Status, no_match};
@@ -147,11 +147,14 @@ impl Course {
         let known = self.faults.len();
         // Restart the search each time, because an exercise may include the solution of one that
         // was just dropped.
-        while let Some((at, error)) = self
-            .exercises
-            .iter()
-            .enumerate()
-            .find_map(|(at, exercise)| Some((at, self.original_files(exercise).err()?)))
+        while let Some((at, error)) =
+            self.exercises
+                .iter()
+                .enumerate()
+                .find_map(|(at, exercise)| {
+                    let mut versions = exercise.versions();
+                    Some((at, versions.find_map(|it| self.original_files(it).err())?))
+                })
         {
             let Exercise {
                 name, topic_index, ..
@@ -282,7 +285,8 @@ impl Course {
         let read = |name: &str| self.own_file(exercise, &exercise.dir(), name);
         let own = exercise.files.iter().map(|name| read(name));
         let given = exercise.given.iter().map(|name| self.given(exercise, name));
-        own.chain(given).chain([read("tests.rs")]).collect()
+        let tests = read(&exercise.tests_file());
+        own.chain(given).chain([tests]).collect()
     }
 
     /// Returns the code that the learner starts from. For a stage, that is the reference as of the
@@ -299,12 +303,14 @@ impl Course {
     /// authoritative list from the test binary.
     ///
     /// # Errors
-    /// Fails if `tests.rs` is unreadable.
+    /// Fails if the tests are unreadable.
     pub fn apparent_tests(&self, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
-        let tests = self.bundle.file(&exercise.dir(), "tests.rs")?;
-        Ok(apparent_tests(&escape_controls(&String::from_utf8_lossy(
-            &tests.bytes,
-        ))))
+        let tests = self.bundle.file(&exercise.dir(), &exercise.tests_file())?;
+        let tests = String::from_utf8_lossy(&tests.bytes);
+        Ok(match exercise.language {
+            Language::Rust => apparent_tests(&escape_controls(&tests)),
+            Language::Python => python::apparent_tests(&escape_controls(&tests)),
+        })
     }
 
     /// Returns the solution's version of each file that the learner edits, including the problem
@@ -376,7 +382,7 @@ impl Course {
     /// Returns the text to show after an exercise passes, or an empty string if there is none.
     pub fn after(&self, exercise: &Exercise) -> String {
         self.bundle
-            .file(&exercise.solution_dir(), "after.md")
+            .file(&exercise.afterword_dir(), "after.md")
             .map(|file| String::from_utf8_lossy(&file.bytes).into_owned())
             .unwrap_or_default()
     }

@@ -267,7 +267,10 @@ impl WorkerThread {
         /// A project's build is much larger, so it waits until the learner is about an hour away.
         const PROJECT_AHEAD: usize = 4;
         let current = item;
-        for item in (item + 1..self.exercise_list.len()).take(AHEAD) {
+        // A learner who works in Python may never reach the Rust exercises further on.
+        let is_python = self.exercise_list.exercise(current).is_python();
+        let ahead = if is_python { 1 } else { AHEAD };
+        for item in (item + 1..self.exercise_list.len()).take(ahead) {
             if self.exercise_list.exercise(item).is_stage() && item - current > PROJECT_AHEAD {
                 continue;
             }
@@ -303,11 +306,8 @@ impl WorkerThread {
 
     /// Rechecks items on all cores, skipping those that haven't changed since they passed.
     fn check(&self, id: u64, items: &[usize], cancel: &Cancel) -> Option<Vec<(usize, Checked)>> {
-        let Ok(toolchain) = self.judge.toolchain() else {
-            return Some(items.iter().map(|&item| (item, Checked::Unknown)).collect());
-        };
         let known = PassCache::open(&self.workspace.state());
-        let fingerprints = Fingerprints::new(self.exercise_list.course(), toolchain);
+        let fingerprints = Fingerprints::new(self.exercise_list.course());
         let work = |_, &item| self.check_one(item, &fingerprints, &known, cancel);
         let (mut found, total) = (Vec::new(), items.len());
         run_parallel(items, cores(), &work, &mut |index, (result, key)| {

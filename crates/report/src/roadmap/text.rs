@@ -4,11 +4,12 @@ use backlings_base::text;
 use backlings_study::plan::example_command;
 use backlings_study::{Completion, today};
 use backlings_ui::bar::bar;
-use backlings_ui::{Mark, Style, Tone, output};
+use backlings_ui::{Mark, Style, Tone, invocation, output};
 use backlings_workspace::{Context, LearnerSpeed};
 use jiff::civil::Date;
 
 use super::{BlockJson, ONGOING_PHASE, RoadmapJson};
+use crate::language::roadmap_note;
 use crate::plan::text::time_difference;
 
 pub fn lines(
@@ -42,8 +43,21 @@ pub fn lines(
         Completion::of(context.store.progress(), counted)
     };
     lines.push(format!("  {}", bar(done, total, page - 2, &style)));
-    if roadmap.skipped > 0 {
-        lines.push(format!("  {} skipped", roadmap.skipped));
+    let names = roadmap.blocks.iter().flat_map(|block| &block.exercises);
+    let skipped = names
+        .filter(|name| context.store.progress().is_skipped(name))
+        .count();
+    if skipped > 0 {
+        lines.push(format!("  {skipped} skipped in this roadmap"));
+    }
+    if roadmap.skipped > skipped {
+        lines.push(format!(
+            "  {} waiting for a server",
+            roadmap.skipped - skipped
+        ));
+    }
+    if let Some(note) = roadmap_note(context, roadmap.name) {
+        lines.extend(text::wrap(&invocation::message(&note), page, "  ", "  "));
     }
     if let Some(standing) = &roadmap.standing {
         lines.push(format!("  {}", style.paint(Tone::Info, standing)));
