@@ -1,0 +1,25 @@
+from string import ascii_lowercase
+
+from practice import Problem, TestCase, cases
+
+check = Problem(__file__, "firstUniqChar").check
+
+
+class Tests(TestCase):
+    def test_finds_the_first_unique_letter(self):
+        check("z", expected=0)
+        check("seasons", expected=1)
+        check("aazb", expected=2)
+
+    def test_no_unique_letter(self):
+        check("abab", expected=-1)
+        check("aaa", expected=-1)
+
+    def test_matches_brute_force_on_random_strings(self):
+        for rng, size in cases(300, 12):
+            s = "".join(rng.choices("abcdz", k=size))
+            check(s, expected=min((s.index(c) for c in s if s.count(c) == 1), default=-1))
+
+    def test_long_string_is_fast_enough(self):
+        s = "".join(letter * 12_000 for letter in ascii_lowercase[:25])
+        check(s + "z", expected=300_000, seconds=1)

@@ -1,0 +1,30 @@
+from itertools import combinations
+
+from practice import Problem, TestCase, cases
+
+check = Problem(__file__, "isIsomorphic").check
+
+
+class Tests(TestCase):
+    def test_accepts_a_consistent_mapping(self):
+        check("noon", "deed", expected=True)
+        check("ab", "ba", expected=True)
+        check("aA 1~", "A.a1 ", expected=True)
+
+    def test_a_character_maps_to_only_one(self):
+        check("cc", "ab", expected=False)
+        check("abab", "cddc", expected=False)
+
+    def test_two_characters_cannot_share_one(self):
+        check("ab", "cc", expected=False)
+
+    def test_matches_brute_force_on_random_strings(self):
+        for rng, size in cases(400, 7):
+            s, t = ("".join(rng.choices("abA", k=size)) for _ in range(2))
+            pairs = combinations(range(size), 2)
+            check(s, t, expected=all((s[i] == s[j]) == (t[i] == t[j]) for i, j in pairs))
+
+    def test_long_strings_are_fast_enough(self):
+        s = "".join(map(chr, range(25, 125))) * 500
+        check(s, s[::-1], expected=True, seconds=1)
+        check(s, s[:-1] + "a", expected=False, seconds=1)
