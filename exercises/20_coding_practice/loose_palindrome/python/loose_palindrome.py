@@ -1,0 +1,19 @@
+"""Valid Palindrome
+
+People type the same code or name with different spaces, dashes and capitalization. Return whether
+`s` reads the same forward and backward once you ignore those differences.
+
+1. Only letters and digits count. If there are none, return `True`.
+2. Letters are compared case-insensitively. A digit equals only itself.
+3. `s` has 1 to 200,000 printable ASCII characters. Use O(n) time, and aim for O(1) space.
+
+Example: `"Was it a rat I saw?"` is a palindrome. `"1a2"` is not.
+
+How it's tested: examples and random strings are checked by reversing a cleaned-up copy. A string of
+200,000 characters must take less than a second of CPU time.
+"""
+
+
+class Solution:
+    def isPalindrome(self, s: str) -> bool:
+        raise NotImplementedError("step 1: move two pointers inward, skipping punctuation")
