@@ -1,0 +1,24 @@
+"""Linked List Cycle
+
+One redirect leads to another, which leads to another. Does the sequence ever end? Return whether
+the linked list has a cycle, so that following `next` never reaches `None`.
+
+1. The cycle doesn't have to include the head, and a node may link to itself.
+2. The list has 0 to 40,000 nodes. Values are between -100,000 and 100,000, and they may repeat.
+3. Use O(n) time. Aim for O(1) space, without modifying the list.
+
+Example: if the last node of `3 -> 5 -> 8` links back to the 5, the result is `True`. The tests show
+this as `pos` 1, the index that the last node links to. A `pos` of -1 means no cycle.
+
+How it's tested: the tests cover every shape of up to 12 nodes. A list of 40,000 nodes must take
+less than a second of CPU time.
+"""
+
+from typing import Optional
+
+from practice import ListNode
+
+
+class Solution:
+    def hasCycle(self, head: Optional[ListNode]) -> bool:
+        raise NotImplementedError("step 1: advance a slow and a fast pointer")
