@@ -1,0 +1,38 @@
+from practice import Problem, TestCase, cases
+
+check = Problem(__file__, "floodFill").check
+
+
+def brute_force(image, sr, sc, color):
+    same = [(r, c) for r, row in enumerate(image) for c, x in enumerate(row) if x == image[sr][sc]]
+    region = {(sr, sc)}
+    for _ in same:
+        region |= {(r, c) for r, c in same for y, x in region if abs(r - y) + abs(c - x) == 1}
+    return [
+        [color if (r, c) in region else x for c, x in enumerate(row)] for r, row in enumerate(image)
+    ]
+
+
+class Tests(TestCase):
+    def test_does_not_spread_diagonally(self):
+        check(
+            [[1, 1, 0], [0, 1, 0], [1, 0, 0]], 0, 0, 7, expected=[[7, 7, 0], [0, 7, 0], [1, 0, 0]]
+        )
+
+    def test_does_not_wrap_around(self):
+        check([[1, 0, 1]], 0, 0, 2, expected=[[2, 0, 1]])
+        check([[1], [0], [1]], 0, 0, 2, expected=[[2], [0], [1]])
+
+    def test_new_color_may_equal_the_old_one(self):
+        check([[3, 3], [3, 0]], 0, 1, 3, expected=[[3, 3], [3, 0]])
+
+    def test_matches_brute_force_on_random_images(self):
+        for rng, width in cases(150, 5):
+            image = [rng.choices([0, 0, 0, 1, 2], k=width) for _ in range(rng.randint(1, 4))]
+            args = image, rng.randrange(len(image)), rng.randrange(width), rng.randint(1, 3)
+            check(*args, expected=brute_force(*args))
+
+    def test_large_regions_are_fast_enough(self):
+        check([[0] * 150] * 150, 0, 0, 2, expected=[[2] * 150] * 150, seconds=1)
+        maze = [[0] * 150, [1] * 149 + [0], [0] * 150, [0] + [1] * 149] * 37
+        check(maze, 147, 0, 2, expected=[[x or 2 for x in row] for row in maze], seconds=1)
