@@ -1,0 +1,29 @@
+"""Rank from Stream
+
+A leaderboard receives scores one at a time, and players keep asking where they stand. Implement
+`StreamRank`.
+
+1. `track` records a score. A score that is recorded several times counts each time.
+2. `getRankOfNumber` returns the number of recorded scores that are less than or equal to `x`, which
+   doesn't have to be one of them.
+3. Scores are between 0 and 50,000. Each method is called up to 15,000 times.
+4. A query must not scan or sort the scores. Aim for O(log n) time per call when the scores arrive
+   in random order. A sorted list with `bisect` passes, but try a binary search tree that stores
+   subtree sizes. You don't have to balance it.
+
+Example: after tracking 50, 20, 70 and 50, the rank of 50 is 3, and the rank of 19 is 0.
+
+How it's tested: sequences of calls are compared with a model. 30,000 calls with random scores must
+take less than two seconds of CPU time.
+"""
+
+
+class StreamRank:
+    def __init__(self) -> None:
+        raise NotImplementedError("step 1: start with an empty tree")
+
+    def track(self, x: int) -> None:
+        raise NotImplementedError("step 2: insert the score and update the sizes on its path")
+
+    def getRankOfNumber(self, x: int) -> int:
+        raise NotImplementedError("step 3: add up the sizes that the search skips")
