@@ -1,0 +1,41 @@
+from itertools import product
+
+from practice import Problem, TestCase, cases
+
+check = Problem(__file__, "numIslands").check
+
+
+def grid(*rows):
+    return [list(row) for row in rows]
+
+
+def brute_force(cells):
+    islands = []
+    for r, c in product(range(len(cells)), range(len(cells[0]))):
+        if cells[r][c] == "1":
+            touched = [island for island in islands if island & {(r - 1, c), (r, c - 1)}]
+            islands = [island for island in islands if island not in touched]
+            islands.append({(r, c)}.union(*touched))
+    return len(islands)
+
+
+class Tests(TestCase):
+    def test_follows_all_four_directions(self):
+        check(grid("0"), expected=0)
+        check(grid("1"), expected=1)
+        check(grid("00101", "10111", "11100"), expected=1)
+
+    def test_diagonal_cells_are_not_connected(self):
+        check(grid("110", "010", "101"), expected=3)
+
+    def test_map_does_not_wrap_around(self):
+        check(grid("101", "000", "101"), expected=4)
+
+    def test_matches_brute_force_on_random_grids(self):
+        for rng, size in cases(150, 7):
+            cells = [rng.choices("00111", k=size) for _ in range(rng.randint(1, 7))]
+            check(cells, expected=brute_force(cells))
+
+    def test_large_grids_are_fast_enough(self):
+        check(grid(*["1" * 140] * 140), expected=1, seconds=1)
+        check(grid(*["10" * 70, "01" * 70] * 70), expected=9_800, seconds=1)

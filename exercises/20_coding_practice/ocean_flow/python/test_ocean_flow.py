@@ -1,0 +1,40 @@
+from itertools import product
+
+from practice import Problem, TestCase, any_order, cases
+
+check = Problem(__file__, "pacificAtlantic").check
+
+
+def reaches_both(heights, start):
+    rows, columns, cells = len(heights), len(heights[0]), [start]
+    for r, c in cells:
+        for y, x in (r + 1, c), (r, c + 1), (r - 1, c), (r, c - 1):
+            if 0 <= y < rows and 0 <= x < columns and heights[y][x] <= heights[r][c]:
+                if (y, x) not in cells:
+                    cells.append((y, x))
+    ys, xs = zip(*cells)
+    return (0 in ys or 0 in xs) and (rows - 1 in ys or columns - 1 in xs)
+
+
+class Tests(TestCase):
+    def test_single_row_touches_both_oceans(self):
+        check([[0]], expected=[[0, 0]])
+        check([[3, 1, 2]], expected=any_order([[0, 0], [0, 1], [0, 2]]))
+
+    def test_water_flows_downhill(self):
+        check([[1, 2], [4, 3]], expected=any_order([[0, 1], [1, 0], [1, 1]]))
+
+    def test_water_crosses_level_ground(self):
+        check([[0, 0], [0, 0]], expected=any_order([[0, 0], [0, 1], [1, 0], [1, 1]]))
+
+    def test_matches_brute_force_on_random_maps(self):
+        for rng, size in cases(120, 6):
+            heights = [rng.choices(range(4), k=size) for _ in range(rng.randint(1, 6))]
+            cells = product(range(len(heights)), range(size))
+            both = [list(cell) for cell in cells if reaches_both(heights, cell)]
+            check(heights, expected=any_order(both))
+
+    def test_large_map_is_fast_enough(self):
+        heights = [[0] * 99 + [1]] * 99 + [[1] * 100]
+        coast = [[r, 99] for r in range(99)] + [[99, c] for c in range(100)]
+        check(heights, expected=any_order(coast), seconds=1)

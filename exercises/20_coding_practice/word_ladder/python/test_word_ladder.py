@@ -1,0 +1,44 @@
+from itertools import product
+
+from practice import Problem, TestCase, cases
+
+check = Problem(__file__, "ladderLength").check
+
+
+def all_words(letters, length):
+    return ["".join(word) for word in product(letters, repeat=length)]
+
+
+def brute_force(begin, end, words):
+    reached = {begin}
+    for length in range(2, len(words) + 2):
+        reached = {b for a in reached for b in words if sum(map(str.__ne__, a, b)) == 1}
+        if end in reached:
+            return length
+    return 0
+
+
+class Tests(TestCase):
+    def test_counts_both_ends(self):
+        check("a", "z", ["a", "z"], expected=2)
+        check("cat", "dog", ["cot", "cog", "dog"], expected=4)
+
+    def test_last_word_must_be_in_the_list(self):
+        check("cat", "dog", ["cot", "cog"], expected=0)
+
+    def test_each_step_replaces_one_letter(self):
+        check("ab", "ba", ["ba"], expected=0)
+        check("hot", "dog", ["hot", "dog"], expected=0)
+
+    def test_matches_brute_force_on_random_lists(self):
+        for rng, size in cases(150, 14, min_size=2):
+            words = rng.sample(all_words("amz", 3), size)
+            begin, end = rng.sample(words, 2)
+            words = words[rng.randrange(2) :]
+            check(begin, end, words, expected=brute_force(begin, end, words))
+
+    def test_long_list_is_fast_enough(self):
+        words = (
+            all_words("efghijk", 5)[:10_000] + all_words("abcd", 5) + ["ddddz", "dddzz", "ddzzz"]
+        )
+        check("aaaaa", "ddzzz", words, expected=8, seconds=1)
