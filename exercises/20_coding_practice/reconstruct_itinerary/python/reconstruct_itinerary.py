@@ -1,0 +1,24 @@
+"""Reconstruct Itinerary
+
+A traveler has a pile of one-way tickets and has forgotten their order. Each ticket is a pair
+`[from, to]` of different airports. Return the airports in the order in which they are visited.
+
+1. The itinerary starts at `"JFK"` and uses every ticket exactly once. At least one such itinerary
+   exists.
+2. If several itineraries are possible, return the lexicographically smallest list.
+3. There are 1 to 20,000 tickets, and some may be identical. Airports have three uppercase letters.
+4. Use O(n log n) time for n tickets.
+
+Example: `[["JFK", "BOS"], ["JFK", "SEA"], ["SEA", "JFK"]]` returns `["JFK", "SEA", "JFK", "BOS"]`.
+Flying to BOS first would leave two tickets unused.
+
+How it's tested: examples and random inputs are checked against a brute-force solution. An input
+with 16,001 tickets must take less than a second of CPU time. Recursion is fine.
+"""
+
+
+class Solution:
+    def findItinerary(self, tickets: list[list[str]]) -> list[str]:
+        raise NotImplementedError(
+            "step 1: use up tickets depth first, and record an airport when it has none left"
+        )

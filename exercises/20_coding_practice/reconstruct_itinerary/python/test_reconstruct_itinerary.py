@@ -1,0 +1,47 @@
+from itertools import product
+
+from practice import Problem, TestCase, cases
+
+check = Problem(__file__, "findItinerary").check
+
+
+def tickets_for(route):
+    return list(zip(route, route[1:]))
+
+
+def routes(tickets, airport):
+    if not tickets:
+        yield [airport]
+    for i, (source, target) in enumerate(tickets):
+        if source == airport:
+            for rest in routes(tickets[:i] + tickets[i + 1 :], target):
+                yield [airport, *rest]
+
+
+class Tests(TestCase):
+    def test_prefers_the_smallest_itinerary(self):
+        route = ["JFK", "BOS", "JFK", "SEA", "JFK"]
+        check(tickets_for(route)[::-1], expected=route)
+
+    def test_saves_a_dead_end_for_last(self):
+        check(
+            [["JFK", "BOS"], ["JFK", "SEA"], ["SEA", "JFK"]], expected=["JFK", "SEA", "JFK", "BOS"]
+        )
+
+    def test_uses_identical_tickets(self):
+        check(tickets_for(["JFK", "SEA"] * 2), expected=["JFK", "SEA"] * 2)
+
+    def test_matches_brute_force_on_random_tickets(self):
+        for rng, size in cases(200, 9):
+            route = ["JFK"]
+            for _ in range(size):
+                route.append(
+                    rng.choice([a for a in ("ATL", "BOS", "JFK", "SEA") if a != route[-1]])
+                )
+            tickets = rng.sample(tickets_for(route), size)
+            check(tickets, expected=min(routes(tickets, "JFK")))
+
+    def test_many_tickets_are_fast_enough(self):
+        codes = map("".join, product("BCDEFGHILMNOPQRSTUVW", repeat=3))
+        route = [airport for code in codes for airport in ("JFK", code)] + ["JFK", "AAA"]
+        check(tickets_for(route)[::-1], expected=route, seconds=1)

@@ -1,0 +1,41 @@
+from itertools import permutations
+from math import inf
+
+from practice import Problem, TestCase, cases
+
+check = Problem(__file__, "networkDelayTime").check
+
+
+def brute_force(times, n, k):
+    arrival = [0 if host in (0, k) else inf for host in range(n + 1)]
+    for source, target, delay in times * n:
+        arrival[target] = min(arrival[target], arrival[source] + delay)
+    return -1 if inf in arrival else max(arrival)
+
+
+class Tests(TestCase):
+    def test_waits_for_the_last_host(self):
+        check([[2, 1, 5], [2, 3, 2]], 3, 2, expected=5)
+        check([[1, 2, 0], [2, 1, 0]], 2, 1, expected=0)
+
+    def test_longer_path_can_be_faster(self):
+        check([[1, 2, 3], [2, 3, 1], [1, 3, 9]], 3, 1, expected=4)
+
+    def test_some_hosts_are_unreachable(self):
+        check([[1, 2, 1]], 2, 2, expected=-1)
+        check([[1, 2, 1]], 3, 1, expected=-1)
+
+    def test_matches_brute_force_on_random_networks(self):
+        for rng, n in cases(200, 7, min_size=2):
+            pairs = permutations(range(1, n + 1), 2)
+            times = [[a, b, rng.randrange(20)] for a, b in pairs if rng.random() < 0.6] or [
+                [1, 2, 0]
+            ]
+            rng.shuffle(times)
+            k = rng.randint(1, n)
+            check(times, n, k, expected=brute_force(times, n, k))
+
+    def test_large_network_is_fast_enough(self):
+        times = [[host, host + 2, 100] for host in range(9_998, 0, -1)]
+        times += [[host, host + 1, 1] for host in range(9_999, 0, -1)]
+        check(times, 10_000, 1, expected=9_999, seconds=1)
