@@ -1,0 +1,30 @@
+from math import inf
+
+from practice import Problem, TestCase, cases
+
+check = Problem(__file__, "eraseOverlapIntervals").check
+
+
+def most_kept(intervals, free_at=-inf):
+    return max((1 + most_kept(intervals, e) for s, e in intervals if s >= free_at), default=0)
+
+
+class Tests(TestCase):
+    def test_bookings_may_touch(self):
+        check([[1, 2], [2, 3]], expected=0)
+        check([[-50_000, 50_000]], expected=0)
+
+    def test_identical_bookings_overlap(self):
+        check([[1, 2]] * 3, expected=2)
+
+    def test_keeps_as_many_as_possible(self):
+        check([[4, 7], [0, 9], [3, 5], [1, 4]], expected=2)
+
+    def test_matches_brute_force_on_random_bookings(self):
+        for rng, size in cases(250, 10):
+            intervals = [[s, s + rng.randint(1, 6)] for s in rng.choices(range(-8, 8), k=size)]
+            check(intervals, expected=size - most_kept(intervals))
+
+    def test_many_bookings_are_fast_enough(self):
+        starts = [i * 7_919 % 30_000 for i in range(30_000)]
+        check([[start, start + 2] for start in starts], expected=15_000, seconds=1)

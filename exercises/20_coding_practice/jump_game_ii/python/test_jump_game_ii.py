@@ -1,0 +1,34 @@
+from math import inf
+
+from practice import Problem, TestCase, cases
+
+check = Problem(__file__, "jump").check
+
+
+def brute_force(nums):
+    jumps = [0]
+    for j in range(1, len(nums)):
+        jumps.append(min((jumps[i] + 1 for i in range(j) if i + nums[i] >= j), default=inf))
+    return jumps[-1]
+
+
+class Tests(TestCase):
+    def test_single_element_needs_no_jump(self):
+        check([0], expected=0)
+        check([5], expected=0)
+
+    def test_range_may_extend_past_the_end(self):
+        check([1_000, 0, 0], expected=1)
+
+    def test_longest_jump_is_not_always_best(self):
+        check([2, 4, 1, 0, 0, 7], expected=2)
+
+    def test_matches_brute_force_on_random_lists(self):
+        for rng, size in cases(300, 14):
+            nums = rng.choices([0, 1, 1, 2, 2, 3, 5], k=size)
+            if brute_force(nums) < inf:
+                check(nums, expected=brute_force(nums))
+
+    def test_long_lists_are_fast_enough(self):
+        check([1] * 30_000, expected=29_999, seconds=1)
+        check([1_000] * 100_000, expected=100, seconds=1)
