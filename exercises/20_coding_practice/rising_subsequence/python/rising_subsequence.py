@@ -1,0 +1,22 @@
+"""Longest Increasing Subsequence
+
+Numbered messages have arrived out of order. How many of them can stay in place if you move the
+others? Return the length of the longest increasing subsequence (LIS) of `nums`.
+
+1. A subsequence omits any number of elements and keeps the rest in order.
+2. Each of its elements must be strictly greater than the previous one.
+3. There are 1 to 20,000 numbers between -10,000 and 10,000.
+4. Take O(n log n) time. The O(n²) solution is a good first step, but it is too slow here.
+
+Example: `lengthOfLIS([5, 6, 1, 2, 9, 3, 4])` returns 4, for the subsequence 1, 2, 3, 4.
+
+How it's tested: examples and random lists are checked against a brute-force solution. A list of
+20,000 numbers must take less than a second of CPU time.
+"""
+
+
+class Solution:
+    def lengthOfLIS(self, nums: list[int]) -> int:
+        raise NotImplementedError(
+            "step 1: keep the subsequence of each length that is easiest to extend"
+        )
