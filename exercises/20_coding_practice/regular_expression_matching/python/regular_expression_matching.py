@@ -1,0 +1,23 @@
+"""Regular Expression Matching
+
+A log viewer lets users filter lines with simple regular expressions, and no pattern may be able to
+hang the server. Return whether the pattern `p` matches the entire text `s`.
+
+1. A lowercase letter matches itself, and a `.` matches any one letter.
+2. A `*` means zero or more repetitions of the letter or `.` before it, and it always follows one.
+   So `b*` matches "", "b" and "bbb", and `.*` matches any text.
+3. The text and the pattern each have 1 to 25 characters.
+4. Aim for O(m n) time. Plain backtracking is too slow, and that includes the `re` module.
+
+Example: "error" matches `er*.r` and `x*e.*r`, but not `er*`.
+
+How it's tested: examples and random patterns are checked against `re.fullmatch`. A pattern with 11
+stars must take less than 0.25 seconds of CPU time.
+"""
+
+
+class Solution:
+    def isMatch(self, s: str, p: str) -> bool:
+        raise NotImplementedError(
+            "step 1: decide which prefixes of the text match each prefix of the pattern"
+        )
