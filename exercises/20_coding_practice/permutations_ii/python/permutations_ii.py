@@ -1,0 +1,19 @@
+"""Permutations II
+
+A test replays a list of events in every possible order. Some events are identical, and swapping two
+of those doesn't make a new test. Return every distinct permutation of `nums`.
+
+1. Each permutation appears exactly once. The permutations may be in any order.
+2. There are 1 to 10 unsorted values between -10 and 10.
+3. Don't generate all n! orderings and remove the duplicates later.
+
+Example: `permuteUnique([8, 3, 8])` returns `[[3, 8, 8], [8, 3, 8], [8, 8, 3]]`.
+
+How it's tested: examples and random lists are checked against a brute-force solution. A list of 10
+values with only 90 distinct permutations must take less than 0.1 seconds of CPU time.
+"""
+
+
+class Solution:
+    def permuteUnique(self, nums: list[int]) -> list[list[int]]:
+        raise NotImplementedError("step 1: try each distinct remaining value in each position")

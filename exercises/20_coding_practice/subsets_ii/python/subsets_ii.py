@@ -1,0 +1,22 @@
+"""Subsets II
+
+A store wants to list every bundle that it could make from the items on a shelf. Identical items are
+interchangeable. Return every distinct subset of `nums`, including the empty one.
+
+1. A subset may contain a value as many times as `nums` does.
+2. Each subset appears exactly once. The subsets, and the values in each, may be in any order.
+3. There are 1 to 24 unsorted values between -10 and 10, and at most 1,024 distinct subsets.
+4. Don't generate all 2^n subsets and remove the duplicates later.
+
+Example: `[7, 4, 7]` has the subsets `[]`, `[4]`, `[4, 7]`, `[4, 7, 7]`, `[7]` and `[7, 7]`.
+
+How it's tested: examples and random lists are checked against a brute-force solution. A list of 24
+values with few distinct subsets must take less than 0.25 seconds of CPU time.
+"""
+
+
+class Solution:
+    def subsetsWithDup(self, nums: list[int]) -> list[list[int]]:
+        raise NotImplementedError(
+            "step 1: extend the current subset with each distinct remaining value"
+        )
