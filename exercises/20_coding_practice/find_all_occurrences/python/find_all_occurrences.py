@@ -1,0 +1,22 @@
+"""Find All Occurrences of a Pattern
+
+An intrusion detection system searches network traffic for a known signature. An attacker controls
+the traffic, so the search has to be fast even in the worst case. Return every index of `text` at
+which `pattern` starts, in ascending order.
+
+1. Occurrences may overlap. If there are none, return an empty list.
+2. Both lists have 1 to 100,000 byte values from 0 to 255. The pattern may be longer than the text.
+3. Take O(n + m) time for a text of length n and a pattern of length m.
+
+Example: `findAll([9, 1, 2, 1, 2, 1], [1, 2, 1])` returns `[1, 3]`.
+
+How it's tested: examples and random lists are checked against a brute-force solution. A repetitive
+text of 100,000 bytes with a pattern of 50,000 must take less than two seconds of CPU time.
+"""
+
+
+class Solution:
+    def findAll(self, text: list[int], pattern: list[int]) -> list[int]:
+        raise NotImplementedError(
+            "step 1: after a mismatch, reuse the part that has already matched"
+        )

@@ -1,0 +1,28 @@
+from practice import Problem, TestCase, cases
+
+check = Problem(__file__, "findAll").check
+
+
+class Tests(TestCase):
+    def test_finds_every_occurrence(self):
+        check([0, 255, 7, 0, 255], [0, 255], expected=[0, 3])
+
+    def test_no_occurrence(self):
+        check([1, 2], [2, 1], expected=[])
+        check([1], [1, 1], expected=[])
+
+    def test_occurrences_may_overlap(self):
+        check([9, 1, 2, 1, 2, 1], [1, 2, 1], expected=[1, 3])
+        check([1, 1, 2, 1, 1, 1, 2, 1, 1, 1], [1, 1, 2, 1, 1, 1], expected=[0, 4])
+
+    def test_matches_brute_force_on_random_lists(self):
+        for rng, size in cases(500, 7):
+            pattern, text = rng.choices([0, 0, 1], k=size), []
+            for _ in range(5):
+                text += pattern[: rng.randint(1, size)] + rng.choice([[], [], [0], [1]])
+            starts = [i for i in range(len(text)) if text[i : i + size] == pattern]
+            check(text, pattern, expected=starts)
+
+    def test_repetitive_text_is_fast_enough(self):
+        check([7] * 100_000, [7] * 50_000, expected=list(range(50_001)), seconds=2)
+        check([7] * 100_000, [7] * 25_000 + [8] + [7] * 24_999, expected=[], seconds=2)
