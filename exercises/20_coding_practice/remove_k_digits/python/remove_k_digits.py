@@ -1,0 +1,22 @@
+"""Remove K Digits
+
+In a puzzle game, the player crosses out digits of a long number to make it as small as possible.
+Remove exactly `k` digits from `num`, and return the smallest possible result as a string.
+
+1. The remaining digits keep their original order.
+2. The result has no leading zeros, and dropping them doesn't count toward `k`. If the result is
+   zero or no digits are left, return `"0"`.
+3. `num` has 1 to 100,000 digits and no leading zeros, and `k` is between 1 and its length. Recent
+   versions of Python reject `int(text)` for more than 4,300 digits, so work with strings.
+4. Use O(n) time for any `k`.
+
+Example: `removeKdigits("52719", 2)` returns `"219"`.
+
+How it's tested: examples and random numbers are checked against a brute-force solution. A number
+with 100,000 digits must take less than a second of CPU time.
+"""
+
+
+class Solution:
+    def removeKdigits(self, num: str, k: int) -> str:
+        raise NotImplementedError("step 1: remove digits that precede a smaller digit")
