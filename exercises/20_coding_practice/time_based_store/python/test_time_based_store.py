@@ -1,0 +1,42 @@
+from bisect import bisect_left
+from collections import defaultdict
+
+from practice import Design, TestCase, cases
+
+
+class Model:
+    def __init__(self):
+        self.versions = defaultdict(lambda: [(0, "")])
+
+    def set(self, key, value, timestamp):
+        self.versions[key].append((timestamp, value))
+
+    def get(self, key, timestamp):
+        versions = self.versions[key]
+        return versions[bisect_left(versions, (timestamp + 1,)) - 1][1]
+
+
+check = Design(__file__, "TimeMap", Model).check
+
+
+class Tests(TestCase):
+    def test_returns_the_latest_version_at_that_time(self):
+        steps = [("set", "mode", "a", 10), ("set", "mode", "b", 20)]
+        check([], steps + [("get", "mode", time) for time in (10, 15, 20, 25)])
+
+    def test_returns_an_empty_string_without_a_version(self):
+        check([], [("get", "mode", 1), ("set", "mode", "a", 10), ("get", "mode", 9)])
+
+    def test_matches_the_model_on_random_operations(self):
+        for rng, size in cases(150, 15):
+            steps = []
+            for time in sorted(rng.sample(range(1, 30), size)):
+                steps.append(("set", rng.choice("ab"), rng.choice("uvwxyz"), time))
+                steps.append(("get", rng.choice("ab"), rng.randint(1, 30)))
+            check([], steps)
+
+    def test_long_history_is_fast_enough(self):
+        steps = []
+        for i in range(1, 25_001):
+            steps += [("set", "a", str(i), i * 10), ("get", "a", i * 5 if i % 100 else 10**7 - i)]
+        check([], steps, seconds=1)
