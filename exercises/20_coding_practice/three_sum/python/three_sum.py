@@ -1,0 +1,21 @@
+"""3Sum
+
+An auditor is looking for three ledger entries that cancel each other out. Return all triplets of
+values in `nums` that add up to 0.
+
+1. The three values must come from three different indexes.
+2. Report each combination of values only once. The triplets, and the values within each triplet,
+   may be in any order.
+3. There are 3 to 3,000 values between -100,000 and 100,000.
+4. Use O(n^2) time.
+
+Example: `threeSum([2, -1, 0, -1, -2])` returns `[[-2, 0, 2], [-1, -1, 2]]`.
+
+How it's tested: examples and random lists are checked against a brute-force solution. A list of
+about 1,000 values and one with 14,000 triplets must each take less than a second of CPU time.
+"""
+
+
+class Solution:
+    def threeSum(self, nums: list[int]) -> list[list[int]]:
+        raise NotImplementedError("step 1: sort, fix one value and search for a pair")
