@@ -1,0 +1,20 @@
+"""Find All Anagrams in a String
+
+A spam filter looks for a banned word `p` even if its letters have been shuffled. Return every index
+of the text `s` at which an anagram of `p` starts, in any order.
+
+1. An anagram of `p` has the same letters, each the same number of times. `p` is an anagram of
+   itself, and matches may overlap.
+2. Both strings have 1 to 40,000 letters from `a` to `z`. `p` may be longer than `s`.
+3. The time per index must not depend on the length of `p`.
+
+Example: `findAnagrams("abaxaab", "aab")` returns `[0, 4]`.
+
+How it's tested: examples and random strings are checked against a brute-force solution. A text of
+39,000 letters with a word of 26,000 must take less than a second of CPU time.
+"""
+
+
+class Solution:
+    def findAnagrams(self, s: str, p: str) -> list[int]:
+        raise NotImplementedError("step 1: slide a window of letter counts over the text")

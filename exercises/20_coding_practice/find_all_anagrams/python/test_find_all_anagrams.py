@@ -1,0 +1,31 @@
+from string import ascii_lowercase
+
+from practice import Problem, TestCase, any_order, cases
+
+check = Problem(__file__, "findAnagrams").check
+
+
+class Tests(TestCase):
+    def test_finds_anagrams_at_both_ends(self):
+        check("abaxaab", "aab", expected=any_order([0, 4]))
+
+    def test_matches_may_overlap(self):
+        check("zaza", "az", expected=any_order([0, 1, 2]))
+
+    def test_letter_counts_must_match(self):
+        check("abb", "aab", expected=[])
+        check("ad", "bc", expected=[])
+
+    def test_word_may_be_longer_than_the_text(self):
+        check("ab", "abc", expected=[])
+
+    def test_matches_brute_force_on_random_strings(self):
+        for rng, size in cases(300, 14):
+            s = "".join(rng.choices("abc", k=size))
+            p = "".join(rng.choices("abc", k=rng.randint(1, 4)))
+            starts = [i for i in range(size) if sorted(s[i : i + len(p)]) == sorted(p)]
+            check(s, p, expected=any_order(starts))
+
+    def test_long_word_is_fast_enough(self):
+        s, p = ascii_lowercase * 1_500, ascii_lowercase[::-1] * 1_000
+        check(s, p, expected=any_order(list(range(13_001))), seconds=1)

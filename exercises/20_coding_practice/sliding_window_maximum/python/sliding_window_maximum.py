@@ -1,0 +1,20 @@
+"""Sliding Window Maximum
+
+An autoscaler sizes a service for the highest load among the last `k` samples. Return the maximum of
+each window of `k` consecutive values in `nums`, from left to right.
+
+1. Only full windows count, so the result has `len(nums) - k + 1` values.
+2. There are 1 to 100,000 values between -10,000 and 10,000, and they may repeat. `k` is between 1
+   and the number of values.
+3. Aim for O(n) time. The tests also accept O(n log n), but not O(n k).
+
+Example: `maxSlidingWindow([8, 3, 5, 4, 1, 6], 3)` returns `[8, 5, 5, 6]`.
+
+How it's tested: examples and random lists are checked against a brute-force solution. A list of
+60,000 values with a window of 30,000 must take less than a second of CPU time.
+"""
+
+
+class Solution:
+    def maxSlidingWindow(self, nums: list[int], k: int) -> list[int]:
+        raise NotImplementedError("step 1: keep a queue of the possible maximums")

@@ -1,0 +1,20 @@
+"""Subarrays with K Different Integers
+
+A log `nums` lists the customer behind each request. For a report on how traffic is interleaved,
+count the stretches of the log that involve exactly `k` customers.
+
+1. Count the nonempty contiguous subarrays that contain exactly `k` distinct values. Subarrays at
+   different positions count separately, even if their contents are equal.
+2. There are 1 to 30,000 values. The values and `k` are between 1 and the length of the list.
+3. Use O(n) time for any `k`.
+
+Example: `subarraysWithKDistinct([1, 2, 2, 3, 2], 2)` returns 7.
+
+How it's tested: examples and random lists are checked against a brute-force solution. A list of
+30,000 values must take less than a second of CPU time.
+"""
+
+
+class Solution:
+    def subarraysWithKDistinct(self, nums: list[int], k: int) -> int:
+        raise NotImplementedError("step 1: count the subarrays with at most k values")
