@@ -1,0 +1,21 @@
+"""Corporate Flight Bookings
+
+An airline runs `n` shuttle flights, one per day, and companies book seats for whole ranges of days.
+Return a list with the total number of seats booked on each flight, in order.
+
+1. The flights are numbered from 1 to `n`. A flight without bookings has a total of 0.
+2. A booking `[first, last, seats]` adds `seats` to every flight from `first` through `last`,
+   inclusive. Each booking is valid, and `seats` is between 1 and 10,000.
+3. There are 1 to 20,000 flights and 1 to 20,000 bookings.
+4. The time per booking must not grow in proportion to the length of its range.
+
+Example: `corpFlightBookings([[1, 2, 5], [2, 3, 7]], 4)` returns `[5, 12, 7, 0]`.
+
+How it's tested: examples and random bookings are checked against a brute-force solution. An input
+with 20,000 long bookings must take less than a second of CPU time.
+"""
+
+
+class Solution:
+    def corpFlightBookings(self, bookings: list[list[int]], n: int) -> list[int]:
+        raise NotImplementedError("step 1: record where each booking starts and stops")

@@ -1,0 +1,44 @@
+import random
+from collections import Counter
+
+from practice import Problem, Rejected, TestCase, Valid, cases
+
+
+class Sampler:
+    def count_picks(self, w, picks, every=1):
+        """Returns how often each index is picked. With `every=2`, every other pick counts."""
+        random.seed(1)
+        picker = problem.find("Solution", "pickIndex")(w[:])
+        counts = Counter([picker.pickIndex() for _ in range(picks)][::every])
+        for index in counts:
+            if index not in range(len(w)):
+                raise Rejected(f"pickIndex returned {index!r}, which is not an index of w")
+        return [counts[i] for i in range(len(w))]
+
+
+def about(count):
+    return Valid(f"about {count:.0f}", lambda actual: abs(actual - count) <= 5 * count**0.5)
+
+
+problem = Problem(__file__, "count_picks", class_name="Sampler", names={"Sampler": Sampler})
+check = problem.check
+
+
+class Tests(TestCase):
+    def test_single_index_is_always_picked(self):
+        check([5], 100, expected=[100])
+
+    def test_picks_in_proportion_to_the_weights(self):
+        check([1, 3], 4_000, expected=[about(1_000), about(3_000)], seconds=1)
+
+    def test_picks_are_independent(self):
+        check([1, 1], 2_000, 2, expected=[about(500), about(500)], seconds=1)
+
+    def test_random_weights(self):
+        for rng, size in cases(8, 5, min_size=2):
+            w = rng.choices(range(1, 6), k=size)
+            check(w, 3_000, expected=[about(3_000 * weight / sum(w)) for weight in w], seconds=1)
+
+    def test_large_weights_are_fast_enough(self):
+        expected = Valid("about 5,000 in the first half", lambda c: about(5_000) == sum(c[:10_000]))
+        check([50_000] * 10_000 + [100_000] * 10_000, 15_000, expected=expected, seconds=1)
