@@ -1,0 +1,56 @@
+from collections import defaultdict
+
+from practice import Design, TestCase, cases
+
+
+class Model:
+    def __init__(self):
+        self.posts, self.follows, self.time = defaultdict(list), set(), 0
+
+    def postTweet(self, user, tweet):
+        self.time += 1
+        self.posts[user].append((self.time, tweet))
+
+    def getNewsFeed(self, user):
+        authors = [a for a in self.posts if a == user or (user, a) in self.follows]
+        posts = sorted((post for a in authors for post in self.posts[a][-10:]), reverse=True)
+        return [tweet for _, tweet in posts[:10]]
+
+    def follow(self, follower, followee):
+        self.follows.add((follower, followee))
+
+    def unfollow(self, follower, followee):
+        self.follows.discard((follower, followee))
+
+
+check = Design(__file__, "Twitter", Model).check
+
+
+class Tests(TestCase):
+    def test_feed_has_the_ten_newest_posts(self):
+        posts = [("postTweet", 1, 20 - i) for i in range(12)]
+        check([], [("getNewsFeed", 1), *posts, ("getNewsFeed", 1)])
+
+    def test_feed_includes_current_followees(self):
+        steps = [("postTweet", 1, 50), ("postTweet", 2, 7), ("follow", 1, 2), ("follow", 1, 2)]
+        feeds = [("getNewsFeed", 1), ("getNewsFeed", 2)]
+        check([], steps + feeds + [("unfollow", 1, 2), ("unfollow", 3, 1)] + feeds)
+
+    def test_matches_the_model_on_random_operations(self):
+        for rng, size in cases(150, 60):
+            steps = []
+            for tweet in rng.sample(range(100), size):
+                a, b = rng.sample([1, 2, 3], 2)
+                others = [
+                    ("follow", a, b),
+                    ("follow", a, b),
+                    ("unfollow", a, b),
+                    ("getNewsFeed", a),
+                ]
+                steps.append(("postTweet", a, tweet) if rng.random() < 0.5 else rng.choice(others))
+            check([], steps + [("getNewsFeed", 1)])
+
+    def test_many_posts_are_fast_enough(self):
+        steps = [("follow", 1, 2), ("postTweet", 3, 0)]
+        steps += [("postTweet", i % 2 + 1, i) for i in range(1, 20_000)]
+        check([], steps + [("getNewsFeed", 1)] * 2_000 + [("getNewsFeed", 3)] * 3_000, seconds=1)

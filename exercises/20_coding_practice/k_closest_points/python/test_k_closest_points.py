@@ -1,0 +1,30 @@
+from random import Random
+
+from practice import Problem, TestCase, any_order, cases
+
+check = Problem(__file__, "kClosest").check
+
+
+class Tests(TestCase):
+    def test_returns_the_closest_points(self):
+        check([[3, 3], [0, -5], [-1, 2]], 2, expected=any_order([[-1, 2], [3, 3]]))
+        check([[0, 0]], 1, expected=[[0, 0]])
+
+    def test_uses_euclidean_distance(self):
+        check([[3, 3], [0, 5]], 1, expected=[[3, 3]])
+        check([[10_000, 1], [10_000, 0]], 1, expected=[[10_000, 0]])
+
+    def test_equal_distances_count_separately(self):
+        check([[0, 1], [9, 9], [1, 0], [0, 1]], 3, expected=any_order([[0, 1], [0, 1], [1, 0]]))
+
+    def test_matches_brute_force_on_random_points(self):
+        for rng, size in cases(300, 10):
+            points = [rng.choices(range(-6, 7), k=2) for _ in range(size)]
+            limit = rng.choice([x * x + y * y for x, y in points])
+            closest = [[x, y] for x, y in points if x * x + y * y <= limit]
+            check(points, len(closest), expected=any_order(closest))
+
+    def test_large_list_is_fast_enough(self):
+        points = [[x, 1] for x in range(-10_000, 10_000)]
+        Random(1).shuffle(points)
+        check(points, 9_999, expected=any_order([[x, 1] for x in range(-4_999, 5_000)]), seconds=1)

@@ -1,0 +1,27 @@
+"""Merge k Sorted Lists
+
+Each of many workers returns its events as a linked list in ascending order. Merge `lists` into one
+sorted linked list, and return its head.
+
+1. Any list may be empty (`None`), and there may be no lists at all. If there are no nodes, return
+   `None`.
+2. There are up to 10,000 lists with up to 20,000 nodes in total. The values are between -10,000 and
+   10,000, and they may repeat.
+3. Aim for O(n log k) time for n nodes in k lists, by relinking the existing nodes. O(n k) is too
+   slow.
+
+Example: merging `1 -> 5`, `2 -> 3` and `4` gives `1 -> 2 -> 3 -> 4 -> 5`. The tests show the input
+as `[[1, 5], [2, 3], [4]]`.
+
+How it's tested: examples and random lists are checked by sorting. Merging 10,000 short lists must
+take less than a second of CPU time.
+"""
+
+from typing import Optional
+
+from practice import ListNode
+
+
+class Solution:
+    def mergeKLists(self, lists: list[Optional[ListNode]]) -> Optional[ListNode]:
+        raise NotImplementedError("step 1: keep the head of each list in a heap")

@@ -1,0 +1,27 @@
+"""Find Median from Data Stream
+
+Measurements arrive one at a time, and a dashboard shows their median. Implement `MedianFinder`.
+
+1. `addNum` adds a value between -100,000 and 100,000. Values may repeat.
+2. `findMedian` returns the middle value in sorted order. For an even number of values, it returns
+   the mean of the two middle values. It is never called before the first `addNum`.
+3. `addNum` takes O(log n) time and `findMedian` takes O(1) time. Inserting into a sorted list takes
+   O(n) time, even with `bisect.insort`.
+
+Example: after `addNum(6)` and `addNum(1)`, `findMedian()` returns 3.5. After `addNum(9)`, it
+returns 6.
+
+How it's tested: sequences of operations are checked by sorting. Adding 200,000 values and reading
+10,000 medians must take less than three seconds of CPU time.
+"""
+
+
+class MedianFinder:
+    def __init__(self) -> None:
+        raise NotImplementedError("step 1: keep the lower and upper halves in heaps")
+
+    def addNum(self, num: int) -> None:
+        raise NotImplementedError("step 2: add the value and rebalance the halves")
+
+    def findMedian(self) -> float:
+        raise NotImplementedError("step 3: read the tops of the heaps")

@@ -1,0 +1,43 @@
+from statistics import median
+
+from practice import Design, Problem, TestCase, cases
+
+
+class Model(list):
+    def addNum(self, num):
+        self.append(num)
+
+    def findMedian(self):
+        return median(self)
+
+
+def add_all(find_median, nums):
+    """Adds the values, and reads the median after every 20th."""
+    add = find_median.__self__.addNum
+    for start in range(0, len(nums), 20):
+        for num in nums[start : start + 20]:
+            add(num)
+        yield find_median()
+
+
+check = Design(__file__, "MedianFinder", Model).check
+check_stream = Problem(__file__, "findMedian", class_name="MedianFinder", call=add_all).check
+
+
+class Tests(TestCase):
+    def test_odd_number_of_values(self):
+        check([], [("addNum", 6), ("findMedian",), ("addNum", 1), ("addNum", 9), ("findMedian",)])
+
+    def test_even_number_of_values(self):
+        check([], [("addNum", -6), ("addNum", 1), ("findMedian",), ("findMedian",)])
+
+    def test_matches_sorting_on_random_streams(self):
+        for rng, size in cases(200, 20):
+            steps = []
+            for num in rng.choices(range(-9, 10), k=size):
+                steps += [("addNum", num)] + [("findMedian",)] * rng.randint(0, 1)
+            check([], steps + [("findMedian",)])
+
+    def test_long_stream_is_fast_enough(self):
+        medians = [100_000 - (count - 1) / 2 for count in range(20, 200_001, 20)]
+        check_stream(list(range(100_000, -100_000, -1)), expected=medians, seconds=3)
