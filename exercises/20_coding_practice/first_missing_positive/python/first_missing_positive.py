@@ -1,0 +1,22 @@
+"""First Missing Positive
+
+A service assigns each new worker the smallest positive ID that isn't in use. The list of used IDs
+is unsorted and contains some invalid entries. Return the smallest positive integer that doesn't
+occur in `nums`.
+
+1. There are 1 to 100,000 values. They are 32-bit integers, including zero, negative numbers and
+   duplicates.
+2. You may rearrange or overwrite the values.
+3. Aim for O(n) time and O(1) extra space, which rules out sorting and sets. The tests only reject
+   O(n^2) time.
+
+Example: `firstMissingPositive([4, 1, -3, 2])` returns 3.
+
+How it's tested: examples and random lists are checked against a brute-force solution. A list of
+50,000 values must take less than a second of CPU time.
+"""
+
+
+class Solution:
+    def firstMissingPositive(self, nums: list[int]) -> int:
+        raise NotImplementedError("step 1: move each value to its own index")

@@ -1,0 +1,20 @@
+"""Largest Number
+
+In a puzzle game, each tile shows a number. You place all the tiles in a row, and your score is the
+number that their digits form. Return the best score for the tiles `nums`, as a string.
+
+1. You may put the numbers in any order, but you can't rearrange the digits within a number.
+2. The result has no leading zeros, so it is `"0"` if all numbers are 0.
+3. There are 1 to 4,200 numbers between 0 and 10^9.
+4. Use O(n log n) time.
+
+Example: `largestNumber([5, 50, 56])` returns `"56550"`.
+
+How it's tested: examples and random lists are checked by trying every order. A list of 4,200
+numbers must take less than a quarter of a second of CPU time.
+"""
+
+
+class Solution:
+    def largestNumber(self, nums: list[int]) -> str:
+        raise NotImplementedError("step 1: sort with a comparator for two neighbors")
