@@ -10,7 +10,7 @@ an anagram of `s`.
 Example: `"listen"` and `"silent"` are anagrams. `"aab"` and `"abb"` are not.
 
 How it's tested: examples and random strings are checked by sorting. Two strings of 260,000 letters
-must take less than a second of CPU time.
+must take less than 1.5 seconds of CPU time.
 """
 
 

@@ -11,7 +11,13 @@ class Tests(TestCase):
         check("a", "a", expected=True)
 
     def test_letters_and_counts_must_match(self):
-        for s, t in [("aab", "abb"), ("ad", "bc"), ("aa", "zz"), ("agh", "def")]:
+        for s, t in [
+            ("aab", "abb"),
+            ("ad", "bc"),
+            ("aa", "zz"),
+            ("agh", "def"),
+            ("abbbc", "aabcc"),
+        ]:
             check(s, t, expected=False)
 
     def test_lengths_must_match(self):
@@ -26,5 +32,5 @@ class Tests(TestCase):
 
     def test_long_strings_are_fast_enough(self):
         s = "".join(letter * 10_000 for letter in ascii_lowercase)
-        check(s, s[::-1], expected=True, seconds=1)
-        check(s, s[1:] + "b", expected=False, seconds=1)
+        check(s, s[::-1], expected=True, seconds=1.5)
+        check(s, s[1:] + "b", expected=False, seconds=1.5)

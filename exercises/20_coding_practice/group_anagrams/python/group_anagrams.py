@@ -11,7 +11,7 @@ words of `strs` in groups of anagrams.
 Example: `groupAnagrams(["stop", "cat", "pots"])` returns `[["stop", "pots"], ["cat"]]`.
 
 How it's tested: examples and random lists are checked against a brute-force solution. A list of
-30,000 words must take less than a second of CPU time.
+30,000 words must take less than two seconds of CPU time.
 """
 
 

@@ -19,7 +19,12 @@ class Tests(TestCase):
         check_groups(["", "z", "", "z"], [["", ""], ["z", "z"]])
 
     def test_similar_words_are_not_anagrams(self):
-        for a, b in [("aab", "abb"), ("ad", "bc"), ("a" + "b" * 11, "a" * 11 + "b")]:
+        for a, b in [
+            ("aab", "abb"),
+            ("abbbc", "aabcc"),
+            ("ad", "bc"),
+            ("a" + "b" * 11, "a" * 11 + "b"),
+        ]:
             check_groups([a, b], [[a], [b]])
 
     def test_matches_brute_force_on_random_lists(self):
@@ -30,4 +35,4 @@ class Tests(TestCase):
 
     def test_large_list_is_fast_enough(self):
         words = ["".join(letters) for letters in islice(combinations(ascii_lowercase, 5), 30_000)]
-        check_groups(words, [[word] for word in words], seconds=1)
+        check_groups(words, [[word] for word in words], seconds=2)

@@ -7,14 +7,14 @@ addresses. Merge each person's accounts into one, and return the merged accounts
    other accounts. All of a person's accounts have the same name, but matching names prove nothing.
 2. A merged account is the name followed by all the person's addresses, without duplicates and in
    ascending order.
-3. There are 1 to 10,000 accounts, with 1 to 9 addresses each. An account may repeat an address.
+3. There are 1 to 20,000 accounts, with 1 to 9 addresses each. An account may repeat an address.
 4. Use O(n log n) time for n addresses. Comparing all pairs of accounts is too slow.
 
 Example: `[["Ann", "b@x.io"], ["Ann", "c@x.io"], ["Ann", "b@x.io", "a@x.io"]]` merges into `[["Ann",
 "a@x.io", "b@x.io"], ["Ann", "c@x.io"]]`.
 
 How it's tested: examples and random inputs are checked against a brute-force solution. A list of
-8,000 accounts must take less than a second of CPU time. Recursion is fine.
+20,000 accounts must take less than a second of CPU time. Recursion is fine.
 """
 
 

@@ -34,7 +34,7 @@ class Tests(TestCase):
             check(accounts, expected=any_order(brute_force(accounts)))
 
     def test_many_accounts_are_fast_enough(self):
-        emails = [f"{i:04}@x.io" for i in range(8_001)]
-        alone = [["Ann", email] for email in emails[4_001:]]
-        chain = [["Ann", emails[i], emails[i + 1]] for i in range(4_000)]
-        check(alone + chain, expected=any_order([*alone, ["Ann", *emails[:4_001]]]), seconds=1)
+        emails = [f"{i:05}@x.io" for i in range(20_001)]
+        chain = [["Ann", a, b] for a, b in zip(emails, emails[1:])]
+        # The first half of the accounts are unrelated, and the second half joins them one by one.
+        check(chain[::2] + chain[1::2], expected=[["Ann", *emails]], seconds=1)

@@ -10,8 +10,8 @@ transaction of one entry. Split the log into small files without splitting a tra
 Example: `"xyxzywvv"` is split into `"xyxzy"`, `"w"` and `"vv"`, so the result is `[5, 1, 2]`.
 
 How it's tested: examples and random inputs are checked against a brute-force solution. A string of
-100,000 letters must take less than a second of CPU time. You may call `rfind` or `rindex` on it up
-to 1,000 times.
+100,000 letters must take less than a second of CPU time. On 3,000 letters, you may call `rfind` or
+`rindex` 1,000 times and read 150,000 letters. A slice counts as reading every letter in it.
 """
 
 

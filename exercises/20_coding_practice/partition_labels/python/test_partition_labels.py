@@ -7,13 +7,21 @@ check = Problem(__file__, "partitionLabels").check
 
 
 def counted_string(s):
-    searches = count(1)
+    searches, copied = count(1), 0
 
     class CountedString(str):
         def rfind(self, *args):
             if next(searches) > 1_000:
                 raise Rejected("searched the string more than 1,000 times")
             return super().rfind(*args)
+
+        def __getitem__(self, index):
+            nonlocal copied
+            part = super().__getitem__(index)
+            copied += len(part)
+            if copied > 50 * len(s):
+                raise Rejected("read or copied the string more than 50 times")
+            return part
 
         rindex = rfind
 
@@ -35,6 +43,9 @@ class Tests(TestCase):
             cuts = [i for i in range(size + 1) if not set(s[:i]) & set(s[i:])]
             check(s, expected=[b - a for a, b in zip(cuts, cuts[1:])])
 
+    def test_does_not_rescan_the_string(self):
+        s = Argument("ab" * 1_000 + "c" + "z" * 999, counted_string)
+        check(s, expected=[2_000, 1, 999], seconds=1)
+
     def test_long_string_is_fast_enough(self):
-        s = Argument("ab" * 25_000 + "c" + "z" * 49_999, counted_string)
-        check(s, expected=[50_000, 1, 49_999], seconds=1)
+        check("ab" * 25_000 + "c" + "z" * 49_999, expected=[50_000, 1, 49_999], seconds=1)

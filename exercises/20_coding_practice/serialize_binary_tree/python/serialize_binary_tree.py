@@ -6,14 +6,15 @@ A service caches decision trees as strings. Design a format, and implement both 
    shape and values.
 2. The string must contain everything, because another `Codec` reads it after the original tree has
    changed.
-3. The tree has 0 to 15,000 nodes, with values between -1,000 and 1,000 that may repeat.
+3. The tree has 0 to 36,000 nodes, with values between -1,000 and 1,000 that may repeat.
 4. Aim for O(n) time in both methods, whatever the shape of the tree.
 
 Example: `[5, 5]` and `[5, None, 5]` are different trees, so they need different strings. Trees are
 shown in level order, with `None` for a missing child.
 
 How it's tested: examples and random trees must survive a round trip. For a tree that is 15,000
-levels deep, the round trip must take less than a second of CPU time. Recursion is fine.
+levels deep, and for a wide one with 36,000 nodes, the round trip must take less than two seconds of
+CPU time. Recursion is fine.
 """
 
 from typing import Optional

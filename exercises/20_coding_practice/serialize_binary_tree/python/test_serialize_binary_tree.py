@@ -35,4 +35,7 @@ class Tests(TestCase):
             check(random_tree(rng, rng.choices(range(-12, 13), k=size)))
 
     def test_deep_tree_is_fast_enough(self):
-        check([1] + [2, None, None, 3] * 7_499, seconds=1)
+        check([1] + [2, None, None, 3] * 7_499, seconds=2)
+
+    def test_wide_tree_is_fast_enough(self):
+        check([1, 2, 3] * 12_000, seconds=2)

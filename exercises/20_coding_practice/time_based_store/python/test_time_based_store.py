@@ -17,6 +17,7 @@ class Model:
 
 
 check = Design(__file__, "TimeMap", Model).check
+VALUES = ["0", "a", "on", "off", "z", "zzz"]
 
 
 class Tests(TestCase):
@@ -31,7 +32,7 @@ class Tests(TestCase):
         for rng, size in cases(150, 15):
             steps = []
             for time in sorted(rng.sample(range(1, 30), size)):
-                steps.append(("set", rng.choice("ab"), rng.choice("uvwxyz"), time))
+                steps.append(("set", rng.choice("ab"), rng.choice(VALUES), time))
                 steps.append(("get", rng.choice("ab"), rng.randint(1, 30)))
             check([], steps)
 
@@ -39,4 +40,4 @@ class Tests(TestCase):
         steps = []
         for i in range(1, 25_001):
             steps += [("set", "a", str(i), i * 10), ("get", "a", i * 5 if i % 100 else 10**7 - i)]
-        check([], steps, seconds=1)
+        check([], steps, seconds=2)

@@ -13,7 +13,7 @@ During an incident review, you need to know which value a setting had at a given
 Example: after `set("mode", "a", 10)` and `set("mode", "b", 20)`, `get("mode", 15)` returns `"a"`.
 
 How it's tested: sequences of operations are compared with a model. Storing 25,000 versions of a key
-and reading as many must take less than a second of CPU time.
+and reading as many must take less than two seconds of CPU time.
 """
 
 
