@@ -6,6 +6,7 @@ from practice import (
     Rejected,
     TestCase,
     TreeNode,
+    Valid,
     cases,
     make_tree,
     tree_nodes,
@@ -21,7 +22,8 @@ class Model:
         return self.keys.pop()
 
     def hasNext(self):
-        return bool(self.keys)
+        left = bool(self.keys)
+        return Valid(str(left), lambda got: got is not None and bool(got) == left)
 
 
 design = Design(__file__, "BSTIterator", Model)

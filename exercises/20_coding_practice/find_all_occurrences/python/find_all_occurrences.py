@@ -2,7 +2,8 @@
 
 An intrusion detection system searches network traffic for a known signature. An attacker controls
 the traffic, so the search has to be fast even in the worst case. Return every index of `text` at
-which `pattern` starts, in ascending order.
+which `pattern` starts, in ascending order. This is a harder version of the classic `strStr`
+problem, which asks only for the first occurrence in a string.
 
 1. Occurrences may overlap. If there are none, return an empty list.
 2. Both lists have 1 to 100,000 byte values from 0 to 255. The pattern may be longer than the text.

@@ -11,6 +11,7 @@ The clauses of a contract have numbers like IV and XIX. Write the conversions in
 Example: 1994 is `"MCMXCIV"`, made up of M, CM, XC and IV.
 
 How it's tested: both methods are checked on examples and on every number from 1 to 3,999.
+Interviewers usually ask for one direction, so if you delete one method, only the other is tested.
 """
 
 

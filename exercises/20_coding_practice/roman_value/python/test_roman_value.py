@@ -1,11 +1,21 @@
 from practice import Problem, TestCase
 
-check_parse = Problem(__file__, "romanToInt").check
-check_format = Problem(__file__, "intToRoman").check
+parser, formatter = Problem(__file__, "romanToInt"), Problem(__file__, "intToRoman")
 
 ONES = ["", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"]
 TENS = ["", "X", "XX", "XXX", "XL", "L", "LX", "LXX", "LXXX", "XC"]
 HUNDREDS = ["", "C", "CC", "CCC", "CD", "D", "DC", "DCC", "DCCC", "CM"]
+
+
+def check_parse(s, expected):
+    solution = parser.find("Solution")
+    if hasattr(solution, "romanToInt") or not hasattr(solution, "intToRoman"):
+        parser.check(s, expected=expected)
+
+
+def check_format(num, expected):
+    if hasattr(formatter.find("Solution"), "intToRoman"):
+        formatter.check(num, expected=expected)
 
 
 def numeral(n):

@@ -1,4 +1,4 @@
-from practice import Problem, TestCase, cases, make_tree, random_tree, tree
+from practice import Problem, TestCase, Valid, cases, make_tree, random_tree, tree
 
 check = Problem(__file__, "verticalOrder").check
 
@@ -12,7 +12,7 @@ def positions(node, path=""):
 
 class Tests(TestCase):
     def test_empty_tree_has_no_columns(self):
-        check(tree([]), expected=[])
+        check(tree([]), expected=Valid("[]", lambda got: got in ([], None)))
 
     def test_lists_columns_from_left_to_right(self):
         check(tree([1, 2, 3]), expected=[[2], [1], [3]])
