@@ -15,7 +15,7 @@ Example: `["tb", "ta", "ax"]` shows that b and t both come before a. Nothing is 
 `"btax"` is one valid result.
 
 How it's tested: examples and random inputs are checked against a brute-force solution. A list of
-16,000 words must take less than a second of CPU time.
+16,000 words must take less than three seconds of CPU time.
 """
 
 

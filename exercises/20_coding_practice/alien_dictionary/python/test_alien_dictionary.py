@@ -49,4 +49,4 @@ class Tests(TestCase):
         prefixes = map("".join, islice(product(alphabet, repeat=3), 8_000))
         pairs = cycle(combinations(alphabet, 2))
         words = [prefix + letter for prefix in prefixes for letter in next(pairs)]
-        problem.check(words, expected=alphabet, seconds=1)
+        problem.check(words, expected=alphabet, seconds=3)

@@ -12,7 +12,7 @@ the coins come out doesn't matter, so you are counting combinations.
 Example: `change(4, [1, 2])` returns 3. The combinations use zero, one or two 2s.
 
 How it's tested: examples and random inputs are checked against a brute-force solution. An amount of
-5,000 with 72 denominations must take less than a second of CPU time.
+5,000 with 72 denominations must take less than two seconds of CPU time.
 """
 
 

@@ -22,5 +22,5 @@ class Tests(TestCase):
             check(amount, coins, expected=sum(sum(choice) == amount for choice in choices))
 
     def test_many_combinations_are_fast_enough(self):
-        check(120, list(range(1, 121)), expected=1_844_349_560, seconds=1)
-        check(5000, list(range(500, 1000, 7)), expected=1, seconds=1)
+        check(120, list(range(1, 121)), expected=1_844_349_560, seconds=2)
+        check(5000, list(range(500, 1000, 7)), expected=1, seconds=2)

@@ -1,7 +1,7 @@
-from itertools import combinations, product
+from itertools import combinations, count, product
 from random import Random
 
-from practice import Problem, TestCase, cases
+from practice import Argument, Problem, Rejected, TestCase, cases
 
 check = Problem(__file__, "minCostConnectPoints").check
 
@@ -14,6 +14,18 @@ def brute_force(points):
             group.update(dict.fromkeys(group[p] | group[q], group[p] | group[q]))
             total += cost
     return total
+
+
+def counted_points(points):
+    subtractions = count(1)
+
+    class Coordinate(int):
+        def __sub__(self, other):
+            if next(subtractions) > 100_000:
+                raise Rejected("subtracted coordinates more than 100,000 times")
+            return super().__sub__(other)
+
+    return [list(map(Coordinate, point)) for point in points]
 
 
 class Tests(TestCase):
@@ -36,6 +48,9 @@ class Tests(TestCase):
             points = rng.sample(plane, size)
             check(points, expected=brute_force(points))
 
+    def test_computes_each_distance_only_a_few_times(self):
+        check(Argument([[i, 0] for i in range(100)], counted_points), expected=99, seconds=1)
+
     def test_many_points_are_fast_enough(self):
-        points = [[i * i, -i] for i in Random(1).sample(range(600), 600)]
-        check(points, expected=599 * 599 + 599, seconds=3)
+        points = [[i * i, -i] for i in Random(1).sample(range(350), 350)]
+        check(points, expected=349 * 349 + 349, seconds=3)

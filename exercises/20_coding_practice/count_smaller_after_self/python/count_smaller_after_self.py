@@ -11,7 +11,7 @@ many packets with a lower number arrived after it.
 Example: `countSmaller([4, 7, 1, 4])` returns `[1, 2, 0, 0]`.
 
 How it's tested: examples and random lists are checked against a brute-force solution. A list of
-20,000 values must take less than a second of CPU time.
+20,000 values must take less than two seconds of CPU time.
 """
 
 

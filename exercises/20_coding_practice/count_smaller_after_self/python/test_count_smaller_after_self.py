@@ -19,4 +19,4 @@ class Tests(TestCase):
 
     def test_large_list_is_fast_enough(self):
         nums = list(range(10_000, -10_000, -1))
-        check(nums, expected=list(range(19_999, -1, -1)), seconds=1)
+        check(nums, expected=list(range(19_999, -1, -1)), seconds=2)

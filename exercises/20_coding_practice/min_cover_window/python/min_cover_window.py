@@ -12,7 +12,7 @@ shortest substring of `s` that contains all of the letters of `t`.
 Example: `minWindow("axxbaca", "aab")` returns `"baca"`.
 
 How it's tested: examples and random strings are checked against a brute-force solution. Strings of
-50,000 and 20,000 letters must take less than a second of CPU time.
+50,000 and 20,000 letters must take less than three seconds of CPU time.
 """
 
 

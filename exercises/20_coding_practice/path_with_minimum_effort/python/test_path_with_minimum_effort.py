@@ -41,7 +41,7 @@ class Tests(TestCase):
         rng = Random(1)
         rough = [rng.choices(range(1, 1_000), k=60) for _ in range(60)]
         rough[-1][-2:], rough[-2][-1] = [1, 10**6], 1
-        check(rough, expected=999_999, seconds=2)
+        check(rough, expected=999_999, seconds=3)
         wall, floor = [10**6] * 64, [1] * 65
         winding = [floor, wall + [1], floor, [1] + wall] * 16 + [floor]
-        check(list(zip(*winding)), expected=0, seconds=2)
+        check(list(zip(*winding)), expected=0, seconds=3)

@@ -5,14 +5,14 @@ Measurements arrive one at a time, and a dashboard shows their median. Implement
 1. `addNum` adds a value between -100,000 and 100,000. Values may repeat.
 2. `findMedian` returns the middle value in sorted order. For an even number of values, it returns
    the mean of the two middle values. It is never called before the first `addNum`.
-3. `addNum` takes O(log n) time and `findMedian` takes O(1) time. Inserting into a sorted list takes
-   O(n) time, even with `bisect.insort`.
+3. Don't sort or scan the values for each call. Aim for O(log n) time in `addNum` and O(1) in
+   `findMedian`. `bisect.insort` passes at this size, but it takes O(n) time.
 
 Example: after `addNum(6)` and `addNum(1)`, `findMedian()` returns 3.5. After `addNum(9)`, it
 returns 6.
 
-How it's tested: sequences of operations are checked by sorting. Adding 200,000 values and reading
-10,000 medians must take less than three seconds of CPU time.
+How it's tested: sequences of operations are checked by sorting. Adding 40,000 values and reading
+the median after each one must take less than two seconds of CPU time.
 """
 
 

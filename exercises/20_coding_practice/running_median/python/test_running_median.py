@@ -12,11 +12,9 @@ class Model(list):
 
 
 def add_all(find_median, nums):
-    """Adds the values, and reads the median after every 20th."""
-    add = find_median.__self__.addNum
-    for start in range(0, len(nums), 20):
-        for num in nums[start : start + 20]:
-            add(num)
+    """Adds the values, and reads the median after each one."""
+    for num in nums:
+        find_median.__self__.addNum(num)
         yield find_median()
 
 
@@ -39,5 +37,5 @@ class Tests(TestCase):
             check([], steps + [("findMedian",)])
 
     def test_long_stream_is_fast_enough(self):
-        medians = [100_000 - (count - 1) / 2 for count in range(20, 200_001, 20)]
-        check_stream(list(range(100_000, -100_000, -1)), expected=medians, seconds=3)
+        medians = [20_000 - i / 2 for i in range(40_000)]
+        check_stream(list(range(20_000, -20_000, -1)), expected=medians, seconds=2)

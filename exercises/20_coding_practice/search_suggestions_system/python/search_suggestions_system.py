@@ -5,15 +5,15 @@ each nonempty prefix of `searchWord`, shortest prefix first.
 
 1. Each list has the first three `products` that start with the prefix, in alphabetical order. If
    fewer than three match, the list is shorter or empty.
-2. There are 1 to 40,000 distinct, unsorted products. Each product, and `searchWord`, has 1 to 1,000
+2. There are 1 to 40,000 distinct, unsorted products. Each product, and `searchWord`, has 1 to 4,000
    lowercase letters.
 3. Don't scan all the products for every keystroke.
 
 Example: for the products pen, pan, pencil and peg, typing "pet" returns `[["pan", "peg", "pen"],
 ["peg", "pen", "pencil"], []]`.
 
-How it's tested: examples and random catalogs are checked against a linear scan. 1,000 keystrokes in
-a catalog of 38,417 products must take less than a second of CPU time.
+How it's tested: examples and random catalogs are checked against a linear scan. 4,000 keystrokes in
+a catalog of 38,417 products must take less than three seconds of CPU time.
 """
 
 

@@ -26,4 +26,4 @@ class Tests(TestCase):
 
     def test_large_catalog_is_fast_enough(self):
         products = [*map("".join, product("nmlkjihgfedcba", repeat=4)), "z" * 500]
-        check(products, "z" * 1000, expected=[["z" * 500]] * 500 + [[]] * 500, seconds=1)
+        check(products, "z" * 4000, expected=[["z" * 500]] * 500 + [[]] * 3500, seconds=3)
