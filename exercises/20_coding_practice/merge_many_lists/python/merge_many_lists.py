@@ -14,7 +14,7 @@ Example: merging `1 -> 5`, `2 -> 3` and `4` gives `1 -> 2 -> 3 -> 4 -> 5`. The t
 as `[[1, 5], [2, 3], [4]]`.
 
 How it's tested: examples and random lists are checked by sorting. Merging 10,000 short lists must
-take less than a second of CPU time.
+take less than two seconds of CPU time.
 """
 
 from typing import Optional

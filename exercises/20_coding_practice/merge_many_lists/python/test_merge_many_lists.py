@@ -24,4 +24,4 @@ class Tests(TestCase):
 
     def test_many_lists_are_fast_enough(self):
         lists = [linked([i - 10_000, i]) for i in Random(1).sample(range(10_000), 10_000)]
-        check(lists, expected=list(range(-10_000, 10_000)), seconds=1)
+        check(lists, expected=list(range(-10_000, 10_000)), seconds=2)

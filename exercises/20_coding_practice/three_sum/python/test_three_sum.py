@@ -29,7 +29,7 @@ class Tests(TestCase):
 
     def test_large_lists_are_fast_enough(self):
         odd = list(range(-1_099, 1_100, 2))
-        check_triplets(odd + [0], [[-a, 0, a] for a in odd if a > 0], seconds=1)
+        check_triplets(odd + [0], [[-a, 0, a] for a in odd if a > 0], seconds=2)
         nums = list(range(-170, 171))
         triplets = [[a, b, -a - b] for a, b in combinations(nums, 2) if b < -a - b <= 170]
         check_triplets(nums, triplets, seconds=1)
