@@ -24,6 +24,7 @@ pub fn is_in_kit(path: &str) -> bool {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Spec {
+    title: Option<String>,
     #[serde(default)]
     hints: Vec<String>,
     #[serde(default)]
@@ -49,6 +50,7 @@ pub(super) fn add_version(bundle: &Bundle, exercise: Exercise) -> Result<Exercis
     }
     let mut python = Exercise {
         language: Language::Python,
+        title: spec.title.unwrap_or_else(|| exercise.title.clone()),
         files: vec![format!("{}.py", exercise.name)],
         given: Vec::new(),
         data: Vec::new(),

@@ -4,6 +4,7 @@ use std::io;
 #[cfg(unix)]
 use std::sync::Mutex;
 
+#[cfg(unix)]
 use backlings_base::sync::lock;
 
 #[cfg(not(unix))]
