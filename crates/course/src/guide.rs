@@ -143,6 +143,18 @@ pub struct Design {
     pub points: Vec<String>,
 }
 
+impl Design {
+    /// Returns the path of one file of the design's material, relative to the course root.
+    pub fn material_path(&self, file: &str) -> String {
+        format!("solutions/designs/{}/{file}", self.name)
+    }
+
+    /// Returns the path of the material's main file. A design without it has no material.
+    pub fn interview_path(&self) -> String {
+        self.material_path("interview.toml")
+    }
+}
+
 /// A glossary entry.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -10,7 +10,6 @@ use backlings_progress::{InterviewPlan, Task, TaskKind};
 
 use super::order::teaching_order;
 use super::{Planner, rank};
-use crate::interview::Material;
 
 /// A 45-minute mock interview, plus time to go over it afterward.
 const MOCK_MINUTES: u32 = 55;
@@ -140,7 +139,7 @@ fn sheet_order<'a>(planner: &Planner<'a>, plan: &InterviewPlan) -> Vec<&'a str> 
     let mut names = design_order(planner, plan);
     names.retain(|name| {
         let design = planner.guide.design(name);
-        design.is_some_and(|design| Material::exists(planner.course, design))
+        design.is_some_and(|design| planner.course.bundle().contains(&design.interview_path()))
     });
     if let Some((_, others)) = names.split_first_mut() {
         others.reverse();

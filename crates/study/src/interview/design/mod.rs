@@ -25,7 +25,6 @@ use workload::Workload;
 
 /// The name of the capacity sheet, in which the learner writes estimates and an architecture.
 pub const SHEET: &str = "capacity.ini";
-const INTERVIEW: &str = "interview.toml";
 const ANSWER: &str = "answer.md";
 const DIAGRAM_COLUMNS: usize = 76;
 
@@ -96,13 +95,8 @@ impl Rubric {
 impl Material {
     /// Returns the paths of a design's material, relative to the course root.
     pub fn paths(design: &Design) -> [String; 3] {
-        [INTERVIEW, ANSWER, SHEET].map(|file| format!("solutions/designs/{}/{file}", design.name))
-    }
-
-    /// Returns whether a design has material.
-    pub(crate) fn exists(course: &Course, design: &Design) -> bool {
-        let [interview, ..] = Self::paths(design);
-        course.bundle().contains(&interview)
+        let [answer, sheet] = [ANSWER, SHEET].map(|file| design.material_path(file));
+        [design.interview_path(), answer, sheet]
     }
 
     /// Loads a design's material, which is optional.
