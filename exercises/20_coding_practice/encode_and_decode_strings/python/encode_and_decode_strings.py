@@ -4,7 +4,7 @@ A message queue accepts one string per message, but you need to send a list of s
 format, and implement `encode` and `decode`.
 
 1. `decode(encode(strs))` returns the original list.
-2. There are 1 to 60,000 strings of 0 to 200 characters. They may contain any character with a code
+2. There are 1 to 100,000 strings of 0 to 200 characters. They may contain any character with a code
    from 0 to 255.
 3. The encoded string holds all of the information, because the receiver shares no state with the
    sender.
@@ -14,7 +14,7 @@ Aim for a format of your own. `json` passes, but interviewers don't allow it.
 
 Example: `[""]`, `["", ""]`, `["a,b"]` and `["a", "b"]` need four different encodings.
 
-How it's tested: lists are encoded, and then decoded by a separate copy of your module. For 60,000
+How it's tested: lists are encoded, and then decoded by a separate copy of your module. For 100,000
 strings, each direction must take less than a second of CPU time.
 """
 

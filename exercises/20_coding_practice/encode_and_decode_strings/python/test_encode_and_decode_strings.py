@@ -32,4 +32,4 @@ class Tests(TestCase):
             )
 
     def test_many_strings_are_fast_enough(self):
-        check([f"{i:020}" for i in range(60_000)], seconds=1)
+        check([f"{i:020}" for i in range(100_000)], seconds=1)

@@ -28,6 +28,6 @@ class Tests(TestCase):
             check(words, expected=max(sorted(good), key=len, default=""))
 
     def test_large_list_is_fast_enough(self):
-        words = [word for length in range(12, 0, -1) for word in all_words(length)]
-        words += [word + "z" for word in all_words(13)]
-        check(words, expected="a" * 12, seconds=1)
+        words = [word for length in range(13, 0, -1) for word in all_words(length)]
+        words += [word + "z" for word in all_words(14)]
+        check(words, expected="a" * 13, seconds=1)

@@ -7,12 +7,12 @@ are stored in a singly linked list. Correct the order, and return the new head.
    group. The groups themselves stay in order.
 2. If the last group has fewer than `k` nodes, leave it as it is.
 3. Relink the existing nodes instead of changing their values or creating new ones.
-4. The list has n nodes, with `1 <= k <= n <= 20,000` and values between 0 and 1,000.
+4. The list has n nodes, with `1 <= k <= n <= 30,000` and values between 0 and 1,000.
 5. Use O(n) time. Aim for O(1) extra space.
 
 Example: with `k = 3`, `[1, 2, 3, 4, 5, 6, 7, 8]` becomes `[3, 2, 1, 6, 5, 4, 7, 8]`.
 
-How it's tested: the tests try every `k` on short lists. A list of 20,000 nodes must take less than
+How it's tested: the tests try every `k` on short lists. A list of 30,000 nodes must take less than
 a second of CPU time.
 """
 

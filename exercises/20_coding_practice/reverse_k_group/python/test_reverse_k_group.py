@@ -36,6 +36,6 @@ class Tests(TestCase):
                 check(linked(values), k, expected=brute_force(values, k))
 
     def test_long_list_is_fast_enough(self):
-        values = list(range(1_000)) * 20
-        for k in (2, 19_999):
+        values = list(range(1_000)) * 30
+        for k in (2, 29_999):
             check(linked(values), k, expected=brute_force(values, k), seconds=1)
