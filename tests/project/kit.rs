@@ -76,5 +76,7 @@ fn linted(line: &str) -> Option<String> {
     let name = metadata.file_name()?.to_str()?.strip_prefix("lib")?;
     let dep_info = fs::read_to_string(metadata.with_file_name(name).with_extension("d")).ok()?;
     let name = message["target"]["name"].as_str()?;
-    dep_info.contains("CLIPPY_ARGS").then(|| name.into())
+    dep_info
+        .contains("CLIPPY_ARGS")
+        .then(|| name.replace('_', "-"))
 }

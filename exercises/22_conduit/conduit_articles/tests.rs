@@ -1,9 +1,7 @@
-mod conduit;
-
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use blackbox::{Launch, Response, Service, Value, json};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, new_article, register,
     user_update, with, without,
 };

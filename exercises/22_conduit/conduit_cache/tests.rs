@@ -1,13 +1,10 @@
-mod conduit;
-mod system;
-
 use std::panic::resume_unwind;
 use std::sync::mpsc::{self, Receiver};
 use std::thread::{self, ScopedJoinHandle};
 use std::time::{Duration, Instant};
 
 use blackbox::{Database, Launch, Request, Response, Service, Value, json, poll};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, register, user_update,
 };
 use testbed::hold::{Hold, nth};
@@ -688,5 +685,5 @@ fn requests_succeed_when_redis_stops_responding() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(system::Layout::TwoReplicas);
+    conduit_system::serve(conduit_system::Layout::TwoReplicas);
 }

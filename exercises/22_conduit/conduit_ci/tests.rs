@@ -1,6 +1,4 @@
-mod conduit;
 mod script;
-mod system;
 mod workflow;
 
 use cisim::{Command, Event, Job, Run, Scenario};
@@ -554,5 +552,5 @@ fn only_the_publishing_job_has_write_access() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(system::Layout::WithReadiness);
+    conduit_system::serve(conduit_system::Layout::WithReadiness);
 }

@@ -1,10 +1,8 @@
-mod conduit;
-
 use std::fs;
 use std::path::Path;
 
 use blackbox::{Database, Launch, Request, Service, Signal, TempDir, Value, json};
-use conduit::{
+use conduit_api::{
     ExpectError, User, current_user, login, register, register_with, registration, user_fields,
     user_update, with,
 };

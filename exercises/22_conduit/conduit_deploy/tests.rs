@@ -1,10 +1,8 @@
-mod conduit;
-
 use std::thread;
 use std::time::{Duration, Instant};
 
 use blackbox::{Database, Launch, Service, Signal, Value};
-use conduit::{registration, user_fields};
+use conduit_api::{registration, user_fields};
 use docker::Dockerfile;
 use kubernetes::{Manifest, is_tcp, items, strings, text};
 

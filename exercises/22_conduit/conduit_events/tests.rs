@@ -1,24 +1,19 @@
-mod conduit;
-mod payments;
-mod provider;
-mod serve;
-mod site;
-mod system;
-mod tips;
-
 use std::thread;
 use std::time::Duration;
 
 use amqpbed::{Event, Step};
 use blackbox::{Database, Launch, Service, Signal, Value, concurrently, json, poll};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, create_article, create_comment, register, user_update, with, without,
 };
-use payments::{PATIENCE, get_payment, payment_fields, put_payment};
-use provider::Kind;
-use site::{NEVER, Outside, QUIET, Site, tip_requested};
+use conduit_payments::payments::{PATIENCE, get_payment, payment_fields, put_payment};
+use conduit_payments::provider::Kind;
+use conduit_payments::serve;
+use conduit_payments::site::{NEVER, Outside, QUIET, Site, tip_requested};
+use conduit_payments::tips::{
+    self, PAYMENTS_QUEUE, TIPS_QUEUE, get_tip, is_step, new_tip, with_broker,
+};
 use testbed::{postgres, tcp};
-use tips::{PAYMENTS_QUEUE, TIPS_QUEUE, get_tip, is_step, new_tip, with_broker};
 
 const REQUESTED: &str = "tip.requested";
 const SUCCEEDED: &str = "payment.succeeded";
@@ -499,7 +494,7 @@ fn both_services_recover_from_an_outage_and_broken_connections() {
 fn invalid_settings_are_configuration_errors() {
     let (outside, database) = (Outside::start(), Database::create());
     let worker = with_broker(
-        system::worker(&database, &outside.notifier),
+        conduit_system::worker(&database, &outside.notifier),
         &outside.broker,
     );
     for launch in [worker, outside.payments(&database)] {

@@ -1,7 +1,5 @@
-mod conduit;
-
 use blackbox::{Request, Response, Service, json};
-use conduit::{Authenticate, ExpectError, User, create_article, register, user_update};
+use conduit_api::{Authenticate, ExpectError, User, create_article, register, user_update};
 
 fn start() -> (Service, [User; 3]) {
     let service = Service::start();

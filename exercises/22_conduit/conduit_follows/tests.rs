@@ -1,10 +1,8 @@
-mod conduit;
-
 use std::thread;
 use std::time::Duration;
 
 use blackbox::{Request, Response, Service, Value, json};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, register, register_with,
     user_fields, user_update, with,
 };

@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 
 use blackbox::{Service, Value};
+use conduit_api::Authenticate;
+use conduit_payments::payments::{Entry, eventually, put_payout};
+use conduit_payments::provider::{self, Kind, Transaction};
+use conduit_payments::tips::DEAD_LETTERS;
 
 use crate::clients::{Clients, Outcome, Status, name_of};
-use crate::conduit::Authenticate;
 use crate::faults::POISON;
 use crate::history::Violation;
-use crate::payments::{Entry, eventually, put_payout};
 use crate::plan::{AUTHORS, STAYING};
-use crate::provider::{self, Kind, Transaction};
-use crate::tips::DEAD_LETTERS;
 
 /// Waits until a tip has a final status.
 pub fn settle(clients: &Clients, tip: usize) -> Outcome {

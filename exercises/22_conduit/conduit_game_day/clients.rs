@@ -6,13 +6,13 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use blackbox::{Request, Service, Value, concurrently, json};
+use conduit_api::{Authenticate, User, create_article, register};
+use conduit_payments::payments::{PATIENCE, internal, put_payout};
+use conduit_payments::tips::{get_tip, new_tip};
 
 use crate::cluster::Cluster;
-use crate::conduit::{Authenticate, User, create_article, register};
 use crate::history::{Violation, lock};
-use crate::payments::{PATIENCE, internal, put_payout};
 use crate::plan::{AUTHORS, Action, Plan, READERS};
-use crate::tips::{get_tip, new_tip};
 
 pub type Outcome<T = ()> = Result<T, Violation>;
 

@@ -4,16 +4,16 @@ use std::sync::{Arc, Mutex};
 
 use amqpbed::Broker;
 use blackbox::{Database, Launch, Service, concurrently};
+use conduit_payments::payments::{SERVICE_TOKEN, impatient_payments};
+use conduit_payments::provider::{Fault, Operation, Provider};
+use conduit_payments::standby::Standby;
+use conduit_payments::tips;
 use testbed::balancer::Balancer;
 use testbed::fake::Fake;
 use testbed::{postgres, tcp};
 
 use crate::history::{History, lock};
-use crate::payments::{SERVICE_TOKEN, impatient_payments};
 use crate::plan::Plan;
-use crate::provider::{Fault, Operation, Provider};
-use crate::standby::Standby;
-use crate::{system, tips};
 
 /// The processes come first, so that they are killed before their dependencies are dropped.
 pub struct Cluster {
@@ -58,7 +58,7 @@ impl Cluster {
     #[track_caller]
     pub fn start(plan: &Plan) -> Self {
         let (conduit, money) = (ProxiedDatabase::create(), ProxiedDatabase::create());
-        let (broker, notifier) = (Broker::start(), system::notifier());
+        let (broker, notifier) = (Broker::start(), conduit_system::notifier());
         let (history, provider_trap) = (Arc::default(), Arc::default());
         let provider = scripted_provider(plan, &history, &provider_trap);
         let standby_link = tcp::Proxy::start(Standby::address());
@@ -68,7 +68,7 @@ impl Cluster {
         let standby_url = conduit.database.url_via(standby_link.address());
         let payments_url = format!("http://{}", payments_balancer.address());
         let api = |name, url: &str| {
-            tips::with_broker(system::replica(&conduit.database, name), &broker)
+            tips::with_broker(conduit_system::replica(&conduit.database, name), &broker)
                 .env("DATABASE_URL", url)
                 .env("DATABASE_REPLICA_URL", &standby_url)
                 .env("REPLICA_POLL_MS", "50")
@@ -80,7 +80,10 @@ impl Cluster {
                 .env("DATABASE_URL", money.statements.url())
                 .name(name)
         };
-        let worker = tips::with_broker(system::worker(&conduit.database, &notifier), &broker);
+        let worker = tips::with_broker(
+            conduit_system::worker(&conduit.database, &notifier),
+            &broker,
+        );
         let [api_a, api_b, worker, payments_a, payments_b] = Launch::start_together([
             api("replica A", conduit.statements.url()),
             api("replica B", &conduit_url),

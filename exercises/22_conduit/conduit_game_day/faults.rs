@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use amqpbed::{Event, Stall, Step};
 use blackbox::{Signal, poll};
+use conduit_payments::tips::{EXCHANGE, is_step};
 use seeded::Rng;
 use testbed::hold::Hold;
 use testbed::{redis, tcp};
@@ -12,7 +13,6 @@ use crate::clients::Clients;
 use crate::cluster::Cluster;
 use crate::history::lock;
 use crate::plan::{AUTHORS, Fault, Round};
-use crate::tips::{EXCHANGE, is_step};
 
 /// How long a fault waits for its trigger. It then strikes anyway, because only the audit decides
 /// whether the system is stuck or just slow.

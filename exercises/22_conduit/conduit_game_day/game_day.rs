@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use amqpbed::Step;
 use blackbox::Service;
+use conduit_payments::provider::{self, Kind, Webhook};
 use seeded::Rng;
 
 use crate::audit;
@@ -14,7 +15,6 @@ use crate::clients::{Clients, Outcome, name_of};
 use crate::cluster::Cluster;
 use crate::faults::Injector;
 use crate::plan::{AUTHORS, Plan, Round};
-use crate::provider::{self, Kind, Webhook};
 
 /// The pause between two steps of a background thread.
 const TICK: Duration = Duration::from_millis(15);

@@ -1,9 +1,8 @@
 //! Turns a seed into a game day: the order of the faults, and what the users do during each one.
 
 use amqpbed::Step;
+use conduit_payments::provider::{self, Operation};
 use seeded::Rng;
-
-use crate::provider::{self, Operation};
 
 pub const READERS: [&str; 3] = ["rita", "rosa", "ravi"];
 
@@ -193,7 +192,7 @@ fn shuffled_faults(rng: &mut Rng) -> Vec<Fault> {
 }
 
 fn provider_fault(rng: &mut Rng) -> provider::Fault {
-    use provider::Fault::{HoldAfter, HoldBefore, StallAfter};
+    use conduit_payments::provider::Fault::{HoldAfter, HoldBefore, StallAfter};
     // These take a whole timeout each, so they are rare.
     if rng.chance(0.12) {
         *rng.pick(&[HoldBefore, HoldAfter, StallAfter])

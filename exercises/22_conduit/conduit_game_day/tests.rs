@@ -1,17 +1,10 @@
 mod audit;
 mod clients;
 mod cluster;
-mod conduit;
 mod faults;
 mod game_day;
 mod history;
-mod payments;
 mod plan;
-mod provider;
-mod serve;
-mod standby;
-mod system;
-mod tips;
 
 use std::panic::resume_unwind;
 use std::thread;
@@ -19,14 +12,15 @@ use std::time::Duration;
 
 use amqpbed::Broker;
 use blackbox::{Database, Launch, Request, Response, Service, Value, concurrently, json, poll};
-use conduit::ExpectError;
-use payments::{
+use conduit_api::ExpectError;
+use conduit_payments::payments::{
     Entry, balance, entries, eventually, impatient_payments, internal, payment_fields,
     payment_status, payments, put_payment, put_payout,
 };
-use provider::{Fault, Kind, Operation, Provider, Status, Transaction};
+use conduit_payments::provider::{Fault, Kind, Operation, Provider, Status, Transaction};
+use conduit_payments::serve;
+use conduit_payments::tips::{self, EXCHANGE, PAYMENTS_QUEUE, with_broker};
 use testbed::locks;
-use tips::{EXCHANGE, PAYMENTS_QUEUE, with_broker};
 
 /// The payments service alone, with a provider whose webhooks are only sent on request.
 struct Shop {

@@ -1,10 +1,8 @@
-mod conduit;
-
 use std::io::Write;
 use std::net::IpAddr;
 
 use blackbox::{Launch, Request, Service};
-use conduit::ExpectError;
+use conduit_api::ExpectError;
 
 #[track_caller]
 fn expect_healthy(request: Request<'_>) {

@@ -1,11 +1,10 @@
-mod conduit;
-mod system;
-
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use blackbox::{Database, Launch, Request, Response, Service, concurrently};
-use conduit::{Authenticate, User, article_fields, create_comment, login, new_article, register};
+use conduit_api::{
+    Authenticate, User, article_fields, create_comment, login, new_article, register,
+};
 use testbed::postgres::{LOG_PLANS, Plan, Proxy, SIMULATE_LARGE_TABLES};
 
 const STRANGERS: usize = 30;
@@ -240,5 +239,5 @@ fn deleting_an_article_reads_only_that_article() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(system::Layout::TwoReplicas);
+    conduit_system::serve(conduit_system::Layout::TwoReplicas);
 }

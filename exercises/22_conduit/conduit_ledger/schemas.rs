@@ -3,8 +3,7 @@
 use std::time::Duration;
 
 use blackbox::{Database, Session, poll};
-
-use crate::payments::PATIENCE;
+use conduit_payments::payments::PATIENCE;
 
 /// A [`Breakpoint`] pauses a transaction that has written a row containing this account ID.
 pub const SLOW: &str = "slow-sam";

@@ -1,10 +1,4 @@
-mod conduit;
-mod harness;
-mod payments;
-mod provider;
 mod schemas;
-mod serve;
-mod system;
 
 use std::collections::BTreeMap;
 use std::panic::resume_unwind;
@@ -13,13 +7,13 @@ use std::thread::{self, ScopedJoinHandle};
 use std::time::{Duration, Instant};
 
 use blackbox::{Database, Request, Response, Service, Signal, concurrently, json, poll};
-use conduit::ExpectError;
-use harness::{Harness, QUIET};
-use payments::{
+use conduit_api::ExpectError;
+use conduit_payments::harness::{Harness, QUIET};
+use conduit_payments::payments::{
     Entry, PATIENCE, balance, entries, eventually, impatient_payments, internal, put_payout,
 };
+use conduit_payments::serve::{self, Layout};
 use schemas::{Breakpoint, SLOW, Schema};
-use serve::Layout;
 
 /// How long to wait for a step that some designs never take, such as waiting for a database lock.
 const OVERLAP: Duration = Duration::from_secs(2);

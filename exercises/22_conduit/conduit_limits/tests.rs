@@ -1,11 +1,9 @@
-mod conduit;
-
 use std::io::{Read, Write};
 use std::thread;
 use std::time::{Duration, Instant};
 
 use blackbox::{Launch, Request, Response, Service, Value, concurrently, json};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, current_user, login,
     new_article, register, registration, user_fields, user_update, with,
 };

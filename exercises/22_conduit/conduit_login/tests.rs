@@ -1,7 +1,5 @@
-mod conduit;
-
 use blackbox::{Request, Response, Service, Value, json};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, current_user, email_of, login, register, register_with,
     registration, user_fields, user_update, with, without,
 };

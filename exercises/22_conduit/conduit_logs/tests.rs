@@ -1,10 +1,8 @@
-mod conduit;
-
 use std::collections::HashSet;
 use std::time::Instant;
 
 use blackbox::{Response, Service, Value, concurrently, json};
-use conduit::{
+use conduit_api::{
     Authenticate, current_user, login, register, registration, user_fields, user_update, with,
 };
 

@@ -8,15 +8,15 @@ use std::time::{Instant, SystemTime};
 use std::{env, fs};
 
 use blackbox::{Database, Launch, Service, Value, concurrently, json};
+use conduit_api::{Authenticate, User, create_article, register};
+use conduit_system::{moderator, new_comment, notifier, replica, verdict, worker};
 use promsim::{Labels, NAME, Page, Query, Store};
 use seeded::Rng;
 use testbed::fake::Reply;
 
-use crate::conduit::{Authenticate, User, create_article, register};
 use crate::scrape::{
     ERROR_ALERT, RULE_FILE, SCRAPE_SECONDS, metric_type, read_rules, scrape, with_target,
 };
-use crate::system::{moderator, new_comment, notifier, replica, verdict, worker};
 
 const SCRAPES: u64 = 25 * 60 / SCRAPE_SECONDS + 1;
 

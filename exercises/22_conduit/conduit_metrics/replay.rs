@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use blackbox::Launch;
+use conduit_api::{create_article, create_comment, register};
+use conduit_system::{moderator, new_comment};
 use promsim::{Labels, NAME, Page, Store, Vector};
 
-use crate::conduit::{create_article, create_comment, register};
 use crate::scrape::{
     RULE_FILE, SCRAPE_SECONDS, changes, metric_type, read_rules, scrape_after, with_target,
 };
-use crate::system::{moderator, new_comment};
 
 /// The largest backlog that must not alert.
 pub const BACKLOG_LIMIT: usize = 10;

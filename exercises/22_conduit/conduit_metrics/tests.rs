@@ -1,21 +1,19 @@
-mod conduit;
 mod dashboard;
 mod replay;
 mod scrape;
-mod system;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use blackbox::{Database, Launch, Service, concurrently, poll};
-use conduit::{Authenticate, create_article, create_comment, register};
+use conduit_api::{Authenticate, create_article, create_comment, register};
+use conduit_system::{Layout, moderator, new_comment, notifier, replica, worker};
 use promsim::NAME;
 use replay::{BACKLOG_LIMIT, Scenario};
 use scrape::{
     BACKLOG, DURATION, DURATION_COUNT, ERROR_ALERT, PATIENCE, REQUESTS, changes, fail, samples,
     scrape, scrape_after,
 };
-use system::{Layout, moderator, new_comment, notifier, replica, worker};
 use testbed::fake::Reply;
 use testbed::tcp::Proxy;
 
@@ -373,5 +371,5 @@ fn collect_evidence() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(Layout::WithWorker);
+    conduit_system::serve(Layout::WithWorker);
 }

@@ -1,6 +1,3 @@
-mod conduit;
-mod system;
-
 use std::collections::BTreeSet;
 use std::io::{self, Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -8,8 +5,8 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use blackbox::{Database, Launch, Port, Response, Service, concurrently, json, poll};
-use conduit::{Authenticate, ExpectError, User, create_article, register};
-use system::{Layout, new_comment, verdict};
+use conduit_api::{Authenticate, ExpectError, User, create_article, register};
+use conduit_system::{Layout, new_comment, verdict};
 use testbed::audit::Timeline;
 use testbed::fake::{Call, Fake, Reply};
 
@@ -49,7 +46,7 @@ fn operation(text: &str) -> String {
 impl Site {
     #[track_caller]
     fn start(variables: &[(&str, &str)]) -> Self {
-        let (database, vendor) = (Database::create(), system::moderator());
+        let (database, vendor) = (Database::create(), conduit_system::moderator());
         let set = |launch: Launch, (name, value): &(&str, &str)| launch.env(name, value);
         let service = variables
             .iter()
@@ -561,7 +558,7 @@ fn waiting_for_the_vendor_holds_no_database_connection() {
 
 #[test]
 fn invalid_settings_are_configuration_errors() {
-    let (database, vendor) = (Database::create(), system::moderator());
+    let (database, vendor) = (Database::create(), conduit_system::moderator());
     for (name, value) in [
         ("MODERATION_URL", "127.0.0.1/checks"),
         ("MODERATION_TIMEOUT_MS", "2s"),
@@ -578,5 +575,5 @@ fn invalid_settings_are_configuration_errors() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(Layout::WithModeration);
+    conduit_system::serve(Layout::WithModeration);
 }

@@ -1,13 +1,10 @@
-mod conduit;
-mod system;
-
 use std::collections::BTreeSet;
 use std::thread;
 use std::time::Duration;
 
 use blackbox::{Database, Launch, Service, Signal, json, poll};
-use conduit::{User, create_article, register};
-use system::{Layout, new_comment};
+use conduit_api::{User, create_article, register};
+use conduit_system::{Layout, new_comment};
 use testbed::audit::Timeline;
 use testbed::fake::{Call, Fake, Reply};
 use testbed::locks::waiting;
@@ -50,9 +47,9 @@ impl Site {
     fn start() -> Self {
         let database = Database::create();
         Self::start_with(
-            system::replica(&database, "API"),
+            conduit_system::replica(&database, "API"),
             database,
-            system::notifier(),
+            conduit_system::notifier(),
         )
     }
 
@@ -73,7 +70,7 @@ impl Site {
     }
 
     fn worker(&self) -> Launch {
-        system::worker(&self.database, &self.notifier)
+        conduit_system::worker(&self.database, &self.notifier)
     }
 
     /// Configures a worker whose attempts time out and whose leases expire during a test.
@@ -161,8 +158,8 @@ impl Site {
 
 #[test]
 fn a_worker_notifies_the_author_of_each_comment() {
-    let (database, notifier) = (Database::create(), system::notifier());
-    let worker = system::worker(&database, &notifier).start();
+    let (database, notifier) = (Database::create(), conduit_system::notifier());
+    let worker = conduit_system::worker(&database, &notifier).start();
     worker
         .get("/health")
         .about("on a worker")
@@ -174,7 +171,11 @@ fn a_worker_notifies_the_author_of_each_comment() {
         .send()
         .expect_status(404);
 
-    let site = Site::start_with(system::replica(&database, "API"), database, notifier);
+    let site = Site::start_with(
+        conduit_system::replica(&database, "API"),
+        database,
+        notifier,
+    );
     let Site {
         api,
         alice,
@@ -218,9 +219,12 @@ fn a_worker_notifies_the_author_of_each_comment() {
 
 #[test]
 fn notifications_wait_in_the_database_for_a_worker() {
-    let (database, notifier, moderator) =
-        (Database::create(), system::notifier(), system::moderator());
-    let api = system::worker(&database, &notifier)
+    let (database, notifier, moderator) = (
+        Database::create(),
+        conduit_system::notifier(),
+        conduit_system::moderator(),
+    );
+    let api = conduit_system::worker(&database, &notifier)
         .name("API")
         .env("ROLE", "api")
         .env("MODERATION_URL", moderator.url("/checks"))
@@ -503,8 +507,8 @@ fn a_worker_survives_a_timeout_and_a_database_outage() {
 
 #[test]
 fn invalid_settings_are_configuration_errors() {
-    let (database, notifier) = (Database::create(), system::notifier());
-    let worker = || system::worker(&database, &notifier);
+    let (database, notifier) = (Database::create(), conduit_system::notifier());
+    let worker = || conduit_system::worker(&database, &notifier);
     worker()
         .env_remove("NOTIFY_URL")
         .expect_config_error("NOTIFY_URL", "a worker without NOTIFY_URL");
@@ -525,5 +529,5 @@ fn invalid_settings_are_configuration_errors() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(Layout::WithWorker);
+    conduit_system::serve(Layout::WithWorker);
 }

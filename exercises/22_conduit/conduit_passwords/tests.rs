@@ -1,12 +1,12 @@
-mod conduit;
-
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
 use blackbox::{Database, Launch, Service, Signal, json};
-use conduit::{ExpectError, User, login, register, register_with, user_fields, user_update, with};
+use conduit_api::{
+    ExpectError, User, login, register, register_with, user_fields, user_update, with,
+};
 use md5::Md5;
 use sha1::Sha1;
 use sha2::{Digest, Sha256, Sha512};

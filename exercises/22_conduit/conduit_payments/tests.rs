@@ -1,21 +1,16 @@
-mod conduit;
-mod harness;
-mod payments;
-mod provider;
-mod serve;
-mod system;
-
 use std::thread;
 
 use blackbox::{Database, Launch, Response, Signal, concurrently, json, poll};
-use conduit::{ExpectError, with, without};
-use harness::{Harness, QUIET};
-use payments::{
+use conduit_api::{ExpectError, with, without};
+use conduit_payments::harness::{Harness, QUIET};
+use conduit_payments::payments::{
     PATIENCE, SERVICE_TOKEN, eventually, get_payment, impatient_payments, payment_fields, payments,
     put_payment,
 };
-use provider::{Attempt, Fault, Kind, Operation, Provider, Status, WEBHOOK_SECRET, Webhook};
-use serve::Layout;
+use conduit_payments::provider::{
+    Attempt, Fault, Kind, Operation, Provider, Status, WEBHOOK_SECRET, Webhook,
+};
+use conduit_payments::serve::{self, Layout};
 use testbed::locks::TableLocks;
 use testbed::tcp::Proxy;
 

@@ -1,17 +1,13 @@
-mod conduit;
-mod races;
-mod system;
-
 use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
 use blackbox::{Database, Launch, Service, TempDir, json, poll};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, article_fields, create_article, create_comment, current_user, login,
     new_article, register, registration, user_fields, user_update, with,
 };
-use races::{InFlight, PATIENCE, Races, expect_tables};
+use conduit_system::races::{InFlight, PATIENCE, Races, expect_tables};
 use testbed::locks::TableLocks;
 use testbed::tcp::Proxy;
 
@@ -267,7 +263,10 @@ fn values_that_postgres_cannot_store_are_client_errors() {
 
     let mut cases = vec![
         (login(&service, NUL, &alice.password), "email"),
-        (system::new_comment(&service, &alice, &slug, NUL), "body"),
+        (
+            conduit_system::new_comment(&service, &alice, &slug, NUL),
+            "body",
+        ),
     ];
     for name in ["email", "password"] {
         cases.push((
@@ -323,5 +322,5 @@ fn values_that_postgres_cannot_store_are_client_errors() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(system::Layout::OneReplica);
+    conduit_system::serve(conduit_system::Layout::OneReplica);
 }

@@ -1,8 +1,5 @@
-mod conduit;
-mod system;
-
 use blackbox::{Database, Launch, Request, Response, Service, json};
-use conduit::{
+use conduit_api::{
     Authenticate, User, article_fields, create_article, create_comment, new_article, register,
 };
 use testbed::postgres::{Proxy, Statement};
@@ -246,7 +243,7 @@ fn publishing_and_editing_do_not_run_a_statement_per_tag() {
     };
     let publish = |count| {
         let (title, tags) = fields(count);
-        let fields = conduit::with(article_fields(&title, &[]), "tagList", tags);
+        let fields = conduit_api::with(article_fields(&title, &[]), "tagList", tags);
         new_article(service, alice, fields)
             .send()
             .expect_status(201)
@@ -328,5 +325,5 @@ fn favorites_and_comments_are_counted_in_the_database() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(system::Layout::TwoReplicas);
+    conduit_system::serve(conduit_system::Layout::TwoReplicas);
 }

@@ -1,11 +1,3 @@
-mod conduit;
-mod payments;
-mod provider;
-mod serve;
-mod standby;
-mod system;
-mod tips;
-
 use std::panic::resume_unwind;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -13,18 +5,18 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use blackbox::{Database, Launch, Request, Response, Service, json, poll};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, current_user, login, register,
     registration, user_fields, user_update,
 };
-use payments::{PATIENCE, eventually};
-use serve::Layout;
-use standby::Standby;
-use system::new_comment;
+use conduit_payments::payments::{PATIENCE, eventually};
+use conduit_payments::serve::Layout;
+use conduit_payments::standby::Standby;
+use conduit_payments::tips::{self, get_tip, new_tip};
+use conduit_system::new_comment;
 use testbed::hold::{Hold, nth};
 use testbed::locks::waiting;
 use testbed::{postgres, redis, tcp};
-use tips::{get_tip, new_tip};
 
 /// Bob's bio, article, tag and comment contain this word, so a proxy can see where they came from.
 const MARKER: &str = "zeppelin";
@@ -82,7 +74,7 @@ impl Site {
         let primary = Server::watch(tcp::Proxy::start(database.address()));
         let replica = Server::watch(tcp::Proxy::start(Standby::address()));
         let launch = |name, primary: &str, standby: &str| {
-            system::replica(&database, name)
+            conduit_system::replica(&database, name)
                 .env("DATABASE_URL", primary)
                 .env("DATABASE_REPLICA_URL", standby)
                 .env("REPLICA_TIMEOUT_MS", "5000")
@@ -489,7 +481,7 @@ fn invalid_settings_are_configuration_errors() {
         ("REPLICA_TIMEOUT_MS", "0"),
         ("REPLICA_POLL_MS", "1s"),
     ] {
-        let launch = system::replica(&database, "API");
+        let launch = conduit_system::replica(&database, "API");
         let launch = launch.env("DATABASE_REPLICA_URL", database.url_via(Standby::address()));
         let about = format!("with {name}={value}");
         launch.env(name, value).expect_config_error(name, &about);

@@ -1,7 +1,5 @@
-mod conduit;
-
 use blackbox::{Response, Service, Value, json};
-use conduit::{ExpectError, registration, user_fields, with, without};
+use conduit_api::{ExpectError, registration, user_fields, with, without};
 
 /// Checks that a registration succeeds and returns the user as it was sent.
 #[track_caller]

@@ -1,17 +1,13 @@
-mod conduit;
-mod races;
-mod system;
-
 use std::thread;
 use std::time::Duration;
 
 use blackbox::{Database, Launch, Request, Response, Service, Signal, concurrently, json, poll};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, article_fields, create_article, current_user, login, new_article,
     register, registration, user_fields, user_update,
 };
-use races::{InFlight, PATIENCE, Races};
-use system::{new_comment, replica};
+use conduit_system::races::{InFlight, PATIENCE, Races};
+use conduit_system::{new_comment, replica};
 use testbed::hold::{self, Hold};
 use testbed::locks::{self, TableLocks};
 use testbed::tcp::Proxy;
@@ -454,5 +450,5 @@ fn the_wait_for_a_connection_is_limited() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(system::Layout::TwoReplicas);
+    conduit_system::serve(conduit_system::Layout::TwoReplicas);
 }

@@ -1,6 +1,3 @@
-mod conduit;
-mod system;
-
 use std::io::ErrorKind;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -8,12 +5,12 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use blackbox::{Database, Launch, Port, Request, Service, Signal, poll};
-use conduit::{
+use conduit_api::{
     ExpectError, User, article_fields, create_article, create_comment, new_article, register,
     registration, user_fields,
 };
+use conduit_system::{Layout, new_comment};
 use seeded::Rng;
-use system::{Layout, new_comment};
 use testbed::audit::Timeline;
 use testbed::balancer::Balancer;
 use testbed::fake::{Call, Fake, Reply};
@@ -71,7 +68,7 @@ fn expect_clean_exit(service: &Service, about: &str) {
 /// Starts the API with one article. Returns a function that comments on it.
 #[track_caller]
 fn start_api(database: &Database) -> impl Fn(&str) {
-    let api = system::replica(database, "API").start();
+    let api = conduit_system::replica(database, "API").start();
     let alice = register(&api, "alice");
     let slug = create_article(&api, &alice, "Hello", &[]);
     move |text| drop(create_comment(&api, &alice, &slug, text))
@@ -104,7 +101,7 @@ fn a_process_is_ready_only_after_its_migrations() {
     let database = Database::create();
     let proxy = Proxy::start(database.address());
     proxy.stall();
-    let launch = system::replica(&database, "API").env("DATABASE_TIMEOUT_MS", "60000");
+    let launch = conduit_system::replica(&database, "API").env("DATABASE_TIMEOUT_MS", "60000");
     let service = launch
         .env("DATABASE_URL", database.url_via(proxy.address()))
         .spawn();
@@ -125,7 +122,7 @@ fn readiness_does_not_depend_on_shared_services() {
     let (database, closed) = (Database::create(), Port::reserve());
     let proxy = Proxy::start(database.address());
     let closed = format!("127.0.0.1:{}", closed.number());
-    let mut launch = system::replica(&database, "API")
+    let mut launch = conduit_system::replica(&database, "API")
         .env("DATABASE_URL", database.url_via(proxy.address()))
         .env("MODERATION_URL", format!("http://{closed}/checks"));
     if database.redis_url().is_some() {
@@ -146,7 +143,7 @@ fn readiness_does_not_depend_on_shared_services() {
 fn a_signal_fails_the_readiness_check_but_not_the_requests() {
     let database = Database::create();
     for (signal, username) in [(Signal::Term, "alice"), (Signal::Int, "bob")] {
-        let service = with_long_delay(system::replica(&database, "API")).start();
+        let service = with_long_delay(conduit_system::replica(&database, "API")).start();
         expect_ready(&service, "after the startup");
         begin_shutdown(&service, signal);
         let about = "during SHUTDOWN_DELAY_MS";
@@ -174,7 +171,7 @@ fn a_signal_fails_the_readiness_check_but_not_the_requests() {
 
 #[test]
 fn the_service_drains_after_the_delay() {
-    let service = system::replica(&Database::create(), "API")
+    let service = conduit_system::replica(&Database::create(), "API")
         .env(DELAY, "300")
         .env(GRACE, "60")
         .start();
@@ -206,12 +203,16 @@ fn the_service_drains_after_the_delay() {
 
 #[test]
 fn a_stopping_worker_finishes_or_releases_its_notifications() {
-    let (database, notifier, timeline) = (Database::create(), system::notifier(), Timeline::new());
+    let (database, notifier, timeline) = (
+        Database::create(),
+        conduit_system::notifier(),
+        Timeline::new(),
+    );
     let texts = ["First comment", "Second comment", "Third comment"];
     let comment = start_api(&database);
     texts.into_iter().for_each(&comment);
     notifier.always(Reply::Hold);
-    let worker = system::worker(&database, &notifier)
+    let worker = conduit_system::worker(&database, &notifier)
         .env(GRACE, "60")
         .start();
     expect_ready(&worker, "on a worker");
@@ -252,9 +253,15 @@ fn a_stopping_worker_finishes_or_releases_its_notifications() {
 
 #[test]
 fn a_stuck_worker_exits_after_the_grace_period() {
-    let (database, notifier, timeline) = (Database::create(), system::notifier(), Timeline::new());
+    let (database, notifier, timeline) = (
+        Database::create(),
+        conduit_system::notifier(),
+        Timeline::new(),
+    );
     start_api(&database)("notify-hang");
-    let worker = system::worker(&database, &notifier).env(GRACE, "1").start();
+    let worker = conduit_system::worker(&database, &notifier)
+        .env(GRACE, "1")
+        .start();
     if notifier.wait_for_call(|_| true).is_none() {
         worker.fail("expected the worker to send a notification");
     }
@@ -284,7 +291,7 @@ fn a_stuck_worker_exits_after_the_grace_period() {
 #[test]
 fn the_delay_is_zero_or_more_milliseconds() {
     let database = Database::create();
-    let launch = |value| system::replica(&database, "API").env(DELAY, value);
+    let launch = |value| conduit_system::replica(&database, "API").env(DELAY, value);
     for value in ["soon", "-1", "1.5"] {
         launch(value).expect_config_error(DELAY, &format!("with {DELAY}={value}"));
     }
@@ -451,15 +458,18 @@ impl Traffic<'_> {
 #[test]
 fn no_request_fails_during_a_rolling_deploy() {
     seeded::cases(1, |rng| {
-        let (database, moderator, notifier) =
-            (Database::create(), system::moderator(), system::notifier());
+        let (database, moderator, notifier) = (
+            Database::create(),
+            conduit_system::moderator(),
+            conduit_system::notifier(),
+        );
         let replica = |name| {
-            with_long_delay(system::replica(&database, name))
+            with_long_delay(conduit_system::replica(&database, name))
                 .env("MODERATION_URL", moderator.url("/checks"))
                 .env("MODERATION_TIMEOUT_MS", "60000")
         };
         let old = ["replica A", "replica B"].map(|name| replica(name).start());
-        let worker = system::worker(&database, &notifier)
+        let worker = conduit_system::worker(&database, &notifier)
             .env(GRACE, "60")
             .start();
         let (alice, balancer) = (register(&old[0], "alice"), Balancer::start());
@@ -507,5 +517,5 @@ fn no_request_fails_during_a_rolling_deploy() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(Layout::WithReadiness);
+    conduit_system::serve(Layout::WithReadiness);
 }

@@ -1,28 +1,21 @@
-mod conduit;
-mod payments;
-mod provider;
-mod serve;
-mod site;
-mod system;
-mod tips;
-
 use std::thread;
 
 use blackbox::{Database, Launch, Request, Service, Signal, Value, json};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, create_comment, current_user,
     login, new_article, register, user_update,
 };
-use payments::{
+use conduit_payments::payments::{
     Entry, PATIENCE, SERVICE_TOKEN, balance, entries, eventually, internal, payment_status,
     put_payout,
 };
-use provider::{Fault, Kind, Operation, Status};
-use site::{NEVER, Outside, QUIET, Site, tip_requested};
+use conduit_payments::provider::{Fault, Kind, Operation, Status};
+use conduit_payments::serve;
+use conduit_payments::site::{NEVER, Outside, QUIET, Site, tip_requested};
+use conduit_payments::tips::{self, PAYMENTS_QUEUE, TIPS_QUEUE, get_tip, with_broker};
 use testbed::fake::{Fake, Reply};
 use testbed::hold::Hold;
 use testbed::postgres;
-use tips::{PAYMENTS_QUEUE, TIPS_QUEUE, get_tip, with_broker};
 
 const SUCCEEDED: &str = "payment.succeeded";
 const REFUND: &str = "refund.requested";
@@ -543,7 +536,7 @@ fn the_balance_is_unavailable_without_the_payments_service() {
     expect_503("without PAYMENTS_URL");
 
     let payments = Fake::start("payments", |_| Reply::status(401));
-    let launch = system::replica(&site.database, "API")
+    let launch = conduit_system::replica(&site.database, "API")
         .env("PAYMENTS_URL", payments.url(""))
         .env("PAYMENTS_TIMEOUT_MS", "100")
         .env("SERVICE_TOKEN", SERVICE_TOKEN);

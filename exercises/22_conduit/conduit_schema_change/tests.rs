@@ -1,15 +1,12 @@
-mod conduit;
-mod system;
-
 use std::thread;
 use std::time::{Duration, Instant};
 
 use blackbox::{Database, Launch, Request, Response, Service, Value, json, poll};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, create_comment, new_article,
     register, user_update, with, without,
 };
-use system::replica;
+use conduit_system::replica;
 use testbed::locks::TableLocks;
 
 const LOCK_TIMEOUT: &str = "MIGRATION_LOCK_TIMEOUT_MS";
@@ -69,7 +66,7 @@ fn use_old_version(old: &Service, user: &User, when: &str) {
         new_article(old, user, article_fields("Traffic", &["sql"])),
         &about,
     );
-    let comment = system::new_comment(old, user, &slug, "Hi");
+    let comment = conduit_system::new_comment(old, user, &slug, "Hi");
     for (request, status) in [
         (old.get(&path(&slug)), 200),
         (
@@ -447,5 +444,5 @@ fn a_migration_that_waits_for_a_lock_does_not_stall_the_old_version() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(system::Layout::MixedVersions);
+    conduit_system::serve(conduit_system::Layout::MixedVersions);
 }

@@ -1,11 +1,9 @@
-mod conduit;
-
 use std::io::{ErrorKind, Read, Write};
 use std::thread;
 use std::time::{Duration, Instant};
 
 use blackbox::{Launch, Pending, Service, Signal};
-use conduit::{email_of, login, password_of, registration, user_fields};
+use conduit_api::{email_of, login, password_of, registration, user_fields};
 
 /// The time allowed for anything that should happen right away.
 const PROMPTLY: Duration = Duration::from_secs(5);

@@ -1,11 +1,9 @@
-mod conduit;
-
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use blackbox::{Launch, Request, Response, Service, Value, json};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, email_of, login, password_of, registration, user_fields, with,
     without,
 };

@@ -1,13 +1,10 @@
-mod conduit;
-mod system;
-
 use std::collections::HashSet;
 use std::thread;
 use std::time::Duration;
 
 use blackbox::{Database, Launch, Request, Response, Service, Signal, Value, concurrently};
-use conduit::{User, create_article, register};
-use system::{Layout, moderator, new_comment, notifier, replica, verdict, worker};
+use conduit_api::{User, create_article, register};
+use conduit_system::{Layout, moderator, new_comment, notifier, replica, verdict, worker};
 use testbed::fake::{Call, Fake, Reply};
 
 const TRACE_ID: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
@@ -497,5 +494,5 @@ fn requests_with_the_same_ids_have_different_idempotency_keys() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    system::serve(Layout::WithWorker);
+    conduit_system::serve(Layout::WithWorker);
 }

@@ -1,12 +1,10 @@
-mod conduit;
-
 use std::collections::BTreeSet;
 use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
 
 use blackbox::{Request, Response, Service, Signal, Value, concurrently, json};
-use conduit::{
+use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, new_article, register,
     registration, user_fields, with,
 };

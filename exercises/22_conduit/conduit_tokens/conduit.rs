@@ -1,1 +1,0 @@
-same_as!(conduit_health);

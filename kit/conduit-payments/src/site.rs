@@ -1,0 +1,297 @@
+//! What the tests of tips start, and the checks that they share.
+
+use std::cell::{Cell, RefCell};
+use std::thread;
+use std::time::Duration;
+
+use amqpbed::{Broker, Event, Message, Step};
+use blackbox::{Database, Launch, Request, Service, Signal, Value, json};
+use conduit_api::{User, create_article, register};
+use testbed::audit::Timeline;
+use testbed::fake::Fake;
+use testbed::hold::Hold;
+
+use crate::payments::{PATIENCE, eventually, impatient_payments, payment_status};
+use crate::provider::{Kind, Provider};
+use crate::tips::{self, DEAD_LETTERS, EXCHANGE, get_tip, new_tip, with_broker};
+
+/// How long to watch for something that must not happen. This is several polling intervals.
+pub const QUIET: Duration = Duration::from_millis(60);
+
+/// A duration in milliseconds that doesn't end during a test.
+pub const NEVER: &str = "600000";
+
+/// Conduit's API with an article by Alice. Bob sends the tips.
+pub struct Site {
+    pub api: Service,
+    pub database: Database,
+    pub alice: User,
+    pub bob: User,
+    pub slug: String,
+    keys: Cell<usize>,
+}
+
+impl Site {
+    #[track_caller]
+    pub fn start() -> Self {
+        Self::start_with(|launch, _| launch)
+    }
+
+    #[track_caller]
+    pub fn start_with(configure: impl FnOnce(Launch, &Database) -> Launch) -> Self {
+        let database = Database::create();
+        let api = configure(conduit_system::replica(&database, "API"), &database).start();
+        let [alice, bob] = ["alice", "bob"].map(|name| register(&api, name));
+        let slug = create_article(&api, &alice, "Hello", &[]);
+        Self {
+            api,
+            database,
+            alice,
+            bob,
+            slug,
+            keys: Cell::new(0),
+        }
+    }
+
+    /// Tips Alice's article 500 cents, and returns the tip's ID.
+    #[track_caller]
+    pub fn tip(&self, method: &str) -> String {
+        self.tip_as(&self.bob, &self.slug, method)
+    }
+
+    #[track_caller]
+    pub fn tip_as(&self, reader: &User, slug: &str, method: &str) -> String {
+        let key = format!("key-{}", self.keys.replace(self.keys.get() + 1));
+        let request = new_tip(&self.api, reader, slug, &key, 500, method);
+        let response = request.about("with a valid tip").send().expect_status(202);
+        response.string("/tip/id");
+        response.capture("/tip/id", "TIP")
+    }
+
+    /// Returns the status of one of Bob's tips.
+    #[track_caller]
+    pub fn status(&self, id: &str) -> String {
+        let response = get_tip(&self.api, &self.bob, id).send().expect_status(200);
+        response.string("/tip/status").into()
+    }
+}
+
+/// The broker and the outside services, and the history of what they have seen.
+pub struct Outside {
+    pub broker: Broker,
+    pub provider: Provider,
+    pub notifier: Fake,
+    timeline: Timeline,
+    /// The messages that the test has taken from each queue.
+    inbox: RefCell<Vec<(&'static str, Message)>>,
+}
+
+impl Outside {
+    #[track_caller]
+    pub fn start() -> Self {
+        Self {
+            broker: Broker::start(),
+            provider: Provider::start(),
+            notifier: conduit_system::notifier(),
+            timeline: Timeline::new(),
+            inbox: RefCell::default(),
+        }
+    }
+
+    #[track_caller]
+    pub fn start_site(&self) -> Site {
+        Site::start_with(|launch, _| with_broker(launch, &self.broker))
+    }
+
+    pub fn worker(&self, site: &Site) -> Launch {
+        with_broker(
+            conduit_system::worker(&site.database, &self.notifier),
+            &self.broker,
+        )
+    }
+
+    pub fn payments(&self, database: &Database) -> Launch {
+        with_broker(impatient_payments(database, &self.provider), &self.broker)
+    }
+
+    /// Plays the other service: publishes a message, and waits until `consumer` has handled it.
+    #[track_caller]
+    pub fn send(&self, consumer: &Service, routing_key: &str, body: impl ToString) {
+        let body = body.to_string();
+        let is_verdict = |event: &Event| {
+            matches!(event.step, Step::Ack | Step::Reject)
+                && event.message.routing_key == routing_key
+                && event.message.text() == body
+        };
+        let start = self.broker.events().len();
+        self.publish(consumer, routing_key, &body);
+        let verdict = |events: &[Event]| events[start..].iter().any(is_verdict).then_some(());
+        if self.broker.wait_for(PATIENCE, verdict).is_none() {
+            println!("The message was {body}");
+            let id = body.parse::<Value>().unwrap_or_default()["id"].take();
+            let message = format!(
+                "expected a {routing_key} message to be acknowledged or rejected, but it wasn't"
+            );
+            self.fail(consumer, id.as_str().unwrap_or_default(), &message);
+        }
+    }
+
+    /// Publishes a message as soon as `consumer` has declared a queue for it.
+    #[track_caller]
+    pub fn publish(&self, consumer: &Service, routing_key: &str, body: &str) {
+        consumer.note(&format!("The test published {routing_key}: {body}"));
+        let publish = || {
+            self.broker
+                .publish(EXCHANGE, routing_key, body)
+                .then_some(())
+        };
+        if eventually(publish).is_none() {
+            consumer.fail(&format!(
+                "expected a queue that is bound to P.events with the key {routing_key}"
+            ));
+        }
+    }
+
+    /// Plays the other service: returns the messages that have arrived in its queue so far.
+    pub fn received(&self, queue: &'static str) -> Vec<Message> {
+        let mut inbox = self.inbox.borrow_mut();
+        inbox.extend(self.broker.take(queue).into_iter().map(|it| (queue, it)));
+        let messages = inbox.iter().filter(|(name, _)| *name == queue);
+        messages.map(|(_, message)| message.clone()).collect()
+    }
+
+    /// Returns the body of an event about `id`, if one has arrived in `queue`.
+    pub fn find_event(&self, queue: &'static str, routing_key: &str, id: &str) -> Option<Value> {
+        let messages = self.received(queue).into_iter();
+        let mut bodies = messages.filter(|it| it.routing_key == routing_key);
+        bodies.find_map(|it| Some(it.json()).filter(|body| body["id"] == id))
+    }
+
+    /// Waits for an event about `id` in `queue`, and returns its body.
+    #[track_caller]
+    pub fn expect_event(
+        &self,
+        publisher: &Service,
+        (queue, routing_key): (&'static str, &str),
+        id: &str,
+        about: &str,
+    ) -> Value {
+        let Some(body) = eventually(|| self.find_event(queue, routing_key, id)) else {
+            let problem = format!("expected {routing_key} in the queue P.{queue}, but got none");
+            self.fail(publisher, id, &format!("{about}: {problem}"));
+        };
+        body
+    }
+
+    /// Checks that the dead-letter queue has had these bodies and no others.
+    #[track_caller]
+    pub fn expect_dead_letters(&self, consumer: &Service, poison: &[String]) {
+        let bodies = || Vec::from_iter(self.received(DEAD_LETTERS).iter().map(Message::text));
+        let mut actual = Vec::new();
+        let is_complete = eventually(|| {
+            actual = bodies();
+            poison.iter().all(|it| actual.contains(it)).then_some(())
+        });
+        if is_complete.is_none() {
+            let missing = poison.iter().find(|it| !actual.contains(it));
+            println!("The message was {}", missing.map_or("", String::as_str));
+            consumer
+                .fail("expected a poison message in the queue P.dead-letters, but it's missing");
+        }
+        if let Some(body) = actual.iter().find(|it| !poison.contains(it)) {
+            println!("The message was {body}");
+            consumer.fail("a message that isn't poison was moved to the queue P.dead-letters");
+        }
+    }
+
+    /// Waits until one of Bob's tips has the `expected` status. A failure shows the log of `process`.
+    #[track_caller]
+    pub fn expect_tip(
+        &self,
+        site: &Site,
+        process: &Service,
+        id: &str,
+        expected: &str,
+        about: &str,
+    ) {
+        let read = || site.status(id);
+        self.expect_status(process, id, ("tip", read), expected, about);
+    }
+
+    /// Waits until a payment has the `expected` status.
+    #[track_caller]
+    pub fn expect_payment(&self, payments: &Service, id: &str, expected: &str, about: &str) {
+        let read = || payment_status(payments, id).unwrap_or("missing".into());
+        self.expect_status(payments, id, ("payment", read), expected, about);
+    }
+
+    #[track_caller]
+    fn expect_status(
+        &self,
+        process: &Service,
+        id: &str,
+        (subject, read): (&str, impl Fn() -> String),
+        expected: &str,
+        about: &str,
+    ) {
+        let mut actual = String::new();
+        eventually(|| {
+            actual = read();
+            let can_get_there = matches!(&*actual, "missing" | "pending") || expected == "refunded";
+            (actual == expected || !can_get_there).then_some(())
+        });
+        if actual != expected {
+            let problem = format!("expected the {subject} to be {expected}, but it is {actual}");
+            self.fail(process, id, &format!("{about}: {problem}"));
+        }
+    }
+
+    /// Checks the number of a payment's charges or refunds in the provider's books.
+    #[track_caller]
+    pub fn expect_booked(
+        &self,
+        payments: &Service,
+        id: &str,
+        kind: Kind,
+        count: usize,
+        about: &str,
+    ) {
+        let actual = self.provider.transactions(kind, id).len();
+        if actual != count {
+            let problem = if actual > count { "too many" } else { "no" };
+            let message = format!("{about}: the provider has made {problem} {}s", kind.name());
+            self.fail(payments, id, &message);
+        }
+    }
+
+    /// Sends `request`, and kills `service` when the commit that `hold` waits for has happened.
+    pub fn kill_at_commit(&self, service: &Service, hold: Hold, request: Request) {
+        thread::scope(|scope| {
+            let client = scope.spawn(|| request.attempt());
+            eventually(|| (hold.wait(QUIET) || client.is_finished()).then_some(()));
+            self.fault(service, "kills the process right after its first commit");
+            service.signal(Signal::Kill);
+            hold.cut();
+        });
+    }
+
+    /// Records what the test does to the system, as in "restarts the broker".
+    pub fn fault(&self, process: &Service, action: &str) {
+        self.timeline.record_fault(&format!("the test {action}"));
+        process.note(&format!("The test {action}."));
+    }
+
+    /// Fails the test with the timeline of one tip, and the log of `process`.
+    #[track_caller]
+    pub fn fail(&self, process: &Service, id: &str, message: &str) -> ! {
+        let operation = format!("the tip {id}");
+        tips::add_messages(&self.broker, &self.timeline, &operation, id);
+        self.provider.add_to(&self.timeline, &operation, id);
+        self.timeline.fail(process, &operation, message)
+    }
+}
+
+/// Returns the body of a `tip.requested` event, for 500 cents from Bob to Alice.
+pub fn tip_requested(id: &str, method: &str) -> Value {
+    json!({"id": id, "payer": "bob", "payee": "alice", "amount": 500, "paymentMethod": method})
+}
