@@ -1,7 +1,7 @@
 //! Pauses a proxied connection at an event, until the test decides what happens next.
 
 use std::io;
-use std::sync::{Arc, Condvar, Mutex, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
 use crate::lock;
@@ -16,9 +16,14 @@ impl Hold {
     /// Waits until a connection is paused. Returns false if none is after `limit`.
     #[must_use]
     pub fn wait(&self, limit: Duration) -> bool {
-        let Gate { state, changed } = &*self.0;
+        let Gate { state, changed, .. } = &*self.0;
         let waited = changed.wait_timeout_while(lock(state), limit, |it| *it == State::Armed);
         *waited.unwrap_or_else(PoisonError::into_inner).0 == State::Reached
+    }
+
+    /// Returns whether a connection is paused right now.
+    pub fn is_reached(&self) -> bool {
+        *lock(&self.0.state) == State::Reached
     }
 
     /// Forwards what was held, and lets the connection continue.
@@ -28,11 +33,31 @@ impl Hold {
     pub fn cut(self) {
         self.0.finish(State::Cut);
     }
+
+    /// Like [`Hold::cut`], but returns whether there was a connection to close.
+    #[must_use]
+    pub fn try_cut(self) -> bool {
+        self.0.finish(State::Cut) == State::Reached
+    }
 }
 
 impl Drop for Hold {
     fn drop(&mut self) {
         self.0.finish(State::Released);
+    }
+}
+
+/// A fault that closes the first connection that reaches it. Dropping it cancels the fault.
+#[must_use = "dropping a cut cancels it"]
+pub struct Cut(Hold);
+
+impl Cut {
+    /// Returns the event that was lost. If there is none, cancels the fault and returns `None`.
+    #[must_use]
+    pub fn finish(self) -> Option<String> {
+        let Hold(gate) = &self.0;
+        gate.finish(State::Released);
+        gate.event.get().cloned()
     }
 }
 
@@ -47,23 +72,31 @@ enum State {
 struct Gate {
     state: Mutex<State>,
     changed: Condvar,
+    /// The state that the first matching event causes.
+    on_arrival: State,
+    event: OnceLock<String>,
 }
 
 impl Gate {
-    fn finish(&self, outcome: State) {
+    /// Returns the previous state.
+    fn finish(&self, outcome: State) -> State {
         let mut state = lock(&self.state);
-        if matches!(*state, State::Armed | State::Reached) {
+        let previous = *state;
+        if matches!(previous, State::Armed | State::Reached) {
             *state = outcome;
             self.changed.notify_all();
         }
+        previous
     }
 
-    fn pause(&self) -> io::Result<()> {
+    fn arrive(&self, event: &str) -> io::Result<()> {
         let mut state = lock(&self.state);
-        if *state == State::Armed {
-            *state = State::Reached;
-            self.changed.notify_all();
+        if *state != State::Armed {
+            return Ok(());
         }
+        *state = self.on_arrival;
+        self.event.get_or_init(|| event.into());
+        self.changed.notify_all();
         let state = self.changed.wait_while(state, |it| *it == State::Reached);
         if *state.unwrap_or_else(PoisonError::into_inner) == State::Cut {
             return Err(io::ErrorKind::ConnectionAborted.into());
@@ -80,11 +113,27 @@ pub(crate) struct Holds(Mutex<Vec<(Matcher, Arc<Gate>)>>);
 
 impl Holds {
     pub(crate) fn add(&self, matches: impl FnMut(&str) -> bool + Send + 'static) -> Hold {
+        self.arm(Box::new(matches), State::Reached)
+    }
+
+    pub(crate) fn add_cut(&self, matches: impl FnMut(&str) -> bool + Send + 'static) -> Cut {
+        Cut(self.arm(Box::new(matches), State::Cut))
+    }
+
+    pub(crate) fn is_armed(&self) -> bool {
+        lock(&self.0)
+            .iter()
+            .any(|(_, gate)| *lock(&gate.state) == State::Armed)
+    }
+
+    fn arm(&self, matches: Matcher, on_arrival: State) -> Hold {
         let gate = Arc::new(Gate {
             state: Mutex::new(State::Armed),
             changed: Condvar::new(),
+            on_arrival,
+            event: OnceLock::new(),
         });
-        lock(&self.0).push((Box::new(matches), gate.clone()));
+        lock(&self.0).push((matches, gate.clone()));
         Hold(gate)
     }
 
@@ -97,7 +146,7 @@ impl Holds {
         };
         let (_, gate) = holds.remove(index);
         drop(holds);
-        gate.pause()
+        gate.arrive(event)
     }
 }
 
@@ -126,7 +175,7 @@ mod tests {
             let second = scope.spawn(|| holds.pass("second"));
             assert!(hold.wait(Duration::from_secs(60)));
             holds.pass("third").unwrap();
-            hold.cut();
+            assert!(hold.try_cut());
             assert!(second.join().unwrap().is_err());
         });
     }
@@ -135,6 +184,7 @@ mod tests {
     fn a_dropped_hold_pauses_nothing() {
         let holds = Holds::default();
         drop(holds.add(|_| true));
+        assert!(!holds.add(|_| true).try_cut());
         holds.pass("event").unwrap();
     }
 }

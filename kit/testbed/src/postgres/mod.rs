@@ -17,6 +17,8 @@
 
 mod plan;
 mod session;
+mod sql;
+mod sweep;
 mod wire;
 
 use std::io::{self, BufReader, Write as _};
@@ -25,8 +27,12 @@ use std::sync::{Arc, Mutex};
 
 pub use plan::{LOG_PLANS, Plan, SIMULATE_LARGE_TABLES, Scan};
 use session::{Event, Session};
+use sql::WritingFunctions;
+pub use sql::{is_housekeeping, is_write};
+pub use sweep::Round;
 use wire::Message;
 
+pub use crate::hold::Cut;
 use crate::hold::{Hold, Holds};
 use crate::lock;
 use crate::relay::{Link, Relay, split_url};
@@ -34,7 +40,8 @@ use crate::relay::{Link, Relay, split_url};
 /// One execution of a statement that succeeded.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Statement {
-    /// The SQL, on one line. Statements that were sent in one string all have that whole string.
+    /// The SQL, on one line and without comments. Statements that were sent in one string all have
+    /// that whole string.
     pub sql: String,
     /// The number of rows that the server returned.
     pub rows: usize,
@@ -51,6 +58,7 @@ pub struct Proxy {
 struct Shared {
     statements: Mutex<Vec<Statement>>,
     plans: Mutex<Vec<Plan>>,
+    functions: Mutex<WritingFunctions>,
     before_statement: Holds,
     before_response: Holds,
     after_commit: Holds,
@@ -97,6 +105,12 @@ impl Proxy {
         self.shared.before_statement.add(matches)
     }
 
+    /// Closes the connection that sends the next statement whose SQL `matches`, before the server
+    /// receives it.
+    pub fn cut_statement(&self, matches: impl FnMut(&str) -> bool + Send + 'static) -> Cut {
+        self.shared.before_statement.add_cut(matches)
+    }
+
     /// Holds the result of the next successful statement whose SQL `matches`.
     pub fn hold_response(&self, matches: impl FnMut(&str) -> bool + Send + 'static) -> Hold {
         self.shared.before_response.add(matches)
@@ -135,7 +149,7 @@ impl Shared {
         let mut batch = Vec::new();
         loop {
             let message = Message::read(&mut server)?;
-            let event = lock(session).response(&message);
+            let event = lock(session).response(&message, &lock(&self.functions));
             if !matches!(event, Some(Event::Plan(_))) {
                 batch.extend(message.bytes());
             }

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, VecDeque};
 use std::mem;
 
+use super::sql::{WritingFunctions, is_write, one_line};
 use super::wire::Message;
 use super::{Plan, Statement};
 
@@ -30,6 +31,7 @@ pub(super) struct Session {
     portals: HashMap<String, String>,
     pending: VecDeque<Pending>,
     rows: usize,
+    is_copying: bool,
     has_written: bool,
     has_failed: bool,
 }
@@ -58,15 +60,27 @@ impl Session {
                 self.pending.push_back(Pending::Query(sql.clone()));
                 return Some(sql);
             }
+            // CopyDone and CopyFail. The server has ignored every Sync since the `COPY`.
+            b'c' | b'f' if mem::take(&mut self.is_copying) => {
+                while let Some(Pending::Sync) = self.pending.back() {
+                    self.pending.pop_back();
+                }
+            }
             b'S' => self.pending.push_back(Pending::Sync),
             _ => {}
         }
         None
     }
 
-    pub(super) fn response(&mut self, message: &Message) -> Option<Event> {
+    pub(super) fn response(
+        &mut self,
+        message: &Message,
+        functions: &WritingFunctions,
+    ) -> Option<Event> {
         match message.kind() {
             b'D' => self.rows += 1,
+            // CopyInResponse.
+            b'G' => self.is_copying = true,
             b'N' => {
                 let text = message.strings().find(|field| field.starts_with('M'))?;
                 return Plan::from_notice(&text[1..]).map(Event::Plan);
@@ -74,8 +88,12 @@ impl Session {
             // CommandComplete and PortalSuspended.
             b'C' | b's' => {
                 let (sql, rows) = (self.finish_statement()?, mem::take(&mut self.rows));
-                self.has_written |= is_write(&sql);
-                self.has_failed = message.strings().next()? == "ROLLBACK";
+                // The tag reveals a write behind `EXECUTE`, but not one inside a `WITH` clause.
+                let tag = message.strings().next()?;
+                self.has_written |= is_write(&sql)
+                    || functions.are_called_by(&sql)
+                    || !tag.starts_with("COPY") && is_write(&tag);
+                self.has_failed = tag == "ROLLBACK";
                 return Some(Event::Completed(Statement { sql, rows }));
             }
             // EmptyQueryResponse.
@@ -107,40 +125,28 @@ impl Session {
     }
 }
 
-/// Returns whether `sql` inserts, updates or deletes rows, judging by its keywords. The command tag
-/// can't tell, because it's `SELECT` for a write inside a `WITH` clause.
-fn is_write(sql: &str) -> bool {
-    let words = sql.split(|c: char| !c.is_alphanumeric() && c != '_');
-    let mut previous = String::new();
-    words.filter(|word| !word.is_empty()).any(|word| {
-        // `FOR UPDATE` and `FOR NO KEY UPDATE` only lock rows.
-        let is_lock = ["FOR", "KEY"].contains(&previous.as_str());
-        previous = word.to_uppercase();
-        !is_lock && ["INSERT", "UPDATE", "DELETE", "MERGE"].contains(&previous.as_str())
-    })
-}
-
-fn one_line(sql: &str) -> String {
-    sql.split_whitespace().collect::<Vec<_>>().join(" ")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     /// Each message is its type byte followed by its body.
     fn events(requests: &[&str], responses: &[&str]) -> Vec<Event> {
+        exchange(&mut Session::default(), requests, responses)
+    }
+
+    fn exchange(session: &mut Session, requests: &[&str], responses: &[&str]) -> Vec<Event> {
         let message = |text: &&str| {
             let (kind, body) = text.as_bytes().split_at(1);
             let length = (body.len() as u32 + 4).to_be_bytes();
             Message::read(&mut &[kind, &length, body].concat()[..]).unwrap()
         };
-        let mut session = Session::default();
         for request in requests {
             session.request(&message(request));
         }
-        let responses = responses.iter().map(message);
-        responses.filter_map(|it| session.response(&it)).collect()
+        let (responses, functions) = (responses.iter().map(message), WritingFunctions::default());
+        responses
+            .filter_map(|it| session.response(&it, &functions))
+            .collect()
     }
 
     fn completed(sql: &str, rows: usize) -> Event {
@@ -164,9 +170,17 @@ mod tests {
     }
 
     #[test]
-    fn a_nested_insert_is_a_write_and_a_row_lock_is_not() {
-        assert!(is_write("with a as (insert into t values (1)) select 1"));
-        assert!(!is_write("SELECT updated_at FROM t FOR NO KEY UPDATE"));
+    fn a_sync_during_a_copy_gets_no_response() {
+        let session = &mut Session::default();
+        exchange(
+            session,
+            &["P\0COPY t FROM STDIN\0", "B\0\0", "E\0", "S"],
+            &["1", "2", "G"],
+        );
+        let copy = exchange(session, &["d1", "c", "S"], &["CCOPY 1", "ZI"]);
+        assert_eq!(copy, [completed("COPY t FROM STDIN", 0), Event::Committed]);
+        let next = exchange(session, &["QSELECT 2"], &["CSELECT 0", "ZI"]);
+        assert_eq!(next, [completed("SELECT 2", 0)]);
     }
 
     #[test]
@@ -174,6 +188,7 @@ mod tests {
         let commits = |requests, responses| events(requests, responses).contains(&Event::Committed);
         assert!(commits(&["QDELETE"], &["CDELETE 1", "ZI"]));
         assert!(!commits(&["QSELECT"], &["CSELECT 0", "ZI"]));
+        assert!(commits(&["QEXECUTE p"], &["CUPDATE 1", "ZI"]));
         let block = ["QDELETE", "QCOMMIT"];
         assert!(commits(&block, &["CDELETE 1", "ZT", "CCOMMIT", "ZI"]));
         assert!(!commits(&block, &["CDELETE 1", "ZT", "CROLLBACK", "ZI"]));
