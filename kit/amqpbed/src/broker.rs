@@ -45,8 +45,8 @@ impl Broker {
             panic!("{URL_VARIABLE} is not set or invalid. Run these tests with backlings.");
         };
         let client = require(Client::connect(&url));
-        let proxy = require(Proxy::start(url.address));
-        let entrance = tcp::Proxy::start(proxy.address);
+        let proxy = Proxy::start(url.address);
+        let entrance = tcp::Proxy::start(proxy.address());
         Self {
             url: url.via(entrance.address()),
             // A test that was killed leaves its queues behind, so names are never reused.

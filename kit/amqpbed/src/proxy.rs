@@ -2,19 +2,20 @@
 
 use std::collections::{BTreeMap, HashMap};
 use std::io::{self, BufReader, Read, Write};
-use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
+use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
-use std::thread;
 use std::time::{Duration, Instant};
+
+use testbed::relay::{Link, Relay};
 
 use crate::event::{Event, Message, Step};
 use crate::lock;
 use crate::session::{Durability, Effect, Sender, Session};
 use crate::wire::{Frame, PROTOCOL_HEADER};
 
-/// A proxy on a loopback port. Dropping it stops it from accepting connections.
+/// A proxy on a loopback port. Dropping it closes all of its connections.
 pub(crate) struct Proxy {
-    pub(crate) address: SocketAddr,
+    relay: Relay,
     shared: Arc<Shared>,
 }
 
@@ -32,12 +33,11 @@ pub(crate) struct State {
     pub(crate) exchanges: BTreeMap<String, Durability>,
     pub(crate) connections: usize,
     traps: Vec<Weak<Mutex<Trap>>>,
-    is_stopped: bool,
 }
 
 struct Trap {
     matches: Box<dyn FnMut(&Event) -> bool + Send>,
-    caught: Option<(Event, Arc<TcpStream>)>,
+    caught: Option<(Event, TcpStream)>,
 }
 
 /// Loses the first event that matches, and everything that follows it in the same direction on that
@@ -73,24 +73,15 @@ impl Drop for Stall {
 }
 
 impl Proxy {
-    pub(crate) fn start(broker: SocketAddr) -> io::Result<Self> {
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
-        let address = listener.local_addr()?;
+    pub(crate) fn start(broker: SocketAddr) -> Self {
         let shared = Arc::<Shared>::default();
-        let for_acceptor = shared.clone();
-        thread::spawn(move || {
-            let clients = listener.incoming().flatten();
-            for client in clients.take_while(|_| !lock(&for_acceptor.state).is_stopped) {
-                let shared = for_acceptor.clone();
-                lock(&shared.state).connections += 1;
-                thread::spawn(move || {
-                    shared.serve(client, broker).ok();
-                    lock(&shared.state).connections -= 1;
-                    shared.changed.notify_all();
-                });
-            }
-        });
-        Ok(Self { address, shared })
+        let for_links = shared.clone();
+        let relay = Relay::start(&broker.to_string(), move |link| for_links.serve(link));
+        Self { relay, shared }
+    }
+
+    pub(crate) fn address(&self) -> SocketAddr {
+        self.relay.address()
     }
 
     pub(crate) fn state(&self) -> MutexGuard<'_, State> {
@@ -116,21 +107,6 @@ impl Proxy {
     }
 }
 
-impl Drop for Proxy {
-    fn drop(&mut self) {
-        self.state().is_stopped = true;
-        // Only a connection wakes a thread that is blocked in `accept`.
-        TcpStream::connect(self.address).ok();
-    }
-}
-
-/// A client's connection, and the proxy's own connection to the broker.
-struct Link {
-    client: Arc<TcpStream>,
-    broker: TcpStream,
-    session: Mutex<Session>,
-}
-
 impl Shared {
     fn wait_for<T>(&self, limit: Duration, mut find: impl FnMut(&State) -> Option<T>) -> Option<T> {
         let mut found = None;
@@ -144,35 +120,24 @@ impl Shared {
         found
     }
 
-    fn serve(&self, mut client: TcpStream, broker: SocketAddr) -> io::Result<()> {
-        let mut header = [0; PROTOCOL_HEADER.len()];
-        client.read_exact(&mut header)?;
-        let mut broker = TcpStream::connect(broker)?;
-        client.set_nodelay(true)?;
-        broker.set_nodelay(true)?;
-        broker.write_all(&header)?;
-        let link = Link {
-            client: Arc::new(client),
-            broker,
-            session: Mutex::default(),
+    fn serve(&self, link: &Link) {
+        lock(&self.state).connections += 1;
+        let session = Mutex::default();
+        let requests = || {
+            let mut header = (&link.client).take(PROTOCOL_HEADER.len() as u64);
+            io::copy(&mut header, &mut &link.server)?;
+            self.forward(link, &session, Sender::Client)
         };
-        let run = |sender| {
-            self.forward(&link, sender).ok();
-            link.client.shutdown(Shutdown::Both).ok();
-            link.broker.shutdown(Shutdown::Both).ok();
-        };
-        thread::scope(|scope| {
-            scope.spawn(|| run(Sender::Broker));
-            run(Sender::Client);
-        });
-        Ok(())
+        link.run(requests, || self.forward(link, &session, Sender::Broker));
+        lock(&self.state).connections -= 1;
+        self.changed.notify_all();
     }
 
     /// Copies one direction of a connection until it is closed.
-    fn forward(&self, link: &Link, sender: Sender) -> io::Result<()> {
+    fn forward(&self, link: &Link, session: &Mutex<Session>, sender: Sender) -> io::Result<()> {
         let (from, mut to) = match sender {
-            Sender::Client => (&*link.client, &link.broker),
-            Sender::Broker => (&link.broker, &*link.client),
+            Sender::Client => (&link.client, &link.server),
+            Sender::Broker => (&link.server, &link.client),
         };
         let mut from = BufReader::new(from);
         // A message is forwarded once it is complete, so that a stall can depend on its body.
@@ -182,7 +147,7 @@ impl Shared {
             let frame = Frame::read(&mut from)?;
             let bytes = unsent.entry(frame.channel).or_default();
             bytes.extend(frame.bytes());
-            let effect = lock(&link.session).observe(sender, &frame)?;
+            let effect = lock(session).observe(sender, &frame)?;
             match effect {
                 Effect::None => {}
                 Effect::Partial => continue,
@@ -229,7 +194,8 @@ impl State {
             let mut trap = lock(&trap);
             let is_match = trap.caught.is_none() && (trap.matches)(event);
             if is_match {
-                trap.caught = Some((event.clone(), link.client.clone()));
+                let client = link.client.try_clone().expect("a socket can be duplicated");
+                trap.caught = Some((event.clone(), client));
             }
             is_match
         })
@@ -238,6 +204,8 @@ impl State {
 
 #[cfg(test)]
 mod tests {
+    use std::net::{Ipv4Addr, TcpListener};
+
     use super::*;
 
     const LIMIT: Duration = Duration::from_secs(60);
@@ -255,11 +223,11 @@ mod tests {
     #[test]
     fn a_stall_loses_its_event_and_everything_after_it() {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
-        let proxy = Proxy::start(listener.local_addr().unwrap()).unwrap();
+        let proxy = Proxy::start(listener.local_addr().unwrap());
         drop(proxy.stall_at(|_| true));
         let stall = proxy.stall_at(|event| event.message.routing_key == "second");
 
-        let mut client = TcpStream::connect(proxy.address).unwrap();
+        let mut client = TcpStream::connect(proxy.address()).unwrap();
         let first = [PROTOCOL_HEADER.to_vec(), publish("first")].concat();
         let all = [first.clone(), publish("second"), publish("third")];
         client.write_all(&all.concat()).unwrap();

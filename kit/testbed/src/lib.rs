@@ -11,7 +11,7 @@ mod http;
 pub mod locks;
 pub mod postgres;
 pub mod redis;
-mod relay;
+pub mod relay;
 mod server;
 pub mod tcp;
 

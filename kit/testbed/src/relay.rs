@@ -1,4 +1,4 @@
-//! The connections behind a proxy.
+//! The connections behind a proxy, for any protocol.
 
 use std::collections::HashMap;
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpStream};
@@ -12,9 +12,11 @@ use crate::lock;
 use crate::server::Server;
 
 /// A client's connection, and the proxy's own connection to the server.
-pub(crate) struct Link {
-    pub(crate) client: TcpStream,
-    pub(crate) server: TcpStream,
+pub struct Link {
+    /// The connection that the proxy accepted.
+    pub client: TcpStream,
+    /// The connection that the proxy opened.
+    pub server: TcpStream,
 }
 
 impl Link {
@@ -30,7 +32,7 @@ impl Link {
     }
 
     /// Runs both directions at once, and closes the link as soon as either ends.
-    pub(crate) fn run(
+    pub fn run(
         &self,
         requests: impl FnOnce() -> io::Result<()>,
         responses: impl FnOnce() -> io::Result<()> + Send,
@@ -54,7 +56,7 @@ struct State {
 }
 
 /// Connects each client to a server. Dropping it closes all connections.
-pub(crate) struct Relay {
+pub struct Relay {
     /// It stays reserved while the relay is down.
     port: Port,
     listener: Mutex<Option<Server>>,
@@ -64,7 +66,7 @@ pub(crate) struct Relay {
 
 impl Relay {
     /// Calls `serve` on a new thread for each client that wants the server at `HOST:PORT`.
-    pub(crate) fn start(server: &str, serve: impl Fn(&Link) + Send + Sync + 'static) -> Self {
+    pub fn start(server: &str, serve: impl Fn(&Link) + Send + Sync + 'static) -> Self {
         let state = Arc::<Mutex<State>>::default();
         let (server, shared) = (server.to_string(), state.clone());
         let accept = move |client| {
@@ -94,7 +96,8 @@ impl Relay {
         relay
     }
 
-    pub(crate) fn address(&self) -> SocketAddr {
+    /// Returns the address that clients connect to.
+    pub fn address(&self) -> SocketAddr {
         (Ipv4Addr::LOCALHOST, self.port.number()).into()
     }
 

@@ -23,6 +23,7 @@ mod wire;
 
 use std::io::{self, BufReader, Write as _};
 use std::mem;
+use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 
 pub use plan::{LOG_PLANS, Plan, SIMULATE_LARGE_TABLES, Scan};
@@ -50,7 +51,7 @@ pub struct Statement {
 /// A proxy for one PostgreSQL database.
 pub struct Proxy {
     url: String,
-    _relay: Relay,
+    relay: Relay,
     shared: Arc<Shared>,
 }
 
@@ -78,7 +79,7 @@ impl Proxy {
         });
         Self {
             url: relay.redirect(url),
-            _relay: relay,
+            relay,
             shared,
         }
     }
@@ -86,6 +87,11 @@ impl Proxy {
     /// Returns the URL that reaches the database through the proxy.
     pub fn url(&self) -> &str {
         &self.url
+    }
+
+    /// Returns the address that clients connect to.
+    pub fn address(&self) -> SocketAddr {
+        self.relay.address()
     }
 
     /// Returns the statements that have completed since the last call. A statement is recorded
