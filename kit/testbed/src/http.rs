@@ -75,12 +75,16 @@ fn read_exactly(reader: &mut impl Read, length: u64, body: &mut Vec<u8>) -> io::
     }
 }
 
-/// Formats a JSON response after which the connection is closed.
+/// Formats a JSON response after which the connection is closed. A redirect leads to `/moved`.
 pub(crate) fn response(status: u16, body: &str) -> String {
     let length = body.len();
+    let location = match status {
+        301..=303 | 307 | 308 => "Location: /moved\r\n",
+        _ => "",
+    };
     format!(
         "HTTP/1.1 {status} \r\nContent-Type: application/json\r\nContent-Length: {length}\r\n\
-         Connection: close\r\n\r\n{body}"
+         {location}Connection: close\r\n\r\n{body}"
     )
 }
 

@@ -6,7 +6,7 @@ use std::net::TcpStream;
 use std::sync::{Arc, Condvar, Mutex};
 use std::time::Duration;
 
-use crate::hold::{Hold, Holds};
+use crate::hold::{Cut, Hold, Holds};
 use crate::lock;
 use crate::relay::{Link, Relay, split_url};
 
@@ -77,6 +77,11 @@ impl Proxy {
     /// Holds the next command that `matches`, before the server receives it.
     pub fn hold_command(&self, matches: impl FnMut(&str) -> bool + Send + 'static) -> Hold {
         self.shared.holds.add(matches)
+    }
+
+    /// Closes the connection that sends the next command that `matches`, before the server receives it.
+    pub fn cut_command(&self, matches: impl FnMut(&str) -> bool + Send + 'static) -> Cut {
+        self.shared.holds.add_cut(matches)
     }
 
     /// Starts a fault, or ends the current one if `fault` is `None`.
