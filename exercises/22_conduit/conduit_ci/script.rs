@@ -1,15 +1,16 @@
 //! Rewrites a shell script so that the simulator records every program that it calls.
 //!
 //! The simulator only records calls to cargo, so `go test ./...` becomes `cargo step go test ./...`.
+//! A program's name may be computed, as in `$VENV/bin/pytest`, so shell functions can't do this.
 
 /// The prefix that makes the simulator record a command.
 pub const RECORD: &str = "cargo step ";
 
 /// Words that are followed by a command.
-const PREFIXES: &str = "if then else elif ! { time sudo";
+const PREFIXES: &str = "if then else elif while until do ! { time sudo";
 /// Commands that the simulator runs itself, or reports as unsupported.
-const BUILT_IN: &str =
-    "cargo rustup echo printf test [ [[ export set exit true false : fi } for while until case";
+const BUILT_IN: &str = "cargo rustup echo printf test [ [[ export set exit true false : \
+    fi } for done break continue case";
 
 pub fn among(word: &str, words: &str) -> bool {
     words.split_whitespace().any(|each| each == word)

@@ -1,9 +1,13 @@
 mod script;
+mod tools;
 mod workflow;
 
 use cisim::{Command, Event, Job, Run, Scenario};
 use script::among;
-use workflow::{RANDOM_PORT_OFFSET, simulate, words};
+use tools::{
+    calls, has_built_in_cache, is_checkout, is_image_build, is_lint, is_push, is_test, uses, words,
+};
+use workflow::{RANDOM_PORT_OFFSET, simulate};
 
 /// A commit whose SHA starts with `SHORT_SHA`.
 const COMMIT: u32 = 0x9f3c_2a71;
@@ -32,64 +36,6 @@ fn scenario((_, event): Trigger) -> Scenario {
         commit: COMMIT,
         ..Scenario::new(event)
     }
-}
-
-/// Returns whether a command calls one of `tools`, directly or through a launcher such as `uv run`.
-fn calls(command: &Command, tools: &[&str]) -> bool {
-    const LAUNCHERS: &str = "uv uvx poetry pipenv pdm hatch pipx coverage env timeout go";
-    // A program may be given as a path, or as a Go package with a version.
-    let name = |word| str::rsplit(word, '/').next()?.split('@').next();
-    let words = words(command);
-    let names: Vec<&str> = words.into_iter().filter_map(name).collect();
-    let does_nothing = "install add get --version version --help --collect-only --exit-zero";
-    if names.is_empty() || names.iter().any(|word| among(word, does_nothing)) {
-        return false;
-    }
-    let is_launcher = among(names[0], LAUNCHERS) || names[0].starts_with("python");
-    let starts = if is_launcher { names.len() } else { 1 };
-    tools.iter().any(|tool| {
-        let tool: Vec<&str> = tool.split(' ').collect();
-        let is_target = names[0] == "make" && tool[0] == "make" && names.contains(&tool[1]);
-        is_target || (0..starts).any(|start| names[start..].starts_with(&tool))
-    })
-}
-
-fn uses(command: &Command, actions: &str) -> bool {
-    matches!(words(command)[..], ["uses", action] if among(action, actions))
-}
-
-fn is_lint(command: &Command) -> bool {
-    let linters =
-        "cargo clippy,ruff check,flake8,pylint,go vet,staticcheck,golangci-lint,make lint";
-    let only_installs_or_formats = command.var("INPUT_INSTALL-ONLY") == "true"
-        || ["format", "--version"]
-            .iter()
-            .any(|it| command.var("INPUT_ARGS").starts_with(it));
-    calls(command, &Vec::from_iter(linters.split(',')))
-        || uses(
-            command,
-            "astral-sh/ruff-action golangci/golangci-lint-action",
-        ) && !only_installs_or_formats
-}
-
-fn is_test(command: &Command) -> bool {
-    let runners =
-        "cargo test,cargo nextest,cargo llvm-cov,pytest,unittest,go test,gotestsum,make test";
-    calls(command, &Vec::from_iter(runners.split(',')))
-}
-
-fn is_image_build(command: &Command) -> bool {
-    let builders = ["docker build", "docker buildx build", "docker image build"];
-    calls(command, &builders) || uses(command, "docker/build-push-action")
-}
-
-fn is_push(command: &Command) -> bool {
-    let is_requested = command.var("INPUT_PUSH") == "true" || words(command).contains(&"--push");
-    calls(command, &["docker push", "docker image push"]) || is_image_build(command) && is_requested
-}
-
-fn is_checkout(command: &Command) -> bool {
-    uses(command, "actions/checkout")
 }
 
 /// A command that a job ran.
@@ -124,7 +70,10 @@ fn fail(run: &Run, (trigger, _): Trigger, message: &str) -> ! {
         println!("  {}: {:?}", job.name, job.status);
         for command in &job.commands {
             let outcome = if command.ok { "" } else { " (failed)" };
-            println!("    {:.66}{outcome}", words(command).join(" "));
+            match &words(command)[..] {
+                ["unknown", script] => println!("    {script:.52} (not a known check)"),
+                words => println!("    {:.66}{outcome}", words.join(" ")),
+            }
         }
         if !job.reason.is_empty() {
             println!("    Reason: {}", job.reason);
@@ -138,6 +87,7 @@ fn fail(run: &Run, (trigger, _): Trigger, message: &str) -> ! {
 fn expect_check(run: &Run, trigger: Trigger, (name, matches): Check) -> Vec<Call<'_>> {
     let calls = find(run, matches);
     if calls.is_empty() {
+        println!("Rule 1 lists the commands that count. You can run any other with `make`.");
         fail(
             run,
             trigger,
@@ -284,7 +234,7 @@ fn every_change_is_linted_tested_and_built() {
 
 #[test]
 fn a_failed_check_fails_the_run() {
-    for trigger in [PULL_REQUEST, MAIN] {
+    for trigger in [PULL_REQUEST, FORK, MAIN] {
         for check @ (name, failing) in [LINT, TESTS, IMAGE_BUILD] {
             let run = simulate(&Scenario {
                 failing,
@@ -346,7 +296,13 @@ fn the_tests_can_connect_to_both_containers() {
             );
         }
         let url = expect_reachable(&run, trigger, "DATABASE_URL", "postgres", 5432);
-        let has_database = ["", "postgres", setting("DB", user)].contains(&url.path);
+        // Without a database in the URL, a client uses the one that is named after the user.
+        let database = if url.path.is_empty() {
+            url.user
+        } else {
+            url.path
+        };
+        let has_database = ["postgres", setting("DB", user)].contains(&database);
         for (part, matches) in [
             ("user", url.user == user),
             ("password", trusts || url.password == password),
@@ -360,22 +316,22 @@ fn the_tests_can_connect_to_both_containers() {
                 );
             }
         }
-        expect_reachable(&run, trigger, "REDIS_URL", "redis", 6379);
+        let url = expect_reachable(&run, trigger, "REDIS_URL", "redis", 6379);
+        if !url.password.is_empty()
+            && !["requirepass", "REDIS_PASSWORD"]
+                .into_iter()
+                .any(workflow::mentions)
+        {
+            fail(
+                &run,
+                trigger,
+                "REDIS_URL has a password, but the redis service has none",
+            );
+        }
+        if !url.path.chars().all(|c| c.is_ascii_digit()) {
+            fail(&run, trigger, "the database in REDIS_URL must be a number");
+        }
     }
-}
-
-/// Returns whether an action restores a cache whose key it derives from the dependency files.
-fn has_built_in_cache(command: &Command) -> bool {
-    let on_by_default = "swatinem/rust-cache actions-rust-lang/setup-rust-toolchain \
-        actions/setup-go astral-sh/setup-uv";
-    let settings = [
-        command.var("INPUT_CACHE"),
-        command.var("INPUT_ENABLE-CACHE"),
-    ];
-    let is_setup =
-        matches!(words(command)[..], ["uses", action] if action.starts_with("actions/setup-"));
-    !settings.contains(&"false")
-        && (uses(command, on_by_default) || is_setup && !settings[0].is_empty())
 }
 
 #[test]
@@ -432,7 +388,10 @@ fn a_push_to_main_publishes_an_image_tagged_with_the_commit() {
     }
     let names_commit = |command: &Command| {
         let arguments = arguments(command);
-        arguments.contains("ghcr.io/") && arguments.contains(SHORT_SHA)
+        let mut images = arguments
+            .split([' ', ',', '\n'])
+            .map(|word| split(word, "ghcr.io/").1);
+        images.any(|image| split(image, ":").1.contains(SHORT_SHA))
     };
     let pushes_commit = |call: &&Call| {
         let pushes_all = words(call.command)
@@ -455,6 +414,15 @@ fn a_push_to_main_publishes_an_image_tagged_with_the_commit() {
             &run,
             MAIN,
             "the job pushes an image that it hasn't built or loaded, but every job starts on a new runner",
+        );
+    }
+    let has_tag =
+        |it: &Command| names_commit(it) || calls(it, &["docker load", "docker image load"]);
+    if !is_image_build(push.command) && !push.earlier.iter().any(has_tag) {
+        fail(
+            &run,
+            MAIN,
+            "the job pushes a tag that it hasn't given to any image",
         );
     }
     let logs_in = |it: &Command| {
@@ -490,7 +458,15 @@ fn nothing_is_published_after_a_failed_check() {
 
 #[test]
 fn only_main_is_published() {
-    let branches = ["fix-login", "main-2", "fix/main"];
+    let branches = [
+        "fix-login",
+        "main-2",
+        "fix/main",
+        "master",
+        "develop",
+        "staging",
+        "release/1.0",
+    ];
     let pushes = branches.map(|name| ("a push to another branch", Event::Push(name)));
     for trigger in [PULL_REQUEST, FORK].into_iter().chain(pushes) {
         let run = simulate(&scenario(trigger));

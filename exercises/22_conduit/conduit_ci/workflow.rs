@@ -2,15 +2,16 @@
 //!
 //! The simulator models a Rust repository without Docker. To support any language, this module
 //! first rewrites the workflow so that every command, action and service container is recorded as a
-//! [`Command`]. An action's inputs become its `INPUT_` variables, and a service's settings become
+//! command. An action's inputs become its `INPUT_` variables, and a service's settings become
 //! its `SERVICE_` variables.
 
 use std::{fs, io};
 
-use cisim::{Command, Error, Run, Scenario};
+use cisim::{Error, Run, Scenario};
 use serde_json::{Value, json};
 
 use crate::script::{RECORD, among, record_commands};
+use crate::tools::is_relevant;
 
 const PATH: &str = ".github/workflows/ci.yml";
 
@@ -21,13 +22,9 @@ pub const RANDOM_PORT_OFFSET: u32 = 40_000;
 const SIMULATED_ACTIONS: &str =
     "actions/checkout dtolnay/rust-toolchain actions-rust-lang/setup-rust-toolchain";
 
-/// A step that mentions none of these can't affect the tests, so its script isn't simulated.
-const RELEVANT: &str = "cargo,ruff,flake8,pylint,go vet,go test,staticcheck,golangci-lint,\
-    pytest,unittest,gotestsum,make ,rustup,docker build,docker image,docker login,docker push,\
-    docker load,docker pull,docker tag,GITHUB_ENV,GITHUB_OUTPUT,matrix.,needs.";
-
 /// Parts of the names of files that list dependencies.
-const DEPENDENCY_FILES: &str = "lock Cargo.toml go.sum go.mod requirements pyproject";
+const DEPENDENCY_FILES: &str =
+    "lock Cargo.toml go.sum go.mod requirements pyproject Pipfile package";
 
 pub fn simulate(scenario: &Scenario) -> Run {
     let source = yaml_serde::to_string(&rewrite(read())).expect("JSON is valid YAML");
@@ -37,13 +34,9 @@ pub fn simulate(scenario: &Scenario) -> Run {
     })
 }
 
-/// Returns a recorded command's words. An action is `uses NAME`, and a service is `service NAME`.
-pub fn words(command: &Command) -> Vec<&str> {
-    let skipped = if command.is(RECORD.trim()) { 2 } else { 0 };
-    command.words[skipped..]
-        .iter()
-        .map(String::as_str)
-        .collect()
+/// Returns whether `text` appears anywhere in the workflow.
+pub fn mentions(text: &str) -> bool {
+    read().to_string().contains(text)
 }
 
 fn read() -> Value {
@@ -51,6 +44,9 @@ fn read() -> Value {
         Ok(text) => text,
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
             panic!("expected the file {PATH} in the project's directory")
+        }
+        Err(error) if error.kind() == io::ErrorKind::InvalidData => {
+            panic!("{PATH} has another encoding; save it as UTF-8")
         }
         Err(error) => panic!("could not read {PATH}: {error}"),
     };
@@ -105,12 +101,13 @@ fn rewrite_step(mut step: Value) -> Vec<Value> {
     rewrite_expressions(&mut step);
     let source = step.to_string();
     match (step["run"].as_str(), step["uses"].as_str()) {
-        (Some(script), None) if RELEVANT.split(',').any(|part| source.contains(part)) => {
+        (Some(script), None) if is_relevant(&source) => {
             step["run"] = record_commands(script).into();
         }
-        (Some(_), None) => {
-            step["run"] = "true".into();
-            remove(Some(&mut step), "shell");
+        (Some(script), None) => {
+            let summary = script.trim().replace('\n', "; ").replace(['\'', '$'], "");
+            step["run"] = format!("{RECORD}unknown '{summary}'").into();
+            step["shell"] = "bash".into();
         }
         (None, Some(uses)) if uses.contains('@') && !uses.starts_with("docker:") => {
             let action = uses.split('@').next().unwrap_or_default().to_lowercase();
@@ -132,7 +129,7 @@ fn action_step(action: &str, step: &Value) -> Value {
         let tags = text(&step["with"]["tags"]);
         let has_sha = tags.contains("type=sha") || tags.contains("github.sha");
         let tag = if has_sha { "$GITHUB_SHA" } else { "latest" };
-        script += "\nimages=$(echo \"$INPUT_IMAGES\" | tr -d '\\n')";
+        script += "\nimages=$(echo \"$INPUT_IMAGES\" | tr -d '\\n, ')";
         script += &format!("\necho \"tags=$images:{tag}\" >> \"$GITHUB_OUTPUT\"");
     }
     let mut env = step["env"].as_object().cloned().unwrap_or_default();
