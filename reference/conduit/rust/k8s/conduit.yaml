@@ -34,6 +34,9 @@ spec:
             # Kubernetes sends SIGTERM while it is still removing the pod from the Service.
             - name: SHUTDOWN_DELAY_MS
               value: "5000"
+            # Without this variable, comments are stored unchecked.
+            - name: MODERATION_URL
+              value: http://moderation/check
             # The Secret is created separately, so its value never enters version control.
             - name: TOKEN_SECRET
               valueFrom:
@@ -62,12 +65,12 @@ spec:
                   optional: true
             - name: PAYMENTS_URL
               value: http://conduit-payments
-            # Without this key in the Secret, balances are unavailable.
+            # This token can't authorize a payout. Without it, balances are unavailable.
             - name: SERVICE_TOKEN
               valueFrom:
                 secretKeyRef:
                   name: conduit
-                  key: service-token
+                  key: payments-read-token
                   optional: true
           readinessProbe:
             httpGet:

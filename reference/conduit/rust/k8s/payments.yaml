@@ -40,6 +40,11 @@ spec:
                 secretKeyRef:
                   name: conduit-payments
                   key: service-token
+            - name: SERVICE_READ_TOKEN
+              valueFrom:
+                secretKeyRef:
+                  name: conduit-payments
+                  key: read-token
             - name: PROVIDER_WEBHOOK_SECRET
               valueFrom:
                 secretKeyRef:

@@ -4,6 +4,7 @@ use axum::extract::{FromRequestParts, OptionalFromRequestParts};
 use axum::http::HeaderMap;
 use axum::http::header::AUTHORIZATION;
 use axum::http::request::Parts;
+use tokio_postgres::Client;
 
 use crate::db;
 use crate::error::ApiError;
@@ -77,6 +78,16 @@ fn token(headers: &HeaderMap) -> Option<&str> {
         .to_str()
         .ok()?
         .strip_prefix("Token ")
+}
+
+/// Keeps the account from being updated or deleted until the transaction ends.
+///
+/// Call this first. Transactions that take the same locks in different orders can deadlock.
+pub async fn lock_user(conn: &Client, id: &str) -> Result<(), ApiError> {
+    if !db::users::lock_shared(conn, id).await? {
+        return Err(invalid_token());
+    }
+    Ok(())
 }
 
 pub fn invalid_token() -> ApiError {

@@ -42,6 +42,10 @@ pub fn http_url(name: &str) -> Result<Option<String>> {
     let Some(url) = var(name)? else {
         return Ok(None);
     };
+    // Every call would fail, so say so at startup. Remove this check when you add TLS.
+    if url.starts_with("https://") {
+        bail!("{name} needs TLS, but this build doesn't have reqwest's `rustls` feature");
+    }
     let is_http = url.starts_with("http://") || url.starts_with("https://");
     if !is_http || Url::parse(&url).is_err() {
         bail!("{name} must be a URL that starts with http:// or https://");

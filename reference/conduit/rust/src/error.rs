@@ -8,7 +8,6 @@ use axum::http::header::RETRY_AFTER;
 use axum::response::{IntoResponse, Response};
 use deadpool_postgres::PoolError;
 use serde_json::json;
-use tokio_postgres::error::SqlState;
 
 use crate::db;
 
@@ -82,9 +81,6 @@ impl From<tokio_postgres::Error> for ApiError {
         // There is no retry, because a commit whose response was lost may have succeeded.
         if db::is_outage(&error) {
             Self::unavailable("database", error)
-        } else if error.code() == Some(&SqlState::FOREIGN_KEY_VIOLATION) {
-            // Handlers lock the articles that they refer to, so a user was deleted in the meantime.
-            Self::not_found("profile")
         } else {
             Self::internal(error)
         }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use axum::http::StatusCode;
 use tokio::time::sleep;
+use tokio_postgres::Client;
 
 use crate::db::{self, Pool};
 use crate::error::ApiError;
@@ -27,29 +28,43 @@ impl LoginLimiter {
         }
     }
 
-    /// Counts an attempt, and fails with status 429 if there were none left.
-    ///
-    /// An attempt counts before its password is checked. If it only counted afterward, any number
-    /// of concurrent guesses could pass this check while the first one was still being hashed.
-    pub async fn attempt(&self, email: &str) -> Result<(), ApiError> {
+    /// Fails with status 429 if the address has reached the limit.
+    pub async fn check(&self, email: &str) -> Result<(), ApiError> {
         let conn = self.pool.get().await?;
-        let window = db::login_attempts::count(&conn, &key(email), self.window_length).await?;
-        if window.attempts <= self.limit.into() {
-            return Ok(());
+        self.check_key(&conn, &key(email)).await
+    }
+
+    /// Counts a failure, or clears the count after a success.
+    ///
+    /// This checks the limit again, because concurrent guesses can all pass the first check while
+    /// their passwords are being hashed. A guess over the limit never learns whether it was right.
+    pub async fn record(&self, email: &str, succeeded: bool) -> Result<(), ApiError> {
+        let key = key(email);
+        let mut conn = self.pool.get().await?;
+        let tx = conn.transaction().await?;
+        // The lock makes the check and the update atomic, across all replicas.
+        db::locks::acquire(tx.client(), &format!("login {key}")).await?;
+        self.check_key(tx.client(), &key).await?;
+        if succeeded {
+            db::login_attempts::delete(tx.client(), &key).await?;
+        } else {
+            db::login_attempts::count_failure(tx.client(), &key, self.window_length).await?;
         }
+        Ok(tx.commit().await?)
+    }
+
+    async fn check_key(&self, conn: &Client, key: &str) -> Result<(), ApiError> {
+        let Some(seconds) = db::login_attempts::seconds_blocked(conn, key, self.limit).await?
+        else {
+            return Ok(());
+        };
         let error = ApiError::new(
             StatusCode::TOO_MANY_REQUESTS,
             "credentials",
             "too many failed logins",
         );
         // Round up, so that a client that waits this long isn't rejected again.
-        Err(error.retry_after(window.seconds_left.ceil().max(1.0) as u64))
-    }
-
-    /// Forgets the attempts after a successful login.
-    pub async fn clear(&self, email: &str) -> Result<(), ApiError> {
-        let conn = self.pool.get().await?;
-        Ok(db::login_attempts::delete(&conn, &key(email)).await?)
+        Err(error.retry_after(seconds.ceil() as u64))
     }
 
     /// Removes expired windows now and then, so that made-up emails can't fill the table.

@@ -1,6 +1,6 @@
 //! Conduit's client of the payments service's HTTP API.
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use reqwest::Client;
 use serde_json::Value;
 
@@ -31,7 +31,10 @@ impl PaymentsClient {
         };
         let url = format!("{}/accounts/{user_id}", url.trim_end_matches('/'));
         let request = trace.propagate(self.client.get(url)).bearer_auth(token);
-        let body: Value = request.send().await?.error_for_status()?.json().await?;
+        let response = request.send().await?;
+        let status = response.status();
+        ensure!(status.is_success(), "the response has status {status}");
+        let body: Value = response.json().await?;
         body["account"]["balance"]
             .as_i64()
             .context("the response has no balance")

@@ -69,11 +69,20 @@ impl ReadRouter {
 
     /// Call this after the write's commit, and don't acknowledge the write if it fails.
     pub async fn record_write(&self, user_id: &str) -> Result<(), ApiError> {
-        if self.standby.is_some() {
-            let conn = self.primary.get().await?;
-            db::users::count_write(&conn, user_id).await?;
+        if self.standby.is_none() {
+            return Ok(());
+        }
+        // An error would make the client repeat a write that has already happened. Counting twice
+        // is harmless, so try again first.
+        if self.count_write(user_id).await.is_err() {
+            self.count_write(user_id).await?;
         }
         Ok(())
+    }
+
+    async fn count_write(&self, user_id: &str) -> Result<(), ApiError> {
+        let conn = self.primary.get().await?;
+        Ok(db::users::count_write(&conn, user_id).await?)
     }
 }
 

@@ -9,6 +9,8 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::watch;
 use tokio::time::sleep;
 
+use crate::http_server;
+
 /// Tells any number of tasks that the process has been asked to stop.
 #[derive(Clone)]
 pub struct Shutdown {
@@ -52,14 +54,7 @@ impl Shutdown {
 }
 
 /// A load balancer takes a while to notice that `/ready` fails, and keeps sending requests until
-/// then. So axum only closes the listener after `delay`, and then waits for the requests in flight.
-pub async fn serve(
-    listener: TcpListener,
-    app: Router,
-    shutdown: Shutdown,
-    delay: Duration,
-) -> io::Result<()> {
-    axum::serve(listener, app)
-        .with_graceful_shutdown(shutdown.after(delay))
-        .await
+/// then. So the listener stays open for `delay` after the signal.
+pub async fn serve(listener: TcpListener, app: Router, shutdown: Shutdown, delay: Duration) {
+    http_server::serve(listener, app, shutdown.after(delay)).await;
 }

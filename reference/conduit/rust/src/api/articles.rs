@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::body::Bytes;
-use axum::extract::{Path, State};
+use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use deadpool_postgres::Object;
 use serde_json::{Value, json};
@@ -12,6 +12,7 @@ use crate::auth::{self, Auth};
 use crate::cache::Lookup;
 use crate::db::articles::{ArticleRef, Lock};
 use crate::error::ApiError;
+use crate::extract::Path;
 use crate::models::{Article, ArticleChanges, NewArticle};
 use crate::state::AppState;
 use crate::validation::{self, Fields};
@@ -40,6 +41,7 @@ pub async fn create(
     // drops the transaction, which rolls it back.
     let mut conn = state.pool.get().await?;
     let tx = conn.transaction().await?;
+    auth::lock_user(tx.client(), &user.id).await?;
     let slug = insert_once(tx.client(), &user.id, key.as_deref(), &new).await?;
     let article = find(tx.client(), &slug, Some(&user.id)).await?;
     tx.commit().await?;
@@ -93,11 +95,15 @@ async fn load_cached(state: &AppState, slug: &str) -> Result<Value, ApiError> {
         Lookup::Hit(article) => return Ok(article),
         Lookup::Miss(lease) => lease,
     };
-    let article = load(state, slug, None).await?;
+    let loaded = load(state, slug, None).await;
     if let Some(lease) = lease {
-        state.cache.fill(slug, lease, &article).await;
+        match &loaded {
+            Ok(article) => state.cache.fill(slug, lease, article).await,
+            // Otherwise, requests for made-up slugs would fill Redis with leases.
+            Err(_) => state.cache.invalidate(&[slug]).await,
+        }
     }
-    Ok(article)
+    loaded
 }
 
 /// This uses the primary. A standby could return what a write has just invalidated, and the cache
@@ -115,6 +121,7 @@ pub async fn update(
 ) -> Result<Json<Value>, ApiError> {
     let mut conn = state.pool.get().await?;
     let tx = conn.transaction().await?;
+    auth::lock_user(tx.client(), &user.id).await?;
     // Ownership comes first: someone who may not edit the article gets 403 whatever they sent.
     let old = lock_owned(tx.client(), &slug, &user.id).await?;
     let changes = parse_changes(&body)?;
@@ -152,6 +159,7 @@ pub async fn favorite(
 ) -> Result<Json<Value>, ApiError> {
     let mut conn = state.pool.get().await?;
     let tx = conn.transaction().await?;
+    auth::lock_user(tx.client(), &user.id).await?;
     let id = find_ref(tx.client(), &slug, Lock::Shared).await?.id;
     db::articles::favorite(tx.client(), id, &user.id).await?;
     let article = find(tx.client(), &slug, Some(&user.id)).await?;

@@ -1,7 +1,7 @@
 //! Comments on articles.
 
 use axum::body::Bytes;
-use axum::extract::{Path, State};
+use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
 use deadpool_postgres::Object;
@@ -9,10 +9,11 @@ use serde_json::{Value, json};
 use tokio_postgres::Client;
 
 use crate::api::articles;
-use crate::auth::Auth;
+use crate::auth::{self, Auth};
 use crate::db;
 use crate::db::articles::Lock;
 use crate::error::ApiError;
+use crate::extract::Path;
 use crate::models::Comment;
 use crate::moderation::Verdict;
 use crate::state::AppState;
@@ -28,7 +29,7 @@ pub async fn create(
 ) -> Result<(StatusCode, Json<Value>), ApiError> {
     // Each check costs money, so a request that would fail anyway is rejected first.
     let conn = state.pool.get().await?;
-    articles::find_ref(&conn, &slug, Lock::None).await?;
+    let article_id = articles::find_ref(&conn, &slug, Lock::None).await?.id;
     // If requests kept their connections during the check, a slow vendor would exhaust the pool.
     drop(conn);
     let mut fields = Fields::parse(&body, "comment")?;
@@ -41,13 +42,16 @@ pub async fn create(
         Err(cause) => return Err(ApiError::unavailable("moderation", cause)),
     }
 
-    // The article may have been deleted during the check.
     let mut conn = state.pool.get().await?;
     let tx = conn.transaction().await?;
-    let article = articles::find_ref(tx.client(), &slug, Lock::Shared).await?;
-    let id = db::comments::insert(tx.client(), article.id, &user.id, &text).await?;
+    auth::lock_user(tx.client(), &user.id).await?;
+    // During the check, the article may have been renamed or deleted, and another one may have
+    // taken its slug. Only the ID still identifies it.
+    let slug = db::articles::lock_slug(tx.client(), article_id).await?;
+    let slug = slug.ok_or_else(|| ApiError::not_found("article"))?;
+    let id = db::comments::insert(tx.client(), article_id, &user.id, &text).await?;
     db::outbox::insert(tx.client(), id, &trace).await?;
-    let comment = find(tx.client(), article.id, id, &user.id).await?;
+    let comment = find(tx.client(), article_id, id, &user.id).await?;
     tx.commit().await?;
     drop(conn);
     // The cached article has `commentsCount`.

@@ -1,14 +1,15 @@
 //! Public profiles, and following other users.
 
 use axum::Json;
-use axum::extract::{Path, State};
+use axum::extract::State;
 use deadpool_postgres::Object;
 use serde_json::{Value, json};
 use tokio_postgres::Client;
 
-use crate::auth::Auth;
+use crate::auth::{self, Auth};
 use crate::db;
 use crate::error::ApiError;
+use crate::extract::Path;
 use crate::models::Profile;
 use crate::state::AppState;
 
@@ -31,12 +32,19 @@ pub async fn follow(
     Auth { user, .. }: Auth,
     Path(name): Path<String>,
 ) -> Result<Json<Value>, ApiError> {
-    let conn = state.pool.get().await?;
-    let mut profile = find(&conn, &name, Some(&user.id)).await?;
+    let mut conn = state.pool.get().await?;
+    let tx = conn.transaction().await?;
+    auth::lock_user(tx.client(), &user.id).await?;
+    let mut profile = find(tx.client(), &name, Some(&user.id)).await?;
     if profile.id == user.id {
         return Err(ApiError::invalid("profile", "can't be your own"));
     }
-    db::profiles::follow(&conn, &user.id, &profile.id).await?;
+    // The other user may be deleting their account.
+    if !db::users::lock_shared(tx.client(), &profile.id).await? {
+        return Err(ApiError::not_found("profile"));
+    }
+    db::profiles::follow(tx.client(), &user.id, &profile.id).await?;
+    tx.commit().await?;
     profile.following = true;
     Ok(Json(json!({ "profile": profile })))
 }

@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::body::Bytes;
-use axum::extract::{Path, State};
+use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -13,6 +13,7 @@ use crate::auth::Auth;
 use crate::db::articles::Lock;
 use crate::error::ApiError;
 use crate::events::{self, Event, TipRequest};
+use crate::extract::Path;
 use crate::models::{Tip, TipStatus};
 use crate::state::AppState;
 use crate::validation::{self, Fields};

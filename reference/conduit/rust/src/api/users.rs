@@ -54,12 +54,13 @@ pub async fn login(State(state): State<AppState>, body: Bytes) -> Result<Json<Va
     let password = fields.required("password", validation::any_text);
     fields.finish()?;
 
-    state.login_limiter.attempt(&email).await?;
+    state.login_limiter.check(&email).await?;
+    let user = check_credentials(&state, email.clone(), password).await?;
+    state.login_limiter.record(&email, user.is_some()).await?;
     // Both kinds of failure get the same response, so it doesn't reveal who has an account.
-    let Some(user) = check_credentials(&state, email, password).await? else {
+    let Some(user) = user else {
         return Err(ApiError::unauthorized("credentials", "invalid"));
     };
-    state.login_limiter.clear(&user.email).await?;
 
     let token = state.jwt.issue(&user.id);
     Ok(user_json(&user, &token))
@@ -98,11 +99,11 @@ pub async fn update(
     db::users::update(tx.client(), &user)
         .await
         .map_err(conflict_if_taken)?;
-    tx.commit().await?;
 
-    // Each cached article has a copy of its author's profile. The slugs are read after the commit,
-    // so that they include an article that was published in the meantime.
-    let slugs = db::articles::slugs_by_author(&conn, &user.id).await?;
+    // Each cached article has a copy of its author's profile. The list is complete, because the
+    // lock keeps the user from publishing or renaming an article until the commit.
+    let slugs = db::articles::slugs_by_author(tx.client(), &user.id).await?;
+    tx.commit().await?;
     drop(conn);
     state.cache.invalidate(&slugs).await;
 

@@ -18,7 +18,8 @@ pub async fn delete_user(conn: &Client, id: &str) -> Result<Vec<String>> {
     // Two users who follow each other share rows, and could deadlock. Deletions are rare enough to
     // take turns.
     locks::acquire(conn, "account deletion").await?;
-    // A foreign key's check waits for this lock, so no new row can refer to the user.
+    // No new row can refer to the user after this. Other writes also lock the user before any
+    // article (see `auth::lock_user`), so they can't deadlock with the deletion.
     let sql = "SELECT 1 FROM users WHERE id = $1 FOR UPDATE";
     conn.execute(sql, &[&id]).await?;
 

@@ -122,6 +122,13 @@ pub async fn find_ref(conn: &Client, slug: &str, lock: Lock) -> Result<Option<Ar
     }))
 }
 
+/// Returns the article's current slug, and takes the same lock as `Lock::Shared`.
+pub async fn lock_slug(conn: &Client, id: i64) -> Result<Option<String>> {
+    let sql = "SELECT slug FROM articles WHERE id = $1 FOR KEY SHARE";
+    let row = conn.query_opt(sql, &[&id]).await?;
+    row.map(|row| row.try_get("slug")).transpose()
+}
+
 pub async fn slug_exists(conn: &Client, slug: &str) -> Result<bool> {
     let sql = "SELECT EXISTS (SELECT 1 FROM articles WHERE slug = $1)";
     conn.query_one(sql, &[&slug]).await?.try_get(0)

@@ -1,4 +1,4 @@
-//! Queries on login attempts. They use the database's clock, which all replicas share.
+//! Queries on failed login attempts. They use the database's clock, which all replicas share.
 
 use std::time::Duration;
 
@@ -6,28 +6,26 @@ use tokio_postgres::Client;
 
 use crate::db::Result;
 
-pub struct Window {
-    /// The number of attempts so far, including the current one.
-    pub attempts: i64,
-    pub seconds_left: f64,
+/// If the address has at least `limit` failures, returns the time until its window ends.
+pub async fn seconds_blocked(conn: &Client, email: &str, limit: u32) -> Result<Option<f64>> {
+    let sql = "SELECT date_part('epoch', window_ends - statement_timestamp()) FROM login_attempts
+               WHERE email = $1 AND attempts >= $2 AND window_ends > statement_timestamp()";
+    let row = conn.query_opt(sql, &[&email, &i64::from(limit)]).await?;
+    row.map(|row| row.try_get(0)).transpose()
 }
 
-/// Counts an attempt, and starts a new window if the last one has ended. This is one atomic
-/// statement, so concurrent attempts get different numbers even if they reach different replicas.
-pub async fn count(conn: &Client, email: &str, window_length: Duration) -> Result<Window> {
+/// Starts a new window if the last one has ended.
+pub async fn count_failure(conn: &Client, email: &str, window_length: Duration) -> Result<()> {
     let sql = "INSERT INTO login_attempts AS stored (email, attempts, window_ends)
-        VALUES ($1, 1, now() + make_interval(secs => $2))
+        VALUES ($1, 1, statement_timestamp() + make_interval(secs => $2))
         ON CONFLICT (email) DO UPDATE SET
-            attempts = CASE WHEN stored.window_ends > now() THEN stored.attempts + 1 ELSE 1 END,
-            window_ends = CASE WHEN stored.window_ends > now()
-                THEN stored.window_ends ELSE excluded.window_ends END
-        RETURNING attempts, date_part('epoch', window_ends - clock_timestamp()) AS seconds_left";
+            attempts = CASE WHEN stored.window_ends > statement_timestamp()
+                THEN stored.attempts + 1 ELSE 1 END,
+            window_ends = CASE WHEN stored.window_ends > statement_timestamp()
+                THEN stored.window_ends ELSE excluded.window_ends END";
     let seconds = window_length.as_secs_f64();
-    let row = conn.query_one(sql, &[&email, &seconds]).await?;
-    Ok(Window {
-        attempts: row.try_get("attempts")?,
-        seconds_left: row.try_get("seconds_left")?,
-    })
+    conn.execute(sql, &[&email, &seconds]).await?;
+    Ok(())
 }
 
 pub async fn delete(conn: &Client, email: &str) -> Result<()> {

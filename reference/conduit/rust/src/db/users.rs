@@ -65,7 +65,14 @@ pub async fn find_by_id(conn: &Client, id: &str) -> Result<Option<User>> {
 
 /// Also keeps other transactions from changing the user until this one ends.
 pub async fn lock_by_id(conn: &Client, id: &str) -> Result<Option<User>> {
-    find(conn, "WHERE id = $1 FOR NO KEY UPDATE", id).await
+    find(conn, "WHERE id = $1 FOR UPDATE", id).await
+}
+
+/// Many transactions can hold this lock, and `lock_by_id` waits for all of them. Returns whether the
+/// user exists.
+pub async fn lock_shared(conn: &Client, id: &str) -> Result<bool> {
+    let sql = "SELECT 1 FROM users WHERE id = $1 FOR KEY SHARE";
+    Ok(conn.query_opt(sql, &[&id]).await?.is_some())
 }
 
 pub async fn find_by_username(conn: &Client, username: &str) -> Result<Option<User>> {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use anyhow::{Result, anyhow};
+use anyhow::{Result, anyhow, bail};
 use lapin::types::ShortString;
 use lapin::uri::AMQPUri;
 
@@ -24,6 +24,10 @@ impl EventsConfig {
         let Some(url) = var("AMQP_URL")? else {
             return Ok(None);
         };
+        // No connection could succeed, so say so at startup. Remove this check when you add TLS.
+        if url.starts_with("amqps://") {
+            bail!("AMQP_URL needs TLS, but this build doesn't have lapin's `rustls` feature");
+        }
         // The URL contains a password, so the message doesn't show it.
         let invalid = |_| anyhow!("AMQP_URL must be a URL that starts with amqp:// or amqps://");
         Ok(Some(Self {

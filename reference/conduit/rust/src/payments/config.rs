@@ -4,11 +4,13 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use crate::env::{http_url, millis, required, var_or};
+use crate::env::{http_url, millis, required, var, var_or};
 use crate::events::EventsConfig;
 
 pub struct Config {
     pub service_token: String,
+    /// A second token that only allows reads, for callers that must not move money.
+    pub read_token: Option<String>,
     pub provider_url: String,
     pub webhook_secret: String,
     pub provider_timeout: Duration,
@@ -23,6 +25,7 @@ impl Config {
     pub fn from_env() -> Result<Self> {
         Ok(Self {
             service_token: required("SERVICE_TOKEN")?,
+            read_token: var("SERVICE_READ_TOKEN")?.filter(|token| !token.is_empty()),
             provider_url: http_url("PROVIDER_URL")?.context("PROVIDER_URL must be set")?,
             webhook_secret: required("PROVIDER_WEBHOOK_SECRET")?,
             provider_timeout: millis("PROVIDER_TIMEOUT_MS", "5000")?,

@@ -83,7 +83,7 @@ impl Provider {
                     "reference": payment.id,
                 })),
         };
-        send(request).await
+        send(request, payment).await
     }
 
     /// Like `charge`, but for the payment's refund.
@@ -97,7 +97,7 @@ impl Provider {
                 .header("idempotency-key", format!("refund:{}", payment.id))
                 .json(&json!({ "charge": payment.charge_id })),
         };
-        send(request).await
+        send(request, payment).await
     }
 
     /// Returns the whole list or an error, because a part of it would make charges look missing.
@@ -123,7 +123,7 @@ impl Provider {
     }
 }
 
-async fn send(request: RequestBuilder) -> Result<Transaction> {
+async fn send(request: RequestBuilder, payment: &Payment) -> Result<Transaction> {
     let response = request.send().await?;
     let status = response.status();
     // A decline has status 402, and its body is the failed charge.
@@ -131,5 +131,14 @@ async fn send(request: RequestBuilder) -> Result<Transaction> {
         matches!(status, StatusCode::OK | StatusCode::PAYMENT_REQUIRED),
         "the response has status {status}"
     );
-    Ok(response.json().await?)
+    let transaction: Transaction = response.json().await?;
+    ensure!(
+        status == StatusCode::OK || transaction.status == Outcome::Failed,
+        "the response has status {status}, but isn't a decline"
+    );
+    ensure!(
+        transaction.reference == payment.id,
+        "the response is about another payment"
+    );
+    Ok(transaction)
 }

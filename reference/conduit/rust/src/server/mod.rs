@@ -53,7 +53,7 @@ impl Server {
         let serving = shutdown::serve(listener, app, self.shutdown.clone(), delay);
         // Without a deadline, one stalled client could keep the process alive forever.
         tokio::select! {
-            (served, ()) = async { tokio::join!(serving, background) } => served?,
+            _ = async { tokio::join!(serving, background) } => {}
             () = self.shutdown.clone().after(self.config.shutdown_grace) => {
                 tracing::warn!("the grace period ended with work still in flight");
             }

@@ -4,11 +4,12 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::body::Bytes;
-use axum::extract::{Path, State};
+use axum::extract::State;
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
 use crate::error::ApiError;
+use crate::extract::Path;
 use crate::payments::ledger::{self, Withdrawal};
 use crate::payments::models::Payout;
 use crate::payments::reconciliation::{self, Report};

@@ -42,8 +42,14 @@ async fn require_token(
     let Some(header) = request.headers().get(AUTHORIZATION) else {
         return Err(ApiError::unauthorized("token", "is missing"));
     };
-    let expected = format!("Bearer {}", service.config.service_token);
-    if !secrets::matches(expected.as_bytes(), header.as_bytes()) {
+    let has_token = |token: &str| {
+        let expected = format!("Bearer {token}");
+        secrets::matches(expected.as_bytes(), header.as_bytes())
+    };
+    let may_write = has_token(&service.config.service_token);
+    let may_read = service.config.read_token.as_deref().is_some_and(has_token);
+    let allowed = may_write || (may_read && request.method().is_safe());
+    if !allowed {
         return Err(ApiError::unauthorized("token", "is invalid"));
     }
     Ok(next.run(request).await)

@@ -4,11 +4,12 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::body::Bytes;
-use axum::extract::{Path, State};
+use axum::extract::State;
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
 use crate::error::ApiError;
+use crate::extract::Path;
 use crate::payments::db::payments::Recorded;
 use crate::payments::models::Terms;
 use crate::payments::{Service, db};

@@ -7,10 +7,11 @@ use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use serde::Deserialize;
 use serde_json::Value;
+use tokio_postgres::Client;
 
 use crate::error::ApiError;
 use crate::payments::provider::Transaction;
-use crate::payments::{Service, secrets, settlement};
+use crate::payments::{Service, db, secrets, settlement};
 
 /// The response comes after the commit, so the provider resends whatever wasn't stored.
 pub async fn receive(
@@ -30,16 +31,40 @@ pub async fn receive(
     let mut conn = service.pool.get().await?;
     match webhook["type"].as_str() {
         Some("charge.succeeded" | "charge.failed") => {
-            settlement::apply_charge(&mut conn, &data()?, service.config.fee_bps).await?;
+            let charge = data()?;
+            if matches_payment(&conn, &charge).await? {
+                settlement::apply_charge(&mut conn, &charge, service.config.fee_bps).await?;
+            }
         }
-        Some("refund.succeeded") => settlement::apply_refund(&mut conn, &data()?).await?,
+        Some("refund.succeeded") => {
+            let refund = data()?;
+            if matches_payment(&conn, &refund).await? {
+                settlement::apply_refund(&mut conn, &refund).await?;
+            }
+        }
         Some("chargeback.succeeded") => {
-            settlement::apply_chargeback(&mut conn, &data()?).await?;
+            let chargeback = data()?;
+            if matches_payment(&conn, &chargeback).await? {
+                settlement::apply_chargeback(&mut conn, &chargeback).await?;
+            }
         }
         // Other types are acknowledged too, because the provider would keep resending them.
         _ => {}
     }
     Ok(StatusCode::NO_CONTENT)
+}
+
+/// The signature only proves who sent the webhook. A transaction for another amount isn't the one
+/// that the payment is waiting for, even if it has the same reference.
+async fn matches_payment(conn: &Client, transaction: &Transaction) -> Result<bool, ApiError> {
+    let Some(payment) = db::payments::find(conn, &transaction.reference).await? else {
+        return Ok(false);
+    };
+    if transaction.amount != payment.terms.amount {
+        tracing::error!(payment = payment.id, "a webhook has the wrong amount");
+        return Ok(false);
+    }
+    Ok(true)
 }
 
 fn malformed(_: serde_json::Error) -> ApiError {

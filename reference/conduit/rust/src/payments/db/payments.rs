@@ -10,6 +10,10 @@ use tokio_postgres::{Client, Row};
 use crate::db::{Result, can_store};
 use crate::payments::models::{Payment, Status, Terms};
 
+/// The columns that `from_row` reads. With `*`, a migration that adds a column would break the
+/// statements that the previous version has prepared.
+const COLUMNS: &str = "id, payer, payee, amount, payment_method, status, charge_id, refund_id";
+
 pub enum Recorded {
     New(Payment),
     Repeated(Payment),
@@ -19,10 +23,13 @@ pub enum Recorded {
 
 /// The primary key decides between concurrent calls, so exactly one of them gets `New`.
 pub async fn record(conn: &Client, id: &str, terms: &Terms) -> Result<Recorded> {
+    let sql = format!(
+        "INSERT INTO payments (id, payer, payee, amount, payment_method)
+         VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING RETURNING {COLUMNS}"
+    );
     let inserted = conn
         .query_opt(
-            "INSERT INTO payments (id, payer, payee, amount, payment_method)
-             VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING RETURNING *",
+            &sql,
             &[
                 &id,
                 &terms.payer,
@@ -45,14 +52,15 @@ pub async fn find(conn: &Client, id: &str) -> Result<Option<Payment>> {
     if !can_store(id) {
         return Ok(None);
     }
-    let sql = "SELECT * FROM payments WHERE id = $1";
-    let row = conn.query_opt(sql, &[&id]).await?;
+    let sql = format!("SELECT {COLUMNS} FROM payments WHERE id = $1");
+    let row = conn.query_opt(&sql, &[&id]).await?;
     row.as_ref().map(from_row).transpose()
 }
 
 /// Returns every payment by its ID.
 pub async fn all(conn: &Client) -> Result<HashMap<String, Payment>> {
-    let rows = conn.query("SELECT * FROM payments", &[]).await?;
+    let sql = format!("SELECT {COLUMNS} FROM payments");
+    let rows = conn.query(&sql, &[]).await?;
     rows.iter()
         .map(|row| Ok((row.try_get("id")?, from_row(row)?)))
         .collect()
@@ -60,19 +68,21 @@ pub async fn all(conn: &Client) -> Result<HashMap<String, Payment>> {
 
 /// Also keeps other transactions from changing the payment until this one ends.
 pub async fn lock(conn: &Client, id: &str) -> Result<Option<Payment>> {
-    let sql = "SELECT * FROM payments WHERE id = $1 FOR UPDATE";
-    let row = conn.query_opt(sql, &[&id]).await?;
+    let sql = format!("SELECT {COLUMNS} FROM payments WHERE id = $1 FOR UPDATE");
+    let row = conn.query_opt(&sql, &[&id]).await?;
     row.as_ref().map(from_row).transpose()
 }
 
 /// Leases the payment that has been due for the longest time.
 pub async fn claim(conn: &Client, lease: Duration) -> Result<Option<Payment>> {
-    let sql = "UPDATE payments SET due_at = now() + make_interval(secs => $1)
-        WHERE id = (
-            SELECT id FROM payments WHERE due_at <= now()
-            ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
-        RETURNING *";
-    let row = conn.query_opt(sql, &[&lease.as_secs_f64()]).await?;
+    let sql = format!(
+        "UPDATE payments SET due_at = now() + make_interval(secs => $1)
+         WHERE id = (
+             SELECT id FROM payments WHERE due_at <= now()
+             ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
+         RETURNING {COLUMNS}"
+    );
+    let row = conn.query_opt(&sql, &[&lease.as_secs_f64()]).await?;
     row.as_ref().map(from_row).transpose()
 }
 
@@ -101,10 +111,12 @@ pub async fn settle(
     charge_id: &str,
     status: Status,
 ) -> Result<Option<Payment>> {
-    let sql = "UPDATE payments SET charge_id = $2, status = $3, due_at = NULL
-               WHERE id = $1 AND status = 'pending' RETURNING *";
+    let sql = format!(
+        "UPDATE payments SET charge_id = $2, status = $3, due_at = NULL
+         WHERE id = $1 AND status = 'pending' RETURNING {COLUMNS}"
+    );
     let row = conn
-        .query_opt(sql, &[&id, &charge_id, &status.as_str()])
+        .query_opt(&sql, &[&id, &charge_id, &status.as_str()])
         .await?;
     row.as_ref().map(from_row).transpose()
 }
@@ -125,9 +137,11 @@ pub async fn set_refund_id(conn: &Client, id: &str, refund_id: &str) -> Result<(
 
 /// Returns `None` unless the payment was being refunded.
 pub async fn finish_refund(conn: &Client, id: &str, refund_id: &str) -> Result<Option<Payment>> {
-    let sql = "UPDATE payments SET refund_id = $2, status = 'refunded', due_at = NULL
-               WHERE id = $1 AND status = 'refunding' RETURNING *";
-    let row = conn.query_opt(sql, &[&id, &refund_id]).await?;
+    let sql = format!(
+        "UPDATE payments SET refund_id = $2, status = 'refunded', due_at = NULL
+         WHERE id = $1 AND status = 'refunding' RETURNING {COLUMNS}"
+    );
+    let row = conn.query_opt(&sql, &[&id, &refund_id]).await?;
     row.as_ref().map(from_row).transpose()
 }
 
