@@ -1,36 +1,83 @@
-//! One stage from each part of the project, which `.ci/run` tests after a change to shared code.
+//! Runs the project's stages on correct answers.
+//!
+//! `.ci/run` tests one stage from each part after a change to shared code. The variants make the
+//! opposite choice to the reference wherever a statement leaves one, so they find tests that are
+//! stricter than their rules.
 
-use backlings::course::Course;
+use std::collections::BTreeSet;
+use std::fs;
+
 use backlings_base::supervise::{Cancel, Supervisor};
+use backlings_course::project::patch;
+use backlings_course::{Course, Exercise, File};
 use backlings_judge::{Judge, Sources, TestFilter, TestPlan, unavailable};
 
-use super::root;
 use super::skip::skip;
+use super::{files, root};
 
-/// Runs a stage's own tests on its solution, which is much cheaper than `dev check`. It calls
-/// the judge directly in order to share that command's builds.
-fn assert_solution_passes(name: &str) {
-    let course = Course::from_dir(root()).unwrap();
-    let stage = course.exercise(name).unwrap();
+/// Calls the judge directly in order to share the builds of `dev check`.
+fn assert_passes(course: &Course, stage: &Exercise, answer: Vec<File>, filter: Option<TestFilter>) {
     if let Some(reason) = unavailable(stage) {
-        return skip(name, reason);
+        return skip(&stage.name, reason);
     }
-    // A filter leaves out the earlier stages' tests.
     let plan = TestPlan {
         interactive: false,
-        ..TestPlan::interactive(Some(TestFilter::Contains(String::new())), false)
+        ..TestPlan::interactive(filter, false)
     };
     let supervisor = Supervisor::new(env!("CARGO_BIN_EXE_backlings"));
     let judge = Judge::new(supervisor, root(), &root().join("target/backlings"));
-    let sources = Sources::from_files(course.solution(stage).unwrap());
+    let sources = Sources::from_files(answer);
     let verdict = judge
         .with_plan(plan)
-        .judge(&course, stage, &sources, &Cancel::new(), &mut |_| {})
+        .judge(course, stage, &sources, &Cancel::new(), &mut |_| {})
         .unwrap();
     assert!(
         verdict.passed() && !verdict.passed.is_empty(),
         "{verdict:#?}"
     );
+}
+
+/// Runs a stage's own tests on its solution, which is much cheaper than `dev check`.
+fn assert_solution_passes(name: &str) {
+    let course = Course::from_dir(root()).unwrap();
+    let stage = course.exercise(name).unwrap();
+    // A filter leaves out the earlier stages' tests.
+    let filter = Some(TestFilter::Contains(String::new()));
+    assert_passes(&course, stage, course.solution(stage).unwrap(), filter);
+}
+
+/// Runs a stage's tests and its regression tests on its variant.
+fn assert_variant_passes(name: &str) {
+    let course = Course::from_dir(root()).unwrap();
+    let stage = course.exercise(name).unwrap();
+    assert_passes(&course, stage, variant(&course, stage), None);
+}
+
+/// Applies the diffs in `variants/STAGE` to the stage's solution, in the order of their names.
+fn variant(course: &Course, stage: &Exercise) -> Vec<File> {
+    let mut paths = BTreeSet::new();
+    let dir = format!("tests/project/variants/{}", stage.name);
+    files(&dir, &mut paths);
+    let mut answer = course.solution(stage).unwrap();
+    for path in paths {
+        let text = fs::read_to_string(root().join(&path)).unwrap();
+        // Each file starts with a description of its choices.
+        let diff = &text[text.find("--- ").unwrap()..];
+        if let Err(error) = patch::apply(diff, &mut answer) {
+            panic!("update {path} to match the reference: {error:?}");
+        }
+    }
+    answer
+}
+
+#[test]
+fn the_variants_apply_to_the_reference() {
+    let course = Course::from_dir(root()).unwrap();
+    for name in ["conduit_limits", "conduit_game_day"] {
+        let stage = course.exercise(name).unwrap();
+        let changed = variant(&course, stage) != course.solution(stage).unwrap();
+        assert!(changed, "the variant of {name} changes nothing");
+    }
 }
 
 #[test]
@@ -49,4 +96,16 @@ fn deep_stage_of_part_2_passes() {
 #[ignore = "deep tier"]
 fn deep_stage_of_part_3_passes() {
     assert_solution_passes("conduit_payments");
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_variant_of_part_1_passes() {
+    assert_variant_passes("conduit_limits");
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_variant_of_all_parts_passes() {
+    assert_variant_passes("conduit_game_day");
 }
