@@ -1,8 +1,7 @@
 //! An empty PostgreSQL database, and an empty Redis database if the stage has Redis.
 
 use std::fmt;
-use std::io::{self, BufRead, BufReader, Write};
-use std::net::{SocketAddr, TcpStream};
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -11,6 +10,7 @@ use crate::report::History;
 use crate::server_url::ServerUrl;
 use crate::session::{Rows, Session};
 use crate::slot::{self, Slot};
+use crate::{pool, wire};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -37,7 +37,7 @@ struct Stores {
     postgres: ServerUrl,
     redis: Option<ServerUrl>,
     history: Arc<History>,
-    slot: Arc<Slot>,
+    slot: Slot,
 }
 
 impl Database {
@@ -53,14 +53,14 @@ impl Database {
             panic!("BACKLINGS_POSTGRES_URL is not set. Run these tests with backlings.");
         };
         let database = Self(Arc::new(Stores {
-            slot: Slot::claim(&postgres),
+            slot: Slot::claim(&postgres, pool::stop_idle),
             postgres,
             redis: ServerUrl::redis(),
             history: Arc::default(),
         }));
         database.empty_postgres();
-        if let Some(redis) = &database.0.redis {
-            flush_redis(redis, database.0.slot.number)
+        if let Some(url) = database.redis_url() {
+            wire::redis::flush(&url)
                 .unwrap_or_else(|error| panic!("the tests can't empty Redis: {error}"));
         }
         database
@@ -126,6 +126,10 @@ impl Database {
         self.0.history.clone()
     }
 
+    pub(crate) fn slot(&self) -> &Slot {
+        &self.0.slot
+    }
+
     fn empty_postgres(&self) {
         let name = self.name();
         if slot::administer(&format!("SELECT FROM pg_database WHERE datname = '{name}'")).is_empty()
@@ -154,22 +158,4 @@ impl fmt::Debug for Database {
             .field(&self.name())
             .finish()
     }
-}
-
-fn flush_redis(server: &ServerUrl, number: usize) -> io::Result<()> {
-    let mut commands = vec![format!("SELECT {number}\r\n"), "FLUSHDB\r\n".into()];
-    if !server.password.is_empty() {
-        commands.insert(0, format!("AUTH {}\r\n", server.password));
-    }
-    let mut stream = TcpStream::connect_timeout(&server.address, TIMEOUT)?;
-    stream.set_read_timeout(Some(TIMEOUT))?;
-    stream.write_all(commands.concat().as_bytes())?;
-    let mut replies = BufReader::new(stream).lines();
-    for _ in commands {
-        let reply = replies.next().ok_or(io::ErrorKind::UnexpectedEof)??;
-        if reply != "+OK" {
-            return Err(io::Error::other(reply));
-        }
-    }
-    Ok(())
 }

@@ -4,6 +4,8 @@ use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::{Duration, Instant};
 
+use crate::wire::http::{header, read_body};
+
 /// How long the service may take to respond.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -31,7 +33,10 @@ pub(crate) enum Error {
     Refused,
     Closed,
     Truncated,
+    /// The response didn't begin in time.
     TimedOut,
+    /// The response began, but didn't end in time.
+    Stalled,
     TooLarge,
     /// Contains the bytes that aren't valid HTTP.
     Malformed(String),
@@ -42,6 +47,8 @@ impl From<io::Error> for Error {
         match error.kind() {
             ErrorKind::TimedOut | ErrorKind::WouldBlock => Self::TimedOut,
             ErrorKind::ConnectionRefused => Self::Refused,
+            ErrorKind::UnexpectedEof => Self::Truncated,
+            ErrorKind::InvalidData => Self::Malformed(error.to_string()),
             _ => Self::Closed,
         }
     }
@@ -59,21 +66,21 @@ impl Error {
             // backlings recognizes this wording and stops the run.
             Self::TimedOut => {
                 return format!(
-                    "timed out after {} s without a complete response. Is the service blocked, or \
-                     is its Content-Length missing or wrong? While testing: {subject}",
+                    "timed out after {} s before the service began to respond. Is the handler \
+                     blocked, or doing something slow? While testing: {subject}",
+                    TIMEOUT.as_secs()
+                );
+            }
+            Self::Stalled => {
+                return format!(
+                    "timed out after {} s in the middle of the response. Is its Content-Length \
+                     missing or wrong? While testing: {subject}",
                     TIMEOUT.as_secs()
                 );
             }
         };
         format!("{subject}: expected a response, but {problem}")
     }
-}
-
-pub(crate) fn header<'a>(headers: &'a [(String, String)], name: &str) -> Option<&'a str> {
-    let found = headers
-        .iter()
-        .find(|(key, _)| key.eq_ignore_ascii_case(name));
-    found.map(|(_, value)| value.as_str())
 }
 
 impl Outgoing {
@@ -87,14 +94,17 @@ impl Outgoing {
 
     /// Connects, and sends the headers and the first `body_bytes` bytes of the body.
     pub(crate) fn begin(&self, address: SocketAddr, body_bytes: usize) -> Result<TcpStream, Error> {
-        let mut stream = TcpStream::connect_timeout(&address, TIMEOUT)?;
-        // These fail only if the connection is already closed, which reading will report.
-        stream.set_nodelay(true).ok();
-        stream.set_write_timeout(Some(TIMEOUT)).ok();
-        let message = [self.head(address).as_bytes(), &self.body[..body_bytes]].concat();
-        // A service may respond and close the connection before it has read the whole body.
-        stream.write_all(&message).ok();
-        Ok(stream)
+        connect_and_write(
+            address,
+            &[self.head(address).as_bytes(), &self.body[..body_bytes]].concat(),
+        )
+    }
+
+    /// Connects, and sends everything but the last byte, which it returns.
+    pub(crate) fn send_all_but_last(&self, address: SocketAddr) -> Result<(TcpStream, u8), Error> {
+        let mut message = [self.head(address).as_bytes(), &self.body].concat();
+        let last = message.pop().expect("a request has a head");
+        Ok((connect_and_write(address, &message)?, last))
     }
 
     pub(crate) fn receive(&self, stream: &TcpStream) -> Result<Incoming, Error> {
@@ -128,6 +138,16 @@ impl Outgoing {
     }
 }
 
+fn connect_and_write(address: SocketAddr, bytes: &[u8]) -> Result<TcpStream, Error> {
+    let mut stream = TcpStream::connect_timeout(&address, TIMEOUT)?;
+    // These fail only if the connection is already closed, which reading will report.
+    stream.set_nodelay(true).ok();
+    stream.set_write_timeout(Some(TIMEOUT)).ok();
+    // A service may respond and close the connection before it has read the whole body.
+    stream.write_all(bytes).ok();
+    Ok(stream)
+}
+
 /// Applies one deadline to all reads, so that a trickle of bytes can't extend it.
 struct Timed<'a> {
     stream: &'a TcpStream,
@@ -153,10 +173,11 @@ impl Read for Timed<'_> {
 fn read_response(source: impl Read, is_head: bool) -> Result<Incoming, Error> {
     let mut reader = BufReader::new(source.take(MAX_RESPONSE_BYTES));
     let response = read_message(&mut reader, is_head);
-    if reader.get_ref().limit() == 0 {
-        return Err(Error::TooLarge);
+    match (response, reader.get_ref().limit()) {
+        (_, 0) => Err(Error::TooLarge),
+        (Err(Error::TimedOut), ..MAX_RESPONSE_BYTES) => Err(Error::Stalled),
+        (response, _) => response,
     }
-    response
 }
 
 fn read_message(reader: &mut impl BufRead, is_head: bool) -> Result<Incoming, Error> {
@@ -167,12 +188,8 @@ fn read_message(reader: &mut impl BufRead, is_head: bool) -> Result<Incoming, Er
     if is_head || [204, 304].contains(&response.status) {
         return Ok(response);
     }
-    let encoding = header(&response.headers, "Transfer-Encoding");
-    if encoding.is_some_and(|encoding| encoding.eq_ignore_ascii_case("chunked")) {
-        read_chunks(reader, &mut response.body)?;
-    } else if let Some(length) = header(&response.headers, "Content-Length") {
-        let invalid = |_| Error::Malformed(format!("Content-Length: {length}"));
-        read_exactly(reader, length.parse().map_err(invalid)?, &mut response.body)?;
+    if let Some(body) = read_body(reader, &response.headers)? {
+        response.body = body;
     } else {
         reader.read_to_end(&mut response.body)?;
     }
@@ -207,28 +224,6 @@ fn read_head(reader: &mut impl BufRead) -> Result<Incoming, Error> {
     }
 }
 
-fn read_chunks(reader: &mut impl BufRead, body: &mut Vec<u8>) -> Result<(), Error> {
-    loop {
-        let mut line = Vec::new();
-        reader.read_until(b'\n', &mut line)?;
-        match httparse::parse_chunk_size(&line) {
-            Ok(httparse::Status::Complete((_, 0))) => return Ok(()),
-            Ok(httparse::Status::Complete((_, size))) => read_exactly(reader, size, body)?,
-            Ok(httparse::Status::Partial) => return Err(Error::Truncated),
-            Err(_) => return Err(Error::Malformed(String::from_utf8_lossy(&line).into())),
-        }
-        reader.skip_until(b'\n')?;
-    }
-}
-
-fn read_exactly(reader: &mut impl Read, length: u64, body: &mut Vec<u8>) -> Result<(), Error> {
-    if reader.take(length).read_to_end(body)? as u64 == length {
-        Ok(())
-    } else {
-        Err(Error::Truncated)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -248,6 +243,19 @@ mod tests {
         ] {
             assert_eq!(body(response), Ok("hello".into()), "{response}");
         }
+    }
+
+    #[test]
+    fn a_slow_handler_is_told_apart_from_an_unfinished_body() {
+        struct Silence;
+        impl Read for Silence {
+            fn read(&mut self, _: &mut [u8]) -> io::Result<usize> {
+                Err(ErrorKind::TimedOut.into())
+            }
+        }
+        let error = |sent: &[u8]| read_response(sent.chain(Silence), false).unwrap_err();
+        assert_eq!(error(b""), Error::TimedOut);
+        assert_eq!(error(b"HTTP/1.1 200 OK\r\n\r\n"), Error::Stalled);
     }
 
     #[test]

@@ -1,17 +1,16 @@
 //! Configures and starts the service.
 
-use std::collections::BTreeMap;
-use std::ffi::{OsStr, OsString};
+use std::ffi::OsStr;
 use std::panic::AssertUnwindSafe;
-use std::path::{Path, PathBuf};
-use std::process::Command;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock};
 
+use crate::config::Config;
 use crate::log::{Listener, Log};
-use crate::process::Process;
+use crate::pool::{self, Lease, Started};
+use crate::printer::Printer;
 use crate::readiness::{NotReady, wait_until_ready};
 use crate::slot::Slot;
-use crate::{Database, Service, TempDir, project_dir, report, setting};
+use crate::{Database, Service, TempDir, lock, report};
 
 /// Changes to the environment that the service starts with.
 #[derive(Clone, Debug, Default)]
@@ -19,23 +18,6 @@ pub struct Launch {
     pub(crate) config: Config,
     pub(crate) database: Option<Database>,
     listener: Option<Listener>,
-}
-
-/// The part of a [`Launch`] that reports describe. It doesn't keep a database from other tests.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Config {
-    /// `None` removes the variable.
-    pub(crate) variables: BTreeMap<String, Option<OsString>>,
-    pub(crate) name: Option<String>,
-    pub(crate) is_previous_version: bool,
-}
-
-/// A process and what it uses. The process comes first, so that it's killed first.
-pub(crate) struct Started {
-    pub(crate) process: Process,
-    pub(crate) log: Log,
-    pub(crate) temp_dir: TempDir,
-    pub(crate) database: Option<Database>,
 }
 
 impl Launch {
@@ -102,11 +84,27 @@ impl Launch {
             service.wait_until_ready();
             return service;
         }
-        let first = first_start().filter(|_| self.is_default());
-        match first.map_or_else(|| self.run_until_ready(), Ok) {
-            Ok(started) => Service::new(self, started),
-            Err(failure) => failure.raise(),
+        let started = self.unused_process();
+        Service::new(self, started)
+    }
+
+    /// Like [`Service::shared`], but shares the service among the tests with this configuration.
+    #[track_caller]
+    pub fn shared(self) -> Service {
+        assert!(
+            self.database.is_none() && self.listener.is_none(),
+            "a shared service can't have a test's database or log listener: use `start`"
+        );
+        // The test that this one would wait for may be waiting for what this one holds.
+        if Lease::is_held_by_this_thread() || Slot::is_held_by_this_thread() {
+            return self.start();
         }
+        let lease = Lease::acquire(&self.config);
+        let started = match lease.take_service() {
+            Some(started) => started,
+            None => self.unused_process(),
+        };
+        Service::with_lease(self, started, Some(lease))
     }
 
     /// Like [`Launch::start`], but returns the failure message instead of failing the test.
@@ -135,14 +133,16 @@ impl Launch {
     }
 
     /// Checks that the service refuses to start: it must exit with a nonzero status and print
-    /// `variable`. `about` describes the configuration, for example "with PORT=http".
+    /// `variable`, in uppercase or lowercase. `about` describes the configuration,
+    /// for example "with PORT=http".
     #[track_caller]
     pub fn expect_config_error(self, variable: &str, about: &str) {
         if self.database.is_none() {
-            first_start();
+            // A service that never starts would pass this check.
+            expect_default_to_start();
         }
         let log = self.new_log();
-        let is_named = || log.lines().iter().any(|line| line.contains(variable));
+        let is_named = || log.lines().iter().any(|line| mentions(line, variable));
         let started = self.run(&log);
         let message = match started.and_then(|started| wait_until_ready(&started.process)) {
             Err(NotReady::Exited(status)) if status.success() => {
@@ -171,6 +171,35 @@ impl Launch {
         Log::new(self.listener.clone())
     }
 
+    /// Returns a process that is ready and has no data.
+    #[track_caller]
+    fn unused_process(&self) -> Started {
+        if self.is_default() {
+            expect_default_to_start();
+            if let Some(started) = pool::take_unused() {
+                return started;
+            }
+        }
+        match self.run_in_turn() {
+            Ok(started) => started,
+            Err(failure) => failure.raise(),
+        }
+    }
+
+    /// Starts one process at a time until a start has succeeded. Otherwise, a service with a
+    /// hardcoded port would fail differently from run to run.
+    fn run_in_turn(&self) -> Result<Started, StartFailure> {
+        static HAS_SUCCEEDED: Mutex<bool> = Mutex::new(false);
+        // The thread that this one would wait for may itself be waiting for a database.
+        let turn = (!Slot::is_held_by_this_thread()).then(|| lock(&HAS_SUCCEEDED));
+        let turn = turn.filter(|has_succeeded| !**has_succeeded);
+        let started = self.run_until_ready()?;
+        if let Some(mut has_succeeded) = turn {
+            *has_succeeded = true;
+        }
+        Ok(started)
+    }
+
     fn run_until_ready(&self) -> Result<Started, StartFailure> {
         let log = self.new_log();
         let ready = |started: Started| wait_until_ready(&started.process).map(|()| started);
@@ -188,66 +217,15 @@ impl Launch {
         let database = self.database.clone();
         let database = database.or_else(|| Database::is_provided().then(Database::create));
         Ok(Started {
-            process: self.config.run(temp_dir.path(), database.as_ref(), log)?,
+            process: Arc::new(self.config.run(temp_dir.path(), database.as_ref(), log)?),
             log: log.clone(),
-            temp_dir,
+            temp_dir: Arc::new(temp_dir),
             database,
+            earlier: Vec::new(),
         })
     }
 }
 
-impl Config {
-    pub(crate) fn data_dir(&self, default: &Path) -> PathBuf {
-        match self.variables.get("DATA_DIR") {
-            Some(Some(path)) => project_dir().join(path),
-            _ => default.into(),
-        }
-    }
-
-    pub(crate) fn run(
-        &self,
-        data_dir: &Path,
-        database: Option<&Database>,
-        log: &Log,
-    ) -> Result<Process, NotReady> {
-        let (dir, start) = if self.is_previous_version {
-            ("BACKLINGS_PREVIOUS_DIR", "BACKLINGS_PREVIOUS_START")
-        } else {
-            ("BACKLINGS_PROJECT_DIR", "BACKLINGS_PROJECT_START")
-        };
-        let start = setting(start);
-        let mut arguments = start.lines();
-        let mut command = Command::new(arguments.next().unwrap_or_default());
-        command.args(arguments).current_dir(setting(dir));
-        command.env("DATA_DIR", data_dir);
-        if let Some(database) = database {
-            command.env("DATABASE_URL", database.url());
-            match database.redis_url() {
-                Some(url) => command.env("REDIS_URL", url),
-                None => command.env_remove("REDIS_URL"),
-            };
-        }
-        for (name, value) in &self.variables {
-            match value {
-                Some(value) => command.env(name, value),
-                None => command.env_remove(name),
-            };
-        }
-        Process::spawn(command, log).map_err(NotReady::CannotRun)
-    }
-
-    /// Returns the failure message for a process that didn't become ready. It leaves out the name,
-    /// because it's a matter of chance which of several replicas fails.
-    pub(crate) fn explain(&self, reason: &NotReady, phase: &str) -> String {
-        if self.is_previous_version {
-            reason.message(&format!("{phase} (the previous version)"))
-        } else {
-            reason.message(phase)
-        }
-    }
-}
-
-#[derive(Clone)]
 struct StartFailure {
     message: String,
     details: String,
@@ -256,24 +234,39 @@ struct StartFailure {
 impl StartFailure {
     #[track_caller]
     fn raise(&self) -> ! {
-        report::Once::for_this_test().print(|| self.details.clone());
+        Printer::for_this_test().print(|| self.details.clone());
         panic!("{}", self.message)
     }
 }
 
-/// Starts the service with the default configuration, once per test binary, while the other tests
-/// wait. If that fails, every test fails in the same way. Only the first caller gets the service.
+/// Starts the service with the default configuration, once per test binary, and keeps it for the
+/// first test that needs it. If it doesn't start, every caller fails in the same way.
 #[track_caller]
-fn first_start() -> Option<Started> {
+fn expect_default_to_start() {
     static OUTCOME: OnceLock<Result<(), StartFailure>> = OnceLock::new();
     // The thread that this one would wait for may itself be waiting for a database.
     if Slot::is_held_by_this_thread() {
-        return None;
+        return;
     }
-    let mut first = None;
-    let start = || Launch::new().run_until_ready().map(|it| first = Some(it));
-    if let Err(failure) = OUTCOME.get_or_init(start) {
+    let keep = |started| pool::put(Config::default(), started);
+    if let Err(failure) = OUTCOME.get_or_init(|| Launch::new().run_in_turn().map(keep)) {
         failure.raise();
     }
-    first
+}
+
+/// Returns whether `line` names `variable`. Libraries such as pydantic-settings use lowercase.
+fn mentions(line: &str, variable: &str) -> bool {
+    let mut words = line.split(|c: char| !c.is_alphanumeric() && c != '_');
+    line.contains(variable) || words.any(|word| word.eq_ignore_ascii_case(variable))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lowercase_name_counts_only_as_a_whole_word() {
+        assert!(mentions("port: not an integer", "PORT"));
+        assert!(!mentions("import parse_port", "PORT"));
+    }
 }

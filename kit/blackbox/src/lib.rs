@@ -19,8 +19,13 @@
 //! - `BACKLINGS_PROJECT_START` is its start command, with one argument per line.
 //! - `BACKLINGS_STAGE` is the name of the stage, for the `backlings serve` command.
 //!
-//! Each [`Service`] is a new process with its own `PORT` and an empty `DATA_DIR`. It inherits all
-//! other variables. It's ready once it sends any HTTP response to `GET /health`.
+//! [`Service::start`] returns a new process with its own `PORT` and an empty `DATA_DIR`. It inherits
+//! all other variables. It's ready once it sends any HTTP response to `GET /health`. If
+//! `BACKLINGS_STARTUP_LOG` names a file, each start appends its wall-clock time and its CPU time to it,
+//! in milliseconds.
+//!
+//! A start takes seconds with some frameworks, so prefer [`Service::shared`], unless the test signals
+//! or restarts the service, injects a fault, or checks something global, such as an unfiltered list.
 //!
 //! # Databases and replicas
 //!
@@ -49,16 +54,22 @@
 //!
 //! The client speaks HTTP/1.1 without TLS and opens one connection per request. The crate compiles on
 //! Windows, but there every signal kills the process. Only on Linux can it tell which port a
-//! misconfigured service listens on.
+//! misconfigured service listens on, whether a starting service is busy, and whether it handles a
+//! signal.
 
+mod config;
 mod curl;
 mod database;
+mod dotenv;
 mod http;
 mod launch;
+mod layout;
 mod log;
-mod os;
+mod pool;
 mod port;
+mod printer;
 mod process;
+mod process_tree;
 mod readiness;
 mod report;
 mod reproduce;
@@ -67,26 +78,38 @@ mod response;
 mod server_url;
 mod service;
 mod session;
+mod shutdown;
+mod signal;
 mod slot;
+mod sockets;
 mod temp_dir;
 mod transcript;
+pub mod wire;
 
 use std::panic::resume_unwind;
 use std::path::PathBuf;
 use std::sync::{Barrier, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 use std::{env, thread};
 
 pub use database::Database;
+pub use dotenv::dotenv_variables;
 pub use launch::Launch;
-pub use os::Signal;
 pub use port::Port;
+pub use printer::{Advice, advise};
 pub use process::poll;
+pub use readiness::STARTUP_LIMIT;
 pub use request::{NoResponse, Pending, Request};
 pub use response::Response;
 pub use serde_json::{Value, json};
+pub use server_url::ServerUrl;
 pub use service::Service;
 pub use session::{Rows, Session};
+pub use signal::Signal;
 pub use temp_dir::TempDir;
+
+/// How long a test waits for something that a running service should do right away.
+pub const PATIENCE: Duration = Duration::from_secs(8);
 
 /// Returns the project's directory, which is also the service's working directory.
 pub fn project_dir() -> PathBuf {
@@ -118,6 +141,6 @@ fn setting(name: &str) -> String {
 }
 
 /// Locks a mutex even if it's poisoned, because failures are reported during a panic.
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

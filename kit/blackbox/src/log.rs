@@ -66,6 +66,10 @@ impl Log {
         lock(&self.lines).lines.iter().cloned().collect()
     }
 
+    pub(crate) fn clear(&self) {
+        *lock(&self.lines) = Lines::default();
+    }
+
     fn push(&self, line: String) {
         if let Some(listener) = &self.listener {
             listener.0(&line);

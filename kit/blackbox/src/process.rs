@@ -1,5 +1,8 @@
 //! One run of the service's process.
 
+use std::env;
+use std::fs::File;
+use std::io::Write;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::Mutex;
@@ -8,15 +11,24 @@ use std::time::{Duration, Instant};
 
 use crate::lock;
 use crate::log::Log;
-use crate::os::{self, Signal, Socket};
 use crate::port::Port;
+use crate::process_tree::ProcessTree;
+use crate::shutdown::Shutdown;
+use crate::signal::{self, Signal};
+use crate::sockets::{self, Socket};
+
+const MIN_POLL_INTERVAL: Duration = Duration::from_millis(2);
+const MAX_POLL_INTERVAL: Duration = Duration::from_millis(25);
 
 pub(crate) struct Process {
     pub(crate) address: SocketAddr,
     child: Mutex<Child>,
     readers: [JoinHandle<()>; 2],
-    /// The processes that were signaled. They may outlive their parent, such as a wrapper script.
-    signaled: Mutex<Vec<u32>>,
+    /// The processes that were last seen. They may outlive their parent, such as a wrapper script.
+    known: Mutex<Vec<u32>>,
+    /// When the process was spawned, or `None` once its startup has ended.
+    starting_since: Mutex<Option<Instant>>,
+    shutdown: Mutex<Option<Shutdown>>,
     _port: Port,
 }
 
@@ -34,7 +46,7 @@ impl Process {
         if variable("PORT").is_none() {
             command.env("PORT", port.number().to_string());
         }
-        os::reset_sigint(&mut command);
+        signal::reset_sigint(&mut command);
         command.stdin(Stdio::null());
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn().map_err(|error| {
@@ -49,34 +61,89 @@ impl Process {
             address: SocketAddr::new(host.unwrap_or(Ipv4Addr::LOCALHOST.into()), port.number()),
             child: Mutex::new(child),
             readers,
-            signaled: Mutex::default(),
+            known: Mutex::default(),
+            starting_since: Mutex::new(Some(Instant::now())),
+            shutdown: Mutex::default(),
             _port: port,
         })
     }
 
-    /// Signals the process and its descendants.
+    /// Sends SIGKILL to every process, or another signal to the service's main process.
     pub(crate) fn signal(&self, signal: Signal) {
+        self.end_startup();
         // The lock keeps other threads from reaping the child, which would free its ID for reuse.
         let mut child = lock(&self.child);
-        let mut signaled = lock(&self.signaled);
-        if matches!(child.try_wait(), Ok(None)) {
-            *signaled = os::process_tree(child.id());
-        } else if self.output_has_ended() {
-            signaled.clear();
-        } else {
-            signaled.retain(|pid| *pid != child.id());
-        }
-        signaled.iter().for_each(|pid| signal.send(*pid));
+        let tree = self.tree(&mut child);
         if signal == Signal::Kill || cfg!(not(unix)) {
+            let mut known = lock(&self.known);
+            if tree.is_none() {
+                known.retain(|pid| *pid != child.id() && !self.output_has_ended());
+            }
+            known.drain(..).for_each(|pid| signal.send(pid));
             child.kill().ok();
             child.wait().ok();
-            signaled.clear();
+        } else if let Some(tree) = tree {
+            self.request_shutdown(signal, child.id(), &tree);
         }
+    }
+
+    fn request_shutdown(&self, signal: Signal, root: u32, tree: &ProcessTree) {
+        let mut shutdown = lock(&self.shutdown);
+        let pid = match *shutdown {
+            // The service may have closed its listener since the first signal.
+            Some(earlier) => earlier.pid,
+            None if tree.pids() == [root] => root,
+            None => tree.main_process(&sockets::listening_processes(root, self.address.port())),
+        };
+        if tree.pids().contains(&pid) {
+            *shutdown = Some(Shutdown {
+                signal,
+                pid,
+                has_handler: signal.is_handled_by(pid).unwrap_or(true),
+                is_wrapped: pid != root,
+            });
+            signal.send(pid);
+        }
+    }
+
+    /// Returns the last request to shut down.
+    pub(crate) fn shutdown(&self) -> Option<Shutdown> {
+        *lock(&self.shutdown)
+    }
+
+    /// Tells backlings how long the startup took, so that it doesn't count against the time limits.
+    /// Only the first call has an effect.
+    pub(crate) fn end_startup(&self) {
+        let Some(since) = lock(&self.starting_since).take() else {
+            return;
+        };
+        let wall = since.elapsed();
+        let cpu = self.cpu_time().unwrap_or(wall);
+        if let Some(path) = env::var_os("BACKLINGS_STARTUP_LOG") {
+            // A single write keeps the lines of concurrent starts apart.
+            let line = format!("{} {}\n", wall.as_millis(), cpu.as_millis());
+            let file = File::options().create(true).append(true).open(path);
+            file.and_then(|mut file| file.write_all(line.as_bytes()))
+                .ok();
+        }
+    }
+
+    /// Returns the CPU time of a running process and its descendants, if the system reports it.
+    pub(crate) fn cpu_time(&self) -> Option<Duration> {
+        self.tree(&mut lock(&self.child))?.cpu_time()
+    }
+
+    /// Lists and remembers the processes, unless `child` has exited.
+    fn tree(&self, child: &mut Child) -> Option<ProcessTree> {
+        let tree = matches!(child.try_wait(), Ok(None)).then(|| ProcessTree::of(child.id()))?;
+        *lock(&self.known) = tree.pids();
+        Some(tree)
     }
 
     /// Waits for the process to exit, and then for the rest of its output.
     pub(crate) fn wait(&self, limit: Duration) -> Option<ExitStatus> {
         let status = poll(limit, || lock(&self.child).try_wait().ok().flatten())?;
+        self.end_startup();
         // A descendant may keep the pipes open.
         poll(Duration::from_secs(2), || {
             self.output_has_ended().then_some(())
@@ -89,7 +156,7 @@ impl Process {
     }
 
     pub(crate) fn sockets(&self) -> Option<Vec<Socket>> {
-        os::sockets(self.pid())
+        sockets::sockets(self.pid())
     }
 
     pub(crate) fn listeners(&self) -> Option<Vec<SocketAddr>> {
@@ -109,7 +176,7 @@ impl Drop for Process {
     }
 }
 
-/// Calls `check` until it returns a value or `limit` has passed.
+/// Calls `check` until it returns a value or `limit` has passed. The calls become less frequent.
 pub fn poll<T>(limit: Duration, mut check: impl FnMut() -> Option<T>) -> Option<T> {
     let start = Instant::now();
     loop {
@@ -119,7 +186,7 @@ pub fn poll<T>(limit: Duration, mut check: impl FnMut() -> Option<T>) -> Option<
         if value.is_some() || is_last {
             return value;
         }
-        thread::sleep(Duration::from_millis(2));
+        thread::sleep((start.elapsed() / 25).clamp(MIN_POLL_INTERVAL, MAX_POLL_INTERVAL));
     }
 }
 

@@ -1,48 +1,24 @@
 //! Prints the details of a failure: the request, the response, the log and how to reproduce it.
 
-use std::cell::RefCell;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, Weak};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use std::{slice, thread};
 
+use crate::config::Config;
 use crate::http::Incoming;
-use crate::launch::Config;
+use crate::layout::{field, labeled, log_rows, wrap};
 use crate::log::Log;
-use crate::reproduce::Storage;
+use crate::printer::Printer;
+use crate::reproduce::{EarlierTest, Storage};
 use crate::server_url::ServerUrl;
 use crate::transcript::{Capture, Exchange, Source, Step, Transcript, join};
-use crate::{http, lock, reproduce};
+use crate::{Value, dotenv_variables, http, lock, reproduce};
 
 /// The number of rows that backlings shows without scrolling.
 const ROWS: usize = 14;
 
-const LABEL_WIDTH: usize = 10;
-const TEXT_WIDTH: usize = 76 - LABEL_WIDTH;
-
-/// Ensures that a test prints its details once, however many services and threads it has.
-pub(crate) struct Once(AtomicBool);
-
-impl Once {
-    pub(crate) fn for_this_test() -> Arc<Self> {
-        thread_local! {
-            // The reference is weak, because one thread may run several tests in a row.
-            static CURRENT: RefCell<Weak<Once>> = const { RefCell::new(Weak::new()) };
-        }
-        CURRENT.with_borrow_mut(|current| {
-            let once = current.upgrade();
-            let once = once.unwrap_or_else(|| Arc::new(Self(AtomicBool::new(false))));
-            *current = Arc::downgrade(&once);
-            once
-        })
-    }
-
-    pub(crate) fn print(&self, details: impl FnOnce() -> String) {
-        if !self.0.swap(true, Ordering::Relaxed) {
-            print!("{}", details());
-        }
-    }
-}
+/// Enough room for a short stack trace.
+const CRASH_LOG_ROWS: usize = 10;
 
 /// What a test did to all services that share a database, or to a single service without one.
 #[derive(Default)]
@@ -56,16 +32,23 @@ pub(crate) struct History {
 pub(crate) struct Reporter {
     pub(crate) source: Source,
     history: Arc<History>,
-    once: Arc<Once>,
+    printer: Arc<Printer>,
+    earlier: Vec<EarlierTest>,
 }
 
 impl Reporter {
-    pub(crate) fn new(config: &Config, log: Log, history: Arc<History>) -> Self {
+    pub(crate) fn new(
+        config: &Config,
+        log: Log,
+        history: Arc<History>,
+        earlier: Vec<EarlierTest>,
+    ) -> Self {
         let name = config.name.clone();
         let reporter = Self {
             source: Source { name, log },
             history,
-            once: Once::for_this_test(),
+            printer: Printer::for_this_test(),
+            earlier,
         };
         if reporter.transcript().steps.is_empty() {
             lock(&reporter.history.configs).push(config.clone());
@@ -78,6 +61,13 @@ impl Reporter {
 
     pub(crate) fn transcript(&self) -> MutexGuard<'_, Transcript> {
         lock(&self.history.transcript)
+    }
+
+    /// Returns the tests that have used the service, including this one, which is called `test`.
+    pub(crate) fn tests_so_far(&self, test: &str) -> Vec<EarlierTest> {
+        let mut tests = self.earlier.clone();
+        tests.push(EarlierTest::new(test, &self.transcript()));
+        tests
     }
 
     pub(crate) fn record(&self, step: Step) {
@@ -103,28 +93,24 @@ impl Reporter {
 
     #[track_caller]
     pub(crate) fn fail(&self, exchange: Option<&Arc<Exchange>>, message: &str) -> ! {
-        self.once.print(|| self.details(exchange, false));
+        self.printer.print(|| self.details(exchange, false));
         panic!("{message}")
     }
 
     /// Fails because the service has crashed, so that the log is the best evidence.
     #[track_caller]
     pub(crate) fn fail_with_log(&self, message: &str) -> ! {
-        self.once.print(|| self.details(None, true));
+        self.printer.print(|| self.details(None, true));
         panic!("{message}")
     }
 
     /// Prints the details after a panic that didn't come from this crate.
     pub(crate) fn explain_panic(&self) {
-        self.once.print(|| {
+        self.printer.print(|| {
             let transcript = self.transcript();
             let last = transcript.steps.last().and_then(Step::exchange).cloned();
             drop(transcript);
-            let details = self.details(last.as_ref(), false);
-            // For backlings, a line that starts with "thread '" ends the panic message before it.
-            let thread = thread::current();
-            let test = thread.name().unwrap_or("test");
-            format!("thread '{test}' got this far:\n{details}")
+            self.details(last.as_ref(), false)
         });
     }
 
@@ -148,9 +134,12 @@ impl Reporter {
             detailed_log(&source.log)
         } else {
             let used = details.lines().count() + instructions.lines().count();
-            brief_log(&source.log, ROWS.saturating_sub(used).clamp(1, 3))
+            labeled(
+                "Log:",
+                &log_rows(&source.log.lines(), ROWS.saturating_sub(used).clamp(1, 3)),
+            )
         };
-        details + &log + &instructions
+        details + &log + &instructions + &reproduce::earlier_data(&self.earlier)
     }
 }
 
@@ -165,7 +154,8 @@ fn instructions(configs: &[Config], transcript: &Transcript, failed: Option<usiz
         (Some(_), None) => Storage::Database,
         (Some(_), Some(_)) => Storage::CachedDatabase,
     };
-    reproduce::instructions(configs, storage, transcript, failed)
+    labeled("In .env:", &wrap(&dotenv_variables().join(", "), 2))
+        + &reproduce::instructions(configs, storage, transcript, failed)
 }
 
 fn request_rows(transcript: &Transcript, exchange: &Arc<Exchange>) -> Vec<String> {
@@ -187,69 +177,62 @@ fn response_rows(exchange: &Exchange) -> Vec<String> {
         Some(Ok(response)) => {
             let body = String::from_utf8_lossy(&response.body);
             let lines: Vec<&str> = body.lines().map(str::trim).collect();
-            wrap(&format!("{} {}", response.status, lines.join(" ")), 3)
+            let mut rows = wrap(&format!("{} {}", response.status, lines.join(" ")), 3);
+            if rows.last().is_some_and(|row| row.ends_with('…')) {
+                let excerpt = excerpt(&body, &lock(&exchange.last_field));
+                rows.extend(wrap(&excerpt.unwrap_or_default(), 4));
+            }
+            rows
         }
         Some(Err(http::Error::Malformed(bytes))) => wrap(bytes, 3),
         _ => vec!["(none)".into()],
     }
 }
 
-/// Shows the end of the log, with enough room for a short stack trace.
-fn detailed_log(log: &Log) -> String {
-    let mut rows = Vec::new();
-    for line in log.lines().iter().rev() {
-        let line = wrap(line.trim_end(), 4);
-        if rows.len() + line.len() > 10 {
-            break;
+/// Shows the field at `pointer`, or its closest parent if it's missing.
+fn excerpt(body: &str, mut pointer: &str) -> Option<String> {
+    let json: Value = body.parse().ok()?;
+    while !pointer.is_empty() {
+        if let Some(value) = json.pointer(pointer) {
+            return Some(format!("{} is {value}", field(pointer)));
         }
-        rows.splice(0..0, line);
+        pointer = pointer.rsplit_once('/')?.0;
     }
+    None
+}
+
+fn detailed_log(log: &Log) -> String {
+    let mut rows = log_rows(&log.lines(), CRASH_LOG_ROWS);
     if rows.is_empty() {
         rows.push("(the service printed nothing)".into());
     }
     labeled("Log:", &rows)
 }
 
-/// Shows the last lines in one row each. A long line loses its start, which is usually a timestamp.
-fn brief_log(log: &Log, count: usize) -> String {
-    let lines = log.lines();
-    let row = |line: &String| match line.chars().count().saturating_sub(TEXT_WIDTH) {
-        0 => printable(line).collect(),
-        excess => "…"
-            .chars()
-            .chain(printable(line).skip(excess + 1))
-            .collect(),
-    };
-    let last = &lines[lines.len().saturating_sub(count)..];
-    labeled("Log:", &last.iter().map(row).collect::<Vec<String>>())
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::json;
 
-fn printable(text: &str) -> impl Iterator<Item = char> {
-    text.chars().map(|c| if c.is_control() { ' ' } else { c })
-}
-
-/// Splits `text` into at most `max_rows` rows, after a comma or a space where possible. An ellipsis
-/// marks where it was cut off.
-fn wrap(text: &str, max_rows: usize) -> Vec<String> {
-    let characters: Vec<char> = printable(text).take(max_rows * TEXT_WIDTH + 1).collect();
-    let (mut rest, mut rows) = (&characters[..], Vec::new());
-    while rest.len() > TEXT_WIDTH {
-        if rows.len() + 1 == max_rows {
-            rows.push(rest[..TEXT_WIDTH - 1].iter().chain(&['…']).collect());
-            return rows;
-        }
-        let is_break = |end: &usize| matches!(rest[end - 1], ',' | ' ');
-        let end = (TEXT_WIDTH - 20..=TEXT_WIDTH).rfind(is_break);
-        let (row, remainder) = rest.split_at(end.unwrap_or(TEXT_WIDTH));
-        rows.push(row.iter().collect());
-        rest = remainder;
+    #[test]
+    fn a_long_response_still_shows_the_field_that_was_checked() {
+        let body = json!({"a": "x".repeat(500), "b": [{"count": 7}]})
+            .to_string()
+            .into();
+        let exchange = Exchange {
+            outcome: Ok(Incoming {
+                status: 200,
+                headers: Vec::new(),
+                body,
+            })
+            .into(),
+            ..Exchange::default()
+        };
+        let last_row = |pointer: &str| {
+            *lock(&exchange.last_field) = pointer.into();
+            response_rows(&exchange).pop().unwrap()
+        };
+        assert_eq!(last_row("/b/0/count"), "b[0].count is 7");
+        assert_eq!(last_row("/b/0/missing"), r#"b[0] is {"count":7}"#);
     }
-    rows.extend((!rest.is_empty()).then(|| rest.iter().collect()));
-    rows
-}
-
-fn labeled(label: &str, rows: &[String]) -> String {
-    let labels = [label].into_iter().chain(std::iter::repeat(""));
-    let line = |(label, row)| format!("{label:LABEL_WIDTH$}{row}\n");
-    labels.zip(rows).map(line).collect()
 }

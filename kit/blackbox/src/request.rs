@@ -2,14 +2,14 @@
 
 use std::io::Write;
 use std::net::{SocketAddr, TcpStream};
-use std::sync::Arc;
+use std::sync::{Arc, Condvar, Mutex};
 use std::time::Duration;
 use std::{fmt, thread};
 
 use crate::http::{self, Incoming, Outgoing};
 use crate::process::{describe_exit, poll};
 use crate::transcript::{Exchange, Step};
-use crate::{Response, Service, Value};
+use crate::{Response, Service, Value, concurrently, lock};
 
 /// A request that hasn't been sent yet.
 #[derive(Clone)]
@@ -102,6 +102,34 @@ impl<'a> Request<'a> {
         conclude(service, exchange, outcome)
     }
 
+    /// Makes requests arrive at the same moment, by holding back the last byte of each until the
+    /// rest has been sent. Returns the responses in the same order.
+    #[track_caller]
+    pub fn send_together(requests: Vec<Self>) -> Vec<Response> {
+        if let Some(first) = requests.first() {
+            first
+                .service
+                .note("The test sent the next requests at the same moment.");
+        }
+        let begin = |request: Self| (request.address(), request.record(false));
+        let recorded: Vec<_> = requests.into_iter().map(begin).collect();
+        let waiting = (Mutex::new(recorded.len()), Condvar::new());
+        let outcomes = concurrently(recorded.len(), |index| {
+            let (address, (_, exchange)) = &recorded[index];
+            let begun = exchange.request.send_all_but_last(*address);
+            wait_for_others(&waiting);
+            let (mut stream, last) = begun?;
+            // If the service has closed the connection, reading reports that.
+            stream.write_all(&[last]).ok();
+            exchange.request.receive(&stream)
+        });
+        let mut responses = Vec::new();
+        for ((_, (service, exchange)), outcome) in recorded.into_iter().zip(outcomes) {
+            responses.push(conclude(service, exchange, outcome));
+        }
+        responses
+    }
+
     /// Sends the request to a service that may be shutting down. Returns `None` if the connection is
     /// refused or closed.
     #[track_caller]
@@ -127,7 +155,9 @@ impl<'a> Request<'a> {
             Err(error @ (http::Error::Closed | http::Error::Truncated)) => {
                 (NoResponse::Closed, error)
             }
-            Err(error @ http::Error::TimedOut) => (NoResponse::TimedOut, error),
+            Err(error @ (http::Error::TimedOut | http::Error::Stalled)) => {
+                (NoResponse::TimedOut, error)
+            }
             outcome => return Ok(conclude(service, exchange, outcome)),
         };
         service.reporter.conclude(&exchange, Err(error));
@@ -190,6 +220,17 @@ impl Pending<'_> {
         let outcome = self.exchange.request.receive(&self.stream);
         conclude(self.service, self.exchange, outcome)
     }
+}
+
+/// Counts this thread as ready, and waits for the others. The wait is limited, because a service with
+/// a short accept queue can't take more connections until it has finished a request.
+fn wait_for_others((remaining, changed): &(Mutex<usize>, Condvar)) {
+    let mut remaining = lock(remaining);
+    *remaining -= 1;
+    if *remaining == 0 {
+        changed.notify_all();
+    }
+    drop(changed.wait_timeout_while(remaining, Duration::from_millis(500), |it| *it > 0));
 }
 
 /// Waits until the service has accepted the connection and read what was sent, or has responded.

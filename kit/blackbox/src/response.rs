@@ -2,10 +2,12 @@
 
 use std::sync::{Arc, OnceLock};
 
-use crate::Value;
-use crate::http::{self, Incoming};
+use crate::http::Incoming;
+use crate::layout::field;
 use crate::report::Reporter;
 use crate::transcript::Exchange;
+use crate::wire::http;
+use crate::{Value, lock};
 
 /// A response. The `expect_` methods fail the test or return the response, so calls can be chained.
 ///
@@ -55,7 +57,7 @@ impl Response {
     /// Returns the value at `pointer`. Fails the test if there is none.
     #[track_caller]
     pub fn at(&self, pointer: &str) -> &Value {
-        match self.json().pointer(pointer) {
+        match self.look_up(pointer) {
             Some(value) => value,
             None => self.fail(&format!("the response has no {}", field(pointer))),
         }
@@ -122,7 +124,7 @@ impl Response {
     #[track_caller]
     pub fn expect_json(&self, pointer: &str, expected: impl Into<Value>) -> Self {
         let expected = expected.into();
-        if self.json().pointer(pointer) != Some(&expected) {
+        if self.look_up(pointer) != Some(&expected) {
             let variable = self
                 .reporter
                 .transcript()
@@ -152,7 +154,7 @@ impl Response {
 
     #[track_caller]
     fn mismatch(&self, pointer: &str, expected: &str) -> ! {
-        let actual = match self.json().pointer(pointer) {
+        let actual = match self.look_up(pointer) {
             Some(value) => {
                 let transcript = self.reporter.transcript();
                 format!("got {}", transcript.describe(key(pointer), value))
@@ -163,22 +165,15 @@ impl Response {
         self.fail(&format!("expected {field} to be {expected}, {actual}"))
     }
 
+    #[track_caller]
+    fn look_up(&self, pointer: &str) -> Option<&Value> {
+        *lock(&self.exchange.last_field) = pointer.into();
+        self.json().pointer(pointer)
+    }
+
     fn incoming(&self) -> &Incoming {
         let incoming = self.exchange.response();
         incoming.expect("a `Response` is only created once it has arrived")
-    }
-}
-
-/// Turns `/tags/0/name` into `tags[0].name`.
-fn field(pointer: &str) -> String {
-    let step = |step: &str| match step.parse::<usize>() {
-        Ok(index) => format!("[{index}]"),
-        Err(_) => format!(".{step}"),
-    };
-    let path: String = pointer.split('/').skip(1).map(step).collect();
-    match path.strip_prefix('.') {
-        Some(path) => path.into(),
-        None => format!("the body{path}"),
     }
 }
 

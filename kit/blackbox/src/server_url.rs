@@ -1,14 +1,22 @@
 //! The URLs of the servers that backlings provides.
 
 use std::env;
-use std::net::SocketAddr;
+use std::net::{SocketAddr, ToSocketAddrs};
 
-/// A URL of the form `SCHEME://USER:PASSWORD@IP:PORT`, without its path.
-pub(crate) struct ServerUrl {
+/// A URL of the form `SCHEME://USER:PASSWORD@HOST:PORT/PATH?QUERY`. Missing parts are empty.
+#[derive(Clone)]
+pub struct ServerUrl {
     scheme: String,
-    pub(crate) user: String,
-    pub(crate) password: String,
-    pub(crate) address: SocketAddr,
+    /// The username.
+    pub user: String,
+    /// The password.
+    pub password: String,
+    /// The server's address.
+    pub address: SocketAddr,
+    /// The database or virtual host, without the leading slash.
+    pub path: String,
+    /// Everything after the address.
+    tail: String,
 }
 
 impl ServerUrl {
@@ -29,33 +37,58 @@ impl ServerUrl {
         )
     }
 
-    fn parse(url: &str) -> Option<Self> {
+    /// Parses a URL and resolves its host, preferring IPv4. Nothing is percent-decoded.
+    pub fn parse(url: &str) -> Option<Self> {
         let (scheme, rest) = url.split_once("://")?;
-        let authority = rest.split(['/', '?']).next()?;
+        let (authority, tail) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
         let (credentials, address) = authority.rsplit_once('@').unwrap_or(("", authority));
         let (user, password) = credentials.split_once(':').unwrap_or((credentials, ""));
         Some(Self {
             scheme: scheme.into(),
             user: user.into(),
             password: password.into(),
-            address: address.parse().ok()?,
+            address: address
+                .to_socket_addrs()
+                .ok()?
+                .min_by_key(SocketAddr::is_ipv6)?,
+            path: tail.split('?').next()?.trim_start_matches('/').into(),
+            tail: tail.into(),
         })
     }
 
     /// Returns the URL of `database` for a client that connects to `address`.
     pub(crate) fn format(&self, address: SocketAddr, database: &str) -> String {
+        format!("{}/{database}", self.origin(address))
+    }
+
+    /// Returns the same URL with another address, such as a proxy's.
+    pub fn via(&self, address: SocketAddr) -> String {
+        self.origin(address) + &self.tail
+    }
+
+    fn origin(&self, address: SocketAddr) -> String {
         let credentials = match (self.user.as_str(), self.password.as_str()) {
             ("", "") => String::new(),
             (user, "") => format!("{user}@"),
             (user, password) => format!("{user}:{password}@"),
         };
-        format!("{}://{credentials}{address}/{database}", self.scheme)
+        format!("{}://{credentials}{address}", self.scheme)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_proxy_keeps_the_path_and_the_query() {
+        let url = ServerUrl::parse("redis://:pw@127.0.0.1:1/7?a=b").unwrap();
+        assert_eq!(url.path, "7");
+        assert_eq!(
+            url.via("127.0.0.1:9".parse().unwrap()),
+            "redis://:pw@127.0.0.1:9/7?a=b"
+        );
+    }
 
     #[test]
     fn the_address_and_the_database_can_be_replaced() {

@@ -8,21 +8,23 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use std::{io, thread};
 
-use crate::launch::Started;
+use crate::pool::{Lease, Started};
 use crate::process::{Process, poll};
 use crate::readiness::wait_until_ready;
 use crate::report::Reporter;
 use crate::transcript::Step;
-use crate::{Database, Launch, Request, Signal, TempDir, http, lock};
+use crate::{Database, Launch, Request, Signal, TempDir, http, lock, shutdown};
 
-/// The service under test. Threads can share it, and it's killed on drop.
+/// The service under test. Threads can share it. Unless other tests do too, it's killed on drop.
 pub struct Service {
     process: Mutex<Arc<Process>>,
     launch: Mutex<Launch>,
     pub(crate) reporter: Arc<Reporter>,
-    temp_dir: TempDir,
+    temp_dir: Arc<TempDir>,
     /// The database of the first start.
     database: Option<Database>,
+    /// This comes last, so that a broken service is gone before the next test replaces it.
+    lease: Option<Lease>,
 }
 
 impl Service {
@@ -32,11 +34,34 @@ impl Service {
         Launch::new().start()
     }
 
+    /// Borrows a running service with the default configuration, which saves a start.
+    ///
+    /// No other test uses the service until this value is dropped, but it may hold the data of earlier
+    /// tests, so get your names from [`Service::unique`]. You can't signal or restart it. A test that
+    /// already has a shared service or a database gets a new process instead.
+    #[track_caller]
+    pub fn shared() -> Self {
+        Launch::new().shared()
+    }
+
+    /// Returns a name that no other test uses on this service, and that is the same in every run. On a
+    /// shared service, this appends a digit and four lowercase letters. Otherwise, it returns `name`.
+    pub fn unique(&self, name: &str) -> String {
+        let suffix = self.lease.as_ref().map_or("", |lease| &lease.suffix);
+        format!("{name}{suffix}")
+    }
+
     pub(crate) fn new(launch: Launch, started: Started) -> Self {
-        let history = started.database.as_ref().map(Database::history);
-        let reporter = Reporter::new(&launch.config, started.log, history.unwrap_or_default());
+        Self::with_lease(launch, started, None)
+    }
+
+    pub(crate) fn with_lease(launch: Launch, started: Started, lease: Option<Lease>) -> Self {
+        let own_database = started.database.as_ref().filter(|_| lease.is_none());
+        let history = own_database.map(Database::history).unwrap_or_default();
+        let reporter = Reporter::new(&launch.config, started.log, history, started.earlier);
         Self {
-            process: Mutex::new(Arc::new(started.process)),
+            process: Mutex::new(started.process),
+            lease,
             reporter: Arc::new(reporter),
             database: started.database,
             launch: Mutex::new(launch),
@@ -118,9 +143,12 @@ impl Service {
         self.process().pid()
     }
 
-    /// Sends a signal to the process and its descendants. After [`Signal::Kill`], the process has
-    /// exited and [`Service::logs`] is complete.
+    /// Sends a signal to the service's main process: not to a wrapper such as `npm start`, and not to
+    /// the workers of a pre-fork server. [`Signal::Kill`] goes to all of them. After it, the process
+    /// has exited and [`Service::logs`] is complete.
+    #[track_caller]
     pub fn signal(&self, signal: Signal) {
+        self.expect_unshared("signal");
         self.reporter
             .record(Step::Signal(self.name().into(), signal));
         self.process().signal(signal);
@@ -132,6 +160,18 @@ impl Service {
     /// Waits for the process to exit. Returns `None` if it's still running after `limit`.
     pub fn wait_for_exit(&self, limit: Duration) -> Option<ExitStatus> {
         self.process().wait(limit)
+    }
+
+    /// Checks that the service exits within `limit`, either with status 0 or by raising the signal
+    /// again after handling it. `about` begins the failure message, for example "after SIGTERM".
+    ///
+    /// Some runtimes always install a handler, so check separately that requests were drained.
+    #[track_caller]
+    pub fn expect_clean_exit(&self, limit: Duration, about: &str) {
+        let status = self.wait_for_exit(limit);
+        if let Some(problem) = shutdown::problem(status, self.process().shutdown()) {
+            self.fail(&format!("{about}: {problem}"));
+        }
     }
 
     /// Kills the process if it's still running, and starts it with the same configuration and data.
@@ -146,6 +186,7 @@ impl Service {
     /// database, the service gets the one that it first started with.
     #[track_caller]
     pub fn restart_with(&self, launch: Launch) {
+        self.expect_unshared("restart");
         self.process().signal(Signal::Kill);
         self.wait_for_exit(Duration::ZERO);
         let (config, log) = (&launch.config, &self.reporter.source.log);
@@ -163,7 +204,7 @@ impl Service {
     }
 
     /// Returns the lines that have arrived on stdout and stderr since the first start, without color
-    /// codes. Only the last 4 MiB are kept.
+    /// codes. Only the last 4 MiB are kept. A shared service's log begins when the test gets it.
     pub fn logs(&self) -> Vec<String> {
         self.reporter.source.log.lines()
     }
@@ -200,6 +241,14 @@ impl Service {
         self.reporter.fail(None, message)
     }
 
+    #[track_caller]
+    fn expect_unshared(&self, action: &str) {
+        assert!(
+            self.lease.is_none(),
+            "a test can't {action} a shared service: use `start` instead of `shared`"
+        );
+    }
+
     pub(crate) fn process(&self) -> Arc<Process> {
         lock(&self.process).clone()
     }
@@ -209,6 +258,19 @@ impl Drop for Service {
     fn drop(&mut self) {
         if thread::panicking() {
             self.reporter.explain_panic();
+            // A handler that crashed or hung may have left a lock or a transaction behind.
+            if self.reporter.transcript().has_server_failure() {
+                return;
+            }
+        }
+        if let Some(lease) = &self.lease {
+            lease.leave_service(Started {
+                process: self.process(),
+                log: self.reporter.source.log.clone(),
+                temp_dir: self.temp_dir.clone(),
+                database: self.database.clone(),
+                earlier: self.reporter.tests_so_far(&lease.test),
+            });
         }
     }
 }

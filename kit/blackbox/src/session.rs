@@ -1,10 +1,11 @@
 //! A minimal PostgreSQL client: cleartext passwords and the simple query protocol.
 
-use std::io::{self, BufReader, Read, Write};
+use std::io::{self, BufReader, Write};
 use std::net::TcpStream;
 use std::time::Duration;
 
 use crate::server_url::ServerUrl;
+use crate::wire::postgres::Message;
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -20,6 +21,12 @@ pub type Rows = Vec<Vec<String>>;
 pub struct Session(BufReader<TcpStream>);
 
 impl Session {
+    /// Connects to the database at `url`.
+    pub fn connect(url: &str) -> io::Result<Self> {
+        let server = ServerUrl::parse(url).ok_or(io::ErrorKind::InvalidInput)?;
+        Self::try_open(&server, &server.path)
+    }
+
     pub(crate) fn open(server: &ServerUrl, database: &str) -> Self {
         Self::try_open(server, database)
             .unwrap_or_else(|error| panic!("the tests can't connect to PostgreSQL: {error}"))
@@ -83,12 +90,8 @@ impl Session {
     }
 
     fn receive(&mut self) -> io::Result<(u8, Vec<u8>)> {
-        let mut header = [0; 5];
-        self.0.read_exact(&mut header)?;
-        let [kind, length @ ..] = header;
-        let mut body = vec![0; (u32::from_be_bytes(length) as usize).saturating_sub(4)];
-        self.0.read_exact(&mut body)?;
-        Ok((kind, body))
+        let message = Message::read(&mut self.0)?;
+        Ok((message.kind(), message.body().into()))
     }
 }
 

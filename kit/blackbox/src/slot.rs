@@ -3,10 +3,9 @@
 //! Emptying a database is much cheaper than creating one, and Redis has only 16. A test claims a slot
 //! with an advisory lock, which PostgreSQL releases if the test binary is killed.
 
-use std::cell::RefCell;
-use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, OnceLock, Weak};
-use std::thread;
+use std::collections::BTreeMap;
+use std::sync::{Mutex, OnceLock};
+use std::thread::{self, ThreadId};
 use std::time::Duration;
 
 use crate::lock;
@@ -25,11 +24,6 @@ const CONNECTIONS_PER_SLOT: usize = 30;
 /// The key of this crate's advisory locks. Such locks are per database, and the service has another.
 const LOCK_KEY: i32 = 0x626c_6b62;
 
-thread_local! {
-    /// The slots that this thread has claimed.
-    static CLAIMED: RefCell<Vec<Weak<Slot>>> = const { RefCell::new(Vec::new()) };
-}
-
 /// The exclusive use of one PostgreSQL and one Redis database, until it's dropped.
 pub(crate) struct Slot {
     pub(crate) number: usize,
@@ -39,7 +33,8 @@ pub(crate) struct Slot {
 struct Locks {
     session: Session,
     /// A session can take the same lock twice, so PostgreSQL doesn't keep its threads apart.
-    held: BTreeSet<usize>,
+    /// Each slot has the thread of its test, or `None` while an idle service keeps it.
+    held: BTreeMap<usize, Option<ThreadId>>,
     /// The number of slots that a test's first claim chooses from.
     ordinary: usize,
 }
@@ -47,29 +42,35 @@ struct Locks {
 static LOCKS: OnceLock<Mutex<Locks>> = OnceLock::new();
 
 impl Slot {
-    /// Waits for a free slot.
-    pub(crate) fn claim(server: &ServerUrl) -> Arc<Self> {
+    /// Waits for a free slot. It calls `stop_idle` if this binary's slots all belong to idle services,
+    /// because binaries that kept those could wait for each other forever.
+    pub(crate) fn claim(server: &ServerUrl, stop_idle: fn()) -> Self {
         // Only the first thread in the queue polls the server.
         static QUEUE: Mutex<()> = Mutex::new(());
         let locks = LOCKS.get_or_init(|| Mutex::new(Locks::open(server)));
         let is_additional = Self::is_held_by_this_thread();
         let _turn = (!is_additional).then(|| lock(&QUEUE));
-        let number = loop {
+        loop {
             if let Some(number) = lock(locks).try_take(is_additional) {
-                break number;
+                return Self { number };
+            }
+            if lock(locks).held.values().all(Option::is_none) {
+                stop_idle();
             }
             thread::sleep(Duration::from_millis(15));
-        };
-        let slot = Arc::new(Self { number });
-        CLAIMED.with_borrow_mut(|claimed| claimed.push(Arc::downgrade(&slot)));
-        slot
+        }
+    }
+
+    pub(crate) fn set_holder(&self, holder: Option<ThreadId>) {
+        let locks = LOCKS.get().expect("a slot has been claimed");
+        lock(locks).held.insert(self.number, holder);
     }
 
     pub(crate) fn is_held_by_this_thread() -> bool {
-        CLAIMED.with_borrow_mut(|claimed| {
-            claimed.retain(|slot| slot.strong_count() > 0);
-            !claimed.is_empty()
-        })
+        let this = Some(thread::current().id());
+        LOCKS
+            .get()
+            .is_some_and(|locks| lock(locks).held.values().any(|it| *it == this))
     }
 }
 
@@ -92,7 +93,7 @@ impl Locks {
         let ordinary = connections.unwrap_or(0) / CONNECTIONS_PER_SLOT;
         Self {
             session,
-            held: BTreeSet::new(),
+            held: BTreeMap::new(),
             ordinary: ordinary.clamp(1, LAST_SLOT - RESERVED_SLOTS),
         }
     }
@@ -103,7 +104,7 @@ impl Locks {
         } else {
             self.ordinary
         };
-        let candidates = (1..=last).filter(|number| !self.held.contains(number));
+        let candidates = (1..=last).filter(|number| !self.held.contains_key(number));
         // `CASE` stops at the first lock that it gets.
         let attempts: String = candidates
             .map(|number| format!("WHEN pg_try_advisory_lock({LOCK_KEY}, {number}) THEN {number} "))
@@ -113,7 +114,7 @@ impl Locks {
         }
         let taken = self.session.query(&format!("SELECT CASE {attempts} END"));
         let number = taken[0][0].parse().ok()?;
-        self.held.insert(number);
+        self.held.insert(number, Some(thread::current().id()));
         Some(number)
     }
 }

@@ -1,9 +1,9 @@
 //! Records what a test did, and which values the service generated.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock};
 
+use crate::config::Config;
 use crate::http::{self, Incoming, Outgoing};
-use crate::launch::Config;
 use crate::log::Log;
 use crate::{Signal, Value};
 
@@ -32,6 +32,8 @@ pub(crate) struct Exchange {
     pub(crate) is_held: bool,
     pub(crate) outcome: OnceLock<Result<Incoming, http::Error>>,
     pub(crate) expected_status: OnceLock<u16>,
+    /// The JSON Pointer of the field that the test looked at last.
+    pub(crate) last_field: Mutex<String>,
     /// The number of steps that had been recorded when the outcome was known.
     pub(crate) ended_at: OnceLock<usize>,
 }
@@ -44,6 +46,10 @@ impl Exchange {
     /// Returns the name of the process that the request was sent to, if it has one.
     pub(crate) fn recipient(&self) -> Option<&str> {
         self.service.name.as_deref().filter(|_| !self.is_indirect)
+    }
+
+    pub(crate) fn is_read(&self) -> bool {
+        ["GET", "HEAD"].contains(&self.request.method.as_str())
     }
 
     pub(crate) fn status(&self) -> Option<u16> {
@@ -97,6 +103,12 @@ pub(crate) struct Transcript {
 }
 
 impl Transcript {
+    /// Returns whether a request got no response, or a server error other than 501 Not Implemented.
+    pub(crate) fn has_server_failure(&self) -> bool {
+        let mut exchanges = self.steps.iter().filter_map(Step::exchange);
+        exchanges.any(|it| matches!(it.status(), None | Some(500 | 502..)))
+    }
+
     pub(crate) fn position(&self, exchange: &Arc<Exchange>) -> usize {
         let is_it = |step: &Step| step.exchange().is_some_and(|it| Arc::ptr_eq(it, exchange));
         let position = self.steps.iter().rposition(is_it);

@@ -7,12 +7,74 @@ use std::hash::{BuildHasher, RandomState};
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::launch::Config;
+use crate::config::Config;
+use crate::layout::{paragraph, prose};
 use crate::transcript::{Capture, Exchange, Step, Transcript};
 use crate::{Signal, curl};
 
-/// If more requests than this precede the failure, those in the middle are summarized.
-const MAX_SETUP: usize = 8;
+/// If more requests than this precede the failure, as in a load test, those in the middle are left out.
+const MAX_SETUP: usize = 150;
+
+/// If the commands of earlier tests are longer than this, only the tests' names are shown.
+const MAX_EARLIER_BYTES: usize = 32 * 1024;
+
+/// A test that has used a shared service.
+#[derive(Clone)]
+pub(crate) struct EarlierTest {
+    name: String,
+    /// The commands that recreate the data that it left.
+    commands: String,
+}
+
+impl EarlierTest {
+    pub(crate) fn new(name: &str, transcript: &Transcript) -> Self {
+        let exchange = |index: &usize| transcript.steps[*index].exchange();
+        let is_write =
+            |it: &Arc<Exchange>| !it.is_read() && !matches!(it.status(), Some(400..=499 | 501));
+        let mut kept = (0..transcript.steps.len())
+            .filter(|index| exchange(index).is_some_and(is_write))
+            .collect();
+        let used = add_sources(transcript, &mut kept);
+        let command = |index: &usize| {
+            let captures: Vec<_> = used
+                .iter()
+                .copied()
+                .filter(|it| it.step == *index)
+                .collect();
+            Some(curl::command(
+                transcript,
+                *index,
+                exchange(index)?,
+                None,
+                &captures,
+                false,
+            ))
+        };
+        Self {
+            name: name.into(),
+            commands: kept.iter().filter_map(command).collect(),
+        }
+    }
+}
+
+/// Returns the instructions for recreating the data that `tests` left on a shared service.
+pub(crate) fn earlier_data(tests: &[EarlierTest]) -> String {
+    let tests = tests.iter().filter(|test| !test.commands.is_empty());
+    let commands: String = tests.clone().map(|test| test.commands.as_str()).collect();
+    let cause = "If that doesn't reproduce the failure, it depends on data from earlier tests.";
+    match commands.len() {
+        0 => String::new(),
+        1..=MAX_EARLIER_BYTES => {
+            paragraph(&format!(
+                "{cause} Start over, and run these commands first:"
+            )) + &commands
+        }
+        _ => {
+            let names: Vec<&str> = tests.map(|test| test.name.as_str()).collect();
+            paragraph(&format!("{cause} See {} in tests.rs.", names.join(", ")))
+        }
+    }
+}
 
 /// Where the service keeps its data.
 #[derive(Clone, Copy, PartialEq)]
@@ -31,7 +93,7 @@ pub(crate) fn instructions(
     transcript: &Transcript,
     failed: Option<usize>,
 ) -> String {
-    let steps = &transcript.steps[..shown_steps(transcript, storage, failed)];
+    let steps = &transcript.steps[..shown_steps(transcript, failed)];
     let first = first_step(steps, failed);
     let needs_data =
         |step: &Step| matches!(step, Step::Restart(..) | Step::Signal(_, Signal::Kill));
@@ -81,7 +143,7 @@ pub(crate) fn instructions(
                     &unset(launch),
                 ])
             }
-            Step::Note(sentence) => prose(&sentence.split(' ').collect::<Vec<_>>()),
+            Step::Note(sentence) => paragraph(sentence),
         });
     }
     let keeps_data = storage == Storage::Directory && steps.iter().any(needs_data);
@@ -92,6 +154,16 @@ pub(crate) fn instructions(
     } else {
         prose(&[&unset(launch)]) + &prose(&["To reproduce, run", &command, "and then:"])
     };
+    let omitted = omitted.difference(&kept).count();
+    if omitted > 0 {
+        text.insert_str(
+            0,
+            &paragraph(&format!(
+                "The commands below leave out {omitted} of the test's requests, so they may not \
+             reproduce the failure. See tests.rs for the rest."
+            )),
+        );
+    }
     for (name, url) in &recipients {
         text += &format!("Set ${} to the URL of {name}.\n", url.variable);
     }
@@ -102,10 +174,6 @@ pub(crate) fn instructions(
             }
             _ => run[0].clone(),
         };
-    }
-    let omitted = omitted.difference(&kept).count();
-    if omitted > 0 {
-        text += &format!("Not shown: {omitted} more of the earlier requests. See tests.rs.\n");
     }
     text
 }
@@ -143,17 +211,15 @@ fn recipients<'a>(steps: &'a [Step], kept: &BTreeSet<usize>) -> BTreeMap<&'a str
 }
 
 /// Returns how many steps lead to the failure. If the failed request was still in flight during later
-/// steps, such as a signal, they count too. With a database, a test can hold up any request.
-fn shown_steps(transcript: &Transcript, storage: Storage, failed: Option<usize>) -> usize {
+/// steps, such as a signal, they count too.
+fn shown_steps(transcript: &Transcript, failed: Option<usize>) -> usize {
     let Some(index) = failed else {
         return transcript.steps.len();
     };
     match transcript.steps[index].exchange() {
         Some(exchange) if exchange.is_held => transcript.steps.len(),
-        Some(exchange) if storage != Storage::Directory => {
-            exchange.ended_at.get().map_or(index + 1, |end| *end)
-        }
-        _ => index + 1,
+        Some(exchange) => exchange.ended_at.get().map_or(index + 1, |end| *end),
+        None => index + 1,
     }
 }
 
@@ -175,8 +241,7 @@ fn select(
     let last = steps.iter().rposition(|step| step.exchange().is_some());
     let is_setup = |index: &usize| {
         steps[*index].exchange().is_some_and(|exchange| {
-            let is_read = ["GET", "HEAD"].contains(&exchange.request.method.as_str());
-            if is_read {
+            if exchange.is_read() {
                 let is_same =
                     |failure: &Arc<Exchange>| failure.request.path == exchange.request.path;
                 return storage == Storage::CachedDatabase && failure.is_some_and(is_same);
@@ -280,208 +345,5 @@ fn unset(launch: &Config) -> String {
         .join("\n")
 }
 
-/// Fills lines with `phrases`, without breaking any of them.
-fn prose(phrases: &[&str]) -> String {
-    let mut lines: Vec<String> = Vec::new();
-    for phrase in phrases.iter().filter(|phrase| !phrase.is_empty()) {
-        match lines.last_mut() {
-            Some(line) if line.len() + phrase.len() < 76 => *line += &format!(" {phrase}"),
-            _ => lines.push((*phrase).into()),
-        }
-    }
-    lines.into_iter().map(|line| line + "\n").collect()
-}
-
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::Launch;
-    use crate::http::{Incoming, Outgoing};
-    use crate::transcript::Source;
-    use std::sync::OnceLock;
-
-    fn add(
-        transcript: &mut Transcript,
-        request: Outgoing,
-        status: u16,
-        body: &str,
-    ) -> Arc<Exchange> {
-        let response = Incoming {
-            status,
-            headers: Vec::new(),
-            body: body.into(),
-        };
-        let exchange = Arc::new(Exchange {
-            request,
-            outcome: OnceLock::from(Ok(response)),
-            ..Exchange::default()
-        });
-        transcript.steps.push(Step::Request(exchange.clone()));
-        exchange
-    }
-
-    /// Returns the commands that reproduce the last request.
-    fn commands(transcript: &Transcript) -> String {
-        let last = Some(transcript.steps.len() - 1);
-        let text = instructions(&[], Storage::Directory, transcript, last);
-        text.split_once("and then:\n").unwrap().1.into()
-    }
-
-    /// Runs `script` with a `curl` that prints `response`, and returns the arguments of all calls.
-    #[cfg(unix)]
-    fn curl_arguments(script: &str, response: &str) -> Vec<String> {
-        assert!(
-            script.lines().all(|line| line.chars().count() <= 72),
-            "{script}"
-        );
-        let curl = r#"curl() { printf '%s\0' "$@" >&2; echo "$RESPONSE"; }"#;
-        let indented = script.replace('\n', "\n    ");
-        let mut bash = std::process::Command::new("bash");
-        bash.args(["-ec", &format!("{curl}\n{indented}")]);
-        let output = bash.env("RESPONSE", response).output().unwrap();
-        assert!(output.status.success(), "{script}");
-        let arguments = String::from_utf8(output.stderr).unwrap();
-        arguments.split_terminator('\0').map(Into::into).collect()
-    }
-
-    #[cfg(unix)]
-    #[test]
-    fn captured_values_come_from_the_new_response() {
-        let mut transcript = Transcript::default();
-        let response = r#"{"owner":{"id":7},"id":12,"token":"abc"}"#;
-        let created = add(
-            &mut transcript,
-            Outgoing::new("POST", "/notes"),
-            201,
-            response,
-        );
-        transcript.capture(&created, "id", "ID", "12");
-        transcript.capture(&created, "token", "TOKEN", "abc");
-        let mut request = Outgoing::new("GET", "/notes/12?a=1&b=!");
-        request.headers.push(("Key".into(), "Token abc".into()));
-        add(&mut transcript, request, 404, "");
-
-        let response = r#"{"owner": {"id": 1}, "id": 345, "token": "xyz"}"#;
-        let arguments = curl_arguments(&commands(&transcript), response);
-        let expected = [
-            "-i",
-            "http://127.0.0.1:8080/notes/345?a=1&b=!",
-            "-H",
-            "Key: Token xyz",
-        ];
-        assert_eq!(arguments[arguments.len() - 4..], expected);
-    }
-
-    #[cfg(unix)]
-    #[test]
-    fn bodies_survive_quoting_and_line_breaks() {
-        let json =
-            crate::json!({"a": "it's, $HOME `id` \\\"", "b": "é', ".repeat(50), "c": [1, 2]});
-        let sent = |body: &str| {
-            let mut transcript = Transcript::default();
-            let request = Outgoing {
-                body: body.into(),
-                ..Outgoing::new("PUT", "/")
-            };
-            add(&mut transcript, request, 200, "");
-            curl_arguments(&commands(&transcript), "").pop().unwrap()
-        };
-        assert_eq!(
-            sent(&json.to_string()).parse::<crate::Value>().unwrap(),
-            json
-        );
-        for text in ["@file", "it's\ntwo lines", &"{x ".repeat(60)] {
-            assert_eq!(sent(text), text);
-        }
-    }
-
-    #[test]
-    fn replicas_get_variables_and_their_database_url_stays_secret() {
-        let launch = Launch::new()
-            .env("DATABASE_URL", "postgres://me:hunter2@127.0.0.1:9/db")
-            .env("LIMIT", "2");
-        let configs = [launch.clone().env("ROLE", "worker").config, launch.config];
-        let mut transcript = Transcript::default();
-        for name in ["replica A", "replica B"] {
-            transcript.steps.push(Step::Request(Arc::new(Exchange {
-                request: Outgoing::new("POST", "/notes"),
-                service: Source {
-                    name: Some(name.into()),
-                    ..Source::default()
-                },
-                ..Exchange::default()
-            })));
-        }
-        let text = instructions(&configs, Storage::Database, &transcript, Some(1));
-        assert!(
-            text.starts_with("The test set its own DATABASE_URL.\n"),
-            "{text}"
-        );
-        assert!(text.contains("`LIMIT=2 backlings serve"), "{text}");
-        assert!(
-            text.contains("Set $REPLICA_B to the URL of replica B.\n"),
-            "{text}"
-        );
-        assert!(
-            text.ends_with("curl -i -X POST \"$REPLICA_B/notes\"\n"),
-            "{text}"
-        );
-        assert!(
-            !text.contains("hunter2") && !text.contains("ROLE"),
-            "{text}"
-        );
-    }
-
-    #[test]
-    fn a_round_is_shown_with_what_overlapped_it_and_without_earlier_rounds() {
-        let mut transcript = Transcript::default();
-        add(&mut transcript, Outgoing::new("POST", "/earlier"), 201, "");
-        transcript.steps.push(Step::Note("Earlier.".into()));
-        transcript.steps.push(Step::Checkpoint);
-        let paused = add(&mut transcript, Outgoing::new("POST", "/paused"), 500, "");
-        add(&mut transcript, Outgoing::new("POST", "/overlap"), 201, "");
-        paused.ended_at.set(transcript.steps.len()).unwrap();
-        add(&mut transcript, Outgoing::new("POST", "/later"), 201, "");
-        let text = instructions(&[], Storage::Database, &transcript, Some(3));
-        assert_eq!(
-            text.split_once("and then:\n").unwrap().1,
-            "curl -i -X POST http://127.0.0.1:8080/paused\n\
-             curl -X POST http://127.0.0.1:8080/overlap\n"
-        );
-    }
-
-    #[test]
-    fn a_read_that_may_have_filled_the_cache_is_shown() {
-        let mut transcript = Transcript::default();
-        for (method, path) in [("GET", "/a"), ("GET", "/b"), ("PUT", "/a"), ("GET", "/a")] {
-            add(&mut transcript, Outgoing::new(method, path), 200, "");
-        }
-        let count = |storage| {
-            instructions(&[], storage, &transcript, Some(3))
-                .matches("curl")
-                .count()
-        };
-        assert_eq!(count(Storage::Database), 2);
-        assert_eq!(count(Storage::CachedDatabase), 3);
-    }
-
-    #[test]
-    fn repeated_and_bulk_setup_is_summarized() {
-        let mut transcript = Transcript::default();
-        for _ in 0..5 {
-            add(&mut transcript, Outgoing::new("POST", "/same"), 401, "");
-        }
-        add(&mut transcript, Outgoing::new("GET", "/"), 200, "");
-        assert!(commands(&transcript).starts_with("for i in $(seq 5); do\n"));
-
-        for number in 0..20 {
-            add(
-                &mut transcript,
-                Outgoing::new("POST", &format!("/{number}")),
-                201,
-                "",
-            );
-        }
-        assert!(commands(&transcript).contains("Not shown: 20 more"));
-    }
-}
+mod tests;

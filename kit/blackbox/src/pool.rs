@@ -1,0 +1,152 @@
+//! Keeps services running between the tests of one test binary.
+
+use std::cell::Cell;
+use std::collections::BTreeMap;
+use std::ffi::c_int;
+use std::mem;
+use std::sync::{Arc, Condvar, Mutex, Once, PoisonError};
+use std::thread::{self, ThreadId};
+use std::time::Duration;
+
+use crate::config::Config;
+use crate::http::Outgoing;
+use crate::log::Log;
+use crate::process::Process;
+use crate::reproduce::EarlierTest;
+use crate::{Database, Signal, TempDir, lock};
+
+/// A process and what it uses. The process comes first, so that it's killed first.
+#[derive(Clone)]
+pub(crate) struct Started {
+    pub(crate) process: Arc<Process>,
+    pub(crate) log: Log,
+    pub(crate) temp_dir: Arc<TempDir>,
+    pub(crate) database: Option<Database>,
+    /// The tests that have used the process.
+    pub(crate) earlier: Vec<EarlierTest>,
+}
+
+/// The services that no test is using.
+static IDLE: Mutex<Vec<(Config, Started)>> = Mutex::new(Vec::new());
+
+/// The thread that has the lease for each configuration.
+static HOLDERS: Mutex<BTreeMap<Config, ThreadId>> = Mutex::new(BTreeMap::new());
+static RELEASED: Condvar = Condvar::new();
+
+/// The exclusive right to the shared service of one configuration.
+pub(crate) struct Lease {
+    config: Config,
+    pub(crate) test: String,
+    /// What makes this test's names unique.
+    pub(crate) suffix: String,
+}
+
+impl Lease {
+    /// Waits until no other test has the lease.
+    pub(crate) fn acquire(config: &Config) -> Self {
+        thread_local! {
+            static LEASES: Cell<usize> = const { Cell::new(0) };
+        }
+        // libtest names each test's thread after the test.
+        let thread = thread::current();
+        let test = thread
+            .name()
+            .expect("only the test's own thread can ask for a shared service");
+        let holders = RELEASED.wait_while(lock(&HOLDERS), |it| it.contains_key(config));
+        let mut holders = holders.unwrap_or_else(PoisonError::into_inner);
+        holders.insert(config.clone(), thread.id());
+        LEASES.set(LEASES.get() + 1);
+        Self {
+            config: config.clone(),
+            test: test.into(),
+            suffix: suffix(&format!("{} {test}", LEASES.get())),
+        }
+    }
+
+    pub(crate) fn is_held_by_this_thread() -> bool {
+        lock(&HOLDERS)
+            .values()
+            .any(|it| *it == thread::current().id())
+    }
+
+    /// Returns the service that the previous holder left, if it still responds.
+    pub(crate) fn take_service(&self) -> Option<Started> {
+        let started = take(|config, it| *config == self.config && !it.earlier.is_empty())?;
+        Outgoing::new("GET", "/health")
+            .send(started.process.address)
+            .ok()?;
+        started.log.clear();
+        started
+            .process
+            .wait(Duration::ZERO)
+            .is_none()
+            .then_some(started)
+    }
+
+    /// Leaves a service for the next holder.
+    pub(crate) fn leave_service(&self, started: Started) {
+        put(self.config.clone(), started);
+    }
+}
+
+impl Drop for Lease {
+    fn drop(&mut self) {
+        lock(&HOLDERS).remove(&self.config);
+        RELEASED.notify_all();
+    }
+}
+
+/// Keeps a service running until a test takes it or the test binary exits.
+pub(crate) fn put(config: Config, started: Started) {
+    unsafe extern "C" {
+        fn atexit(callback: extern "C" fn()) -> c_int;
+    }
+    extern "C" fn on_exit() {
+        stop_idle();
+    }
+    static REGISTER: Once = Once::new();
+    REGISTER.call_once(|| {
+        // SAFETY: The declaration matches C's, and the callback is valid for the whole program.
+        unsafe { atexit(on_exit) };
+    });
+    if let Some(database) = &started.database {
+        database.slot().set_holder(None);
+    }
+    lock(&IDLE).push((config, started));
+}
+
+/// Returns a service with the default configuration that no test has used.
+pub(crate) fn take_unused() -> Option<Started> {
+    take(|config, it| *config == Config::default() && it.earlier.is_empty())
+}
+
+/// Kills the services that no test is using, which frees their databases.
+pub(crate) fn stop_idle() {
+    let idle = mem::take(&mut *lock(&IDLE));
+    for (_, started) in idle {
+        started.process.signal(Signal::Kill);
+        started.process.wait(Duration::ZERO);
+    }
+}
+
+fn take(matches: impl Fn(&Config, &Started) -> bool) -> Option<Started> {
+    let mut idle = lock(&IDLE);
+    let index = idle.iter().position(|(config, it)| matches(config, it))?;
+    let (_, started) = idle.swap_remove(index);
+    drop(idle);
+    if let Some(database) = &started.database {
+        database.slot().set_holder(Some(thread::current().id()));
+    }
+    Some(started)
+}
+
+/// Hashes `text` to a digit and four letters. It uses FNV-1a, because the standard library's hash
+/// may change between releases.
+fn suffix(text: &str) -> String {
+    // Without vowels, the letters can't spell a word.
+    const LETTERS: &[u8; 20] = b"bcdfghjklmnpqrstvwxz";
+    let step = |hash: u32, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
+    let hash = text.bytes().fold(0x811c_9dc5, step) as usize;
+    let letter = |place| char::from(LETTERS[hash / 10 / LETTERS.len().pow(place) % LETTERS.len()]);
+    format!("{}{}", hash % 10, (0..4).map(letter).collect::<String>())
+}

@@ -1,0 +1,80 @@
+//! Signals.
+
+use std::fs;
+use std::process::{Command, ExitStatus};
+
+/// A request to shut down.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Signal {
+    /// SIGTERM, which process managers send.
+    Term,
+    /// SIGINT, which Ctrl-C sends.
+    Int,
+    /// SIGKILL (`kill -9`), which a process can't handle.
+    Kill,
+}
+
+impl Signal {
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Term => "SIGTERM",
+            Self::Int => "SIGINT",
+            Self::Kill => "SIGKILL",
+        }
+    }
+
+    /// Returns the number that POSIX assigns to the signal.
+    pub(crate) fn number(self) -> i32 {
+        match self {
+            Self::Term => 15,
+            Self::Int => 2,
+            Self::Kill => 9,
+        }
+    }
+
+    /// Returns whether a process catches or blocks the signal, or `None` if the system doesn't say.
+    pub(crate) fn is_handled_by(self, pid: u32) -> Option<bool> {
+        let status = fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
+        let mask = |name| {
+            let mask = status.lines().find_map(|line| line.strip_prefix(name))?;
+            u128::from_str_radix(mask.trim(), 16).ok()
+        };
+        Some((mask("SigCgt:")? | mask("SigBlk:")?) & (1 << (self.number() - 1)) != 0)
+    }
+
+    #[cfg(unix)]
+    pub(crate) fn caused(self, status: ExitStatus) -> bool {
+        std::os::unix::process::ExitStatusExt::signal(&status) == Some(self.number())
+    }
+
+    #[cfg(not(unix))]
+    pub(crate) fn caused(self, _status: ExitStatus) -> bool {
+        false
+    }
+
+    #[cfg(unix)]
+    pub(crate) fn send(self, pid: u32) {
+        // SAFETY: `kill` takes no pointers.
+        unsafe { libc::kill(pid.cast_signed(), self.number()) };
+    }
+
+    #[cfg(not(unix))]
+    pub(crate) fn send(self, _pid: u32) {}
+}
+
+/// Restores the default action for SIGINT, which a shell's background jobs inherit as ignored.
+#[cfg(unix)]
+pub(crate) fn reset_sigint(command: &mut Command) {
+    use std::os::unix::process::CommandExt;
+    // SAFETY: `signal` is async-signal-safe, so it may be called between `fork` and `exec`.
+    unsafe {
+        command.pre_exec(|| {
+            libc::signal(libc::SIGINT, libc::SIG_DFL);
+            Ok(())
+        });
+    }
+}
+
+#[cfg(not(unix))]
+pub(crate) fn reset_sigint(_command: &mut Command) {}
