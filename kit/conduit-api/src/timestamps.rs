@@ -1,0 +1,72 @@
+//! Timestamps in responses.
+
+use std::thread;
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
+
+use blackbox::Response;
+
+/// Returns the timestamp at `pointer`. Fails the test unless it's in RFC 3339 format and in UTC.
+#[track_caller]
+pub fn timestamp(response: &Response, pointer: &str) -> SystemTime {
+    match parse(response.string(pointer)) {
+        Some(time) => time,
+        None => response.fail(&format!(
+            "expected {} to look like 2026-03-14T09:26:53.589Z",
+            name(pointer)
+        )),
+    }
+}
+
+/// Checks that the timestamp at `pointer` is between `before` and now, give or take two seconds.
+#[track_caller]
+pub fn expect_current_time(response: &Response, pointer: &str, before: SystemTime) {
+    let tolerance = Duration::from_secs(2);
+    let range = before - tolerance..=SystemTime::now() + tolerance;
+    let message = format!("expected {} to be the current time in UTC", name(pointer));
+    response.expect(range.contains(&timestamp(response, pointer)), &message);
+}
+
+/// Lets the clock advance, so that the next timestamp is later even if it's rounded to milliseconds.
+pub fn next_millisecond() {
+    thread::sleep(Duration::from_millis(2));
+}
+
+fn name(pointer: &str) -> &str {
+    pointer.rsplit('/').next().unwrap_or_default()
+}
+
+fn parse(timestamp: &str) -> Option<SystemTime> {
+    let text = timestamp
+        .strip_suffix('Z')
+        .or(timestamp.strip_suffix("+00:00"))?;
+    let (text, fraction) = text.split_once('.').unwrap_or((text, "0"));
+    fraction.parse::<u64>().ok()?;
+    let nanoseconds = format!("{fraction:0<9.9}").parse().ok()?;
+    if text.replace(|c: char| c.is_ascii_digit(), "0") != "0000-00-00T00:00:00" {
+        return None;
+    }
+    let numbers: Vec<u64> = text.split(['-', 'T', ':']).flat_map(str::parse).collect();
+    let [year, month, day, hour, minute, second] = numbers[..] else {
+        return None;
+    };
+    // Counting from March puts the leap day at the end of the year.
+    let months = (year * 12 + month).checked_sub(3)?;
+    let (year, month) = (months / 12, months % 12);
+    let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day;
+    let seconds = days.checked_sub(719_469)? * 86_400 + hour * 3600 + minute * 60 + second;
+    Some(UNIX_EPOCH + Duration::new(seconds, nanoseconds))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_rfc_3339_in_utc_is_a_timestamp() {
+        let time = UNIX_EPOCH + Duration::from_millis(1_000_000_000_500);
+        assert_eq!(parse("2001-09-09T01:46:40.5Z"), Some(time));
+        assert_eq!(parse("2001-09-09T01:46:40.500000+00:00"), Some(time));
+        assert_eq!(parse("2001-09-09T01:46:40.500"), None);
+        assert_eq!(parse("2001-09-09 01:46:40.500Z"), None);
+    }
+}
