@@ -1,9 +1,9 @@
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::SystemTime;
 
 use blackbox::{Launch, Response, Service, Value, json};
 use conduit_api::{
-    Authenticate, ExpectError, User, article_fields, create_article, new_article, register,
-    user_update, with, without,
+    Authenticate, ExpectError, User, article_fields, create_article, expect_current_time,
+    expect_tags, new_article, next_millisecond, register, timestamp, user_update, with, without,
 };
 
 fn read(service: &Service, slug: &str) -> Response {
@@ -13,19 +13,38 @@ fn read(service: &Service, slug: &str) -> Response {
         .expect_status(200)
 }
 
-/// Checks that the array at `pointer` has exactly these tags, in any order.
-#[track_caller]
-fn expect_tags(response: &Response, pointer: &str, expected: &[&str]) {
-    let tags = response.array(pointer);
-    let has_all = expected.iter().all(|tag| tags.contains(&json!(tag)));
-    let message = format!("expected the tags {expected:?}, once each and in any order");
-    response.expect(has_all && tags.len() == expected.len(), &message);
-}
-
 #[track_caller]
 fn expect_all_tags(service: &Service, about: &str, expected: &[&str]) {
     let response = service.get("/api/tags").about(about).send();
     expect_tags(&response.expect_status(200), "/tags", expected);
+}
+
+/// Returns the tags that earlier tests have left on a shared service.
+#[track_caller]
+fn earlier_tags(service: &Service) -> Vec<Value> {
+    service
+        .get("/api/tags")
+        .send()
+        .expect_status(200)
+        .array("/tags")
+        .to_vec()
+}
+
+/// Checks that `GET /api/tags` lists exactly these tags besides the earlier ones.
+#[track_caller]
+fn expect_new_tags(service: &Service, earlier: &[Value], about: &str, expected: &[&str]) {
+    let response = service
+        .get("/api/tags")
+        .about(about)
+        .send()
+        .expect_status(200);
+    let tags = response.array("/tags");
+    let has_all = expected.iter().all(|tag| tags.contains(&json!(tag)));
+    let message = format!("expected the new tags to be {expected:?}, once each and in any order");
+    response.expect(
+        has_all && tags.len() == earlier.len() + expected.len(),
+        &message,
+    );
 }
 
 /// Publishes an article, checks that its slug is well formed and leads to it, and returns the slug.
@@ -48,37 +67,10 @@ fn slug_for(service: &Service, author: &User, title: &str) -> String {
     slug
 }
 
-/// Converts an RFC 3339 timestamp in UTC to whole seconds since 1970.
-fn unix_seconds(timestamp: &str) -> Option<u64> {
-    let text = timestamp
-        .strip_suffix('Z')
-        .or(timestamp.strip_suffix("+00:00"))?;
-    let (text, fraction) = text.split_once('.').unwrap_or((text, "0"));
-    fraction.parse::<u64>().ok()?;
-    if text.replace(|c: char| c.is_ascii_digit(), "0") != "0000-00-00T00:00:00" {
-        return None;
-    }
-    let numbers: Vec<u64> = text.split(['-', 'T', ':']).flat_map(str::parse).collect();
-    let [year, month, day, hour, minute, second] = numbers[..] else {
-        return None;
-    };
-    // Counting from March puts the leap day at the end of the year.
-    let months = (year * 12 + month).checked_sub(3)?;
-    let (year, month) = (months / 12, months % 12);
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day;
-    Some(days.checked_sub(719_469)? * 86_400 + hour * 3600 + minute * 60 + second)
-}
-
-fn now() -> u64 {
-    let elapsed = SystemTime::now().duration_since(UNIX_EPOCH);
-    elapsed
-        .expect("the clock is set to a time after 1970")
-        .as_secs()
-}
-
 #[test]
 fn an_article_can_be_published_and_read() {
-    let service = Service::start();
+    let service = Service::shared();
+    let earlier = earlier_tags(&service);
     let alice = register(&service, "alice");
     let fields = json!({
         "title": "Indexes in SQLite",
@@ -103,18 +95,23 @@ fn an_article_can_be_published_and_read() {
             .expect_json("/article/body", "Start with EXPLAIN.")
             .expect_json("/article/favorited", false)
             .expect_json("/article/favoritesCount", 0)
-            .expect_json("/article/author/username", "alice")
+            .expect_json("/article/author/username", alice.username.as_str())
             .expect_json("/article/author/bio", Value::Null)
             .expect_json("/article/author/image", Value::Null)
             .expect_json("/article/author/following", false);
         expect_tags(&response, "/article/tagList", &["databases", "sql"]);
     }
-    expect_all_tags(&service, "after one article", &["databases", "sql"]);
+    expect_new_tags(
+        &service,
+        &earlier,
+        "after one article",
+        &["databases", "sql"],
+    );
 }
 
 #[test]
 fn text_is_returned_exactly_as_it_was_sent() {
-    let service = Service::start();
+    let service = Service::shared();
     let alice = register(&service, "alice");
     let texts = [
         ("title", " It's \"Café\" "),
@@ -135,11 +132,51 @@ fn text_is_returned_exactly_as_it_was_sent() {
 }
 
 #[test]
-fn an_unknown_slug_is_404() {
-    let service = Service::start();
+fn a_long_article_is_stored_whole() {
+    let service = Service::shared();
     let alice = register(&service, "alice");
-    create_article(&service, &alice, "Hello world", &[]);
-    for slug in ["goodbye", "hello"] {
+    let (description, body) = ("Summary ".repeat(200), "Café ".repeat(12_000));
+    let fields = json!({"title": "Long", "description": description, "body": body});
+    let created = new_article(&service, &alice, fields)
+        .about("with a long description and body")
+        .send()
+        .expect_status(201);
+    let response = read(&service, &created.capture("/article/slug", "SLUG"));
+    let is_whole = response.string("/article/description") == description
+        && response.string("/article/body") == body;
+    response.expect(is_whole, "expected the whole description and body");
+}
+
+#[test]
+fn a_client_cannot_set_the_other_fields() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    let past = "2001-01-01T00:00:00.000Z";
+    let fields = json!({
+        "title": "Extras", "description": "Summary", "body": "Text", "slug": "chosen",
+        "createdAt": past, "updatedAt": past, "favorited": true, "favoritesCount": 7,
+    });
+    let before = SystemTime::now();
+    let created = new_article(&service, &alice, fields)
+        .about("with extra fields")
+        .send()
+        .expect_status(201)
+        .expect_json("/article/favorited", false)
+        .expect_json("/article/favoritesCount", 0);
+    created.expect(
+        created.string("/article/slug").contains("extras"),
+        "expected a slug that is made from the title",
+    );
+    expect_current_time(&created, "/article/createdAt", before);
+    expect_current_time(&created, "/article/updatedAt", before);
+}
+
+#[test]
+fn an_unknown_slug_is_404() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    create_article(&service, &alice, "Welcome home", &[]);
+    for slug in ["goodbye", "welcome", "welcome%25", "welcome_home"] {
         service
             .get(&format!("/api/articles/{slug}"))
             .send()
@@ -149,11 +186,12 @@ fn an_unknown_slug_is_404() {
 
 #[test]
 fn publishing_needs_a_token_but_reading_does_not() {
-    let service = Service::start();
+    let service = Service::shared();
+    let earlier = earlier_tags(&service);
     let (alice, bob) = (register(&service, "alice"), register(&service, "bob"));
     let valid = service
         .post("/api/articles")
-        .json(json!({"article": article_fields("Hello", &["lost"])}));
+        .json(json!({"article": article_fields("Public", &["lost"])}));
     valid
         .clone()
         .about("without a token")
@@ -169,16 +207,16 @@ fn publishing_needs_a_token_but_reading_does_not() {
         .about("without a token or valid JSON")
         .send()
         .expect_error(401, "token");
-    expect_all_tags(&service, "after only rejected articles", &[]);
+    expect_new_tags(&service, &earlier, "after only rejected articles", &[]);
 
-    let slug = create_article(&service, &alice, "Hello", &[]);
+    let slug = create_article(&service, &alice, "Public", &[]);
     let get = |about| service.get(&format!("/api/articles/{slug}")).about(about);
     get("without a token").send().expect_status(200);
     get("as another user")
         .by(&bob)
         .send()
         .expect_status(200)
-        .expect_json("/article/author/username", "alice");
+        .expect_json("/article/author/username", alice.username.as_str());
     get("with an invalid token")
         .token("invalid")
         .send()
@@ -191,13 +229,20 @@ fn publishing_needs_a_token_but_reading_does_not() {
 
 #[test]
 fn every_invalid_field_is_reported() {
-    let service = Service::start();
+    let service = Service::shared();
+    let earlier = earlier_tags(&service);
     let alice = register(&service, "alice");
     let post = |fields, about: &str| new_article(&service, &alice, fields).about(about).send();
     let valid = || article_fields("Hello", &["lost"]);
     for name in ["title", "description", "body"] {
         post(without(valid(), name), &format!("without {name}")).expect_error(422, name);
-        for value in [json!(""), json!(" \t\n"), Value::Null, json!(7)] {
+        for value in [
+            json!(""),
+            json!(" \t\n"),
+            Value::Null,
+            json!(7),
+            json!(["a"]),
+        ] {
             let about = format!("with {name} {value}");
             post(with(valid(), name, value), &about).expect_error(422, name);
         }
@@ -207,6 +252,10 @@ fn every_invalid_field_is_reported() {
         Value::Null,
         json!({}),
         json!([7]),
+        json!(""),
+        json!(false),
+        json!([null]),
+        json!([["lost"]]),
         json!(["lost", ""]),
         json!(["lost", " ", "found"]),
     ] {
@@ -228,7 +277,7 @@ fn every_invalid_field_is_reported() {
             .send()
             .expect_error(422, "body");
     }
-    expect_all_tags(&service, "after only rejected articles", &[]);
+    expect_new_tags(&service, &earlier, "after only rejected articles", &[]);
 }
 
 #[test]
@@ -236,8 +285,9 @@ fn each_article_has_its_own_tags() {
     let service = Service::start();
     let (alice, bob) = (register(&service, "alice"), register(&service, "bob"));
     expect_all_tags(&service, "before the first article", &[]);
-    let lists: [&[&str]; 4] = [
+    let lists: [&[&str]; 5] = [
         &["sql", "go"],
+        &["007", "7", "a|b;c", "\"a\nb\"", "é", "É"],
         &[],
         &["go", "Go", "sql"],
         &["a, b", "it's", "日本語", " go "],
@@ -268,13 +318,35 @@ fn each_article_has_its_own_tags() {
     expect_all_tags(
         &service,
         "after several articles",
-        &["sql", "go", "Go", "a, b", "it's", "日本語", " go "],
+        &[
+            "sql",
+            "go",
+            "Go",
+            "a, b",
+            "it's",
+            "日本語",
+            " go ",
+            "007",
+            "7",
+            "a|b;c",
+            "\"a\nb\"",
+            "é",
+            "É",
+        ],
     );
+
+    for article in 0..11 {
+        let earlier = earlier_tags(&service);
+        let tags: Vec<_> = (0..10).map(|tag| format!("{article}.{tag}")).collect();
+        let tags: Vec<_> = tags.iter().map(String::as_str).collect();
+        create_article(&service, &alice, &format!("Tagged {article}"), &tags);
+        expect_new_tags(&service, &earlier, "with many tags in use", &tags);
+    }
 }
 
 #[test]
 fn any_title_gets_a_usable_slug() {
-    let service = Service::start();
+    let service = Service::shared();
     let alice = register(&service, "alice");
     for title in [
         "What is 50% of a/b? #math",
@@ -284,21 +356,42 @@ fn any_title_gets_a_usable_slug() {
         "???",
         "Feed",
         "feed!",
+        " FEED ",
+        "2024",
+        "x² ٣",
     ] {
         slug_for(&service, &alice, title);
     }
 }
 
 #[test]
-fn slugs_are_unique_even_if_titles_are_not() {
-    let service = Service::start();
-    let users = [register(&service, "alice"), register(&service, "bob")];
-    let titles = [
-        "Hello 2", "Hello", "Hello", "HELLO!", "Hello 1", "Hello 3", "Hello", "???", "!!!",
-    ];
+fn a_slug_has_all_of_the_words_of_the_title() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    for title in [
+        "The Top 10 of a DBA",
+        " Wide   gaps ",
+        "PostgreSQL on macOS",
+        &"very long ".repeat(19),
+    ] {
+        let words = title
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join("-")
+            .to_lowercase();
+        for _ in 0..2 {
+            if !slug_for(&service, &alice, title).contains(&words) {
+                service.fail(&format!("expected the slug for {title:?} to contain its words in lowercase, joined by single hyphens"));
+            }
+        }
+    }
+}
+
+/// Publishes the titles in order, and checks that each article gets its own slug.
+fn expect_unique_slugs(service: &Service, users: &[User], titles: &[&str]) {
     let mut slugs = Vec::new();
-    for (title, author) in titles.into_iter().zip(users.iter().cycle()) {
-        let slug = slug_for(&service, author, title);
+    for (title, author) in titles.iter().zip(users.iter().cycle()) {
+        let slug = slug_for(service, author, title);
         if slugs.contains(&slug) {
             service.fail(&format!(
                 "the article {title:?} got the slug of an earlier article"
@@ -307,7 +400,30 @@ fn slugs_are_unique_even_if_titles_are_not() {
         slugs.push(slug);
     }
     for (slug, title) in slugs.iter().zip(titles) {
-        read(&service, slug).expect_json("/article/title", title);
+        read(service, slug).expect_json("/article/title", *title);
+    }
+}
+
+#[test]
+fn slugs_are_unique_even_if_titles_are_not() {
+    let service = Service::shared();
+    let users = [register(&service, "alice"), register(&service, "bob")];
+    let titles = [
+        "Hello 2", "Hello", "Hello", "HELLO!", "Hello 1", "Hello 3", "Hello", "???", "!!!",
+    ];
+    expect_unique_slugs(&service, &users, &titles);
+    service.checkpoint();
+    expect_unique_slugs(&service, &users, &["Popular"; 13]);
+}
+
+#[test]
+fn a_suffix_never_collides_with_a_title_that_ends_in_a_number() {
+    // A suffix may be an article's ID, which is only small in a new database.
+    let service = Service::start();
+    let users = [register(&service, "alice")];
+    for (title, number) in [("Day", 4), ("Step", 3), ("Act", 2), ("Round", 1)] {
+        let numbered = format!("{title} {number}");
+        expect_unique_slugs(&service, &users, &[&numbered, title, title, title, title]);
     }
 }
 
@@ -317,7 +433,7 @@ fn timestamps_are_the_time_of_creation_in_utc() {
     let alice = register(&service, "alice");
     // Some libraries leave out trailing zeros, so not every timestamp has to show milliseconds.
     for number in 1..=20 {
-        let before = now();
+        let before = SystemTime::now();
         let created = new_article(
             &service,
             &alice,
@@ -326,13 +442,7 @@ fn timestamps_are_the_time_of_creation_in_utc() {
         .send()
         .expect_status(201);
         let timestamp = created.string("/article/createdAt");
-        let Some(seconds) = unix_seconds(timestamp) else {
-            created.fail("expected createdAt to look like 2026-03-14T09:26:53.589Z");
-        };
-        created.expect(
-            (before - 2..=now() + 2).contains(&seconds),
-            "expected createdAt to be the current time in UTC",
-        );
+        expect_current_time(&created, "/article/createdAt", before);
         for response in [
             &created,
             &read(&service, &created.capture("/article/slug", "SLUG")),
@@ -352,27 +462,43 @@ fn timestamps_are_the_time_of_creation_in_utc() {
 }
 
 #[test]
+fn a_later_article_has_a_later_timestamp() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    let [first, second] = ["Earlier", "Later"].map(|title| {
+        next_millisecond();
+        read(&service, &create_article(&service, &alice, title, &[]))
+    });
+    let pointer = "/article/createdAt";
+    second.expect(
+        timestamp(&second, pointer) > timestamp(&first, pointer),
+        "expected createdAt to be later than the previous article's",
+    );
+}
+
+#[test]
 fn the_author_is_the_current_public_profile_of_the_sender() {
-    let service = Service::start();
-    let (_, bob) = (register(&service, "alice"), register(&service, "bob"));
+    let service = Service::shared();
+    let (alice, bob) = (register(&service, "alice"), register(&service, "bob"));
     let fields = with(
-        article_fields("Hello", &[]),
+        article_fields("Byline", &[]),
         "author",
-        json!({"username": "alice"}),
+        json!({"username": alice.username}),
     );
     let created = new_article(&service, &bob, fields)
         .about("with an author in the body")
         .send();
     created
         .expect_status(201)
-        .expect_json("/article/author/username", "bob");
-    let changes =
-        json!({"username": "robert", "bio": "Writer", "image": "https://example.com/r.png"});
+        .expect_json("/article/author/username", bob.username.as_str());
+    let slug = created.capture("/article/slug", "SLUG");
+    read(&service, &slug);
+    let changes = json!({"username": service.unique("robert"), "bio": "Writer", "image": "https://example.com/r.png"});
     user_update(&service, &bob, changes)
         .send()
         .expect_status(200);
-    let response = read(&service, &created.capture("/article/slug", "SLUG"))
-        .expect_json("/article/author/username", "robert")
+    let response = read(&service, &slug)
+        .expect_json("/article/author/username", service.unique("robert"))
         .expect_json("/article/author/bio", "Writer")
         .expect_json("/article/author/image", "https://example.com/r.png");
     for response in [created, response] {

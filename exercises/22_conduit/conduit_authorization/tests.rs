@@ -1,18 +1,21 @@
-use std::thread;
-use std::time::Duration;
+use std::time::SystemTime;
 
-use blackbox::{Request, Response, Service, Value, json};
+use blackbox::{Launch, Request, Response, Service, Value, json};
 use conduit_api::{
-    Authenticate, ExpectError, User, create_article, create_comment, register, register_with,
-    user_fields, user_update, with,
+    Authenticate, ExpectError, User, create_article, create_comment, expect_current_time,
+    expect_tags, next_millisecond, register, register_with, timestamp, unique_user, user_update,
+    with,
 };
 
-/// Starts the service with Alice, Bob and an article by Alice, and returns the article's slug too.
-fn start() -> (Service, User, User, String) {
-    let service = Service::start();
+/// Adds Alice, Bob and an article by Alice, and returns the article's slug too.
+fn set_up(service: Service) -> (Service, User, User, String) {
     let (alice, bob) = (register(&service, "alice"), register(&service, "bob"));
-    let slug = create_article(&service, &alice, "Indexes in SQLite", &["sql", "databases"]);
+    let slug = create_article(&service, &alice, &title(&service), &["sql", "databases"]);
     (service, alice, bob, slug)
+}
+
+fn title(service: &Service) -> String {
+    service.unique("Indexes in SQLite")
 }
 
 fn url(slug: &str) -> String {
@@ -42,15 +45,6 @@ fn read(service: &Service, path: &str, about: &str) -> Response {
     service.get(path).about(about).send().expect_status(200)
 }
 
-/// Checks that the array at `pointer` has exactly these tags, in any order.
-#[track_caller]
-fn expect_tags(response: &Response, pointer: &str, expected: &[&str]) {
-    let tags = response.array(pointer);
-    let has_all = expected.iter().all(|tag| tags.contains(&json!(tag)));
-    let message = format!("expected the tags {expected:?}, once each and in any order");
-    response.expect(has_all && tags.len() == expected.len(), &message);
-}
-
 #[track_caller]
 fn expect_comments(service: &Service, slug: &str, about: &str, expected: &[&str]) -> Response {
     let response = read(service, &comments_url(slug), about);
@@ -64,11 +58,11 @@ fn expect_comments(service: &Service, slug: &str, about: &str, expected: &[&str]
     )
 }
 
-/// Checks that the article from `start` is as it was published.
+/// Checks that the article from `set_up` is as it was published.
 #[track_caller]
 fn expect_unchanged(service: &Service, slug: &str, about: &str) {
     let response = read(service, &url(slug), about)
-        .expect_json("/article/title", "Indexes in SQLite")
+        .expect_json("/article/title", title(service))
         .expect_json("/article/description", "Summary")
         .expect_json("/article/body", "Text");
     expect_tags(&response, "/article/tagList", &["sql", "databases"]);
@@ -76,22 +70,12 @@ fn expect_unchanged(service: &Service, slug: &str, about: &str) {
     response.expect(is_unedited, "expected updatedAt to be unchanged");
 }
 
-/// Returns a timestamp without its time zone, so that timestamps can be compared as strings.
-#[track_caller]
-fn time<'r>(response: &'r Response, pointer: &str) -> &'r str {
-    response
-        .string(pointer)
-        .trim_end_matches('Z')
-        .trim_end_matches("+00:00")
-}
-
 #[test]
 fn an_edit_changes_only_the_fields_that_were_sent() {
-    let (service, alice, _, slug) = start();
-    let other = create_article(&service, &alice, "Other", &[]);
+    let (service, alice, _, slug) = set_up(Service::shared());
+    let other = create_article(&service, &alice, &service.unique("Other"), &[]);
     let original = read(&service, &url(&slug), "");
-    // Timestamps may have a resolution of one millisecond.
-    thread::sleep(Duration::from_millis(2));
+    let mut previous = timestamp(&original, "/article/updatedAt");
     let steps = [
         (json!({"body": "New text"}), "Summary", "New text"),
         (
@@ -100,12 +84,18 @@ fn an_edit_changes_only_the_fields_that_were_sent() {
             "New text",
         ),
         (
-            json!({"title": "Indexes in SQLite", "body": "Final"}),
+            json!({"title": title(&service), "body": "Final"}),
             "New summary",
             "Final",
         ),
+        (
+            json!({"description": " <b> ", "body": " 007\n"}),
+            " <b> ",
+            " 007\n",
+        ),
     ];
     for (fields, description, body) in steps {
+        next_millisecond();
         let about = format!("with {fields}");
         let edited = edit(&service, &slug, fields)
             .by(&alice)
@@ -113,34 +103,58 @@ fn an_edit_changes_only_the_fields_that_were_sent() {
             .send()
             .expect_status(200);
         edited.expect_json("/article/slug", slug.as_str());
-        for response in [edited, read(&service, &url(&slug), "after an edit")] {
+        for response in [edited.clone(), read(&service, &url(&slug), "after an edit")] {
             response
-                .expect_json("/article/title", "Indexes in SQLite")
+                .expect_json("/article/title", title(&service))
                 .expect_json("/article/description", description)
                 .expect_json("/article/body", body)
-                .expect_json("/article/author/username", "alice");
+                .expect_json("/article/author/username", alice.username.as_str());
             expect_tags(&response, "/article/tagList", &["sql", "databases"]);
-            let created_at = time(&original, "/article/createdAt");
+            let created_at = timestamp(&original, "/article/createdAt");
             response
                 .expect(
-                    time(&response, "/article/createdAt") == created_at,
+                    timestamp(&response, "/article/createdAt") == created_at,
                     "expected createdAt to be unchanged",
                 )
                 .expect(
-                    time(&response, "/article/updatedAt") > created_at,
-                    "expected updatedAt to be later than createdAt",
+                    timestamp(&response, "/article/updatedAt") > previous,
+                    "expected updatedAt to be later than before the edit",
                 );
         }
+        previous = timestamp(&edited, "/article/updatedAt");
     }
     read(&service, &url(&other), "after another article was edited")
         .expect_json("/article/body", "Text");
 }
 
 #[test]
+fn an_edit_cannot_set_the_other_fields() {
+    let (service, alice, bob, slug) = set_up(Service::shared());
+    let original = read(&service, &url(&slug), "");
+    let past = "2001-01-01T00:00:00.000Z";
+    let fields = json!({
+        "body": "New", "slug": "chosen", "createdAt": past, "created_at": past,
+        "author": {"username": bob.username}, "author_id": 0,
+    });
+    edit(&service, &slug, fields)
+        .by(&alice)
+        .about("with extra fields")
+        .send()
+        .expect_status(200);
+    let response = read(&service, &url(&slug), "after an edit with extra fields");
+    for name in ["author", "createdAt"] {
+        let pointer = format!("/article/{name}");
+        response.expect(
+            response.at(&pointer) == original.at(&pointer),
+            &format!("expected {name} to be unchanged"),
+        );
+    }
+}
+
+#[test]
 fn an_edit_of_only_the_tags_sets_updated_at() {
-    let (service, alice, _, slug) = start();
-    // Timestamps may have a resolution of one millisecond.
-    thread::sleep(Duration::from_millis(2));
+    let (service, alice, _, slug) = set_up(Service::shared());
+    next_millisecond();
     let edited = edit(&service, &slug, json!({"tagList": ["go"]}))
         .by(&alice)
         .about("with only tagList")
@@ -151,7 +165,7 @@ fn an_edit_of_only_the_tags_sets_updated_at() {
         read(&service, &url(&slug), "after an edit of only the tags"),
     ] {
         response.expect(
-            time(&response, "/article/updatedAt") > time(&response, "/article/createdAt"),
+            timestamp(&response, "/article/updatedAt") > timestamp(&response, "/article/createdAt"),
             "expected updatedAt to be later than createdAt",
         );
     }
@@ -159,8 +173,8 @@ fn an_edit_of_only_the_tags_sets_updated_at() {
 
 #[test]
 fn an_edit_replaces_the_tags() {
-    let (service, alice, bob, slug) = start();
-    create_article(&service, &bob, "Other", &["sql"]);
+    let (service, alice, bob, slug) = set_up(Service::start());
+    create_article(&service, &bob, &service.unique("Other"), &["sql"]);
     let replace = |tags: Value, own: &[&str], all: &[&str]| {
         let about = format!("with tagList {tags}");
         let edited = edit(&service, &slug, json!({"tagList": tags}))
@@ -176,16 +190,21 @@ fn an_edit_replaces_the_tags() {
         expect_tags(&read(&service, "/api/tags", "after an edit"), "/tags", all);
     };
     replace(json!(["go", "sql", "go"]), &["go", "sql"], &["go", "sql"]);
+    replace(
+        json!(["Go", " sql"]),
+        &["Go", " sql"],
+        &["Go", " sql", "sql"],
+    );
     replace(json!([]), &[], &["sql"]);
 }
 
 #[test]
 fn an_invalid_edit_changes_nothing() {
-    let (service, alice, _, slug) = start();
+    let (service, alice, _, slug) = set_up(Service::shared());
     let put = |fields, about: &str| edit(&service, &slug, fields).by(&alice).about(about).send();
     let valid = json!({"title": "New", "description": "New", "body": "New", "tagList": ["new"]});
     for name in ["title", "description", "body", "tagList"] {
-        for value in [json!(""), Value::Null, json!([" "])] {
+        for value in [json!(""), Value::Null, json!([" "]), json!(" "), json!(0)] {
             let about = format!("with {name} {value}");
             put(with(valid.clone(), name, value), &about).expect_error(422, name);
         }
@@ -201,29 +220,29 @@ fn an_invalid_edit_changes_nothing() {
 
 #[test]
 fn comments_are_listed_oldest_first() {
-    let (service, alice, bob, slug) = start();
-    let other = create_article(&service, &bob, "Other", &[]);
+    let (service, alice, bob, slug) = set_up(Service::shared());
+    let other = create_article(&service, &bob, &service.unique("Other"), &[]);
     expect_comments(&service, &slug, "before the first comment", &[]);
+    next_millisecond();
     let created = comment(&service, &slug, json!({"body": "Thanks!"}))
         .by(&bob)
         .send()
         .expect_status(201)
         .expect_json("/comment/body", "Thanks!")
-        .expect_json("/comment/author/username", "bob")
+        .expect_json("/comment/author/username", bob.username.as_str())
         .expect_json("/comment/author/bio", Value::Null)
         .expect_json("/comment/author/image", Value::Null)
         .expect_json("/comment/author/following", false);
     let created_at = created.string("/comment/createdAt");
-    let shape = created_at.replace(|c: char| c.is_ascii_digit(), "0");
+    let published = timestamp(&read(&service, &url(&other), ""), "/article/createdAt");
     created
         .expect(
             created.at("/comment/id").is_i64(),
             "expected comment.id to be an integer",
         )
         .expect(
-            shape.starts_with("0000-00-00T00:00:00")
-                && (created_at.ends_with('Z') || created_at.ends_with("+00:00")),
-            "expected createdAt to look like 2026-03-14T09:30:00.120Z",
+            timestamp(&created, "/comment/createdAt") > published,
+            "expected createdAt to be the time of the comment, with milliseconds",
         )
         .expect(
             created.string("/comment/updatedAt") == created_at,
@@ -246,12 +265,36 @@ fn comments_are_listed_oldest_first() {
         list.at("/comments/0") == created.at("/comment"),
         "expected the first comment to be as it was created",
     )
-    .expect_json("/comments/1/author/username", "alice");
+    .expect_json("/comments/1/author/username", alice.username.as_str());
+}
+
+#[test]
+fn every_comment_is_listed_exactly_as_it_was_sent() {
+    let (service, _, bob, slug) = set_up(Service::shared());
+    let mut bodies: Vec<_> = (0..24).map(|number| number.to_string()).collect();
+    bodies.extend([" <b>Café</b>\n", "Twice", "Twice"].map(String::from));
+    let mut bodies: Vec<_> = bodies.iter().map(String::as_str).collect();
+    let ids: Vec<_> = bodies
+        .iter()
+        .map(|body| create_comment(&service, &bob, &slug, body))
+        .collect();
+    expect_comments(&service, &slug, "with many comments", &bodies);
+    bodies.pop();
+    delete_comment(&service, &slug, &ids[bodies.len()])
+        .by(&bob)
+        .send()
+        .expect_status(204);
+    expect_comments(
+        &service,
+        &slug,
+        "after one of two equal comments was deleted",
+        &bodies,
+    );
 }
 
 #[test]
 fn an_invalid_comment_is_not_stored() {
-    let (service, _, bob, slug) = start();
+    let (service, _, bob, slug) = set_up(Service::shared());
     for fields in [
         json!({"body": ""}),
         json!({"body": " \n"}),
@@ -272,7 +315,7 @@ fn an_invalid_comment_is_not_stored() {
 
 #[test]
 fn a_new_title_moves_the_article_to_a_new_slug() {
-    let (service, alice, bob, slug) = start();
+    let (service, alice, bob, slug) = set_up(Service::shared());
     create_comment(&service, &bob, &slug, "Thanks!");
     let retitle = |slug: &str, title: &str| {
         let request = edit(&service, slug, json!({"title": title})).by(&alice);
@@ -287,11 +330,13 @@ fn a_new_title_moves_the_article_to_a_new_slug() {
         moved.contains("query-plans"),
         "expected a slug that contains `query-plans`",
     );
-    service
-        .get(&url(&slug))
-        .about("with the old slug")
-        .send()
-        .expect_error(404, "article");
+    for path in [url(&slug), comments_url(&slug)] {
+        service
+            .get(&path)
+            .about("with the old slug")
+            .send()
+            .expect_error(404, "article");
+    }
     expect_tags(
         &read(&service, &url(&moved), "with the new slug"),
         "/article/tagList",
@@ -307,7 +352,7 @@ fn a_new_title_moves_the_article_to_a_new_slug() {
         &url(&taken),
         "after another article took its title",
     )
-    .expect_json("/article/author/username", "bob");
+    .expect_json("/article/author/username", bob.username.as_str());
     service
         .delete(&url(&taken))
         .by(&bob)
@@ -320,11 +365,48 @@ fn a_new_title_moves_the_article_to_a_new_slug() {
     );
     let (moved, response) = retitle(&moved, "Feed");
     response.expect(moved != "feed", "expected a slug other than `feed`");
+    let mut slug = moved;
+    for title in [
+        "???",
+        "Crème/brûlée",
+        "Query plans in depth",
+        "QUERY plans in depth",
+    ] {
+        let (moved, response) = retitle(&slug, title);
+        let is_allowed = |c| matches!(c, 'a'..='z' | '0'..='9' | '-');
+        response.expect(
+            moved.chars().all(is_allowed),
+            "expected a slug with only a-z, 0-9 and -",
+        );
+        read(&service, &url(&moved), "with the new slug").expect_json("/article/title", title);
+        slug = moved;
+    }
+    let (moved, response) = retitle(&slug, "Query plans");
+    response.expect(moved != slug, "expected a new slug for a shortened title");
+}
+
+#[test]
+fn slugs_stay_unique_after_a_deletion() {
+    let (service, alice, _, first) = set_up(Service::shared());
+    let publish = || create_article(&service, &alice, &title(&service), &[]);
+    let mut slugs = vec![first, publish(), publish()];
+    for index in [1, 0] {
+        service
+            .delete(&url(&slugs.remove(index)))
+            .by(&alice)
+            .send()
+            .expect_status(204);
+        let slug = publish();
+        if slugs.contains(&slug) {
+            service.fail("after a deletion, a new article got the slug of an existing one");
+        }
+        slugs.push(slug);
+    }
 }
 
 #[test]
 fn deleting_an_article_deletes_its_comments_and_unused_tags() {
-    let (service, alice, bob, kept) = start();
+    let (service, alice, bob, kept) = set_up(Service::start());
     create_comment(&service, &bob, &kept, "Stays");
     let slug = create_article(&service, &alice, "Draft", &["sql", "draft"]);
     create_comment(&service, &bob, &slug, "Goes");
@@ -364,12 +446,18 @@ fn deleting_an_article_deletes_its_comments_and_unused_tags() {
 
 #[test]
 fn only_the_author_may_edit_or_delete() {
-    let (service, alice, bob, slug) = start();
+    let (service, alice, bob, slug) = set_up(Service::shared());
     let carol = register(&service, "carol");
-    create_article(&service, &bob, "Other", &[]);
+    create_article(&service, &bob, &service.unique("Other"), &[]);
     let ids = ["One", "Two", "Three"].map(|body| create_comment(&service, &bob, &slug, body));
+    let own = create_comment(&service, &carol, &slug, "Four");
     let fields = json!({"title": "Mine", "body": "Mine", "tagList": []});
-    for request in [edit(&service, &slug, fields), service.delete(&url(&slug))] {
+    for request in [
+        edit(&service, &slug, fields),
+        edit(&service, &slug, json!({"tagList": ["mine"]})),
+        edit(&service, &slug, json!({})),
+        service.delete(&url(&slug)),
+    ] {
         request
             .by(&bob)
             .about("as another user")
@@ -392,8 +480,12 @@ fn only_the_author_may_edit_or_delete() {
         &service,
         &slug,
         "after forbidden requests",
-        &["One", "Two", "Three"],
+        &["One", "Two", "Three", "Four"],
     );
+    delete_comment(&service, &slug, &own)
+        .by(&carol)
+        .send()
+        .expect_status(204);
 
     delete()
         .by(&bob)
@@ -410,14 +502,25 @@ fn only_the_author_may_edit_or_delete() {
 
 #[test]
 fn ownership_follows_the_user_and_not_the_username() {
-    let (service, alice, _, slug) = start();
+    let (service, alice, _, slug) = set_up(Service::shared());
     let id = create_comment(&service, &alice, &slug, "Mine");
-    user_update(&service, &alice, json!({"username": "alicia"}))
-        .send()
-        .expect_status(200);
-    let newcomer = register_with(&service, with(user_fields("newcomer"), "username", "alice"));
+    user_update(
+        &service,
+        &alice,
+        json!({"username": service.unique("alicia")}),
+    )
+    .send()
+    .expect_status(200);
+    let newcomer = register_with(
+        &service,
+        with(
+            unique_user(&service, "newcomer"),
+            "username",
+            alice.username.as_str(),
+        ),
+    );
     expect_comments(&service, &slug, "after its author was renamed", &["Mine"])
-        .expect_json("/comments/0/author/username", "alicia");
+        .expect_json("/comments/0/author/username", service.unique("alicia"));
     let requests = [
         (delete_comment(&service, &slug, &id), "comment", 204),
         (
@@ -444,8 +547,8 @@ fn ownership_follows_the_user_and_not_the_username() {
 
 #[test]
 fn a_comment_is_only_reachable_through_its_own_article() {
-    let (service, alice, bob, slug) = start();
-    let other = create_article(&service, &bob, "Other", &[]);
+    let (service, alice, bob, slug) = set_up(Service::shared());
+    let other = create_article(&service, &bob, &service.unique("Other"), &[]);
     let id = create_comment(&service, &bob, &slug, "Thanks!");
     for user in [&bob, &alice] {
         let about = format!("as {}, through another article", user.username);
@@ -455,11 +558,23 @@ fn a_comment_is_only_reachable_through_its_own_article() {
             .send()
             .expect_error(404, "comment");
     }
-    for unknown in ["99999", "first", "99999999999999999999"] {
+    for unknown in [
+        "99999",
+        "first",
+        "-1",
+        "%C2%B2",
+        "4294967296",
+        "9223372036854775808",
+        "99999999999999999999",
+    ] {
         delete_comment(&service, &slug, unknown)
             .by(&bob)
             .send()
             .expect_error(404, "comment");
+    }
+    let request = delete_comment(&service, &slug, &format!("{id}x"));
+    if request.by(&bob).send().status() != 404 {
+        service.fail("deleting a comment with a letter after its ID: expected status 404");
     }
     delete_comment(&service, "unknown", &id)
         .by(&bob)
@@ -470,7 +585,7 @@ fn a_comment_is_only_reachable_through_its_own_article() {
 
 #[test]
 fn errors_are_reported_in_the_order_401_404_403_422() {
-    let (service, alice, bob, slug) = start();
+    let (service, alice, bob, slug) = set_up(Service::shared());
     let id = create_comment(&service, &alice, &slug, "Mine");
     let writes = |slug: &str| {
         [
@@ -506,6 +621,10 @@ fn errors_are_reported_in_the_order_401_404_403_422() {
             .send()
             .expect_error(401, "token");
     }
+    delete_comment(&service, "unknown", "first")
+        .by(&bob)
+        .send()
+        .expect_error(404, "article");
     for request in writes("unknown") {
         request
             .by(&bob)
@@ -527,7 +646,8 @@ fn errors_are_reported_in_the_order_401_404_403_422() {
 
 #[test]
 fn edits_comments_and_deletions_survive_a_restart() {
-    let (service, alice, bob, slug) = start();
+    let (service, alice, bob, slug) = set_up(Launch::new().env("TZ", "JST-9").start());
+    let before = SystemTime::now();
     let deleted = create_article(&service, &bob, "Draft", &[]);
     let ids = ["One", "Two"].map(|body| create_comment(&service, &bob, &slug, body));
     delete_comment(&service, &slug, &ids[0])
@@ -544,12 +664,14 @@ fn edits_comments_and_deletions_survive_a_restart() {
         .send()
         .expect_status(204);
     service.restart();
-    read(&service, &url(&slug), "after a restart").expect_json("/article/body", "New");
+    let edited = read(&service, &url(&slug), "after a restart").expect_json("/article/body", "New");
+    expect_current_time(&edited, "/article/updatedAt", before);
     service
         .get(&url(&deleted))
         .about("after a deletion and a restart")
         .send()
         .expect_error(404, "article");
     create_comment(&service, &bob, &slug, "Three");
-    expect_comments(&service, &slug, "after a restart", &["Two", "Three"]);
+    let comments = expect_comments(&service, &slug, "after a restart", &["Two", "Three"]);
+    expect_current_time(&comments, "/comments/0/createdAt", before);
 }

@@ -23,6 +23,18 @@ fn expect_login(service: &Service, user: &User, about: &str) {
     );
 }
 
+#[track_caller]
+fn expect_unknown(service: &Service, user: &User, about: &str) {
+    login(service, &user.email, &user.password)
+        .about(about)
+        .send()
+        .expect_error(401, "credentials");
+    current_user(service, user)
+        .about(about)
+        .send()
+        .expect_error(401, "token");
+}
+
 fn copy_directory(from: &Path, to: &Path) {
     fs::create_dir_all(to).unwrap();
     for entry in fs::read_dir(from).into_iter().flatten().flatten() {
@@ -36,31 +48,51 @@ fn copy_directory(from: &Path, to: &Path) {
 }
 
 #[test]
-fn a_user_can_log_in_after_a_restart() {
+fn users_keep_their_logins_names_and_tokens_across_restarts() {
     let service = Service::start();
     let ada = register_with(
         &service,
-        with(user_fields("ada"), "password", "correct horse"),
+        with(user_fields("Ada"), "password", "correct horse"),
     );
     service.restart();
     expect_login(&service, &ada, "after a restart");
     let wrong = login(&service, &ada.email, "wrong password")
         .about("with a wrong password, after a restart");
     wrong.send().expect_error(401, "credentials");
-}
-
-#[test]
-fn users_accumulate_across_restarts_and_keep_their_tokens() {
-    let service = Service::start();
-    let mut users = Vec::new();
-    for username in ["ada", "bob", "eve"] {
-        users.push(register(&service, username));
-        service.restart();
+    for (field, value) in [
+        ("username", "Ada"),
+        ("username", "aDA"),
+        ("email", "Ada@example.com"),
+        ("email", "ada@EXAMPLE.com"),
+    ] {
+        let request = registration(&service, with(user_fields("bob"), field, value));
+        request
+            .about(&format!("with the taken {field} {value}, after a restart"))
+            .send()
+            .expect_error(409, field);
     }
-    users.push(register(&service, "joe"));
-    for user in &users {
+
+    let bob = register(&service, "bob");
+    service.restart();
+    expect_login(
+        &service,
+        &bob,
+        "for a user who registered after a conflict, after a restart",
+    );
+
+    let eve = register(&service, "eve");
+    user_update(&service, &eve, json!({"bio": "Hello"}))
+        .send()
+        .expect_status(200);
+    service.restart();
+    current_user(&service, &eve)
+        .about("after a change of bio and a restart")
+        .send()
+        .expect_status(200)
+        .expect_json("/user/bio", "Hello");
+    for user in [ada, bob, eve, register(&service, "joe")] {
         let about = format!("as {}, after restarts between registrations", user.username);
-        expect_user(current_user(&service, user).about(&about), &user.username);
+        expect_user(current_user(&service, &user).about(&about), &user.username);
     }
 }
 
@@ -98,40 +130,18 @@ fn updates_survive_a_restart() {
         .expect_json("/user/username", "bob")
         .expect_json("/user/bio", Value::Null)
         .expect_json("/user/image", "bob.png");
+    registration(&service, user_fields("ada"))
+        .about("with another user's old username and email, after a restart")
+        .send()
+        .expect_status(201);
 }
 
 #[test]
-fn usernames_and_emails_are_still_taken_after_a_restart() {
-    let service = Service::start();
-    register(&service, "Ada");
-    service.restart();
-    for (field, value) in [
-        ("username", "Ada"),
-        ("username", "aDA"),
-        ("email", "Ada@example.com"),
-        ("email", "ada@EXAMPLE.com"),
-    ] {
-        let request = registration(&service, with(user_fields("bob"), field, value));
-        request
-            .about(&format!("with the taken {field} {value}, after a restart"))
-            .send()
-            .expect_error(409, field);
-    }
-    let bob = register(&service, "bob");
-    service.restart();
-    expect_login(
-        &service,
-        &bob,
-        "for a user who registered after a conflict, after a restart",
-    );
-}
-
-#[test]
-fn a_copy_of_the_data_has_the_same_users() {
+fn a_copy_of_the_data_has_the_same_users_and_an_empty_one_has_none() {
     if Database::is_provided() {
         return postgres::the_database_holds_everything();
     }
-    let copy = TempDir::create();
+    let (copy, empty) = (TempDir::create(), TempDir::create());
     let service = Service::start();
     let ada = register(&service, "ada");
     service.signal(Signal::Kill);
@@ -143,23 +153,9 @@ fn a_copy_of_the_data_has_the_same_users() {
         current_user(&service, &ada).about("on a copy of DATA_DIR"),
         "ada",
     );
-}
 
-#[test]
-fn an_empty_database_has_no_users() {
-    if Database::is_provided() {
-        return postgres::an_empty_database_has_no_users();
-    }
-    let empty = TempDir::create();
-    let service = Service::start();
-    let ada = register(&service, "ada");
     service.restart_with(Launch::new().env("DATA_DIR", empty.path()));
-    let request = login(&service, &ada.email, &ada.password).about("on an empty DATA_DIR");
-    request.send().expect_error(401, "credentials");
-    current_user(&service, &ada)
-        .about("on an empty DATA_DIR")
-        .send()
-        .expect_error(401, "token");
+    expect_unknown(&service, &ada, "on an empty DATA_DIR");
     service.restart_with(Launch::new());
     expect_login(&service, &ada, "back on the first DATA_DIR");
 }
@@ -208,13 +204,13 @@ fn quotes_and_sql_are_just_text() {
 
 #[test]
 fn sql_and_wildcards_in_a_login_match_nothing() {
-    let service = Service::start();
+    let service = Service::shared();
     let ada = register(&service, "ada");
     for email in [
-        "ada@example.com'--",
+        format!("{}'--", ada.email).as_str(),
         "x@x'OR'1'='1",
         "%@example.com",
-        "a_a@example.com",
+        &ada.email.replacen('d', "_", 1),
     ] {
         let request =
             login(&service, email, &ada.password).about(&format!("with the email {email}"));
@@ -225,10 +221,45 @@ fn sql_and_wildcards_in_a_login_match_nothing() {
 }
 
 #[test]
+fn sql_and_wildcards_in_an_update_conflict_with_nothing() {
+    let service = Service::shared();
+    let (ada, bob) = (register(&service, "ada"), register(&service, "bob"));
+    for (field, value) in [
+        ("username", ada.username.replacen('d', "_", 1)),
+        ("email", ada.email.replacen('d', "%", 1)),
+        ("email", format!("{}'--", ada.email)),
+        ("bio", "NULL".into()),
+        ("image", "None".into()),
+    ] {
+        let about = format!("with the {field} {value}");
+        for request in [
+            user_update(&service, &bob, json!({field: value})),
+            current_user(&service, &bob),
+        ] {
+            request
+                .about(&about)
+                .send()
+                .expect_status(200)
+                .expect_json(&format!("/user/{field}"), value.as_str());
+        }
+    }
+    user_update(&service, &bob, json!({"bio = 'x' --": "y"}))
+        .about("with SQL as the name of an unknown field")
+        .send()
+        .expect_status(200)
+        .expect_json("/user/bio", "NULL");
+}
+
+#[test]
 fn strings_that_look_like_numbers_stay_strings() {
-    let service = Service::start();
-    let bond = register(&service, "007");
-    register(&service, "7");
+    let service = Service::shared();
+    let bond = register_with(&service, with(user_fields("007"), "password", "00000007"));
+    register_with(&service, user_fields("7"));
+    expect_login(&service, &bond, "with a password that looks like a number");
+    login(&service, &bond.email, "7")
+        .about("with 7 when the password is 00000007")
+        .send()
+        .expect_error(401, "credentials");
     user_update(&service, &bond, json!({"bio": "1.50", "image": "1e3"}))
         .send()
         .expect_status(200);
@@ -271,19 +302,10 @@ mod postgres {
         let about = "after a restart with nothing but the same DATABASE_URL";
         expect_login(&service, &ada, about);
         expect_user(current_user(&service, &ada).about(about), "ada");
-    }
 
-    pub fn an_empty_database_has_no_users() {
-        let service = Service::start();
-        let ada = register(&service, "ada");
         service.note("In the next step, DATABASE_URL named another, empty database.");
         service.restart_with(Launch::new().database(&Database::create()));
-        let request = login(&service, &ada.email, &ada.password).about("on an empty database");
-        request.send().expect_error(401, "credentials");
-        current_user(&service, &ada)
-            .about("on an empty database")
-            .send()
-            .expect_error(401, "token");
+        expect_unknown(&service, &ada, "on an empty database");
         service.note("In the next step, DATABASE_URL named the first database again.");
         service.restart_with(Launch::new());
         expect_login(&service, &ada, "back on the first database");

@@ -1,8 +1,9 @@
 use blackbox::{Request, Response, Service, json};
-use conduit_api::{Authenticate, ExpectError, User, create_article, register, user_update};
+use conduit_api::{
+    Authenticate, ExpectError, User, create_article, next_millisecond, register, user_update,
+};
 
-fn start() -> (Service, [User; 3]) {
-    let service = Service::start();
+fn set_up(service: Service) -> (Service, [User; 3]) {
     let users = ["alice", "bob", "carol"].map(|name| register(&service, name));
     (service, users)
 }
@@ -18,6 +19,7 @@ fn feed<'a>(service: &'a Service, user: &User, query: &str) -> Request<'a> {
 
 #[track_caller]
 fn follow(service: &Service, user: &User, name: &str) {
+    let name = service.unique(name);
     service
         .post(&format!("/api/profiles/{name}/follow"))
         .by(user)
@@ -54,7 +56,7 @@ fn expect_page(request: Request<'_>, expected: &[&str], total: usize) -> Respons
 
 #[test]
 fn articles_are_listed_newest_first() {
-    let (service, [alice, bob, _]) = start();
+    let (service, [alice, bob, _]) = set_up(Service::start());
     expect_page(list(&service, ""), &[], 0).expect_content_type("application/json");
     let oldest = create_article(&service, &alice, "One", &["sql", "go"]);
     let deleted = create_article(&service, &bob, "Two", &[]);
@@ -80,7 +82,7 @@ fn articles_are_listed_newest_first() {
 
 #[test]
 fn limit_and_offset_select_a_page() {
-    let (service, [alice, bob, _]) = start();
+    let (service, [alice, bob, _]) = set_up(Service::start());
     for (title, tags) in [("One", &["sql"][..]), ("Two", &[]), ("Three", &["sql"])] {
         create_article(&service, &alice, title, tags);
     }
@@ -95,14 +97,21 @@ fn limit_and_offset_select_a_page() {
     );
     for query in ["offset=3", "offset=65536", "offset=1000000000"] {
         expect_page(list(&service, query), &[], 3);
+        expect_page(feed(&service, &bob, query), &[], 3);
     }
     expect_page(list(&service, "tag=sql&author=alice&offset=1"), &["One"], 2);
     expect_page(feed(&service, &bob, "limit=1"), &["Three"], 3);
+    expect_page(list(&service, "tag=sql&offset=2"), &[], 2);
+    expect_page(
+        list(&service, "follower_id=1&title=One&sort=asc&flag"),
+        &["Three", "Two", "One"],
+        3,
+    );
 }
 
 #[test]
 fn a_page_has_20_articles_by_default() {
-    let (service, [alice, bob, _]) = start();
+    let (service, [alice, bob, _]) = set_up(Service::start());
     follow(&service, &bob, "alice");
     // Neither the titles nor the slugs sort in the order of creation.
     let titles: Vec<String> = (0..22)
@@ -121,11 +130,28 @@ fn a_page_has_20_articles_by_default() {
         expect_page(list(&service, query), &titles[range.clone()], 22);
         expect_page(feed(&service, &bob, query), &titles[range], 22);
     }
+
+    // Filters and counts also have to cover the articles beyond the largest page.
+    for number in 22..102 {
+        create_article(&service, &alice, &number.to_string(), &[]);
+    }
+    expect_page(
+        list(&service, "tag=sql&limit=2&offset=20"),
+        &titles[20..],
+        22,
+    );
+    expect_page(list(&service, "offset=100"), &titles[20..], 102);
+    expect_page(feed(&service, &bob, "offset=100"), &titles[20..], 102);
+    let page = list(&service, "limit=100").send().expect_status(200);
+    page.expect(
+        page.array("/articles").len() == 100,
+        "expected 100 articles",
+    );
 }
 
 #[test]
 fn an_invalid_limit_or_offset_is_422() {
-    let (service, [alice, bob, _]) = start();
+    let (service, [alice, bob, _]) = set_up(Service::shared());
     follow(&service, &bob, "alice");
     create_article(&service, &alice, "One", &[]);
     let huge = "99999999999999999999";
@@ -133,9 +159,20 @@ fn an_invalid_limit_or_offset_is_422() {
     for (name, values) in [
         (
             "limit",
-            &["0", "101", "-1", "ten", "1.5", "", "4294967297", huge][..],
+            &[
+                "0",
+                "101",
+                "-1",
+                "ten",
+                "1.5",
+                "5x",
+                "%C2%B2",
+                "",
+                "4294967297",
+                huge,
+            ][..],
         ),
-        ("offset", &["-1", "ten", "1.5", ""]),
+        ("offset", &["-1", "ten", "1.5", "5x", "%C2%B2", ""]),
     ] {
         for request in values
             .iter()
@@ -159,17 +196,25 @@ fn an_invalid_limit_or_offset_is_422() {
 
 #[test]
 fn an_entry_is_the_article_without_its_body() {
-    let (service, [alice, bob, carol]) = start();
+    let (service, [alice, bob, carol]) = set_up(Service::shared());
     user_update(&service, &alice, json!({"bio": "Writer"}))
         .send()
         .expect_status(200);
-    let one = create_article(&service, &alice, "One", &["sql", "a, b"]);
+    let tag = service.unique("sql");
+    let one = create_article(&service, &alice, "One", &[&tag, "a, b"]);
     let two = create_article(&service, &carol, "Two", &[]);
     favorite(&service, &bob, &one);
     favorite(&service, &carol, &one);
     favorite(&service, &carol, &two);
     follow(&service, &bob, "alice");
-    let as_bob = |query| list(&service, query).by(&bob).about("as bob");
+    follow(&service, &carol, "bob");
+    next_millisecond();
+    let edit = service
+        .put(&format!("/api/articles/{one}"))
+        .json(json!({"article": {"description": "Long ".repeat(60)}}));
+    edit.by(&alice).send().expect_status(200);
+    let carols = format!("favorited={}", carol.username);
+    let as_bob = |query: &str| list(&service, query).by(&bob).about("as bob");
     let views = [
         (
             list(&service, "").about("without a token"),
@@ -177,8 +222,18 @@ fn an_entry_is_the_article_without_its_body() {
             vec![&two, &one],
         ),
         (as_bob(""), Some(&bob), vec![&two, &one]),
-        (as_bob("tag=sql"), Some(&bob), vec![&one]),
-        (as_bob("favorited=carol"), Some(&bob), vec![&two, &one]),
+        (as_bob(&format!("tag={tag}")), Some(&bob), vec![&one]),
+        (as_bob(&carols), Some(&bob), vec![&two, &one]),
+        (
+            list(&service, &carols).about("without a token"),
+            None,
+            vec![&two, &one],
+        ),
+        (
+            as_bob(&format!("author={}", alice.username)),
+            Some(&bob),
+            vec![&one],
+        ),
         (feed(&service, &bob, ""), Some(&bob), vec![&one]),
     ];
     for (request, viewer, slugs) in views {
@@ -233,33 +288,37 @@ fn expect_entry(page: &Response, index: usize, single: &Response) {
         page.at(&entry).get("body").is_none(),
         "expected the articles to have no body",
     );
+    page.expect(
+        !page.text().contains("@example.com"),
+        "expected no email address",
+    );
 }
 
 #[test]
 fn filters_work_alone_and_in_every_combination() {
-    let (service, [alice, bob, carol]) = start();
+    let (service, [alice, bob, carol]) = set_up(Service::shared());
     // There is one article for each subset of the three filters, and its title says which ones match.
     let titles = ["taf", "none", "t", "af", "a", "tf", "f", "ta"];
     for title in titles.into_iter().rev() {
         let author = if title.contains('a') { &alice } else { &bob };
         let tag = if title.contains('t') { "sql" } else { "go" };
-        let slug = create_article(&service, author, title, &["all", tag]);
+        let slug = create_article(&service, author, title, &["all", &service.unique(tag)]);
         favorite(&service, &bob, &slug);
         if title.contains('f') {
             favorite(&service, &carol, &slug);
         }
     }
     let filters = [
-        ('t', "tag=sql"),
-        ('a', "author=alice"),
-        ('f', "favorited=carol"),
+        ('t', format!("tag={}", service.unique("sql"))),
+        ('a', format!("author={}", alice.username)),
+        ('f', format!("favorited={}", carol.username)),
     ];
     for letters in ["t", "a", "f", "ta", "tf", "af", "taf"] {
         let chosen = filters
             .iter()
             .filter(|(letter, _)| letters.contains(*letter));
         let query = chosen
-            .map(|(_, filter)| *filter)
+            .map(|(_, filter)| filter.as_str())
             .collect::<Vec<_>>()
             .join("&");
         let mut expected = titles.to_vec();
@@ -275,8 +334,53 @@ fn filters_work_alone_and_in_every_combination() {
 }
 
 #[test]
+fn favorites_and_edits_do_not_change_the_order() {
+    let (service, [alice, bob, _]) = set_up(Service::shared());
+    let [one, two, three] =
+        ["One", "Two", "Three"].map(|title| create_article(&service, &alice, title, &[]));
+    let tag = service.unique("late");
+    for slug in [&two, &three, &one] {
+        favorite(&service, &bob, slug);
+        let edit = service
+            .put(&format!("/api/articles/{slug}"))
+            .json(json!({"article": {"tagList": [tag]}}));
+        edit.by(&alice).send().expect_status(200);
+    }
+    follow(&service, &bob, "alice");
+    let favorites = list(&service, &format!("favorited={}", bob.username));
+    for request in [
+        favorites.clone(),
+        list(&service, &format!("tag={tag}")),
+        list(&service, &format!("author={}", alice.username)),
+        feed(&service, &bob, ""),
+    ] {
+        expect_page(request, &["Three", "Two", "One"], 3);
+    }
+    service
+        .delete(&format!("/api/articles/{two}/favorite"))
+        .by(&bob)
+        .send()
+        .expect_status(200);
+    expect_page(
+        favorites.about("after a favorite was removed"),
+        &["Three", "One"],
+        2,
+    );
+    service
+        .delete(&format!("/api/articles/{one}"))
+        .by(&alice)
+        .send()
+        .expect_status(204);
+    expect_page(
+        feed(&service, &bob, "").about("after a deletion"),
+        &["Three", "Two"],
+        2,
+    );
+}
+
+#[test]
 fn a_filter_matches_whole_tags_and_current_usernames() {
-    let (service, [alice, bob, _]) = start();
+    let (service, [alice, bob, _]) = set_up(Service::start());
     let slug = create_article(&service, &alice, "One", &["sql"]);
     create_article(&service, &bob, "Two", &["sqlite", "SQL"]);
     favorite(&service, &bob, &slug);
@@ -291,10 +395,16 @@ fn a_filter_matches_whole_tags_and_current_usernames() {
         "author=carol",
         "favorited=nobody",
         "favorited=alice",
+        "tag=sql&author=nobody",
+        "tag=sql&favorited=nobody",
+        "tag=rust&author=alice",
+        "tag=sql,sqlite",
+        "tag=sql%20",
     ] {
         expect_page(list(&service, query), &[], 0);
     }
-    user_update(&service, &alice, json!({"username": "alicia"}))
+    expect_page(list(&service, "tag=SQL"), &["Two"], 1);
+    user_update(&service, &alice, json!({"username": "Alicia"}))
         .send()
         .expect_status(200);
     expect_page(
@@ -311,12 +421,14 @@ fn a_filter_matches_whole_tags_and_current_usernames() {
 
 #[test]
 fn filter_values_are_url_decoded() {
-    let (service, [alice, ..]) = start();
+    let (service, [alice, ..]) = set_up(Service::shared());
     create_article(
         &service,
         &alice,
         "One",
-        &["c++", "web dev", "café", "a&b=c", "%41"],
+        &[
+            "c++", "web dev", "café", "a&b=c", "%41", "a,c", " c ", "a?b",
+        ],
     );
     create_article(&service, &alice, "Two", &["c", "a", "A"]);
     for tag in [
@@ -326,6 +438,9 @@ fn filter_values_are_url_decoded() {
         "caf%C3%A9",
         "a%26b%3Dc",
         "%2541",
+        "a%2Cc",
+        "+c+",
+        "a?b",
     ] {
         expect_page(list(&service, &format!("tag={tag}")), &["One"], 1);
     }
@@ -333,8 +448,8 @@ fn filter_values_are_url_decoded() {
 
 #[test]
 fn filter_values_are_data_and_not_sql() {
-    let (service, [alice, bob, _]) = start();
-    let slug = create_article(&service, &alice, "One", &["alice", "it's"]);
+    let (service, [alice, bob, _]) = set_up(Service::shared());
+    let slug = create_article(&service, &alice, "One", &[&alice.username, "it's"]);
     favorite(&service, &alice, &slug);
     create_article(&service, &bob, "Two", &[]);
     // Decoded, these are: '   ' OR '1'='1   " OR ""="   alice' --   %   al_ce
@@ -342,9 +457,9 @@ fn filter_values_are_data_and_not_sql() {
         "%27",
         "%27+OR+%271%27%3D%271",
         "%22+OR+%22%22%3D%22",
-        "alice%27+--",
+        &format!("{}%27+--", alice.username),
         "%25",
-        "al_ce",
+        &service.unique("al_ce"),
     ];
     for name in ["tag", "author", "favorited"] {
         for value in values {
@@ -356,7 +471,7 @@ fn filter_values_are_data_and_not_sql() {
 
 #[test]
 fn the_feed_has_the_articles_of_followed_authors() {
-    let (service, [alice, bob, carol]) = start();
+    let (service, [alice, bob, carol]) = set_up(Service::shared());
     let dave = register(&service, "dave");
     for (author, title) in [(&alice, "A1"), (&carol, "C1"), (&bob, "B1"), (&dave, "D1")] {
         create_article(&service, author, title, &[]);
@@ -375,13 +490,17 @@ fn the_feed_has_the_articles_of_followed_authors() {
     expect_page(feed(&service, &bob, ""), &["A2", "C1", "A1"], 3);
     expect_page(feed(&service, &bob, "limit=1&offset=1"), &["C1"], 3);
     expect_page(feed(&service, &dave, ""), &["B1"], 1);
-    for filter in ["tag=sql", "author=alice", "favorited=bob"] {
+    for filter in [
+        "tag=sql",
+        &format!("author={}", alice.username),
+        &format!("favorited={}", bob.username),
+    ] {
         let request =
             feed(&service, &bob, filter).about("as bob, with a filter that the feed must ignore");
         expect_page(request, &["A2", "C1", "A1"], 3);
     }
     service
-        .delete("/api/profiles/alice/follow")
+        .delete(&format!("/api/profiles/{}/follow", alice.username))
         .by(&bob)
         .send()
         .expect_status(200);
@@ -394,7 +513,7 @@ fn the_feed_has_the_articles_of_followed_authors() {
 
 #[test]
 fn the_feed_needs_a_token_and_an_invalid_one_is_always_401() {
-    let service = Service::start();
+    let service = Service::shared();
     service
         .get("/api/articles/feed")
         .about("without a token")

@@ -1,14 +1,10 @@
-use std::thread;
-use std::time::Duration;
-
 use blackbox::{Request, Response, Service, Value, json};
 use conduit_api::{
-    Authenticate, ExpectError, User, create_article, create_comment, register, register_with,
-    user_fields, user_update, with,
+    Authenticate, ExpectError, User, create_article, create_comment, next_millisecond, register,
+    register_with, user_fields, user_update, with,
 };
 
-fn start() -> (Service, [User; 3]) {
-    let service = Service::start();
+fn set_up(service: Service) -> (Service, [User; 3]) {
     let users = ["alice", "bob", "carol"].map(|name| register(&service, name));
     (service, users)
 }
@@ -26,8 +22,15 @@ fn send_as(request: Request<'_>, viewer: Option<&User>) -> Response {
 /// Follows with POST or unfollows with DELETE, and checks the response.
 #[track_caller]
 fn follow(service: &Service, method: &str, user: &User, name: &str) -> Response {
+    let name = service.unique(name);
     let request = service.request(method, &format!("/api/profiles/{name}/follow"));
-    send_as(request, Some(user)).expect_json("/profile/following", method == "POST")
+    let response = send_as(request, Some(user));
+    response
+        .expect(
+            !response.text().contains("@example.com"),
+            "expected no email address",
+        )
+        .expect_json("/profile/following", method == "POST")
 }
 
 /// Adds a favorite with POST or removes it with DELETE, and checks the response.
@@ -46,6 +49,7 @@ fn expect_following(
     name: &str,
     expected: bool,
 ) -> Response {
+    let name = service.unique(name);
     send_as(service.get(&format!("/api/profiles/{name}")), viewer)
         .expect_json("/profile/following", expected)
 }
@@ -65,7 +69,7 @@ fn expect_favorited(
 
 #[test]
 fn a_profile_is_public_and_has_no_email_address() {
-    let service = Service::start();
+    let service = Service::shared();
     let (alice, bob) = (register(&service, "Alice.B"), register(&service, "bob"));
     user_update(
         &service,
@@ -81,7 +85,7 @@ fn a_profile_is_public_and_has_no_email_address() {
     ] {
         let response = expect_following(&service, viewer, name, false)
             .expect_content_type("application/json")
-            .expect_json("/profile/username", "Alice.B")
+            .expect_json("/profile/username", service.unique("Alice.B"))
             .expect_json("/profile/bio", "Writer")
             .expect_json("/profile/image", "https://example.com/a.png");
         response.expect(
@@ -89,14 +93,20 @@ fn a_profile_is_public_and_has_no_email_address() {
             "expected no email address",
         );
     }
+    for method in ["POST", "DELETE"] {
+        follow(&service, method, &bob, "alice.b")
+            .expect_json("/profile/username", alice.username.as_str())
+            .expect_json("/profile/bio", "Writer")
+            .expect_json("/profile/image", "https://example.com/a.png");
+    }
 }
 
 #[test]
 fn following_and_unfollowing_are_idempotent() {
-    let (service, [_, bob, _]) = start();
+    let (service, [_, bob, _]) = set_up(Service::shared());
     for method in ["DELETE", "POST", "POST", "POST", "DELETE", "DELETE", "POST"] {
         follow(&service, method, &bob, "alice")
-            .expect_json("/profile/username", "alice")
+            .expect_json("/profile/username", service.unique("alice"))
             .expect_json("/profile/bio", Value::Null)
             .expect_json("/profile/image", Value::Null);
         expect_following(&service, Some(&bob), "alice", method == "POST");
@@ -105,8 +115,9 @@ fn following_and_unfollowing_are_idempotent() {
 
 #[test]
 fn a_follow_is_one_way_and_between_two_users() {
-    let (service, [alice, bob, carol]) = start();
-    follow(&service, "POST", &bob, "ALICE").expect_json("/profile/username", "alice");
+    let (service, [alice, bob, carol]) = set_up(Service::shared());
+    follow(&service, "POST", &bob, "ALICE")
+        .expect_json("/profile/username", service.unique("alice"));
     expect_following(&service, Some(&bob), "alice", true);
     expect_following(&service, Some(&alice), "bob", false);
     expect_following(&service, Some(&bob), "carol", false);
@@ -126,8 +137,8 @@ fn a_follow_is_one_way_and_between_two_users() {
 
 #[test]
 fn users_cannot_follow_themselves() {
-    let (service, [alice, ..]) = start();
-    for name in ["alice", "ALICE"] {
+    let (service, [alice, ..]) = set_up(Service::shared());
+    for name in [alice.username.clone(), alice.username.to_uppercase()] {
         let request = service.post(&format!("/api/profiles/{name}/follow"));
         request
             .by(&alice)
@@ -140,11 +151,10 @@ fn users_cannot_follow_themselves() {
 
 #[test]
 fn favoriting_is_idempotent_and_is_not_an_edit() {
-    let (service, [alice, bob, _]) = start();
-    let slug = create_article(&service, &alice, "Hello", &["sql"]);
+    let (service, [alice, bob, _]) = set_up(Service::shared());
+    let slug = create_article(&service, &alice, &service.unique("Hello"), &["sql"]);
     let original = expect_favorited(&service, None, &slug, false, 0);
-    // Timestamps may have a resolution of one millisecond.
-    thread::sleep(Duration::from_millis(2));
+    next_millisecond();
     for method in ["DELETE", "POST", "POST", "POST", "DELETE", "DELETE", "POST"] {
         let is_favorite = method == "POST";
         let changed = favorite(&service, method, &bob, &slug, is_favorite.into());
@@ -163,9 +173,14 @@ fn favoriting_is_idempotent_and_is_not_an_edit() {
 
 #[test]
 fn favorited_is_personal_but_the_count_is_shared() {
-    let (service, [alice, bob, carol]) = start();
-    let slug = create_article(&service, &alice, "Hello", &["sql", "go"]);
+    let (service, [alice, bob, carol]) = set_up(Service::shared());
+    let slug = create_article(&service, &alice, &service.unique("Hello"), &["sql", "go"]);
     let other = create_article(&service, &alice, "Other", &[]);
+    // A join with these rows would multiply the count.
+    for user in [&bob, &carol] {
+        follow(&service, "POST", user, "alice");
+        create_comment(&service, user, &slug, "Hi");
+    }
     favorite(&service, "POST", &bob, &slug, 1);
     expect_favorited(&service, Some(&carol), &slug, false, 1);
     expect_favorited(&service, None, &slug, false, 1);
@@ -181,18 +196,19 @@ fn favorited_is_personal_but_the_count_is_shared() {
     favorite(&service, "DELETE", &bob, &slug, 2);
     expect_favorited(&service, Some(&carol), &slug, true, 2);
     expect_favorited(&service, Some(&bob), &other, true, 1);
+    expect_favorited(&service, Some(&bob), &slug, false, 2);
 }
 
 #[test]
 fn the_token_is_checked_before_the_name_or_slug() {
-    let (service, [alice, bob, _]) = start();
-    let slug = create_article(&service, &alice, "Hello", &[]);
+    let (service, [alice, bob, _]) = set_up(Service::shared());
+    let slug = create_article(&service, &alice, &service.unique("Hello"), &[]);
     for method in ["POST", "DELETE"] {
         let follow = |name: &str| service.request(method, &format!("/api/profiles/{name}/follow"));
         let favorite =
             |slug: &str| service.request(method, &format!("/api/articles/{slug}/favorite"));
         for request in [
-            follow("alice"),
+            follow(&alice.username),
             follow("nobody"),
             favorite(&slug),
             favorite("unknown"),
@@ -217,7 +233,7 @@ fn the_token_is_checked_before_the_name_or_slug() {
             .send()
             .expect_error(404, "article");
     }
-    for name in ["alice", "nobody"] {
+    for name in [&alice.username, "nobody"] {
         let request = service
             .get(&format!("/api/profiles/{name}"))
             .token("invalid");
@@ -226,7 +242,7 @@ fn the_token_is_checked_before_the_name_or_slug() {
             .send()
             .expect_error(401, "token");
     }
-    for name in ["nobody", "ali", "al_ce"] {
+    for name in ["nobody", "ali", &service.unique("al_ce"), "%25"] {
         service
             .get(&format!("/api/profiles/{name}"))
             .send()
@@ -236,7 +252,7 @@ fn the_token_is_checked_before_the_name_or_slug() {
 
 #[test]
 fn every_article_response_depends_on_who_asks() {
-    let (service, [alice, bob, carol]) = start();
+    let (service, [alice, bob, carol]) = set_up(Service::shared());
     let slug = create_article(&service, &alice, "Indexes in SQLite", &[]);
     let following = "/article/author/following";
     follow(&service, "POST", &bob, "alice");
@@ -254,12 +270,20 @@ fn every_article_response_depends_on_who_asks() {
         .expect_json("/article/favoritesCount", 2)
         .expect_json(following, false);
     favorite(&service, "DELETE", &bob, &slug, 1).expect_json(following, true);
+    favorite(&service, "POST", &carol, &slug, 2).expect_json(following, false);
+    favorite(&service, "DELETE", &alice, &slug, 1);
+    let edit = service
+        .put(&format!("/api/articles/{slug}"))
+        .json(json!({"article": {"title": "Retitled", "tagList": ["new"]}}));
+    send_as(edit, Some(&alice))
+        .expect_json("/article/favorited", false)
+        .expect_json("/article/favoritesCount", 1);
 }
 
 #[test]
 fn the_author_of_each_comment_depends_on_who_asks() {
-    let (service, [alice, bob, carol]) = start();
-    let slug = create_article(&service, &alice, "Hello", &[]);
+    let (service, [alice, bob, carol]) = set_up(Service::shared());
+    let slug = create_article(&service, &alice, &service.unique("Hello"), &[]);
     for author in [&alice, &bob, &carol] {
         create_comment(&service, author, &slug, "Hi");
     }
@@ -279,11 +303,32 @@ fn the_author_of_each_comment_depends_on_who_asks() {
             response.expect_json(&format!("/comments/{index}/author/following"), following);
         }
     }
+    let comment = service
+        .post(&format!("/api/articles/{slug}/comments"))
+        .json(json!({"comment": {"body": "Again"}}));
+    comment
+        .by(&carol)
+        .about("as a follower of the article's author")
+        .send()
+        .expect_status(201)
+        .expect_json("/comment/author/following", false);
+    follow(&service, "POST", &bob, "alice");
+    let response = send_as(
+        service.get(&format!("/api/articles/{slug}/comments")),
+        Some(&bob),
+    );
+    response.expect(
+        response.array("/comments").len() == 4,
+        "expected each comment once",
+    );
+    for (index, following) in [true, false, true, true].into_iter().enumerate() {
+        response.expect_json(&format!("/comments/{index}/author/following"), following);
+    }
 }
 
 #[test]
 fn follows_and_favorites_survive_renames_and_a_restart() {
-    let (service, [alice, bob, _]) = start();
+    let (service, [alice, bob, carol]) = set_up(Service::start());
     let slug = create_article(&service, &alice, "Hello", &[]);
     follow(&service, "POST", &bob, "alice");
     favorite(&service, "POST", &bob, &slug, 1);
@@ -297,22 +342,41 @@ fn follows_and_favorites_survive_renames_and_a_restart() {
         .json(json!({"article": {"title": "Goodbye"}}));
     let slug = send_as(edit, Some(&alice)).capture("/article/slug", "SLUG");
     let newcomer = register_with(&service, with(user_fields("newcomer"), "username", "alice"));
+    let namesake = register_with(&service, with(user_fields("namesake"), "username", "bob"));
+    for (method, count) in [("POST", 2), ("DELETE", 1)] {
+        favorite(&service, method, &carol, &slug, count);
+        follow(&service, method, &carol, "alicia");
+    }
     service.restart();
     expect_following(&service, Some(&bob), "alicia", true);
     expect_following(&service, Some(&bob), &newcomer.username, false);
     expect_favorited(&service, Some(&bob), &slug, true, 1);
+    for user in [&carol, &namesake] {
+        expect_following(&service, Some(user), "alicia", false);
+        expect_favorited(&service, Some(user), &slug, false, 1);
+    }
+    follow(&service, "POST", &alice, &newcomer.username);
 }
 
 #[test]
 fn deleting_an_article_deletes_its_favorites() {
-    let (service, [alice, bob, _]) = start();
-    let slug = create_article(&service, &alice, "Hello", &[]);
+    let (service, [alice, bob, _]) = set_up(Service::shared());
+    let kept = create_article(&service, &alice, "Kept", &[]);
+    favorite(&service, "POST", &bob, &kept, 1);
+    let slug = create_article(&service, &alice, &service.unique("Hello"), &[]);
     favorite(&service, "POST", &bob, &slug, 1);
+    service
+        .delete(&format!("/api/articles/{kept}"))
+        .by(&bob)
+        .about("as another user")
+        .send()
+        .expect_status(403);
     let delete = service.delete(&format!("/api/articles/{slug}")).by(&alice);
     delete
         .about("for an article with a favorite")
         .send()
         .expect_status(204);
-    let slug = create_article(&service, &alice, "Hello", &[]);
+    let slug = create_article(&service, &alice, &service.unique("Hello"), &[]);
     expect_favorited(&service, Some(&bob), &slug, false, 0);
+    expect_favorited(&service, Some(&bob), &kept, true, 1);
 }

@@ -1,8 +1,8 @@
-use std::io::Write;
+use std::io::{Read, Write};
 use std::net::IpAddr;
 
 use blackbox::{Launch, Request, Service};
-use conduit_api::ExpectError;
+use conduit_api::{EnvDefault, ExpectError};
 
 #[track_caller]
 fn expect_healthy(request: Request<'_>) {
@@ -28,22 +28,24 @@ fn expect_host(service: &Service, host: &str, about: &str) {
 
 #[test]
 fn the_health_check_responds_with_ok() {
-    let service = Service::start();
+    let service = Service::shared();
     expect_healthy(service.get("/health"));
     expect_healthy(service.get("/health").about("for the second time"));
 }
 
 #[test]
 fn the_health_check_has_the_json_content_type() {
-    let service = Service::start();
+    let service = Service::shared();
     let response = service.get("/health").send().expect_status(200);
     response.expect_content_type("application/json");
 }
 
 #[test]
 fn the_query_string_is_not_part_of_the_path() {
-    let service = Service::start();
-    expect_healthy(service.get("/health?from=monitor"));
+    let service = Service::shared();
+    for query in ["from=monitor", "", "next=/a?b=c"] {
+        expect_healthy(service.get(&format!("/health?{query}")));
+    }
     service
         .get("/nowhere?next=/health")
         .send()
@@ -52,8 +54,16 @@ fn the_query_string_is_not_part_of_the_path() {
 
 #[test]
 fn an_unknown_path_is_404() {
-    let service = Service::start();
-    for path in ["/nowhere", "/", "/healthy", "/health/more", "/api/health"] {
+    let service = Service::shared();
+    for path in [
+        "/nowhere",
+        "/",
+        "/healthy",
+        "/health/more",
+        "/api/health",
+        "/docs/health",
+        "/favicon.ico",
+    ] {
         service.get(path).send().expect_error(404, "path");
     }
     expect_healthy(service.get("/health").about("after a 404"));
@@ -61,12 +71,33 @@ fn an_unknown_path_is_404() {
 
 #[test]
 fn an_unknown_path_is_404_for_other_methods_too() {
-    let service = Service::start();
+    let service = Service::shared();
     for method in ["POST", "PUT", "DELETE"] {
         service
             .request(method, "/nowhere")
             .send()
             .expect_error(404, "path");
+    }
+}
+
+#[test]
+fn an_unread_body_is_not_mistaken_for_the_next_request() {
+    let service = Service::shared();
+    service.note("Send two requests on one connection: `curl -i -d 'a b' 127.0.0.1:8080/nowhere --next -i 127.0.0.1:8080/health`.");
+    let mut connection = service.connect().expect("the service refused a connection");
+    let first = b"POST /nowhere HTTP/1.1\r\nHost: localhost\r\nContent-Type: text/plain\r\nContent-Length: 3\r\n\r\na b";
+    let second = b"GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+    // The service may close the connection after its first response.
+    let mut rest = Vec::new();
+    connection
+        .write_all(first)
+        .and_then(|()| connection.read_exact(&mut [0; "HTTP/1.1".len()]))
+        .and_then(|()| connection.write_all(second))
+        .and_then(|()| connection.read_to_end(&mut rest))
+        .ok();
+    let rest = String::from_utf8_lossy(&rest);
+    if rest.contains("HTTP/1.1 ") && !rest.contains("HTTP/1.1 200") {
+        service.fail("GET /health on the same connection as a 404 with a body: expected status 200. Read each request's body, or close the connection");
     }
 }
 
@@ -85,7 +116,7 @@ fn the_service_listens_on_host() {
 
 #[test]
 fn host_defaults_to_127_0_0_1() {
-    let service = Launch::new().env_remove("HOST").start();
+    let service = Launch::new().env_default("HOST", "127.0.0.1").start();
     expect_host(&service, "127.0.0.1", "without HOST");
     expect_healthy(service.get("/health"));
 }
@@ -101,7 +132,7 @@ fn a_port_that_is_not_a_number_is_a_configuration_error() {
 
 #[test]
 fn a_port_that_is_out_of_range_is_a_configuration_error() {
-    for port in ["0", "65536", "-1"] {
+    for port in ["0", "65536", "85616", "-1"] {
         Launch::new()
             .env("PORT", port)
             .expect_config_error("PORT", &format!("with PORT={port}"));
@@ -110,7 +141,7 @@ fn a_port_that_is_out_of_range_is_a_configuration_error() {
 
 #[test]
 fn slow_clients_do_not_block_others() {
-    let service = Service::start();
+    let service = Service::shared();
     let connect = || service.connect().expect("the service refused a connection");
     service.note("In another terminal, keep a connection open: `nc 127.0.0.1 8080`.");
     let _idle = connect();
@@ -128,4 +159,24 @@ fn slow_clients_do_not_block_others() {
             .get("/health")
             .about("while another request is incomplete"),
     );
+
+    // A fixed pool of threads copes with a few slow clients.
+    service.note("The test kept opening such connections, up to 100 of them.");
+    let beginnings = [
+        "",
+        "GET /health HTTP/1.1\r\nHo",
+        "POST /nowhere HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n{",
+    ];
+    let mut connections = Vec::new();
+    for beginning in beginnings.iter().cycle().take(98) {
+        let mut slow = connect();
+        slow.write_all(beginning.as_bytes())
+            .expect("the service closed a new connection");
+        connections.push(slow);
+        expect_healthy(
+            service
+                .get("/health")
+                .about("while many other clients are silent"),
+        );
+    }
 }

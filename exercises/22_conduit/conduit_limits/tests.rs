@@ -1,11 +1,11 @@
-use std::io::{Read, Write};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Launch, Request, Response, Service, Value, concurrently, json};
+use blackbox::{Launch, Request, Response, Service, Value, json};
 use conduit_api::{
-    Authenticate, ExpectError, User, article_fields, create_article, current_user, login,
-    new_article, register, registration, user_fields, user_update, with,
+    Authenticate, EnvDefault, ExpectError, User, article_fields, create_article, current_user,
+    email_of, login, new_article, register, registration, unique_user, user_fields, user_update,
+    with,
 };
 
 /// A window that doesn't end during a test, however slow the machine is.
@@ -15,7 +15,7 @@ fn start(limit: usize, window_seconds: u64) -> (Service, User) {
     let service = Launch::new()
         .env("LOGIN_LIMIT", limit.to_string())
         .env("LOGIN_WINDOW_SECONDS", window_seconds.to_string())
-        .start();
+        .shared();
     let alice = register(&service, "alice");
     (service, alice)
 }
@@ -67,6 +67,17 @@ fn padded(value: Value, bytes: usize) -> String {
     text + &padding
 }
 
+/// Sets a JSON body that is sent in chunks of up to 150 bytes.
+fn chunked<'a>(request: Request<'a>, body: &str) -> Request<'a> {
+    let chunks = body.as_bytes().chunks(150).chain([&[][..]]);
+    let encode =
+        |chunk: &[u8]| [format!("{:x}\r\n", chunk.len()).as_bytes(), chunk, b"\r\n"].concat();
+    request.header("Transfer-Encoding", "chunked").body(
+        "application/json",
+        chunks.flat_map(encode).collect::<Vec<_>>(),
+    )
+}
+
 #[test]
 fn invalid_limits_are_configuration_errors() {
     for name in ["LOGIN_LIMIT", "LOGIN_WINDOW_SECONDS", "MAX_BODY_BYTES"] {
@@ -76,17 +87,20 @@ fn invalid_limits_are_configuration_errors() {
                 .expect_config_error(name, &format!("with {name}={value}"));
         }
     }
+    Launch::new()
+        .env("LOGIN_WINDOW_SECONDS", "1.5")
+        .expect_config_error("LOGIN_WINDOW_SECONDS", "with LOGIN_WINDOW_SECONDS=1.5");
 }
 
 #[test]
 fn user_fields_have_maximum_lengths() {
-    let service = Service::start();
+    let service = Service::shared();
     let password = |length: usize| "é".repeat(length);
     let email = |length: usize| "é".repeat(length - 12) + "@example.com";
     let alice = register(&service, "alice");
     for (name, too_long) in [("password", password(129)), ("email", email(255))] {
         let about = format!("with one character too many in {name}");
-        let fields = with(user_fields("bob"), name, too_long.as_str());
+        let fields = with(unique_user(&service, "bob"), name, too_long.as_str());
         registration(&service, fields)
             .about(&about)
             .send()
@@ -97,7 +111,8 @@ fn user_fields_have_maximum_lengths() {
             .expect_error(422, name);
     }
     let about = "with the longest allowed password and email, in two-byte characters";
-    let fields = json!({"username": "bob", "email": email(254), "password": password(128)});
+    let fields =
+        json!({"username": service.unique("bob"), "email": email(254), "password": password(128)});
     registration(&service, fields)
         .about(about)
         .send()
@@ -107,11 +122,20 @@ fn user_fields_have_maximum_lengths() {
         .about(about)
         .send()
         .expect_status(200);
+    login(&service, &email(254), &password(128))
+        .about(about)
+        .send()
+        .expect_status(200);
+    let fields = json!({"username": "", "email": email(255), "password": "x".repeat(128) + " "});
+    registration(&service, fields)
+        .about("with a blank username and two fields that are too long")
+        .send()
+        .expect_errors(422, &["username", "email", "password"]);
 }
 
 #[test]
 fn article_fields_have_maximum_lengths() {
-    let service = Service::start();
+    let service = Service::shared();
     let alice = register(&service, "alice");
     let slug = create_article(&service, &alice, "Hello", &[]);
     let edit = |fields| {
@@ -132,6 +156,16 @@ fn article_fields_have_maximum_lengths() {
             "with a title of 201 characters",
         ),
         ("tagList", tags(11, 2), "with 11 tags"),
+        (
+            "title",
+            json!("a".repeat(200) + " "),
+            "with a title of 200 letters and a space",
+        ),
+        (
+            "tagList",
+            json!(["a".repeat(40) + " "]),
+            "with a tag of 40 letters and a space",
+        ),
         (
             "tagList",
             json!(["a", "b".repeat(41), "c"]),
@@ -167,7 +201,7 @@ fn article_fields_have_maximum_lengths() {
 
 #[test]
 fn a_body_over_the_limit_is_413_on_every_endpoint() {
-    let service = Launch::new().env("MAX_BODY_BYTES", "300").start();
+    let service = Launch::new().env("MAX_BODY_BYTES", "300").shared();
     let alice = register(&service, "alice");
     let article = format!(
         "/api/articles/{}",
@@ -177,7 +211,7 @@ fn a_body_over_the_limit_is_413_on_every_endpoint() {
     for (request, body, status) in [
         (
             service.post("/api/users"),
-            json!({"user": user_fields("bob")}),
+            json!({"user": unique_user(&service, "bob")}),
             201,
         ),
         (
@@ -215,6 +249,13 @@ fn a_body_over_the_limit_is_413_on_every_endpoint() {
                 .send()
         };
         send(301).expect_error(413, "body");
+        // Cutting this body off at the limit would leave valid JSON.
+        if let Some(response) = chunked(request.clone(), &padded(body.clone(), 301))
+            .about("with a chunked body of 301 bytes")
+            .try_send()
+        {
+            response.expect(response.status() >= 400, "expected an error status");
+        }
         send(300).expect_status(status);
     }
 }
@@ -229,7 +270,9 @@ fn the_default_limit_is_checked_before_the_body_arrives() {
         .expect_error(413, "body");
     drop(small);
 
-    let service = Launch::new().env_remove("MAX_BODY_BYTES").start();
+    let service = Launch::new()
+        .env_default("MAX_BODY_BYTES", "1048576")
+        .start();
     for length in ["1048577", "2000000", "4294967297"] {
         let request = service
             .post("/api/users")
@@ -258,23 +301,25 @@ fn the_default_limit_is_checked_before_the_body_arrives() {
 
 #[test]
 fn a_chunked_body_cannot_get_around_the_limit() {
-    let service = Launch::new().env("MAX_BODY_BYTES", "300").start();
-    let body = " ".repeat(300) + &json!({"user": user_fields("alice")}).to_string();
-    let mut request = "POST /api/users HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\
-        Content-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
-        .to_string();
-    for chunk in [&body[..150], &body[150..300], &body[300..], ""] {
-        request += &format!("{:x}\r\n{chunk}\r\n", chunk.len());
-    }
-    service.note("The test sent a registration for alice of over 300 bytes, in three chunks.");
-    let mut connection = service
-        .connect()
-        .expect("the service should accept a connection");
+    let service = Launch::new().env("MAX_BODY_BYTES", "300").shared();
+    let body = " ".repeat(300) + &json!({"user": unique_user(&service, "alice")}).to_string();
     // A server without support for chunks may respond with any error, or close the connection.
-    connection.write_all(request.as_bytes()).ok();
-    connection.read_exact(&mut [0]).ok();
-    drop(connection);
-    let response = registration(&service, user_fields("alice"))
+    let send = |body: &str, about| {
+        chunked(service.post("/api/users"), body)
+            .about(about)
+            .try_send()
+    };
+    let small = send(
+        &padded(json!({"user": unique_user(&service, "bob")}), 300),
+        "with a chunked body of 300 bytes",
+    );
+    let large = send(&body, "with a chunked body of over 300 bytes");
+    if let (Some(small), Some(large)) = (small, large)
+        && small.status() == 201
+    {
+        large.expect_error(413, "body");
+    }
+    let response = registration(&service, unique_user(&service, "alice"))
         .about("after the same user was sent in an oversized chunked body")
         .send();
     response
@@ -298,7 +343,7 @@ fn too_many_failed_logins_block_only_that_address() {
     let start = Instant::now();
     fail_logins(&service, &alice.email, 1);
     fail_logins(&service, &bob.email, 1);
-    fail_logins(&service, "ALICE@Example.com", 1);
+    fail_logins(&service, &alice.email.to_uppercase(), 1);
     expect_time_left(
         &log_in(&service, &alice)
             .about("with the right password, over the limit")
@@ -311,7 +356,7 @@ fn too_many_failed_logins_block_only_that_address() {
         .send()
         .expect_status(200);
     expect_blocked(
-        &guess(&service, "Alice@example.COM")
+        &guess(&service, &alice.email.replace(".com", ".COM"))
             .about("with a wrong password, over the limit")
             .send(),
     );
@@ -320,10 +365,49 @@ fn too_many_failed_logins_block_only_that_address() {
         .send()
         .expect_status(200);
 
-    fail_logins(&service, "nobody@example.com", 2);
+    fail_logins(&service, &email_of(&service.unique("nobody")), 2);
     expect_blocked(
-        &guess(&service, "nobody@example.com")
+        &guess(&service, &email_of(&service.unique("nobody")))
             .about("with an unknown address, over the limit")
+            .send(),
+    );
+}
+
+#[test]
+fn nothing_else_clears_the_count() {
+    let (service, alice) = start(2, HOUR);
+    login(&service, &alice.email, "short")
+        .about("with a short password")
+        .send()
+        .expect_error(401, "credentials");
+    login(&service, &alice.email, "")
+        .about("with a blank password")
+        .send()
+        .expect_error(422, "password");
+    registration(&service, user_fields(&alice.username))
+        .about("for the second time")
+        .send()
+        .expect_status(409);
+    user_update(&service, &alice, json!({"bio": "Hello"}))
+        .send()
+        .expect_status(200);
+    fail_logins(&service, &alice.email, 1);
+    expect_blocked(
+        &log_in(&service, &alice)
+            .about("after two failures with other requests in between")
+            .send(),
+    );
+    for number in 0..130 {
+        fail_logins(
+            &service,
+            &email_of(&service.unique(&format!("other{number}"))),
+            1,
+        );
+    }
+    let request = log_in(&service, &alice).header("X-Forwarded-For", "192.0.2.1");
+    expect_blocked(
+        &request
+            .about("from another client, after failures for many other addresses")
             .send(),
     );
 }
@@ -331,8 +415,8 @@ fn too_many_failed_logins_block_only_that_address() {
 #[test]
 fn the_default_is_five_failures_per_minute() {
     let service = Launch::new()
-        .env_remove("LOGIN_LIMIT")
-        .env_remove("LOGIN_WINDOW_SECONDS")
+        .env_default("LOGIN_LIMIT", "5")
+        .env_default("LOGIN_WINDOW_SECONDS", "60")
         .start();
     let alice = register(&service, "alice");
     let start = Instant::now();
@@ -346,10 +430,11 @@ fn the_default_is_five_failures_per_minute() {
 
 #[test]
 fn a_successful_login_clears_the_count() {
-    let (service, alice) = start(3, HOUR);
+    let (service, _) = start(3, HOUR);
+    let alice = register(&service, "Alice.B");
     for failures in [2, 0, 0, 0, 2] {
         fail_logins(&service, &alice.email, failures);
-        let request = login(&service, "Alice@example.com", &alice.password);
+        let request = login(&service, &alice.email.to_uppercase(), &alice.password);
         request
             .about("with the right password, within the limit")
             .send()
@@ -363,33 +448,53 @@ fn a_successful_login_clears_the_count() {
     );
 }
 
+/// Sends wrong passwords at the same moment to a service with `LOGIN_LIMIT=2`.
+#[track_caller]
+fn expect_two_guesses_checked(service: &Service, email: &str, clients: usize) {
+    service.note(&format!(
+        "The test sent the next {clients} requests at the same moment."
+    ));
+    let responses = Request::send_together(vec![
+        guess(service, email).about("from several clients");
+        clients
+    ]);
+    let (checked, blocked): (Vec<_>, Vec<_>) = responses
+        .iter()
+        .partition(|response| response.status() == 401);
+    for response in blocked {
+        expect_blocked(response);
+    }
+    if checked.len() != 2 {
+        service.fail("expected exactly 2 of the concurrent guesses to get 401 with LOGIN_LIMIT=2");
+    }
+}
+
 #[test]
 fn concurrent_guesses_cannot_exceed_the_limit() {
+    // With production parameters, all guesses arrive before the first one has been checked.
+    let slow = Launch::new()
+        .env("LOGIN_LIMIT", "2")
+        .env("LOGIN_WINDOW_SECONDS", HOUR.to_string())
+        .env_default("PASSWORD_HASHING", "production")
+        .start();
+    expect_two_guesses_checked(&slow, &register(&slow, "alice").email, 4);
+    drop(slow);
+
     let (service, _) = start(2, HOUR);
     for round in 0..5 {
+        service.checkpoint();
         let user = register(&service, &format!("user{round}"));
-        service.note("The test sent the next 8 requests at the same moment.");
-        let responses = concurrently(8, |_| {
-            guess(&service, &user.email)
-                .about("from several clients")
-                .send()
-        });
-        let (checked, blocked): (Vec<_>, Vec<_>) = responses
-            .iter()
-            .partition(|response| response.status() == 401);
-        for response in blocked {
-            expect_blocked(response);
-        }
-        if checked.len() != 2 {
-            service
-                .fail("expected exactly 2 of 8 concurrent guesses to get 401 with LOGIN_LIMIT=2");
-        }
+        expect_two_guesses_checked(&service, &user.email, 8);
+        expect_two_guesses_checked(&service, &format!("not-{}", user.email), 8);
     }
 }
 
 #[test]
 fn the_window_starts_at_the_first_failure() {
     let (service, alice) = start(2, HOUR);
+    let bob = register(&service, "bob");
+    fail_logins(&service, &bob.email, 1);
+    log_in(&service, &bob).send().expect_status(200);
     let start = Instant::now();
     fail_logins(&service, &alice.email, 1);
     service.note("Wait for a second.");
@@ -403,6 +508,12 @@ fn the_window_starts_at_the_first_failure() {
         expect_blocked(&response) < HOUR,
         "expected Retry-After to count down from the first failure, not from the latest one",
     );
+
+    let start = Instant::now();
+    fail_logins(&service, &bob.email, 2);
+    let request =
+        log_in(&service, &bob).about("in a window that began a second after a successful login");
+    expect_time_left(&request.send(), HOUR, start);
 }
 
 #[test]
@@ -442,5 +553,22 @@ fn a_new_window_can_start_when_the_old_one_ends() {
         .send();
     if next_start.elapsed() < second * 9 / 10 {
         expect_blocked(&response);
+    }
+}
+
+#[test]
+fn the_end_of_a_window_clears_the_whole_count() {
+    let (service, alice) = start(2, 1);
+    let bob = register(&service, "bob");
+    fail_logins(&service, &alice.email, 2);
+    fail_logins(&service, &bob.email, 1);
+    service.note("Wait for the window to end.");
+    thread::sleep(Duration::from_millis(1500));
+    for user in [&alice, &bob] {
+        fail_logins(&service, &user.email, 1);
+        log_in(&service, user)
+            .about("after one failure in a new window")
+            .send()
+            .expect_status(200);
     }
 }

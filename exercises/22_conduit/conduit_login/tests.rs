@@ -1,7 +1,7 @@
 use blackbox::{Request, Response, Service, Value, json};
 use conduit_api::{
     Authenticate, ExpectError, current_user, email_of, login, register, register_with,
-    registration, user_fields, user_update, with, without,
+    registration, unique_user, user_fields, user_update, with, without,
 };
 
 /// Returns the public fields of a user who has just registered.
@@ -38,7 +38,7 @@ fn expect_working_token(service: &Service, response: &Response, fields: &Value, 
 
 #[test]
 fn a_token_identifies_its_user() {
-    let service = Service::start();
+    let service = Service::shared();
     let users = ["ada", "bob", "eve"].map(|username| register(&service, username));
     for user in &users {
         let request = current_user(&service, user).about(&format!("as {}", user.username));
@@ -54,8 +54,8 @@ fn a_token_identifies_its_user() {
 
 #[test]
 fn a_token_is_not_made_from_the_users_fields() {
-    let service = Service::start();
-    let fields = user_fields("augusta.ada.lovelace");
+    let service = Service::shared();
+    let fields = unique_user(&service, "augusta.ada.lovelace");
     let response = registration(&service, fields.clone())
         .send()
         .expect_status(201);
@@ -76,32 +76,97 @@ fn a_token_is_not_made_from_the_users_fields() {
 }
 
 #[test]
+fn a_token_cannot_be_guessed_from_the_previous_one() {
+    let service = Service::shared();
+    let [first, second] = ["ada1", "ada2"].map(|name| register(&service, name).token);
+    let pairs = first.bytes().zip(second.bytes());
+    if pairs.filter(|(a, b)| a != b).count() < 5 {
+        service.fail("expected unpredictable tokens, but two users got almost the same one");
+    }
+}
+
+#[test]
 fn login_returns_the_user_and_a_token() {
-    let service = Service::start();
+    let service = Service::shared();
     register(&service, "bob");
     let ada = register_with(
         &service,
-        with(user_fields("ada"), "password", "correct horse"),
+        with(unique_user(&service, "ada"), "password", "correct horse"),
     );
     let eve = register(&service, "Eve");
-    let response = expect_user(login(&service, &ada.email, &ada.password), &account("ada"));
-    expect_working_token(&service, &response, &account("ada"), "a login");
+    let response = expect_user(
+        login(&service, &ada.email, &ada.password),
+        &account(&ada.username),
+    );
+    expect_working_token(&service, &response, &account(&ada.username), "a login");
     let earlier = current_user(&service, &ada).about("with a token from before the login");
-    expect_user(earlier, &account("ada"));
-    for email in ["eve@example.com", "EVE@EXAMPLE.COM"] {
-        let request = login(&service, email, &eve.password);
+    expect_user(earlier, &account(&ada.username));
+    for email in [eve.email.to_lowercase(), eve.email.to_uppercase()] {
+        let request = login(&service, &email, &eve.password);
         expect_user(
             request.about("with the email in a different case"),
-            &account("Eve"),
+            &account(&eve.username),
         );
     }
 }
 
 #[test]
+fn every_token_stays_valid_after_many_logins() {
+    let service = Service::shared();
+    let ada = register(&service, "ada");
+    let expected = account(&ada.username);
+    let log_in = |_| expect_user(login(&service, &ada.email, &ada.password), &expected);
+    let responses: Vec<_> = (0..21).map(log_in).collect();
+    let update = user_update(
+        &service,
+        &ada,
+        json!({"password": "new password", "bio": "Hello"}),
+    );
+    let expected = with(expected, "bio", "Hello");
+    expect_user(
+        update.about("with a token from before many logins"),
+        &expected,
+    );
+    for response in responses {
+        expect_working_token(
+            &service,
+            &response,
+            &expected,
+            "an earlier login, after a change of password and bio",
+        );
+    }
+}
+
+#[test]
+fn a_password_is_kept_exactly_as_it_was_sent() {
+    let service = Service::shared();
+    let (first, second) = (" Pässwört 🔑 ", " Änother öne ");
+    let ada = register_with(
+        &service,
+        with(unique_user(&service, "ada"), "password", first),
+    );
+    let expect_exact = |password: &str| {
+        let attempt = |text: &str| {
+            login(&service, &ada.email, text)
+                .about(&format!("with {text:?} when the password is {password:?}"))
+        };
+        expect_user(attempt(password), &account(&ada.username));
+        for wrong in [password.trim(), &password.replace('ö', "ü")] {
+            attempt(wrong).send().expect_error(401, "credentials");
+        }
+    };
+    expect_exact(first);
+    user_update(&service, &ada, json!({"password": second}))
+        .send()
+        .expect_status(200);
+    expect_exact(second);
+}
+
+#[test]
 fn wrong_credentials_all_get_the_same_401() {
-    let service = Service::start();
+    let service = Service::shared();
     let (ada, bob) = (register(&service, "ada"), register(&service, "bob"));
-    let unknown = login(&service, "eve@example.com", &ada.password);
+    let unknown = login(&service, &email_of(&service.unique("eve")), &ada.password);
     let unknown = unknown.about("with an unknown email").send();
     unknown.expect_error(401, "credentials");
     for (password, about) in [
@@ -130,8 +195,8 @@ fn wrong_credentials_all_get_the_same_401() {
 
 #[test]
 fn a_malformed_login_is_422() {
-    let service = Service::start();
-    let valid = without(user_fields("ada"), "username");
+    let service = Service::shared();
+    let valid = without(unique_user(&service, "ada"), "username");
     let attempt =
         |body: Value, about: &str| service.post("/api/users/login").json(body).about(about);
     for field in ["email", "password"] {
@@ -145,10 +210,12 @@ fn a_malformed_login_is_422() {
             attempt(body, &about).send().expect_error(422, field);
         }
     }
-    login(&service, "ada@", "correct horse")
-        .about("with an invalid email")
-        .send()
-        .expect_error(422, "email");
+    for email in ["ada@", "ada", "a@b@c", " ada@example.com"] {
+        login(&service, email, "correct horse")
+            .about(&format!("with the email {email:?}"))
+            .send()
+            .expect_error(422, "email");
+    }
     let empty = attempt(json!({"user": {}}), "with an empty user object");
     empty.send().expect_errors(422, &["email", "password"]);
     attempt(valid, "with no user object")
@@ -164,7 +231,7 @@ fn a_malformed_login_is_422() {
 
 #[test]
 fn a_missing_or_invalid_token_is_401() {
-    let service = Service::start();
+    let service = Service::shared();
     let ada = register(&service, "ada");
     let update = service
         .put("/api/user")
@@ -188,6 +255,21 @@ fn a_missing_or_invalid_token_is_401() {
             ),
             (&ada.token, "with a token but no scheme"),
             (&format!("Basic {}", ada.token), "with the scheme Basic"),
+            (&format!("Bearer {}", ada.token), "with the scheme Bearer"),
+            (
+                &format!("Token{}", ada.token),
+                "with no space after the scheme",
+            ),
+            (&format!("Tokens {}", ada.token), "with the scheme Tokens"),
+            (
+                &format!("Token {} x", ada.token),
+                "with a word after the token",
+            ),
+            (
+                &format!("Token {}xxxx", ada.token),
+                "with characters added to the token",
+            ),
+            ("Token ünknöwn-0123456789", "with a token that isn't ASCII"),
         ] {
             let request = request.clone().header("Authorization", header);
             request.about(about).send().expect_error(401, "token");
@@ -200,20 +282,23 @@ fn a_missing_or_invalid_token_is_401() {
         .expect_error(401, "token");
     expect_user(
         current_user(&service, &ada).about("after unauthenticated updates"),
-        &account("ada"),
+        &account(&ada.username),
     );
 }
 
 #[test]
 fn an_update_changes_only_the_given_fields() {
-    let service = Service::start();
+    let service = Service::shared();
     let (bob, ada) = (register(&service, "bob"), register(&service, "ada"));
-    let mut expected = account("ada");
+    let countess = service.unique("Countess");
+    let mut expected = account(&ada.username);
     for (field, value) in [
         ("bio", "Hello"),
         ("image", "https://example.com/ada.png"),
-        ("username", "Countess"),
-        ("email", "Countess@example.com"),
+        ("username", &countess),
+        ("email", &email_of(&countess)),
+        ("bio", "  "),
+        ("image", " "),
         ("bio", " Grüße,\n\"Ada\" "),
     ] {
         expected[field] = value.into();
@@ -228,26 +313,33 @@ fn an_update_changes_only_the_given_fields() {
     }
     for (fields, about) in [
         (json!({}), "with no fields"),
-        (json!({"id": 1, "token": "x"}), "with unknown fields"),
+        (
+            json!({"id": 1, "token": "x", "password_hash": "x"}),
+            "with unknown fields",
+        ),
     ] {
         expect_user(user_update(&service, &ada, fields).about(about), &expected);
     }
-    let request = login(&service, "countess@example.com", &ada.password);
+    let request = login(&service, &email_of(&countess).to_lowercase(), &ada.password);
     expect_user(
         request.about("with the new email and the unchanged password"),
         &expected,
     );
     expect_user(
         current_user(&service, &bob).about("after another user's updates"),
-        &account("bob"),
+        &account(&bob.username),
     );
 }
 
 #[test]
 fn null_or_an_empty_string_resets_bio_and_image() {
-    let service = Service::start();
+    let service = Service::shared();
     let ada = register(&service, "ada");
-    let filled = with(with(account("ada"), "bio", "Hello"), "image", "ada.png");
+    let filled = with(
+        with(account(&ada.username), "bio", "Hello"),
+        "image",
+        "ada.png",
+    );
     for field in ["bio", "image"] {
         for value in [json!(null), json!("")] {
             let fill = user_update(&service, &ada, json!({"bio": "Hello", "image": "ada.png"}));
@@ -268,19 +360,20 @@ fn null_or_an_empty_string_resets_bio_and_image() {
 
 #[test]
 fn new_credentials_replace_the_old_ones() {
-    let service = Service::start();
+    let service = Service::shared();
     let ada = register(&service, "ada");
     let update = user_update(&service, &ada, json!({"password": "new password"}));
-    expect_user(update.about("with a new password"), &account("ada"));
+    expect_user(update.about("with a new password"), &account(&ada.username));
     let old = login(&service, &ada.email, &ada.password).about("with the old password");
     old.send().expect_error(401, "credentials");
     expect_user(
         login(&service, &ada.email, "new password").about("with the new password"),
-        &account("ada"),
+        &account(&ada.username),
     );
 
-    let expected = with(account("ada"), "email", "new@example.com");
-    let update = user_update(&service, &ada, json!({"email": "new@example.com"}));
+    let email = email_of(&service.unique("new"));
+    let expected = with(account(&ada.username), "email", email.as_str());
+    let update = user_update(&service, &ada, json!({"email": email.as_str()}));
     expect_user(
         update.about("with a token from before the password changed"),
         &expected,
@@ -291,14 +384,24 @@ fn new_credentials_replace_the_old_ones() {
 
 #[test]
 fn an_invalid_update_is_422_and_changes_nothing() {
-    let service = Service::start();
+    let service = Service::shared();
     let ada = register(&service, "ada");
-    let valid = with(with(user_fields("new"), "bio", "Hello"), "image", "new.png");
+    let valid = with(
+        with(unique_user(&service, "new"), "bio", "Hello"),
+        "image",
+        "new.png",
+    );
     for (field, values) in [
-        ("username", json!(["", null, 7, "ada lovelace"])),
-        ("email", json!(["", null, 7, "ada.example.com"])),
-        ("password", json!(["", null, 12345678, "pässwör"])),
-        ("bio", json!([7, ["Hello"]])),
+        (
+            "username",
+            json!(["", null, 7, "ada lovelace", "a".repeat(65)]),
+        ),
+        ("email", json!(["", null, 7, "ada.example.com", " a@b"])),
+        (
+            "password",
+            json!(["", null, 12345678, "pässwör", "        "]),
+        ),
+        ("bio", json!([7, ["Hello"], 0, []])),
         ("image", json!([false, {}])),
     ] {
         for value in values.as_array().unwrap() {
@@ -310,7 +413,7 @@ fn an_invalid_update_is_422_and_changes_nothing() {
         }
         let request =
             current_user(&service, &ada).about(&format!("after an update with an invalid {field}"));
-        expect_user(request, &account("ada"));
+        expect_user(request, &account(&ada.username));
     }
     let several = user_update(
         &service,
@@ -330,19 +433,19 @@ fn an_invalid_update_is_422_and_changes_nothing() {
         .send()
         .expect_error(422, "body");
     let request = login(&service, &ada.email, &ada.password).about("after rejected updates");
-    expect_user(request, &account("ada"));
+    expect_user(request, &account(&ada.username));
 }
 
 #[test]
 fn an_update_conflicts_only_with_other_users() {
-    let service = Service::start();
-    let [_, ada, _] = ["bob", "ada", "eve"].map(|username| register(&service, username));
-    let valid = with(user_fields("new"), "bio", "Hello");
+    let service = Service::shared();
+    let [bob, ada, eve] = ["bob", "ada", "eve"].map(|username| register(&service, username));
+    let valid = with(unique_user(&service, "new"), "bio", "Hello");
     for (field, value) in [
-        ("username", "bob"),
-        ("username", "EVE"),
-        ("email", "eve@example.com"),
-        ("email", "BOB@example.com"),
+        ("username", bob.username.as_str()),
+        ("username", &eve.username.to_uppercase()),
+        ("email", &eve.email),
+        ("email", &bob.email.to_uppercase()),
     ] {
         let update = user_update(&service, &ada, with(valid.clone(), field, value));
         update
@@ -350,45 +453,77 @@ fn an_update_conflicts_only_with_other_users() {
             .send()
             .expect_error(409, field);
     }
-    let both = user_update(&service, &ada, user_fields("eve"));
+    let both = user_update(&service, &ada, unique_user(&service, "eve"));
     both.about("with a taken username and email")
         .send()
         .expect_errors(409, &["username", "email"]);
+    for field in ["username", "email"] {
+        let taken = &account(&eve.username)[field];
+        for fields in [
+            json!({field: taken}),
+            with(account(&ada.username), field, taken.clone()),
+        ] {
+            user_update(&service, &ada, fields)
+                .about(&format!("with a taken {field} as the only change"))
+                .send()
+                .expect_error(409, field);
+        }
+    }
+    let invalid = user_update(&service, &ada, json!({"username": eve.username, "bio": 7}));
+    invalid
+        .about("with a taken username and an invalid bio")
+        .send()
+        .expect_error(422, "bio");
+    let expect_taken = |about| {
+        registration(&service, user_fields(&ada.username))
+            .about(about)
+            .send()
+            .expect_errors(409, &["username", "email"]);
+    };
+    expect_taken("with the username and email of a user whose updates were rejected");
+    registration(&service, valid)
+        .about("with the username and email from a rejected update")
+        .send()
+        .expect_status(201);
     let request = login(&service, &ada.email, &ada.password).about("after conflicting updates");
-    expect_user(request, &account("ada"));
+    expect_user(request, &account(&ada.username));
 
     for (username, about) in [
-        ("ada", "with one's own username and email"),
-        ("ADA", "with one's own username and email in uppercase"),
+        (&ada.username, "with one's own username and email"),
+        (
+            &ada.username.to_uppercase(),
+            "with one's own username and email in uppercase",
+        ),
     ] {
         expect_user(
             user_update(&service, &ada, account(username)).about(about),
             &account(username),
         );
     }
+    expect_taken("with the username and email of a user who changed their case");
 }
 
 #[test]
 fn a_token_follows_its_user_when_someone_takes_the_old_name() {
-    let service = Service::start();
-    let first = register(&service, "ada");
-    let rename = user_update(&service, &first, account("countess"));
+    let service = Service::shared();
+    let first = register(&service, "Ada");
+    let rename = user_update(&service, &first, account(&service.unique("countess")));
     expect_user(
         rename.about("with a new username and email"),
-        &account("countess"),
+        &account(&service.unique("countess")),
     );
-    let taken = registration(&service, user_fields("countess"))
+    let taken = registration(&service, unique_user(&service, "countess"))
         .about("with another user's new username and email");
     taken.send().expect_errors(409, &["username", "email"]);
-    let second = registration(&service, user_fields("ada"))
+    let second = registration(&service, unique_user(&service, "ada"))
         .about("with another user's old username and email");
     expect_working_token(
         &service,
         &second.send().expect_status(201),
-        &account("ada"),
+        &account(&service.unique("ada")),
         "a registration",
     );
     let request =
         current_user(&service, &first).about("with a token from before the username changed");
-    expect_user(request, &account("countess"));
+    expect_user(request, &account(&service.unique("countess")));
 }

@@ -1,9 +1,12 @@
 use std::collections::HashSet;
+use std::io::{Read, Write};
+use std::sync::mpsc;
 use std::time::Instant;
 
-use blackbox::{Response, Service, Value, concurrently, json};
+use blackbox::{Launch, Response, Service, Value, concurrently, json};
 use conduit_api::{
-    Authenticate, current_user, login, register, registration, user_fields, user_update, with,
+    Authenticate, current_user, login, register, registration, unique_user, user_fields,
+    user_update, with,
 };
 
 const FIELDS: [&str; 5] = ["request_id", "method", "path", "status", "duration_ms"];
@@ -97,7 +100,7 @@ fn settled_logs(service: &Service) -> Vec<String> {
 /// Sends requests with various outcomes, and returns each response with its method and path.
 #[track_caller]
 fn mixed_requests(service: &Service) -> Vec<(Response, &'static str, &'static str)> {
-    let ada = || Some(json!({"user": user_fields("ada")}));
+    let ada = || Some(json!({"user": unique_user(service, "ada")}));
     let mut responses = Vec::new();
     for (method, path, body, status) in [
         ("GET", "/health", None, 200),
@@ -119,6 +122,10 @@ fn mixed_requests(service: &Service) -> Vec<(Response, &'static str, &'static st
         }
         responses.push((request.send().expect_status(status), method, path));
     }
+    // A framework may respond to these by itself, with any status.
+    for (method, path) in [("DELETE", "/health"), ("PATCH", "/api/user")] {
+        responses.push((service.request(method, path).send(), method, path));
+    }
     responses
 }
 
@@ -135,7 +142,7 @@ fn expect_not_logged(service: &Service, secrets: &[(&str, &str)]) {
 
 #[test]
 fn every_response_has_a_request_id() {
-    let service = Service::start();
+    let service = Service::shared();
     for (response, ..) in mixed_requests(&service) {
         request_id(&response);
     }
@@ -158,8 +165,34 @@ fn request_ids_are_unique_even_across_restarts() {
 }
 
 #[test]
+fn requests_on_one_connection_get_different_ids() {
+    let service = Service::shared();
+    service.note("Send two requests on one connection: `curl -i 127.0.0.1:8080/health 127.0.0.1:8080/health`.");
+    let mut connection = service.connect().expect("the service refused a connection");
+    let request = "GET /health HTTP/1.1\r\nHost: localhost\r\n";
+    // The service may close the connection after its first response.
+    let mut responses = String::new();
+    write!(connection, "{request}\r\n")
+        .and_then(|()| connection.peek(&mut [0]))
+        .and_then(|_| write!(connection, "{request}Connection: close\r\n\r\n"))
+        .and_then(|()| connection.read_to_string(&mut responses))
+        .ok();
+    let ids: Vec<_> = responses
+        .split("HTTP/1.1 200")
+        .filter_map(|response| {
+            response
+                .lines()
+                .find(|line| line.to_lowercase().starts_with("x-request-id:"))
+        })
+        .collect();
+    if matches!(ids[..], [first, second] if first == second) {
+        service.fail("two requests on one connection got the same X-Request-Id");
+    }
+}
+
+#[test]
 fn every_request_is_logged_with_its_method_path_and_status() {
-    let service = Service::start();
+    let service = Service::shared();
     for (response, method, path) in mixed_requests(&service) {
         expect_logged(&service, &response, method, &[path]);
     }
@@ -167,7 +200,7 @@ fn every_request_is_logged_with_its_method_path_and_status() {
 
 #[test]
 fn a_request_has_exactly_one_request_line() {
-    let service = Service::start();
+    let service = Service::shared();
     let responses = mixed_requests(&service);
     for (response, ..) in &responses {
         wait_for_line(&service, response);
@@ -185,16 +218,18 @@ fn a_request_has_exactly_one_request_line() {
 
 #[test]
 fn the_logged_path_has_no_query_string() {
-    let service = Service::start();
-    let response = service.get("/api/user?from=menu").send().expect_status(401);
-    expect_logged(&service, &response, "GET", &["/api/user"]);
+    let service = Service::shared();
+    for path in ["/api/user?from=menu", "/api/user?next=/a?b"] {
+        let response = service.get(path).send().expect_status(401);
+        expect_logged(&service, &response, "GET", &["/api/user"]);
+    }
 }
 
 #[test]
 fn the_duration_is_a_number_of_milliseconds() {
-    let service = Service::start();
+    let service = Service::shared();
     for request in [
-        registration(&service, user_fields("ada")),
+        registration(&service, unique_user(&service, "ada")),
         service.get("/nowhere"),
     ] {
         let start = Instant::now();
@@ -214,12 +249,18 @@ fn the_duration_is_a_number_of_milliseconds() {
                 duration <= limit,
                 "the logged duration_ms is longer than the request took",
             );
+        // No registration takes less than three microseconds, but 0 may be the result of rounding.
+        let is_too_small = response.status() == 201 && duration > 0.0 && duration < 0.003;
+        response.expect(
+            !is_too_small,
+            "the logged duration_ms looks like a number of seconds",
+        );
     }
 }
 
 #[test]
 fn passwords_are_never_logged() {
-    let service = Service::start();
+    let service = Service::shared();
     let ada = register(&service, "ada");
     login(&service, &ada.email, &ada.password)
         .send()
@@ -231,7 +272,7 @@ fn passwords_are_never_logged() {
         .send()
         .expect_status(200);
     let invalid = with(
-        with(user_fields("bob"), "email", ""),
+        with(unique_user(&service, "bob"), "email", ""),
         "password",
         "rejected-secret",
     );
@@ -242,6 +283,22 @@ fn passwords_are_never_logged() {
         .body("application/json", truncated)
         .send()
         .expect_status(422);
+    let taken = with(user_fields(&ada.username), "password", "conflicting-secret");
+    registration(&service, taken).send().expect_status(409);
+    user_update(&service, &ada, json!({"password": "hunter2"}))
+        .send()
+        .expect_status(422);
+    login(&service, "nobody@example.com", "misdirected-secret")
+        .send()
+        .expect_status(401);
+    let unwrapped = json!({"password": "unwrapped-secret"});
+    for (path, status) in [("/api/users/login", 422), ("/api/login", 404)] {
+        service
+            .post(path)
+            .json(unwrapped.clone())
+            .send()
+            .expect_status(status);
+    }
     expect_not_logged(
         &service,
         &[
@@ -250,6 +307,19 @@ fn passwords_are_never_logged() {
             ("changed-secret", "the new password from an update"),
             ("rejected-secret", "the password of a rejected registration"),
             ("truncated-secret", "a password from a malformed body"),
+            (
+                "conflicting-secret",
+                "the password of a conflicting registration",
+            ),
+            ("hunter2", "a password that was too short"),
+            (
+                "misdirected-secret",
+                "the password of a login with an unknown email",
+            ),
+            (
+                "unwrapped-secret",
+                "a password from outside of a user object",
+            ),
         ],
     );
 }
@@ -269,11 +339,27 @@ fn tokens_and_the_secret_are_never_logged() {
         .header("Authorization", "Bearer token-with-another-scheme")
         .send()
         .expect_status(401);
+    let issued = login(&service, &ada.email, &ada.password)
+        .send()
+        .expect_status(200)
+        .capture("/user/token", "TOKEN");
+    service.get("/nowhere").by(&ada).send().expect_status(404);
+    for (name, value) in [
+        ("Authorization", ada.token.clone()),
+        ("authorization", format!("Token {}xxxx", ada.token)),
+    ] {
+        service
+            .get("/api/user")
+            .header(name, &value)
+            .send()
+            .expect_status(401);
+    }
     let secret = std::env::var("TOKEN_SECRET").expect("backlings sets TOKEN_SECRET");
     expect_not_logged(
         &service,
         &[
             (&ada.token, "a user's token"),
+            (&issued, "the token from a login"),
             ("not-a-valid-token", "a rejected token"),
             (
                 "token-with-another-scheme",
@@ -285,12 +371,35 @@ fn tokens_and_the_secret_are_never_logged() {
 }
 
 #[test]
+fn a_rejected_secret_is_not_printed() {
+    let (name, secret) = ("TOKEN_SECRET", "too-short-secret");
+    let (sender, lines) = mpsc::channel();
+    Launch::new()
+        .env(name, secret)
+        .on_log(move |line| sender.send(line.to_string()).unwrap_or_default())
+        .expect_config_error(name, "with a short TOKEN_SECRET");
+    assert!(
+        !lines.try_iter().any(|line| line.contains(secret)),
+        "starting with {name}={secret}: the error message contains the secret"
+    );
+}
+
+#[test]
 fn secrets_in_the_query_string_are_never_logged() {
-    let service = Service::start();
-    let response = service
-        .get("/api/user?token=query-token&password=query-secret")
-        .send();
-    wait_for_line(&service, &response);
+    let service = Service::shared();
+    for path in ["/api/user", "/health", "/nowhere"] {
+        for query in [
+            "token=query-token&password=query-secret",
+            "jwt=query-token&pw=query-secret",
+        ] {
+            for method in ["GET", "PATCH"] {
+                wait_for_line(
+                    &service,
+                    &service.request(method, &format!("{path}?{query}")).send(),
+                );
+            }
+        }
+    }
     expect_not_logged(
         &service,
         &[
@@ -302,7 +411,7 @@ fn secrets_in_the_query_string_are_never_logged() {
 
 #[test]
 fn a_path_cannot_break_the_line() {
-    let service = Service::start();
+    let service = Service::shared();
     for paths in [
         ["/a%0Ab", "/a\nb"],
         ["/a%22b%5C", "/a\"b\\"],
@@ -311,6 +420,9 @@ fn a_path_cannot_break_the_line() {
             "/a%22,%22status%22:200,%22b%22:%22",
         ],
         [r"/a\x", "/a%5Cx"],
+        ["/a%0D%09%1Bb", "/a\r\t\u{1b}b"],
+        ["/caf%C3%A9%F0%9F%A6%80", "/café🦀"],
+        ["/a%3Fb%25s", "/a?b%s"],
     ] {
         let response = service.get(paths[0]).send();
         // An HTTP library may reject an unescaped quote or backslash before the service sees it.
@@ -318,11 +430,30 @@ fn a_path_cannot_break_the_line() {
             expect_logged(&service, &response.expect_status(404), "GET", &paths);
         }
     }
+    let path = "/long".repeat(60);
+    expect_logged(&service, &service.get(&path).send(), "GET", &[&path]);
+}
+
+#[test]
+fn overlapping_requests_keep_their_own_ids_and_fields() {
+    let service = Service::shared();
+    let request = registration(&service, unique_user(&service, "ada"));
+    let pending = request
+        .about("while another request came and went")
+        .send_partly(20);
+    let quick = service.get("/nowhere").send();
+    let slow = pending.finish().expect_status(201);
+    slow.expect(
+        request_id(&slow) != request_id(&quick),
+        "two concurrent requests got the same X-Request-Id",
+    );
+    expect_logged(&service, &quick, "GET", &["/nowhere"]);
+    expect_logged(&service, &slow, "POST", &["/api/users"]);
 }
 
 #[test]
 fn concurrent_requests_each_get_their_own_line() {
-    let service = Service::start();
+    let service = Service::shared();
     service.note("The test sent 20 requests like this one, four at a time.");
     let batches = concurrently(4, |client| {
         let get = |_| (client, service.get(&format!("/client/{client}")).send());

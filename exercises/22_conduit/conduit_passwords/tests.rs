@@ -5,18 +5,20 @@ use base64::Engine;
 use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
 use blackbox::{Database, Launch, Service, Signal, json};
 use conduit_api::{
-    ExpectError, User, login, register, register_with, user_fields, user_update, with,
+    EnvDefault, ExpectError, User, login, register, register_with, registration, unique_user,
+    user_fields, user_update, with,
 };
 use md5::Md5;
 use sha1::Sha1;
 use sha2::{Digest, Sha256, Sha512};
 
 fn production() -> Launch {
-    Launch::new().env_remove("PASSWORD_HASHING")
+    Launch::new().env_default("PASSWORD_HASHING", "production")
 }
 
+/// The course sets `PASSWORD_HASHING=fast` by default.
 fn fast() -> Launch {
-    Launch::new().env("PASSWORD_HASHING", "fast")
+    Launch::new()
 }
 
 /// Returns the forms of `password` that must not be stored, each with a description.
@@ -75,9 +77,9 @@ fn dump(database: &Database) -> Vec<u8> {
     database.query(&sql).concat().join("\n").into()
 }
 
-/// Kills the service, and searches its data and its log for `password`, which `what` describes.
+/// Kills the service, and searches its data and its log for the passwords, each of which has a description.
 #[track_caller]
-fn expect_not_stored(service: &Service, user: &User, password: &str, what: &str) {
+fn expect_not_stored(service: &Service, user: &User, passwords: &[(&str, &str)]) {
     service.signal(Signal::Kill);
     // A later stage moves the data from DATA_DIR to PostgreSQL.
     let (storage, container, contents) = match service.database() {
@@ -97,15 +99,17 @@ fn expect_not_stored(service: &Service, user: &User, password: &str, what: &str)
         ));
     }
     let log = searchable(service.logs().join("\n").as_bytes());
-    for (form, bytes) in forbidden_forms(password) {
-        let needle = searchable(&bytes);
-        for (place, text) in [(container, &data), ("the log", &log)] {
-            if text.contains(&needle) {
-                service.note(&format!(
-                    "Then search {storage} and the log for \"{}\".",
-                    bytes.escape_ascii()
-                ));
-                service.fail(&format!("{place} contains {form}{what}"));
+    for (password, what) in passwords {
+        for (form, bytes) in forbidden_forms(password) {
+            let needle = searchable(&bytes);
+            for (place, text) in [(container, &data), ("the log", &log)] {
+                if text.contains(&needle) {
+                    service.note(&format!(
+                        "Then search {storage} and the log for \"{}\".",
+                        bytes.escape_ascii()
+                    ));
+                    service.fail(&format!("{place} contains {form}{what}"));
+                }
             }
         }
     }
@@ -127,76 +131,63 @@ fn expect_no_login(service: &Service, user: &User, password: &str, about: &str) 
         .expect_error(401, "credentials");
 }
 
-#[test]
-fn the_password_is_not_stored() {
-    let service = production().start();
+/// Sends passwords in every kind of request, and checks that none of them is stored or logged.
+fn expect_no_password_is_stored(service: &Service) {
     let ada = register_with(
-        &service,
+        service,
         with(user_fields("ada"), "password", "correct horse"),
     );
-    expect_not_stored(&service, &ada, &ada.password, "the password");
+    expect_login(service, &ada, &ada.password, "with the right password");
+    expect_no_login(service, &ada, "mistyped secret", "with a wrong password");
+    login(service, "nobody@example.com", "misdirected secret")
+        .about("with an unknown email")
+        .send()
+        .expect_error(401, "credentials");
+    registration(
+        service,
+        with(user_fields("ada"), "password", "rejected secret"),
+    )
+    .about("for the second time")
+    .send()
+    .expect_status(409);
+    // Changing Ada's password would overwrite the evidence.
+    let bob = register(service, "bob");
+    user_update(service, &bob, json!({"password": "battery staple"}))
+        .send()
+        .expect_status(200);
+    let eve = register(service, "eve");
+    expect_not_stored(
+        service,
+        &ada,
+        &[
+            (&eve.password, "the password"),
+            (&ada.password, "the password of a user who has logged in"),
+            ("battery staple", "the new password from an update"),
+            (&bob.password, "the old password from before an update"),
+            ("mistyped secret", "the password of a failed login"),
+            (
+                "misdirected secret",
+                "the password of a login with an unknown email",
+            ),
+            ("rejected secret", "the password of a rejected registration"),
+        ],
+    );
 }
 
 #[test]
-fn a_changed_password_is_not_stored() {
-    let service = production().start();
-    let ada = register(&service, "ada");
-    user_update(&service, &ada, json!({"password": "battery staple"}))
-        .send()
-        .expect_status(200);
-    expect_not_stored(
-        &service,
-        &ada,
-        "battery staple",
-        "the new password from an update",
-    );
+fn no_password_is_stored() {
+    expect_no_password_is_stored(&production().start());
 }
 
 #[test]
 fn fast_hashing_is_still_hashing() {
-    let service = fast().start();
-    let ada = register(&service, "ada");
-    expect_login(&service, &ada, &ada.password, "with the right password");
-    expect_not_stored(
-        &service,
-        &ada,
-        &ada.password,
-        "the password, with PASSWORD_HASHING=fast",
-    );
+    expect_no_password_is_stored(&fast().start());
 }
 
 #[test]
-fn a_wrong_password_is_not_stored() {
+fn passwords_work_after_updates_and_restarts_with_other_parameters() {
     let service = fast().start();
-    let ada = register(&service, "ada");
-    expect_no_login(&service, &ada, "mistyped secret", "with a wrong password");
-    expect_not_stored(
-        &service,
-        &ada,
-        "mistyped secret",
-        "the password of a failed login",
-    );
-}
-
-#[test]
-fn the_password_for_an_unknown_email_is_not_stored() {
-    let service = fast().start();
-    let ada = register(&service, "ada");
-    login(&service, "nobody@example.com", "misdirected secret")
-        .about("with an unknown email")
-        .send()
-        .expect_error(401, "credentials");
-    expect_not_stored(
-        &service,
-        &ada,
-        "misdirected secret",
-        "the password of a login with an unknown email",
-    );
-}
-
-#[test]
-fn a_changed_password_works_after_other_updates_and_a_restart() {
-    let service = fast().start();
+    let bob = register(&service, "bob");
     let ada = register(&service, "ada");
     user_update(&service, &ada, json!({"password": "battery staple"}))
         .send()
@@ -204,7 +195,13 @@ fn a_changed_password_works_after_other_updates_and_a_restart() {
     user_update(&service, &ada, json!({"username": "ada", "bio": "Hello"}))
         .send()
         .expect_status(200);
-    service.restart();
+    service.restart_with(production());
+    expect_login(
+        &service,
+        &bob,
+        &bob.password,
+        "after PASSWORD_HASHING=fast was removed",
+    );
     expect_login(
         &service,
         &ada,
@@ -217,16 +214,42 @@ fn a_changed_password_works_after_other_updates_and_a_restart() {
         &ada.password,
         "with the old password, after a restart",
     );
+
+    let eve = register(&service, "eve");
+    user_update(&service, &bob, json!({"password": "another secret"}))
+        .send()
+        .expect_status(200);
+    service.restart_with(fast());
+    for (user, password) in [
+        (&eve, eve.password.as_str()),
+        (&bob, "another secret"),
+        (&ada, "battery staple"),
+    ] {
+        expect_login(
+            &service,
+            user,
+            password,
+            "after PASSWORD_HASHING=fast was added",
+        );
+    }
 }
 
 #[test]
 fn every_character_of_a_long_password_counts() {
-    let service = fast().start();
-    for (username, filler, kind) in [("ada", "a", "ASCII"), ("bob", "é", "two-byte")] {
+    let service = Service::shared();
+    for (username, filler, kind) in [
+        ("ada", "a", "ASCII"),
+        ("bob", "é", "two-byte"),
+        ("eve", "🔑", "four-byte"),
+    ] {
         let password = filler.repeat(128);
         let user = register_with(
             &service,
-            with(user_fields(username), "password", password.as_str()),
+            with(
+                unique_user(&service, username),
+                "password",
+                password.as_str(),
+            ),
         );
         let about = format!("with a password of 128 {kind} characters");
         expect_login(&service, &user, &password, &about);
@@ -243,39 +266,40 @@ fn every_character_of_a_long_password_counts() {
             &filler.repeat(127),
             &format!("{about} whose last one is missing"),
         );
+        user_update(&service, &user, json!({"password": changed}))
+            .about(&about)
+            .send()
+            .expect_status(200);
+        expect_login(
+            &service,
+            &user,
+            &changed,
+            &format!("{about} from an update"),
+        );
+        expect_no_login(
+            &service,
+            &user,
+            &password,
+            &format!("{about} whose last one has since changed"),
+        );
     }
 }
 
 #[test]
-fn a_fast_hash_still_works_with_production_parameters() {
-    let service = fast().start();
+fn a_password_that_looks_like_a_hash_is_still_a_password() {
+    let service = Service::shared();
     let ada = register(&service, "ada");
-    service.restart_with(production());
-    expect_login(
-        &service,
-        &ada,
-        &ada.password,
-        "after PASSWORD_HASHING=fast was removed",
-    );
-}
-
-#[test]
-fn a_production_hash_still_works_with_fast_parameters() {
-    let service = production().start();
-    let ada = register(&service, "ada");
-    service.restart_with(fast());
-    expect_login(
-        &service,
-        &ada,
-        &ada.password,
-        "after PASSWORD_HASHING=fast was added",
-    );
-}
-
-#[test]
-fn production_hashing_tells_right_from_wrong() {
-    let service = production().start();
-    let ada = register(&service, "ada");
-    expect_login(&service, &ada, &ada.password, "with the right password");
-    expect_no_login(&service, &ada, "wrong password", "with a wrong password");
+    for password in [
+        "$argon2id$v=19$m=8,t=1,p=1$c2FsdHNhbHQ$aGFzaGhhc2hoYXNo",
+        "$2b$04$salt",
+        "scrypt$2$8$1$00$00",
+        "pbkdf2_sha256$1$00$00",
+    ] {
+        let about = format!("with the password {password}");
+        user_update(&service, &ada, json!({"password": password}))
+            .about(&about)
+            .send()
+            .expect_status(200);
+        expect_login(&service, &ada, password, &about);
+    }
 }

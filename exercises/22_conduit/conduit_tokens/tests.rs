@@ -2,10 +2,10 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use blackbox::{Launch, Request, Response, Service, Value, json};
+use blackbox::{Launch, PATIENCE, Request, Response, Service, Value, json, poll};
 use conduit_api::{
-    Authenticate, ExpectError, email_of, login, password_of, registration, user_fields, with,
-    without,
+    Authenticate, EnvDefault, ExpectError, dotenv_sets, email_of, login, password_of,
+    registration, unique_user, with, without,
 };
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::{Sha256, Sha512};
@@ -85,7 +85,7 @@ impl Token {
     #[track_caller]
     fn register(service: &Service, username: &str) -> Self {
         Self::from_response(
-            registration(service, user_fields(username))
+            registration(service, unique_user(service, username))
                 .send()
                 .expect_status(201),
         )
@@ -93,7 +93,8 @@ impl Token {
 
     #[track_caller]
     fn login(service: &Service, username: &str) -> Self {
-        let request = login(service, &email_of(username), &password_of(username));
+        let username = service.unique(username);
+        let request = login(service, &email_of(&username), &password_of(&username));
         Self::from_response(request.send().expect_status(200))
     }
 
@@ -135,7 +136,7 @@ fn present<'a>(service: &'a Service, token: &str, about: &str) -> Request<'a> {
 #[track_caller]
 fn expect_accepted(service: &Service, token: &str, username: &str, about: &str) {
     let response = present(service, token, about).send().expect_status(200);
-    response.expect_json("/user/username", username);
+    response.expect_json("/user/username", service.unique(username));
 }
 
 #[track_caller]
@@ -157,7 +158,7 @@ fn register_for_signing(service: &Service, username: &str) -> Token {
 
 #[test]
 fn tokens_are_jwts_signed_with_hs256() {
-    let service = Service::start();
+    let service = Service::shared();
     for token in [
         Token::register(&service, "ada"),
         Token::login(&service, "ada"),
@@ -169,7 +170,7 @@ fn tokens_are_jwts_signed_with_hs256() {
         token.expect_signed_with(&secret());
         let contents = format!("{} {}", token.header, token.claims);
         token.response.expect(
-            !contents.contains(&password_of("ada")),
+            !contents.contains(&password_of(&service.unique("ada"))),
             "the token contains the password",
         );
     }
@@ -198,7 +199,7 @@ fn the_key_is_the_bytes_of_token_secret() {
 
 #[test]
 fn sub_is_a_permanent_id() {
-    let service = Service::start();
+    let service = Service::shared();
     let first = Token::register(&service, "ada");
     first.response.expect(
         first.claims["sub"].is_string(),
@@ -206,7 +207,7 @@ fn sub_is_a_permanent_id() {
     );
     let rename = service.put("/api/user").token(&first.text);
     rename
-        .json(json!({"user": user_fields("countess")}))
+        .json(json!({"user": unique_user(&service, "countess")}))
         .send()
         .expect_status(200);
     let renamed = Token::login(&service, "countess");
@@ -223,7 +224,9 @@ fn sub_is_a_permanent_id() {
 
 #[test]
 fn tokens_expire_after_a_day_by_default() {
-    let service = Launch::new().env_remove("TOKEN_TTL_SECONDS").start();
+    let service = Launch::new()
+        .env_default("TOKEN_TTL_SECONDS", "86400")
+        .shared();
     let before = now();
     Token::register(&service, "ada").expect_lifetime(before, 86400);
     Token::login(&service, "ada").expect_lifetime(before, 86400);
@@ -231,19 +234,24 @@ fn tokens_expire_after_a_day_by_default() {
 
 #[test]
 fn token_ttl_seconds_sets_the_lifetime() {
+    // HMAC hashes a key of more than 64 bytes first.
+    let secret = "0123456789".repeat(10);
     for seconds in [1, 2_592_000] {
         let service = Launch::new()
             .env("TOKEN_TTL_SECONDS", seconds.to_string())
+            .env("TOKEN_SECRET", &secret)
             .start();
         let before = now();
         Token::register(&service, "ada").expect_lifetime(before, seconds);
-        Token::login(&service, "ada").expect_lifetime(before, seconds);
+        let token = Token::login(&service, "ada");
+        token.expect_lifetime(before, seconds);
+        token.expect_signed_with(&secret);
     }
 }
 
 #[test]
 fn any_correctly_signed_token_is_accepted() {
-    let service = Service::start();
+    let service = Service::shared();
     let (ada, bob) = (
         Token::register(&service, "ada"),
         register_for_signing(&service, "bob"),
@@ -279,11 +287,26 @@ fn any_correctly_signed_token_is_accepted() {
         "ada",
         "with a token whose header only has alg",
     );
+    let header = URL_SAFE_NO_PAD.encode(r#"{ "typ": "JWT", "alg" : "HS256" }"#);
+    let token = signed(&format!("{header}.{}", encode(&minimal)), &secret());
+    expect_accepted(
+        &service,
+        &token,
+        "ada",
+        "with a token whose header has spaces",
+    );
+    let token = sign(&with(minimal, "exp", 4_300_000_000_u64));
+    expect_accepted(
+        &service,
+        &token,
+        "ada",
+        "with a token that expires in the year 2106",
+    );
 }
 
 #[test]
 fn an_altered_or_wrongly_signed_token_is_rejected() {
-    let service = Service::start();
+    let service = Service::shared();
     let (bob, ada) = (
         Token::register(&service, "bob"),
         register_for_signing(&service, "ada"),
@@ -291,6 +314,13 @@ fn an_altered_or_wrongly_signed_token_is_rejected() {
     let (message, signature) = ada.parts();
     let header = message.split('.').next().unwrap();
     let extended = encode(&with(ada.claims.clone(), "exp", now() + 999_999));
+    // A service may remember the tokens that it has verified.
+    expect_accepted(
+        &service,
+        &ada.text,
+        "ada",
+        "with a token that the service issued",
+    );
     for (token, about) in [
         (
             format!("{}.{signature}", bob.parts().0),
@@ -305,6 +335,14 @@ fn an_altered_or_wrongly_signed_token_is_rejected() {
             "with a token that was signed with another key",
         ),
         (format!("{message}."), "with an empty signature"),
+        (
+            format!("{message}.{}", signature.to_lowercase()),
+            "with the signature in lowercase",
+        ),
+        (
+            format!("{message}.{signature}AAAA"),
+            "with a lengthened signature",
+        ),
         (
             format!("{message}.{}", signature.get(..20).unwrap_or_default()),
             "with a shortened signature",
@@ -322,7 +360,7 @@ fn an_altered_or_wrongly_signed_token_is_rejected() {
 
 #[test]
 fn only_hs256_is_accepted() {
-    let service = Service::start();
+    let service = Service::shared();
     let claims = register_for_signing(&service, "ada").claims;
     let (none, hs512) = (unsigned("none", &claims), unsigned("HS512", &claims));
     expect_rejected(
@@ -337,11 +375,29 @@ fn only_hs256_is_accepted() {
     );
     let token = format!("{hs512}.{}", signature::<Hmac<Sha512>>(&hs512, &secret()));
     expect_rejected(&service, &token, "with a token that was signed with HS512");
+    for header in [
+        json!({"alg": "hs256"}),
+        json!({"alg": "HS384"}),
+        json!({"alg": "RS256"}),
+        json!({"alg": null}),
+        json!({"typ": "JWT"}),
+        json!(["HS256"]),
+    ] {
+        let token = signed(
+            &format!("{}.{}", encode(&header), encode(&claims)),
+            &secret(),
+        );
+        expect_rejected(
+            &service,
+            &token,
+            &format!("with the header {header} and an HS256 signature"),
+        );
+    }
 }
 
 #[test]
 fn a_token_needs_an_exp_in_the_future() {
-    let service = Service::start();
+    let service = Service::shared();
     let claims = register_for_signing(&service, "ada").claims;
     for (exp, about) in [
         (json!(now() - 3600), "with a token that expired an hour ago"),
@@ -349,6 +405,8 @@ fn a_token_needs_an_exp_in_the_future() {
             json!(now() - 2),
             "with a token that expired two seconds ago",
         ),
+        (json!(now() - 1), "with a token that expired a second ago"),
+        (json!(-1), "with a token whose exp is negative"),
         (json!(0), "with a token whose exp is 0"),
         (json!(null), "with a token whose exp is null"),
         (json!("never"), "with a token whose exp isn't a number"),
@@ -370,10 +428,41 @@ fn a_token_needs_an_exp_in_the_future() {
 }
 
 #[test]
+fn a_token_expires_while_in_use_and_a_login_gets_a_new_one() {
+    let service = Launch::new()
+        .env_default("TOKEN_TTL_SECONDS", "86400")
+        .shared();
+    let claims = register_for_signing(&service, "ada").claims;
+    let exp = now() + 1;
+    let token = sign(&with(claims, "exp", exp));
+    let response = present(&service, &token, "with a token that is about to expire").send();
+    if now() < exp {
+        response.expect_status(200);
+    }
+    service.note("Wait until the token has expired.");
+    poll(PATIENCE, || (now() > exp).then_some(()));
+    expect_rejected(
+        &service,
+        &token,
+        "with a token that has expired since its last use",
+    );
+    let before = now();
+    Token::login(&service, "ada").expect_lifetime(before, 86400);
+}
+
+#[test]
 fn a_malformed_token_or_an_unknown_sub_is_rejected() {
-    let service = Service::start();
+    let service = Service::shared();
     let ada = register_for_signing(&service, "ada");
-    for sub in ["987654321", "nobody", ""] {
+    for sub in [
+        "987654321",
+        "nobody",
+        "",
+        "-1",
+        "²",
+        "99999999999999999999",
+        &service.unique("ada"),
+    ] {
         let token = sign(&with(ada.claims.clone(), "sub", sub));
         expect_rejected(&service, &token, &format!("with the unknown sub {sub:?}"));
     }
@@ -388,6 +477,18 @@ fn a_malformed_token_or_an_unknown_sub_is_rejected() {
         (
             format!("{}.e30", ada.text),
             "with a token that has four parts",
+        ),
+        (
+            sign(&with(ada.claims.clone(), "sub", Value::Null)),
+            "with a token whose sub is null",
+        ),
+        (
+            sign(&with(ada.claims.clone(), "sub", json!([]))),
+            "with a token whose sub is an array",
+        ),
+        (
+            format!("{}.é", ada.parts().0),
+            "with a signature that isn't ASCII",
         ),
         ("a.b.c".into(), "with the token a.b.c"),
         ("%%.%%.%%".into(), "with a token that isn't base64url"),
@@ -404,9 +505,11 @@ fn a_malformed_token_or_an_unknown_sub_is_rejected() {
 #[test]
 fn a_missing_or_short_secret_is_a_configuration_error() {
     let name = "TOKEN_SECRET";
-    Launch::new()
-        .env_remove(name)
-        .expect_config_error(name, "without TOKEN_SECRET");
+    if !dotenv_sets(name) {
+        Launch::new()
+            .env_remove(name)
+            .expect_config_error(name, "without TOKEN_SECRET");
+    }
     for secret in ["", "hunter2", &"x".repeat(31)] {
         let about = format!("with a TOKEN_SECRET of {} bytes", secret.len());
         Launch::new()
