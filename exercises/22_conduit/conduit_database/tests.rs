@@ -97,9 +97,17 @@ fn users_keep_their_logins_names_and_tokens_across_restarts() {
 }
 
 #[test]
-fn updates_survive_a_restart() {
+fn updates_survive_a_restart_even_with_quotes_and_sql() {
     let service = Service::start();
     let (ada, bob) = (register(&service, "ada"), register(&service, "bob"));
+    let fields =
+        json!({"username": "eve", "email": "o'hara@example.com", "password": "it's a \"secret\""});
+    let eve = register_with(&service, fields);
+    let (bio, image) = ("'; DROP TABLE users; --", "a\"b\\c ?1 %s 🦀");
+    user_update(&service, &eve, json!({"bio": bio, "image": image}))
+        .about("with quotes in the bio and the image")
+        .send()
+        .expect_status(200);
     let changes = with(
         with(user_fields("Countess"), "bio", "Hello"),
         "image",
@@ -134,6 +142,13 @@ fn updates_survive_a_restart() {
         .about("with another user's old username and email, after a restart")
         .send()
         .expect_status(201);
+    login(&service, &eve.email, &eve.password)
+        .about("with quotes in the email and the password, after a restart")
+        .send()
+        .expect_status(200)
+        .expect_json("/user/email", eve.email.as_str())
+        .expect_json("/user/bio", bio)
+        .expect_json("/user/image", image);
 }
 
 #[test]
@@ -178,28 +193,6 @@ fn the_first_start_sets_up_the_database() {
         &ada,
         "after a restart on a DATA_DIR that the service created",
     );
-}
-
-#[test]
-fn quotes_and_sql_are_just_text() {
-    let service = Service::start();
-    let fields =
-        json!({"username": "ada", "email": "o'hara@example.com", "password": "it's a \"secret\""});
-    let ada = register_with(&service, fields);
-    let (bio, image) = ("'; DROP TABLE users; --", "a\"b\\c ?1 %s 🦀");
-    let update = user_update(&service, &ada, json!({"bio": bio, "image": image}));
-    update
-        .about("with quotes in the bio and the image")
-        .send()
-        .expect_status(200);
-    service.restart();
-    login(&service, &ada.email, &ada.password)
-        .about("with quotes in the email and the password, after a restart")
-        .send()
-        .expect_status(200)
-        .expect_json("/user/email", ada.email.as_str())
-        .expect_json("/user/bio", bio)
-        .expect_json("/user/image", image);
 }
 
 #[test]

@@ -262,6 +262,9 @@ fn a_body_over_the_limit_is_413_on_every_endpoint() {
 
 #[test]
 fn the_default_limit_is_checked_before_the_body_arrives() {
+    let service = Launch::new()
+        .env_default("MAX_BODY_BYTES", "1048576")
+        .shared();
     // A service without any limit fails here at once, instead of waiting for a body below.
     let small = Launch::new().env("MAX_BODY_BYTES", "1").start();
     registration(&small, user_fields("alice"))
@@ -270,9 +273,6 @@ fn the_default_limit_is_checked_before_the_body_arrives() {
         .expect_error(413, "body");
     drop(small);
 
-    let service = Launch::new()
-        .env_default("MAX_BODY_BYTES", "1048576")
-        .start();
     for length in ["1048577", "2000000", "4294967297"] {
         let request = service
             .post("/api/users")
@@ -285,18 +285,18 @@ fn the_default_limit_is_checked_before_the_body_arrives() {
             .send()
             .expect_error(413, "body");
     }
-    let fill = |username, bytes| {
-        let body = padded(json!({"user": user_fields(username)}), bytes);
+    let fill = |service: &Service, bytes| {
+        let body = padded(json!({"user": unique_user(service, "alice")}), bytes);
         let request = service.post("/api/users").body("application/json", body);
         request
             .about(&format!("with a body of {bytes} bytes, which is the limit"))
             .send()
             .expect_status(201);
     };
-    fill("alice", 1_048_576);
+    fill(&service, 1_048_576);
     // A higher limit has to replace any limit that the framework has of its own.
-    service.restart_with(Launch::new().env("MAX_BODY_BYTES", "2200000"));
-    fill("bob", 2_200_000);
+    let large = Launch::new().env("MAX_BODY_BYTES", "2200000").start();
+    fill(&large, 2_200_000);
 }
 
 #[test]
@@ -470,16 +470,18 @@ fn expect_two_guesses_checked(service: &Service, email: &str, clients: usize) {
 }
 
 #[test]
-fn concurrent_guesses_cannot_exceed_the_limit() {
+fn a_slow_hash_does_not_let_more_guesses_through() {
     // With production parameters, all guesses arrive before the first one has been checked.
-    let slow = Launch::new()
+    let service = Launch::new()
         .env("LOGIN_LIMIT", "2")
         .env("LOGIN_WINDOW_SECONDS", HOUR.to_string())
         .env_default("PASSWORD_HASHING", "production")
         .start();
-    expect_two_guesses_checked(&slow, &register(&slow, "alice").email, 4);
-    drop(slow);
+    expect_two_guesses_checked(&service, &register(&service, "alice").email, 4);
+}
 
+#[test]
+fn concurrent_guesses_cannot_exceed_the_limit() {
     let (service, _) = start(2, HOUR);
     for round in 0..5 {
         service.checkpoint();

@@ -1,9 +1,12 @@
-use std::io::{ErrorKind, Read, Write};
+use std::io::{BufRead, BufReader, ErrorKind, Read, Write};
+use std::net::TcpStream;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Launch, Pending, Service, Signal};
-use conduit_api::{email_of, login, password_of, registration, user_fields};
+use blackbox::{Launch, Pending, Request, Service, Signal, json};
+use conduit_api::{
+    EnvDefault, email_of, login, password_of, register, registration, user_fields, user_update,
+};
 
 /// The time allowed for anything that should happen right away.
 const PROMPTLY: Duration = Duration::from_secs(5);
@@ -28,15 +31,42 @@ fn send(service: &Service, signal: Signal) {
 /// Starts a registration, and holds back the end of its body.
 #[track_caller]
 fn begin_registration<'a>(service: &'a Service, username: &str) -> Pending<'a> {
-    let request = registration(service, user_fields(username));
+    begin(service, registration(service, user_fields(username)), 20)
+}
+
+/// Sends a request's headers and the first `body_bytes` bytes of its body.
+#[track_caller]
+fn begin<'a>(service: &Service, request: Request<'a>, body_bytes: usize) -> Pending<'a> {
     let pending = request
         .about("in flight during the shutdown")
-        .send_partly(20);
-    // These round trips give the service time to pass the request to its handler.
+        .send_partly(body_bytes);
+    settle(service);
+    pending
+}
+
+/// Gives the service time to pass a request that has just arrived to its handler.
+#[track_caller]
+fn settle(service: &Service) {
     for _ in 0..3 {
         service.get("/health").send().expect_status(200);
     }
-    pending
+}
+
+/// Returns what arrives up to the first `}` of a JSON body, or until the connection fails.
+fn read_response(connection: &TcpStream) -> String {
+    let mut response = Vec::new();
+    BufReader::new(connection)
+        .read_until(b'}', &mut response)
+        .ok();
+    String::from_utf8_lossy(&response).into()
+}
+
+fn is_closed(mut connection: &TcpStream) -> bool {
+    let rest = connection
+        .set_nonblocking(true)
+        .and_then(|()| connection.read_to_end(&mut Vec::new()));
+    connection.set_nonblocking(false).ok();
+    !rest.is_err_and(|error| error.kind() == ErrorKind::WouldBlock)
 }
 
 #[track_caller]
@@ -62,31 +92,18 @@ fn expect_refused(service: &Service) {
     }
 }
 
-#[track_caller]
-fn expect_clean_exit(service: &Service, about: &str) {
-    let outcome = match service.wait_for_exit(PROMPTLY).map(|status| status.code()) {
-        Some(Some(0)) => return,
-        Some(Some(code)) => format!("got status {code}"),
-        Some(None) => "but the signal killed it".into(),
-        None => "but it's still running".into(),
-    };
-    service.fail(&format!(
-        "{about}: expected the service to exit with status 0, {outcome}"
-    ));
-}
-
 #[test]
 fn an_idle_service_exits_on_sigterm() {
     let service = start();
     send(&service, Signal::Term);
-    expect_clean_exit(&service, "after SIGTERM");
+    service.expect_clean_exit(PROMPTLY, "after SIGTERM");
 }
 
 #[test]
 fn an_idle_service_exits_on_sigint() {
     let service = start();
     send(&service, Signal::Int);
-    expect_clean_exit(&service, "after SIGINT");
+    service.expect_clean_exit(PROMPTLY, "after SIGINT");
 }
 
 #[test]
@@ -100,18 +117,31 @@ fn finished_requests_do_not_delay_the_exit() {
         .expect_status(409);
     service.get("/api/user").send().expect_status(401);
     service.get("/nowhere").send().expect_status(404);
+    service
+        .post("/api/users")
+        .body("application/json", "{")
+        .send()
+        .expect_status(422);
+    drop(begin_registration(&service, "bob"));
+    service.note("The client of that unfinished request then closed its connection.");
     send(&service, Signal::Term);
-    expect_clean_exit(&service, "after a few requests and SIGTERM");
+    service.expect_clean_exit(
+        PROMPTLY,
+        "after a few requests, one that its client abandoned, and SIGTERM",
+    );
 }
 
 #[test]
 fn a_request_in_flight_finishes_after_sigterm() {
-    let service = Launch::new().env_remove(GRACE).start();
+    let service = Launch::new().env_default(GRACE, "10").start();
     let pending = begin_registration(&service, "ada");
     send(&service, Signal::Term);
     expect_refused(&service);
+    if service.wait_for_exit(Duration::from_millis(1200)).is_some() {
+        service.fail("the service exited with a request in flight, long before the default grace period was over");
+    }
     expect_registered(pending, "ada");
-    expect_clean_exit(&service, "after the last request finished");
+    service.expect_clean_exit(PROMPTLY, "after the last request finished");
     service.restart();
     let request = login(&service, &email_of("ada"), &password_of("ada"));
     request
@@ -127,22 +157,36 @@ fn a_request_in_flight_finishes_after_sigint() {
     send(&service, Signal::Int);
     expect_refused(&service);
     expect_registered(pending, "ada");
-    expect_clean_exit(&service, "after the last request finished");
+    service.expect_clean_exit(PROMPTLY, "after the last request finished");
 }
 
 #[test]
 fn the_service_waits_for_every_request_in_flight() {
     let service = start();
+    let update = user_update(
+        &service,
+        &register(&service, "joe"),
+        json!({"bio": "Hello"}),
+    );
+    let update = update.header("Connection", "keep-alive");
+    let update = begin(&service, update, 0);
     let [ada, bob, eve] = ["ada", "bob", "eve"].map(|name| begin_registration(&service, name));
     send(&service, Signal::Term);
     expect_refused(&service);
     expect_registered(bob, "bob");
     expect_registered(eve, "eve");
     if service.wait_for_exit(Duration::from_millis(100)).is_some() {
-        service.fail("the service exited while one of three requests was still in flight");
+        service.fail("the service exited while two of four requests were still in flight");
     }
     expect_registered(ada, "ada");
-    expect_clean_exit(&service, "after the last request finished");
+    if service.wait_for_exit(Duration::from_millis(100)).is_some() {
+        service.fail("the service exited while it had the headers of a PUT request, but none of its body yet");
+    }
+    update
+        .finish()
+        .expect_status(200)
+        .expect_json("/user/bio", "Hello");
+    service.expect_clean_exit(PROMPTLY, "after the last request finished");
 }
 
 #[test]
@@ -159,23 +203,56 @@ fn an_idle_keep_alive_connection_does_not_delay_the_exit() {
     );
     service.note("The test sent GET /health and kept the connection open, which curl cannot do.");
     send(&service, Signal::Term);
-    expect_clean_exit(
-        &service,
+    service.expect_clean_exit(
+        PROMPTLY,
         "after SIGTERM, with an idle keep-alive connection",
+    );
+}
+
+#[test]
+fn a_request_on_a_reused_connection_finishes() {
+    let service = start();
+    service.note("The test sent GET /health and then part of a registration on one connection, which it never closed. curl cannot do that.");
+    let body = json!({"user": user_fields("ada")}).to_string();
+    let head = format!(
+        "POST /api/users HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n",
+        body.len()
+    );
+    let mut connection = service.connect().expect("the service refused a connection");
+    connection
+        .write_all(b"GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n")
+        .ok();
+    read_response(&connection);
+    connection.write_all(head.as_bytes()).ok();
+    settle(&service);
+    if is_closed(&connection) {
+        // A service doesn't have to reuse connections.
+        return;
+    }
+    send(&service, Signal::Term);
+    expect_refused(&service);
+    connection.write_all(body.as_bytes()).ok();
+    if !read_response(&connection).contains("HTTP/1.1 201") {
+        service.fail("POST /api/users in flight on a reused connection: expected status 201");
+    }
+    service.expect_clean_exit(
+        PROMPTLY,
+        "after the last request finished on a keep-alive connection",
     );
 }
 
 #[test]
 fn a_stalled_request_is_abandoned_after_the_grace_period() {
     let service = Launch::new().env(GRACE, "1").start();
-    let _stalled = begin_registration(&service, "ada");
+    // The grace period is for all of them together.
+    let _stalled = ["ada"; 8].map(|name| begin_registration(&service, name));
     // Some uptime tells a timer that starts at the signal from one that starts with the process.
     if service.wait_for_exit(Duration::from_millis(200)).is_some() {
         service.fail("the service exited before it got a signal");
     }
     let signaled = Instant::now();
     send(&service, Signal::Term);
-    let about = "with a stalled request and SHUTDOWN_GRACE_SECONDS=1";
+    let about = "with stalled requests and SHUTDOWN_GRACE_SECONDS=1";
     if service
         .wait_for_exit(Duration::from_secs(1) + PROMPTLY)
         .is_none()

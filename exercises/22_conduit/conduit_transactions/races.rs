@@ -4,7 +4,7 @@ use std::array;
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
-use blackbox::{Request, Response, Service, Value, json};
+use blackbox::{Database, Request, Response, Service, Value, json};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, new_article, register,
     registration, unique_user, user_update, with,
@@ -22,7 +22,9 @@ const ROUNDS: usize = 4;
 /// fewer, because its windows are longer.
 fn many_rounds() -> impl Iterator<Item = usize> {
     let start = Instant::now();
-    (0..100).take_while(move |&round| round < 20 || start.elapsed() < Duration::from_secs(1))
+    // With a database server, the window is a whole round trip.
+    let rounds = if Database::is_provided() { ROUNDS } else { 100 };
+    (0..rounds).take_while(move |&round| round < 20 || start.elapsed() < Duration::from_secs(1))
 }
 
 /// Sends `request(0)` to `request(CLIENTS - 1)` at the same moment.

@@ -1,6 +1,6 @@
 //! The project's `.env` file, from which a service may fill in the variables that a test leaves unset.
 
-use std::fs;
+use std::{env, fs};
 
 use blackbox::{Launch, project_dir};
 
@@ -11,8 +11,8 @@ pub fn dotenv_sets(name: &str) -> bool {
 
 /// Gives a variable its default value.
 pub trait EnvDefault {
-    /// Removes the variable, so that the service has to supply `default` itself. If `.env` would
-    /// supply a value instead, this sets the variable to `default`.
+    /// Keeps the service from inheriting the variable, so that it has to supply `default` itself. If
+    /// `.env` would supply a value instead, this sets the variable to `default`.
     #[must_use]
     fn env_default(self, name: &str, default: &str) -> Self;
 }
@@ -21,8 +21,11 @@ impl EnvDefault for Launch {
     fn env_default(self, name: &str, default: &str) -> Self {
         if dotenv_sets(name) {
             self.env(name, default)
-        } else {
+        } else if env::var_os(name).is_some() {
             self.env_remove(name)
+        } else {
+            // An unchanged configuration can use the shared service.
+            self
         }
     }
 }
