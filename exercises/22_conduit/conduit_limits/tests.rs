@@ -451,9 +451,6 @@ fn a_successful_login_clears_the_count() {
 /// Sends wrong passwords at the same moment to a service with `LOGIN_LIMIT=2`.
 #[track_caller]
 fn expect_two_guesses_checked(service: &Service, email: &str, clients: usize) {
-    service.note(&format!(
-        "The test sent the next {clients} requests at the same moment."
-    ));
     let responses = Request::send_together(vec![
         guess(service, email).about("from several clients");
         clients

@@ -34,13 +34,10 @@ fn race<'a>(
     request: impl Fn(usize) -> Request<'a>,
 ) -> Vec<Response> {
     service.checkpoint();
-    service.note(&format!(
-        "The test sent the next {CLIENTS} requests at the same moment."
-    ));
     Request::send_together(
         (0..CLIENTS)
             .map(|client| request(client).about(about))
-            .collect::<Vec<_>>(),
+            .collect(),
     )
 }
 

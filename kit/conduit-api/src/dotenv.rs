@@ -1,12 +1,15 @@
 //! The project's `.env` file, from which a service may fill in the variables that a test leaves unset.
 
-use std::{env, fs};
+use std::env;
 
-use blackbox::{Launch, project_dir};
+use blackbox::{Launch, dotenv_variables};
 
 /// Returns whether the project has a `.env` file that sets the variable `name`.
 pub fn dotenv_sets(name: &str) -> bool {
-    fs::read(project_dir().join(".env")).is_ok_and(|contents| sets(&contents, name))
+    // pydantic-settings ignores case.
+    dotenv_variables()
+        .iter()
+        .any(|variable| variable.eq_ignore_ascii_case(name))
 }
 
 /// Gives a variable its default value.
@@ -27,27 +30,5 @@ impl EnvDefault for Launch {
             // An unchanged configuration can use the shared service.
             self
         }
-    }
-}
-
-fn sets(contents: &[u8], name: &str) -> bool {
-    // Names are ASCII, so dropping all other bytes takes care of a byte order mark and of UTF-16.
-    let ascii = contents.iter().filter(|byte| matches!(byte, 1..128));
-    let text: String = ascii.map(|&byte| char::from(byte)).collect();
-    text.lines()
-        .filter_map(|line| line.trim().trim_start_matches("export ").split_once('='))
-        // pydantic-settings ignores case.
-        .any(|(key, _)| key.trim().eq_ignore_ascii_case(name))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_an_assignment_to_the_whole_name_counts() {
-        assert!(sets(b"A=1\r\nexport host = x\r\n", "HOST"));
-        assert!(sets(b"\xff\xfeA\0=\0x\0", "A"));
-        assert!(!sets(b"# HOST=x\nDB_HOST=x\nA=HOST", "HOST"));
     }
 }
