@@ -1,6 +1,7 @@
 //! Records how the service's metrics change, and replays those changes in simulated time.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::OnceLock;
 
 use blackbox::Launch;
@@ -19,7 +20,7 @@ pub const BACKLOG_LIMIT: usize = 10;
 const START: u64 = 10;
 const MINUTES: u64 = 30;
 
-/// The numbers of 200, 404 and 503 responses that one replica sends between two scrapes.
+/// The numbers of 200, 404 and 5xx responses that one replica sends between two scrapes.
 pub type Traffic = [u32; 3];
 
 /// What happens to the two replicas for a while, between two healthy periods.
@@ -28,6 +29,7 @@ pub struct Scenario {
     pub about: &'static str,
     pub minutes: u64,
     pub traffic: [Traffic; 2],
+    pub error_status: &'static str,
     pub backlog: usize,
     /// Whether the first replica restarts three minutes into the scenario.
     pub restarts: bool,
@@ -38,20 +40,26 @@ impl Scenario {
         about: "nothing is wrong",
         minutes: 15,
         traffic: [[100, 0, 0]; 2],
+        error_status: "503",
         backlog: 0,
         restarts: false,
     };
 
-    /// Checks that the alert fires within `minutes`, as a single alert, and resolves afterward.
+    /// Checks that the alert starts firing during `minutes`, as a single alert, and then resolves.
     #[track_caller]
-    pub fn expect_firing(self, alert: &str, minutes: u64) {
+    pub fn expect_firing(self, alert: &str, minutes: Range<u64>) {
         let counts = self.replay(alert);
         let during = |from: u64, to: u64| &counts[scrape_at(from)..scrape_at(to)];
         let end = START + self.minutes;
         let problem = if during(0, START).iter().any(|count| *count > 0) {
             "fires before the problem begins".into()
-        } else if during(START + minutes, end).contains(&0) {
-            format!("should be firing after {minutes} minutes, but isn't")
+        } else if during(START, START + minutes.start)
+            .iter()
+            .any(|count| *count > 0)
+        {
+            "fires too early; check its `for` and its time window".into()
+        } else if during(START + minutes.end, end).contains(&0) {
+            format!("should be firing after {} minutes, but isn't", minutes.end)
         } else if counts.iter().any(|count| *count > 1) {
             "fires as several alerts instead of one".into()
         } else if counts.last() != Some(&0) {
@@ -74,7 +82,10 @@ impl Scenario {
     fn fail(self, alert: &str, counts: &[usize], problem: &str) -> ! {
         println!("During the scenario, every {SCRAPE_SECONDS} seconds:");
         for (name, [ok, not_found, failed]) in ["A", "B"].iter().zip(self.traffic) {
-            let responses = format!("{ok} × 200, {not_found} × 404 and {failed} × 503");
+            let responses = format!(
+                "{ok} × 200, {not_found} × 404 and {failed} × {}",
+                self.error_status
+            );
             println!(
                 "  replica {name} sends {responses}, and reports a backlog of {}",
                 self.backlog
@@ -114,6 +125,12 @@ impl Scenario {
         );
 
         let recording = Recording::get();
+        let mut responses = recording.responses.clone();
+        for (labels, _) in &mut responses[2] {
+            if let Some(status) = labels.get_mut("status").filter(|it| *it == "503") {
+                *status = self.error_status.into();
+            }
+        }
         // Leaving out the other series makes the replay much faster.
         let is_used = |(labels, _): &&(Labels, f64)| text.contains(&labels[NAME]);
         let (mut store, mut counts) = (Store::default(), Vec::new());
@@ -129,7 +146,7 @@ impl Scenario {
                 replicas[0].values_mut().for_each(|value| *value = 0.0);
             }
             for (replica, series) in replicas.iter_mut().enumerate() {
-                let traffic = recording.responses.iter().zip(now.traffic[replica]);
+                let traffic = responses.iter().zip(now.traffic[replica]);
                 for (changes, count) in traffic.filter(|(_, count)| *count > 0) {
                     for (labels, change) in changes.iter().filter(is_used) {
                         *series.entry(labels).or_default() += change * f64::from(count);

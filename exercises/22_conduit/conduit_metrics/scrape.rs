@@ -1,10 +1,11 @@
 //! Scrapes the service, and reads its rule file.
 
-use std::time::Duration;
 use std::{fs, io};
 
-use blackbox::{Service, poll};
+use blackbox::{PATIENCE, Response, Service, poll};
 use promsim::{Error, Labels, NAME, Page, Rules, Vector};
+
+use crate::openmetrics;
 
 pub const REQUESTS: &str = "http_requests_total";
 pub const DURATION: &str = "http_request_duration_seconds";
@@ -15,16 +16,25 @@ pub const ERROR_ALERT: &str = "ConduitHighErrorRate";
 pub const RULE_FILE: &str = "monitoring/alerts.yml";
 pub const SCRAPE_SECONDS: u64 = 30;
 
-/// How long a metric may take to reach its expected value.
-pub const PATIENCE: Duration = Duration::from_secs(6);
-
 #[track_caller]
 pub fn scrape(service: &Service) -> Page {
-    let response = service.get("/metrics").send();
-    response
-        .expect_status(200)
-        .expect_content_type("text/plain");
-    Page::parse(&response.text()).unwrap_or_else(|error| {
+    parse(&service.get("/metrics").send())
+}
+
+#[track_caller]
+pub fn parse(response: &Response) -> Page {
+    let text = response.expect_status(200).text();
+    let converted = openmetrics::convert(&text);
+    let content_type = response.header("Content-Type").unwrap_or_default();
+    if content_type.starts_with(openmetrics::CONTENT_TYPE) {
+        response.expect(
+            converted.is_some(),
+            "expected OpenMetrics to end with `# EOF`",
+        );
+    } else {
+        response.expect_content_type("text/plain");
+    }
+    Page::parse(&converted.unwrap_or(text)).unwrap_or_else(|error| {
         assert!(!matches!(error, Error::Unsupported(_)), "/metrics: {error}");
         println!("{error}");
         response.fail("the body is not in the Prometheus text format")
@@ -111,6 +121,8 @@ pub fn read_rules() -> Result<(String, Rules), String> {
     let text = fs::read_to_string(path).map_err(|error| {
         if error.kind() == io::ErrorKind::NotFound {
             format!("expected the file {RULE_FILE} in the project's directory")
+        } else if error.kind() == io::ErrorKind::InvalidData {
+            format!("{RULE_FILE} has another encoding; save it as UTF-8")
         } else {
             format!("could not read {RULE_FILE}: {error}")
         }

@@ -1,21 +1,22 @@
 mod dashboard;
+mod openmetrics;
 mod replay;
 mod scrape;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
-use blackbox::{Database, Launch, Service, concurrently, poll};
+use blackbox::{Database, Launch, PATIENCE, Service, concurrently, poll};
 use conduit_api::{Authenticate, create_article, create_comment, register};
 use conduit_system::{Layout, moderator, new_comment, notifier, replica, worker};
 use promsim::NAME;
 use replay::{BACKLOG_LIMIT, Scenario};
 use scrape::{
-    BACKLOG, DURATION, DURATION_COUNT, ERROR_ALERT, PATIENCE, REQUESTS, changes, fail, samples,
+    BACKLOG, DURATION, DURATION_COUNT, ERROR_ALERT, REQUESTS, changes, fail, parse, samples,
     scrape, scrape_after,
 };
 use testbed::fake::Reply;
-use testbed::tcp::Proxy;
+use testbed::{postgres, tcp};
 
 #[test]
 fn every_request_is_recorded_once() {
@@ -25,6 +26,9 @@ fn every_request_is_recorded_once() {
         ("PUT", "/api/user", 401),
         ("POST", "/api/users", 422),
         ("DELETE", "/nowhere", 404),
+        ("GET", "/api/profiles/health", 404),
+        ("POST", "/healthy", 404),
+        ("PUT", "/metrics-old", 404),
     ];
     service.note("The test sent each of its requests from four clients at once.");
     for (method, path, status) in requests {
@@ -32,8 +36,14 @@ fn every_request_is_recorded_once() {
             response.expect_status(status);
         }
     }
-    service.get("/health").send().expect_status(200);
-    scrape(&service);
+    for path in [
+        "/health",
+        "/health?probe=1",
+        "/metrics",
+        "/metrics?job=conduit",
+    ] {
+        service.get(path).send().expect_status(200);
+    }
     let page = scrape_after(&service, 4 * requests.len());
 
     for (name, kind) in [
@@ -67,6 +77,15 @@ fn every_request_is_recorded_once() {
             );
         }
     }
+
+    service.note("The test then sent a request with a wrong method, and one with invalid JSON.");
+    service.delete("/api/tags").send();
+    service
+        .post("/api/users")
+        .header("Content-Type", "application/json")
+        .body("{")
+        .send();
+    scrape_after(&service, 4 * requests.len() + 2);
 }
 
 #[test]
@@ -75,22 +94,56 @@ fn each_route_template_has_its_own_series() {
     let ada = register(&service, "ada");
     let slug = create_article(&service, &ada, "Hello", &[]);
     let mut before = samples(&scrape_after(&service, 2), REQUESTS);
-    let mut paths_by_route = BTreeMap::new();
-    let paths = "/api/user /api/tags /api/articles /api/articles/feed /api/articles/SLUG \
-        /api/articles/SLUG/comments /api/profiles/ada /nowhere";
-    for (sent, path) in (3..).zip(paths.split(' ')) {
-        service.get(&path.replace("SLUG", &slug)).by(&ada).send();
+    let mut sent = 2;
+    let mut route_of = |request: &str| {
+        let (method, path) = request.split_once(' ').expect("there is a method");
+        service
+            .request(method, &path.replace("SLUG", &slug))
+            .by(&ada)
+            .send();
+        sent += 1;
         let after = samples(&scrape_after(&service, sent), REQUESTS);
         let changed = changes(&before, &after);
+        before = after;
         let route = changed.first().and_then(|(labels, _)| labels.get("route"));
-        if let Some(other) = paths_by_route.insert(route.cloned(), path) {
+        (route.cloned(), changed)
+    };
+    let routes: [&[&str]; _] = [
+        &["GET /api/user"],
+        &["POST /api/users"],
+        &["POST /api/users/login"],
+        &["GET /api/tags"],
+        &["GET /api/articles", "GET /api/articles?limit=1"],
+        &["GET /api/articles/feed"],
+        &["GET /api/articles/SLUG", "GET /api/articles/missing"],
+        &["GET /api/articles/SLUG/comments"],
+        &["DELETE /api/articles/SLUG/comments/7"],
+        &["POST /api/articles/SLUG/favorite"],
+        &["GET /api/profiles/ada", "GET /api/profiles/articles"],
+        &["POST /api/profiles/nobody/follow"],
+        &["GET /nowhere", "GET /api/nowhere", "GET /a/b/c/d"],
+    ];
+    let mut requests_by_route = BTreeMap::new();
+    for requests in routes {
+        let first = requests[0];
+        let (route, changed) = route_of(first);
+        if let Some(other) = requests_by_route.insert(route.clone(), first) {
             fail(
                 &service,
                 &changed,
-                &format!("{other} and {path} have the same route label"),
+                &format!("{other} and {first} have the same route label"),
             );
         }
-        before = after;
+        for other in &requests[1..] {
+            let (other_route, also_changed) = route_of(other);
+            if other_route != route {
+                fail(
+                    &service,
+                    &[changed, also_changed].concat(),
+                    &format!("{first} and {other} have different route labels"),
+                );
+            }
+        }
     }
 }
 
@@ -106,10 +159,13 @@ fn clients_cannot_create_unlimited_series() {
         ("GET", "/api/articles?limit=N"),
         ("GET", "/wp-admin-N/setup-N.php"),
         ("GET", "/api/articles/hello/unknown-N"),
+        ("POST", "/api/profiles/nobodyN"),
+        ("DELETE", "/api/articles/missing/comments/xN"),
     ] {
         let [first, second] = ["1", "2"].map(|number| {
             service
                 .request(method, &path.replace('N', number))
+                .header("User-Agent", &format!("client/{number}"))
                 .by(&ada)
                 .send();
             sent += 1;
@@ -129,7 +185,9 @@ fn clients_cannot_create_unlimited_series() {
 
     // An HTTP library may reject these methods before the service can record them.
     for method in ["BREW", "STEEP", "POUR"] {
-        service.request(method, "/api/tags").attempt().ok();
+        for path in ["/api/tags", "/nowhere"] {
+            service.request(method, path).attempt().ok();
+        }
     }
     let mut odd = scrape(&service).samples;
     let is_standard = |method: &String| ["GET", "POST", "DELETE"].contains(&method.as_str());
@@ -268,34 +326,68 @@ fn every_replica_reports_the_outbox_backlog() {
             .filter(|backlog| *backlog <= 1.0)
     });
     expect_backlog(1.0, "after one delivery and one permanent rejection");
+    if notifier
+        .wait_for_call(|call| call.body.contains("notify-down") && call.attempt > 1)
+        .is_none()
+    {
+        worker.fail("the worker never retried a notification that got 503");
+    }
+    expect_backlog(1.0, "while a notification is being retried");
 }
 
 #[test]
 fn a_scrape_succeeds_while_the_database_is_down() {
     let database = Database::create();
-    let proxy = Proxy::start(database.address());
+    let statements = postgres::Proxy::start(&database.url());
+    let server = tcp::Proxy::start(statements.address());
     let service = Launch::new()
         .database(&database)
-        .env("DATABASE_URL", database.url_via(proxy.address()))
+        .env("DATABASE_URL", database.url_via(server.address()))
         .env("DATABASE_TIMEOUT_MS", "2000")
         .start();
+    let ada = register(&service, "ada");
+    let slug = create_article(&service, &ada, "Hello", &[]);
+    create_comment(&service, &ada, &slug, "Nice");
     service.get("/nowhere").send().expect_status(404);
-    scrape_after(&service, 1);
+    scrape_after(&service, 4);
 
-    proxy.refuse();
+    statements.sweep(|round| {
+        let (response, lost) = round.run(|| service.get("/metrics").send());
+        if let Some(sql) = lost {
+            service.note(&format!(
+                "During a scrape, the database connection was lost at: {sql}"
+            ));
+        }
+        response.expect(
+            parse(&response)
+                .sum(BACKLOG)
+                .is_none_or(|backlog| backlog == 1.0),
+            &format!("expected {BACKLOG} to be 1, or left out if its query fails"),
+        );
+    });
+
+    server.refuse();
     service.note("The test took the database down here.");
     let response = service
         .get("/metrics")
         .about("while the database is down")
         .send();
-    let text = response.expect_status(200).text();
-    let has_sample = |name| text.lines().any(|line| line.starts_with(name));
-    response
-        .expect(has_sample(REQUESTS), &format!("expected {REQUESTS}"))
-        .expect(
-            !has_sample(BACKLOG),
-            &format!("expected no sample for {BACKLOG}"),
-        );
+    let page = parse(&response);
+    for name in [REQUESTS, DURATION_COUNT] {
+        response.expect(page.sum(name).is_some(), &format!("expected {name}"));
+    }
+    response.expect(
+        page.sum(BACKLOG).is_none(),
+        &format!("expected no sample for {BACKLOG}"),
+    );
+
+    server.resume();
+    service.note("The database came back here.");
+    if poll(PATIENCE, || scrape(&service).sum(BACKLOG)) != Some(1.0) {
+        service.fail(&format!(
+            "expected {BACKLOG} to be 1 again once the database is back"
+        ));
+    }
 }
 
 fn traffic(about: &'static str, traffic: [replay::Traffic; 2]) -> Scenario {
@@ -311,7 +403,15 @@ fn the_error_alert_fires_during_an_outage() {
     for scenario in [
         traffic("half of the requests get 503", [[50, 0, 50]; 2]),
         traffic("every request gets 503", [[0, 0, 100]; 2]),
-        traffic("6% of the requests get 503", [[94, 0, 6]; 2]),
+        traffic("5.1% of the requests get 503", [[949, 0, 51]; 2]),
+        Scenario {
+            error_status: "500",
+            ..traffic("half of the requests get 500", [[50, 0, 50]; 2])
+        },
+        Scenario {
+            error_status: "504",
+            ..traffic("half of the requests get 504", [[50, 0, 50]; 2])
+        },
         traffic("10% of a few requests get 503", [[9, 0, 1], [0, 0, 0]]),
         Scenario {
             restarts: true,
@@ -321,14 +421,17 @@ fn the_error_alert_fires_during_an_outage() {
             )
         },
     ] {
-        scenario.expect_firing(ERROR_ALERT, 8);
+        scenario.expect_firing(ERROR_ALERT, 5..8);
     }
+    // The ratio over the last 2 minutes takes more than a minute to exceed 5%.
+    traffic("6% of the requests get 503", [[94, 0, 6]; 2]).expect_firing(ERROR_ALERT, 6..8);
 }
 
 #[test]
 fn the_error_alert_stays_quiet_otherwise() {
     for scenario in [
         traffic("4% of the requests get 503", [[960, 0, 40]; 2]),
+        traffic("4.9% of the requests get 503", [[951, 0, 49]; 2]),
         traffic("half of the requests get 404", [[50, 50, 0]; 2]),
         traffic(
             "half of the requests get 404 and 4% get 503",
@@ -357,7 +460,7 @@ fn the_backlog_alert_fires_only_for_a_lasting_backlog() {
         minutes,
         ..Scenario::HEALTHY
     };
-    backlog("11 notifications stay pending", BACKLOG_LIMIT + 1, 15).expect_firing(ALERT, 6);
+    backlog("11 notifications stay pending", BACKLOG_LIMIT + 1, 15).expect_firing(ALERT, 5..6);
     backlog("10 notifications stay pending", BACKLOG_LIMIT, 15).expect_quiet(ALERT);
     backlog("a backlog lasts only 4 minutes", BACKLOG_LIMIT + 1, 4).expect_quiet(ALERT);
 }
