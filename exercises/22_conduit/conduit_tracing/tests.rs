@@ -1,172 +1,15 @@
-use std::collections::HashSet;
-use std::thread;
-use std::time::Duration;
+mod context;
 
-use blackbox::{Database, Launch, Request, Response, Service, Signal, Value, concurrently};
+use std::collections::{HashMap, HashSet};
+use std::thread;
+
+use blackbox::{Database, Launch, PATIENCE, Service, Signal, concurrently, poll};
 use conduit_api::{User, create_article, register};
 use conduit_system::{Layout, moderator, new_comment, notifier, replica, verdict, worker};
+use context::{
+    Context, PARENT_ID, TRACE_ID, entry, logged_trace_id, request_id, request_line, values,
+};
 use testbed::fake::{Call, Fake, Reply};
-
-const TRACE_ID: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
-const PARENT_ID: &str = "00f067aa0ba902b7";
-
-/// The IDs that belong to one request.
-struct Context {
-    request_id: String,
-    trace_id: String,
-    /// `None` if the service started the trace.
-    flags: Option<u8>,
-}
-
-impl Context {
-    /// Returns IDs that differ for each `number`. The trace ID starts with zeros.
-    fn numbered(number: usize) -> Self {
-        Self {
-            request_id: format!("gw-{number}"),
-            trace_id: format!("{:04x}{}", number + 1, &TRACE_ID[4..]),
-            flags: Some([1, 0, 3, 2][number % 4]),
-        }
-    }
-
-    /// Returns the IDs that the service generated for a request.
-    #[track_caller]
-    fn generated(service: &Service, response: &Response) -> Self {
-        Self {
-            request_id: request_id(response).into(),
-            trace_id: logged_trace_id(service, response),
-            flags: None,
-        }
-    }
-
-    fn add_to<'a>(&self, request: Request<'a>) -> Request<'a> {
-        let flags = self.flags.unwrap_or(0);
-        let traceparent = format!("00-{}-{PARENT_ID}-{flags:02x}", self.trace_id);
-        request
-            .header("X-Request-Id", &self.request_id)
-            .header("traceparent", &traceparent)
-    }
-
-    /// Returns what is wrong with the headers of a call that this request caused.
-    fn mismatch(&self, call: &Call) -> Option<&'static str> {
-        let (request_ids, traceparents) =
-            (call.headers("X-Request-Id"), call.headers("traceparent"));
-        let ([request_id], [traceparent]) = (&request_ids[..], &traceparents[..]) else {
-            return Some("expected one X-Request-Id header and one traceparent header");
-        };
-        let ["00", trace_id, parent_id, flags] = traceparent.split('-').collect::<Vec<_>>()[..]
-        else {
-            return Some("expected a traceparent with version 00 and four fields");
-        };
-        let is_sampled = || u8::from_str_radix(flags, 16).unwrap_or(0) & 1;
-        Some(
-            if !(is_id(trace_id, 32) && is_id(parent_id, 16) && is_hex(flags, 2)) {
-                "the traceparent is not valid"
-            } else if *request_id != self.request_id {
-                "the X-Request-Id is not that of the request that posted the comment"
-            } else if trace_id != self.trace_id {
-                "the trace ID is not that of the request that posted the comment"
-            } else if parent_id == PARENT_ID {
-                "expected a new parent ID, got the one that the client sent"
-            } else if self.flags.is_some_and(|flags| flags & 1 != is_sampled()) {
-                "the sampled flag is not the one that the client sent"
-            } else {
-                return None;
-            },
-        )
-    }
-
-    /// Waits for `attempts` calls about `comment`, and checks their headers.
-    #[track_caller]
-    fn expect_calls(
-        &self,
-        service: &Service,
-        (name, fake): (&str, &Fake),
-        comment: &str,
-        attempts: usize,
-    ) {
-        let calls = fake.wait_for(|calls| {
-            let calls = calls.iter().filter(|call| call.body.contains(comment));
-            Some(Vec::from_iter(calls.cloned())).filter(|calls| calls.len() >= attempts)
-        });
-        let Some(calls) = calls else {
-            service.fail(&format!("a call to the {name} service never arrived"));
-        };
-        for (index, call) in calls.iter().enumerate() {
-            let Some(problem) = self.mismatch(call) else {
-                continue;
-            };
-            println!("The request that posted {comment:?} had:");
-            println!("  request ID:   {}", self.request_id);
-            println!("  trace ID:     {}", self.trace_id);
-            if let Some(flags) = self.flags {
-                println!("  parent ID:    {PARENT_ID}, flags {flags:02x}");
-            }
-            println!("Attempt {} at the {name} service had:", index + 1);
-            for header in ["X-Request-Id", "traceparent"] {
-                let value = call.header(header).unwrap_or("(missing)");
-                println!("  {:13} {value}", format!("{header}:"));
-            }
-            let what = if index == 0 { "call" } else { "retry" };
-            service.fail(&format!("a {what} to the {name} service: {problem}"));
-        }
-    }
-}
-
-fn is_hex(text: &str, digits: usize) -> bool {
-    text.len() == digits && text.chars().all(|c| matches!(c, '0'..='9' | 'a'..='f'))
-}
-
-fn is_id(text: &str, digits: usize) -> bool {
-    is_hex(text, digits) && text.chars().any(|c| c != '0')
-}
-
-/// Returns every value of the field `name`, at the top level or in a nested object.
-fn values<'a>(json: &'a Value, name: &str) -> Vec<&'a Value> {
-    let Some(object) = json.as_object() else {
-        return Vec::new();
-    };
-    let nested = object.values().flat_map(|value| values(value, name));
-    object.get(name).into_iter().chain(nested).collect()
-}
-
-/// Parses `line` if it's JSON with this `request_id`.
-fn entry(line: &str, id: &str) -> Option<Value> {
-    let json = line
-        .contains(id)
-        .then(|| serde_json::from_str(line).ok())??;
-    let has_id = values(&json, "request_id").iter().any(|value| *value == id);
-    has_id.then_some(json)
-}
-
-#[track_caller]
-fn request_id(response: &Response) -> &str {
-    let id = response.header("X-Request-Id").unwrap_or_default();
-    let is_allowed = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
-    let is_valid = (1..=64).contains(&id.len()) && id.chars().all(is_allowed);
-    response.expect(is_valid, "expected a valid X-Request-Id in the response");
-    id
-}
-
-#[track_caller]
-fn request_line(service: &Service, response: &Response) -> Value {
-    let id = request_id(response);
-    let parse = |line: &str| entry(line, id).filter(|json| !values(json, "duration_ms").is_empty());
-    let line = service.wait_for_log(|line| parse(line).is_some());
-    line.and_then(|line| parse(&line)).unwrap_or_else(|| {
-        response.fail("expected a request line with the response's X-Request-Id")
-    })
-}
-
-#[track_caller]
-fn logged_trace_id(service: &Service, response: &Response) -> String {
-    let line = request_line(service, response);
-    match values(&line, "trace_id").first().map(|id| id.as_str()) {
-        Some(Some(id)) if is_id(id, 32) => id.into(),
-        Some(_) => response
-            .fail("expected the logged trace_id to be 32 lowercase hex digits, not all zeros"),
-        None => response.fail("expected the request line to have the field trace_id"),
-    }
-}
 
 /// Starts an API with moderation, and returns it with a user and an article's slug.
 #[track_caller]
@@ -181,9 +24,49 @@ fn start_api(launch: Launch, moderator: &Fake) -> (Service, User, String) {
     (api, ada, slug)
 }
 
+/// Posts one comment with an invalid `X-Request-Id`, and one with an invalid `traceparent`.
+fn comment_with_one_valid_header(api: &Service, user: &User, slug: &str) -> [(Context, String); 2] {
+    [
+        ("Invalid request ID", "not valid", "00", Some(0)),
+        ("Invalid traceparent", "gw-77", "ff", None),
+    ]
+    .map(|(comment, id, version, flags)| {
+        let response = new_comment(api, user, slug, comment)
+            .header("X-Request-Id", id)
+            .header(
+                "traceparent",
+                &format!("{version}-{TRACE_ID}-{PARENT_ID}-00"),
+            )
+            .send()
+            .expect_status(201);
+        (
+            Context {
+                flags,
+                ..Context::generated(api, &response)
+            },
+            comment.into(),
+        )
+    })
+}
+
+/// Checks that only the retries of one call share a parent ID.
+#[track_caller]
+fn expect_own_parent_ids(service: &Service, fake: &Fake) {
+    let calls = fake.calls();
+    let mut keys = HashMap::new();
+    for call in &calls {
+        let parent_id = call
+            .header("traceparent")
+            .and_then(|it| it.split('-').nth(2));
+        if *keys.entry(parent_id).or_insert(call.key()) != call.key() {
+            service.fail("calls for different requests have the same parent ID");
+        }
+    }
+}
+
 #[test]
 fn a_request_id_is_kept_only_if_it_is_valid() {
-    let service = Service::start();
+    let service = Service::shared();
     let (longest, too_long) = ("a".repeat(64), "b".repeat(65));
     for (path, id) in [
         ("/health", "gw-1842"),
@@ -200,7 +83,9 @@ fn a_request_id_is_kept_only_if_it_is_valid() {
         request_line(&service, &response);
     }
     let mut seen = HashSet::new();
-    for id in ["", &too_long, "gw 1842", "gw\"1842", "gw/1842", "gw-1842é"] {
+    let punctuation = (' '..='~').filter(|c| !c.is_alphanumeric() && !"-_.".contains(*c));
+    let invalid = [String::new(), too_long, "gw-1842é".into()].into_iter();
+    for id in &Vec::from_iter(invalid.chain(punctuation.map(|c| format!("gw{c}1842")))) {
         let request = service.get("/health").header("X-Request-Id", id);
         let response = request
             .about("with an invalid X-Request-Id")
@@ -216,7 +101,7 @@ fn a_request_id_is_kept_only_if_it_is_valid() {
 
 #[test]
 fn a_valid_traceparent_continues_the_trace() {
-    let service = Service::start();
+    let service = Service::shared();
     let leading_zeros = format!("{:032x}", 1);
     for (path, about, version, trace_id, flags) in [
         ("/health", "a sampled traceparent", "00", TRACE_ID, "01"),
@@ -227,7 +112,15 @@ fn a_valid_traceparent_continues_the_trace() {
             TRACE_ID,
             "00",
         ),
-        ("/nowhere", "more than one trace flag", "00", TRACE_ID, "03"),
+        ("/nowhere", "more than one trace flag", "01", TRACE_ID, "03"),
+        (
+            "/api/users",
+            "a flag other than sampled",
+            "00",
+            TRACE_ID,
+            "02",
+        ),
+        ("/health", "the highest version", "fe", TRACE_ID, "ff"),
         (
             "/health",
             "a trace ID that starts with zeros",
@@ -262,9 +155,21 @@ fn a_valid_traceparent_continues_the_trace() {
     }
 }
 
+/// The invalid headers that OpenTelemetry's Rust propagator accepts. A service may accept exactly
+/// these, or none.
+const OPENTELEMETRY_ACCEPTS: [&str; 6] = [
+    "has a one-digit version",
+    "has a short trace ID",
+    "has a long trace ID",
+    "has a short parent ID",
+    "has a plus sign in the parent ID",
+    "has three digits of flags",
+];
+
 #[test]
 fn a_missing_or_invalid_traceparent_starts_a_new_trace() {
-    let service = Service::start();
+    const CONTINUED: &str = "expected a new trace_id, got the one in the header";
+    let service = Service::shared();
     let valid = format!("00-{TRACE_ID}-{PARENT_ID}-01");
     let changed = |from: &str, to: &str| Some(valid.replacen(from, to, 1));
     let cases = [
@@ -292,6 +197,15 @@ fn a_missing_or_invalid_traceparent_starts_a_new_trace() {
             changed("00f067", "+0f067"),
         ),
         ("has a non-ASCII character", changed("6-00f", "é00f")),
+        ("has a trace ID that isn't hex", changed("4bf", "4bg")),
+        ("has a parent ID that isn't hex", changed("f067", "g067")),
+        ("has a long parent ID", changed("00f067", "100f067")),
+        ("has uppercase flags", changed("-01", "-0B")),
+        ("has a prefix", Some(format!("x{valid}"))),
+        (
+            "has no dash after the flags",
+            Some(format!("01{}.more", &valid[2..])),
+        ),
         ("has no flags", changed("-01", "")),
         ("has flags that aren't hex", changed("-01", "-0g")),
         (
@@ -304,6 +218,7 @@ fn a_missing_or_invalid_traceparent_starts_a_new_trace() {
         ),
     ];
     let mut seen = HashSet::new();
+    let mut tolerated = Vec::new();
     for (number, (about, traceparent)) in cases.iter().enumerate() {
         let id = format!("gw-{number}");
         let mut request = service.get("/health").header("X-Request-Id", &id);
@@ -319,15 +234,18 @@ fn a_missing_or_invalid_traceparent_starts_a_new_trace() {
             "expected the same X-Request-Id in the response",
         );
         let trace_id = logged_trace_id(&service, &response);
-        response
-            .expect(
-                !trace_id.contains(&TRACE_ID[4..30]),
-                "expected a new trace_id, got the one in the header",
-            )
-            .expect(
-                seen.insert(trace_id),
-                "expected a new trace_id, got that of an earlier request",
-            );
+        let continues = trace_id.contains(&TRACE_ID[4..30]);
+        if continues && OPENTELEMETRY_ACCEPTS.contains(about) {
+            tolerated.push(response);
+            continue;
+        }
+        response.expect(!continues, CONTINUED).expect(
+            seen.insert(trace_id),
+            "expected a new trace_id, got that of an earlier request",
+        );
+    }
+    if let Some(response) = tolerated.first() {
+        response.expect(tolerated.len() == OPENTELEMETRY_ACCEPTS.len(), CONTINUED);
     }
 }
 
@@ -352,13 +270,10 @@ fn every_moderation_attempt_carries_the_context() {
         .expect_status(201);
     Context::generated(&api, &response).expect_calls(&api, ("moderation", &moderator), comment, 2);
 
-    let calls = moderator.calls();
-    let parents = calls
-        .iter()
-        .filter_map(|call| call.header("traceparent")?.split('-').nth(2));
-    if parents.collect::<HashSet<_>>().len() < 5 {
-        api.fail("calls for different requests have the same parent ID");
+    for (context, comment) in comment_with_one_valid_header(&api, &ada, &slug) {
+        context.expect_calls(&api, ("moderation", &moderator), &comment, 1);
     }
+    expect_own_parent_ids(&api, &moderator);
 }
 
 #[test]
@@ -412,6 +327,8 @@ fn the_context_reaches_the_worker_through_the_outbox() {
     let notifier = Fake::start("notifier", |call| {
         if call.body.contains(NO_RESPONSE) {
             Reply::Close
+        } else if call.attempt > 1 && call.body.contains("Comment 1") {
+            Reply::status(400)
         } else {
             Reply::status(if call.attempt == 1 { 503 } else { 202 })
         }
@@ -432,12 +349,14 @@ fn the_context_reaches_the_worker_through_the_outbox() {
         .send()
         .expect_status(201);
     comments.push((Context::generated(&api, &response), comment.into()));
+    comments.extend(comment_with_one_valid_header(&api, &ada, &slug));
     api.signal(Signal::Kill);
 
     let worker = worker(&database, &notifier).start();
     for (context, comment) in &comments {
         context.expect_calls(&worker, ("notification", &notifier), comment, 2);
     }
+    expect_own_parent_ids(&worker, &notifier);
     for (context, comment) in &comments {
         let has_ids = |line: &&String| {
             let json = entry(line, &context.request_id).unwrap_or_default();
@@ -446,7 +365,7 @@ fn the_context_reaches_the_worker_through_the_outbox() {
                 .any(|id| **id == context.trace_id)
         };
         let has_both_lines = || (worker.logs().iter().filter(has_ids).count() >= 2).then_some(());
-        if blackbox::poll(Duration::from_secs(8), has_both_lines).is_none() {
+        if poll(PATIENCE, has_both_lines).is_none() {
             println!(
                 "At least two calls were made for the request {}.",
                 context.request_id
@@ -476,6 +395,7 @@ fn requests_with_the_same_ids_have_different_idempotency_keys() {
         context.expect_calls(&worker, ("notification", &notifier), comment, 1);
     }
     for (name, fake) in [("moderation", moderator), ("notification", notifier)] {
+        expect_own_parent_ids(&api, &fake);
         let calls = fake.calls();
         if calls
             .iter()
