@@ -5,19 +5,15 @@ use std::sync::Mutex;
 use std::time::Duration;
 use std::{env, io};
 
-use blackbox::poll;
+use blackbox::{PATIENCE, ServerUrl, lock, poll};
 use testbed::tcp;
 
-use crate::client::{Client, Url};
+use crate::client::Client;
 use crate::event::{Event, Message};
-use crate::lock;
 use crate::proxy::{Proxy, Stall};
 use crate::session::Durability;
 
 const URL_VARIABLE: &str = "BACKLINGS_RABBITMQ_URL";
-
-/// The time allowed for the broker to notice closed connections.
-const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A proxy for the services, and a direct connection for the test. Threads can share it.
 ///
@@ -41,7 +37,7 @@ impl Broker {
     #[track_caller]
     pub fn start() -> Self {
         let url = env::var(URL_VARIABLE).ok();
-        let Some(url) = url.as_deref().and_then(Url::parse) else {
+        let Some(url) = url.as_deref().and_then(ServerUrl::parse) else {
             panic!("{URL_VARIABLE} is not set or invalid. Run these tests with backlings.");
         };
         let client = require(Client::connect(&url));
@@ -152,7 +148,7 @@ impl Broker {
     fn disconnect_clients(&self) {
         self.entrance.refuse();
         self.proxy
-            .wait_for(TIMEOUT, |state| (state.connections == 0).then_some(()));
+            .wait_for(PATIENCE, |state| (state.connections == 0).then_some(()));
     }
 
     fn discard_transient_state(&self) -> io::Result<()> {
@@ -167,7 +163,7 @@ impl Broker {
                 Durability::Durable => {
                     // A consumer's unacknowledged messages are back in the queue once it's gone.
                     let mut has_consumers = || matches!(client.consumers(queue), Ok(Some(1..)));
-                    poll(TIMEOUT, || (!has_consumers()).then_some(()));
+                    poll(PATIENCE, || (!has_consumers()).then_some(()));
                     client.take(queue, |message| !message.is_persistent)?;
                 }
                 Durability::Quorum => {}

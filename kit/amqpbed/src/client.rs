@@ -1,8 +1,10 @@
 //! A blocking AMQP client with one channel, for what the tests do themselves.
 
 use std::io::{self, BufReader, Write};
-use std::net::{SocketAddr, TcpStream};
+use std::net::TcpStream;
 use std::time::Duration;
+
+use blackbox::ServerUrl;
 
 use crate::event::Message;
 use crate::wire::{self, Content, Encoder, Frame, Method};
@@ -14,36 +16,10 @@ const CHANNEL: u16 = 1;
 /// RabbitMQ's default.
 const FRAME_MAX: u32 = 128 * 1024;
 
-/// A URL of the form `amqp://USER:PASSWORD@IP:PORT/%2f`.
-#[derive(Debug, PartialEq)]
-pub(crate) struct Url {
-    user: String,
-    password: String,
-    pub(crate) address: SocketAddr,
-}
-
-impl Url {
-    pub(crate) fn parse(url: &str) -> Option<Self> {
-        let authority = url.strip_prefix("amqp://")?.split('/').next()?;
-        let (credentials, address) = authority.rsplit_once('@')?;
-        let (user, password) = credentials.split_once(':')?;
-        Some(Self {
-            user: user.into(),
-            password: password.into(),
-            address: address.parse().ok()?,
-        })
-    }
-
-    /// Returns the URL for a client that connects to `address` instead.
-    pub(crate) fn via(&self, address: SocketAddr) -> String {
-        format!("amqp://{}:{}@{address}/%2f", self.user, self.password)
-    }
-}
-
 pub(crate) struct Client(BufReader<TcpStream>);
 
 impl Client {
-    pub(crate) fn connect(url: &Url) -> io::Result<Self> {
+    pub(crate) fn connect(url: &ServerUrl) -> io::Result<Self> {
         let mut stream = TcpStream::connect_timeout(&url.address, TIMEOUT)?;
         stream.set_read_timeout(Some(TIMEOUT))?;
         stream.set_nodelay(true)?;
@@ -183,17 +159,4 @@ fn named(name: &str) -> Encoder {
 
 fn is_method(frame: &Frame, expected: Method) -> bool {
     frame.as_method().is_some_and(|it| it.0 == expected)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_address_in_a_url_can_be_replaced() {
-        let url = Url::parse("amqp://me:pw@127.0.0.1:5672/%2f").unwrap();
-        let moved = url.via("127.0.0.1:9".parse().unwrap());
-        assert_eq!(moved, "amqp://me:pw@127.0.0.1:9/%2f");
-        assert_eq!(Url::parse("amqp://127.0.0.1:5672"), None);
-    }
 }

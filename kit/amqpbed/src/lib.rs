@@ -30,13 +30,6 @@ mod proxy;
 mod session;
 mod wire;
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
-
 pub use broker::Broker;
 pub use event::{Event, Message, Step};
 pub use proxy::Stall;
-
-/// Locks a mutex even if it's poisoned, because everything here is also dropped during a panic.
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}

@@ -6,10 +6,10 @@ use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::{Duration, Instant};
 
+use blackbox::lock;
 use testbed::relay::{Link, Relay};
 
 use crate::event::{Event, Message, Step};
-use crate::lock;
 use crate::session::{Durability, Effect, Sender, Session};
 use crate::wire::{Frame, PROTOCOL_HEADER};
 
@@ -76,7 +76,7 @@ impl Proxy {
     pub(crate) fn start(broker: SocketAddr) -> Self {
         let shared = Arc::<Shared>::default();
         let for_links = shared.clone();
-        let relay = Relay::start(&broker.to_string(), move |link| for_links.serve(link));
+        let relay = Relay::start(broker, move |link| for_links.serve(link));
         Self { relay, shared }
     }
 

@@ -9,7 +9,7 @@
 use std::sync::{Mutex, MutexGuard};
 use std::time::Instant;
 
-use blackbox::Service;
+use blackbox::{Service, lock};
 
 /// A longer timeline loses its middle.
 const MAX_EVENTS: usize = 10;
@@ -87,7 +87,7 @@ impl Timeline {
     }
 
     fn lock(&self) -> MutexGuard<'_, Vec<Event>> {
-        crate::lock(&self.0)
+        lock(&self.0)
     }
 }
 

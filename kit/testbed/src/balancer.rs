@@ -11,15 +11,12 @@ use std::io::{self, BufRead, BufReader, Write};
 use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard};
 use std::thread;
-use std::time::Duration;
 
+use blackbox::{PATIENCE, lock};
 use serde_json::json;
 
 use crate::http::{self, Head};
 use crate::server::Server;
-
-/// How long a readiness check or a wait for requests may take.
-const PATIENCE: Duration = Duration::from_secs(8);
 
 /// A load balancer. It stops listening on drop.
 pub struct Balancer {
@@ -136,7 +133,7 @@ impl Balancer {
 
 impl Shared {
     fn lock(&self) -> MutexGuard<'_, State> {
-        crate::lock(&self.state)
+        lock(&self.state)
     }
 
     fn handle(&self, client: &TcpStream) -> io::Result<()> {

@@ -17,17 +17,14 @@
 use std::io::{self, BufReader, Write};
 use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
+use blackbox::{PATIENCE, lock};
 use serde_json::Value;
 
 use crate::audit::Timeline;
 use crate::http::{self, Head};
 use crate::server::Server;
-
-/// How long a test waits for a call. This is shorter than a `blackbox` request's timeout, so that a
-/// missing call is reported before the request that should have caused it.
-const PATIENCE: Duration = Duration::from_secs(8);
 
 /// What the fake does with a call.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -242,7 +239,7 @@ impl Drop for Fake {
 
 impl Shared {
     fn lock(&self) -> MutexGuard<'_, State> {
-        crate::lock(&self.state)
+        lock(&self.state)
     }
 
     fn handle(&self, stream: TcpStream) -> io::Result<()> {

@@ -4,7 +4,7 @@ use std::io;
 use std::sync::{Arc, Condvar, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
-use crate::lock;
+use blackbox::lock;
 
 /// A breakpoint in a proxy. It pauses the first connection that reaches it, and no other.
 ///

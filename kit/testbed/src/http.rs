@@ -2,6 +2,8 @@
 
 use std::io::{self, BufRead, ErrorKind, Read};
 
+use blackbox::wire::http::read_body;
+
 const MAX_HEAD_BYTES: u64 = 64 * 1024;
 const MAX_BODY_BYTES: u64 = 16 * 1024 * 1024;
 
@@ -44,34 +46,7 @@ impl Head {
 
     /// Reads the body that follows this head.
     pub(crate) fn read_body(&self, reader: &mut impl BufRead) -> io::Result<Vec<u8>> {
-        let (mut reader, mut body) = (reader.take(MAX_BODY_BYTES), Vec::new());
-        if self.values("Transfer-Encoding").is_empty() {
-            let length = self.values("Content-Length").pop().unwrap_or("0");
-            let length = length.parse().map_err(io::Error::other)?;
-            read_exactly(&mut reader, length, &mut body)?;
-            return Ok(body);
-        }
-        loop {
-            let mut line = Vec::new();
-            reader.read_until(b'\n', &mut line)?;
-            let Ok(httparse::Status::Complete((_, size))) = httparse::parse_chunk_size(&line)
-            else {
-                return Err(ErrorKind::InvalidData.into());
-            };
-            read_exactly(&mut reader, size, &mut body)?;
-            reader.skip_until(b'\n')?;
-            if size == 0 {
-                return Ok(body);
-            }
-        }
-    }
-}
-
-fn read_exactly(reader: &mut impl Read, length: u64, body: &mut Vec<u8>) -> io::Result<()> {
-    if reader.take(length).read_to_end(body)? as u64 == length {
-        Ok(())
-    } else {
-        Err(ErrorKind::UnexpectedEof.into())
+        read_body(&mut reader.take(MAX_BODY_BYTES), &self.headers).map(Option::unwrap_or_default)
     }
 }
 

@@ -14,10 +14,3 @@ pub mod redis;
 pub mod relay;
 mod server;
 pub mod tcp;
-
-use std::sync::{Mutex, MutexGuard, PoisonError};
-
-/// Locks a mutex even if it's poisoned, because everything here is also dropped during a panic.
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}

@@ -2,13 +2,13 @@
 
 use std::io::{self, BufRead, BufReader, Read as _, Write as _};
 use std::mem;
-use std::net::TcpStream;
 use std::sync::{Arc, Condvar, Mutex};
-use std::time::Duration;
+
+use blackbox::lock;
+use blackbox::wire::redis::{self, encode};
 
 use crate::hold::{Cut, Hold, Holds};
-use crate::lock;
-use crate::relay::{Link, Relay, split_url};
+use crate::relay::{Link, Relay, parse_url};
 
 /// Commands that only set up or check a connection. They are never recorded, held or rejected.
 const HOUSEKEEPING: [&str; 5] = ["AUTH", "CLIENT", "HELLO", "PING", "SELECT"];
@@ -51,14 +51,15 @@ impl Proxy {
     pub fn start(url: &str) -> Self {
         let shared = Arc::new(Shared::default());
         let for_links = shared.clone();
-        let relay = Relay::start(split_url(url).1, move |link| {
+        let server = parse_url(url);
+        let relay = Relay::start(server.address, move |link| {
             link.run(
                 || for_links.forward_commands(link),
                 || io::copy(&mut &link.server, &mut &link.client).map(drop),
             );
         });
         Self {
-            url: relay.redirect(url),
+            url: server.via(relay.address()),
             relay,
             shared,
         }
@@ -125,7 +126,7 @@ impl Shared {
 
 /// Deletes every key in the database at `url`.
 pub fn flush(url: &str) {
-    evaluate(url, "redis.call('FLUSHDB') return {}");
+    redis::flush(url).unwrap_or_else(|error| panic!("the tests can't use Redis: {error}"));
 }
 
 /// Returns the keys in the database at `url` that never expire, in order.
@@ -141,22 +142,8 @@ pub fn keys_without_expiry(url: &str) -> Vec<String> {
 
 /// Runs a Lua script that returns a list of strings.
 fn evaluate(url: &str, script: &str) -> Vec<String> {
-    let (credentials, address, path) = split_url(url);
-    let password = credentials.strip_suffix('@');
-    let password = password.and_then(|it| it.rsplit(':').next());
-    let database = path.strip_prefix('/').filter(|it| !it.is_empty());
     let run = || -> io::Result<_> {
-        let mut server = BufReader::new(TcpStream::connect(address)?);
-        (server.get_ref()).set_read_timeout(Some(Duration::from_secs(20)))?;
-        for (name, argument) in [("AUTH", password), ("SELECT", database)] {
-            if let Some(argument) = argument {
-                server.get_ref().write_all(&encode(&[name, argument]))?;
-                let reply = read_line(&mut server)?;
-                if reply != "+OK" {
-                    return Err(io::Error::other(reply));
-                }
-            }
-        }
+        let mut server = redis::connect(url)?;
         server
             .get_ref()
             .write_all(&encode(&["EVAL", script, "0"]))?;
@@ -198,16 +185,6 @@ fn read_line(reader: &mut impl BufRead) -> io::Result<String> {
         return Err(io::ErrorKind::UnexpectedEof.into());
     }
     Ok(line.trim_end().into())
-}
-
-fn encode(command: &[impl AsRef<[u8]>]) -> Vec<u8> {
-    let mut bytes = format!("*{}\r\n", command.len()).into_bytes();
-    for argument in command.iter().map(AsRef::as_ref) {
-        bytes.extend(format!("${}\r\n", argument.len()).as_bytes());
-        bytes.extend(argument);
-        bytes.extend(b"\r\n");
-    }
-    bytes
 }
 
 fn summarize(command: &[Vec<u8>]) -> String {

@@ -6,9 +6,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use std::{io, thread};
 
-use blackbox::{Port, poll};
+use blackbox::{Port, ServerUrl, lock, poll};
 
-use crate::lock;
 use crate::server::Server;
 
 /// A client's connection, and the proxy's own connection to the server.
@@ -20,7 +19,7 @@ pub struct Link {
 }
 
 impl Link {
-    fn open(client: TcpStream, server: &str) -> io::Result<Self> {
+    fn open(client: TcpStream, server: SocketAddr) -> io::Result<Self> {
         let server = TcpStream::connect(server)?;
         server.set_nodelay(true)?;
         Ok(Self { client, server })
@@ -65,12 +64,12 @@ pub struct Relay {
 }
 
 impl Relay {
-    /// Calls `serve` on a new thread for each client that wants the server at `HOST:PORT`.
-    pub fn start(server: &str, serve: impl Fn(&Link) + Send + Sync + 'static) -> Self {
+    /// Calls `serve` on a new thread for each client, once the proxy has connected to `server`.
+    pub fn start(server: SocketAddr, serve: impl Fn(&Link) + Send + Sync + 'static) -> Self {
         let state = Arc::<Mutex<State>>::default();
-        let (server, shared) = (server.to_string(), state.clone());
+        let shared = state.clone();
         let accept = move |client| {
-            let Ok(link) = Link::open(client, &server).map(Arc::new) else {
+            let Ok(link) = Link::open(client, server).map(Arc::new) else {
                 return;
             };
             let id = {
@@ -99,12 +98,6 @@ impl Relay {
     /// Returns the address that clients connect to.
     pub fn address(&self) -> SocketAddr {
         (Ipv4Addr::LOCALHOST, self.port.number()).into()
-    }
-
-    /// Returns `url` with the relay's address in place of the server's.
-    pub(crate) fn redirect(&self, url: &str) -> String {
-        let (before, _, after) = split_url(url);
-        format!("{before}{}{after}", self.address())
     }
 
     pub(crate) fn accepted(&self) -> usize {
@@ -146,24 +139,7 @@ impl Drop for Relay {
     }
 }
 
-/// Returns what comes before a URL's `HOST:PORT`, that part, and what comes after it.
-pub(crate) fn split_url(url: &str) -> (&str, &str, &str) {
-    let scheme = url.find("://").map_or(0, |index| index + 3);
-    let path = url[scheme..].find(['/', '?']);
-    let end = path.map_or(url.len(), |index| scheme + index);
-    let start = url[..end].rfind('@').map_or(scheme, |index| index + 1);
-    (&url[..start], &url[start..end], &url[end..])
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_address_is_found_with_and_without_credentials() {
-        let parts = split_url("postgres://u:p@127.0.0.1:5/db?a=b@c");
-        assert_eq!(parts, ("postgres://u:p@", "127.0.0.1:5", "/db?a=b@c"));
-        let parts = split_url("redis://127.0.0.1:6");
-        assert_eq!(parts, ("redis://", "127.0.0.1:6", ""));
-    }
+#[track_caller]
+pub(crate) fn parse_url(url: &str) -> ServerUrl {
+    ServerUrl::parse(url).expect("a proxy needs a URL with a host and a port")
 }

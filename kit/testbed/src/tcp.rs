@@ -18,8 +18,9 @@ use std::io::{self, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::sync::{Arc, Condvar, Mutex};
 
+use blackbox::lock;
+
 use crate::hold::{Hold, Holds};
-use crate::lock;
 use crate::relay::Relay;
 
 /// A proxy on a loopback port. Dropping it closes all of its connections.
@@ -40,7 +41,7 @@ impl Proxy {
     pub fn start(upstream: SocketAddr) -> Self {
         let shared = Arc::<Shared>::default();
         let faults = shared.clone();
-        let relay = Relay::start(&upstream.to_string(), move |link| {
+        let relay = Relay::start(upstream, move |link| {
             link.run(
                 || faults.forward(&link.client, &link.server, None),
                 || faults.forward(&link.server, &link.client, Some(&faults.responses)),

@@ -18,25 +18,26 @@
 mod plan;
 mod session;
 mod sql;
+mod startup;
 mod sweep;
-mod wire;
 
 use std::io::{self, BufReader, Write as _};
 use std::mem;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 
+use blackbox::lock;
+use blackbox::wire::postgres::Message;
+
 pub use plan::{LOG_PLANS, Plan, SIMULATE_LARGE_TABLES, Scan};
 use session::{Event, Session};
 use sql::WritingFunctions;
 pub use sql::{is_housekeeping, is_write};
 pub use sweep::Round;
-use wire::Message;
 
 pub use crate::hold::Cut;
 use crate::hold::{Hold, Holds};
-use crate::lock;
-use crate::relay::{Link, Relay, split_url};
+use crate::relay::{Link, Relay, parse_url};
 
 /// One execution of a statement that succeeded.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -51,6 +52,7 @@ pub struct Statement {
 /// A proxy for one PostgreSQL database.
 pub struct Proxy {
     url: String,
+    server_url: String,
     relay: Relay,
     shared: Arc<Shared>,
 }
@@ -70,7 +72,8 @@ impl Proxy {
     pub fn start(url: &str) -> Self {
         let shared = Arc::new(Shared::default());
         let for_links = shared.clone();
-        let relay = Relay::start(split_url(url).1, move |link| {
+        let server = parse_url(url);
+        let relay = Relay::start(server.address, move |link| {
             let session = Mutex::default();
             link.run(
                 || for_links.forward_requests(link, &session),
@@ -78,7 +81,8 @@ impl Proxy {
             );
         });
         Self {
-            url: relay.redirect(url),
+            url: server.via(relay.address()),
+            server_url: url.into(),
             relay,
             shared,
         }
@@ -123,16 +127,28 @@ impl Proxy {
     }
 
     /// Holds the response to the next commit of a transaction that contains a write, whether that
-    /// is a `COMMIT` or a single statement in autocommit mode.
+    /// is a `COMMIT` or a single statement in autocommit mode. Calling a function that writes counts,
+    /// if the function exists by now.
     pub fn hold_commit_response(&self) -> Hold {
+        if !self.shared.after_commit.is_armed() {
+            // While the server is down, the functions that are already known will do.
+            self.find_writing_functions().ok();
+        }
         self.shared.after_commit.add(|_| true)
+    }
+
+    fn find_writing_functions(&self) -> io::Result<()> {
+        let rows =
+            blackbox::Session::connect(&self.server_url)?.try_query(WritingFunctions::QUERY)?;
+        *lock(&self.shared.functions) = WritingFunctions::from_rows(rows);
+        Ok(())
     }
 }
 
 impl Shared {
     fn forward_requests(&self, link: &Link, session: &Mutex<Session>) -> io::Result<()> {
         let mut client = BufReader::new(&link.client);
-        let startup = wire::read_startup(&mut client, &link.client)?;
+        let startup = startup::read(&mut client, &link.client)?;
         (&link.server).write_all(&startup)?;
         let mut batch = Vec::new();
         loop {

@@ -3,8 +3,9 @@
 use std::collections::{HashMap, VecDeque};
 use std::mem;
 
+use blackbox::wire::postgres::Message;
+
 use super::sql::{WritingFunctions, is_write, one_line};
-use super::wire::Message;
 use super::{Plan, Statement};
 
 #[derive(Debug, PartialEq)]
