@@ -379,10 +379,8 @@ fn the_service_drains_within_the_grace_period() {
     poll(Duration::from_millis(200), || service.connect().err());
     pending.finish().expect_status(201);
     // Stay within the test run's own time limit.
-    match service.wait_for_exit(Duration::from_secs(pod_grace.clamp(10, 30))) {
-        Some(status) if status.success() => {}
-        Some(_) => service.fail("expected exit status 0 after SIGTERM"),
-        None => service
-            .fail("the service was still running long after SIGTERM, so Kubernetes would kill it"),
-    }
+    service.expect_clean_exit(
+        Duration::from_secs(pod_grace.clamp(10, 30)),
+        "after SIGTERM",
+    );
 }

@@ -82,8 +82,7 @@ fn every_request_is_recorded_once() {
     service.delete("/api/tags").send();
     service
         .post("/api/users")
-        .header("Content-Type", "application/json")
-        .body("{")
+        .body("application/json", "{")
         .send();
     scrape_after(&service, 4 * requests.len() + 2);
 }
