@@ -1,188 +1,19 @@
-use std::panic::resume_unwind;
-use std::sync::mpsc::{self, Receiver};
-use std::thread::{self, ScopedJoinHandle};
+mod overlap;
+mod site;
+
+use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, Request, Response, Service, Value, json, poll};
+use blackbox::{Launch, json, poll};
 use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, register, user_update,
 };
-use testbed::hold::{Hold, nth};
-use testbed::redis::Fault;
-use testbed::{postgres, redis};
-
-/// How long a request may take while another one is paused. A design with locks makes it wait.
-const OVERLAP: Duration = Duration::from_secs(1);
-
-const NOT_CACHED: &str = "a repeated anonymous GET /api/articles/SLUG still runs SQL";
-
-/// A process with its own proxies for PostgreSQL and Redis.
-struct Replica {
-    service: Service,
-    postgres: postgres::Proxy,
-    redis: redis::Proxy,
-    launch: Launch,
-}
-
-impl Replica {
-    fn start(database: &Database, launch: Launch) -> Self {
-        let postgres = postgres::Proxy::start(&database.url());
-        let redis = redis::Proxy::start(&redis_url(database));
-        let launch = launch
-            .database(database)
-            .env("DATABASE_URL", postgres.url())
-            .env("REDIS_URL", redis.url())
-            .env("REDIS_TIMEOUT_MS", "5000");
-        let service = launch.clone().start();
-        Self {
-            service,
-            postgres,
-            redis,
-            launch,
-        }
-    }
-
-    /// Starts a single replica, registers Alice, and checks that the cache works at all.
-    #[track_caller]
-    fn start_with_working_cache() -> (Self, User) {
-        let replica = Self::start(&Database::create(), Launch::new());
-        let alice = register(&replica.service, "alice");
-        let slug = create_article(&replica.service, &alice, "Query plans", &[]);
-        replica.expect_hit(&slug, NOT_CACHED, || replica.warm(&slug));
-        (replica, alice)
-    }
-
-    fn get(&self, slug: &str) -> Request<'_> {
-        self.service.get(&format!("/api/articles/{slug}"))
-    }
-
-    #[track_caller]
-    fn read(&self, slug: &str, about: &str) -> Response {
-        let response = self.get(slug).about(about).send();
-        response
-            .expect_status(200)
-            .expect_json("/article/slug", slug)
-    }
-
-    #[track_caller]
-    fn warm(&self, slug: &str) {
-        self.read(slug, "to fill the cache");
-        self.read(slug, "to fill the cache");
-    }
-
-    #[track_caller]
-    fn is_hit(&self, slug: &str) -> bool {
-        self.postgres.take_statements();
-        self.read(slug, "again");
-        self.postgres.take_statements().is_empty()
-    }
-
-    /// Allows a few attempts, in case a connection pool runs a statement in the background.
-    #[track_caller]
-    fn expect_hit(&self, slug: &str, message: &str, prepare: impl Fn()) {
-        for _ in 0..3 {
-            prepare();
-            self.redis.take_commands();
-            if self.is_hit(slug) {
-                return;
-            }
-        }
-        print_list(
-            "Redis commands of the last request",
-            &self.redis.take_commands(),
-        );
-        self.service.fail(message)
-    }
-
-    #[track_caller]
-    fn edit(&self, author: &User, slug: &str, fields: Value) -> Response {
-        let request = self
-            .service
-            .put(&format!("/api/articles/{slug}"))
-            .by(author);
-        request
-            .json(json!({"article": fields}))
-            .send()
-            .expect_status(200)
-    }
-
-    #[track_caller]
-    fn update_user(&self, user: &User, fields: Value) {
-        user_update(&self.service, user, fields)
-            .send()
-            .expect_status(200);
-    }
-
-    #[track_caller]
-    fn send(&self, method: &str, path: &str, user: &User, status: u16) {
-        self.service
-            .request(method, path)
-            .by(user)
-            .send()
-            .expect_status(status);
-    }
-}
-
-/// Two replicas, and an article by Alice.
-struct Site {
-    a: Replica,
-    b: Replica,
-    database: Database,
-    alice: User,
-    slug: String,
-}
-
-impl Site {
-    fn start() -> Self {
-        Self::start_with(Launch::new())
-    }
-
-    fn start_with(launch: Launch) -> Self {
-        let database = Database::create();
-        let start = |name| Replica::start(&database, launch.clone().name(name));
-        let (a, b) = (start("replica A"), start("replica B"));
-        let alice = register(&a.service, "alice");
-        let slug = create_article(&a.service, &alice, "Query plans", &["sql"]);
-        Self {
-            a,
-            b,
-            database,
-            alice,
-            slug,
-        }
-    }
-
-    /// Caches the article, runs `write`, and checks that both replicas show its effect.
-    #[track_caller]
-    fn expect_visible(
-        &self,
-        about: &str,
-        field: &str,
-        expected: impl Into<Value>,
-        write: impl FnOnce(),
-    ) {
-        let expected = expected.into();
-        self.a.warm(&self.slug);
-        write();
-        for replica in [&self.a, &self.b] {
-            let response = replica.read(&self.slug, about);
-            response.expect_json(&format!("/article/{field}"), expected.clone());
-        }
-    }
-}
-
-fn redis_url(database: &Database) -> String {
-    database
-        .redis_url()
-        .expect("backlings provides Redis for this stage")
-}
-
-fn print_list(title: &str, lines: &[String]) {
-    println!("{title}:{}", if lines.is_empty() { " none" } else { "" });
-    for line in lines.iter().take(6) {
-        println!("  {line:.74}");
-    }
-}
+use conduit_system::races::Races;
+use conduit_system::routes::{Samples, Write};
+use conduit_system::{article_path, edit, expect_status_despite};
+use site::{NOT_CACHED, Replica, Site, expect_fresh, print_list, redis_url};
+use testbed::hold::nth;
+use testbed::redis::{self, Fault};
 
 #[test]
 fn an_invalid_ttl_or_timeout_is_a_configuration_error() {
@@ -219,10 +50,18 @@ fn a_repeated_anonymous_read_runs_no_sql() {
     let other = create_article(&b.service, &bob, "Vacuum", &[]);
     a.expect_hit(
         slug,
-        "editing bob's article evicted alice's article from the cache",
+        "a write to bob's article or profile evicted alice's article from the cache",
         || {
             a.warm(slug);
             b.edit(&bob, &other, json!({"body": "New"}));
+            create_comment(&b.service, &bob, &other, "Thanks!");
+            b.send(
+                "POST",
+                &format!("/api/articles/{other}/favorite"),
+                &bob,
+                200,
+            );
+            b.update_user(&bob, json!({"bio": "Writer"}));
         },
     );
 
@@ -292,6 +131,14 @@ fn edits_favorites_and_comments_are_visible_on_both_replicas() {
             b.edit(alice, slug, json!({"tagList": ["redis"]}));
         },
     );
+    site.expect_visible(
+        "after a change of description",
+        "description",
+        "New",
+        || {
+            b.edit(alice, slug, json!({"description": "New"}));
+        },
+    );
     let favorite = |method| b.send(method, &format!("/api/articles/{slug}/favorite"), &bob, 200);
     site.expect_visible("after a favorite", "favoritesCount", 1, || favorite("POST"));
     site.expect_visible("after an unfavorite", "favoritesCount", 0, || {
@@ -341,251 +188,138 @@ fn edits_favorites_and_comments_are_visible_on_both_replicas() {
 fn a_profile_update_is_visible_in_all_of_the_authors_articles() {
     let site = Site::start();
     let Site { a, b, alice, .. } = &site;
-    let second = create_article(&a.service, alice, "Vacuum", &[]);
-    let image = "https://example.com/alice.png";
-    for (field, value) in [("bio", "Writer"), ("image", image), ("username", "alicia")] {
-        let about = format!("after the author's {field} changed");
-        a.warm(&second);
-        site.expect_visible(&about, &format!("author/{field}"), value, || {
+    // With the first one, these are more than the largest page holds.
+    let slugs: Vec<String> = (1..=100)
+        .map(|number| create_article(&a.service, alice, &format!("Part {number}"), &[]))
+        .collect();
+    let others = [&slugs[50], &slugs[99]];
+    for (field, value) in [
+        ("bio", json!("Writer")),
+        ("image", json!("https://example.com/alice.png")),
+        ("username", json!("alicia")),
+        ("username", json!("Alicia")),
+        ("bio", json!(null)),
+        ("image", json!(null)),
+    ] {
+        let about = format!("after the author of 101 articles changed her {field}");
+        others.iter().for_each(|slug| a.warm(slug));
+        site.expect_visible(&about, &format!("author/{field}"), value.clone(), || {
             b.update_user(alice, json!({field: value}));
         });
-        a.read(&second, &about)
-            .expect_json(&format!("/article/author/{field}"), value);
-    }
-}
-
-/// The writes that race with reads.
-#[derive(Clone, Copy)]
-enum Write {
-    Body,
-    Bio,
-}
-
-impl Write {
-    fn name(self) -> &'static str {
-        match self {
-            Self::Body => "an edit",
-            Self::Bio => "a profile update",
-        }
-    }
-
-    fn send(self, site: &Site, value: &str) {
-        match self {
-            Self::Body => drop(site.b.edit(&site.alice, &site.slug, json!({"body": value}))),
-            Self::Bio => site.b.update_user(&site.alice, json!({"bio": value})),
-        }
-    }
-
-    /// Reads from replica A, and prints `timeline` if the response doesn't have `value`.
-    #[track_caller]
-    fn expect_visible(self, site: &Site, value: &str, about: &str, timeline: &[String]) {
-        let pointer = match self {
-            Self::Body => "/article/body",
-            Self::Bio => "/article/author/bio",
-        };
-        let response = site.a.read(&site.slug, about);
-        if response.at(pointer) != value {
-            print_list("Timeline", timeline);
-            response.fail("the response is stale");
-        }
-    }
-}
-
-/// Where a request is paused.
-#[derive(Clone, Copy, PartialEq)]
-enum Server {
-    Postgres,
-    Redis,
-}
-
-/// A hold on the event with a given index, and that event once it has happened.
-struct Pause {
-    hold: Hold,
-    event: Receiver<String>,
-}
-
-type Matcher = Box<dyn FnMut(&str) -> bool + Send>;
-
-impl Pause {
-    fn at(index: usize, add_hold: impl FnOnce(Matcher) -> Hold) -> Self {
-        let (sender, event) = mpsc::channel();
-        let mut is_due = nth(index);
-        let hold = add_hold(Box::new(move |it| {
-            is_due(it) && sender.send(it.into()).is_ok()
-        }));
-        Self { hold, event }
-    }
-
-    /// Returns the event that `request` is paused at, or `None` if it finished without a pause.
-    fn wait(&self, request: &ScopedJoinHandle<'_, ()>) -> Option<String> {
-        while !self.hold.wait(Duration::from_millis(1)) && !request.is_finished() {}
-        self.event.try_recv().ok()
-    }
-}
-
-fn finishes_within(limit: Duration, request: &ScopedJoinHandle<'_, ()>) -> bool {
-    poll(limit, || request.is_finished().then_some(())).is_some()
-}
-
-fn join(request: ScopedJoinHandle<'_, ()>) {
-    request.join().unwrap_or_else(|panic| resume_unwind(panic));
-}
-
-/// Calls `round` with a new value for each write and each step of a request, until `round` returns
-/// false because the request has no such step.
-fn for_each_step(mut round: impl FnMut(Write, Server, usize, &str) -> bool) {
-    let mut versions = (1..).map(|number| format!("Version {number}"));
-    for write in [Write::Body, Write::Bio] {
-        for server in [Server::Postgres, Server::Redis] {
-            for (index, value) in (0..20).zip(&mut versions) {
-                if !round(write, server, index, &value) {
-                    break;
-                }
-            }
+        for slug in others {
+            a.read(slug, &about)
+                .expect_json(&format!("/article/author/{field}"), value.clone());
         }
     }
 }
 
 #[test]
 fn a_slow_read_does_not_cache_what_a_write_has_replaced() {
-    let site = &Site::start();
-    let Site { a, slug, .. } = site;
-    for_each_step(|write, server, index, value| {
-        redis::flush(&redis_url(&site.database));
-        let pause = Pause::at(index, |matcher| match server {
-            Server::Postgres => a.postgres.hold_response(matcher),
-            Server::Redis => a.redis.hold_command(matcher),
-        });
-        let event = thread::scope(|scope| {
-            let reader = scope.spawn(|| drop(a.read(slug, "with an empty cache")));
-            let event = pause.wait(&reader);
-            let writer = event
-                .is_some()
-                .then(|| scope.spawn(|| write.send(site, value)));
-            if let Some(writer) = &writer {
-                finishes_within(OVERLAP, writer);
-            }
-            drop(pause);
-            [Some(reader), writer].into_iter().flatten().for_each(join);
-            event
-        });
-        let Some(event) = event else { return false };
-        let delayed = match server {
-            Server::Postgres => "the result of this statement",
-            Server::Redis => "this Redis command",
-        };
-        let timeline = [
-            format!("1. A read misses the cache on replica A, and {delayed}"),
-            format!("   is delayed: {event}"),
-            format!(
-                "2. Replica B acknowledges {} that sets {value:?}.",
-                write.name()
-            ),
-            "3. The read continues and finishes.".into(),
-            "4. A new read gets the old value.".into(),
-        ];
-        let about = format!("after a slow read overlapped {}", write.name());
-        write.expect_visible(site, value, &about, &timeline);
-        true
-    });
-    for index in 0..20 {
-        if !overlap_two_slow_reads(site, index) {
-            break;
-        }
-    }
-}
-
-/// Pauses a read at the statement with this index, and resumes it after an edit, while a second
-/// read is about to fill the cache. Returns false if a read has no such statement.
-fn overlap_two_slow_reads(site: &Site, index: usize) -> bool {
-    let Site { a, b, slug, .. } = site;
-    let value = &format!("Revision {index}");
-    redis::flush(&redis_url(&site.database));
-    thread::scope(|scope| {
-        let first_pause = Pause::at(index, |matcher| a.postgres.hold_response(matcher));
-        let first = scope.spawn(|| drop(a.read(slug, "with an empty cache")));
-        let Some(event) = first_pause.wait(&first) else {
-            join(first);
-            return false;
-        };
-        let writer = scope.spawn(|| Write::Body.send(site, value));
-        if !finishes_within(OVERLAP, &writer) {
-            drop(first_pause);
-            [first, writer].into_iter().for_each(join);
-            return true;
-        }
-        join(writer);
-
-        // A design with locks may make any of the next requests wait for a paused one.
-        let patience = OVERLAP / 4;
-        let second_pause = Pause::at(0, |matcher| b.postgres.hold_response(matcher));
-        let second = scope.spawn(|| drop(b.read(slug, "after an edit")));
-        let _ = second_pause.hold.wait(patience);
-        drop(first_pause);
-        finishes_within(patience, &first);
-        let timeline = [
-            "1. A read misses the cache on replica A, and the result of this statement".into(),
-            format!("   is delayed: {event}"),
-            format!("2. Replica B acknowledges an edit that sets {value:?}."),
-            "3. A second read starts on replica B, and its SQL is delayed too.".into(),
-            "4. The first read continues and finishes.".into(),
-            "5. A new read gets the old value.".into(),
-        ];
-        let about = "after a slow read overlapped an edit and a second read";
-        let check = move || Write::Body.expect_visible(site, value, about, &timeline);
-        let third = scope.spawn(check.clone());
-        finishes_within(patience, &third);
-        drop(second_pause);
-        [first, second, third].into_iter().for_each(join);
-        check();
-        true
-    })
+    overlap::pause_reads(&Site::start());
 }
 
 #[test]
 fn a_read_during_a_slow_write_does_not_leave_a_stale_entry() {
     let site = &Site::start();
-    let Site { a, b, slug, .. } = site;
-    for_each_step(|write, server, index, value| {
-        a.warm(slug);
-        let pause = Pause::at(index, |matcher| match server {
-            Server::Postgres => b.postgres.hold_statement(matcher),
-            Server::Redis => b.redis.hold_command(matcher),
-        });
-        let start = format!("1. Replica B starts {} that sets {value:?}.", write.name());
-        let event = thread::scope(|scope| {
-            let writer = scope.spawn(|| write.send(site, value));
-            let event = pause.wait(&writer);
-            let patience = if server == Server::Redis { 50 } else { 0 };
-            if finishes_within(Duration::from_millis(patience), &writer) {
-                join(writer);
-                let timeline = [
-                    start.clone(),
-                    "2. It responds, but hasn't waited for Redis to invalidate the entry.".into(),
-                    "3. A read on replica A gets the old value.".into(),
-                ];
-                let about = format!("right after {}", write.name());
-                write.expect_visible(site, value, &about, &timeline);
-                return None;
+    let samples = Samples::new(&site.b.service);
+    for write in Write::TO_AN_ARTICLE {
+        site.b.service.checkpoint();
+        let slug = samples.article();
+        overlap::read_at_every_step(site, &slug, samples.write_to(write, &slug), write.name());
+    }
+}
+
+#[test]
+fn a_write_that_overlaps_a_change_of_title_is_visible_under_the_new_slug() {
+    let races = Races::in_one_process();
+    let service = races.services().0;
+    let samples = Samples::new(service);
+    for write in Write::TO_AN_ARTICLE
+        .into_iter()
+        .filter(|write| *write != Write::Delete)
+    {
+        for pause in races.pauses() {
+            let slug = samples.article();
+            let case = samples.write_to(write, &slug);
+            let rename = edit(service, &samples.author, &slug, json!({"title": "Renamed"}));
+            let (response, renamed) = races.overtake(pause, case.request, || {
+                let slug = rename
+                    .send()
+                    .expect_status(200)
+                    .capture("/article/slug", "NEW_SLUG");
+                for _ in 0..2 {
+                    service.get(&article_path(&slug)).send().expect_status(200);
+                }
+                slug
+            });
+            let Some(slug) = renamed else { break };
+            if response.status() != 404 {
+                response.expect_status(case.status);
+                expect_fresh(
+                    service,
+                    &slug,
+                    &format!("after {} overlapped a change of title", write.name()),
+                );
             }
-            let reader = scope.spawn(|| a.warm(slug));
-            finishes_within(OVERLAP, &reader);
-            drop(pause);
-            [reader, writer].into_iter().for_each(join);
-            event
-        });
-        let Some(event) = event else { return false };
-        let timeline = [
-            start,
-            format!("2. It is delayed before: {event}"),
-            "3. Replica A serves the article twice.".into(),
-            "4. The write continues and is acknowledged.".into(),
-            "5. A new read gets the old value.".into(),
-        ];
-        let about = format!("after a read overlapped {}", write.name());
-        write.expect_visible(site, value, &about, &timeline);
-        true
+        }
+    }
+}
+
+#[test]
+fn a_lost_connection_does_not_leave_a_wrong_entry() {
+    let (replica, alice) = Replica::start_with_working_cache();
+    let Replica {
+        service,
+        postgres,
+        redis,
+        ..
+    } = &replica;
+    let new_round = || {
+        service.checkpoint();
+        create_article(service, &alice, "Vacuum", &["sql"])
+    };
+    postgres.sweep(|round| {
+        let slug = new_round();
+        let (response, lost) = round.run(|| replica.get(&slug).send());
+        expect_status_despite(service, lost.as_deref(), &response, 200);
+        expect_fresh(service, &slug, "after a cache miss");
     });
+    postgres.sweep(|round| {
+        let slug = new_round();
+        replica.warm(&slug);
+        let update = user_update(
+            service,
+            &alice,
+            json!({"bio": format!("Bio {}", round.index())}),
+        );
+        let (response, lost) = round.run(|| update.send());
+        if expect_status_despite(service, lost.as_deref(), &response, 200) {
+            expect_fresh(service, &slug, "after an acknowledged profile update");
+        }
+    });
+    let url = redis_url(&service.database().expect("the replica has a database"));
+    for index in 0..20 {
+        let slug = new_round();
+        let cut = redis.cut_command(nth(index));
+        let response = replica.get(&slug).about("with an empty cache").send();
+        let Some(command) = cut.finish() else { break };
+        service.note(&format!(
+            "During that request, the test closed the Redis connection before `{command}`."
+        ));
+        response
+            .expect_status(200)
+            .expect_json("/article/slug", slug);
+        expect_expiring_keys(&replica, &url);
+    }
+}
+
+#[track_caller]
+fn expect_expiring_keys(replica: &Replica, redis_url: &str) {
+    let keys = redis::keys_without_expiry(redis_url);
+    if !keys.is_empty() {
+        print_list("Keys without an expiry", &keys);
+        replica.service.fail("Redis has a key that never expires");
+    }
 }
 
 #[test]
@@ -598,11 +332,8 @@ fn entries_expire_even_if_they_are_read_constantly() {
     a.edit(alice, slug, json!({"body": "Old"}));
     a.update_user(alice, json!({"bio": "Writer"}));
     a.warm(slug);
-    let keys = redis::keys_without_expiry(&redis_url(&site.database));
-    if !keys.is_empty() {
-        print_list("Keys without an expiry", &keys);
-        a.service.fail("Redis has a key that never expires");
-    }
+    a.get("missing").send().expect_error(404, "article");
+    expect_expiring_keys(a, &redis_url(&site.database));
 
     b.redis.set_fault(Some(Fault::Down));
     b.service.note("Replica B can no longer reach Redis.");
@@ -672,6 +403,14 @@ fn requests_succeed_when_redis_crashes_or_returns_errors() {
     let (replica, alice) = Replica::start_with_working_cache();
     expect_to_survive(&replica, &alice, Fault::Down);
     expect_to_survive(&replica, &alice, Fault::Errors);
+
+    replica.service.checkpoint();
+    let cases = Samples::new(&replica.service).all();
+    replica.redis.set_fault(Some(Fault::Errors));
+    replica.service.note("Redis returns errors from here on.");
+    for case in cases {
+        case.send("while Redis returns errors");
+    }
 }
 
 #[test]

@@ -18,7 +18,19 @@ const BY_TAG: &str = "GET /api/articles?tag=TAG";
 const BY_AUTHOR: &str = "GET /api/articles?author=USERNAME";
 const BY_FAN: &str = "GET /api/articles?favorited=USERNAME";
 const FEED: &str = "GET /api/articles/feed";
+const ALL_FILTERS: &str = "GET /api/articles with all three filters";
+const EMPTY_FEED: &str = "GET /api/articles/feed for a user who follows nobody";
+const UNKNOWN_LOGIN: &str = "POST /api/users/login with an unknown email";
 const DELETE: &str = "DELETE /api/articles/SLUG";
+
+/// Anonymous requests that find nothing, and their statuses.
+const MISSES: [(&str, u16); 5] = [
+    ("GET /api/profiles/nobody", 404),
+    ("GET /api/articles/missing", 404),
+    ("GET /api/articles?tag=unused", 200),
+    ("GET /api/articles?author=nobody", 200),
+    ("GET /api/articles?favorited=nobody", 200),
+];
 
 /// The plans of each request's statements.
 type Plans = BTreeMap<&'static str, Vec<Plan>>;
@@ -76,11 +88,31 @@ impl Pair {
             (BY_TAG, format!("/api/articles?tag={}", author.username)),
             (BY_AUTHOR, format!("/api/articles?author={author_name}")),
             (BY_FAN, format!("/api/articles?favorited={reader_name}")),
+            (
+                ALL_FILTERS,
+                format!(
+                    "/api/articles?tag={}&author={author_name}&favorited={reader_name}",
+                    author.username
+                ),
+            ),
             (FEED, "/api/articles/feed".into()),
         ] {
             record(name, get(&path), 200)
                 .expect_json("/articlesCount", 1)
                 .expect_json("/articles/0/slug", slug.as_str());
+        }
+        record(
+            EMPTY_FEED,
+            service.get("/api/articles/feed").by(author),
+            200,
+        );
+        record(
+            UNKNOWN_LOGIN,
+            login(service, "nobody@example.com", "wrong guess"),
+            401,
+        );
+        for (name, status) in MISSES {
+            record(name, service.get(name.trim_start_matches("GET ")), status);
         }
         let second = publish(service, author, reader, "second");
         record(
@@ -227,6 +259,11 @@ fn the_favorited_filter_reads_only_that_users_favorites() {
 }
 
 #[test]
+fn combined_filters_read_only_the_matching_articles() {
+    expect_no_unrelated_rows(ALL_FILTERS);
+}
+
+#[test]
 fn the_feed_reads_only_the_articles_of_followed_authors() {
     expect_no_unrelated_rows(FEED);
 }
@@ -234,6 +271,15 @@ fn the_feed_reads_only_the_articles_of_followed_authors() {
 #[test]
 fn deleting_an_article_reads_only_that_article() {
     expect_no_unrelated_rows(DELETE);
+}
+
+#[test]
+fn a_request_that_finds_nothing_reads_no_unrelated_rows() {
+    expect_no_unrelated_rows(UNKNOWN_LOGIN);
+    expect_no_unrelated_rows(EMPTY_FEED);
+    for (request, _) in MISSES {
+        expect_no_unrelated_rows(request);
+    }
 }
 
 #[test]

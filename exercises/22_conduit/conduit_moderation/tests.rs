@@ -1,225 +1,16 @@
+mod site;
+
 use std::collections::BTreeSet;
 use std::io::{self, Read, Write};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpListener;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, Port, Response, Service, concurrently, json, poll};
-use conduit_api::{Authenticate, ExpectError, User, create_article, register};
-use conduit_system::{Layout, new_comment, verdict};
-use testbed::audit::Timeline;
-use testbed::fake::{Call, Fake, Reply};
-
-/// The time allowed for anything that should happen soon.
-const PATIENCE: Duration = Duration::from_secs(8);
-
-/// Timers and clocks round differently, so a wait may seem this much too short.
-const TOLERANCE: Duration = Duration::from_millis(5);
-
-const COOLDOWN: Duration = Duration::from_millis(150);
-
-/// Conduit with one article, and the moderation service.
-struct Site {
-    vendor: Fake,
-    service: Service,
-    database: Database,
-    alice: User,
-    slug: String,
-    timeline: Timeline,
-}
-
-/// Returns a configuration in which retries are quick, and neither a timeout nor the circuit breaker
-/// gets in the way.
-fn launch(database: &Database, vendor: &Fake) -> Launch {
-    Launch::new()
-        .database(database)
-        .env("MODERATION_URL", vendor.url("/v1/checks"))
-        .env("MODERATION_TIMEOUT_MS", "60000")
-        .env("MODERATION_BACKOFF_MS", "2")
-        .env("BREAKER_THRESHOLD", "1000")
-}
-
-fn operation(text: &str) -> String {
-    format!("the comment {text:?}")
-}
-
-impl Site {
-    #[track_caller]
-    fn start(variables: &[(&str, &str)]) -> Self {
-        let (database, vendor) = (Database::create(), conduit_system::moderator());
-        let set = |launch: Launch, (name, value): &(&str, &str)| launch.env(name, value);
-        let service = variables
-            .iter()
-            .fold(launch(&database, &vendor), set)
-            .start();
-        let alice = register(&service, "alice");
-        let slug = create_article(&service, &alice, "Hello", &[]);
-        Self {
-            vendor,
-            service,
-            database,
-            alice,
-            slug,
-            timeline: Timeline::new(),
-        }
-    }
-
-    /// Starts the site, and opens its circuit breaker for [`COOLDOWN`].
-    #[track_caller]
-    fn start_with_open_breaker() -> Self {
-        let site = Self::start(&[
-            ("MODERATION_ATTEMPTS", "1"),
-            ("BREAKER_THRESHOLD", "2"),
-            ("BREAKER_COOLDOWN_MS", &COOLDOWN.as_millis().to_string()),
-        ]);
-        for text in ["moderation-down 1", "moderation-down 2"] {
-            site.comment(text, "while the vendor is down", 503);
-        }
-        site
-    }
-
-    /// Posts a comment and checks the response, including the form of an error.
-    #[track_caller]
-    fn comment(&self, text: &str, about: &str, status: u16) {
-        let response = self.send(text, about);
-        if response.status() != status {
-            self.add_calls(text);
-            print!("{}", self.timeline.describe(&operation(text)));
-        }
-        response.expect_status(status);
-        if status == 422 {
-            response.expect_error(422, "body");
-        } else if status == 503 {
-            response.expect_error(503, "moderation");
-            let seconds = response.header("Retry-After").map(str::parse::<u32>);
-            let message =
-                "expected a Retry-After header with a whole number of seconds, at least 1";
-            response.expect(matches!(seconds, Some(Ok(1..))), message);
-        }
-    }
-
-    #[track_caller]
-    fn send(&self, text: &str, about: &str) -> Response {
-        let request = new_comment(&self.service, &self.alice, &self.slug, text);
-        self.timeline
-            .record(&operation(text), "the client posts it");
-        let response = request.about(about).send();
-        let outcome = format!("the client gets {}", response.status());
-        self.timeline.record(&operation(text), &outcome);
-        response
-    }
-
-    fn attempts(&self, text: &str) -> Vec<Call> {
-        let calls = self.vendor.calls().into_iter();
-        calls.filter(|call| call.json()["text"] == text).collect()
-    }
-
-    #[track_caller]
-    fn expect_attempts(&self, text: &str, about: &str, expected: usize) -> Vec<Call> {
-        let attempts = self.attempts(text);
-        let actual = attempts.len();
-        if actual != expected {
-            let calls = if expected == 1 { "call" } else { "calls" };
-            let problem = format!("expected {expected} {calls} to the vendor, got {actual}");
-            self.fail(text, &format!("a comment {about}: {problem}"));
-        }
-        attempts
-    }
-
-    #[track_caller]
-    fn expect_stored(&self, about: &str, expected: &[&str]) {
-        let request = self
-            .service
-            .get(&format!("/api/articles/{}/comments", self.slug));
-        let response = request.about(about).send().expect_status(200);
-        let comments = response.array("/comments").iter();
-        let actual: Vec<&str> = comments.filter_map(|it| it["body"].as_str()).collect();
-        let message = format!("expected the comments {expected:?}, got {actual:?}");
-        response.expect(actual == expected, &message);
-    }
-
-    /// Posts `text` until the open breaker lets it through, and holds that call. Returns the call and
-    /// the client's connection.
-    #[track_caller]
-    fn hold_probe(&self, text: &'static str) -> (Call, TcpStream) {
-        let failure = self.vendor.calls().pop().and_then(|call| call.reply);
-        let failed_at = failure.map_or_else(Instant::now, |(time, _)| time);
-        self.timeline.record_at(
-            failed_at,
-            &operation(text),
-            "a failed check opens the breaker",
-        );
-        self.vendor.script(move |call| {
-            let is_probe = call.json()["text"] == text;
-            if is_probe { Reply::Hold } else { verdict(true) }
-        });
-        self.service
-            .note("The test repeated a comment until the vendor got it, and held that call.");
-        let mut connection = self.begin_comment(text);
-        let probe = poll(PATIENCE, || {
-            let probe = self.attempts(text).pop();
-            if probe.is_none() && connection.peek(&mut [0]).is_ok() {
-                thread::sleep(COOLDOWN / 8);
-                connection = self.begin_comment(text);
-            }
-            probe
-        });
-        let Some(probe) = probe else {
-            self.fail(
-                text,
-                "after BREAKER_COOLDOWN_MS: expected a probe, but the breaker stayed open",
-            );
-        };
-        if probe.arrived + TOLERANCE < failed_at + COOLDOWN {
-            self.fail(
-                text,
-                "after a failed check: the vendor was called before BREAKER_COOLDOWN_MS had passed",
-            );
-        }
-        (probe, connection)
-    }
-
-    /// Sends a comment on a nonblocking connection that the test can close at any time.
-    fn begin_comment(&self, text: &str) -> TcpStream {
-        let body = json!({"comment": {"body": text}}).to_string();
-        let (slug, token, length) = (&self.slug, &self.alice.token, body.len());
-        let request = format!(
-            "POST /api/articles/{slug}/comments HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\
-             Authorization: Token {token}\r\nContent-Type: application/json\r\n\
-             Content-Length: {length}\r\n\r\n{body}"
-        );
-        let connection = self.service.connect().and_then(|mut connection| {
-            connection.write_all(request.as_bytes())?;
-            connection.set_nonblocking(true)?;
-            Ok(connection)
-        });
-        connection.unwrap_or_else(|_| self.service.fail("the service refused a connection"))
-    }
-
-    /// Replies to a held probe, and checks the status that its client gets.
-    #[track_caller]
-    fn finish_probe(&self, (call, connection): (Call, TcpStream), reply: Reply, status: u16) {
-        self.vendor.release(&call, reply);
-        connection.set_nonblocking(false).ok();
-        let response = io::read_to_string(connection).unwrap_or_default();
-        if response.split(' ').nth(1) != Some(&status.to_string()) {
-            let message = format!("a comment that was the probe: expected status {status}");
-            self.fail(call.json()["text"].as_str().unwrap_or_default(), &message);
-        }
-    }
-
-    fn add_calls(&self, text: &str) {
-        let is_about_text = |call: &Call| call.json()["text"] == text;
-        self.vendor
-            .add_to(&self.timeline, &operation(text), is_about_text);
-    }
-
-    #[track_caller]
-    fn fail(&self, text: &str, message: &str) -> ! {
-        self.add_calls(text);
-        self.timeline.fail(&self.service, &operation(text), message)
-    }
-}
+use blackbox::{Database, PATIENCE, Port, Response, concurrently, json, poll};
+use conduit_api::{Authenticate, ExpectError, create_article, register};
+use conduit_system::{Layout, article_path, edit, new_comment, verdict};
+use site::{COOLDOWN, Site, TOLERANCE, launch, operation};
+use testbed::fake::{Call, Reply};
 
 #[test]
 fn only_allowed_comments_are_stored() {
@@ -249,6 +40,17 @@ fn only_allowed_comments_are_stored() {
     site.expect_attempts("Buy spam", "that the vendor rejects", 1);
     site.expect_stored("after an allowed and a rejected comment", &[text]);
 
+    // The vendor has to see exactly what would be stored, every time.
+    site.comment(text, "that the vendor allowed before, but rejects now", 422);
+    let long = format!(" {} ", "Long. ".repeat(2000));
+    new_comment(&site.service, &site.alice, &site.slug, &long)
+        .send()
+        .expect_status(422)
+        .expect(
+            site.attempts(&long).len() == 1,
+            "expected the vendor to get the whole body, neither trimmed nor shortened",
+        );
+
     let Site {
         service,
         alice,
@@ -269,7 +71,8 @@ fn only_allowed_comments_are_stored() {
 #[test]
 fn transient_failures_are_retried_with_the_same_key() {
     let site = Site::start(&[]);
-    let failures = [500, 502, 503, 429].map(|status| (status.to_string(), Reply::status(status)));
+    let failures = [500, 501, 502, 503, 504, 529, 429]
+        .map(|status| (status.to_string(), Reply::status(status)));
     for (name, failure) in failures
         .into_iter()
         .chain([("a closed connection".into(), Reply::Close)])
@@ -292,9 +95,30 @@ fn transient_failures_are_retried_with_the_same_key() {
     site.comment("moderation-down", about, 503);
     site.expect_attempts("moderation-down", about, 3);
     site.expect_stored(
-        "after five retried checks and a failed one",
-        &["500", "502", "503", "429", "a closed connection"],
+        "after retried checks and a failed one",
+        &[
+            "500",
+            "501",
+            "502",
+            "503",
+            "504",
+            "529",
+            "429",
+            "a closed connection",
+        ],
     );
+
+    let about = "whose first attempt breaks off in the response's body";
+    let request = new_comment(&site.service, &site.alice, &site.slug, "Cut off").about(about);
+    site.during_check(request, Reply::StallBody, || Reply::Close)
+        .expect_status(201);
+    site.expect_attempts("Cut off", about, 2);
+
+    let about = "whose attempts get 503 and then 400";
+    site.vendor
+        .script(|call| Reply::status(if call.attempt == 1 { 503 } else { 400 }));
+    site.comment("Mixed", about, 503);
+    site.expect_attempts("Mixed", about, 2);
 }
 
 #[test]
@@ -304,6 +128,25 @@ fn other_failures_are_not_retried() {
         ("400", Reply::status(400)),
         ("401", Reply::json(401, json!({"allowed": false}))),
         ("404", Reply::json(404, json!({"allowed": true}))),
+        ("201", Reply::json(201, json!({"allowed": true}))),
+        ("202", Reply::json(202, json!({"allowed": true}))),
+        ("204", Reply::status(204)),
+        ("a 302 redirect", Reply::status(302)),
+        ("a 307 redirect", Reply::status(307)),
+        ("403", Reply::status(403)),
+        ("408", Reply::status(408)),
+        ("409", Reply::status(409)),
+        ("422", Reply::status(422)),
+        ("200 with no body", Reply::status(200)),
+        ("200 with an array", Reply::json(200, json!([true]))),
+        (
+            "200 with null as the verdict",
+            Reply::json(200, json!({"allowed": null})),
+        ),
+        (
+            "200 with a number as the verdict",
+            Reply::json(200, json!({"allowed": 1})),
+        ),
         ("200 without a verdict", Reply::json(200, json!({}))),
         (
             "200 with a string as the verdict",
@@ -317,6 +160,19 @@ fn other_failures_are_not_retried() {
         site.vendor.always(reply);
         let about = format!("whose check gets {name}");
         site.comment(name, &about, 503);
+        if site
+            .vendor
+            .calls()
+            .iter()
+            .any(|call| call.path() != "/v1/checks")
+        {
+            site.fail(
+                name,
+                &format!(
+                    "a comment {about}: expected the check to fail, but the redirect was followed"
+                ),
+            );
+        }
         site.expect_attempts(name, &about, 1);
     }
     site.expect_stored("after checks without a verdict", &[]);
@@ -328,6 +184,12 @@ fn retries_back_off_exponentially() {
         ("MODERATION_ATTEMPTS", "5"),
         ("MODERATION_BACKOFF_MS", "30"),
     ]);
+    // Every kind of transient failure needs the wait.
+    site.vendor.script(|call| match call.number {
+        2 => Reply::Close,
+        3 => Reply::status(429),
+        _ => Reply::status(503),
+    });
     let (text, about) = (
         "moderation-down",
         "whose attempts all fail, with MODERATION_ATTEMPTS=5",
@@ -414,7 +276,13 @@ fn an_attempt_times_out() {
             site.attempts(text).len() >= 2
         });
         let text = complete.unwrap_or(format!("moderation-hang 1, {about}"));
-        site.expect_attempts(&text, about, 2);
+        let attempts = site.expect_attempts(&text, about, 2);
+        if attempts[0].key() != attempts[1].key() {
+            site.fail(
+                &text,
+                "after a timeout: expected the same Idempotency-Key on both attempts",
+            );
+        }
     }
 
     let trickling = launch(&site.database, &site.vendor)
@@ -431,8 +299,16 @@ fn an_attempt_times_out() {
 fn an_unreachable_vendor_only_affects_new_comments() {
     let closed = Port::reserve();
     let url = format!("http://127.0.0.1:{}/v1/checks", closed.number());
-    let site = Site::start(&[("MODERATION_URL", &url)]);
+    let site = Site::start(&[("MODERATION_URL", &url), ("MODERATION_BACKOFF_MS", "60")]);
+    let start = Instant::now();
     site.comment("Hi", "while the vendor refuses connections", 503);
+    if start.elapsed() + TOLERANCE < Duration::from_millis(30 + 60) {
+        site.fail(
+            "Hi",
+            "a comment while the vendor refuses connections: \
+             expected two retries, but the 503 came before their backoff had passed",
+        );
+    }
     site.expect_stored("while the vendor refuses connections", &[]);
     site.service.get("/health").send().expect_status(200);
 }
@@ -451,7 +327,11 @@ fn consecutive_failed_checks_open_the_breaker() {
         ("Buy spam", 422, 1),
         ("moderation-down 3", 503, 2),
         ("moderation-down 4", 503, 2),
+        ("Allowed", 201, 1),
         ("moderation-down 5", 503, 2),
+        ("moderation-down 6", 503, 2),
+        (" ", 422, 0),
+        ("moderation-down 7", 503, 2),
     ] {
         site.comment(text, about, status);
         site.expect_attempts(text, about, attempts);
@@ -459,7 +339,44 @@ fn consecutive_failed_checks_open_the_breaker() {
     let about = "after BREAKER_THRESHOLD consecutive failed checks";
     site.comment("Nice post", about, 503);
     site.expect_attempts("Nice post", about, 0);
-    site.expect_stored("while the breaker is open", &[]);
+    site.expect_stored("while the breaker is open", &["Allowed"]);
+    site.comment(" ", "with a blank body, while the breaker is open", 422);
+    new_comment(&site.service, &site.alice, "missing", "Hi")
+        .about("while the breaker is open")
+        .send()
+        .expect_error(404, "article");
+}
+
+#[test]
+fn every_failed_check_counts_and_a_late_verdict_does_not_end_the_cooldown() {
+    let site = Site::start(&[
+        ("MODERATION_ATTEMPTS", "1"),
+        ("BREAKER_THRESHOLD", "5"),
+        ("BREAKER_COOLDOWN_MS", "600000"),
+    ]);
+    let request = |text| new_comment(&site.service, &site.alice, &site.slug, text);
+    site.during_check(request("Slow"), Reply::Hold, || {
+        let overlapping = site.during_check(request("Overlapping"), Reply::Hold, || {
+            for reply in [
+                Reply::status(400),
+                Reply::status(429),
+                Reply::json(200, json!({})),
+                Reply::Close,
+            ] {
+                site.vendor.always(reply);
+                site.comment("Fails", "whose check ends without a verdict", 503);
+            }
+            Reply::status(503)
+        });
+        overlapping.expect_status(503);
+        site.vendor.always(verdict(true));
+        let about =
+            "after five overlapping checks failed in different ways, with BREAKER_THRESHOLD=5";
+        site.comment("Too early", about, 503);
+        verdict(true)
+    });
+    let about = "during the cooldown, after a verdict for a check from before the breaker opened";
+    site.comment("Still too early", about, 503);
 }
 
 #[test]
@@ -478,6 +395,18 @@ fn a_single_probe_reopens_or_closes_the_breaker() {
     site.comment(
         "Nice post",
         "after a successful probe and a single failure",
+        201,
+    );
+
+    site.vendor.always(Reply::status(503));
+    for text in ["moderation-down 4", "moderation-down 5"] {
+        site.comment(text, "while the vendor is down again", 503);
+    }
+    let probe = site.hold_probe("Third probe");
+    site.finish_probe(probe, verdict(false), 422);
+    site.comment(
+        "Thanks",
+        "after the vendor rejected the probe's comment",
         201,
     );
 }
@@ -553,6 +482,49 @@ fn waiting_for_the_vendor_holds_no_database_connection() {
             "three allowed comments, the last on an article that was deleted during its check: \
              expected the statuses [201, 201, 404], got {statuses:?}"
         ));
+    }
+}
+
+#[test]
+fn a_comment_never_lands_on_another_article_that_took_the_slug() {
+    let site = Site::start(&[]);
+    let Site { service, alice, .. } = &site;
+    let bob = register(service, "bob");
+    for change in ["deleted", "renamed"] {
+        service.checkpoint();
+        let title = format!("Soon {change}");
+        let slug = create_article(service, alice, &title, &[]);
+        let request = new_comment(service, alice, &slug, "Hi")
+            .about(&format!("whose article is {change} during the check"));
+        let mut other = String::new();
+        let response = site.during_check(request, Reply::Hold, || {
+            if change == "deleted" {
+                service
+                    .delete(&article_path(&slug))
+                    .by(alice)
+                    .send()
+                    .expect_status(204);
+            } else {
+                edit(service, alice, &slug, json!({"title": "Moved"}))
+                    .send()
+                    .expect_status(200);
+            }
+            other = create_article(service, &bob, &title, &[]);
+            verdict(true)
+        });
+        let list = service
+            .get(&format!("/api/articles/{other}/comments"))
+            .send()
+            .expect_status(200);
+        if !list.array("/comments").is_empty() {
+            println!(
+                "An earlier release's reference had this bug. For the fix, see docs/upgrading.md."
+            );
+            response.fail("the comment was stored on another article, which had taken the slug");
+        }
+        if change == "deleted" || response.status() != 201 {
+            response.expect_error(404, "article");
+        }
     }
 }
 

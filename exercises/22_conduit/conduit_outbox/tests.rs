@@ -1,20 +1,17 @@
+mod site;
+
 use std::collections::BTreeSet;
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, Service, Signal, json, poll};
-use conduit_api::{User, create_article, register};
-use conduit_system::{Layout, new_comment};
-use testbed::audit::Timeline;
-use testbed::fake::{Call, Fake, Reply};
+use blackbox::{Database, PATIENCE, STARTUP_LIMIT, Service, Signal, json, poll};
+use conduit_api::{Authenticate, create_article, create_comment, dotenv_sets};
+use conduit_system::{InFlight, Layout, expect_status_despite, is_starting, new_comment};
+use site::{LEASE, QUIET, Site, is_about, operation};
+use testbed::fake::{Call, Reply};
 use testbed::locks::waiting;
+use testbed::postgres;
 use testbed::tcp::Proxy;
-
-/// The time allowed for anything that should happen soon.
-const PATIENCE: Duration = Duration::from_secs(8);
-
-/// How long to watch for a call that must not happen. This is several polling intervals.
-const QUIET: Duration = Duration::from_millis(100);
 
 /// Timers and clocks round differently, so a wait may seem this much too short.
 const TOLERANCE: Duration = Duration::from_millis(5);
@@ -22,139 +19,6 @@ const TOLERANCE: Duration = Duration::from_millis(5);
 /// Ends the sessions in the current database that are waiting for a lock.
 const END_WAITING: &str = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity
     WHERE datname = current_database() AND wait_event_type = 'Lock'";
-
-/// The API with an article by Alice, and the notification service. Bob writes the comments.
-struct Site {
-    api: Service,
-    notifier: Fake,
-    database: Database,
-    alice: User,
-    bob: User,
-    slug: String,
-    timeline: Timeline,
-}
-
-fn operation(text: &str) -> String {
-    format!("the comment {text:?}")
-}
-
-fn is_about(call: &Call, text: &str) -> bool {
-    call.json()["body"] == text
-}
-
-impl Site {
-    #[track_caller]
-    fn start() -> Self {
-        let database = Database::create();
-        Self::start_with(
-            conduit_system::replica(&database, "API"),
-            database,
-            conduit_system::notifier(),
-        )
-    }
-
-    #[track_caller]
-    fn start_with(api: Launch, database: Database, notifier: Fake) -> Self {
-        let api = api.start();
-        let [alice, bob] = ["alice", "bob"].map(|name| register(&api, name));
-        let slug = create_article(&api, &alice, "Hello", &[]);
-        Self {
-            api,
-            notifier,
-            database,
-            alice,
-            bob,
-            slug,
-            timeline: Timeline::new(),
-        }
-    }
-
-    fn worker(&self) -> Launch {
-        conduit_system::worker(&self.database, &self.notifier)
-    }
-
-    /// Configures a worker whose attempts time out and whose leases expire during a test.
-    fn impatient_worker(&self) -> Launch {
-        self.worker()
-            .env("NOTIFY_TIMEOUT_MS", "300")
-            .env("OUTBOX_LEASE_MS", "400")
-    }
-
-    #[track_caller]
-    fn comment(&self, text: &str) {
-        let request = new_comment(&self.api, &self.bob, &self.slug, text);
-        request
-            .about("with a valid comment")
-            .send()
-            .expect_status(201);
-        self.timeline
-            .record(&operation(text), "the API responds 201");
-    }
-
-    fn attempts(&self, text: &str) -> Vec<Call> {
-        let calls = self.notifier.calls().into_iter();
-        calls.filter(|call| is_about(call, text)).collect()
-    }
-
-    #[track_caller]
-    fn expect_attempt(&self, worker: &Service, text: &str) -> Call {
-        let call = self.notifier.wait_for_call(|call| is_about(call, text));
-        let message = "expected a notification with the comment's `body`, but none was sent";
-        call.unwrap_or_else(|| self.fail(worker, text, message))
-    }
-
-    /// Waits until a notification is delivered, and returns its attempts, which must have one key.
-    #[track_caller]
-    fn expect_delivery(&self, worker: &Service, text: &str, about: &str) -> Vec<Call> {
-        let is_delivery = |call: &Call| is_about(call, text) && call.succeeded();
-        if self.notifier.wait_for_call(is_delivery).is_none() {
-            self.fail(
-                worker,
-                text,
-                &format!("{about}: expected the notification to be delivered, but it wasn't"),
-            );
-        }
-        let attempts = self.attempts(text);
-        if attempts
-            .iter()
-            .any(|call| call.key().is_none() || call.key() != attempts[0].key())
-        {
-            self.fail(
-                worker,
-                text,
-                &format!(
-                    "{about}: expected one Idempotency-Key on all attempts for a notification"
-                ),
-            );
-        }
-        attempts
-    }
-
-    /// Checks that each of the comments has caused one call, and that no more follow.
-    #[track_caller]
-    fn expect_one_attempt_each(&self, worker: &Service, texts: &[impl AsRef<str>], about: &str) {
-        let mut texts = texts.iter().map(AsRef::as_ref);
-        thread::sleep(QUIET);
-        if let Some(text) = texts.find(|text| self.attempts(text).len() > 1) {
-            self.fail(
-                worker,
-                text,
-                &format!(
-                    "{about}: expected the notification to be sent once, but it was sent again"
-                ),
-            );
-        }
-    }
-
-    #[track_caller]
-    fn fail(&self, process: &Service, text: &str, message: &str) -> ! {
-        self.notifier
-            .add_to(&self.timeline, &operation(text), |call| {
-                is_about(call, text)
-            });
-        self.timeline.fail(process, &operation(text), message)
-    }
-}
 
 #[test]
 fn a_worker_notifies_the_author_of_each_comment() {
@@ -165,11 +29,13 @@ fn a_worker_notifies_the_author_of_each_comment() {
         .about("on a worker")
         .send()
         .expect_status(200);
-    worker
-        .get("/api/tags")
-        .about("on a worker")
-        .send()
-        .expect_status(404);
+    for request in [
+        worker.get("/api/tags"),
+        worker.get("/api/user"),
+        worker.post("/api/users"),
+    ] {
+        request.about("on a worker").send().expect_status(404);
+    }
 
     let site = Site::start_with(
         conduit_system::replica(&database, "API"),
@@ -189,11 +55,19 @@ fn a_worker_notifies_the_author_of_each_comment() {
         (bob, slug, alice, "She said \"olé\""),
         (alice, &other, bob, "Nice post"),
         (alice, slug, alice, "Thanks"),
+        (alice, slug, alice, "Thanks"),
     ] {
         let response = new_comment(api, commenter, slug, text)
             .send()
             .expect_status(201);
-        let call = site.expect_attempt(&worker, text);
+        let is_new = |call: &Call| call.number > keys.len() && is_about(call, text);
+        let Some(call) = site.notifier.wait_for_call(is_new) else {
+            site.fail(
+                &worker,
+                text,
+                "expected a notification with the comment's `body`, but none was sent",
+            );
+        };
         let expected =
             json!({"to": author.email, "article": slug, "commentId": response.at("/comment/id")});
         let is_wrong = |field: &&str| call.json()[field] != expected[field];
@@ -234,6 +108,12 @@ fn notifications_wait_in_the_database_for_a_worker() {
     spam.about("that moderation rejects")
         .send()
         .expect_status(422);
+    // This notification may be dropped, but it must not get in the way of the others.
+    let id = create_comment(&site.api, &site.bob, &site.slug, "Deleted");
+    let deletion = site
+        .api
+        .delete(&format!("/api/articles/{}/comments/{id}", site.slug));
+    deletion.by(&site.bob).send().expect_status(204);
     let texts = ["First", "Second", "Third"];
     texts.iter().for_each(|text| site.comment(text));
     thread::sleep(QUIET);
@@ -303,33 +183,66 @@ fn a_comment_and_its_notification_are_stored_atomically() {
     }
 
     let worker = site.worker().start();
-    let list = site
-        .api
-        .get(&format!("/api/articles/{}/comments", site.slug));
-    let list = list.send().expect_status(200);
-    let exists = |text: &&String| {
-        list.array("/comments")
-            .iter()
-            .any(|it| it["body"] == **text)
-    };
-    let (stored, lost): (Vec<&String>, Vec<&String>) = texts.iter().partition(exists);
-    for text in stored {
-        site.timeline
-            .record(&operation(text), "the comment exists after the restart");
-        site.expect_delivery(
-            &worker,
-            text,
-            "for a comment that was stored just before the API was killed",
-        );
-    }
-    site.comment("Last");
-    site.expect_delivery(&worker, "Last", "after the API was restarted");
-    if let Some(text) = lost.iter().find(|text| !site.attempts(text).is_empty()) {
-        site.fail(
-            &worker,
-            text,
-            "after the API was killed: a notification was sent for a comment that doesn't exist",
-        );
+    site.expect_notifications_for_stored_comments(&worker, &texts, "after the API was killed");
+}
+
+#[test]
+fn a_failed_or_slow_transaction_loses_no_notification() {
+    let database = Database::create();
+    let proxy = postgres::Proxy::start(&database.url());
+    let api = conduit_system::replica(&database, "API").env("DATABASE_URL", proxy.url());
+    let site = Site::start_with(api, database, conduit_system::notifier());
+    let Site {
+        api,
+        alice,
+        bob,
+        slug,
+        ..
+    } = &site;
+    let worker = site.worker().start();
+    let mut texts = Vec::new();
+    proxy.sweep(|round| {
+        let text = format!("Comment {}", round.index());
+        let (response, lost) = round.run(|| new_comment(api, bob, slug, &text).send());
+        expect_status_despite(api, lost.as_deref(), &response, 201);
+        if let Some(sql) = lost {
+            site.timeline.record(
+                &operation(&text),
+                &format!("the connection is lost before {sql}"),
+            );
+        }
+        texts.push(text);
+    });
+    site.expect_notifications_for_stored_comments(
+        &worker,
+        &texts,
+        "after the API lost connections",
+    );
+
+    // IDs don't become visible in order, so a worker can't just remember the highest one.
+    let other = create_article(api, bob, "Other", &[]);
+    thread::scope(|scope| {
+        let mut has_written = false;
+        let commit = proxy.hold_statement(move |sql| {
+            has_written |= postgres::is_write(sql);
+            has_written && sql.to_uppercase().starts_with("COMMIT")
+        });
+        let slow = InFlight::send(scope, new_comment(api, bob, slug, "Slow"));
+        if slow.reaches(&commit) {
+            site.timeline.record(
+                &operation("Slow"),
+                "its COMMIT is delayed until after the next comment",
+            );
+        }
+        let fast = InFlight::send(scope, new_comment(api, alice, &other, "Fast"));
+        poll(Duration::from_secs(1), || site.attempts("Fast").pop());
+        commit.release();
+        for request in [slow, fast] {
+            request.response().expect_status(201);
+        }
+    });
+    for text in ["Slow", "Fast"] {
+        site.expect_delivery(&worker, text, "for two concurrent comments");
     }
 }
 
@@ -338,7 +251,11 @@ fn a_failed_delivery_is_retried_after_a_delay() {
     let site = Site::start();
     let failures = [
         ("500", Reply::status(500)),
+        ("501", Reply::status(501)),
+        ("502", Reply::status(502)),
         ("503", Reply::status(503)),
+        ("504", Reply::status(504)),
+        ("529", Reply::status(529)),
         ("429", Reply::status(429)),
         ("a closed connection", Reply::Close),
     ];
@@ -363,55 +280,89 @@ fn a_failed_delivery_is_retried_after_a_delay() {
             );
         }
     }
+
+    // The delay counts from the failure, not from the start of the attempt.
+    site.notifier.script(conduit_system::notify);
+    site.comment("notify-hang");
+    let call = site.expect_attempt(&worker, "notify-hang");
+    worker.wait_for_exit(retry);
+    let failed = Instant::now();
+    site.notifier.release(&call, Reply::status(503));
+    let attempts = site.expect_delivery(&worker, "notify-hang", "after a late 503");
+    if attempts[1].arrived + TOLERANCE < failed + retry {
+        site.fail(
+            &worker,
+            "notify-hang",
+            "after a late 503: the retry came before OUTBOX_RETRY_MS had passed",
+        );
+    }
 }
 
 #[test]
 fn only_a_permanent_rejection_ends_the_retries() {
     let site = Site::start();
-    let mut failures = 0..12;
+    let mut failures = 0..26;
+    // A comment that is a number gets that status.
     site.notifier.script(move |call| {
-        if is_about(call, "notify-reject") {
-            Reply::status(400)
-        } else {
-            Reply::status(failures.next().map_or(204, |_| 503))
-        }
+        let status = call.json()["body"]
+            .as_str()
+            .and_then(|text| text.parse().ok());
+        Reply::status(status.unwrap_or_else(|| failures.next().map_or(204, |_| 503)))
     });
     let worker = site
         .worker()
         .env("OUTBOX_RETRY_MS", "1")
         .env("OUTBOX_POLL_MS", "5")
         .start();
-    site.comment("notify-reject");
-    let rejected = site.expect_attempt(&worker, "notify-reject");
+    let rejections = ["400", "401", "404", "408", "409", "422", "302", "307"];
+    let texts = [&rejections[..], &["200", "201", "202", "204"]].concat();
+    texts.iter().for_each(|text| site.comment(text));
     site.comment("Nice post");
     site.expect_delivery(
         &worker,
         "Nice post",
-        "after a rejected notification and 12 failed attempts",
+        "after rejected notifications and 26 failed attempts",
     );
-    site.expect_one_attempt_each(&worker, &["notify-reject"], "after a 400");
-    let has_key = |line: &str| rejected.key().is_some_and(|key| line.contains(key));
-    if worker.wait_for_log(has_key).is_none() {
+    if site
+        .notifier
+        .calls()
+        .iter()
+        .any(|call| call.path() != "/notifications")
+    {
         site.fail(
             &worker,
-            "notify-reject",
-            "after a 400: expected a log line with the notification's Idempotency-Key",
+            "307",
+            "expected a redirect to be a permanent rejection, but it was followed",
         );
+    }
+    site.expect_one_attempt_each(&worker, &texts, "after a status other than 429 or 5xx");
+    for status in rejections {
+        let rejected = site.expect_attempt(&worker, status);
+        let has_key = |line: &str| rejected.key().is_some_and(|key| line.contains(key));
+        if worker.wait_for_log(has_key).is_none() {
+            site.fail(
+                &worker,
+                status,
+                &format!(
+                    "after a {status}: expected a log line with the notification's Idempotency-Key"
+                ),
+            );
+        }
     }
 }
 
 #[test]
 fn notifications_that_wait_for_a_retry_do_not_block_the_others() {
     let site = Site::start();
-    (1..=12).for_each(|number| site.comment(&format!("notify-down {number}")));
+    (1..=33).for_each(|number| site.comment(&format!("notify-down {number}")));
     let worker = site.worker().env("OUTBOX_RETRY_MS", "600000").start();
     if site
         .notifier
-        .wait_for(|calls| calls.get(11).map(drop))
+        .wait_for(|calls| calls.get(32).map(drop))
         .is_none()
     {
         let message =
-            "with 12 notifications that fail: expected an attempt for each before any retry";
+            "with 33 notifications that fail: expected an attempt for each before any retry";
         site.fail(&worker, "notify-down 1", message);
     }
     site.comment("Nice post");
@@ -435,26 +386,27 @@ fn two_workers_share_the_work_without_duplicates() {
     }
     let workers = ["worker A", "worker B"].map(|name| site.worker().name(name).spawn());
     let mut are_blocked = || waiting(&mut observer) >= 2;
-    let is_up = |worker: &Service| worker.connect().is_ok();
-    poll(PATIENCE, || {
-        (workers.iter().all(is_up) || are_blocked()).then_some(())
+    poll(STARTUP_LIMIT, || {
+        (!workers.iter().any(is_starting) || are_blocked()).then_some(())
     });
     // Workers that skip locked rows never block.
     poll(QUIET * 3, || are_blocked().then_some(()));
     session.query("ROLLBACK");
     workers.iter().for_each(Service::wait_until_ready);
-    let (worker, about) = (&workers[0], "with two workers");
+    let (worker, about) = (&workers[0], "with several workers");
     for text in &texts {
         site.expect_delivery(worker, text, about);
     }
 
     site.comment("notify-hang");
     site.expect_attempt(worker, "notify-hang");
+    // A worker that starts must leave the claims of the others alone.
+    let _third = site.worker().name("worker C").start();
     site.comment("Nice post");
     site.expect_delivery(
         worker,
         "Nice post",
-        "while one of two workers waits for a response",
+        "while another worker waits for a response",
     );
     texts.extend(["notify-hang".into(), "Nice post".into()]);
     site.expect_one_attempt_each(worker, &texts, about);
@@ -485,7 +437,15 @@ fn a_worker_survives_a_timeout_and_a_database_outage() {
     let site = Site::start();
     let proxy = Proxy::start(site.database.address());
     let url = site.database.url_via(proxy.address());
-    let worker = site.impatient_worker().env("DATABASE_URL", url).start();
+    let notifier = Proxy::start(site.notifier.address());
+    let notify_url = format!("http://{}/notifications", notifier.address());
+    let worker = site
+        .impatient_worker()
+        .env("DATABASE_URL", url)
+        .env("NOTIFY_URL", notify_url)
+        .start();
+    let finished = ["Delivered", "notify-reject"];
+    finished.iter().for_each(|text| site.comment(text));
     site.comment("notify-hang");
     site.expect_delivery(
         &worker,
@@ -493,7 +453,25 @@ fn a_worker_survives_a_timeout_and_a_database_outage() {
         "after an attempt without a response",
     );
 
+    notifier.refuse();
+    site.comment("Refused");
+    site.timeline.record(
+        &operation("Refused"),
+        "the notifier refuses connections for a moment",
+    );
+    worker.wait_for_exit(QUIET);
+    notifier.resume();
+    site.expect_delivery(
+        &worker,
+        "Refused",
+        "after the notification service was down",
+    );
+
+    // The worker can neither record the outcome of this call nor claim the next notification.
+    site.comment("notify-hang again");
+    let call = site.expect_attempt(&worker, "notify-hang again");
     proxy.refuse();
+    site.notifier.release(&call, Reply::status(503));
     site.timeline
         .record_fault("the test cuts the worker off from the database");
     worker.note("The test cut the worker's database connections for a moment.");
@@ -502,16 +480,34 @@ fn a_worker_survives_a_timeout_and_a_database_outage() {
     proxy.resume();
     site.timeline
         .record_fault("the database is reachable again");
-    site.expect_delivery(&worker, "Nice post", "after a database outage");
+    for text in ["Nice post", "notify-hang again"] {
+        site.expect_delivery(&worker, text, "after a database outage");
+    }
+
+    // A busy machine can cause a timeout and a second attempt, but not one after every lease.
+    for text in finished {
+        let has_stopped =
+            || (site.attempts(text).pop()?.arrived.elapsed() > LEASE * 2).then_some(());
+        if poll(PATIENCE, has_stopped).is_none() {
+            site.expect_attempt(&worker, text);
+            site.fail(
+                &worker,
+                text,
+                "a delivered or rejected notification is sent again whenever its lease expires",
+            );
+        }
+    }
 }
 
 #[test]
 fn invalid_settings_are_configuration_errors() {
     let (database, notifier) = (Database::create(), conduit_system::notifier());
     let worker = || conduit_system::worker(&database, &notifier);
-    worker()
-        .env_remove("NOTIFY_URL")
-        .expect_config_error("NOTIFY_URL", "a worker without NOTIFY_URL");
+    if !dotenv_sets("NOTIFY_URL") {
+        worker()
+            .env_remove("NOTIFY_URL")
+            .expect_config_error("NOTIFY_URL", "a worker without NOTIFY_URL");
+    }
     for (name, value) in [
         ("ROLE", "wroker"),
         ("NOTIFY_URL", "127.0.0.1/notifications"),

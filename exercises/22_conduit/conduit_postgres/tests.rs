@@ -2,14 +2,17 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
-use blackbox::{Database, Launch, Service, TempDir, json, poll};
+use blackbox::{Database, Launch, PATIENCE, Service, TempDir, json, lock, poll};
 use conduit_api::{
-    Authenticate, ExpectError, article_fields, create_article, create_comment, current_user, login,
-    new_article, register, registration, user_fields, user_update, with,
+    Authenticate, EnvDefault, ExpectError, article_fields, create_article, create_comment,
+    current_user, dotenv_sets, login, new_article, register, registration, user_fields,
+    user_update, with,
 };
-use conduit_system::races::{InFlight, PATIENCE, Races, expect_tables};
+use conduit_system::races::{Races, deletions, uniqueness, updates};
+use conduit_system::routes::Samples;
+use conduit_system::{InFlight, edit, expect_tables, new_comment};
 use testbed::locks::TableLocks;
-use testbed::tcp::Proxy;
+use testbed::{postgres, tcp};
 
 #[track_caller]
 fn start(database: &Database, launch: Launch) -> Service {
@@ -18,14 +21,46 @@ fn start(database: &Database, launch: Launch) -> Service {
     service
 }
 
-/// Starts the service behind a proxy that counts its connections.
+/// Counts the service's connections, except for one that is dedicated to `LISTEN`.
+struct Connections {
+    tcp: tcp::Proxy,
+    postgres: postgres::Proxy,
+    has_listener: bool,
+}
+
+impl Connections {
+    fn accepted(&mut self) -> usize {
+        self.without_listener(self.tcp.accepted())
+    }
+
+    fn open(&mut self) -> usize {
+        self.without_listener(self.tcp.open())
+    }
+
+    fn without_listener(&mut self, count: usize) -> usize {
+        let statements = self.postgres.take_statements();
+        self.has_listener |= statements
+            .iter()
+            .any(|it| it.sql.to_uppercase().starts_with("LISTEN"));
+        count.saturating_sub(self.has_listener.into())
+    }
+}
+
 #[track_caller]
-fn start_with_pool(database: &Database, size: usize) -> (Service, Proxy) {
-    let proxy = Proxy::start(database.address());
+fn start_with_pool(database: &Database, size: usize) -> (Service, Connections) {
+    let tcp = tcp::Proxy::start(database.address());
+    let postgres = postgres::Proxy::start(&database.url_via(tcp.address()));
     let launch = Launch::new()
-        .env("DATABASE_URL", database.url_via(proxy.address()))
+        .env("DATABASE_URL", postgres.url())
         .env("DATABASE_POOL_SIZE", size.to_string());
-    (start(database, launch), proxy)
+    (
+        start(database, launch),
+        Connections {
+            tcp,
+            postgres,
+            has_listener: false,
+        },
+    )
 }
 
 /// Locks all tables against writes, and adds that to the instructions for reproducing a failure.
@@ -73,9 +108,11 @@ fn unusable_settings_are_configuration_errors() {
     const URL: &str = "DATABASE_URL";
     let database = Database::create();
     let launch = || Launch::new().database(&database);
-    launch()
-        .env_remove(URL)
-        .expect_config_error(URL, "without DATABASE_URL");
+    if !dotenv_sets(URL) {
+        launch()
+            .env_remove(URL)
+            .expect_config_error(URL, "without DATABASE_URL");
+    }
     launch()
         .env(URL, "conduit.db")
         .expect_config_error(URL, "with a file name as DATABASE_URL");
@@ -86,70 +123,74 @@ fn unusable_settings_are_configuration_errors() {
             .expect_config_error(name, &format!("with {name}={value}"));
     }
 
-    let output = Arc::new(Mutex::new(String::new()));
-    let collected = output.clone();
     let (address, name) = (database.address(), database.name());
-    launch()
-        .env(
-            URL,
-            format!("postgres://postgres:mistyped-password@{address}/{name}"),
-        )
-        .on_log(move |line| *collected.lock().unwrap() += &format!("{line}\n"))
-        .expect_config_error(URL, "with a wrong password in DATABASE_URL");
-    let output = output.lock().unwrap();
-    if let Some(line) = output
-        .lines()
-        .find(|line| line.contains("mistyped-password"))
-    {
-        println!("Log:      {line}");
-        panic!("the error message for a rejected login contains the password from DATABASE_URL");
+    for (scheme, mistake) in [
+        ("postgres", "a wrong password"),
+        ("mysql", "a mysql:// URL"),
+    ] {
+        let output = Arc::new(Mutex::new(Vec::new()));
+        let collected = output.clone();
+        launch()
+            .env(
+                URL,
+                format!("{scheme}://postgres:mistyped-password@{address}/{name}"),
+            )
+            .on_log(move |line| lock(&collected).push(line.to_string()))
+            .expect_config_error(URL, &format!("with {mistake} in DATABASE_URL"));
+        if let Some(line) = lock(&output)
+            .iter()
+            .find(|line| line.contains("mistyped-password"))
+        {
+            println!("Log:      {line}");
+            panic!("the error message for {mistake} contains the password from DATABASE_URL");
+        }
     }
 }
 
 #[test]
 fn a_single_connection_is_enough_and_is_reused() {
-    let database = Database::create();
-    let (service, proxy) = start_with_pool(&database, 1);
-    let alice = register(&service, "alice");
-    let opened = proxy.accepted();
-    let bob = register(&service, "bob");
-    let fields = article_fields("Hello", &["sql"]);
-    let created = new_article(&service, &alice, fields).header("Idempotency-Key", "k1");
-    let created = created
-        .about("with DATABASE_POOL_SIZE=1")
-        .send()
-        .expect_status(201);
-    let slug = created.capture("/article/slug", "SLUG");
-    let article = format!("/api/articles/{slug}");
-    let id = create_comment(&service, &bob, &slug, "First!");
-    let edit = json!({"article": {"body": "New", "tagList": ["pools"]}});
-    for (request, status) in [
-        (login(&service, &alice.email, &alice.password), 200),
-        (user_update(&service, &bob, json!({"bio": "Hi"})), 200),
-        (service.post("/api/profiles/alice/follow").by(&bob), 200),
-        (service.post(&format!("{article}/favorite")).by(&bob), 200),
-        (service.put(&article).by(&alice).json(edit), 200),
-        (service.get("/api/articles/feed").by(&bob), 200),
-        (service.get(&format!("{article}/comments")).by(&bob), 200),
-        (
-            service.delete(&format!("{article}/comments/{id}")).by(&bob),
-            204,
-        ),
-        (service.delete(&article).by(&alice), 204),
-    ] {
-        request
-            .about("with DATABASE_POOL_SIZE=1")
-            .send()
-            .expect_status(status);
+    let (service, mut connections) = start_with_pool(&Database::create(), 1);
+    service.note("With a pool of one, a request that asks for a second connection never gets it.");
+    let samples = Samples::new(&service);
+    let opened = connections.accepted();
+    let about = "with DATABASE_POOL_SIZE=1";
+    let (accepted, rejected): (Vec<_>, Vec<_>) = samples
+        .all()
+        .into_iter()
+        .partition(|case| case.status < 400);
+    for case in accepted {
+        case.send(about);
     }
-    if proxy.accepted() > opened {
-        println!(
-            "New connections for 12 requests: {}",
-            proxy.accepted() - opened
-        );
+    if connections.accepted() > opened {
+        println!("New connections: {}", connections.accepted() - opened);
         service.fail(
             "expected consecutive requests to reuse a connection, but the service opened new ones",
         );
+    }
+
+    // A pool may replace a connection after an error, but it must not lose one.
+    for case in rejected {
+        case.send(about);
+    }
+    let (author, slug) = (&samples.author, samples.article());
+    for (request, status) in [
+        (edit(&service, author, &slug, json!({"title": ""})), 422),
+        (
+            edit(&service, author, "missing", json!({"body": "New"})),
+            404,
+        ),
+        (login(&service, &author.email, "wrong guess"), 401),
+        (
+            user_update(&service, author, json!({"username": "reader"})),
+            409,
+        ),
+        (
+            edit(&service, author, &slug, json!({"title": "Renamed"})),
+            200,
+        ),
+        (user_update(&service, author, user_fields("renamed")), 200),
+    ] {
+        request.about(about).send().expect_status(status);
     }
 }
 
@@ -157,7 +198,7 @@ fn a_single_connection_is_enough_and_is_reused() {
 fn requests_wait_when_the_pool_is_exhausted() {
     const SIZE: usize = 2;
     let database = Database::create();
-    let (service, proxy) = start_with_pool(&database, SIZE);
+    let (service, mut connections) = start_with_pool(&database, SIZE);
     let users = ["ada", "bob", "cy", "di", "ed"].map(|name| register(&service, name));
     thread::scope(|scope| {
         let mut locks = block_writes(&service, &database);
@@ -184,7 +225,7 @@ fn requests_wait_when_the_pool_is_exhausted() {
         for write in writes {
             write.response().expect_status(200);
         }
-        if has_grown || poll(PATIENCE, || (proxy.open() <= SIZE).then_some(())).is_none() {
+        if has_grown || poll(PATIENCE, || (connections.open() <= SIZE).then_some(())).is_none() {
             service.fail(
                 "expected at most 2 connections with DATABASE_POOL_SIZE=2, but there were more",
             );
@@ -195,7 +236,10 @@ fn requests_wait_when_the_pool_is_exhausted() {
 #[test]
 fn reads_succeed_while_writes_wait_for_a_lock() {
     let database = Database::create();
-    let service = start(&database, Launch::new().env_remove("DATABASE_POOL_SIZE"));
+    let service = start(
+        &database,
+        Launch::new().env_default("DATABASE_POOL_SIZE", "10"),
+    );
     let users = ["ada", "bob", "cy", "di"].map(|name| register(&service, name));
     thread::scope(|scope| {
         let mut locks = block_writes(&service, &database);
@@ -215,6 +259,19 @@ fn reads_succeed_while_writes_wait_for_a_lock() {
         let reads =
             reads.map(|read| InFlight::send(scope, read.about("while writes wait for a lock")));
         let stuck = reads.iter().position(|read| !read.finishes());
+        let more_writes: Vec<_> = (0..7)
+            .map(|_| {
+                let request = user_update(&service, &users[0], json!({"bio": "Hi"}));
+                InFlight::send(scope, request.about("with more writers than connections"))
+            })
+            .collect();
+        poll(Duration::from_millis(500), || {
+            (locks.waiting() >= 10).then_some(())
+        });
+        let has_grown = poll(Duration::from_millis(50), || {
+            (locks.waiting() > 10).then_some(())
+        })
+        .is_some();
         drop(locks);
         for (index, read) in reads.into_iter().enumerate() {
             let message = "expected a response, but it only came once the lock was released";
@@ -222,34 +279,28 @@ fn reads_succeed_while_writes_wait_for_a_lock() {
                 .expect(stuck != Some(index), message)
                 .expect_status(200);
         }
-        for write in writes {
+        for write in writes.into_iter().chain(more_writes) {
             write.response().expect_status(200);
+        }
+        if has_grown {
+            service.fail("expected at most 10 connections by default, but there were more");
         }
     });
 }
 
 #[test]
-fn concurrent_inserts_respect_uniqueness() {
-    let races = Races::in_one_process();
-    races.same_username();
-    races.same_title();
-    races.same_idempotency_key();
+fn concurrent_writes_respect_uniqueness() {
+    uniqueness::run_all(&Races::in_one_process());
 }
 
 #[test]
 fn concurrent_updates_are_not_lost() {
-    let races = Races::in_one_process();
-    races.different_fields_of_a_user();
-    races.different_fields_of_an_article();
-    races.two_tag_lists();
-    races.two_favorites();
+    updates::run_all(&Races::in_one_process());
 }
 
 #[test]
 fn a_write_that_races_with_a_deletion_succeeds_or_is_404() {
-    let races = Races::in_one_process();
-    races.comment_and_deletion();
-    races.favorite_and_deletion();
+    deletions::run_all(&Races::in_one_process());
 }
 
 #[test]
@@ -258,23 +309,27 @@ fn values_that_postgres_cannot_store_are_client_errors() {
     let database = Database::create();
     let service = start(&database, Launch::new());
     let alice = register(&service, "alice");
-    let slug = create_article(&service, &alice, "Hello", &[]);
+    let slug = create_article(&service, &alice, "Hello", &["alice"]);
     let article = format!("/api/articles/{slug}");
+    // The URLs below would match this data if the service removed the NUL or truncated the ID.
+    service
+        .post(&format!("{article}/favorite"))
+        .by(&alice)
+        .send()
+        .expect_status(200);
+    create_comment(&service, &alice, &slug, "First!");
 
     let mut cases = vec![
         (login(&service, NUL, &alice.password), "email"),
-        (
-            conduit_system::new_comment(&service, &alice, &slug, NUL),
-            "body",
-        ),
+        (new_comment(&service, &alice, &slug, NUL), "body"),
     ];
-    for name in ["email", "password"] {
+    for name in ["username", "email", "password"] {
         cases.push((
             registration(&service, with(user_fields("bob"), name, NUL)),
             name,
         ));
     }
-    for name in ["email", "bio", "image"] {
+    for name in ["username", "email", "password", "bio", "image"] {
         cases.push((user_update(&service, &alice, json!({name: NUL})), name));
     }
     for name in ["title", "description", "body", "tagList"] {
@@ -283,8 +338,7 @@ fn values_that_postgres_cannot_store_are_client_errors() {
         } else {
             json!(NUL)
         };
-        let edit = json!({"article": {name: value}});
-        cases.push((service.put(&article).by(&alice).json(edit), name));
+        cases.push((edit(&service, &alice, &slug, json!({name: value})), name));
         let fields = with(article_fields("Other", &[]), name, value);
         cases.push((new_article(&service, &alice, fields), name));
     }
@@ -300,6 +354,34 @@ fn values_that_postgres_cannot_store_are_client_errors() {
         (service.delete("/api/articles/a%00b"), "article"),
         (service.get("/api/articles/a%00b/comments"), "article"),
         (service.get("/api/profiles/alice%00"), "profile"),
+        (service.post("/api/profiles/alice%00/follow"), "profile"),
+        (service.delete("/api/profiles/alice%00/follow"), "profile"),
+        (service.post("/api/articles/hello%00/favorite"), "article"),
+        (service.delete("/api/articles/hello%00/favorite"), "article"),
+        (
+            service
+                .put("/api/articles/hello%00")
+                .json(json!({"article": {"body": "New"}})),
+            "article",
+        ),
+        (
+            service
+                .post("/api/articles/hello%00/comments")
+                .json(json!({"comment": {"body": "Hi"}})),
+            "article",
+        ),
+        (
+            service.delete("/api/articles/hello%00/comments/1"),
+            "article",
+        ),
+        (
+            service.delete(&format!("{article}/comments/1%00")),
+            "comment",
+        ),
+        (
+            service.delete(&format!("{article}/comments/4294967297")),
+            "comment",
+        ),
         (
             service.delete(&format!("{article}/comments/3000000000")),
             "comment",

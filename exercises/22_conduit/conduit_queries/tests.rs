@@ -2,6 +2,8 @@ use blackbox::{Database, Launch, Request, Response, Service, json};
 use conduit_api::{
     Authenticate, User, article_fields, create_article, create_comment, new_article, register,
 };
+use conduit_system::races::Races;
+use conduit_system::{article_path, edit, new_comment};
 use testbed::postgres::{Proxy, Statement};
 
 const MANY: usize = 8;
@@ -56,9 +58,10 @@ impl Site {
         create_comment(&self.service, &self.alice, &slug, "Thanks!");
     }
 
-    /// Sends a request three times, and keeps the run with the fewest statements.
+    /// Sends a request twice, or three times if the counts differ, and keeps the run with the fewest
+    /// statements.
     fn trace(&self, send: impl Fn() -> Response) -> Trace {
-        let run = |_| {
+        let run = || {
             self.proxy.take_statements();
             let response = send();
             let statements = self.proxy.take_statements();
@@ -67,8 +70,13 @@ impl Site {
                 statements,
             }
         };
-        let runs = (0..3).map(run);
-        runs.min_by_key(|trace| trace.statements.len()).unwrap()
+        let mut runs = vec![run(), run()];
+        if runs[0].statements.len() != runs[1].statements.len() {
+            runs.push(run());
+        }
+        runs.into_iter()
+            .min_by_key(|trace| trace.statements.len())
+            .unwrap()
     }
 
     fn trace_get(&self, path: &str) -> Trace {
@@ -133,9 +141,12 @@ impl Trace {
 
 #[test]
 fn every_article_has_its_current_comments_count() {
-    let site = Site::start();
-    let Site { service, alice, .. } = &site;
-    let created = new_article(service, alice, article_fields("One", &[])).send();
+    let races = Races::in_one_process();
+    let service = races.services().0;
+    let alice = &register(service, "alice");
+    let publish =
+        new_article(service, alice, article_fields("One", &[])).header("Idempotency-Key", "k1");
+    let created = publish.clone().send();
     created
         .expect_status(201)
         .expect_json("/article/commentsCount", 0);
@@ -143,17 +154,17 @@ fn every_article_has_its_current_comments_count() {
     let path = format!("/api/articles/{slug}");
     let ids = ["First", "Second"].map(|body| create_comment(service, alice, &slug, body));
 
-    let edit = service
-        .put(&path)
-        .by(alice)
-        .json(json!({"article": {"body": "New"}}));
-    for response in [
-        service.get(&path).send(),
-        edit.send(),
-        site.favorite(alice, &slug),
+    let favorite = format!("{path}/favorite");
+    for (request, status) in [
+        (service.get(&path), 200),
+        (edit(service, alice, &slug, json!({"body": "New"})), 200),
+        (service.post(&favorite).by(alice), 200),
+        (service.delete(&favorite).by(alice), 200),
+        (publish.about("as a retry"), 201),
     ] {
-        response
-            .expect_status(200)
+        request
+            .send()
+            .expect_status(status)
             .expect_json("/article/commentsCount", 2);
     }
     let delete = service.delete(&format!("{path}/comments/{}", ids[0]));
@@ -164,6 +175,40 @@ fn every_article_has_its_current_comments_count() {
     list.send()
         .expect_status(200)
         .expect_json("/articles/0/commentsCount", 1);
+    expect_exact_count_after_races(&races, alice);
+}
+
+/// A count that is stored with the article must not drift.
+fn expect_exact_count_after_races(races: &Races, alice: &User) {
+    let service = races.services().0;
+    let slug = create_article(service, alice, "Two", &[]);
+    let comments = format!("/api/articles/{slug}/comments");
+    for is_deletion in [false, true] {
+        for pause in races.pauses() {
+            let write = if is_deletion {
+                let id = create_comment(service, alice, &slug, "Oops");
+                service.delete(&format!("{comments}/{id}")).by(alice)
+            } else {
+                new_comment(service, alice, &slug, "Hi")
+            };
+            if races
+                .race(pause, "twice at the same time", [write.clone(), write])
+                .is_none()
+            {
+                break;
+            }
+            let list = service.get(&comments).send().expect_status(200);
+            let article = service
+                .get(&article_path(&slug))
+                .about("after concurrent writes of comments")
+                .send()
+                .expect_status(200);
+            article.expect(
+                *article.at("/article/commentsCount") == list.array("/comments").len(),
+                "expected commentsCount to match the list of comments",
+            );
+        }
+    }
 }
 
 #[test]
@@ -180,7 +225,11 @@ fn tags_favorites_and_comments_are_counted_independently() {
     for _ in 0..3 {
         create_comment(service, alice, &busy, "Thanks!");
     }
-    for path in ["/api/articles", "/api/articles/feed"] {
+    for path in [
+        "/api/articles",
+        "/api/articles?author=bob",
+        "/api/articles/feed",
+    ] {
         let page = site.trace_get(path);
         page.expect_length("/articles", 2)
             .response
@@ -192,6 +241,16 @@ fn tags_favorites_and_comments_are_counted_independently() {
                 .expect_json(&format!("/articles/{index}/commentsCount"), comments);
         }
     }
+    // A filter selects articles, and must not also filter their tags or favorites.
+    for filter in ["tag=a", "favorited=bob", "tag=b&author=bob&favorited=alice"] {
+        let page = site.trace_get(&format!("/api/articles?{filter}"));
+        page.expect_length("/articles", 1)
+            .expect_length("/articles/0/tagList", 4)
+            .response
+            .expect_json("/articlesCount", 1)
+            .expect_json("/articles/0/favoritesCount", 2)
+            .expect_json("/articles/0/commentsCount", 3);
+    }
 }
 
 #[test]
@@ -199,7 +258,13 @@ fn lists_and_the_feed_do_not_run_a_statement_per_article() {
     let site = Site::start();
     let trace_lists = || {
         let anonymous = || site.service.get("/api/articles").send().expect_status(200);
-        let paths = ["", "?tag=sql", "?favorited=alice", "/feed"];
+        let paths = [
+            "",
+            "?tag=sql",
+            "?favorited=alice",
+            "?tag=sql&favorited=alice",
+            "/feed",
+        ];
         let mut traces = vec![site.trace(anonymous)];
         traces.extend(paths.map(|path| site.trace_get(&format!("/api/articles{path}"))));
         traces
@@ -223,11 +288,14 @@ fn listing_comments_does_not_run_a_statement_per_comment() {
     };
     let path = format!("/api/articles/{slug}/comments");
     add_comment(0);
-    let one = site.trace_get(&path);
+    let anonymous = || site.service.get(&path).send().expect_status(200);
+    let trace_lists = || [site.trace_get(&path), site.trace(anonymous)];
+    let before = trace_lists();
     (1..MANY).for_each(add_comment);
-    site.trace_get(&path)
-        .expect_length("/comments", MANY)
-        .expect_as_few_statements_as(&one, "comments");
+    for (one, many) in before.iter().zip(trace_lists()) {
+        many.expect_length("/comments", MANY)
+            .expect_as_few_statements_as(one, "comments");
+    }
 }
 
 #[test]
@@ -267,6 +335,8 @@ fn publishing_and_editing_do_not_run_a_statement_per_tag() {
             .expect_status(200)
     };
     let one = site.trace(|| edit(1));
+    // From here on, each edit also removes many tags.
+    edit(MANY);
     site.trace(|| edit(MANY))
         .expect_length("/article/tagList", MANY)
         .expect_as_few_statements_as(&one, "tags");
@@ -287,6 +357,7 @@ fn articles_on_other_pages_are_not_fetched() {
         "/api/articles?limit=1&tag=sql",
         "/api/articles?limit=1&author=bob",
         "/api/articles?limit=1&favorited=alice",
+        "/api/articles?limit=1&tag=sql&author=bob&favorited=alice",
         "/api/articles/feed?limit=1",
         "/api/tags",
     ];
@@ -297,8 +368,17 @@ fn articles_on_other_pages_are_not_fetched() {
         site.trace_get(path)
             .expect_as_few_rows_as(small, "articles");
     }
-    site.trace_get(&format!("/api/articles?limit=1&offset={MANY}"))
-        .expect_as_few_rows_as(&before[0], "articles");
+    for (path, small) in paths
+        .iter()
+        .zip(&before)
+        .filter(|(path, _)| path.contains("limit"))
+    {
+        site.trace_get(&format!("{path}&offset={MANY}"))
+            .expect_as_few_rows_as(small, "articles");
+        let empty = site.trace_get(&format!("{path}&offset=50"));
+        empty.response.expect_json("/articlesCount", MANY + 1);
+        empty.expect_as_few_rows_as(small, "articles");
+    }
     site.trace_get("/api/articles?author=bob")
         .expect_as_few_statements_as(&before[2], "articles");
 }
@@ -312,13 +392,21 @@ fn favorites_and_comments_are_counted_in_the_database() {
         site.favorite(&reader, &slug);
         create_comment(&site.service, &reader, &slug, "Thanks!");
     };
-    let paths = [&format!("/api/articles/{slug}"), "/api/articles"];
+    let (service, path) = (&site.service, article_path(&slug));
+    let requests = [
+        site.get_as_alice(&path),
+        site.get_as_alice("/api/articles"),
+        service.get(&path),
+        edit(service, &site.alice, &slug, json!({"body": "New"})),
+        service.post(&format!("{path}/favorite")).by(&site.alice),
+        service.delete(&format!("{path}/favorite")).by(&site.alice),
+    ];
+    let trace = |request: &Request<'_>| site.trace(|| request.clone().send().expect_status(200));
     add_reader(0);
-    let before = paths.map(|path| site.trace_get(path));
+    let before = requests.each_ref().map(trace);
     (1..=MANY).for_each(add_reader);
-    for (path, small) in paths.iter().zip(&before) {
-        site.trace_get(path)
-            .expect_as_few_rows_as(small, "favorites and comments");
+    for (request, small) in requests.iter().zip(&before) {
+        trace(request).expect_as_few_rows_as(small, "favorites and comments");
     }
 }
 

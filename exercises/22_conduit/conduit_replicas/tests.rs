@@ -1,19 +1,27 @@
 use std::thread;
 use std::time::Duration;
 
-use blackbox::{Database, Launch, Request, Response, Service, Signal, concurrently, json, poll};
-use conduit_api::{
-    Authenticate, ExpectError, article_fields, create_article, current_user, login, new_article,
-    register, registration, user_fields, user_update,
+use blackbox::{
+    Database, Launch, PATIENCE, Request, Response, STARTUP_LIMIT, Service, Signal, concurrently,
+    json, poll,
 };
-use conduit_system::races::{InFlight, PATIENCE, Races};
-use conduit_system::{new_comment, replica};
+use conduit_api::{
+    ExpectError, article_fields, current_user, login, new_article, register, user_update,
+};
+use conduit_system::races::{Races, deletions, uniqueness, updates};
+use conduit_system::routes::{self, Samples};
+use conduit_system::{
+    InFlight, expect_status_despite, expect_unavailable, is_starting, replica, send_until_available,
+};
 use testbed::hold::{self, Hold};
 use testbed::locks::{self, TableLocks};
+use testbed::postgres;
 use testbed::tcp::Proxy;
 
-const STARTUP: Duration = Duration::from_secs(15);
-const RECOVERY: Duration = Duration::from_secs(10);
+/// Much longer than the tests' `DATABASE_TIMEOUT_MS`, but shorter than its default.
+const BELOW_DEFAULT_TIMEOUT: Duration = Duration::from_millis(4800);
+
+const STILL_WAITING: &str = "expected 503 after DATABASE_TIMEOUT_MS=300, but it kept waiting";
 
 /// Configures a replica that reaches the database through `proxy`, and has no cache to fall back on.
 fn behind(proxy: &Proxy, database: &Database, name: &str) -> Launch {
@@ -37,16 +45,19 @@ fn pause_after_create_table(proxy: &Proxy, n: usize) -> Hold {
     proxy.hold_response(move |chunk| chunk.contains("CREATE TABLE") && is_nth(chunk))
 }
 
-fn is_starting(service: &Service) -> bool {
-    service.connect().is_err() && service.wait_for_exit(Duration::ZERO).is_none()
+/// Waits until `proxy` has accepted `count` connections in all, unless `service` stops starting.
+fn wait_for_connections(proxy: &Proxy, count: usize, service: &Service) {
+    poll(STARTUP_LIMIT, || {
+        (proxy.accepted() >= count || !is_starting(service)).then_some(())
+    });
 }
 
 /// Waits until a replica that is starting reaches `hold`. Returns false if it never does.
 fn reaches(service: &Service, hold: &Hold) -> bool {
-    poll(STARTUP, || {
-        (hold.wait(Duration::ZERO) || !is_starting(service)).then_some(())
+    poll(STARTUP_LIMIT, || {
+        (hold.is_reached() || !is_starting(service)).then_some(())
     });
-    hold.wait(Duration::ZERO)
+    hold.is_reached()
 }
 
 /// Waits until one of the `replicas` is waiting for a lock, has come up or has exited.
@@ -79,43 +90,32 @@ fn guess<'a>(service: &'a Service, email: &str) -> Request<'a> {
     login(service, email, "wrong guess")
 }
 
-fn start_throttled(database: &Database) -> [Service; 2] {
-    ["replica A", "replica B"].map(|name| {
-        let launch = replica(database, name).env("LOGIN_WINDOW_SECONDS", "3600");
-        launch
-            .env("LOGIN_LIMIT", "2")
-            .env_remove("REDIS_URL")
-            .start()
-    })
+fn throttled() -> Launch {
+    Launch::new()
+        .env("LOGIN_WINDOW_SECONDS", "3600")
+        .env("LOGIN_LIMIT", "2")
+        .env_remove("REDIS_URL")
 }
 
+/// Starts a replica with a single connection, so that a leak of that connection is noticed.
 #[track_caller]
-fn expect_unavailable(response: &Response) {
-    response.expect_error(503, "database");
-    let seconds = response
-        .header("Retry-After")
-        .and_then(|it| it.parse::<u32>().ok());
-    response.expect(
-        seconds > Some(0),
-        "expected a Retry-After header with a positive number of seconds",
-    );
+fn start_with_one_connection(launch: Launch) -> (Service, postgres::Proxy) {
+    let database = Database::create();
+    let proxy = postgres::Proxy::start(&database.url());
+    let launch = launch.database(&database).env("DATABASE_URL", proxy.url());
+    (
+        launch
+            .env("DATABASE_POOL_SIZE", "1")
+            .env_remove("REDIS_URL")
+            .start(),
+        proxy,
+    )
 }
 
 /// Repeats a request until it gets 200. Until then, only 503 is acceptable.
 #[track_caller]
 fn expect_recovery(request: Request<'_>, about: &str) {
-    let request = request.about(about);
-    let mut last = None;
-    poll(RECOVERY, || {
-        let response = last.insert(request.clone().send());
-        if response.status() != 503 {
-            return Some(());
-        }
-        thread::sleep(Duration::from_millis(20));
-        None
-    });
-    last.expect("`poll` checks at least once")
-        .expect_status(200);
+    send_until_available(&request.about(about)).expect_status(200);
 }
 
 #[test]
@@ -126,6 +126,8 @@ fn replicas_that_start_at_the_same_moment_all_come_up() {
     let replicas =
         ["replica A", "replica B", "replica C"].map(|it| behind(&proxy, &database, it).spawn());
     replicas[0].note("Three replicas connected to an empty database at the same moment.");
+    wait_for_connections(&proxy, 1, &replicas[0]);
+    // The first replica would time out if it had to wait much longer for the others.
     let have_connected = || (proxy.accepted() >= replicas.len()).then_some(());
     poll(Duration::from_secs(3), have_connected);
     let pause = pause_after_create_table(&proxy, 1);
@@ -148,7 +150,9 @@ fn a_replica_waits_for_the_migrations_of_another() {
     if reaches(&a, &pause) {
         a.note("The test paused replica A after a CREATE TABLE, until replica B had connected.");
     }
+    let connections = proxy.accepted();
     let b = behind(&proxy, &database, "replica B").spawn();
+    wait_for_connections(&proxy, connections + 1, &b);
     wait_for_contention(&database, &[&b]);
     if b.connect().is_ok() {
         expect_working(&b, "eve");
@@ -182,18 +186,17 @@ fn a_replica_that_is_killed_while_it_migrates_does_no_harm() {
 
 #[test]
 fn races_between_replicas_end_as_they_do_in_one_process() {
-    let races = Races::across_replicas();
-    races.same_username();
-    races.same_title();
-    races.same_idempotency_key();
-    races.different_fields_of_a_user();
-    races.two_favorites();
+    let races = Races::across_replicas(Launch::new());
+    uniqueness::run_all(&races);
+    updates::run_all(&races);
+    deletions::run_all(&races);
 }
 
 #[test]
 fn replicas_share_the_count_of_failed_logins() {
     let database = Database::create();
-    let [a, b] = start_throttled(&database);
+    let [a, b] =
+        ["replica A", "replica B"].map(|name| throttled().database(&database).name(name).start());
     let alice = register(&a, "alice");
     let log_in = |service| login(service, &alice.email, &alice.password);
     let fail = |service, email| {
@@ -235,25 +238,48 @@ fn replicas_share_the_count_of_failed_logins() {
 
 #[test]
 fn concurrent_guesses_on_two_replicas_cannot_exceed_the_limit() {
-    let database = Database::create();
-    let replicas = start_throttled(&database);
+    let races = Races::across_replicas(throttled());
+    let replicas @ [a, b]: [&Service; 2] = races.services().into();
+    // The first failure inserts a count, and the second one updates it.
+    for earlier in [0, 1] {
+        for pause in races.pauses() {
+            let email = format!("racer{earlier}-{pause}@example.com");
+            let attempt = |service| guess(service, &email).about("from several clients");
+            let mut responses: Vec<_> = (0..earlier).map(|_| attempt(a).send()).collect();
+            let (first, Some(second)) = races.overtake(pause, attempt(a), || attempt(b).send())
+            else {
+                break;
+            };
+            responses.extend([first, second, attempt(b).send()]);
+            expect_two_failures(a, &responses);
+        }
+    }
     for round in 0..3 {
         let email = format!("user{round}@example.com");
-        replicas[0].note("The test sent the next 8 requests at the same moment.");
+        a.checkpoint();
+        a.note("The test sent the next 8 requests at the same moment.");
         let send = |index: usize| {
-            guess(&replicas[index % 2], &email)
+            guess(replicas[index % 2], &email)
                 .about("from several clients")
                 .send()
         };
-        let mut responses = concurrently(8, send);
-        responses.retain(|response| response.status() != 401);
-        for response in &responses {
-            response.expect_error(429, "credentials");
-        }
-        if responses.len() != 6 {
-            replicas[0]
-                .fail("expected exactly 2 of 8 concurrent guesses to get 401 with LOGIN_LIMIT=2");
-        }
+        expect_two_failures(a, &concurrently(8, send));
+    }
+}
+
+#[track_caller]
+fn expect_two_failures(service: &Service, responses: &[Response]) {
+    let (failed, limited): (Vec<_>, Vec<_>) = responses.iter().partition(|it| it.status() == 401);
+    for response in limited {
+        response.expect_error(429, "credentials");
+    }
+    if failed.len() != 2 {
+        println!(
+            "Status 401: {} of {} guesses",
+            failed.len(),
+            responses.len()
+        );
+        service.fail("expected exactly 2 of the concurrent guesses to get 401 with LOGIN_LIMIT=2");
     }
 }
 
@@ -263,26 +289,23 @@ fn an_outage_is_503_and_the_service_recovers() {
     let proxy = Proxy::start(database.address());
     let healthy = replica(&database, "replica A").start();
     let alice = register(&healthy, "alice");
-    let slug = create_article(&healthy, &alice, "Hello", &[]);
     // More requests will fail than the pool has slots, so a pool that leaks them can't recover.
     let launch = behind(&proxy, &database, "replica B").env("DATABASE_POOL_SIZE", "2");
     let service = start_impatient(launch);
+    let cases = Samples::new(&healthy).addressed_to(&service).all();
     expect_recovery(current_user(&service, &alice), "before the outage");
 
     service.note("The test then closed replica B's database connections, and refused new ones.");
     proxy.refuse();
     thread::scope(|scope| {
-        let requests = [
-            current_user(&service, &alice),
-            service.get(&format!("/api/articles/{slug}")),
-            login(&service, &alice.email, &alice.password),
-            registration(&service, user_fields("bob")),
-            new_comment(&service, &alice, &slug, "Anyone there?"),
-        ];
-        let requests =
-            requests.map(|it| InFlight::send(scope, it.about("while the database is down")));
+        let requests = cases
+            .into_iter()
+            .map(|case| case.request.about("while the database is down"));
+        let requests: Vec<_> = requests
+            .map(|request| InFlight::send(scope, request))
+            .collect();
         for request in requests {
-            expect_unavailable(&request.response());
+            expect_unavailable(&request.response(), "database");
         }
     });
     service
@@ -291,8 +314,24 @@ fn an_outage_is_503_and_the_service_recovers() {
         .send()
         .expect_status(200);
 
-    service.note("The database then accepted connections again. DATABASE_POOL_SIZE is 2.");
+    service.note(
+        "New connections were then accepted, but got no response. DATABASE_TIMEOUT_MS is 300.",
+    );
     proxy.resume();
+    proxy.stall();
+    proxy.cut();
+    thread::scope(|scope| {
+        let request = service
+            .get("/api/tags")
+            .about("while connecting to the database hangs");
+        let request = InFlight::send(scope, request);
+        let has_timed_out = request.finishes_within(BELOW_DEFAULT_TIMEOUT);
+        proxy.resume();
+        let response = request.response().expect(has_timed_out, STILL_WAITING);
+        expect_unavailable(&response, "database");
+    });
+
+    service.note("The database then accepted connections again. DATABASE_POOL_SIZE is 2.");
     let about = "after the database has come back";
     expect_recovery(current_user(&service, &alice), about);
     expect_recovery(user_update(&service, &alice, json!({"bio": "Back"})), about);
@@ -311,10 +350,17 @@ fn a_connection_that_is_lost_during_a_request_is_not_a_500() {
         let update = user_update(&service, &alice, json!({"bio": about}));
         let response = thread::scope(|scope| {
             let mut locks = TableLocks::against_writes(&database);
-            let request = InFlight::send(scope, update.clone().about(about));
+            let request =
+                InFlight::send(scope, update.clone().about("while all tables are locked"));
             poll(PATIENCE, || {
                 (locks.waiting() > 0 || request.is_done()).then_some(())
             });
+            if locks.waiting() == 0 {
+                drop(locks);
+                request
+                    .response()
+                    .fail("expected the update to wait for the test's table locks, but it didn't");
+            }
             if is_terminated {
                 service.note(
                     "While that request waited for a lock, the test called pg_terminate_backend.",
@@ -328,88 +374,68 @@ fn a_connection_that_is_lost_during_a_request_is_not_a_500() {
             drop(locks);
             request.response()
         });
-        if response.status() != 200 {
-            expect_unavailable(&response);
+        let status = response.status();
+        response.expect(
+            matches!(status, 200 | 503),
+            &format!("expected status 503 for a request {about}, got {status}"),
+        );
+        if status != 200 {
+            expect_unavailable(&response, "database");
         }
         expect_recovery(update, "after a connection was lost");
     }
 }
 
 #[test]
+fn a_lost_connection_is_503_at_every_statement_of_every_route() {
+    let (service, proxy) = start_with_one_connection(Launch::new());
+    routes::lose_each_statement(&Samples::new(&service), &proxy);
+}
+
+#[test]
 fn a_write_is_not_repeated_when_the_response_to_its_commit_is_lost() {
-    let database = Database::create();
-    let proxy = testbed::postgres::Proxy::start(&database.url());
-    let service = Launch::new()
-        .database(&database)
-        .env("DATABASE_URL", proxy.url())
-        .env("LOGIN_LIMIT", "2")
-        .env("LOGIN_WINDOW_SECONDS", "3600")
-        .start();
-    let alice = register(&service, "alice");
-    let bob = register(&service, "bob");
-    let slug = create_article(&service, &alice, "Hello", &[]);
-    let lose_commit_response = |request: Request<'_>, usual_status: u16| {
-        let response = thread::scope(|scope| {
-            let commit = proxy.hold_commit_response();
-            let request =
-                InFlight::send(scope, request.about("whose commit is never acknowledged"));
-            poll(PATIENCE, || {
-                (commit.wait(Duration::ZERO) || request.is_done()).then_some(())
-            });
-            service.note(
-                "PostgreSQL committed, but the test closed the connection before it could say so.",
-            );
-            commit.cut();
-            request.response()
-        });
-        if response.status() != usual_status {
-            expect_unavailable(&response);
-        }
-        expect_recovery(
-            current_user(&service, &alice),
-            "after a connection was lost",
-        );
-        response
-    };
-    let about = "after the response to a commit was lost";
+    let (service, proxy) = start_with_one_connection(Launch::new());
+    routes::lose_each_commit_response(&Samples::new(&service), &proxy);
+}
 
-    for (noun, write, path) in [
-        (
-            "comment",
-            new_comment(&service, &alice, &slug, "Only once"),
-            format!("/api/articles/{slug}/comments"),
-        ),
-        (
-            "article",
-            new_article(&service, &bob, article_fields("Only once", &[])),
-            "/api/articles?author=bob".to_string(),
-        ),
-    ] {
-        let response = lose_commit_response(write, 201);
-        let list = service.get(&path).by(&alice);
-        expect_recovery(list.clone(), about);
-        let list = list.about(about).send().expect_status(200);
-        let count = list.array(&format!("/{noun}s")).len();
-        list.expect(
-            count <= 1,
-            &format!("expected the {noun} at most once, but it was stored again"),
-        )
-        .expect(
-            count == 1 || response.status() != 201,
-            &format!("expected the {noun} that got 201"),
-        );
-    }
-
-    // A repeated deletion would report the outage as a missing article.
-    let deletion = service.delete(&format!("/api/articles/{slug}")).by(&alice);
-    lose_commit_response(deletion, 204);
-
-    lose_commit_response(guess(&service, &bob.email), 401);
-    let response = guess(&service, &bob.email).about(about).send();
+#[test]
+fn a_lost_connection_does_not_corrupt_the_count_of_failed_logins() {
+    let (service, proxy) = &start_with_one_connection(throttled());
+    let bob = register(service, "bob");
+    routes::lose_commit_response(service, proxy, guess(service, &bob.email), 401);
+    let response = guess(service, &bob.email)
+        .about("for the second time")
+        .send();
     response.expect(
         response.status() != 429,
         "expected the failed login to count at most once, but it reached LOGIN_LIMIT=2",
     );
+
+    // A login that gets 503 may or may not count. Any other status tells the client which it was.
+    for (status, next_status, about) in [
+        (401, 429, "after two logins got 401, with LOGIN_LIMIT=2"),
+        (200, 401, "after a successful login, which clears the count"),
+    ] {
+        proxy.sweep(|round| {
+            service.checkpoint();
+            let user = register(service, &format!("user{status}-{}", round.index()));
+            guess(service, &user.email).send().expect_status(401);
+            let password = if status == 200 {
+                &user.password
+            } else {
+                "wrong guess"
+            };
+            let (response, lost) = round.run(|| login(service, &user.email, password).send());
+            if expect_status_despite(service, lost.as_deref(), &response, status) {
+                for _ in 0..2 {
+                    guess(service, &user.email)
+                        .about(about)
+                        .send()
+                        .expect_status(next_status);
+                }
+            }
+        });
+    }
 }
 
 #[test]
@@ -440,9 +466,12 @@ fn the_wait_for_a_connection_is_limited() {
             .get("/api/tags")
             .about("while the pool is exhausted");
         let read = InFlight::send(scope, read);
-        read.finishes();
+        let has_timed_out = read.finishes_within(BELOW_DEFAULT_TIMEOUT);
         drop(locks);
-        expect_unavailable(&read.response());
+        expect_unavailable(
+            &read.response().expect(has_timed_out, STILL_WAITING),
+            "database",
+        );
         write.response().expect_status(200);
     });
 }

@@ -1,23 +1,24 @@
+mod lifecycle;
+mod traffic;
+
 use std::io::ErrorKind;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::AtomicBool;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, Port, Request, Service, Signal, poll};
+use blackbox::{Database, Launch, PATIENCE, Port, STARTUP_LIMIT, Service, Signal, poll};
 use conduit_api::{
-    ExpectError, User, article_fields, create_article, create_comment, new_article, register,
-    registration, user_fields,
+    ExpectError, create_article, create_comment, register, registration, user_fields,
 };
-use conduit_system::{Layout, new_comment};
-use seeded::Rng;
+use conduit_system::routes::Samples;
+use conduit_system::{InFlight, Layout, is_starting, new_comment};
+use lifecycle::{begin_shutdown, expect_ready, readiness};
 use testbed::audit::Timeline;
 use testbed::balancer::Balancer;
 use testbed::fake::{Call, Fake, Reply};
 use testbed::tcp::Proxy;
-
-/// The time allowed for anything that should happen soon.
-const PATIENCE: Duration = Duration::from_secs(8);
+use traffic::{StopOnDrop, Traffic};
 
 const DELAY: &str = "SHUTDOWN_DELAY_MS";
 const GRACE: &str = "SHUTDOWN_GRACE_SECONDS";
@@ -25,44 +26,6 @@ const GRACE: &str = "SHUTDOWN_GRACE_SECONDS";
 /// Adds a shutdown delay that doesn't end before the test does.
 fn with_long_delay(launch: Launch) -> Launch {
     launch.env(DELAY, "60000").env(GRACE, "120")
-}
-
-/// Returns the status of `GET /ready`, or `None` if there is no response.
-fn readiness(service: &Service) -> Option<u16> {
-    let response = service.get("/ready").attempt();
-    response.ok().map(|response| response.status())
-}
-
-#[track_caller]
-fn expect_ready(service: &Service, about: &str) {
-    poll(PATIENCE, || (readiness(service) != Some(503)).then_some(()));
-    let response = service.get("/ready").about(about).send();
-    response.expect_status(200).expect_json("/status", "ready");
-}
-
-/// Sends a signal, and waits until the process no longer says that it's ready.
-#[track_caller]
-fn begin_shutdown(service: &Service, signal: Signal) {
-    // A Python thread that is just starting or ending can take the signal, so wait for a quiet moment.
-    service.wait_for_exit(Duration::from_millis(20));
-    service.signal(signal);
-    service.wait_for_exit(Duration::from_millis(20));
-    if poll(PATIENCE, || (readiness(service) != Some(200)).then_some(())).is_none() {
-        service.fail("GET /ready after the signal: expected status 503, got 200");
-    }
-}
-
-#[track_caller]
-fn expect_clean_exit(service: &Service, about: &str) {
-    let outcome = match service.wait_for_exit(PATIENCE).map(|status| status.code()) {
-        Some(Some(0)) => return,
-        Some(Some(code)) => format!("got status {code}"),
-        Some(None) => "but the signal killed it".into(),
-        None => "but it's still running".into(),
-    };
-    service.fail(&format!(
-        "{about}: expected the process to exit with status 0, {outcome}"
-    ));
 }
 
 /// Starts the API with one article. Returns a function that comments on it.
@@ -106,6 +69,9 @@ fn a_process_is_ready_only_after_its_migrations() {
         .env("DATABASE_URL", database.url_via(proxy.address()))
         .spawn();
     service.note("The test held back the database's responses during the startup.");
+    poll(STARTUP_LIMIT, || {
+        (proxy.accepted() > 0 || !is_starting(&service)).then_some(())
+    });
     poll(PATIENCE, || (proxy.accepted() > 0).then_some(()));
     let is_ready = || (readiness(&service) == Some(200)).then_some(());
     if poll(Duration::from_millis(100), is_ready).is_some() {
@@ -115,6 +81,17 @@ fn a_process_is_ready_only_after_its_migrations() {
     service.wait_until_ready();
     expect_ready(&service, "after the startup");
     register(&service, "alice");
+
+    // So far, the only GET requests were for /health and /ready.
+    let metrics = service.get("/metrics").send().expect_status(200).text();
+    let counts_a_get = |line: &&str| {
+        let value = line.rsplit(' ').next().and_then(|it| it.parse().ok());
+        line.starts_with("http_requests_total") && line.contains("\"GET\"") && value > Some(0.0)
+    };
+    if let Some(line) = metrics.lines().find(counts_a_get) {
+        println!("Metric:   {line}");
+        service.fail("expected GET /ready to be left out of the HTTP metrics");
+    }
 }
 
 #[test]
@@ -124,19 +101,54 @@ fn readiness_does_not_depend_on_shared_services() {
     let closed = format!("127.0.0.1:{}", closed.number());
     let mut launch = conduit_system::replica(&database, "API")
         .env("DATABASE_URL", database.url_via(proxy.address()))
-        .env("MODERATION_URL", format!("http://{closed}/checks"));
+        .env("MODERATION_URL", format!("http://{closed}/checks"))
+        .env("MODERATION_ATTEMPTS", "1")
+        .env("BREAKER_THRESHOLD", "1");
     if database.redis_url().is_some() {
         launch = launch.env("REDIS_URL", format!("redis://{closed}"));
     }
-    let service = launch.start();
+    let service = launch.clone().start();
     expect_ready(&service, "while Redis and the moderation service are down");
-    proxy.refuse();
-    service.note("The test cut the service off from the database.");
-    let response = service
+    let worker = launch
+        .name("worker")
+        .env("ROLE", "worker")
+        .env("NOTIFY_URL", format!("http://{closed}/notifications"))
+        .env("OUTBOX_POLL_MS", "5")
+        .start();
+    expect_ready(
+        &worker,
+        "on a worker, while the notification service is down",
+    );
+
+    let alice = register(&service, "alice");
+    let slug = create_article(&service, &alice, "Hello", &[]);
+    new_comment(&service, &alice, &slug, "Hi")
+        .about("while the moderation service is down")
+        .send()
+        .expect_status(503);
+    service
         .get("/ready")
-        .about("while the database is down")
-        .send();
-    response.expect_status(200);
+        .about("while the circuit breaker is open")
+        .send()
+        .expect_status(200);
+
+    proxy.refuse();
+    service.note("The test cut the API and the worker off from the database.");
+    thread::scope(|scope| {
+        // Give both processes a chance to notice the outage.
+        let request = InFlight::send(scope, service.get("/api/tags"));
+        request.finishes_within(Duration::from_millis(100));
+        worker.wait_for_exit(Duration::from_millis(20));
+        for process in [&service, &worker] {
+            let about = format!("on the {}, while the database is down", process.name());
+            process
+                .get("/ready")
+                .about(&about)
+                .send()
+                .expect_status(200);
+        }
+        proxy.resume();
+    });
 }
 
 #[test]
@@ -166,6 +178,11 @@ fn a_signal_fails_the_readiness_check_but_not_the_requests() {
             .about(about)
             .send()
             .expect_status(201);
+        if signal == Signal::Term {
+            for case in Samples::new(&service).all() {
+                case.send(about);
+            }
+        }
     }
 }
 
@@ -198,7 +215,7 @@ fn the_service_drains_after_the_delay() {
         );
     }
     pending.finish().expect_status(201);
-    expect_clean_exit(&service, "after the delay and the last request");
+    service.expect_clean_exit(PATIENCE, "after the delay and the last request");
 }
 
 #[test]
@@ -229,7 +246,7 @@ fn a_stopping_worker_finishes_or_releases_its_notifications() {
         .calls()
         .iter()
         .for_each(|call| notifier.release(call, Reply::status(503)));
-    expect_clean_exit(&worker, "after SIGTERM to a worker");
+    worker.expect_clean_exit(PATIENCE, "after SIGTERM to a worker");
     if notifier
         .calls()
         .iter()
@@ -298,163 +315,6 @@ fn the_delay_is_zero_or_more_milliseconds() {
     launch("0").start();
 }
 
-/// Clients that send requests through a load balancer, and what happened to those requests.
-struct Traffic<'a> {
-    /// Only builds the requests, which go to the load balancer.
-    builder: &'a Service,
-    balancer: Balancer,
-    alice: User,
-    slug: String,
-    timeline: Timeline,
-    is_stopped: AtomicBool,
-    outcomes: Mutex<Vec<Outcome>>,
-}
-
-struct Outcome {
-    action: Action,
-    /// The operation's name, which is also the title of its article or the body of its comment.
-    name: String,
-    succeeded: bool,
-}
-
-#[derive(Clone, Copy, PartialEq)]
-enum Action {
-    Read,
-    Publish,
-    Comment,
-}
-
-/// Stops the clients even if the deploy fails.
-struct StopOnDrop<'a>(&'a AtomicBool);
-
-impl Drop for StopOnDrop<'_> {
-    fn drop(&mut self) {
-        self.0.store(true, Ordering::Relaxed);
-    }
-}
-
-impl Traffic<'_> {
-    fn run_client(&self, client: usize, mut rng: Rng) {
-        for number in (1..).take_while(|_| !self.is_stopped.load(Ordering::Relaxed)) {
-            let action = *rng.pick(&[Action::Read, Action::Publish, Action::Comment]);
-            let name = format!("request {number} of client {client}");
-            let (request, description, expected) = self.request(action, &name);
-            self.timeline
-                .record(&name, &format!("the client sends {description}"));
-            let response = request.via(self.balancer.address()).attempt();
-            let event = response.as_ref().map_or("no response".into(), |response| {
-                let source = response
-                    .header("X-Served-By")
-                    .map(|name| format!("from {name} "));
-                format!(
-                    "{} {}{}",
-                    response.status(),
-                    source.unwrap_or_default(),
-                    response.text()
-                )
-            });
-            self.timeline.record(&name, &event);
-            let succeeded = response.is_ok_and(|response| response.status() == expected);
-            self.outcomes.lock().unwrap().push(Outcome {
-                action,
-                name,
-                succeeded,
-            });
-            thread::sleep(Duration::from_millis(rng.range(2..10)));
-        }
-    }
-
-    fn request(&self, action: Action, name: &str) -> (Request<'_>, &'static str, u16) {
-        let Self {
-            builder,
-            alice,
-            slug,
-            ..
-        } = self;
-        match action {
-            Action::Read => (
-                builder.get(&format!("/api/articles/{slug}")),
-                "GET /api/articles/SLUG",
-                200,
-            ),
-            Action::Publish => (
-                new_article(builder, alice, article_fields(name, &[])),
-                "POST /api/articles",
-                201,
-            ),
-            Action::Comment => (
-                new_comment(builder, alice, slug, name),
-                "POST /api/articles/SLUG/comments",
-                201,
-            ),
-        }
-    }
-
-    /// Starts a replica, and then retires `old`.
-    #[track_caller]
-    fn replace(&self, old: &Service, new: Launch) -> Service {
-        let new = new.start();
-        expect_ready(&new, "on a new replica");
-        self.balancer.add(new.name(), new.address());
-        let name = old.name();
-        self.timeline.record_fault(&format!("{name} gets SIGTERM"));
-        begin_shutdown(old, Signal::Term);
-        self.balancer.wait_for_requests(name, 3);
-        if !self.balancer.check(name, "/ready") {
-            self.timeline
-                .record_fault(&format!("the load balancer takes {name} out of rotation"));
-        }
-        self.balancer.wait_until_drained(name);
-        old.signal(Signal::Kill);
-        new
-    }
-
-    /// Checks that no request has failed and no write is missing. Returns the comments.
-    #[track_caller]
-    fn audit(&self, replica: &Service) -> Vec<String> {
-        let outcomes = self.outcomes.lock().unwrap();
-        if let Some(failed) = outcomes.iter().find(|outcome| !outcome.succeeded) {
-            let message =
-                "during a rolling deploy: expected every request to succeed, but one failed";
-            self.timeline.fail(self.builder, &failed.name, message);
-        }
-        let list = |path: String, pointer| {
-            replica
-                .get(&path)
-                .send()
-                .expect_status(200)
-                .array(pointer)
-                .to_vec()
-        };
-        let comments = list(format!("/api/articles/{}/comments", self.slug), "/comments");
-        let pages = (0..).map(|page| {
-            list(
-                format!("/api/articles?limit=50&offset={}", page * 50),
-                "/articles",
-            )
-        });
-        let articles: Vec<_> = pages.take(outcomes.len() / 50 + 1).flatten().collect();
-        for Outcome { action, name, .. } in outcomes.iter() {
-            let copies = match action {
-                Action::Read => continue,
-                Action::Publish => articles.iter().filter(|it| it["title"] == *name).count(),
-                Action::Comment => comments.iter().filter(|it| it["body"] == *name).count(),
-            };
-            if copies != 1 {
-                let message = format!(
-                    "after a rolling deploy: \
-                     expected an acknowledged write to be stored once, not {copies} times"
-                );
-                self.timeline.fail(replica, name, &message);
-            }
-        }
-        let comments = outcomes
-            .iter()
-            .filter(|outcome| outcome.action == Action::Comment);
-        comments.map(|outcome| outcome.name.clone()).collect()
-    }
-}
-
 #[test]
 fn no_request_fails_during_a_rolling_deploy() {
     seeded::cases(1, |rng| {
@@ -498,7 +358,7 @@ fn no_request_fails_during_a_rolling_deploy() {
                 .timeline
                 .record_fault("the worker gets SIGTERM, and is replaced");
             begin_shutdown(&worker, Signal::Term);
-            expect_clean_exit(&worker, "after SIGTERM to a worker");
+            worker.expect_clean_exit(PATIENCE, "after SIGTERM to a worker");
             worker.restart();
             [first, traffic.replace(&old[1], replica("replica D"))]
         });

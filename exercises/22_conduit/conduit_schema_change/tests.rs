@@ -1,12 +1,13 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, Request, Response, Service, Value, json, poll};
+use blackbox::{Database, Launch, Request, Response, STARTUP_LIMIT, Service, Value, json, poll};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, create_comment, new_article,
     register, user_update, with, without,
 };
-use conduit_system::replica;
+use conduit_system::races::Races;
+use conduit_system::{InFlight, article_path, edit, is_starting, replica};
 use testbed::locks::TableLocks;
 
 const LOCK_TIMEOUT: &str = "MIGRATION_LOCK_TIMEOUT_MS";
@@ -18,17 +19,6 @@ fn start_old(database: &Database) -> Service {
         .previous_version()
         .env("DATABASE_POOL_SIZE", "1")
         .start()
-}
-
-fn path(slug: &str) -> String {
-    format!("/api/articles/{slug}")
-}
-
-fn edit<'a>(service: &'a Service, author: &User, slug: &str, fields: Value) -> Request<'a> {
-    service
-        .put(&path(slug))
-        .by(author)
-        .json(json!({"article": fields}))
 }
 
 /// Returns the fields of an article as a new client sends them.
@@ -68,7 +58,7 @@ fn use_old_version(old: &Service, user: &User, when: &str) {
     );
     let comment = conduit_system::new_comment(old, user, &slug, "Hi");
     for (request, status) in [
-        (old.get(&path(&slug)), 200),
+        (old.get(&article_path(&slug)), 200),
         (
             edit(
                 old,
@@ -78,11 +68,15 @@ fn use_old_version(old: &Service, user: &User, when: &str) {
             ),
             200,
         ),
-        (old.post(&format!("{}/favorite", path(&slug))).by(user), 200),
+        (
+            old.post(&format!("{}/favorite", article_path(&slug)))
+                .by(user),
+            200,
+        ),
         (comment, 201),
         (old.get("/api/articles?tag=ops"), 200),
         (old.get("/api/articles/feed").by(user), 200),
-        (old.delete(&path(&slug)).by(user), 204),
+        (old.delete(&article_path(&slug)).by(user), 204),
     ] {
         request.about(&about).send().expect_status(status);
     }
@@ -92,6 +86,16 @@ fn use_old_version(old: &Service, user: &User, when: &str) {
 fn articles_have_a_summary_and_a_language() {
     let service = Service::start();
     let (alice, bob) = (register(&service, "alice"), register(&service, "bob"));
+    for description in [json!("Ignored"), json!("")] {
+        let fields = with(new_fields("Both", "Short"), "description", description);
+        let request = new_article(&service, &alice, fields).about("with summary and description");
+        expect_fields(
+            &request.send().expect_status(201),
+            "/article",
+            "Short",
+            "en",
+        );
+    }
     let request = new_article(&service, &alice, article_fields("Hello", &[]));
     let response = request
         .about("from an old client")
@@ -112,11 +116,29 @@ fn articles_have_a_summary_and_a_language() {
             "Both",
             "de",
         ),
+        (
+            json!({"summary": "Both", "description": "Ignored"}),
+            "Both",
+            "de",
+        ),
+        (json!({"language": "en"}), "Both", "en"),
         (json!({"language": "fr"}), "Both", "fr"),
+        (json!({"body": "Neu", "tagList": ["sql"]}), "Both", "fr"),
     ] {
         let about = format!("with {fields}");
         let response = edit(&service, &alice, &slug, fields).about(&about).send();
         expect_fields(&response.expect_status(200), "/article", summary, language);
+        for _ in 0..2 {
+            let read = service
+                .get(&article_path(&slug))
+                .about(&format!("after an edit {about}"));
+            expect_fields(
+                &read.send().expect_status(200),
+                "/article",
+                summary,
+                language,
+            );
+        }
     }
 
     service
@@ -125,12 +147,24 @@ fn articles_have_a_summary_and_a_language() {
         .send()
         .expect_status(200);
     for (request, pointer) in [
-        (service.get(&path(&slug)), "/article"),
+        (service.get(&article_path(&slug)), "/article"),
         (
-            service.post(&format!("{}/favorite", path(&slug))).by(&bob),
+            service
+                .post(&format!("{}/favorite", article_path(&slug)))
+                .by(&bob),
             "/article",
         ),
         (service.get("/api/articles"), "/articles/0"),
+        (
+            service.get("/api/articles?tag=sql&author=alice&favorited=bob"),
+            "/articles/0",
+        ),
+        (
+            service
+                .delete(&format!("/api/articles/{slug}/favorite"))
+                .by(&bob),
+            "/article",
+        ),
         (service.get("/api/articles/feed").by(&bob), "/articles/0"),
     ] {
         expect_fields(&request.send().expect_status(200), pointer, "Both", "fr");
@@ -150,10 +184,16 @@ fn the_new_fields_and_the_lock_timeout_are_validated() {
         json!("e"),
         json!("é"),
         json!("e1"),
+        json!("eN"),
+        json!("éé"),
+        json!(""),
+        json!("en\n"),
+        json!(" en"),
+        json!("en-US"),
         json!(7),
         Value::Null,
     ];
-    let summaries = [json!(" "), json!("a\0b"), Value::Null];
+    let summaries = [json!(""), json!(7), json!(" "), json!("a\0b"), Value::Null];
     let cases = languages.map(|it| ("language", it)).into_iter();
     for (name, value) in cases.chain(summaries.map(|it| ("summary", it))) {
         let about = format!("with {value} as {name}");
@@ -179,6 +219,25 @@ fn the_new_fields_and_the_lock_timeout_are_validated() {
 }
 
 #[test]
+fn concurrent_edits_of_the_summary_and_the_language_both_take_effect() {
+    let races = Races::in_one_process();
+    let service = races.services().0;
+    let alice = register(service, "alice");
+    for pause in races.pauses() {
+        let slug = create_article(service, &alice, "Hello", &[]);
+        let edits = [json!({"summary": "Neu"}), json!({"language": "de"})];
+        let edits = edits.map(|fields| edit(service, &alice, &slug, fields));
+        if !races.both_succeed(pause, "at the same time as another edit", edits) {
+            break;
+        }
+        let read = service
+            .get(&article_path(&slug))
+            .about("after two concurrent edits");
+        expect_fields(&read.send().expect_status(200), "/article", "Neu", "de");
+    }
+}
+
+#[test]
 fn the_old_version_keeps_working_on_the_new_schema() {
     let database = Database::create();
     let old = start_old(&database);
@@ -191,17 +250,45 @@ fn the_old_version_keeps_working_on_the_new_schema() {
     let new = replica(&database, "the new version").start();
     use_old_version(&old, &alice, "after the migration");
     let after = create_article(&old, &alice, "After", &[]);
+    let list = new
+        .get("/api/articles")
+        .about("on the new version, for the old one's articles")
+        .send();
+    for pointer in ["/articles/0", "/articles/1"] {
+        expect_fields(&list.expect_status(200), pointer, "Summary", "en");
+    }
     for (slug, when) in [(before, "before"), (after, "after")] {
         let about = format!(
             "on the new version, for an article that the old one created {when} the migration"
         );
-        let response = new.get(&path(&slug)).by(&alice).about(&about).send();
+        let response = new
+            .get(&article_path(&slug))
+            .by(&alice)
+            .about(&about)
+            .send();
         expect_fields(&response.expect_status(200), "/article", "Summary", "en");
+        let request = edit(&new, &alice, &slug, json!({"language": "de"})).about(&about);
+        expect_fields(
+            &request.send().expect_status(200),
+            "/article",
+            "Summary",
+            "de",
+        );
     }
 
     let fields = with(new_fields("Hallo", "Kurz"), "language", "de");
     let slug = created(new_article(&new, &alice, fields), "on the new version");
-    let deletion = old.delete(&path(&slug)).by(&alice);
+    let renamed = edit(&old, &alice, &slug, json!({"title": "Servus"}))
+        .about("on the old version")
+        .send();
+    let slug = renamed
+        .expect_status(200)
+        .capture("/article/slug", "NEW_SLUG");
+    let read = new
+        .get(&article_path(&slug))
+        .about("on the new version, after the old one changed the title");
+    expect_fields(&read.send().expect_status(200), "/article", "Kurz", "de");
+    let deletion = old.delete(&article_path(&slug)).by(&alice);
     deletion
         .about("on the old version, for an article of the new one")
         .send()
@@ -220,7 +307,7 @@ fn each_version_sees_the_edits_of_the_other() {
     let expect = |summary: &str, when: &str| {
         let read = |service: &Service, pointer: &str| {
             let path = if pointer == "/article" {
-                path(&slug)
+                article_path(&slug)
             } else {
                 "/api/articles".into()
             };
@@ -260,11 +347,13 @@ fn the_versions_share_the_cache() {
     let read = |service: &Service, when: &str| {
         let about = format!("without a token on {}, {when}", service.name());
         service
-            .get(&path(&slug))
+            .get(&article_path(&slug))
             .about(&about)
             .send()
             .expect_status(200)
     };
+    // A service may cache an article only on the second read.
+    read(&old, "before the rollout");
     read(&old, "before the rollout");
     let new = replica(&database, "the new version").start();
     expect_fields(
@@ -284,6 +373,7 @@ fn the_versions_share_the_cache() {
                 .send()
                 .expect_status(200);
             for reader in readers {
+                read(reader, "to fill the cache");
                 read(reader, "to fill the cache");
             }
             edits += 1;
@@ -312,6 +402,30 @@ fn the_versions_share_the_cache() {
         .expect_json("/article/author/bio", "Hi");
     create_comment(&old, &alice, &slug, "First!");
     read(&new, "after a comment through the old one").expect_json("/article/commentsCount", 1);
+
+    for (write, pointer, value) in [
+        (
+            user_update(&new, &alice, json!({"bio": "Bye"})),
+            "/article/author/bio",
+            json!("Bye"),
+        ),
+        (
+            new.post(&format!("/api/articles/{slug}/favorite"))
+                .by(&alice),
+            "/article/favoritesCount",
+            json!(1),
+        ),
+        (
+            edit(&new, &alice, &slug, json!({"summary": "Last"})),
+            "/article/description",
+            json!("Last"),
+        ),
+    ] {
+        read(&old, "to fill the cache");
+        read(&old, "to fill the cache");
+        write.about("on the new version").send().expect_status(200);
+        read(&old, "after a write through the new one").expect_json(pointer, value);
+    }
 }
 
 #[test]
@@ -326,7 +440,21 @@ fn a_retry_may_reach_the_other_version() {
     let new = replica(&database, "the new version").start();
     let second = created(publish(&new, "k2", fields.clone()), "on the new version");
     let renamed = with(without(fields.clone(), "description"), "summary", "Summary");
+    let third = created(
+        publish(&new, "k3", with(renamed.clone(), "language", "de")),
+        "on the new version",
+    );
+    let different = publish(&new, "k3", with(renamed.clone(), "summary", "Other"));
+    different
+        .about("with a used key and another summary")
+        .send()
+        .expect_error(422, "idempotency_key");
     for (request, about, slug) in [
+        (
+            publish(&old, "k3", fields.clone()),
+            "on the old version, as a retry of a request with summary and language",
+            &third,
+        ),
         (
             publish(&new, "k1", fields.clone()),
             "on the new version, as a retry of a request to the old one",
@@ -392,12 +520,10 @@ fn a_migration_that_waits_for_a_lock_does_not_stall_the_old_version() {
     let slug = create_article(&old, &alice, "Hello", &[]);
     let mut locks = TableLocks::like_a_reader(&database);
     old.note("The test began a transaction that read every table, and left it open.");
-    let new = replica(&database, "the new version")
-        .env(LOCK_TIMEOUT, "100")
-        .spawn();
-    let is_starting = || new.connect().is_err() && new.wait_for_exit(Duration::ZERO).is_none();
-    poll(Duration::from_secs(10), || {
-        (locks.waiting() > 0 || !is_starting()).then_some(())
+    let launch = replica(&database, "the new version").env(LOCK_TIMEOUT, "100");
+    let new = launch.env("DATABASE_POOL_SIZE", "1").spawn();
+    poll(STARTUP_LIMIT, || {
+        (locks.waiting() > 0 || !is_starting(&new)).then_some(())
     });
 
     let about = "on the old version, while the migration waits for a lock";
@@ -412,7 +538,7 @@ fn a_migration_that_waits_for_a_lock_does_not_stall_the_old_version() {
         })
         .is_some();
         if has_finished
-            && is_starting()
+            && is_starting(&new)
             && retries_without_a_pause(&database, Duration::from_millis(25))
         {
             new.fail(&format!(
@@ -431,7 +557,7 @@ fn a_migration_that_waits_for_a_lock_does_not_stall_the_old_version() {
     new.wait_until_ready();
     use_old_version(&old, &alice, "once the migration could proceed");
     let request = new
-        .get(&path(&slug))
+        .get(&article_path(&slug))
         .about("on the new version, once it has migrated");
     expect_fields(
         &request.send().expect_status(200),
@@ -439,6 +565,42 @@ fn a_migration_that_waits_for_a_lock_does_not_stall_the_old_version() {
         "Edited",
         "en",
     );
+
+    // The migration's timeout must not stay on a connection that requests use.
+    thread::scope(|scope| {
+        let locks = TableLocks::against_writes(&database);
+        new.note("The test locked every table against writes for 200 ms.");
+        let request = edit(&new, &alice, &slug, json!({"body": "New"}));
+        let request = InFlight::send(
+            scope,
+            request.about(&format!(
+                "that waits for a lock for longer than {LOCK_TIMEOUT}"
+            )),
+        );
+        request.finishes_within(Duration::from_millis(200));
+        drop(locks);
+        request.response().expect_status(200);
+    });
+}
+
+#[test]
+fn the_new_version_retries_its_migration_until_it_succeeds() {
+    let database = Database::create();
+    drop(start_old(&database));
+    let mut locks = TableLocks::like_a_reader(&database);
+    let new = replica(&database, "the new version")
+        .env(LOCK_TIMEOUT, "10")
+        .spawn();
+    poll(STARTUP_LIMIT, || {
+        (locks.waiting() > 0 || !is_starting(&new)).then_some(())
+    });
+    new.note("A transaction that had read every table stayed open for about 20 attempts.");
+    if new.wait_for_exit(Duration::from_millis(500)).is_some() {
+        new.fail("expected the new version to keep retrying its migration, but it exited");
+    }
+    drop(locks);
+    new.wait_until_ready();
+    create_article(&new, &register(&new, "alice"), "Hello", &[]);
 }
 
 #[test]
