@@ -83,6 +83,8 @@ mod signal;
 mod slot;
 mod sockets;
 mod temp_dir;
+#[cfg(all(test, unix))]
+mod tests;
 mod transcript;
 pub mod wire;
 
