@@ -89,11 +89,11 @@ impl Startup<'_> {
         reason.map(Err)
     }
 
-    /// Returns whether the service has used more CPU time than it could have between two lookups.
+    /// Returns whether the service has made progress since `idle_since`.
     fn has_been_busy(&self) -> bool {
         self.process
             .cpu_time()
-            .is_some_and(|it| it > self.cpu_time + LOOKUP_INTERVAL + PROGRESS)
+            .is_some_and(|it| it >= self.cpu_time + PROGRESS)
     }
 
     fn reason_to_give_up(&mut self) -> Option<NotReady> {
