@@ -154,7 +154,8 @@ impl NotReady {
             ),
             Self::TooSlow => format!(
                 "timed out after {} s, or {} s of CPU time, with the service still busy starting. \
-                 What takes so long before it responds to GET /health? While testing: {phase}",
+                 Is the machine overloaded, or does the service do too much before it responds to \
+                 GET /health? While testing: {phase}",
                 STARTUP_LIMIT.as_secs(),
                 CPU_LIMIT.as_secs()
             ),
