@@ -2,22 +2,26 @@ use std::thread;
 use std::time::Duration;
 
 use amqpbed::{Event, Step};
-use blackbox::{Database, Launch, Service, Signal, Value, concurrently, json, poll};
+use blackbox::{Database, Launch, PATIENCE, Response, Service, Signal, Value, json, poll};
 use conduit_api::{
-    Authenticate, ExpectError, create_article, create_comment, register, user_update, with, without,
+    Authenticate, ExpectError, article_fields, create_article, create_comment, new_article,
+    register, user_update, with,
 };
-use conduit_payments::payments::{PATIENCE, get_payment, payment_fields, put_payment};
-use conduit_payments::provider::Kind;
-use conduit_payments::serve;
-use conduit_payments::site::{NEVER, Outside, QUIET, Site, tip_requested};
-use conduit_payments::tips::{
-    self, PAYMENTS_QUEUE, TIPS_QUEUE, get_tip, is_step, new_tip, with_broker,
+use conduit_payments::blocked_writes::{block_writes, cancel_writes, race, wait_until_blocked_or};
+use conduit_payments::events::{
+    FAILED, PAYMENTS_QUEUE, REQUESTED, SUCCEEDED, TIPS_QUEUE, is_step, poison_bodies, tip_requested,
 };
+use conduit_payments::outside_services::Outside;
+use conduit_payments::payments_api::{get_payment, payment_fields, put_payment};
+use conduit_payments::processes::with_broker;
+use conduit_payments::provider::{Fault, Kind, Operation};
+use conduit_payments::serve::{Layout, serve_with_broker};
+use conduit_payments::statement_sweep::sweep;
+use conduit_payments::timing::{HEAD_START, NEVER, QUIET, eventually};
+use conduit_payments::tipping_site::Site;
+use conduit_payments::tips_api::{get_tip, new_tip};
+use conduit_system::InFlight;
 use testbed::{postgres, tcp};
-
-const REQUESTED: &str = "tip.requested";
-const SUCCEEDED: &str = "payment.succeeded";
-const FAILED: &str = "payment.failed";
 
 /// How long to wait for a step that a sound design may leave out. For example, a publisher that uses
 /// AMQP transactions gets no confirms.
@@ -48,12 +52,6 @@ fn rename_article(site: &Site, title: &str) -> String {
     response.expect_status(200).capture("/article/slug", "SLUG")
 }
 
-fn delete_article(site: &Site, slug: &str) {
-    let request = site.api.delete(&format!("/api/articles/{slug}"));
-    let request = request.by(&site.alice).about("for an article with tips");
-    request.send().expect_status(204);
-}
-
 #[test]
 fn a_tip_is_validated_and_visible_only_to_its_reader() {
     let site = Site::start();
@@ -70,7 +68,9 @@ fn a_tip_is_validated_and_visible_only_to_its_reader() {
         .expect_json("/tip/article", &**slug);
     let by_author = get_tip(api, alice, &id).about("by another user");
     by_author.send().expect_error(404, "tip");
-    get_tip(api, bob, "missing").send().expect_error(404, "tip");
+    for id in ["missing", "99999999999999999999", "a%00"] {
+        get_tip(api, bob, id).send().expect_error(404, "tip");
+    }
     for request in [
         api.get(&format!("/api/tips/{id}")),
         keyed(json!({"tip": valid})),
@@ -90,11 +90,16 @@ fn a_tip_is_validated_and_visible_only_to_its_reader() {
         .expect_errors(422, &["amount", "paymentMethod"]);
     for (field, value) in [
         ("amount", json!(0)),
+        ("amount", json!(-5)),
+        ("amount", json!(true)),
         ("amount", json!(100_000_000)),
         ("amount", json!(4.5)),
         ("amount", json!("500")),
         ("paymentMethod", json!("")),
         ("paymentMethod", json!("pm ok")),
+        ("paymentMethod", json!("é")),
+        ("paymentMethod", json!("a".repeat(65))),
+        ("paymentMethod", json!(7)),
     ] {
         let about = format!("with {field} {value}");
         let request = keyed(json!({"tip": with(valid.clone(), field, value)})).by(bob);
@@ -110,7 +115,10 @@ fn a_tip_is_validated_and_visible_only_to_its_reader() {
     let tip = get_tip(api, bob, &id).about("after a rename").send();
     tip.expect_status(200)
         .expect_json("/tip/article", &*renamed);
-    delete_article(&site, &renamed);
+    site.delete_article(&renamed);
+    for title in ["Hello", "Hello again"] {
+        create_article(api, alice, title, &[]);
+    }
     let tip = get_tip(api, bob, &id).about("after a deletion").send();
     tip.expect_status(200)
         .expect_json("/tip/article", Value::Null);
@@ -125,7 +133,8 @@ fn a_retry_returns_the_original_tip() {
             .about(about)
             .send()
     };
-    let responses = concurrently(6, |_| send("with concurrent retries"));
+    let request = new_tip(api, bob, slug, "7f3a", 500, "pm_ok").about("with concurrent retries");
+    let responses = race(block_writes(&site.database, ""), vec![request; 6]);
     let id = responses[0].expect_status(202).capture("/tip/id", "TIP");
     for response in &responses {
         let is_same = response.expect_status(202).string("/tip/id") == id;
@@ -141,6 +150,33 @@ fn a_retry_returns_the_original_tip() {
         let request = new_tip(api, bob, slug, "7f3a", amount, method).about(about);
         request.send().expect_error(422, "idempotency_key");
     }
+    let rivals = [slug, &other].map(|slug| new_tip(api, bob, slug, "raced", 500, "pm_ok"));
+    let statuses = Vec::from_iter(
+        race(block_writes(&site.database, ""), rivals.into())
+            .iter()
+            .map(Response::status),
+    );
+    if !matches!(statuses[..], [202, 422] | [422, 202]) {
+        println!("The statuses were {statuses:?}.");
+        api.fail("with one key for two articles at once: expected 202 and 422");
+    }
+
+    for key in ["7f3a", "article-key"] {
+        let article =
+            new_article(api, bob, article_fields("Keyed", &[])).header("Idempotency-Key", key);
+        article
+            .about("with a key that no article has")
+            .send()
+            .expect_status(201);
+    }
+    let [long, similar] = ["1", "2"].map(|end| "k:".repeat(127) + end);
+    for (amount, key) in (1..).zip(["article-key", "7F3A", &long, &similar]) {
+        let request = new_tip(api, bob, slug, key, amount, "pm_ok");
+        let response = request.about("with a key that no tip has").send();
+        response
+            .expect_status(202)
+            .expect_json("/tip/amount", amount);
+    }
     let carol = register(api, "carol");
     let request = new_tip(api, &carol, slug, "7f3a", 500, "pm_ok");
     let response = request.about("with another user's key").send();
@@ -149,10 +185,19 @@ fn a_retry_returns_the_original_tip() {
 
     let renamed = rename_article(&site, "Hello again");
     let retry = send("retried after a rename").expect_status(202);
-    retry.expect_json("/tip/id", &*id);
-    delete_article(&site, &renamed);
+    retry
+        .expect_json("/tip/id", &*id)
+        .expect_json("/tip/article", &*renamed);
+    if renamed != *slug {
+        let request = new_tip(api, bob, &renamed, "7f3a", 500, "pm_ok")
+            .about("with a used key and the article's new slug");
+        request.send().expect_error(422, "idempotency_key");
+    }
+    site.delete_article(&renamed);
     let retry = send("retried after a deletion").expect_status(202);
-    retry.expect_json("/tip/id", &*id);
+    retry
+        .expect_json("/tip/id", &*id)
+        .expect_json("/tip/article", Value::Null);
 }
 
 #[test]
@@ -183,10 +228,19 @@ fn the_worker_keeps_its_side_of_the_contract() {
         worker.fail("expected payer and payee to be two IDs that a rename doesn't change");
     }
 
-    let poison = ["{\"id\": ", "[]", "{\"id\": 7}", "{\"id\": \"a\\u0000\"}"].map(String::from);
-    for body in &poison {
-        outside.send(&worker, SUCCEEDED, body);
+    let carol = register(&site.api, "carol");
+    let other = create_article(&site.api, &site.alice, "Other", &[]);
+    let third = request_for(&site.tip_as(&carol, &other, "pm_ok"));
+    if third["payee"] != first["payee"] || third["payer"] == first["payer"] {
+        println!("The messages were\n{first}\n{third}");
+        worker.fail("expected payer to identify the reader, and payee the author");
     }
+
+    let poison = poison_bodies(&json!({"id": "tip-1"}));
+    for (body, key) in poison.iter().zip([SUCCEEDED, FAILED].iter().cycle()) {
+        outside.send(&worker, key, body);
+    }
+    outside.send(&worker, FAILED, json!({"id": "no-such-tip"}));
     outside.send(&worker, SUCCEEDED, json!({"id": "no-such-tip"}));
     for (id, result, opposite, status) in [
         (&paid, SUCCEEDED, FAILED, "succeeded"),
@@ -199,6 +253,11 @@ fn the_worker_keeps_its_side_of_the_contract() {
         outside.expect_tip(&site, &worker, id, status, "after further results");
     }
     outside.expect_dead_letters(&worker, &poison);
+    let retry = new_tip(&site.api, &site.bob, &site.slug, "key-0", 500, "pm_ok");
+    let response = retry.about("retried after the tip has succeeded").send();
+    response
+        .expect_status(202)
+        .expect_json("/tip/status", "succeeded");
 }
 
 #[test]
@@ -211,20 +270,35 @@ fn the_payments_service_keeps_its_side_of_the_contract() {
     outside.send(&payments, REQUESTED, &paid);
     outside.expect_event(&payments, (TIPS_QUEUE, SUCCEEDED), "tip-1", about);
 
-    let invalid = tip_requested("tip-2", "pm_ok");
-    let poison = [
-        "<tip>".into(),
-        without(invalid.clone(), "payee").to_string(),
-        with(invalid.clone(), "amount", -500).to_string(),
-        with(invalid, "id", "a\0").to_string(),
-        with(paid.clone(), "amount", 900).to_string(),
-    ];
+    let valid = tip_requested("tip-2", "pm_ok");
+    let mut poison = poison_bodies(&valid);
+    for amount in [json!(-500), json!(0), json!(100_000_000), json!(2.5)] {
+        poison.push(with(valid.clone(), "amount", amount).to_string());
+    }
+    poison.push(with(paid.clone(), "amount", 900).to_string());
+    for name in ["payer", "payee", "paymentMethod"] {
+        poison.push(with(paid.clone(), name, "other").to_string());
+    }
     for body in &poison {
         outside.send(&payments, REQUESTED, body);
     }
     outside.send(&payments, REQUESTED, &paid);
     outside.send(&payments, REQUESTED, tip_requested("tip-3", "pm_declined"));
     outside.expect_event(&payments, (TIPS_QUEUE, FAILED), "tip-3", about);
+    outside.send(&payments, REQUESTED, tip_requested("tip-3", "pm_declined"));
+
+    // The webhook gets there before a lookup can.
+    let provider = &outside.provider;
+    provider.fail_once(Operation::Lookup, "tip-4", Fault::HoldBefore);
+    outside.send(
+        &payments,
+        REQUESTED,
+        tip_requested("tip-4", "pm_processing_declined"),
+    );
+    provider.wait_for_attempt(|it| it.reference == "tip-4");
+    provider.settle("tip-4");
+    provider.deliver_webhooks(payments.address());
+    outside.expect_event(&payments, (TIPS_QUEUE, FAILED), "tip-4", "after a webhook");
     outside.expect_dead_letters(&payments, &poison);
 
     let payment = get_payment(&payments, "tip-1").about("after tip.requested");
@@ -239,23 +313,67 @@ fn the_payments_service_keeps_its_side_of_the_contract() {
 #[test]
 fn a_tip_and_its_event_are_stored_atomically() {
     let outside = Outside::start();
-    let mut proxy = None;
-    let site = Site::start_with(|launch, database| {
-        let url = proxy.insert(postgres::Proxy::start(&database.url())).url();
-        with_broker(launch, &outside.broker).env("DATABASE_URL", url)
-    });
-    let hold = proxy
-        .as_ref()
-        .expect("the API has started")
-        .hold_commit_response();
+    let (proxy, site) = Site::start_proxied(|launch| with_broker(launch, &outside.broker));
+    let hold = proxy.hold_commit_response();
     let request = new_tip(&site.api, &site.bob, &site.slug, "7f3a", 500, "pm_ok");
     outside.kill_at_commit(&site.api, hold, request.clone());
     site.api.restart();
     let retry = request.about("retried after the API was killed").send();
     let id = retry.expect_status(202).capture("/tip/id", "TIP");
     let worker = outside.worker(&site).start();
-    let about = "after the API was killed while it stored a tip";
+    let about = "after a tip, a kill of the API and a retry";
     outside.expect_event(&worker, (PAYMENTS_QUEUE, REQUESTED), &id, about);
+
+    let (api, bob, route) = (&site.api, &site.bob, "POST /api/articles/SLUG/tips");
+    let mut tips = vec![(id.clone(), about)];
+    let tip = |slug: &str, key: &str| new_tip(api, bob, slug, key, 500, "pm_ok");
+    sweep(&proxy, |round| {
+        let sent = round.send(api, route, tip(&site.slug, &round.name("new")), &[202]);
+        tips.push((sent.response.capture("/tip/id", "TIP"), sent.about));
+    });
+    for (route, request, status) in [
+        ("a retried tip", tip(&site.slug, "7f3a"), 202),
+        ("GET /api/tips/ID", get_tip(api, bob, &id), 200),
+    ] {
+        sweep(&proxy, |round| {
+            let sent = round.send(api, route, request.clone(), &[status]);
+            sent.response
+                .expect_json("/tip/id", &*id)
+                .expect_json("/tip/article", &*site.slug);
+        });
+    }
+
+    let about = "when a tip overlaps the deletion of its article";
+    let mut observer = site.database.connect();
+    sweep(&proxy, |round| {
+        let slug = create_article(api, &site.alice, &round.name("Doomed"), &[]);
+        let response = thread::scope(|scope| {
+            let hold = round.hold();
+            let tipping = InFlight::send(scope, tip(&slug, &round.name("late")).about(about));
+            let hold = tipping.reaches(&hold).then_some(hold);
+            let deletion = InFlight::send(scope, site.article_deletion(&slug).about(about));
+            wait_until_blocked_or(&mut observer, || deletion.is_done());
+            drop(hold);
+            deletion.response().expect_status(204);
+            tipping.response()
+        });
+        match response.status() {
+            202 => tips.push((response.capture("/tip/id", "TIP"), about)),
+            404 => response.expect_error(404, "article"),
+            status => response.fail(&format!("expected status 202 or 404, got {status}")),
+        }
+    });
+
+    for (id, about) in &tips {
+        get_tip(api, bob, id).about(about).send().expect_status(200);
+        outside.expect_event(&worker, (PAYMENTS_QUEUE, REQUESTED), id, about);
+    }
+    for message in outside.received(PAYMENTS_QUEUE) {
+        if !tips.iter().any(|(id, _)| message.json()["id"] == *id) {
+            println!("The message was {}", message.text());
+            api.fail("tip.requested was published for a tip that no response has returned");
+        }
+    }
 }
 
 #[test]
@@ -285,8 +403,111 @@ fn a_result_and_its_event_are_stored_atomically() {
     outside.kill_at_commit(&payments, hold, webhook.request(&payments));
     payments.restart_with(outside.payments(&database));
     outside.provider.send_webhook(&webhook, payments.address());
-    let about = "after the service was killed while it settled a payment";
+    let about = "after a webhook, a kill of the service and the same webhook";
     outside.expect_event(&payments, (TIPS_QUEUE, SUCCEEDED), "tip-1", about);
+}
+
+#[test]
+fn a_failed_statement_in_the_payments_service_loses_no_event() {
+    let (outside, database) = (Outside::start(), Database::create());
+    let proxy = postgres::Proxy::start(&database.url());
+    let payments = outside
+        .payments(&database)
+        .env("DATABASE_URL", proxy.url())
+        .start();
+    let request = |id: &str| {
+        outside.publish(
+            &payments,
+            REQUESTED,
+            &tip_requested(id, "pm_ok").to_string(),
+        )
+    };
+    let expect_result = |id: &str, about| {
+        outside.expect_dead_letters(&payments, &[]);
+        outside.expect_event(&payments, (TIPS_QUEUE, SUCCEEDED), id, about);
+        outside.expect_booked(&payments, id, Kind::Charge, 1, about);
+    };
+    expect_result("canceled", cancel_writes(&database, || request("canceled")));
+    sweep(&proxy, |round| {
+        payments.checkpoint();
+        let id = round.name("tip");
+        let (_, about) = round.cut(&payments, || {
+            request(&id);
+            eventually(|| outside.find_event(TIPS_QUEUE, SUCCEEDED, &id))
+        });
+        expect_result(&id, about);
+    });
+    sweep(&proxy, |round| {
+        round.cut(&payments, || {
+            outside.send(&payments, REQUESTED, tip_requested("tip-1", "pm_ok"))
+        });
+    });
+    outside.expect_dead_letters(&payments, &[]);
+}
+
+#[test]
+fn a_result_is_applied_once_despite_failed_and_slow_statements() {
+    let outside = Outside::start();
+    let site = outside.start_site();
+    let id = site.tip("pm_ok");
+    let proxy = postgres::Proxy::start(&site.database.url());
+    let launch = outside.worker(&site).env("DATABASE_URL", proxy.url());
+    let worker = launch.clone().start();
+    let publish = |key, id: &str| outside.publish(&worker, key, &json!({"id": id}).to_string());
+    let is_settled = |id: &str| site.status(id) != "pending";
+    outside.expect_event(
+        &worker,
+        (PAYMENTS_QUEUE, REQUESTED),
+        &id,
+        "with a valid tip",
+    );
+    let about = cancel_writes(&site.database, || publish(SUCCEEDED, &id));
+    outside.expect_tip(&site, &worker, &id, "succeeded", about);
+    for (key, status) in [(SUCCEEDED, "succeeded"), (FAILED, "failed")] {
+        sweep(&proxy, |round| {
+            worker.checkpoint();
+            let id = site.tip("pm_ok");
+            let (_, about) = round.cut(&worker, || {
+                eventually(|| outside.find_event(PAYMENTS_QUEUE, REQUESTED, &id))?;
+                publish(key, &id);
+                eventually(|| is_settled(&id).then_some(()))
+            });
+            outside.expect_event(&worker, (PAYMENTS_QUEUE, REQUESTED), &id, about);
+            outside.expect_tip(&site, &worker, &id, status, about);
+        });
+    }
+
+    let _other = launch.name("worker B").start();
+    eventually(|| {
+        outside
+            .broker
+            .consumers(TIPS_QUEUE)
+            .filter(|count| *count > 1)
+    });
+    let mut observer = site.database.connect();
+    for (slow, fast) in [(SUCCEEDED, FAILED), (FAILED, SUCCEEDED)] {
+        sweep(&proxy, |round| {
+            worker.checkpoint();
+            let id = site.tip("pm_ok");
+            let hold = outside.hold_while_handling(&worker, round, slow, &id);
+            publish(fast, &id);
+            wait_until_blocked_or(&mut observer, || outside.handled(fast, &id) > 0);
+            let seen = site.status(&id);
+            drop(hold);
+            eventually(|| {
+                [slow, fast]
+                    .iter()
+                    .all(|key| outside.handled(key, &id) > 0)
+                    .then_some(())
+            });
+            if seen != "pending" && site.status(&id) != seen {
+                let message =
+                    "when two workers got opposite results at once: a final status changed";
+                outside.fail(&worker, &id, message);
+            }
+        });
+    }
+    outside.expect_dead_letters(&worker, &[]);
 }
 
 #[test]
@@ -351,8 +572,13 @@ fn a_consumer_that_cannot_commit_loses_no_event() {
                 consumer,
                 &format!("cuts {} off from its database", consumer.name()),
             );
+            let seen = outside.broker.events().len();
             proxy.refuse();
-            consumer.wait_for_exit(QUIET * 2);
+            // This outlasts a small limit on retries, but not a quorum queue's default.
+            outside.broker.wait_for(HEAD_START, |events| {
+                let mut requeues = events[seen..].iter().filter(|it| it.step == Step::Requeue);
+                requeues.nth(10).map(drop)
+            });
             proxy.resume();
         },
     );
@@ -441,7 +667,7 @@ fn both_services_recover_from_an_outage_and_broken_connections() {
     };
     let stalls = [Step::Confirm, Step::Ack]
         .map(|step| [REQUESTED, SUCCEEDED].map(|key| stall(step, key, &id)));
-    outside.fault(worker, "starts the broker, and breaks connections");
+    outside.fault(worker, "starts the broker");
     outside.broker.resume();
     thread::scope(|scope| {
         // Each stall closes its connection as soon as it has lost something.
@@ -479,12 +705,7 @@ fn both_services_recover_from_an_outage_and_broken_connections() {
 
     for process in &processes {
         process.signal(Signal::Term);
-        if !process
-            .wait_for_exit(PATIENCE)
-            .is_some_and(|status| status.success())
-        {
-            process.fail("after SIGTERM: expected the process to exit with status 0");
-        }
+        process.expect_clean_exit(PATIENCE, "after SIGTERM");
         // The second process shuts down while it is trying to reconnect.
         outside.broker.stop();
     }
@@ -508,5 +729,5 @@ fn invalid_settings_are_configuration_errors() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    tips::serve(serve::Layout::PrimaryOnly);
+    serve_with_broker(Layout::PrimaryOnly);
 }

@@ -5,13 +5,13 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Request, Service, Value, concurrently, json};
+use blackbox::{PATIENCE, Request, Service, Value, concurrently, json, lock};
 use conduit_api::{Authenticate, User, create_article, register};
-use conduit_payments::payments::{PATIENCE, internal, put_payout};
-use conduit_payments::tips::{get_tip, new_tip};
+use conduit_payments::payments_api::{internal, put_payout};
+use conduit_payments::tips_api::{get_tip, new_tip};
 
 use crate::cluster::Cluster;
-use crate::history::{Violation, lock};
+use crate::history::Violation;
 use crate::plan::{AUTHORS, Action, Plan, READERS};
 
 pub type Outcome<T = ()> = Result<T, Violation>;

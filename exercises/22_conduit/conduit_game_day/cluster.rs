@@ -3,16 +3,16 @@
 use std::sync::{Arc, Mutex};
 
 use amqpbed::Broker;
-use blackbox::{Database, Launch, Service, concurrently};
-use conduit_payments::payments::{SERVICE_TOKEN, impatient_payments};
+use blackbox::{Database, Launch, Service, concurrently, lock};
+use conduit_payments::payments_api::SERVICE_TOKEN;
+use conduit_payments::processes::{impatient_payments, with_broker};
 use conduit_payments::provider::{Fault, Operation, Provider};
 use conduit_payments::standby::Standby;
-use conduit_payments::tips;
 use testbed::balancer::Balancer;
 use testbed::fake::Fake;
 use testbed::{postgres, tcp};
 
-use crate::history::{History, lock};
+use crate::history::History;
 use crate::plan::Plan;
 
 /// The processes come first, so that they are killed before their dependencies are dropped.
@@ -68,7 +68,7 @@ impl Cluster {
         let standby_url = conduit.database.url_via(standby_link.address());
         let payments_url = format!("http://{}", payments_balancer.address());
         let api = |name, url: &str| {
-            tips::with_broker(conduit_system::replica(&conduit.database, name), &broker)
+            with_broker(conduit_system::replica(&conduit.database, name), &broker)
                 .env("DATABASE_URL", url)
                 .env("DATABASE_REPLICA_URL", &standby_url)
                 .env("REPLICA_POLL_MS", "50")
@@ -76,11 +76,11 @@ impl Cluster {
                 .env("SERVICE_TOKEN", SERVICE_TOKEN)
         };
         let payments = |name| {
-            tips::with_broker(impatient_payments(&money.database, &provider), &broker)
+            with_broker(impatient_payments(&money.database, &provider), &broker)
                 .env("DATABASE_URL", money.statements.url())
                 .name(name)
         };
-        let worker = tips::with_broker(
+        let worker = with_broker(
             conduit_system::worker(&conduit.database, &notifier),
             &broker,
         );

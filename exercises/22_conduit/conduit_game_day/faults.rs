@@ -3,15 +3,14 @@
 use std::time::Duration;
 
 use amqpbed::{Event, Stall, Step};
-use blackbox::{Signal, poll};
-use conduit_payments::tips::{EXCHANGE, is_step};
+use blackbox::{Signal, lock, poll};
+use conduit_payments::events::{EXCHANGE, is_step};
 use seeded::Rng;
 use testbed::hold::Hold;
 use testbed::{redis, tcp};
 
 use crate::clients::Clients;
 use crate::cluster::Cluster;
-use crate::history::lock;
 use crate::plan::{AUTHORS, Fault, Round};
 
 /// How long a fault waits for its trigger. It then strikes anyway, because only the audit decides
@@ -62,7 +61,11 @@ impl<'a> Injector<'a> {
                 start_clients();
                 self.wait_for_commit(&hold);
                 cluster.api[0].signal(Signal::Kill);
-                announce("replica A is killed right after a commit");
+                announce(if hold.is_reached() {
+                    "replica A is killed right after a commit"
+                } else {
+                    "replica A is killed"
+                });
                 hold.cut();
                 cluster.api[0].restart();
             }
@@ -101,7 +104,9 @@ impl<'a> Injector<'a> {
             }
             Fault::CutConnection(step, key) => {
                 let stall = self.stall(step, key, start_clients);
-                announce("a connection to the broker breaks");
+                if stall.wait(Duration::ZERO).is_some() {
+                    announce("a connection to the broker breaks");
+                }
                 stall.cut();
             }
             Fault::RestartBroker(step, key) => {

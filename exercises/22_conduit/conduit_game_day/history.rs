@@ -2,8 +2,10 @@
 //!
 //! A `testbed` timeline would show every fault, and leave no room for the tip's own events.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::Mutex;
 use std::time::Instant;
+
+use blackbox::lock;
 
 /// A longer timeline loses its middle.
 const MAX_ROWS: usize = 24;
@@ -100,9 +102,4 @@ impl History {
         }
         format!("Timeline of {}:\n{}", subjects[0], rows.concat())
     }
-}
-
-/// Locks a mutex even if it's poisoned, so that only the first failure is reported.
-pub fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -5,144 +5,24 @@ mod faults;
 mod game_day;
 mod history;
 mod plan;
+mod shop;
 
 use std::panic::resume_unwind;
 use std::thread;
-use std::time::Duration;
 
 use amqpbed::Broker;
-use blackbox::{Database, Launch, Request, Response, Service, Value, concurrently, json, poll};
+use blackbox::{Request, Response, Service, Value, json};
 use conduit_api::ExpectError;
-use conduit_payments::payments::{
-    Entry, balance, entries, eventually, impatient_payments, internal, payment_fields,
-    payment_status, payments, put_payment, put_payout,
-};
-use conduit_payments::provider::{Fault, Kind, Operation, Provider, Status, Transaction};
-use conduit_payments::serve;
-use conduit_payments::tips::{self, EXCHANGE, PAYMENTS_QUEUE, with_broker};
-use testbed::locks;
+use conduit_payments::blocked_writes::{block_writes, race};
+use conduit_payments::payments_api::{Entry, entries, internal, put_payout};
+use conduit_payments::payments_harness::Harness;
+use conduit_payments::processes::{impatient_payments, payments, with_broker};
+use conduit_payments::provider::{Fault, Kind, Operation, Status};
+use conduit_payments::serve::{Layout, serve_with_broker};
+use conduit_payments::statement_sweep::{Sent, sweep, sweep_repeats};
+use conduit_payments::timing::eventually;
 
-/// The payments service alone, with a provider whose webhooks are only sent on request.
-struct Shop {
-    service: Service,
-    provider: Provider,
-    database: Database,
-}
-
-impl Shop {
-    #[track_caller]
-    fn start(configure: impl FnOnce(&Database, &Provider) -> Launch) -> Self {
-        let (database, provider) = (Database::create(), Provider::start());
-        Self {
-            service: configure(&database, &provider).start(),
-            provider,
-            database,
-        }
-    }
-
-    /// Records a payment to Alice.
-    #[track_caller]
-    fn record(&self, id: &str, amount: i64, method: &str) {
-        let request = put_payment(&self.service, id, payment_fields("alice", amount, method));
-        request.send().expect_status(201);
-    }
-
-    /// Records payments of 1000 to Alice, and waits until they have succeeded.
-    #[track_caller]
-    fn pay(&self, ids: &[&str]) {
-        ids.iter().for_each(|id| self.record(id, 1000, "pm_ok"));
-        ids.iter().for_each(|id| self.wait_for(id, "succeeded"));
-    }
-
-    #[track_caller]
-    fn wait_for(&self, id: &str, status: &str) {
-        if eventually(|| payment_status(&self.service, id).filter(|it| it == status)).is_none() {
-            let message = format!("expected the status of the payment {id} to become {status}");
-            self.service.fail(&message);
-        }
-    }
-
-    /// Asks for a refund, as the worker does.
-    #[track_caller]
-    fn request_refund(&self, broker: &Broker, id: &str) {
-        let body = json!({"id": id}).to_string();
-        let is_consuming = || broker.consumers(PAYMENTS_QUEUE).filter(|count| *count > 0);
-        if eventually(is_consuming).is_none() || !broker.publish(EXCHANGE, "refund.requested", body)
-        {
-            self.service
-                .fail("expected the payments service to consume its queue");
-        }
-        self.service
-            .note(&format!("The test published refund.requested for {id}."));
-    }
-
-    /// Adds a succeeded transaction to the provider's books.
-    fn insert(&self, kind: Kind, reference: &str, amount: i64) -> Transaction {
-        self.insert_as(Status::Succeeded, kind, reference, amount)
-    }
-
-    fn insert_as(&self, status: Status, kind: Kind, reference: &str, amount: i64) -> Transaction {
-        let charges = self.provider.transactions(Kind::Charge, reference);
-        let charge = charges.into_iter().next().filter(|_| kind != Kind::Charge);
-        let description = format!("a {} {} of {amount}", status.name(), kind.name());
-        self.service
-            .note(&format!("The provider got {description} for {reference}."));
-        self.provider.insert(Transaction {
-            id: String::new(),
-            kind,
-            reference: reference.into(),
-            amount,
-            status,
-            charge: charge.map(|charge| charge.id),
-            payment_method: "pm_ok".into(),
-        })
-    }
-
-    fn remove(&self, kind: Kind, reference: &str) {
-        let is_kept = |it: &Transaction| it.kind != kind || it.reference != reference;
-        self.provider.with_books(|books| books.retain(is_kept));
-        self.service.note(&format!(
-            "The provider lost the {} of {reference}.",
-            kind.name()
-        ));
-    }
-
-    #[track_caller]
-    fn expect_balance(&self, account: &str, expected: i64, about: &str) {
-        let get = || balance(&self.service, account);
-        if eventually(|| (get() == expected).then_some(())).is_none() {
-            let message = format!(
-                "{about}: expected {account} to have {expected}, got {}",
-                get()
-            );
-            self.service.fail(&message);
-        }
-    }
-
-    /// Checks that exactly the payments in `expected` have been charged back in the ledger.
-    #[track_caller]
-    fn expect_chargebacks(&self, expected: &[&str], about: &str) {
-        // Once a later payment is visible, a projection that lags has caught up.
-        self.pay(&["last"]);
-        let find = || {
-            let all = entries(&self.service, "alice");
-            let is_current = all.iter().any(|entry| entry.reference == "last");
-            let chargebacks = all.into_iter().filter(|entry| entry.kind == "chargeback");
-            let mut references: Vec<String> = chargebacks.map(|entry| entry.reference).collect();
-            references.sort();
-            (is_current && references.len() >= expected.len()).then_some(references)
-        };
-        match eventually(find) {
-            Some(found) if found == expected => {}
-            found => {
-                println!("Alice's chargebacks: {:?}", found.unwrap_or_default());
-                let message =
-                    format!("{about}: expected chargeback entries for exactly {expected:?}");
-                self.service.fail(&message);
-            }
-        }
-    }
-}
+use crate::shop::Shop;
 
 fn reconciliation(service: &Service) -> Request<'_> {
     internal(service, "POST", "/reconciliations")
@@ -237,6 +117,11 @@ fn a_chargeback_webhook_reverses_the_original_entries() {
     service.restart_with(payments(database, provider).env("PLATFORM_FEE_BPS", "2000"));
 
     let webhook = shop.insert(Kind::Chargeback, "tip-1", 1000).webhook();
+    webhook
+        .unsigned(service)
+        .about("without a signature")
+        .send()
+        .expect_error(401, "signature");
     for _ in 0..2 {
         expect_acknowledged(&webhook.request(service).send());
     }
@@ -260,7 +145,9 @@ fn a_chargeback_webhook_reverses_the_original_entries() {
         &[],
         &[],
     );
-    shop.expect_chargebacks(&["tip-1"], "after two webhooks and a reconciliation");
+    let second = shop.insert(Kind::Chargeback, "tip-1", 1000).webhook();
+    expect_acknowledged(&second.request(service).send());
+    shop.expect_chargebacks(&["tip-1"], "after three webhooks and a reconciliation");
 }
 
 #[test]
@@ -272,7 +159,12 @@ fn a_webhook_that_does_not_match_is_left_to_the_reconciliation() {
     shop.pay(&["partial"]);
     shop.record("declined", 1000, "pm_declined");
     shop.wait_for("declined", "failed");
-    for (reference, amount) in [("partial", 400), ("declined", 1000), ("stranger", 1000)] {
+    for (reference, amount) in [
+        ("partial", 400),
+        ("partial", 1001),
+        ("declined", 1000),
+        ("stranger", 1000),
+    ] {
         let webhook = shop.insert(Kind::Chargeback, reference, amount).webhook();
         expect_acknowledged(&webhook.request(service).send());
     }
@@ -306,13 +198,14 @@ fn every_kind_of_discrepancy_is_reported_and_not_repaired() {
     let Shop {
         service, provider, ..
     } = &shop;
-    provider.set_page_size(3);
+    provider.set_page_size(1);
     let refunded = [
         "refunded",
         "no-refund",
         "two-refunds",
         "short-refund",
         "both",
+        "disputed-instead",
     ];
     shop.pay(&refunded);
     refunded
@@ -326,6 +219,9 @@ fn every_kind_of_discrepancy_is_reported_and_not_repaired() {
         "by-hand",
         "two-disputes",
         "disputed",
+        "excess",
+        "only-refund",
+        "partial-refund",
     ]);
     for id in ["declined", "charged-anyway"] {
         shop.record(id, 1000, "pm_declined");
@@ -335,6 +231,8 @@ fn every_kind_of_discrepancy_is_reported_and_not_repaired() {
 
     shop.insert_as(Status::Failed, Kind::Charge, "fine", 5);
     shop.insert_as(Status::Processing, Kind::Refund, "fine", 1000);
+    shop.insert_as(Status::Failed, Kind::Chargeback, "fine", 1000);
+    shop.insert_as(Status::Processing, Kind::Chargeback, "fine", 1000);
     shop.insert_as(Status::Failed, Kind::Charge, "never-paid", 1000);
     shop.insert(Kind::Charge, "stranger", 1000);
     shop.insert(Kind::Refund, "stranger", 1000);
@@ -352,6 +250,16 @@ fn every_kind_of_discrepancy_is_reported_and_not_repaired() {
     shop.insert(Kind::Chargeback, "two-disputes", 1000);
     shop.insert(Kind::Chargeback, "two-disputes", 1000);
     shop.insert(Kind::Chargeback, "disputed", 1000);
+    shop.remove(Kind::Charge, "excess");
+    shop.insert(Kind::Charge, "excess", (1 << 32) + 1000);
+    shop.insert(Kind::Refund, "only-refund", 999);
+    shop.remove(Kind::Charge, "only-refund");
+    shop.insert(Kind::Refund, "partial-refund", 400);
+    shop.remove(Kind::Refund, "disputed-instead");
+    for _ in 0..2 {
+        shop.insert(Kind::Chargeback, "disputed-instead", 1000);
+    }
+    shop.insert(Kind::Refund, "FINE", 1000);
     let webhook = shop.insert(Kind::Chargeback, "both", 1000).webhook();
     expect_acknowledged(&webhook.request(service).send());
 
@@ -367,6 +275,11 @@ fn every_kind_of_discrepancy_is_reported_and_not_repaired() {
         ("no-refund", "missing_refund"),
         ("two-disputes", "double_reversal"),
         ("both", "double_reversal"),
+        ("excess", "wrong_amount"),
+        ("only-refund", "missing_charge"),
+        ("partial-refund", "wrong_amount"),
+        ("disputed-instead", "missing_refund"),
+        ("FINE", "unknown_payment"),
     ];
     let books = provider.books();
     expect_report(
@@ -380,13 +293,18 @@ fn every_kind_of_discrepancy_is_reported_and_not_repaired() {
         &discrepancies,
     );
     shop.expect_chargebacks(&["disputed"], "after a reconciliation");
-    // Seven of the thirteen payments that succeeded are still credited.
-    shop.expect_balance("alice", 7 * 950, "after a reconciliation");
+    // Ten of the seventeen payments that succeeded are still credited.
+    shop.expect_balance("alice", 10 * 950, "after a reconciliation");
     let mut later = provider.books();
     later.retain(|it| it.reference != "last");
     if later != books {
         service.fail("expected a reconciliation to change nothing at the provider");
     }
+
+    shop.insert(Kind::Chargeback, "disputed", 1000);
+    let discrepancies = [&discrepancies[..], &[("disputed", "double_reversal")]].concat();
+    let request = reconciliation(service).about("after a repaired payment's second chargeback");
+    expect_report(&request.send(), &[], &discrepancies);
 }
 
 #[test]
@@ -402,29 +320,13 @@ fn concurrent_reconciliations_and_webhooks_reverse_a_payment_once() {
     shop.expect_balance("alice", 950, "after a payment");
     let webhook = shop.insert(Kind::Chargeback, "tip-1", 1000).webhook();
 
-    // Every request can read the ledger before any of them writes to it.
-    let mut session = database.connect();
-    session.query("BEGIN");
-    for table in database
-        .tables()
-        .iter()
-        .filter(|it| it.starts_with("ledger."))
-    {
-        session.query(&format!("LOCK TABLE {table} IN EXCLUSIVE MODE"));
-    }
     service.note("The test delayed all writes to the ledger, and sent these at the same time:");
-    let responses = thread::scope(|scope| {
-        scope.spawn(move || {
-            let have_arrived = || (locks::waiting(&mut session) >= 3).then_some(());
-            poll(Duration::from_millis(500), have_arrived);
-            session.query("COMMIT");
-        });
-        concurrently(3, |index| match index {
-            0 => webhook.request(&other).send(),
-            1 => reconciliation(service).send(),
-            _ => reconciliation(&other).send(),
-        })
-    });
+    let requests = vec![
+        webhook.request(&other),
+        reconciliation(service),
+        reconciliation(&other),
+    ];
+    let responses = race(block_writes(database, "ledger."), requests);
     // Which of them loses the race is a matter of chance, so they share one message.
     if responses
         .iter()
@@ -512,6 +414,18 @@ fn timing_differences_are_not_discrepancies() {
         };
         expect_report(&response, &[], &[("twice", "extra_charge")]);
     }
+
+    let webhook = shop
+        .insert(Kind::Chargeback, "unconfirmed-refund", 1000)
+        .webhook();
+    let request = reconciliation(service).about("with a chargeback during a refund");
+    expect_report(&request.send(), &[], &[("twice", "extra_charge")]);
+    expect_acknowledged(&webhook.request(service).send());
+    provider.calm();
+    shop.wait_for("unconfirmed-refund", "refunded");
+    shop.wait_for("unconfirmed-charge", "succeeded");
+    // Three of the nine payments have been reversed.
+    shop.expect_balance("alice", 6 * 950, "after a chargeback during a refund");
 }
 
 #[test]
@@ -526,26 +440,25 @@ fn an_incomplete_list_is_an_error() {
     shop.insert(Kind::Chargeback, "tip-1", 1000);
     shop.insert(Kind::Refund, "tip-1", 1000);
     shop.insert(Kind::Chargeback, "tip-2", 1000);
-    for (fault, about) in [
-        (Fault::ErrorBefore(503), "when the second page is a 503"),
-        (Fault::GarbleAfter, "when the second page isn't JSON"),
-        (
-            Fault::CloseBefore,
-            "when the second page's connection breaks",
-        ),
-        (
-            Fault::StallAfter,
-            "when the second page's body never arrives",
-        ),
-    ] {
-        provider.script(move |attempt| {
-            let is_later_page = attempt.call.path().contains("startingAfter=cb_");
-            if is_later_page { fault } else { Fault::None }
-        });
-        reconciliation(service)
-            .about(about)
-            .send()
-            .expect_error(502, "provider");
+    for (page, is_later) in [("second", true), ("first", false)] {
+        for (fault, problem) in [
+            (Fault::ErrorBefore(503), "is a 503"),
+            (Fault::ErrorBefore(429), "is a 429"),
+            (Fault::ErrorBefore(404), "is a 404"),
+            (Fault::Misreport(206, "partial"), "is a 206"),
+            (Fault::Misreport(500, "error"), "is a 500 with data"),
+            (Fault::ErrorBefore(200), "has neither data nor hasMore"),
+            (Fault::GarbleAfter, "isn't JSON"),
+            (Fault::CloseBefore, "has a broken connection"),
+            (Fault::StallAfter, "has a body that never arrives"),
+        ] {
+            provider.script(move |attempt| {
+                let is_hit = attempt.call.path().contains("startingAfter=cb_") == is_later;
+                if is_hit { fault } else { Fault::None }
+            });
+            let request = reconciliation(service).about(&format!("when the {page} page {problem}"));
+            request.send().expect_error(502, "provider");
+        }
     }
     provider.calm();
     // On a busy machine, a healthy provider can also miss the short timeout.
@@ -564,6 +477,47 @@ fn an_incomplete_list_is_an_error() {
 }
 
 #[test]
+fn a_lost_database_connection_never_hides_a_chargeback() {
+    let (proxy, harness) = Harness::start_proxied(payments);
+    let shop = Shop::new(harness);
+    let service = &shop.service;
+    shop.pay(&["lost"]);
+    shop.remove(Kind::Charge, "lost");
+    let dispute = |id: &str| {
+        shop.pay(&[id]);
+        shop.expect_balance("alice", 2 * 950, "after a payment");
+        shop.insert(Kind::Chargeback, id, 1000).webhook()
+    };
+    sweep(&proxy, |round| {
+        let webhook = dispute(&round.name("reported"));
+        shop.expect_balance("alice", 950, &round.send_webhook(service, &webhook));
+    });
+    // A reconciliation may read the payments twice with the same statement.
+    sweep_repeats(&proxy, 2, |round| {
+        let id = round.name("silent");
+        dispute(&id);
+        let Sent {
+            response,
+            is_retry,
+            about,
+        } = round.send(
+            service,
+            "POST /reconciliations",
+            reconciliation(service),
+            &[200],
+        );
+        // The attempt that failed may have made the repair.
+        let repaired = response.array("/repaired");
+        let has_repair = repaired == [json!(id)] || is_retry && repaired.is_empty();
+        let has_discrepancy =
+            matches!(response.array("/discrepancies"), [only] if only["reference"] == "lost");
+        let message = format!("expected 503, or one repair and one discrepancy, {about}");
+        response.expect(has_repair && has_discrepancy, &message);
+        shop.expect_balance("alice", 950, about);
+    });
+}
+
+#[test]
 fn the_books_agree_after_a_game_day() {
     seeded::cases(1, game_day::run);
 }
@@ -571,5 +525,5 @@ fn the_books_agree_after_a_game_day() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    tips::serve(serve::Layout::WithStandby);
+    serve_with_broker(Layout::WithStandby);
 }

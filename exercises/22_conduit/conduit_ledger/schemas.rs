@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use blackbox::{Database, Session, poll};
-use conduit_payments::payments::PATIENCE;
+use blackbox::{Database, PATIENCE, Session, poll};
+use conduit_payments::blocked_writes::lock_tables;
 
 /// A [`Breakpoint`] pauses a transaction that has written a row containing this account ID.
 pub const SLOW: &str = "slow-sam";
@@ -78,29 +78,11 @@ pub fn has_ledger_changed(database: &Database) -> bool {
     database.query("SELECT is_called FROM tests.changes")[0][0] == "t"
 }
 
-/// Locks `tables` against reads and writes, until the session commits or is dropped.
-pub fn lock(database: &Database, tables: &[String]) -> Session {
-    let mut session = database.connect();
-    // Giving up before PostgreSQL looks for a deadlock keeps the service from being its victim.
-    let sql = format!(
-        "BEGIN; SET LOCAL lock_timeout = 100; LOCK TABLE {}",
-        tables.join(", ")
-    );
-    let attempt = || {
-        let locked = session.try_query(&sql).ok();
-        if locked.is_none() {
-            session.query("ROLLBACK");
-        }
-        locked
-    };
-    poll(PATIENCE, attempt).expect("the idle service never releases its table locks");
-    session
-}
-
 /// Empties every table in `projections`.
 pub fn empty_projections(database: &Database) {
     let tables = Schema::Projections.tables(database);
-    lock(database, &tables).query(&format!("TRUNCATE {}; COMMIT", tables.join(", ")));
+    lock_tables(database, &tables, "ACCESS EXCLUSIVE")
+        .query(&format!("TRUNCATE {}; COMMIT", tables.join(", ")));
 }
 
 /// Changes the number `from` to `to` wherever it is in `projections`.
@@ -116,6 +98,20 @@ pub fn corrupt_projections(database: &Database, from: i64, to: i64) {
         // A generated column or a constraint may not allow it.
         session.try_query(&update).ok();
     }
+}
+
+/// Copies an account's rows in `projections` to another account. Returns whether that worked for any
+/// of them, because a constraint may not allow it.
+pub fn copy_projected_account(database: &Database, from: &str, to: &str) -> bool {
+    let (mut session, mut has_copied) = (database.connect(), false);
+    for table in Schema::Projections.tables(database) {
+        let copies = session.try_query(&format!(
+            "INSERT INTO {table} SELECT (replace(it::text, '{from}', '{to}')::{table}).*
+             FROM {table} AS it WHERE strpos(it::text, '{from}') > 0 RETURNING 1"
+        ));
+        has_copied |= copies.is_ok_and(|rows| !rows.is_empty());
+    }
+    has_copied
 }
 
 /// Deletes the rows outside the two schemas that contain `text`.

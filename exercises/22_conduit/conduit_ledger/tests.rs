@@ -1,234 +1,25 @@
+mod books;
 mod schemas;
 
-use std::collections::BTreeMap;
-use std::panic::resume_unwind;
-use std::sync::Mutex;
-use std::thread::{self, ScopedJoinHandle};
-use std::time::{Duration, Instant};
+use std::thread;
+use std::time::Instant;
 
-use blackbox::{Database, Request, Response, Service, Signal, concurrently, json, poll};
+use blackbox::{PATIENCE, Request, Service, Signal, concurrently, json, poll};
 use conduit_api::ExpectError;
-use conduit_payments::harness::{Harness, QUIET};
-use conduit_payments::payments::{
-    Entry, PATIENCE, balance, entries, eventually, impatient_payments, internal, put_payout,
-};
-use conduit_payments::serve::{self, Layout};
-use schemas::{Breakpoint, SLOW, Schema};
+use conduit_payments::blocked_writes::lock_tables;
+use conduit_payments::payments_api::{Entry, balance, entries, internal, put_payout};
+use conduit_payments::payments_harness::Harness;
+use conduit_payments::processes::webhook_only_payments;
+use conduit_payments::serve::{Layout, serve};
+use conduit_payments::statement_sweep::{Sent, sweep};
+use conduit_payments::timing::{QUIET, eventually};
+use conduit_system::send_until_available;
 
-/// How long to wait for a step that some designs never take, such as waiting for a database lock.
-const OVERLAP: Duration = Duration::from_secs(2);
-
-/// The payments service, and a model of what its ledger should contain.
-struct Books {
-    harness: Harness,
-    expected: Mutex<BTreeMap<String, Vec<Entry>>>,
-}
+use crate::books::{Books, OVERLAP, join};
+use crate::schemas::{Breakpoint, SLOW, Schema};
 
 fn rebuild(service: &Service) -> Request<'_> {
     internal(service, "POST", "/projections/rebuild")
-}
-
-fn join<T>(thread: ScopedJoinHandle<'_, T>) -> T {
-    thread.join().unwrap_or_else(|panic| resume_unwind(panic))
-}
-
-fn sorted(mut entries: Vec<Entry>) -> Vec<Entry> {
-    entries.sort();
-    entries
-}
-
-fn sum(entries: &[Entry]) -> i64 {
-    entries.iter().map(|entry| entry.amount).sum()
-}
-
-fn describe(entries: &[Entry]) -> String {
-    let describe = |it: &Entry| format!("{} {} {:+}", it.kind, it.reference, it.amount);
-    let entries: Vec<String> = entries.iter().take(8).map(describe).collect();
-    format!("[{}]", entries.join(", "))
-}
-
-impl Books {
-    #[track_caller]
-    fn start() -> Self {
-        let harness = Harness::start(impatient_payments);
-        for schema in [Schema::Ledger, Schema::Projections] {
-            if schema.tables(&harness.database).is_empty() {
-                let name = schema.name();
-                let message =
-                    format!("expected the migrations to create a table in the schema {name}");
-                harness.service.fail(&message);
-            }
-        }
-        schemas::add_triggers(&harness.database);
-        Self {
-            harness,
-            expected: Mutex::default(),
-        }
-    }
-
-    fn service(&self) -> &Service {
-        &self.harness.service
-    }
-
-    fn database(&self) -> &Database {
-        &self.harness.database
-    }
-
-    fn expect_entry(&self, account: &str, kind: &str, reference: &str, amount: i64) {
-        let mut expected = self.expected.lock().unwrap();
-        let entries = expected.entry(account.into()).or_default();
-        entries.extend((amount != 0).then(|| Entry::new(kind, reference, amount)));
-    }
-
-    fn expect_payment(&self, id: &str, payee: &str, amount: i64, fee: i64) {
-        self.expect_entry(payee, "payment", id, amount - fee);
-        self.expect_entry("system:provider", "payment", id, -amount);
-        self.expect_entry("system:fees", "payment", id, fee);
-    }
-
-    fn expect_payout(&self, id: &str, account: &str, amount: i64) {
-        self.expect_entry(account, "payout", id, -amount);
-        self.expect_entry("system:payouts", "payout", id, amount);
-    }
-
-    /// Makes a payment that succeeds, and waits until the payee's balance includes it.
-    #[track_caller]
-    fn pay(&self, id: &str, payee: &str, amount: i64, fee: i64) {
-        self.harness.pay(id, payee, amount, "pm_ok");
-        self.expect_payment(id, payee, amount, fee);
-        if !self.has_right_balance(payee) {
-            self.report(payee, "after a payment");
-        }
-    }
-
-    /// Starts a payment of 1000 whose charge stays `processing`.
-    #[track_caller]
-    fn prepare(&self, id: &str, payee: &str) {
-        self.harness.pay(id, payee, 1000, "pm_processing");
-        self.harness.expect_call(id);
-        self.expect_payment(id, payee, 1000, 50);
-    }
-
-    /// Lets a prepared payment succeed, and sends its webhook to `service` once.
-    fn complete(&self, id: &str, service: &Service) {
-        let provider = &self.harness.provider;
-        provider.settle(id);
-        for charge in provider.books().iter().filter(|it| it.reference == id) {
-            provider.send_webhook(&charge.webhook(), service.address());
-        }
-    }
-
-    #[track_caller]
-    fn pay_out(&self, id: &str, account: &str, amount: i64) {
-        let request = put_payout(self.service(), id, account, amount);
-        let response = request.about("that the balance covers").send();
-        response.expect_status(201);
-        self.expect_payout(id, account, amount);
-    }
-
-    #[track_caller]
-    fn expect_pause(&self, breakpoint: &mut Breakpoint) {
-        if !breakpoint.wait(PATIENCE) {
-            let message = "expected a new row with the account's ID in the schema ledger";
-            self.service().fail(message);
-        }
-    }
-
-    fn expected_entries(&self, account: &str) -> Vec<Entry> {
-        let expected = self.expected.lock().unwrap().get(account).cloned();
-        sorted(expected.unwrap_or_default())
-    }
-
-    /// Waits until an account's balance matches the model.
-    #[track_caller]
-    fn has_right_balance(&self, account: &str) -> bool {
-        let expected = sum(&self.expected_entries(account));
-        eventually(|| (balance(self.service(), account) == expected).then_some(())).is_some()
-    }
-
-    /// Waits until an account's balance and entries match the model.
-    #[track_caller]
-    fn audit_account(&self, account: &str, about: &str) {
-        let expected = self.expected_entries(account);
-        let matches = || (sorted(entries(self.service(), account)) == expected).then_some(());
-        if !self.has_right_balance(account) || eventually(matches).is_none() {
-            self.report(account, about);
-        }
-    }
-
-    /// Fails the test because an account differs from the model.
-    #[track_caller]
-    fn report(&self, account: &str, about: &str) -> ! {
-        let (service, expected) = (self.service(), self.expected_entries(account));
-        let (balance, actual) = (balance(service, account), sorted(entries(service, account)));
-        println!("Account:  {account}");
-        println!("Expected: {} {}", sum(&expected), describe(&expected));
-        println!("Got:      {balance} {}", describe(&actual));
-        let problem = if actual == expected {
-            "an account's entries are right, but its balance isn't their sum"
-        } else {
-            "an account has missing, extra or wrong entries"
-        };
-        service.fail(&format!("{about}: {problem}"))
-    }
-
-    #[track_caller]
-    fn audit(&self, about: &str) {
-        let accounts: Vec<String> = self.expected.lock().unwrap().keys().cloned().collect();
-        for account in accounts {
-            self.audit_account(&account, about);
-        }
-        if schemas::has_ledger_changed(self.database()) {
-            let message = "a row in the schema ledger was updated or deleted";
-            self.service().fail(message);
-        }
-    }
-
-    /// Runs `first` until it has written to `schema`, and then `second` until it has finished or has
-    /// to wait. Then both continue.
-    #[track_caller]
-    fn overlap<A: Send, B: Send>(
-        &self,
-        schema: Schema,
-        first: impl FnOnce() -> A + Send,
-        second: impl FnOnce() -> B + Send,
-    ) -> (A, B) {
-        thread::scope(|scope| {
-            let mut breakpoint = Breakpoint::set(self.database(), schema);
-            let first = scope.spawn(first);
-            match schema {
-                Schema::Ledger => self.expect_pause(&mut breakpoint),
-                // A rebuild may fill new tables, which have no breakpoint.
-                Schema::Projections => drop(breakpoint.wait(OVERLAP)),
-            }
-            let (blocked, second) = (breakpoint.blocked(), scope.spawn(second));
-            let has_stopped =
-                || (second.is_finished() || breakpoint.blocked() > blocked).then_some(());
-            poll(OVERLAP, has_stopped);
-            drop(breakpoint);
-            (join(first), join(second))
-        })
-    }
-
-    /// Checks the statuses of concurrent payouts in any order, and adds the accepted ones to the model.
-    #[track_caller]
-    fn expect_outcomes(&self, responses: &[Response], expected: &[u16], about: &str) {
-        let mut statuses: Vec<u16> = responses.iter().map(Response::status).collect();
-        statuses.sort_unstable();
-        if statuses != expected {
-            println!("The statuses were {statuses:?}.");
-            let message = format!("{about}: expected the statuses {expected:?}");
-            self.service().fail(&message);
-        }
-        for response in responses.iter().filter(|it| it.status() == 201) {
-            let amount = response.at("/payout/amount").as_i64().unwrap_or_default();
-            let (id, account) = (
-                response.string("/payout/id"),
-                response.string("/payout/account"),
-            );
-            self.expect_payout(id, account, amount);
-        }
-    }
 }
 
 #[test]
@@ -262,7 +53,25 @@ fn the_example_balances_to_zero() {
     account
         .expect_status(200)
         .expect_json("/account/id", "alice");
-    books.audit_account("nobody", "for an account without entries");
+    for account in ["nobody", "Alice", "al_ce", "ali"] {
+        books.audit_account(account, "for an account without entries");
+    }
+
+    let mut history = history.to_vec();
+    for number in 2..=101 {
+        let id = format!("out-{number}");
+        books.pay_out(&id, "alice", 1);
+        history.push(Entry::new("payout", &id, -1));
+    }
+    books.pay("tip-0", "alice", 1000, 50);
+    history.push(Entry::new("payment", "tip-0", 950));
+    schemas::empty_projections(books.database());
+    service.note("The test emptied the tables in projections.");
+    rebuild(service).send().expect_status(204);
+    books.audit("after a rebuild with more than 100 entries in one account");
+    if entries(service, "alice") != history {
+        service.fail("expected a long history to be listed oldest first");
+    }
 }
 
 #[test]
@@ -297,6 +106,12 @@ fn fees_are_rounded_half_up_and_never_change() {
     for account in ["carol", "system:provider"] {
         books.audit_account(account, "with a balance beyond 32 bits");
     }
+    let too_large = put_payout(service, "out-1", "carol", 100_000_000);
+    too_large
+        .about("of 100,000,000")
+        .send()
+        .expect_error(422, "amount");
+    books.pay_out("out-1", "carol", 1);
     schemas::empty_projections(books.database());
     rebuild(service).send().expect_status(204);
     books.audit("after a change of PLATFORM_FEE_BPS and a rebuild");
@@ -332,6 +147,27 @@ fn a_payment_is_recorded_once_and_only_if_it_succeeds() {
     let about = "after duplicate webhooks, and a declined and a pending payment";
     books.audit_account("alice", about);
     books.audit(about);
+
+    for (schema, [first, second]) in [
+        (Schema::Ledger, ["tip-3", "tip-4"]),
+        (Schema::Projections, ["tip-5", "tip-6"]),
+    ] {
+        books.prepare(first, SLOW);
+        books.prepare(second, SLOW);
+        books.overlap(
+            schema,
+            || books.complete(first, books.service()),
+            || books.complete(second, &other),
+        );
+        books.audit("after two payments to one account at once");
+    }
+    books.prepare("tip-7", SLOW);
+    books.overlap(
+        Schema::Projections,
+        || books.complete("tip-7", &other),
+        || books.pay_out("out-1", SLOW, 100),
+    );
+    books.audit("after a payment and a payout at once");
 }
 
 #[test]
@@ -342,17 +178,95 @@ fn a_kill_does_not_separate_a_payment_from_its_entries() {
         books.prepare(id, SLOW);
         let mut breakpoint = Breakpoint::set(books.database(), schema);
         provider.settle(id);
-        match schema {
-            Schema::Ledger => books.expect_pause(&mut breakpoint),
-            Schema::Projections => drop(breakpoint.wait(PATIENCE)),
+        if let Schema::Ledger = schema {
+            books.expect_pause(&mut breakpoint);
         }
+        let about = if breakpoint.wait(PATIENCE) {
+            format!("after a kill during a write to {}", schema.name())
+        } else {
+            "after a kill".into()
+        };
         service.signal(Signal::Kill);
         breakpoint.terminate_paused();
         service.restart();
-        let about = format!("after a kill during a write to {}", schema.name());
         books.harness.expect_settled(id, "succeeded", &about);
         books.audit(&about);
     }
+}
+
+#[test]
+fn a_lost_database_connection_never_falsifies_the_books() {
+    let (proxy, harness) = Harness::start_proxied(webhook_only_payments);
+    let books = Books::watch(harness);
+    let service = books.service();
+    sweep(&proxy, |round| {
+        let id = round.name("tip");
+        books.prepare(&id, "alice");
+        books.audit(&round.send_webhook(service, &books.harness.settle(&id)));
+    });
+    sweep(&proxy, |round| {
+        let id = round.name("out");
+        let request = put_payout(service, &id, "alice", 10);
+        let sent = round.send(service, "PUT /payouts/ID", request, &[201, 200]);
+        books.expect_payout(&id, "alice", 10);
+        books.audit(&format!("when a payout was acknowledged {}", sent.about));
+    });
+
+    let payout = |id, amount| put_payout(service, id, "alice", amount);
+    let get = |path| internal(service, "GET", path);
+    for (route, request, status, pointer) in [
+        ("a repeated payout", payout("out-1", 10), 200, "/payout"),
+        (
+            "a payout with a used ID",
+            payout("out-1", 11),
+            409,
+            "/errors",
+        ),
+        (
+            "a payout beyond the balance",
+            payout("large", 999_999),
+            422,
+            "/errors",
+        ),
+        (
+            "GET /accounts/ID",
+            get("/accounts/alice"),
+            200,
+            "/account/balance",
+        ),
+        (
+            "GET /accounts/ID/entries",
+            get("/accounts/alice/entries"),
+            200,
+            "/entries",
+        ),
+    ] {
+        let usual = send_until_available(&request).expect_status(status);
+        sweep(&proxy, |round| {
+            let Sent {
+                response, about, ..
+            } = round.send(service, route, request.clone(), &[status]);
+            let is_usual = response.at(pointer) == usual.at(pointer);
+            response.expect(is_usual, &format!("expected 503 or the usual body {about}"));
+        });
+    }
+    books.audit("after repeated and rejected payouts");
+
+    let right = balance(service, "alice");
+    sweep(&proxy, |round| {
+        schemas::corrupt_projections(books.database(), right, right + 1);
+        service.note("The test added 1 to Alice's balance in projections.");
+        // The fault also lasts through a rebuild in the background.
+        let (response, about) = round.cut(service, || {
+            let response = send_until_available(&rebuild(service));
+            eventually(|| {
+                (response.status() != 204 || balance(service, "alice") == right).then_some(())
+            });
+            response
+        });
+        response.expect_status(204);
+        books.audit(&format!("when a rebuild was acknowledged {about}"));
+    });
 }
 
 #[test]
@@ -390,6 +304,11 @@ fn a_payout_is_validated_and_idempotent() {
         service.get("/accounts/alice/entries"),
         service.post("/projections/rebuild"),
     ] {
+        let forged = request.clone().header("Authorization", "Bearer wrong");
+        forged
+            .about("with a wrong token")
+            .send()
+            .expect_error(401, "token");
         request
             .about("without a token")
             .send()
@@ -413,6 +332,14 @@ fn a_payout_is_validated_and_idempotent() {
     ] {
         let request = put_payout(service, id, account, amount).about(about);
         request.send().expect_error(422, key);
+    }
+    for amount in [json!(1.5), json!("1"), json!(true), json!(null)] {
+        let body = json!({"payout": {"account": "alice", "amount": amount}});
+        let request = internal(service, "PUT", "/payouts/out-1").json(body);
+        request
+            .about(&format!("of {amount}"))
+            .send()
+            .expect_error(422, "amount");
     }
 
     books.pay_out("out-1", "alice", 950);
@@ -495,7 +422,7 @@ fn a_balance_is_read_from_the_projection() {
     books.pay("tip-1", "alice", 1000, 50);
     let mut tables = books.database().tables();
     tables.retain(|table| !Schema::Projections.contains(table));
-    let _locks = schemas::lock(books.database(), &tables);
+    let _locks = lock_tables(books.database(), &tables, "ACCESS EXCLUSIVE");
     let service = books.service();
     service.note("The test locked every table outside the schema projections.");
     match internal(service, "GET", "/accounts/alice").attempt() {
@@ -519,11 +446,15 @@ fn a_rebuild_needs_only_the_ledger() {
 
     schemas::corrupt_projections(database, 777, 778);
     service.note("The test changed Alice's balance in projections from 777 to 778.");
+    if schemas::copy_projected_account(database, "carol", "stray") {
+        service.note("The test copied Carol's rows in projections to the account `stray`.");
+    }
     rebuild(service).send().expect_status(204);
     books.audit_account(
         "alice",
         "after a rebuild of a projection with a wrong balance",
     );
+    books.audit_account("stray", "after a rebuild of a projection with a stray row");
 
     schemas::delete_elsewhere(database, "old-tip");
     schemas::empty_projections(database);
@@ -576,6 +507,9 @@ fn writes_during_a_rebuild_are_counted_once() {
     books.pay_out("out-3", SLOW, 100);
     books.audit("after a rebuild that began while a balance was being updated");
 
+    books.overlap(Schema::Projections, rebuild, rebuild);
+    books.audit("after two rebuilds at once");
+
     let payout = |index| put_payout(service, &format!("out-4{index}"), "alice", 600).send();
     let (_, responses) = books.overlap(Schema::Projections, rebuild, || concurrently(2, payout));
     let about = "with two payouts of 600 from 950 during a rebuild";
@@ -604,19 +538,19 @@ fn a_rebuild_survives_a_kill() {
         response.is_some_and(|response| response.status() == 204)
     };
     kill_during_a_rebuild();
-    books.audit("after a kill during a rebuild");
+    books.audit("after a request for a rebuild and a kill");
 
     schemas::corrupt_projections(books.database(), 850, 851);
     service.note("The test changed Alice's balance in projections from 850 to 851.");
     if !kill_during_a_rebuild() {
         rebuild(service).send().expect_status(204);
     }
-    books.audit("after a kill during a rebuild that was acknowledged with 204");
+    books.audit("after a kill and a rebuild that was acknowledged with 204");
     books.pay("tip-3", SLOW, 1000, 50);
 }
 
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    serve::serve(Layout::PrimaryOnly, &[]);
+    serve(Layout::PrimaryOnly, &[]);
 }

@@ -1,32 +1,26 @@
 use std::thread;
 
-use blackbox::{Database, Launch, Response, Signal, concurrently, json, poll};
-use conduit_api::{ExpectError, with, without};
-use conduit_payments::harness::{Harness, QUIET};
-use conduit_payments::payments::{
-    PATIENCE, SERVICE_TOKEN, eventually, get_payment, impatient_payments, payment_fields, payments,
-    put_payment,
+use blackbox::{Database, PATIENCE, Response, Signal, concurrently, json, poll};
+use conduit_api::{ExpectError, dotenv_sets, with, without};
+use conduit_payments::blocked_writes::block_writes;
+use conduit_payments::payments_api::{
+    SERVICE_TOKEN, get_payment, payment_fields, payment_status, put_payment,
 };
+use conduit_payments::payments_harness::Harness;
+use conduit_payments::processes::{impatient_payments, payments, webhook_only_payments};
 use conduit_payments::provider::{
-    Attempt, Fault, Kind, Operation, Provider, Status, WEBHOOK_SECRET, Webhook,
+    Fault, Kind, Operation, Provider, Status, WEBHOOK_SECRET, Webhook,
 };
-use conduit_payments::serve::{self, Layout};
-use testbed::locks::TableLocks;
-use testbed::tcp::Proxy;
-
-/// Configures a service that doesn't retry during the test, so only a webhook can settle a payment
-/// whose first call didn't.
-fn without_retries(database: &Database, provider: &Provider) -> Launch {
-    payments(database, provider).env("PAYMENTS_RETRY_MS", "600000")
-}
+use conduit_payments::serve::{Layout, serve};
+use conduit_payments::statement_sweep::sweep;
+use conduit_payments::timing::{HEAD_START, QUIET, eventually};
+use conduit_system::{InFlight, send_until_available};
+use testbed::locks::waiting;
+use testbed::tcp;
 
 fn calls_about(provider: &Provider, id: &str) -> usize {
     let attempts = provider.attempts();
     attempts.iter().filter(|it| it.reference == id).count()
-}
-
-fn is_first_charge(attempt: &Attempt) -> bool {
-    attempt.operation == Operation::Charge && attempt.number == 1
 }
 
 #[test]
@@ -70,7 +64,23 @@ fn the_example_charges_bob_once() {
     );
     harness.pay("tip-3", "alice", 500, "pm_declined");
     harness.expect_settled("tip-3", "failed", "with a declined card");
+    let declined = put_payment(
+        service,
+        "tip-3",
+        payment_fields("alice", 500, "pm_declined"),
+    );
+    let repeated = declined
+        .about("after the decline")
+        .send()
+        .expect_status(200);
+    repeated.expect_json("/payment/status", "failed");
     harness.expect_settled("tip-1", "succeeded", "after the request was repeated");
+    if service
+        .wait_for_log(|line| line.contains("/payments/tip-1"))
+        .is_none()
+    {
+        service.fail("expected the payments service to log its requests");
+    }
 }
 
 #[test]
@@ -86,15 +96,22 @@ fn invalid_requests_are_rejected_and_never_charged() {
     for request in [put, service.get("/payments/tip-1")] {
         let anonymous = request.clone().about("without a token");
         anonymous.send().expect_error(401, "token");
-        for token in [&SERVICE_TOKEN[..5], &format!("{SERVICE_TOKEN}x")] {
-            let request = request.clone().about("with a wrong token");
-            let request = request.header("Authorization", &format!("Bearer {token}"));
+        for header in [
+            format!("Bearer {}", &SERVICE_TOKEN[..5]),
+            format!("Bearer {SERVICE_TOKEN}x"),
+            format!("Bearer {}", SERVICE_TOKEN.to_uppercase()),
+            format!("Token {SERVICE_TOKEN}"),
+            SERVICE_TOKEN.into(),
+            "Bearer".into(),
+        ] {
+            let request = request.clone().about("with a wrong token or scheme");
+            let request = request.header("Authorization", &header);
             request.send().expect_error(401, "token");
         }
     }
 
     let too_long = "a".repeat(65);
-    for id in ["tip.1", "tip%001", &too_long] {
+    for id in ["tip.1", "tip%001", "tip%C3%A9", &too_long] {
         let request = put_payment(service, id, valid.clone());
         request.send().expect_error(422, "id");
     }
@@ -104,6 +121,9 @@ fn invalid_requests_are_rejected_and_never_charged() {
         json!("a:b"),
         json!(too_long),
         json!(7),
+        json!(null),
+        json!("a\n"),
+        json!(" a"),
     ];
     let amounts = [
         json!(0),
@@ -111,6 +131,9 @@ fn invalid_requests_are_rejected_and_never_charged() {
         json!(100_000_000),
         json!(2.5),
         json!("5"),
+        json!(null),
+        json!(true),
+        json!((1_i64 << 32) + 500),
     ];
     for name in ["payer", "payee", "paymentMethod", "amount"] {
         let request = put_payment(service, "tip-1", without(valid.clone(), name));
@@ -126,11 +149,18 @@ fn invalid_requests_are_rejected_and_never_charged() {
     missing.send().expect_error(404, "payment");
 
     let longest = "aZ09-_xy".repeat(8);
-    for (id, amount) in [("1", 1), (&longest, 99_999_999)] {
+    let (other_case, other_end) = (longest.to_lowercase(), format!("{}z", &longest[..63]));
+    let accepted = [
+        ("1", 1),
+        (&longest, 99_999_999),
+        (&other_case, 1),
+        (&other_end, 1),
+    ];
+    for (id, amount) in accepted {
         harness.pay(id, id, amount, id);
         harness.expect_settled(id, "succeeded", "with values at their limits");
     }
-    if harness.provider.books().len() > 2 {
+    if harness.provider.books().len() > accepted.len() {
         harness.fail("tip-1", "expected no charge for a rejected request");
     }
 }
@@ -141,12 +171,12 @@ fn concurrent_requests_record_one_payment() {
     let instances = [&harness.service, &harness.second_instance()];
     let fields = |index: usize| payment_fields("alice", [500, 900][index / 2], "pm_ok");
     // While nothing can be written, every request finds that the payment doesn't exist yet.
-    let mut locks = TableLocks::against_writes(&harness.database);
+    let mut locks = block_writes(&harness.database, "");
     let responses = thread::scope(|scope| {
         let send = |index| put_payment(instances[index % 2], "tip-1", fields(index)).send();
         let clients = scope.spawn(move || concurrently(4, send));
         // Each instance's background loop may be waiting too.
-        poll(QUIET * 3, || (locks.waiting() >= 6).then_some(()));
+        poll(HEAD_START, || (waiting(&mut locks) >= 6).then_some(()));
         let is_charged = calls_about(&harness.provider, "tip-1") > 0;
         drop(locks);
         if is_charged {
@@ -169,51 +199,61 @@ fn concurrent_requests_record_one_payment() {
         harness.fail("tip-1", "expected a charge for the request that got 201");
     }
     for name in ["payer", "payee", "paymentMethod"] {
-        let request = put_payment(instances[1], "tip-1", with(fields(winner), name, "other"));
-        let response = request.about(&format!("with another {name}")).send();
-        response.expect_error(409, "id");
+        let uppercase = fields(winner)[name].as_str().map(str::to_uppercase);
+        for value in [json!("other"), json!(uppercase)] {
+            let request = put_payment(instances[1], "tip-1", with(fields(winner), name, value));
+            let response = request.about(&format!("with another {name}")).send();
+            response.expect_error(409, "id");
+        }
     }
 }
 
 #[test]
 fn an_unknown_outcome_is_retried_until_it_is_known() {
-    const CASES: [(&str, Fault, &str); 8] = [
-        ("error", Fault::ErrorAfter(500), "a 500"),
-        ("busy", Fault::ErrorBefore(429), "a 429"),
-        ("conflict", Fault::ErrorAfter(409), "a 409"),
-        ("closed", Fault::CloseBefore, "a closed connection"),
-        ("garbled", Fault::GarbleAfter, "a 200 that isn't JSON"),
-        ("stalled", Fault::StallAfter, "a 200 without a body"),
-        ("late", Fault::HoldBefore, "a timeout before the charge"),
-        ("timeout", Fault::HoldAfter, "a timeout after the charge"),
-    ];
     let harness = Harness::start(|database, provider| {
         impatient_payments(database, provider).env("PAYMENTS_RETRY_MS", "2")
     });
-    harness.provider.script(|attempt| {
-        match CASES.iter().find(|case| case.0 == attempt.reference) {
-            Some((_, fault, _)) if is_first_charge(attempt) => *fault,
-            None if attempt.number <= 12 => Fault::ErrorAfter(503),
-            _ => Fault::None,
+    let provider = &harness.provider;
+    let mut cases = Vec::new();
+    for (operation, call, method) in [
+        (Operation::Charge, "POST /v1/charges", "pm_ok"),
+        (Operation::Lookup, "GET /v1/charges/ID", "pm_processing"),
+    ] {
+        for (fault, cause) in Fault::UNKNOWN_OUTCOMES {
+            let id = format!("tip-{}", cases.len());
+            provider.fail_once(operation, &id, fault);
+            cases.push((id, method, format!("after {call} got {cause}")));
         }
-    });
+    }
+    provider.script(
+        |attempt| match (attempt.reference.as_str(), attempt.number) {
+            ("outage" | "declined", ..=25) => Fault::ErrorAfter(503),
+            ("declined", 26) => Fault::Misreport(500, "succeeded"),
+            ("declined", 27) => Fault::Misreport(200, "in_review"),
+            _ => Fault::None,
+        },
+    );
     harness.pay("outage", "alice", 500, "pm_ok");
     harness.pay("declined", "alice", 500, "pm_declined");
-    for (id, ..) in CASES {
-        harness.pay(id, "alice", 500, "pm_ok");
+    for (id, method, _) in &cases {
+        harness.pay(id, "alice", 500, method);
     }
-    for (id, _, fault) in CASES {
-        harness.expect_settled(id, "succeeded", &format!("after {fault}"));
+    for (id, ..) in &cases {
+        harness.expect_call(id);
+        provider.settle(id);
     }
-    harness.provider.release("late");
-    harness.expect_settled("late", "succeeded", "after a delayed call had its effect");
-    harness.expect_settled("outage", "succeeded", "after 12 failed calls");
-    harness.expect_settled("declined", "failed", "after 12 failed calls and a decline");
+    for (id, _, about) in &cases {
+        harness.expect_settled(id, "succeeded", about);
+        provider.release(id);
+        harness.expect_settled(id, "succeeded", "after a delayed call had its effect");
+    }
+    harness.expect_settled("outage", "succeeded", "after 25 failed calls");
+    harness.expect_settled("declined", "failed", "after 27 failed calls and a decline");
 }
 
 #[test]
 fn a_processing_charge_settles_without_a_webhook() {
-    let harness = Harness::start(payments);
+    let (proxy, harness) = Harness::start_proxied(impatient_payments);
     let provider = &harness.provider;
     provider.script(|attempt| match (attempt.operation, attempt.number) {
         (Operation::Lookup, 1) => Fault::ErrorBefore(503),
@@ -236,11 +276,26 @@ fn a_processing_charge_settles_without_a_webhook() {
         provider.settle(id);
         harness.expect_settled(id, outcome, "after the charge settled with no webhook");
     }
+
+    provider.calm();
+    let service = &harness.service;
+    sweep(&proxy, |round| {
+        service.checkpoint();
+        let id = round.name("polled");
+        let request = put_payment(service, &id, payment_fields("alice", 500, "pm_processing"));
+        let (_, about) = round.cut(service, || {
+            send_until_available(&request);
+            provider.wait_for_attempt(|it| it.reference == id)?;
+            provider.settle(&id);
+            eventually(|| payment_status(service, &id).filter(|it| it != "pending"))
+        });
+        harness.expect_settled(&id, "succeeded", about);
+    });
 }
 
 #[test]
 fn only_a_signed_webhook_settles_a_payment() {
-    let harness = Harness::start(without_retries);
+    let harness = Harness::start(webhook_only_payments);
     let (service, provider) = (&harness.service, &harness.provider);
     harness.pay("tip-1", "alice", 500, "pm_processing_declined");
     harness.expect_call("tip-1");
@@ -257,6 +312,8 @@ fn only_a_signed_webhook_settles_a_payment() {
         forged.signature(WEBHOOK_SECRET)[..8].into(),
         provider.books()[0].webhook().signature(WEBHOOK_SECRET),
         "not hex".into(),
+        String::new(),
+        forged.signature(WEBHOOK_SECRET) + "00",
     ] {
         let request = forged.unsigned(service).about("with a wrong signature");
         let response = request.header("Provider-Signature", &signature).send();
@@ -277,14 +334,29 @@ fn only_a_signed_webhook_settles_a_payment() {
     thread::sleep(QUIET);
     harness.expect_status("tip-1", "pending", "after forged and irrelevant webhooks");
 
-    provider.settle("tip-1");
+    let locks = block_writes(&harness.database, "");
+    provider.record("tip-1", "the test blocks all writes to the database");
+    let declined = harness.settle("tip-1");
+    thread::scope(|scope| {
+        let webhook = InFlight::send(scope, declined.request(service));
+        let is_early = webhook.finishes_within(QUIET);
+        drop(locks);
+        if (200..300).contains(&webhook.response().status()) && is_early {
+            harness.fail(
+                "tip-1",
+                "a webhook was acknowledged before it could be stored",
+            );
+        }
+    });
     harness.deliver_webhooks(service);
     harness.expect_settled("tip-1", "failed", "after the webhook charge.failed");
+    provider.send_webhook(&forged, service.address());
+    harness.expect_status("tip-1", "failed", "after a later charge.succeeded");
 }
 
 #[test]
 fn a_stale_response_or_webhook_never_undoes_a_final_status() {
-    let harness = Harness::start(without_retries);
+    let harness = Harness::start(webhook_only_payments);
     let (service, provider) = (&harness.service, &harness.provider);
     provider.script(|attempt| match attempt.operation {
         Operation::Charge if attempt.number == 1 => Fault::HoldAfter,
@@ -298,7 +370,7 @@ fn a_stale_response_or_webhook_never_undoes_a_final_status() {
         provider.settle("tip-1");
         // If the service holds a lock during its call, the webhook waits for the response.
         let sender = scope.spawn(|| harness.deliver_webhooks(service));
-        poll(QUIET * 3, || sender.is_finished().then_some(()));
+        poll(HEAD_START, || sender.is_finished().then_some(()));
         provider.release("tip-1");
         processing
     });
@@ -315,21 +387,19 @@ fn a_stale_response_or_webhook_never_undoes_a_final_status() {
     }
     thread::sleep(QUIET);
     harness.expect_status("tip-1", "succeeded", "after a late charge.processing");
+    let mut charge = provider.books().remove(0);
+    charge.status = Status::Failed;
+    provider.send_webhook(&charge.webhook(), service.address());
+    harness.expect_status("tip-1", "succeeded", "after a later charge.failed");
 }
 
 #[test]
 fn a_webhook_is_not_lost_in_a_database_outage() {
     let (database, provider) = (Database::create(), Provider::start());
-    let proxy = Proxy::start(database.address());
+    let proxy = tcp::Proxy::start(database.address());
     let url = database.url_via(proxy.address());
-    let launch = without_retries(&database, &provider).env("DATABASE_URL", url);
-    let service = launch.clone().start();
-    let harness = Harness {
-        service,
-        provider,
-        database,
-        launch,
-    };
+    let launch = webhook_only_payments(&database, &provider).env("DATABASE_URL", url);
+    let harness = Harness::launch(launch, database, provider);
     let (service, provider) = (&harness.service, &harness.provider);
     harness.pay("tip-1", "alice", 500, "pm_processing");
     harness.expect_call("tip-1");
@@ -352,11 +422,58 @@ fn a_webhook_is_not_lost_in_a_database_outage() {
 }
 
 #[test]
+fn a_lost_database_connection_never_causes_a_false_response() {
+    let (proxy, harness) = Harness::start_proxied(webhook_only_payments);
+    let service = &harness.service;
+    for (method, status) in [
+        ("pm_processing", "succeeded"),
+        ("pm_processing_declined", "failed"),
+    ] {
+        sweep(&proxy, |round| {
+            service.checkpoint();
+            let id = round.name(status);
+            harness.pay(&id, "alice", 500, method);
+            harness.expect_call(&id);
+            let about = round.send_webhook(service, &harness.settle(&id));
+            harness.expect_settled(&id, status, &about);
+        });
+    }
+
+    let put = |id: &str, amount| put_payment(service, id, payment_fields("alice", amount, "pm_ok"));
+    sweep(&proxy, |round| {
+        service.checkpoint();
+        let id = round.name("tip");
+        let sent = round.send(service, "PUT /payments/ID", put(&id, 500), &[201, 200]);
+        if send_until_available(&get_payment(service, &id)).status() != 200 {
+            harness.fail(
+                &id,
+                &format!("{}: an acknowledged payment is missing", sent.about),
+            );
+        }
+    });
+    service.checkpoint();
+    harness.pay("known", "alice", 500, "pm_ok");
+    for (route, request, status) in [
+        ("GET /payments/ID", get_payment(service, "known"), 200),
+        ("a repeated PUT /payments/ID", put("known", 500), 200),
+        (
+            "PUT /payments/ID with another amount",
+            put("known", 900),
+            409,
+        ),
+    ] {
+        sweep(&proxy, |round| {
+            round.send(service, route, request.clone(), &[status]);
+        });
+    }
+}
+
+#[test]
 fn payments_that_wait_for_a_retry_do_not_block_the_others() {
-    let harness = Harness::start(without_retries);
-    let ids: Vec<String> = (1..=12).map(|number| format!("down-{number}")).collect();
-    for id in &ids {
-        harness.pay(id, "alice", 500, "pm_down");
+    let harness = Harness::start(webhook_only_payments);
+    let ids: Vec<String> = (1..=66).map(|number| format!("waiting-{number}")).collect();
+    for (id, method) in ids.iter().zip(["pm_down", "pm_processing"].iter().cycle()) {
+        harness.pay(id, "alice", 500, method);
     }
     harness.pay("tip-1", "alice", 500, "pm_ok");
     let about = "while other payments wait for a retry";
@@ -364,20 +481,18 @@ fn payments_that_wait_for_a_retry_do_not_block_the_others() {
     thread::sleep(QUIET);
     for id in &ids {
         harness.expect_call(id);
-        harness.expect_status(id, "pending", "while the provider responds with 503");
+        harness.expect_status(id, "pending", "after a 503 or `processing`");
         // A request and the background loop may each make a first call.
         if calls_about(&harness.provider, id) > 2 {
-            let message = "after a 503: the retry came before PAYMENTS_RETRY_MS had passed";
+            let message = "a call was repeated before PAYMENTS_RETRY_MS had passed";
             harness.fail(id, message);
         }
     }
 
     harness.service.signal(Signal::Term);
-    let exit = harness.service.wait_for_exit(PATIENCE);
-    if !exit.is_some_and(|status| status.success()) {
-        let message = "after SIGTERM with pending payments: expected the exit status 0";
-        harness.service.fail(message);
-    }
+    harness
+        .service
+        .expect_clean_exit(PATIENCE, "after SIGTERM with pending payments");
 }
 
 #[test]
@@ -453,7 +568,17 @@ fn random_faults_never_cause_a_second_charge() {
                 }
             }
         }
-        other.signal(Signal::Kill);
+        // Either instance may make these calls, so there are several.
+        let orphans = Vec::from_iter((1..=4).map(|number| format!("orphan-{number}")));
+        thread::scope(|scope| {
+            for id in &orphans {
+                provider.fail_once(Operation::Charge, id, Fault::HoldAfter);
+                let request = put_payment(&other, id, payment_fields("alice", 500, "pm_ok"));
+                scope.spawn(|| request.attempt());
+                harness.expect_call(id);
+            }
+            other.signal(Signal::Kill);
+        });
         for index in 0..plan.len() {
             provider.record(&id(index), "the test kills one of the two instances");
         }
@@ -464,6 +589,9 @@ fn random_faults_never_cause_a_second_charge() {
             let outcome = if *is_declined { "failed" } else { "succeeded" };
             harness.expect_settled(&id(index), outcome, "after random faults");
         }
+        for id in &orphans {
+            harness.expect_settled(id, "succeeded", "after one of two instances was killed");
+        }
     });
 }
 
@@ -473,12 +601,15 @@ fn invalid_settings_are_configuration_errors() {
     let launch = || payments(&database, &provider);
     for name in ["SERVICE_TOKEN", "PROVIDER_URL", "PROVIDER_WEBHOOK_SECRET"] {
         let about = format!("the payments service without {name}");
-        launch().env_remove(name).expect_config_error(name, &about);
+        if !dotenv_sets(name) {
+            launch().env_remove(name).expect_config_error(name, &about);
+        }
     }
     for (name, value) in [
         ("SERVICE_TOKEN", ""),
         ("PROVIDER_WEBHOOK_SECRET", ""),
         ("PROVIDER_URL", "127.0.0.1"),
+        ("PROVIDER_URL", "ftp://127.0.0.1"),
         ("PROVIDER_TIMEOUT_MS", "5s"),
         ("PAYMENTS_POLL_MS", "0"),
         ("PAYMENTS_RETRY_MS", "-1"),
@@ -491,5 +622,5 @@ fn invalid_settings_are_configuration_errors() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    serve::serve(Layout::PrimaryOnly, &[]);
+    serve(Layout::PrimaryOnly, &[]);
 }

@@ -1,175 +1,25 @@
+mod replicated_site;
+
 use std::panic::resume_unwind;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, Request, Response, Service, json, poll};
+use blackbox::{Database, PATIENCE, Request, json, poll};
 use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, current_user, login, register,
     registration, user_fields, user_update,
 };
-use conduit_payments::payments::{PATIENCE, eventually};
-use conduit_payments::serve::Layout;
+use conduit_payments::serve::{Layout, serve_with_broker};
 use conduit_payments::standby::Standby;
-use conduit_payments::tips::{self, get_tip, new_tip};
-use conduit_system::new_comment;
-use testbed::hold::{Hold, nth};
+use conduit_payments::statement_sweep::{Sent, sweep};
+use conduit_payments::timing::{QUIET, eventually};
+use conduit_payments::tips_api::{get_tip, new_tip};
+use conduit_system::{InFlight, new_comment};
+use testbed::hold::nth;
 use testbed::locks::waiting;
-use testbed::{postgres, redis, tcp};
+use testbed::redis;
 
-/// Bob's bio, article, tag and comment contain this word, so a proxy can see where they came from.
-const MARKER: &str = "zeppelin";
-
-/// A proxy in front of one server, which counts the responses that contain [`MARKER`].
-struct Server {
-    proxy: tcp::Proxy,
-    markers: Arc<AtomicUsize>,
-    _observer: Hold,
-}
-
-impl Server {
-    fn watch(proxy: tcp::Proxy) -> Self {
-        let markers = Arc::new(AtomicUsize::new(0));
-        let counter = markers.clone();
-        let observer = proxy.hold_response(move |chunk| {
-            counter.fetch_add(chunk.contains(MARKER).into(), Ordering::SeqCst);
-            false
-        });
-        Self {
-            proxy,
-            markers,
-            _observer: observer,
-        }
-    }
-
-    fn markers(&self) -> usize {
-        self.markers.load(Ordering::SeqCst)
-    }
-}
-
-/// Two API replicas with a standby. Alice follows Bob, who has published an article.
-struct Site {
-    /// Gets the writes. Its statements on the primary go through `statements`.
-    writer: Service,
-    /// Gets the reads. Its connections go through `primary` and `replica`.
-    reader: Service,
-    reader_launch: Launch,
-    statements: postgres::Proxy,
-    primary: Server,
-    replica: Server,
-    standby: Standby,
-    database: Database,
-    alice: User,
-    bob: User,
-    slug: String,
-}
-
-impl Site {
-    #[track_caller]
-    fn start() -> Self {
-        let database = Database::create();
-        let standby = Standby::lock(&database);
-        let statements = postgres::Proxy::start(&database.url());
-        let primary = Server::watch(tcp::Proxy::start(database.address()));
-        let replica = Server::watch(tcp::Proxy::start(Standby::address()));
-        let launch = |name, primary: &str, standby: &str| {
-            conduit_system::replica(&database, name)
-                .env("DATABASE_URL", primary)
-                .env("DATABASE_REPLICA_URL", standby)
-                .env("REPLICA_TIMEOUT_MS", "5000")
-                .env("REPLICA_POLL_MS", "20")
-        };
-        let via = |server: &Server| database.url_via(server.proxy.address());
-        let reader_launch = launch("replica B", &via(&primary), &via(&replica));
-        let writer = launch("replica A", statements.url(), &standby.url(&database));
-        let [writer, reader] = Launch::start_together([writer, reader_launch.clone()]);
-
-        let [alice, bob] = ["alice", "bob"].map(|name| register(&writer, name));
-        set_bio(&writer, &bob, MARKER).send().expect_status(200);
-        let slug = create_article(&writer, &bob, MARKER, &[MARKER]);
-        create_comment(&writer, &bob, &slug, MARKER);
-        let follow = writer.post("/api/profiles/bob/follow").by(&alice);
-        follow.send().expect_status(200);
-        standby.catch_up();
-        Self {
-            writer,
-            reader,
-            reader_launch,
-            statements,
-            primary,
-            replica,
-            standby,
-            database,
-            alice,
-            bob,
-            slug,
-        }
-    }
-
-    /// Lets the standby replay everything so far, and nothing after that.
-    fn freeze(&self) {
-        self.standby.catch_up();
-        self.standby.pause();
-        self.writer.checkpoint();
-        self.writer
-            .note("The test let the standby catch up, and then paused its replay.");
-    }
-
-    fn catch_up(&self) {
-        self.standby.catch_up();
-        self.writer.note("The test resumed the standby's replay.");
-    }
-
-    fn get(&self, path: &str, user: Option<&User>) -> Request<'_> {
-        let request = self.reader.get(path);
-        user.into_iter().fold(request, Authenticate::by)
-    }
-
-    /// Sends a read of Bob's data, and returns whether the primary was spared.
-    #[track_caller]
-    fn avoids_primary(&self, request: Request) -> bool {
-        let before = self.primary.markers();
-        let response = request.send().expect_status(200);
-        let has_data = response.text().contains(MARKER);
-        response.expect(has_data, "expected the response to include Bob's data");
-        self.primary.markers() == before
-    }
-
-    #[track_caller]
-    fn expect_standby(&self, path: &str, user: Option<&User>, about: &str) {
-        // These tests run one at a time, so they don't all wait for the same missing feature.
-        static HAS_TIMED_OUT: AtomicBool = AtomicBool::new(false);
-        let (start, is_hurried) = (Instant::now(), HAS_TIMED_OUT.load(Ordering::Relaxed));
-        let outcome = eventually(|| {
-            let is_over = is_hurried && start.elapsed() > PATIENCE / 8;
-            let avoids_primary = self.avoids_primary(self.get(path, user).about(about));
-            (avoids_primary || is_over).then_some(avoids_primary)
-        });
-        if outcome != Some(true) {
-            HAS_TIMED_OUT.store(true, Ordering::Relaxed);
-            let response = self.get(path, user).about(about).send();
-            response.fail("expected the data to come from the standby, not the primary");
-        }
-    }
-
-    /// Reads as `user`, who has just done `write` while the standby is paused.
-    #[track_caller]
-    fn read_after(&self, write: &str, user: &User, path: &str) -> Response {
-        let about = format!("after the same user's {write}, with the standby paused");
-        self.get(path, Some(user)).about(&about).send()
-    }
-
-    #[track_caller]
-    fn expect_own_bio(&self, write: &str, bio: &str) {
-        let profile = self.read_after(write, &self.alice, "/api/profiles/alice");
-        profile.expect_status(200).expect_json("/profile/bio", bio);
-    }
-}
-
-fn set_bio<'a>(service: &'a Service, user: &User, bio: &str) -> Request<'a> {
-    user_update(service, user, json!({"bio": bio}))
-}
+use crate::replicated_site::{MARKER, Site, set_bio};
 
 #[test]
 fn the_example_holds_however_long_the_standby_is_paused() {
@@ -201,7 +51,10 @@ fn the_example_holds_however_long_the_standby_is_paused() {
     if let Some(url) = site.database.redis_url() {
         redis::flush(&url);
         writer.note("The test deleted all keys in Redis.");
-        site.expect_own_bio("profile update and the loss of Redis's data", "Hi");
+        // The first read may fill Redis again.
+        for _ in 0..2 {
+            site.expect_own_bio("profile update and the loss of Redis's data", "Hi");
+        }
     }
 
     site.catch_up();
@@ -227,7 +80,14 @@ fn reads_use_the_standby_and_writes_use_the_primary() {
     let new_slug = create_article(writer, &carol, "Fresh", &[]);
     let comments = format!("/api/articles/{slug}/comments");
     let about = "while the standby is only behind on another user's writes";
-    for path in ["/api/articles", &comments, "/api/profiles/bob", "/api/tags"] {
+    let tagged = format!("/api/articles?tag={MARKER}&author=bob");
+    for path in [
+        "/api/articles",
+        &tagged,
+        &comments,
+        "/api/profiles/bob",
+        "/api/tags",
+    ] {
         site.expect_standby(path, None, "without a token");
         site.expect_standby(path, Some(alice), about);
     }
@@ -248,6 +108,47 @@ fn reads_use_the_standby_and_writes_use_the_primary() {
     change.send().expect_status(200);
     let attempt = login(reader, &alice.email, &alice.password).about("with the old password");
     attempt.send().expect_error(401, "credentials");
+
+    // The standby has Carol's writes each time, so they can't be why a check uses the primary.
+    for (index, (method, path, body, status)) in [
+        ("POST", "/api/articles/SLUG/favorite", None, 200),
+        ("DELETE", "/api/articles/SLUG/favorite", None, 200),
+        ("POST", "/api/profiles/NAME/follow", None, 200),
+        ("DELETE", "/api/profiles/NAME/follow", None, 200),
+        (
+            "PUT",
+            "/api/articles/SLUG",
+            Some(json!({"article": {"body": "Mine"}})),
+            403,
+        ),
+        (
+            "POST",
+            "/api/articles/SLUG/tips",
+            Some(json!({"tip": {"amount": 5, "paymentMethod": "pm_ok"}})),
+            202,
+        ),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        site.freeze();
+        site.expect_standby(
+            "/api/tags",
+            Some(&carol),
+            "once the standby has the user's writes",
+        );
+        let author = register(writer, &format!("author{index}"));
+        let slug = create_article(writer, &author, &author.username, &[]);
+        let path = path
+            .replace("NAME", &author.username)
+            .replace("SLUG", &slug);
+        let request = reader
+            .request(method, &path)
+            .by(&carol)
+            .header("Idempotency-Key", "7f3a");
+        let request = body.into_iter().fold(request, Request::json);
+        request.about(about).send().expect_status(status);
+    }
 }
 
 #[test]
@@ -303,9 +204,18 @@ fn users_see_every_kind_of_write_of_their_own() {
         let follow = write(method, "/api/profiles/bob/follow");
         follow.send().expect_status(200);
         read("follow or unfollow", "/api/articles/feed").expect_json("/articlesCount", count);
+        read("follow or unfollow", "/api/profiles/bob")
+            .expect_json("/profile/following", count == 1);
     }
     write("DELETE", article).send().expect_status(204);
     read("deletion of an article", list).expect_json("/articlesCount", 0);
+    for path in [article, comments] {
+        site.read_after("deletion of an article", &phone, path)
+            .expect_status(404);
+    }
+    let rename = write("PUT", "/api/user").json(json!({"user": {"username": "caroline"}}));
+    rename.send().expect_status(200);
+    read("change of name", "/api/profiles/caroline");
 
     site.freeze();
     let tip = new_tip(writer, &carol, &site.slug, "key-1", 500, "pm_ok").send();
@@ -341,24 +251,22 @@ fn a_slow_write_does_not_hide_a_later_one() {
         let bio = format!("Revision {index}");
         let hold = site.statements.hold_statement(nth(index));
         let has_overlapped = thread::scope(|scope| {
-            let slow = scope.spawn(|| new_comment(&site.writer, alice, slug, "Slow").send());
-            poll(PATIENCE, || {
-                (slow.is_finished() || hold.wait(Duration::ZERO)).then_some(())
-            });
-            let has_overlapped = hold.wait(Duration::ZERO);
+            let slow = InFlight::send(scope, new_comment(&site.writer, alice, slug, "Slow"));
+            let hold = slow.reaches(&hold).then_some(hold);
+            let has_overlapped = hold.is_some();
             site.freeze();
-            site.writer
-                .note("Alice's comment was delayed at one statement until after this update.");
-            let fast = scope.spawn(|| set_bio(&site.reader, alice, &bio).send());
+            if has_overlapped {
+                site.writer
+                    .note("Alice's comment was delayed at one statement until after this update.");
+            }
+            let fast = InFlight::send(scope, set_bio(&site.reader, alice, &bio));
             // The update may have to wait for a lock that the comment holds.
             poll(PATIENCE / 4, || {
-                (fast.is_finished() || waiting(&mut observer) > 0).then_some(())
+                (fast.is_done() || waiting(&mut observer) > 0).then_some(())
             });
             drop(hold);
-            for (thread, status) in [(slow, 201), (fast, 200)] {
-                let response = thread.join().unwrap_or_else(|panic| resume_unwind(panic));
-                response.expect_status(status);
-            }
+            slow.response().expect_status(201);
+            fast.response().expect_status(200);
             has_overlapped
         });
         let profile = site.read_after("two overlapping writes", alice, "/api/profiles/alice");
@@ -371,24 +279,22 @@ fn a_slow_write_does_not_hide_a_later_one() {
 }
 
 #[test]
-fn a_write_is_visible_wherever_the_replay_stops_during_it() {
+fn a_write_is_visible_wherever_it_is_delayed_or_interrupted() {
     let site = Site::start();
     let Site { alice, slug, .. } = &site;
     for index in 0..20 {
         let body = format!("Comment {index}.");
         let hold = site.statements.hold_statement(nth(index));
         let was_held = thread::scope(|scope| {
-            let write = scope.spawn(|| new_comment(&site.writer, alice, slug, &body).send());
-            poll(PATIENCE, || {
-                (write.is_finished() || hold.wait(Duration::ZERO)).then_some(())
-            });
-            let was_held = hold.wait(Duration::ZERO);
+            let write = InFlight::send(scope, new_comment(&site.writer, alice, slug, &body));
+            let was_held = write.reaches(&hold);
             site.freeze();
-            site.writer
-                .note("Alice's comment was delayed at one statement until the replay was paused.");
+            if was_held {
+                site.writer
+                    .note("Alice's comment was delayed at one statement until the pause.");
+            }
             drop(hold);
-            let response = write.join().unwrap_or_else(|panic| resume_unwind(panic));
-            response.expect_status(201);
+            write.response().expect_status(201);
             was_held
         });
         let path = format!("/api/articles/{slug}/comments");
@@ -398,6 +304,56 @@ fn a_write_is_visible_wherever_the_replay_stops_during_it() {
         if !was_held {
             break;
         }
+    }
+
+    let (writer, comments) = (&site.writer, format!("/api/articles/{slug}/comments"));
+    sweep(&site.statements, |round| {
+        let id = create_comment(writer, alice, slug, "Regrettable");
+        site.freeze();
+        let request = writer.delete(&format!("{comments}/{id}")).by(alice);
+        let sent = round.send(writer, "the deletion of a comment", request, &[204, 404]);
+        let write = format!("deletion got {} {}", sent.response.status(), sent.about);
+        let list = site.read_after(&write, alice, &comments).expect_status(200);
+        list.expect(
+            !list.text().contains("Regrettable"),
+            "expected the comment to be gone",
+        );
+    });
+    sweep(&site.statements, |round| {
+        site.freeze();
+        let bio = round.name("Revision");
+        let sent = round.send(
+            writer,
+            "PUT /api/user",
+            set_bio(writer, alice, &bio),
+            &[200],
+        );
+        let write = format!("update was acknowledged {}", sent.about);
+        let profile = site
+            .read_after(&write, alice, "/api/profiles/alice")
+            .expect_status(200);
+        profile.expect(profile.at("/profile/bio") == &bio, "expected the new bio");
+    });
+
+    // If the primary can't say who the user is or what they wrote, the standby isn't safe to use.
+    site.freeze();
+    let word = "unreplayed";
+    set_bio(writer, alice, word).send().expect_status(200);
+    create_article(writer, alice, word, &[word]);
+    create_comment(writer, alice, slug, word);
+    for path in [
+        "/api/articles",
+        &comments,
+        "/api/profiles/alice",
+        "/api/tags",
+    ] {
+        sweep(&site.statements, |round| {
+            let Sent {
+                response, about, ..
+            } = round.send(writer, "a read", writer.get(path).by(alice), &[200]);
+            let message = format!("expected 503 or the user's own write {about}");
+            response.expect(response.text().contains(word), &message);
+        });
     }
 }
 
@@ -445,8 +401,16 @@ fn the_cache_is_not_filled_from_a_lagging_standby() {
 fn reads_fall_back_to_the_primary_while_the_standby_is_down() {
     let site = Site::start();
     let (reader, proxy, alice) = (&site.reader, &site.replica.proxy, Some(&site.alice));
+    let comments = format!("/api/articles/{}/comments", site.slug);
+    let reads = [
+        ("/api/tags", None),
+        ("/api/articles/feed", alice),
+        ("/api/articles", None),
+        (&comments, alice),
+        ("/api/profiles/bob", None),
+    ];
     let read_all = |about| {
-        for (path, user) in [("/api/tags", None), ("/api/articles/feed", alice)] {
+        for (path, user) in reads {
             site.avoids_primary(site.get(path, user).about(about));
         }
         reader.get("/ready").about(about).send().expect_status(200);
@@ -462,6 +426,33 @@ fn reads_fall_back_to_the_primary_while_the_standby_is_down() {
         client.join().unwrap_or_else(|panic| resume_unwind(panic));
     });
 
+    // An error in a statement leaves its connection open.
+    site.expect_standby("/api/tags", None, "after the standby came back");
+    site.database.query("ALTER SCHEMA public RENAME TO hidden");
+    site.freeze();
+    site.database.query("ALTER SCHEMA hidden RENAME TO public");
+    reader.note("The test hid the tables on the standby.");
+    read_all("when the standby responds with an error");
+    site.catch_up();
+
+    // A service may avoid the standby for five seconds after each fault, so it gets fewer of them.
+    let deadline = Instant::now() + PATIENCE * 2;
+    for (path, user) in reads {
+        sweep(&site.standby_statements, |round| {
+            if Instant::now() > deadline {
+                return;
+            }
+            site.expect_standby(path, user, "after the standby came back");
+            let usual = site.get(path, user).send();
+            let (response, about) = round.cut(reader, || site.get(path, user).send());
+            let is_usual = response.status() == 200 && response.json() == usual.json();
+            response.expect(
+                is_usual,
+                &format!("expected the usual response {about} on the standby"),
+            );
+        });
+    }
+
     proxy.refuse();
     reader.note("The test cut the connections to the standby, and refused new ones.");
     reader.restart_with(site.reader_launch.clone().env("REPLICA_TIMEOUT_MS", "300"));
@@ -471,6 +462,19 @@ fn reads_fall_back_to_the_primary_while_the_standby_is_down() {
     site.expect_standby("/api/articles/feed", alice, "after the standby came back");
     proxy.refuse();
     read_all("after the standby went down");
+
+    proxy.resume();
+    site.expect_standby("/api/tags", None, "after the standby came back");
+    proxy.stall();
+    proxy.cut();
+    reader.note("The test cut the connections to the standby, and let new ones hang.");
+    let start = Instant::now();
+    while start.elapsed() < QUIET {
+        let request = site
+            .get("/api/tags", None)
+            .about("while connections to the standby hang");
+        site.avoids_primary(request);
+    }
 }
 
 #[test]
@@ -478,6 +482,7 @@ fn invalid_settings_are_configuration_errors() {
     let database = Database::create();
     for (name, value) in [
         ("DATABASE_REPLICA_URL", "not a URL"),
+        ("DATABASE_REPLICA_URL", "http://127.0.0.1:0/conduit"),
         ("REPLICA_TIMEOUT_MS", "0"),
         ("REPLICA_POLL_MS", "1s"),
     ] {
@@ -491,5 +496,5 @@ fn invalid_settings_are_configuration_errors() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    tips::serve(Layout::WithStandby);
+    serve_with_broker(Layout::WithStandby);
 }

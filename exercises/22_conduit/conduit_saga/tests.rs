@@ -5,21 +5,26 @@ use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, create_comment, current_user,
     login, new_article, register, user_update,
 };
-use conduit_payments::payments::{
-    Entry, PATIENCE, SERVICE_TOKEN, balance, entries, eventually, internal, payment_status,
-    put_payout,
+use conduit_payments::blocked_writes::{block_writes, race, wait_until_blocked_or};
+use conduit_payments::events::{
+    FAILED, PAYMENTS_QUEUE, REFUND, REFUNDED, REQUESTED, SUCCEEDED, TIPS_QUEUE, poison_bodies,
+    tip_requested,
 };
+use conduit_payments::outside_services::Outside;
+use conduit_payments::payments_api::{
+    Entry, SERVICE_TOKEN, balance, entries, internal, payment_status, put_payout,
+};
+use conduit_payments::processes::with_broker;
 use conduit_payments::provider::{Fault, Kind, Operation, Status};
-use conduit_payments::serve;
-use conduit_payments::site::{NEVER, Outside, QUIET, Site, tip_requested};
-use conduit_payments::tips::{self, PAYMENTS_QUEUE, TIPS_QUEUE, get_tip, with_broker};
+use conduit_payments::serve::{Layout, serve_with_broker};
+use conduit_payments::statement_sweep::sweep;
+use conduit_payments::timing::{NEVER, QUIET, eventually};
+use conduit_payments::tipping_site::Site;
+use conduit_payments::tips_api::get_tip;
+use conduit_system::{InFlight, send_until_available};
 use testbed::fake::{Fake, Reply};
 use testbed::hold::Hold;
 use testbed::postgres;
-
-const SUCCEEDED: &str = "payment.succeeded";
-const REFUND: &str = "refund.requested";
-const REFUNDED: &str = "payment.refunded";
 
 /// What a tip of 500 cents to Alice adds to each account, at the default fee.
 const CREDITS: [(&str, i64); 3] = [
@@ -27,16 +32,6 @@ const CREDITS: [(&str, i64); 3] = [
     ("system:fees", 25),
     ("system:provider", -500),
 ];
-
-fn article_deletion<'a>(api: &'a Service, author: &User, slug: &str) -> Request<'a> {
-    api.delete(&format!("/api/articles/{slug}")).by(author)
-}
-
-#[track_caller]
-fn delete_article(site: &Site, slug: &str) {
-    let request = article_deletion(&site.api, &site.alice, slug);
-    request.send().expect_status(204);
-}
 
 #[track_caller]
 fn delete_user(api: &Service, user: &User) {
@@ -46,7 +41,7 @@ fn delete_user(api: &Service, user: &User) {
 /// Plays the worker, and waits until the payment has succeeded.
 #[track_caller]
 fn pay(outside: &Outside, payments: &Service, id: &str) {
-    outside.send(payments, "tip.requested", tip_requested(id, "pm_ok"));
+    outside.send(payments, REQUESTED, tip_requested(id, "pm_ok"));
     outside.expect_payment(payments, id, "succeeded", "after tip.requested");
 }
 
@@ -140,8 +135,21 @@ fn deleting_an_account_removes_everything_but_its_tips() {
     }
     let (received, sent) = (site.tip("pm_ok"), site.tip_as(alice, &liked, "pm_ok"));
     let article = |slug: &str| api.get(&format!("/api/articles/{slug}"));
+    // These don't fit on one page of a list.
+    let own = Vec::from_iter(
+        (1..=21).map(|number| create_article(api, alice, &format!("Part {number}"), &[])),
+    );
+    let shared = create_article(api, bob, "Shared", &[]);
+    for user in [alice, alice, bob] {
+        create_comment(api, user, &shared, "Agreed");
+        api.post(&format!("/api/articles/{shared}/favorite"))
+            .by(user)
+            .send()
+            .expect_status(200);
+    }
     // Two reads put an article in the cache.
-    for slug in [&site.slug, &liked, &discussed].repeat(2) {
+    for slug in own.iter().chain([&site.slug, &liked, &discussed, &shared]) {
+        article(slug).send().expect_status(200);
         article(slug).send().expect_status(200);
     }
 
@@ -153,7 +161,19 @@ fn deleting_an_account_removes_everything_but_its_tips() {
     read(current_user(api, alice), 401);
     read(login(api, &alice.email, &alice.password), 401);
     read(api.get("/api/profiles/alice"), 404);
-    read(article(&site.slug), 404);
+    for slug in own.iter().chain([&site.slug]) {
+        read(article(slug), 404);
+    }
+    read(article(&shared), 200)
+        .expect_json("/article/favoritesCount", 1)
+        .expect_json("/article/commentsCount", 1);
+    for request in [
+        api.delete("/api/user").by(alice),
+        api.get("/api/user/balance").by(alice),
+        get_tip(api, alice, &sent),
+    ] {
+        read(request, 401);
+    }
     read(article(&liked), 200).expect_json("/article/favoritesCount", 0);
     read(article(&discussed), 200).expect_json("/article/commentsCount", 0);
     read(api.get("/api/tags"), 200).expect_json("/tags", json!([]));
@@ -170,19 +190,12 @@ fn deleting_an_account_removes_everything_but_its_tips() {
 #[test]
 fn an_account_is_deleted_atomically() {
     let outside = Outside::start();
-    let mut proxy = None;
-    let site = Site::start_with(|launch, database| {
-        let url = proxy.insert(postgres::Proxy::start(&database.url())).url();
-        launch.env("DATABASE_URL", url)
-    });
+    let (proxy, site) = Site::start_proxied(|launch| launch);
     let (api, alice) = (&site.api, &site.alice);
     let liked = create_article(api, &site.bob, "Liked", &[]);
     let favorite = api.post(&format!("/api/articles/{liked}/favorite"));
     favorite.by(alice).send().expect_status(200);
-    let hold = proxy
-        .as_ref()
-        .expect("the API has started")
-        .hold_commit_response();
+    let hold = proxy.hold_commit_response();
     outside.kill_at_commit(api, hold, api.delete("/api/user").by(alice));
     api.restart();
     let article = |slug: &str| api.get(&format!("/api/articles/{slug}")).send();
@@ -192,26 +205,93 @@ fn an_account_is_deleted_atomically() {
         *article(&liked).at("/article/favoritesCount") == 1,
     ];
     if remains != [true; 3] && remains != [false; 3] {
-        api.fail("after the API was killed during DELETE /api/user: the account is partly deleted");
+        api.fail("after DELETE /api/user and a kill: the account is partly deleted");
     }
+
+    sweep(&proxy, |round| {
+        api.checkpoint();
+        let user = register(api, &format!("user{}", round.number));
+        let [own, other] = [(&user, "Own"), (&site.bob, "Other")]
+            .map(|(author, title)| create_article(api, author, &round.name(title), &[]));
+        let get = |slug: &str| api.get(&format!("/api/articles/{slug}"));
+        create_comment(api, &user, &other, "Nice post");
+        api.post(&format!("/api/articles/{other}/favorite"))
+            .by(&user)
+            .send()
+            .expect_status(200);
+        for slug in [&own, &other].repeat(2) {
+            get(slug).send().expect_status(200);
+        }
+
+        let (response, about) = round.cut(api, || api.delete("/api/user").by(&user).send());
+        let status = response.status();
+        response.expect(
+            [204, 503].contains(&status),
+            &format!("expected status 204 or 503 {about}, got {status}"),
+        );
+        // Only a deletion that was acknowledged must show in the cache, which Bob's reads bypass.
+        let read = |slug| {
+            send_until_available(&if status == 204 {
+                get(slug)
+            } else {
+                get(slug).by(&site.bob)
+            })
+        };
+        let other = read(&other).expect_status(200);
+        let remains = [
+            send_until_available(&current_user(api, &user)).status() == 200,
+            read(&own).status() == 200,
+            *other.at("/article/favoritesCount") == 1,
+            *other.at("/article/commentsCount") == 1,
+        ];
+        if remains != [false; 4] && (status == 204 || remains != [true; 4]) {
+            println!("Whether the user, article, favorite and comment remain: {remains:?}");
+            api.fail(&format!(
+                "DELETE /api/user got {status} {about}, and some of the account remains"
+            ));
+        }
+    });
 }
 
-/// Deletes articles while their tips' results arrive. Each status must agree with the events.
-fn race_deletions_with_results(outside: &Outside, site: &Site, worker: &Service) {
-    let (api, alice) = (&site.api, &site.alice);
-    let race = |number| {
-        let slug = create_article(api, alice, &format!("Race {number}"), &[]);
+/// Pauses each statement for a tip's result in turn. Meanwhile, the article is deleted, and the other
+/// worker gets a duplicate. Each status must agree with the events.
+fn race_deletions_with_results(
+    outside: &Outside,
+    site: &Site,
+    worker: &Service,
+    proxy: &postgres::Proxy,
+) {
+    let (mut ids, mut observer) = (Vec::new(), site.database.connect());
+    sweep(proxy, |round| {
+        let slug = create_article(&site.api, &site.alice, &round.name("Race"), &[]);
         let id = site.tip_as(&site.bob, &slug, "pm_ok");
-        let deletion = article_deletion(api, alice, &slug).about("while a tip's result arrives");
-        let response = thread::scope(|scope| {
-            let deletion = scope.spawn(|| deletion.send());
-            outside.send(worker, SUCCEEDED, json!({"id": id}));
-            deletion.join().expect("the deletion got no response")
+        thread::scope(|scope| {
+            let hold = outside.hold_while_handling(worker, round, SUCCEEDED, &id);
+            let deletion = site
+                .article_deletion(&slug)
+                .about("while a tip's result arrives");
+            let deletion = InFlight::send(scope, deletion);
+            wait_until_blocked_or(&mut observer, || deletion.is_done());
+            outside.publish(worker, SUCCEEDED, &json!({"id": id}).to_string());
+            wait_until_blocked_or(&mut observer, || outside.handled(SUCCEEDED, &id) > 0);
+            drop(hold);
+            deletion.response().expect_status(204);
         });
-        response.expect_status(204);
-        id
-    };
-    let ids: Vec<String> = (1..=3).map(race).collect();
+        eventually(|| (outside.handled(SUCCEEDED, &id) > 1).then_some(()));
+        ids.push(id);
+    });
+    // Once a later event has been published, any for these tips should have been too.
+    let later = site.tip_as(
+        &site.bob,
+        &create_article(&site.api, &site.alice, "Later", &[]),
+        "pm_ok",
+    );
+    outside.expect_event(
+        worker,
+        (PAYMENTS_QUEUE, REQUESTED),
+        &later,
+        "with a valid tip",
+    );
     let about = "after a deletion overlapped payment.succeeded";
     for id in &ids {
         let status = eventually(|| Some(site.status(id)).filter(|status| status != "pending"));
@@ -233,10 +313,14 @@ fn the_worker_requests_a_refund_only_if_the_article_is_gone() {
     let outside = Outside::start();
     let site = outside.start_site();
     let (api, alice, bob) = (&site.api, &site.alice, &site.bob);
-    let worker = outside.worker(&site).start();
+    let proxy = postgres::Proxy::start(&site.database.url());
+    let launch = outside.worker(&site).env("DATABASE_URL", proxy.url());
+    let [worker, _other] = Launch::start_together([launch.clone(), launch.name("worker B")]);
     let [carol, dave] = ["carol", "dave"].map(|name| register(api, name));
-    let [replaced, orphaned] = [(alice, "Replaced"), (&carol, "Orphaned")]
-        .map(|(author, title)| site.tip_as(bob, &create_article(api, author, title, &[]), "pm_ok"));
+    let slugs = [(alice, "Replaced"), (&carol, "Orphaned")]
+        .map(|(author, title)| create_article(api, author, title, &[]));
+    let [replaced, orphaned] = slugs.each_ref().map(|slug| site.tip_as(bob, slug, "pm_ok"));
+    let abandoned = site.tip_as(&dave, &slugs[0], "pm_ok");
     let (renamed, anonymous) = (site.tip("pm_ok"), site.tip_as(&dave, &site.slug, "pm_ok"));
 
     let rename = api.put(&format!("/api/articles/{}", site.slug)).by(alice);
@@ -244,19 +328,16 @@ fn the_worker_requests_a_refund_only_if_the_article_is_gone() {
     rename.send().expect_status(200);
     let rename = user_update(api, alice, json!({"username": "alicia"}));
     rename.send().expect_status(200);
-    delete_article(&site, "replaced");
+    site.delete_article(&slugs[0]);
     create_article(api, alice, "Replaced", &[]);
     delete_user(api, &carol);
     create_article(api, &register(api, "carol"), "Orphaned", &[]);
     delete_user(api, &dave);
 
     let about = "for a tip whose reader has been deleted";
-    outside.expect_event(
-        &worker,
-        (PAYMENTS_QUEUE, "tip.requested"),
-        &anonymous,
-        about,
-    );
+    outside.expect_event(&worker, (PAYMENTS_QUEUE, REQUESTED), &anonymous, about);
+    outside.send(&worker, SUCCEEDED, json!({"id": abandoned}));
+    outside.expect_event(&worker, (PAYMENTS_QUEUE, REFUND), &abandoned, about);
     outside.send(&worker, SUCCEEDED, json!({"id": anonymous}));
     outside.send(&worker, SUCCEEDED, json!({"id": renamed}));
     let about = "after the article and its author were renamed";
@@ -284,7 +365,7 @@ fn the_worker_requests_a_refund_only_if_the_article_is_gone() {
             );
         }
     }
-    race_deletions_with_results(&outside, &site, &worker);
+    race_deletions_with_results(&outside, &site, &worker, &proxy);
     outside.expect_dead_letters(&worker, &[]);
 }
 
@@ -292,7 +373,11 @@ fn the_worker_requests_a_refund_only_if_the_article_is_gone() {
 fn a_status_only_moves_forward() {
     let outside = Outside::start();
     let site = outside.start_site();
-    let worker = outside.worker(&site).start();
+    let proxy = postgres::Proxy::start(&site.database.url());
+    let worker = outside
+        .worker(&site)
+        .env("DATABASE_URL", proxy.url())
+        .start();
     let [kept, declined, returned] = ["pm_ok", "pm_declined", "pm_ok"].map(|it| site.tip(it));
     let step = |id: &str, key: &str, status: &str| {
         let about = format!("after {key} for a tip that was {}", site.status(id));
@@ -301,16 +386,22 @@ fn a_status_only_moves_forward() {
     };
     step(&kept, REFUNDED, "pending");
     step(&kept, SUCCEEDED, "succeeded");
-    delete_article(&site, &site.slug);
+    site.delete_article(&site.slug);
     step(&kept, SUCCEEDED, "succeeded");
     step(&kept, REFUNDED, "succeeded");
-    step(&declined, "payment.failed", "failed");
+    step(&kept, FAILED, "succeeded");
+    for key in [FAILED, SUCCEEDED, REFUNDED] {
+        step(&declined, key, "failed");
+    }
+    step(&returned, REFUNDED, "pending");
     step(&returned, SUCCEEDED, "refunding");
+    step(&returned, FAILED, "refunding");
     step(&returned, SUCCEEDED, "refunding");
     let about = "after the article was deleted";
     outside.expect_event(&worker, (PAYMENTS_QUEUE, REFUND), &returned, about);
     step(&returned, REFUNDED, "refunded");
     step(&returned, SUCCEEDED, "refunded");
+    step(&returned, FAILED, "refunded");
     step(&returned, REFUNDED, "refunded");
     for id in [&kept, &declined] {
         if outside.find_event(PAYMENTS_QUEUE, REFUND, id).is_some() {
@@ -321,7 +412,37 @@ fn a_status_only_moves_forward() {
             );
         }
     }
-    outside.expect_dead_letters(&worker, &[]);
+
+    for (key, status) in [(SUCCEEDED, "refunding"), (REFUNDED, "refunded")] {
+        sweep(&proxy, |round| {
+            worker.checkpoint();
+            let slug = create_article(&site.api, &site.alice, &round.name(status), &[]);
+            let id = site.tip_as(&site.bob, &slug, "pm_ok");
+            site.delete_article(&slug);
+            if key == REFUNDED {
+                step(&id, SUCCEEDED, "refunding");
+            }
+            let ((), about) = round.cut(&worker, || outside.send(&worker, key, json!({"id": id})));
+            outside.expect_tip(&site, &worker, &id, status, about);
+            outside.expect_event(&worker, (PAYMENTS_QUEUE, REFUND), &id, about);
+        });
+    }
+    let slug = create_article(&site.api, &site.alice, "Kept", &[]);
+    sweep(&proxy, |round| {
+        worker.checkpoint();
+        let id = site.tip_as(&site.bob, &slug, "pm_ok");
+        let ((), about) = round.cut(&worker, || {
+            outside.send(&worker, SUCCEEDED, json!({"id": id}))
+        });
+        outside.expect_tip(&site, &worker, &id, "succeeded", about);
+    });
+
+    outside.send(&worker, REFUNDED, json!({"id": "no-such-tip"}));
+    let poison = poison_bodies(&json!({"id": "tip-1"}));
+    for body in &poison {
+        outside.send(&worker, REFUNDED, body);
+    }
+    outside.expect_dead_letters(&worker, &poison);
 }
 
 #[test]
@@ -329,7 +450,7 @@ fn a_decision_and_its_event_are_stored_atomically() {
     let outside = Outside::start();
     let site = outside.start_site();
     let id = site.tip("pm_ok");
-    delete_article(&site, &site.slug);
+    site.delete_article(&site.slug);
     // The worker's loops are idle, but they may still commit something right after it starts.
     let proxy = postgres::Proxy::start(&site.database.url());
     let idle = outside.worker(&site).env("DATABASE_URL", proxy.url());
@@ -337,24 +458,29 @@ fn a_decision_and_its_event_are_stored_atomically() {
     // Each commit takes the next hold, so none slips through while the test looks at another.
     let mut holds = Vec::from_iter((0..64).map(|_| proxy.hold_commit_response()));
     outside.publish(&worker, SUCCEEDED, &json!({"id": id}).to_string());
-    loop {
-        if holds.is_empty() || !holds[0].wait(PATIENCE) {
-            let message = "after payment.succeeded: expected the worker to commit a new status";
-            outside.fail(&worker, &id, message);
-        }
+    // The status decides, because the proxy can't recognize every way to write.
+    let has_decided = eventually(|| {
+        let is_held = holds.first().is_some_and(Hold::is_reached);
         if site.status(&id) != "pending" {
-            break;
+            return Some(());
         }
-        holds.remove(0).release();
+        if is_held {
+            holds.remove(0).release();
+        }
+        None
+    });
+    if has_decided.is_none() {
+        let message = "after payment.succeeded: expected the worker to commit a new status";
+        outside.fail(&worker, &id, message);
     }
     outside.fault(
         &worker,
-        "kills the process right after it commits the status",
+        "kills the process once it has committed the status",
     );
     worker.signal(Signal::Kill);
     holds.into_iter().for_each(Hold::cut);
     worker.restart_with(outside.worker(&site));
-    let about = "after the worker was killed while it handled payment.succeeded";
+    let about = "after payment.succeeded and a kill of the worker";
     outside.expect_tip(&site, &worker, &id, "refunding", about);
     outside.expect_event(&worker, (PAYMENTS_QUEUE, REFUND), &id, about);
 }
@@ -365,63 +491,100 @@ fn a_payment_is_refunded_once_whatever_the_provider_does() {
     let instance = |name| outside.payments(&database).name(name);
     let [payments, _other] =
         Launch::start_together([instance("payments A"), instance("payments B")]);
-    let cases = [
-        ("tip-1", Fault::ErrorBefore(503), "a 503 for the refund"),
-        (
-            "tip-2",
-            Fault::ErrorAfter(500),
-            "a 500 for a refund that was made",
-        ),
-        ("tip-3", Fault::CloseAfter, "the refund's response was lost"),
-        (
-            "tip-4",
-            Fault::Processing,
-            "a delayed refund without a webhook",
-        ),
-    ];
-    outside.provider.script(move |attempt| {
-        let is_first = attempt.operation == Operation::Refund && attempt.number == 1;
-        let case = cases
-            .iter()
-            .find(|it| is_first && it.0 == attempt.reference);
-        case.map_or(Fault::None, |it| it.1)
-    });
-    let ids = cases.map(|it| it.0);
-    for (id, method) in [("slow", "pm_processing"), ("declined", "pm_declined")] {
-        outside.send(&payments, "tip.requested", tip_requested(id, method));
+    let provider = &outside.provider;
+    let mut cases = vec![(
+        "delayed".to_string(),
+        "after a delayed refund without a webhook".to_string(),
+    )];
+    provider.fail_once(Operation::Refund, "delayed", Fault::Processing);
+    for (operation, call) in [
+        (Operation::Refund, "POST /v1/refunds"),
+        (Operation::Lookup, "GET /v1/refunds/ID"),
+    ] {
+        for (fault, cause) in Fault::UNKNOWN_OUTCOMES {
+            let id = format!("tip-{}", cases.len());
+            if operation == Operation::Lookup {
+                provider.fail_once(Operation::Refund, &id, Fault::Processing);
+            }
+            provider.fail_once(operation, &id, fault);
+            cases.push((id, format!("after {call} got {cause}")));
+        }
     }
-    ids.iter().for_each(|id| pay(&outside, &payments, id));
+    cases.push(("outage".into(), "after 12 failed calls".into()));
+    provider.script(
+        |it| match (it.operation, it.reference.as_str(), it.number) {
+            (Operation::Refund, "outage", ..=12) => {
+                Fault::ErrorBefore([400, 404, 409, 500][it.number % 4])
+            }
+            _ => Fault::None,
+        },
+    );
+    let ids = Vec::from_iter(cases.iter().map(|it| it.0.as_str()));
+    for (id, method) in [("slow", "pm_processing"), ("declined", "pm_declined")] {
+        outside.send(&payments, REQUESTED, tip_requested(id, method));
+    }
+    for id in &ids {
+        outside.publish(
+            &payments,
+            REQUESTED,
+            &tip_requested(id, "pm_ok").to_string(),
+        );
+    }
+    for id in &ids {
+        outside.expect_payment(&payments, id, "succeeded", "after tip.requested");
+    }
     outside.expect_payment(&payments, "slow", "pending", "after tip.requested");
     outside.expect_payment(&payments, "declined", "failed", "after tip.requested");
-    let poison = ["missing", "slow", "declined"].map(|id| json!({"id": id}).to_string());
+    let mut poison = poison_bodies(&json!({"id": "tip-1"}));
+    poison.extend(["missing", "slow", "declined"].map(|id| json!({"id": id}).to_string()));
     for body in &poison {
         outside.send(&payments, REFUND, body);
     }
 
-    for id in ids {
+    for id in &ids {
         outside.publish(&payments, REFUND, &json!({"id": id}).to_string());
         outside.send(&payments, REFUND, json!({"id": id}));
     }
-    expect_refund_call(&outside, &payments, "tip-4");
+    expect_refund_call(&outside, &payments, "delayed");
     // A second call shows that the service has handled the response to the first.
     eventually(|| {
-        expect_not_refunded_yet(&outside, &payments, "tip-4");
+        expect_not_refunded_yet(&outside, &payments, "delayed");
         let mut calls = outside.provider.attempts();
-        calls.retain(|it| it.reference == "tip-4" && it.operation != Operation::Charge);
+        calls.retain(|it| it.reference == "delayed" && it.operation != Operation::Charge);
         calls.get(1).map(drop)
     });
-    outside.provider.settle("tip-4");
-    for (id, _, cause) in cases {
-        expect_refunded(&outside, &payments, id, &format!("after {cause}"));
+    for id in &ids {
+        expect_refund_call(&outside, &payments, id);
+        provider.settle(id);
+    }
+    for (id, about) in &cases {
+        expect_refunded(&outside, &payments, id, about);
+        provider.release(id);
+        outside.expect_booked(&payments, id, Kind::Refund, 1, about);
     }
     expect_reversed(&outside, &payments, &ids, "after a refund");
     outside.expect_dead_letters(&payments, &poison);
 }
 
 #[test]
-fn a_refund_survives_a_kill_and_reverses_the_original_entries() {
+fn a_refund_survives_faults_and_reverses_the_original_entries() {
     let (outside, database) = (Outside::start(), Database::create());
-    let payments = outside.payments(&database).start();
+    let proxy = postgres::Proxy::start(&database.url());
+    let payments = outside
+        .payments(&database)
+        .env("DATABASE_URL", proxy.url())
+        .start();
+    sweep(&proxy, |round| {
+        let id = round.name("swept");
+        pay(&outside, &payments, &id);
+        let ((), about) = round.cut(&payments, || {
+            outside.send(&payments, REFUND, json!({"id": id}))
+        });
+        outside.expect_dead_letters(&payments, &[]);
+        expect_refunded(&outside, &payments, &id, about);
+        payments.checkpoint();
+    });
+
     pay(&outside, &payments, "tip-1");
     let read = || json!(balance(&payments, "alice"));
     expect_balance(&payments, read, 475, "after a tip");
@@ -443,7 +606,7 @@ fn a_refund_survives_a_kill_and_reverses_the_original_entries() {
     expect_reversed(&outside, &payments, &["tip-1"], about);
 
     outside.send(&payments, REFUND, json!({"id": "tip-1"}));
-    outside.send(&payments, "tip.requested", tip_requested("tip-1", "pm_ok"));
+    outside.send(&payments, REQUESTED, tip_requested("tip-1", "pm_ok"));
     for webhook in outside.provider.take_webhooks().iter().rev() {
         outside.provider.send_webhook(webhook, payments.address());
     }
@@ -454,6 +617,8 @@ fn a_refund_survives_a_kill_and_reverses_the_original_entries() {
     expect_refunded(&outside, &payments, "tip-1", about);
     expect_reversed(&outside, &payments, &["tip-1"], about);
     expect_balance(&payments, read, -400, "after a payout and a refund");
+    let payout = put_payout(&payments, "out-2", "alice", 1).about("from a negative balance");
+    payout.send().expect_error(422, "amount");
     outside.expect_dead_letters(&payments, &[]);
 }
 
@@ -461,7 +626,11 @@ fn a_refund_survives_a_kill_and_reverses_the_original_entries() {
 fn a_webhook_completes_a_refund() {
     let (outside, database) = (Outside::start(), Database::create());
     let launch = outside.payments(&database).env("PAYMENTS_RETRY_MS", NEVER);
-    let payments = launch.env("PROVIDER_TIMEOUT_MS", NEVER).start();
+    let proxy = postgres::Proxy::start(&database.url());
+    let payments = launch
+        .env("PROVIDER_TIMEOUT_MS", NEVER)
+        .env("DATABASE_URL", proxy.url())
+        .start();
     pay(&outside, &payments, "tip-1");
     outside.provider.always(Fault::Processing);
     outside.publish(&payments, REFUND, r#"{"id": "tip-1"}"#);
@@ -476,6 +645,32 @@ fn a_webhook_completes_a_refund() {
         "tip-1",
         "after the webhook refund.succeeded",
     );
+
+    let provider = &outside.provider;
+    provider.calm();
+    let prepare = |id: &str| {
+        payments.checkpoint();
+        pay(&outside, &payments, id);
+        provider.fail_once(Operation::Refund, id, Fault::Processing);
+        outside.publish(&payments, REFUND, &json!({"id": id}).to_string());
+        expect_refund_call(&outside, &payments, id);
+        provider.settle(id);
+        provider.transactions(Kind::Refund, id)[0].webhook()
+    };
+    let request = prepare("raced").request(&payments);
+    race(block_writes(&database, "ledger."), vec![request; 2]);
+    expect_reversed(
+        &outside,
+        &payments,
+        &["raced"],
+        "after two webhooks at once",
+    );
+    sweep(&proxy, |round| {
+        let id = round.name("swept");
+        let about = round.send_webhook(&payments, &prepare(&id));
+        expect_refunded(&outside, &payments, &id, &about);
+        expect_reversed(&outside, &payments, &[&id], &about);
+    });
 }
 
 #[test]
@@ -504,7 +699,7 @@ fn a_tip_for_a_deleted_article_is_refunded() {
             .map(drop)
     });
 
-    delete_article(&site, &site.slug);
+    site.delete_article(&site.slug);
     outside.provider.settle(&returned);
     let about = "after the article was deleted during the charge";
     outside.expect_payment(&payments, &returned, "refunded", about);
@@ -529,7 +724,7 @@ fn the_balance_is_unavailable_without_the_payments_service() {
         .about("without a token")
         .send()
         .expect_status(401);
-    let expect_503 = |about| {
+    let expect_503 = |about: &str| {
         let request = request.clone().by(&site.alice).about(about);
         request.send().expect_error(503, "payments");
     };
@@ -541,13 +736,36 @@ fn the_balance_is_unavailable_without_the_payments_service() {
         .env("PAYMENTS_TIMEOUT_MS", "100")
         .env("SERVICE_TOKEN", SERVICE_TOKEN);
     site.api.restart_with(launch);
-    expect_503("while the payments service responds with 401");
-    payments.always(Reply::Hold);
-    expect_503("while the payments service doesn't respond");
+    let account = |balance: i64| json!({"account": {"id": "alice", "balance": balance}});
+    // This comes first, because a circuit breaker may stay open after the failures.
+    for expected in [-400, 5_000_000_000] {
+        payments.always(Reply::json(200, account(expected)));
+        let response = send_until_available(&request.clone().by(&site.alice));
+        response
+            .expect_status(200)
+            .expect_json("/balance", expected);
+    }
+    for (reply, behavior) in [
+        (Reply::status(401), "responds with 401"),
+        (Reply::Hold, "doesn't respond"),
+        (Reply::StallBody, "never sends the body"),
+        (Reply::status(404), "responds with 404"),
+        (Reply::status(302), "responds with 302"),
+        (Reply::json(500, account(0)), "responds with 500"),
+        (Reply::json(200, json!({})), "responds without a balance"),
+        (
+            Reply::Respond(200, "<h1>Maintenance</h1>".into()),
+            "responds with HTML",
+        ),
+        (Reply::Close, "closes the connection"),
+    ] {
+        payments.always(reply);
+        expect_503(&format!("while the payments service {behavior}"));
+    }
 }
 
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    tips::serve(serve::Layout::PrimaryOnly);
+    serve_with_broker(Layout::PrimaryOnly);
 }

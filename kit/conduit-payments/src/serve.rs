@@ -4,13 +4,16 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use std::{env, thread};
 
+use amqpbed::{Broker, Event, Step};
 use blackbox::{Database, Launch};
 use conduit_system::{Supervised, print_as, printing};
 use testbed::balancer::Balancer;
 use testbed::fake::Fake;
 
-use crate::payments::{SERVICE_TOKEN, default_payments};
+use crate::payments_api::SERVICE_TOKEN;
+use crate::processes::default_payments;
 use crate::provider::{Provider, Status};
+use crate::standby::Standby;
 
 /// How long the provider leaves a transaction `processing`.
 const PROCESSING_TIME: Duration = Duration::from_secs(5);
@@ -62,7 +65,7 @@ pub fn serve(layout: Layout, variables: &[(&str, String)]) {
     );
     let payments_address = payments.entrance.address();
     let payments_url = format!("http://{payments_address}");
-    let standby_url = (layout == Layout::WithStandby).then(|| standby_url(&database));
+    let standby_url = (layout == Layout::WithStandby).then(|| database.url_via(Standby::address()));
     let api = |name, offset| {
         let mut launch = conduit_system::replica(&database, name)
             .env("ROLE", "api")
@@ -131,10 +134,28 @@ pub fn serve(layout: Layout, variables: &[(&str, String)]) {
     }
 }
 
-fn standby_url(database: &Database) -> String {
-    let url = setting("BACKLINGS_POSTGRES_REPLICA_URL");
-    let server = url.rsplit_once('/').map_or(&*url, |(server, _)| server);
-    format!("{server}/{}", database.name())
+/// Runs the system with a broker for `backlings serve`, and prints every event.
+pub fn serve_with_broker(layout: Layout) {
+    let broker = Broker::start();
+    let variables = [
+        ("AMQP_URL", broker.url().to_string()),
+        ("AMQP_PREFIX", broker.prefix().to_string()),
+    ];
+    thread::spawn(move || {
+        for index in 0.. {
+            let next = |events: &[Event]| events.get(index).cloned();
+            let event = loop {
+                if let Some(event) = broker.wait_for(Duration::from_secs(60), next) {
+                    break event;
+                }
+            };
+            if matches!(event.step, Step::Publish | Step::Reject) {
+                let text = format!("{}: {}", event.describe(), event.message.text());
+                print_as("broker", &text);
+            }
+        }
+    });
+    serve(layout, &variables);
 }
 
 fn setting(name: &str) -> String {

@@ -1,15 +1,12 @@
 //! The payments service alone, with its database and the provider.
 
-use std::time::Duration;
-
 use blackbox::{Database, Launch, Response, Service};
 use testbed::audit::Timeline;
+use testbed::postgres;
 
-use crate::payments::{eventually, get_payment, payment_fields, payment_status, put_payment};
-use crate::provider::{Attempt, Kind, Provider};
-
-/// How long to watch for something that must not happen. This is several polling intervals.
-pub const QUIET: Duration = Duration::from_millis(100);
+use crate::payments_api::{get_payment, payment_fields, payment_status, put_payment};
+use crate::provider::{Attempt, Kind, Provider, Webhook};
+use crate::timing::eventually;
 
 pub struct Harness {
     pub service: Service,
@@ -23,6 +20,22 @@ impl Harness {
     pub fn start(configure: impl FnOnce(&Database, &Provider) -> Launch) -> Self {
         let (database, provider) = (Database::create(), Provider::start());
         let launch = configure(&database, &provider);
+        Self::launch(launch, database, provider)
+    }
+
+    /// Also returns the proxy that the service's statements go through.
+    #[track_caller]
+    pub fn start_proxied(
+        configure: impl FnOnce(&Database, &Provider) -> Launch,
+    ) -> (postgres::Proxy, Self) {
+        let (database, provider) = (Database::create(), Provider::start());
+        let proxy = postgres::Proxy::start(&database.url());
+        let launch = configure(&database, &provider).env("DATABASE_URL", proxy.url());
+        (proxy, Self::launch(launch, database, provider))
+    }
+
+    #[track_caller]
+    pub fn launch(launch: Launch, database: Database, provider: Provider) -> Self {
         Self {
             service: launch.clone().start(),
             provider,
@@ -51,6 +64,23 @@ impl Harness {
         let attempt = self.provider.wait_for_attempt(|it| it.reference == id);
         let message = "expected POST /v1/charges with the payment's ID as `reference`";
         attempt.unwrap_or_else(|| self.fail(id, message))
+    }
+
+    /// Records a payment of 1000, and waits for its charge, which stays `processing`.
+    #[track_caller]
+    pub fn prepare(&self, id: &str, payee: &str) {
+        self.pay(id, payee, 1000, "pm_processing");
+        self.expect_call(id);
+    }
+
+    /// Settles a payment's charge at the provider, and returns the webhook that reports it.
+    #[track_caller]
+    pub fn settle(&self, id: &str) -> Webhook {
+        self.provider.settle(id);
+        match self.provider.transactions(Kind::Charge, id).first() {
+            Some(charge) => charge.webhook(),
+            None => self.fail(id, "expected a valid request for a charge"),
+        }
     }
 
     /// Waits until a payment is no longer pending, and checks its status and its charges.

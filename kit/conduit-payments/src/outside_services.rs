@@ -1,80 +1,21 @@
-//! What the tests of tips start, and the checks that they share.
+//! The broker, the provider and the notifier around Conduit, and checks of what they have seen.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::thread;
-use std::time::Duration;
 
 use amqpbed::{Broker, Event, Message, Step};
-use blackbox::{Database, Launch, Request, Service, Signal, Value, json};
-use conduit_api::{User, create_article, register};
+use blackbox::{Database, Launch, PATIENCE, Request, Service, Signal, Value, json, poll};
 use testbed::audit::Timeline;
 use testbed::fake::Fake;
 use testbed::hold::Hold;
 
-use crate::payments::{PATIENCE, eventually, impatient_payments, payment_status};
+use crate::events::{DEAD_LETTERS, EXCHANGE, add_messages, is_step};
+use crate::payments_api::payment_status;
+use crate::processes::{impatient_payments, with_broker};
 use crate::provider::{Kind, Provider};
-use crate::tips::{self, DEAD_LETTERS, EXCHANGE, get_tip, new_tip, with_broker};
-
-/// How long to watch for something that must not happen. This is several polling intervals.
-pub const QUIET: Duration = Duration::from_millis(60);
-
-/// A duration in milliseconds that doesn't end during a test.
-pub const NEVER: &str = "600000";
-
-/// Conduit's API with an article by Alice. Bob sends the tips.
-pub struct Site {
-    pub api: Service,
-    pub database: Database,
-    pub alice: User,
-    pub bob: User,
-    pub slug: String,
-    keys: Cell<usize>,
-}
-
-impl Site {
-    #[track_caller]
-    pub fn start() -> Self {
-        Self::start_with(|launch, _| launch)
-    }
-
-    #[track_caller]
-    pub fn start_with(configure: impl FnOnce(Launch, &Database) -> Launch) -> Self {
-        let database = Database::create();
-        let api = configure(conduit_system::replica(&database, "API"), &database).start();
-        let [alice, bob] = ["alice", "bob"].map(|name| register(&api, name));
-        let slug = create_article(&api, &alice, "Hello", &[]);
-        Self {
-            api,
-            database,
-            alice,
-            bob,
-            slug,
-            keys: Cell::new(0),
-        }
-    }
-
-    /// Tips Alice's article 500 cents, and returns the tip's ID.
-    #[track_caller]
-    pub fn tip(&self, method: &str) -> String {
-        self.tip_as(&self.bob, &self.slug, method)
-    }
-
-    #[track_caller]
-    pub fn tip_as(&self, reader: &User, slug: &str, method: &str) -> String {
-        let key = format!("key-{}", self.keys.replace(self.keys.get() + 1));
-        let request = new_tip(&self.api, reader, slug, &key, 500, method);
-        let response = request.about("with a valid tip").send().expect_status(202);
-        response.string("/tip/id");
-        response.capture("/tip/id", "TIP")
-    }
-
-    /// Returns the status of one of Bob's tips.
-    #[track_caller]
-    pub fn status(&self, id: &str) -> String {
-        let response = get_tip(&self.api, &self.bob, id).send().expect_status(200);
-        response.string("/tip/status").into()
-    }
-}
+use crate::statement_sweep::Round;
+use crate::timing::eventually;
+use crate::tipping_site::Site;
 
 /// The broker and the outside services, and the history of what they have seen.
 pub struct Outside {
@@ -264,15 +205,53 @@ impl Outside {
         }
     }
 
-    /// Sends `request`, and kills `service` when the commit that `hold` waits for has happened.
+    /// Sends `request`, and kills `service` when the commit that `hold` waits for has happened. If
+    /// there is no such commit, kills it after the request.
     pub fn kill_at_commit(&self, service: &Service, hold: Hold, request: Request) {
         thread::scope(|scope| {
             let client = scope.spawn(|| request.attempt());
-            eventually(|| (hold.wait(QUIET) || client.is_finished()).then_some(()));
-            self.fault(service, "kills the process right after its first commit");
+            poll(PATIENCE, || {
+                (hold.is_reached() || client.is_finished()).then_some(())
+            });
+            let moment = if hold.is_reached() {
+                "right after its first commit"
+            } else {
+                "without having seen it commit"
+            };
+            self.fault(service, &format!("kills the process {moment}"));
             service.signal(Signal::Kill);
             hold.cut();
         });
+    }
+
+    /// Publishes an event about `id`, and waits until the round has paused a statement. Returns
+    /// `None` if the event is handled first.
+    #[track_caller]
+    pub fn hold_while_handling(
+        &self,
+        consumer: &Service,
+        round: &Round,
+        routing_key: &str,
+        id: &str,
+    ) -> Option<Hold> {
+        let hold = round.hold();
+        self.publish(consumer, routing_key, &json!({"id": id}).to_string());
+        poll(PATIENCE, || {
+            (hold.is_reached() || self.handled(routing_key, id) > 0).then_some(())
+        });
+        hold.is_reached().then(|| {
+            consumer.note("The test delayed one of the consumer's statements.");
+            hold
+        })
+    }
+
+    /// Returns how many messages about `id` have been acknowledged or rejected.
+    pub fn handled(&self, routing_key: &str, id: &str) -> usize {
+        let is_verdict = |it: &&Event| {
+            (is_step(it, Step::Ack, routing_key) || is_step(it, Step::Reject, routing_key))
+                && it.message.json()["id"] == id
+        };
+        self.broker.events().iter().filter(is_verdict).count()
     }
 
     /// Records what the test does to the system, as in "restarts the broker".
@@ -285,13 +264,8 @@ impl Outside {
     #[track_caller]
     pub fn fail(&self, process: &Service, id: &str, message: &str) -> ! {
         let operation = format!("the tip {id}");
-        tips::add_messages(&self.broker, &self.timeline, &operation, id);
+        add_messages(&self.broker, &self.timeline, &operation, id);
         self.provider.add_to(&self.timeline, &operation, id);
         self.timeline.fail(process, &operation, message)
     }
-}
-
-/// Returns the body of a `tip.requested` event, for 500 cents from Bob to Alice.
-pub fn tip_requested(id: &str, method: &str) -> Value {
-    json!({"id": id, "payer": "bob", "payee": "alice", "amount": 500, "paymentMethod": method})
 }

@@ -1,0 +1,71 @@
+//! Builds, signs and sends webhooks.
+
+use std::io::{BufRead, BufReader, Write};
+use std::net::{SocketAddr, TcpStream};
+
+use blackbox::{PATIENCE, Request, Service, Value};
+use hmac::{Hmac, KeyInit, Mac};
+use sha2::Sha256;
+
+pub const WEBHOOK_SECRET: &str = "whsec_local_development";
+
+const WEBHOOK_PATH: &str = "/webhooks/provider";
+
+/// An event that the provider reports.
+#[derive(Clone, Debug)]
+pub struct Webhook {
+    pub reference: String,
+    /// For example, `charge.succeeded`.
+    pub event: String,
+    pub body: String,
+}
+
+impl Webhook {
+    pub fn new(id: &str, event: &str, data: &Value) -> Self {
+        Self {
+            reference: data["reference"].as_str().unwrap_or_default().into(),
+            event: event.into(),
+            // Parsing and printing this doesn't reproduce the bytes that were signed.
+            body: format!(r#"{{"id": "{id}",  "type": "{event}", "data": {data}, "note": "é"}}"#),
+        }
+    }
+
+    pub fn signature(&self, secret: &str) -> String {
+        let mut mac =
+            Hmac::<Sha256>::new_from_slice(secret.as_bytes()).expect("HMAC accepts any key");
+        mac.update(self.body.as_bytes());
+        let digest = mac.finalize().into_bytes();
+        digest.iter().map(|byte| format!("{byte:02x}")).collect()
+    }
+
+    pub fn unsigned<'a>(&self, service: &'a Service) -> Request<'a> {
+        let request = service.post(WEBHOOK_PATH);
+        request.body("application/json", self.body.clone())
+    }
+
+    pub fn request<'a>(&self, service: &'a Service) -> Request<'a> {
+        self.unsigned(service)
+            .header("Provider-Signature", &self.signature(WEBHOOK_SECRET))
+            .about(&format!("with {}", self.event))
+    }
+
+    /// Returns the status of the response, if there is one.
+    pub(super) fn post(&self, address: SocketAddr) -> Option<u16> {
+        let mut stream = TcpStream::connect_timeout(&address, PATIENCE).ok()?;
+        stream.set_read_timeout(Some(PATIENCE)).ok()?;
+        let request = format!(
+            "POST {WEBHOOK_PATH} HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\
+             Content-Type: application/json\r\nContent-Length: {}\r\n\
+             Provider-Signature: {}\r\n\r\n{}",
+            self.body.len(),
+            self.signature(WEBHOOK_SECRET),
+            self.body
+        );
+        stream.write_all(request.as_bytes()).ok()?;
+        let mut lines = BufReader::new(stream).lines().map_while(Result::ok);
+        let status = lines.next()?.split(' ').nth(1)?.parse().ok();
+        // Some servers log an error if the client leaves before it has read the headers.
+        lines.find(String::is_empty);
+        status
+    }
+}
