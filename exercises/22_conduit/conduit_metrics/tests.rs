@@ -422,8 +422,8 @@ fn the_error_alert_fires_during_an_outage() {
     ] {
         scenario.expect_firing(ERROR_ALERT, 5..8);
     }
-    // The ratio over the last 2 minutes takes more than a minute to exceed 5%.
-    traffic("6% of the requests get 503", [[94, 0, 6]; 2]).expect_firing(ERROR_ALERT, 6..8);
+    // This ratio only exceeds 5% once the errors fill the whole 2-minute window.
+    traffic("6% of the requests get 503", [[94, 0, 6]; 2]).expect_firing(ERROR_ALERT, 7..8);
 }
 
 #[test]
