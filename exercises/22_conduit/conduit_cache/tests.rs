@@ -4,9 +4,10 @@ mod site;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Launch, json, poll};
+use blackbox::{Launch, Request, json, poll};
 use conduit_api::{
-    Authenticate, ExpectError, User, create_article, create_comment, register, user_update,
+    Authenticate, ExpectError, User, article_fields, create_article, create_comment, new_article,
+    register, user_update,
 };
 use conduit_system::races::Races;
 use conduit_system::routes::{Samples, Write};
@@ -230,10 +231,20 @@ fn a_read_during_a_slow_write_does_not_leave_a_stale_entry() {
 }
 
 #[test]
-fn a_write_that_overlaps_a_change_of_title_is_visible_under_the_new_slug() {
+fn a_write_is_visible_under_a_slug_that_appears_while_it_runs() {
     let races = Races::in_one_process();
     let service = races.services().0;
     let samples = Samples::new(service);
+    let publish_and_cache = |request: Request<'_>, status| {
+        let slug = request
+            .send()
+            .expect_status(status)
+            .capture("/article/slug", "NEW_SLUG");
+        for _ in 0..2 {
+            service.get(&article_path(&slug)).send().expect_status(200);
+        }
+        slug
+    };
     for write in Write::TO_AN_ARTICLE
         .into_iter()
         .filter(|write| *write != Write::Delete)
@@ -242,26 +253,32 @@ fn a_write_that_overlaps_a_change_of_title_is_visible_under_the_new_slug() {
             let slug = samples.article();
             let case = samples.write_to(write, &slug);
             let rename = edit(service, &samples.author, &slug, json!({"title": "Renamed"}));
-            let (response, renamed) = races.overtake(pause, case.request, || {
-                let slug = rename
-                    .send()
-                    .expect_status(200)
-                    .capture("/article/slug", "NEW_SLUG");
-                for _ in 0..2 {
-                    service.get(&article_path(&slug)).send().expect_status(200);
-                }
-                slug
-            });
+            let (response, renamed) =
+                races.overtake(pause, case.request, || publish_and_cache(rename, 200));
             let Some(slug) = renamed else { break };
             if response.status() != 404 {
                 response.expect_status(case.status);
-                expect_fresh(
-                    service,
-                    &slug,
-                    &format!("after {} overlapped a change of title", write.name()),
-                );
+                let about = format!("after {} overlapped a change of title", write.name());
+                expect_fresh(service, &slug, &about);
             }
         }
+    }
+    for pause in races.pauses() {
+        let update = user_update(
+            service,
+            &samples.author,
+            json!({"bio": format!("Round {pause}")}),
+        );
+        let publish = new_article(service, &samples.author, article_fields("New", &[]));
+        let (response, published) =
+            races.overtake(pause, update, || publish_and_cache(publish, 201));
+        response.expect_status(200);
+        let Some(slug) = published else { break };
+        expect_fresh(
+            service,
+            &slug,
+            "after a profile update overlapped its publication",
+        );
     }
 }
 

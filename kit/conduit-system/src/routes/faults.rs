@@ -17,6 +17,10 @@ pub fn lose_each_statement(samples: &Samples<'_>, proxy: &Proxy) {
         let usual = case.send("without a fault");
         proxy.sweep(|round| {
             service.checkpoint();
+            service.note(
+                "Earlier, `author` published an article with the tag `sql` and commented on it, \
+                 and `reader` favorited it and followed `author`.",
+            );
             let (response, lost) = round.run(|| case.request.clone().send());
             if expect_status_despite(service, lost.as_deref(), &response, case.status)
                 && lost.is_some()
@@ -32,7 +36,6 @@ pub fn lose_each_statement(samples: &Samples<'_>, proxy: &Proxy) {
     for write in Write::all() {
         let mut unapplied = None;
         proxy.sweep(|round| {
-            service.checkpoint();
             let trial = unapplied
                 .take()
                 .unwrap_or_else(|| Trial::prepare(samples, write));
@@ -73,7 +76,6 @@ pub fn lose_commit_response(
 /// Loses the response to the commit of each write, which must not be applied twice.
 pub fn lose_each_commit_response(samples: &Samples<'_>, proxy: &Proxy) {
     for write in Write::all() {
-        samples.target.checkpoint();
         let trial = Trial::prepare(samples, write);
         let Case {
             request, status, ..
@@ -94,6 +96,8 @@ struct Trial<'a> {
 
 impl<'a> Trial<'a> {
     fn prepare(samples: &Samples<'a>, write: Write) -> Self {
+        samples.target.checkpoint();
+        samples.target.note("Earlier, `reader` followed `author`.");
         let mut case = samples.write(write);
         let (read, after) = case.effect.take().expect("a write has an effect");
         let before = read.clone().send().json().clone();
