@@ -2,8 +2,9 @@ use std::time::SystemTime;
 
 use blackbox::{Launch, Response, Service, Value, json};
 use conduit_api::{
-    Authenticate, ExpectError, User, article_fields, create_article, expect_current_time,
-    expect_tags, new_article, next_millisecond, register, timestamp, user_update, with, without,
+    Authenticate, ExpectError, User, article_fields, create_article, earlier_tags,
+    expect_current_time, expect_new_tags, expect_tags, new_article, next_millisecond, register,
+    timestamp, user_update, with, without,
 };
 
 fn read(service: &Service, slug: &str) -> Response {
@@ -17,34 +18,6 @@ fn read(service: &Service, slug: &str) -> Response {
 fn expect_all_tags(service: &Service, about: &str, expected: &[&str]) {
     let response = service.get("/api/tags").about(about).send();
     expect_tags(&response.expect_status(200), "/tags", expected);
-}
-
-/// Returns the tags that earlier tests have left on a shared service.
-#[track_caller]
-fn earlier_tags(service: &Service) -> Vec<Value> {
-    service
-        .get("/api/tags")
-        .send()
-        .expect_status(200)
-        .array("/tags")
-        .to_vec()
-}
-
-/// Checks that `GET /api/tags` lists exactly these tags besides the earlier ones.
-#[track_caller]
-fn expect_new_tags(service: &Service, earlier: &[Value], about: &str, expected: &[&str]) {
-    let response = service
-        .get("/api/tags")
-        .about(about)
-        .send()
-        .expect_status(200);
-    let tags = response.array("/tags");
-    let has_all = expected.iter().all(|tag| tags.contains(&json!(tag)));
-    let message = format!("expected the new tags to be {expected:?}, once each and in any order");
-    response.expect(
-        has_all && tags.len() == earlier.len() + expected.len(),
-        &message,
-    );
 }
 
 /// Publishes an article, checks that its slug is well formed and leads to it, and returns the slug.
@@ -282,9 +255,9 @@ fn every_invalid_field_is_reported() {
 
 #[test]
 fn each_article_has_its_own_tags() {
-    let service = Service::start();
+    let service = Service::shared();
     let (alice, bob) = (register(&service, "alice"), register(&service, "bob"));
-    expect_all_tags(&service, "before the first article", &[]);
+    let earlier = earlier_tags(&service);
     let lists: [&[&str]; 5] = [
         &["sql", "go"],
         &["007", "7", "a|b;c", "\"a\nb\"", "é", "É"],
@@ -315,8 +288,9 @@ fn each_article_has_its_own_tags() {
         .send()
         .expect_status(201)
         .expect_json("/article/tagList", json!([]));
-    expect_all_tags(
+    expect_new_tags(
         &service,
+        &earlier,
         "after several articles",
         &[
             "sql",
@@ -418,8 +392,7 @@ fn slugs_are_unique_even_if_titles_are_not() {
 
 #[test]
 fn a_suffix_never_collides_with_a_title_that_ends_in_a_number() {
-    // A suffix may be an article's ID, which is only small in a new database.
-    let service = Service::start();
+    let service = Service::shared();
     let users = [register(&service, "alice")];
     for (title, number) in [("Day", 4), ("Step", 3), ("Act", 2), ("Round", 1)] {
         let numbered = format!("{title} {number}");
@@ -517,6 +490,13 @@ fn the_author_is_the_current_public_profile_of_the_sender() {
 fn articles_and_tags_survive_a_restart() {
     let service = Service::start();
     let alice = register(&service, "alice");
+    expect_all_tags(&service, "before the first article", &[]);
+    // A suffix may be an article's ID, which is only this small in a new database.
+    expect_unique_slugs(
+        &service,
+        &[register(&service, "bob")],
+        &["Day 3", "Day", "Day"],
+    );
     let slug = create_article(&service, &alice, "Hello", &["sql", "go"]);
     let before = read(&service, &slug);
     service.restart();

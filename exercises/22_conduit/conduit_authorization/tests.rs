@@ -2,9 +2,9 @@ use std::time::SystemTime;
 
 use blackbox::{Launch, Request, Response, Service, Value, json};
 use conduit_api::{
-    Authenticate, ExpectError, User, create_article, create_comment, expect_current_time,
-    expect_tags, next_millisecond, register, register_with, timestamp, unique_user, user_update,
-    with,
+    Authenticate, ExpectError, User, create_article, create_comment, earlier_tags,
+    expect_current_time, expect_new_tags, expect_tags, next_millisecond, register, register_with,
+    timestamp, unique_user, user_update, with,
 };
 
 /// Adds Alice, Bob and an article by Alice, and returns the article's slug too.
@@ -155,7 +155,7 @@ fn an_edit_cannot_set_the_other_fields() {
 fn an_edit_of_only_the_tags_sets_updated_at() {
     let (service, alice, _, slug) = set_up(Service::shared());
     next_millisecond();
-    let edited = edit(&service, &slug, json!({"tagList": ["go"]}))
+    let edited = edit(&service, &slug, json!({"tagList": [service.unique("go")]}))
         .by(&alice)
         .about("with only tagList")
         .send()
@@ -173,7 +173,9 @@ fn an_edit_of_only_the_tags_sets_updated_at() {
 
 #[test]
 fn an_edit_replaces_the_tags() {
-    let (service, alice, bob, slug) = set_up(Service::start());
+    let (service, alice, bob, _) = set_up(Service::shared());
+    let earlier = earlier_tags(&service);
+    let slug = create_article(&service, &alice, "Tagged", &["sql", "replaced"]);
     create_article(&service, &bob, &service.unique("Other"), &["sql"]);
     let replace = |tags: Value, own: &[&str], all: &[&str]| {
         let about = format!("with tagList {tags}");
@@ -187,7 +189,7 @@ fn an_edit_replaces_the_tags() {
             "/article/tagList",
             own,
         );
-        expect_tags(&read(&service, "/api/tags", "after an edit"), "/tags", all);
+        expect_new_tags(&service, &earlier, "after an edit", all);
     };
     replace(json!(["go", "sql", "go"]), &["go", "sql"], &["go", "sql"]);
     replace(
@@ -404,44 +406,45 @@ fn slugs_stay_unique_after_a_deletion() {
     }
 }
 
-#[test]
-fn deleting_an_article_deletes_its_comments_and_unused_tags() {
-    let (service, alice, bob, kept) = set_up(Service::start());
-    create_comment(&service, &bob, &kept, "Stays");
-    let slug = create_article(&service, &alice, "Draft", &["sql", "draft"]);
-    create_comment(&service, &bob, &slug, "Goes");
-    // A setting that was only made during the migration is lost in a restart.
-    service.restart();
+/// Deletes a new article, and checks that its comments and its unused tags go with it.
+fn expect_cascading_delete(service: &Service, alice: &User, bob: &User) {
+    let kept = create_article(service, alice, "Kept", &["sql"]);
+    let earlier = earlier_tags(service);
+    create_comment(service, bob, &kept, "Stays");
+    let slug = create_article(service, alice, "Draft", &["sql", "draft"]);
+    create_comment(service, bob, &slug, "Goes");
     service
         .delete(&url(&slug))
-        .by(&alice)
+        .by(alice)
         .send()
         .expect_status(204);
     for request in [
         service.get(&url(&slug)),
         service.get(&comments_url(&slug)),
-        service.delete(&url(&slug)).by(&alice),
+        service.delete(&url(&slug)).by(alice),
     ] {
         request
             .about("after the article was deleted")
             .send()
             .expect_error(404, "article");
     }
-    expect_tags(
-        &read(&service, "/api/tags", "after a deletion"),
-        "/tags",
-        &["sql", "databases"],
-    );
+    expect_new_tags(service, &earlier, "after a deletion", &[]);
     let about = "for a new article with a deleted article's title";
-    let slug = create_article(&service, &alice, "Draft", &[]);
-    expect_tags(&read(&service, &url(&slug), about), "/article/tagList", &[]);
-    expect_comments(&service, &slug, about, &[]);
+    let slug = create_article(service, alice, "Draft", &[]);
+    expect_tags(&read(service, &url(&slug), about), "/article/tagList", &[]);
+    expect_comments(service, &slug, about, &[]);
     expect_comments(
-        &service,
+        service,
         &kept,
         "after another article was deleted",
         &["Stays"],
     );
+}
+
+#[test]
+fn deleting_an_article_deletes_its_comments_and_unused_tags() {
+    let (service, alice, bob, _) = set_up(Service::shared());
+    expect_cascading_delete(&service, &alice, &bob);
 }
 
 #[test]
@@ -674,4 +677,6 @@ fn edits_comments_and_deletions_survive_a_restart() {
     create_comment(&service, &bob, &slug, "Three");
     let comments = expect_comments(&service, &slug, "after a restart", &["Two", "Three"]);
     expect_current_time(&comments, "/comments/0/createdAt", before);
+    // A setting that was only made during the migration is lost in a restart.
+    expect_cascading_delete(&service, &alice, &bob);
 }

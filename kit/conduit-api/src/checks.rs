@@ -1,6 +1,6 @@
 //! Checks on responses.
 
-use blackbox::{Response, Value, json};
+use blackbox::{Response, Service, Value, json};
 
 /// Checks a response of the form `{"errors":{"KEY":["message"]}}`. Any message is accepted.
 pub trait ExpectError {
@@ -49,4 +49,31 @@ pub fn expect_tags(response: &Response, pointer: &str, expected: &[&str]) {
     let has_all = expected.iter().all(|tag| tags.contains(&json!(tag)));
     let message = format!("expected the tags {expected:?}, once each and in any order");
     response.expect(has_all && tags.len() == expected.len(), &message);
+}
+
+/// Returns the tags that earlier tests have left on a shared service.
+#[track_caller]
+pub fn earlier_tags(service: &Service) -> Vec<Value> {
+    service
+        .get("/api/tags")
+        .send()
+        .expect_status(200)
+        .array("/tags")
+        .to_vec()
+}
+
+/// Checks that `GET /api/tags` lists exactly these tags besides the earlier ones.
+#[track_caller]
+pub fn expect_new_tags(service: &Service, earlier: &[Value], about: &str, expected: &[&str]) {
+    let response = service
+        .get("/api/tags")
+        .about(about)
+        .send()
+        .expect_status(200);
+    let tags = response.array("/tags");
+    let has_all = expected.iter().all(|tag| tags.contains(&json!(tag)));
+    let is_new = |tag| !earlier.contains(&json!(tag));
+    let new = expected.iter().filter(|&tag| is_new(tag)).count();
+    let message = format!("expected the new tags to be {expected:?}, once each and in any order");
+    response.expect(has_all && tags.len() == earlier.len() + new, &message);
 }

@@ -5,7 +5,7 @@ mod dotenv;
 mod requests;
 mod timestamps;
 
-pub use checks::{ExpectError, expect_tags};
+pub use checks::{ExpectError, earlier_tags, expect_new_tags, expect_tags};
 pub use dotenv::{EnvDefault, dotenv_sets};
 pub use requests::{
     Authenticate, User, article_fields, create_article, create_comment, current_user, email_of,
