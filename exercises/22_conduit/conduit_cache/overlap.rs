@@ -215,11 +215,9 @@ pub fn read_at_every_step(site: &Site, slug: &str, write: Case<'_>, name: &str) 
         let mut holds = [next_statement(), next_command()];
         let writer = InFlight::send(scope, write.request);
         let reader = loop {
-            while !holds
-                .iter()
-                .any(|hold| hold.wait(Duration::from_micros(200)))
-                && !writer.is_done()
-            {}
+            while !holds.iter().any(|hold| hold.wait(Duration::from_millis(1))) && !writer.is_done()
+            {
+            }
             if writer.is_done() {
                 // An invalidation that the write didn't wait for is still being held.
                 if holds[1].is_reached() {
