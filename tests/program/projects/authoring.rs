@@ -54,7 +54,10 @@ fn dev_check_verifies_a_stage_and_learners_get_its_known_mistakes() {
     write(&first.join("README.md"), "# Reworded\n");
     project.succeed(&records);
     write(&first.join("tests.rs"), "#[test]\nfn other() {}\n");
-    project.fail(1, &records);
+    let stale = project.fail(1, &records);
+    assert_has(&stale, "solution");
+    // The earlier stages' tests never ran on the wrong answer.
+    assert!(!stale.contains("typo"), "{stale}");
 }
 
 #[test]

@@ -250,10 +250,14 @@ impl Checker<'_> {
         runs: u32,
         slowdown: &dyn Fn() -> Option<f64>,
     ) -> Option<TargetResult> {
+        let outcome = match &output {
+            RunOutput::Verdicts(verdicts) => verdicts.first()?.failure_summary(),
+            RunOutput::Lints(_) => ExpectedFailure::new("passed", Vec::new()),
+        };
         let mut result = TargetResult {
-            key: target.key.clone(),
+            key: target.key(&outcome).into(),
             compiler: keys.compiler(exercise).into(),
-            outcome: ExpectedFailure::new("passed", Vec::new()),
+            outcome,
             findings: Vec::new(),
             cargo: false,
             runs: 0,
@@ -292,7 +296,6 @@ impl Checker<'_> {
                 finding.what = format!("with the cause {cause}, {}", finding.what);
             }
         }
-        result.outcome = first.failure_summary();
         result.runs = runs;
         let fastest = verdicts.iter().map(|verdict| verdict.run.as_millis()).min();
         result.run_ms = fastest.and_then(|time| u64::try_from(time).ok());

@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 
 use backlings_course::{
-    ContentHash, Course, CourseError, Exercise, ExpectedFailure, ExpectedFailures, File, HouseRule,
-    Record,
+    Course, CourseError, Exercise, ExpectedFailure, ExpectedFailures, File, HouseRule, Record,
 };
 use serde::{Deserialize, Serialize};
 
-use super::cache::fingerprint::Keys;
+use super::cache::fingerprint::{Keys, SharedInputs};
 use super::cache::{fingerprint, record};
 use super::finding::{Finding, Rule};
 
@@ -121,9 +120,24 @@ pub type TargetResults = BTreeMap<TargetKind, TargetResult>;
 pub(super) struct Target {
     pub(super) kind: TargetKind,
     pub(super) files: Vec<File>,
-    pub(super) key: String,
+    key: String,
+    /// For a stage, a key that also covers the earlier stages' tests.
+    regression_key: Option<String>,
     /// Whether to judge the target in this run.
     pub(super) scheduled: bool,
+}
+
+impl Target {
+    /// Returns the hash of the inputs that `outcome` depends on. If one of a stage's own tests fails,
+    /// the earlier stages' tests don't run, so changing them doesn't invalidate that result.
+    pub(super) fn key(&self, outcome: &ExpectedFailure) -> &str {
+        // The name of a regression test starts with that of its stage.
+        let fails_own_test = outcome.tests.iter().any(|test| !test.contains("::"));
+        match &self.regression_key {
+            Some(key) if !fails_own_test && self.kind != TargetKind::Lints => key,
+            _ => &self.key,
+        }
+    }
 }
 
 /// The state of the check for one exercise.
@@ -151,7 +165,7 @@ impl<'a> ExerciseCheck<'a> {
         let results = targets.iter().filter_map(|target| {
             let own = known
                 .get(&target.kind)
-                .filter(|result| result.key == target.key && result.is_reusable());
+                .filter(|result| result.key == target.key(&result.outcome) && result.is_reusable());
             let verified = recorded.and_then(|recorded| record::result(recorded, target));
             let result = match (own.cloned(), verified) {
                 (Some(mut own), Some(verified)) if own.compiler == verified.compiler => {
@@ -195,7 +209,7 @@ impl<'a> ExerciseCheck<'a> {
 fn targets(
     course: &Course,
     exercise: &Exercise,
-    context: ContentHash,
+    context: SharedInputs,
     names: bool,
 ) -> Result<Vec<Target>, CourseError> {
     let solution = course.solution(exercise)?;
@@ -204,8 +218,10 @@ fn targets(
     sources.extend_from_slice(&solution);
     let mut targets = Vec::new();
     let mut add = |kind: TargetKind, files: Vec<File>| {
+        let key = fingerprint::target_key(context.own, &kind, &files);
         targets.push(Target {
-            key: fingerprint::target_key(context, &kind, &files),
+            regression_key: context.with_regressions.map(|all| format!("{key} {all}")),
+            key,
             kind,
             files,
             scheduled: false,

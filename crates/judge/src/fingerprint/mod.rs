@@ -42,6 +42,16 @@ impl<'a> Fingerprints<'a> {
     /// files, the limits and settings, and the crates of the exercise's dependency group. It is the
     /// same on every machine.
     pub fn exercise(&self, exercise: &Exercise) -> Result<ContentHash, CourseError> {
+        let own = self.own_tests(exercise)?;
+        // The previous stage's fingerprint covers all of the regression tests.
+        match self.course.previous_stage(exercise) {
+            Some(previous) => Ok(hash(&format!("{own} {}", self.exercise(previous)?), [])),
+            None => Ok(own),
+        }
+    }
+
+    /// Like [`Fingerprints::exercise`], but leaves out a stage's regression tests.
+    pub fn own_tests(&self, exercise: &Exercise) -> Result<ContentHash, CourseError> {
         let settings = if exercise.is_python() {
             let limits = exercise.limits;
             serde_json::json!([
@@ -85,15 +95,8 @@ impl<'a> Fingerprints<'a> {
         if let Some(settings) = settings.as_array_mut() {
             settings.extend(exercise.servers.iter().map(|server| server.name().into()));
             settings.extend(exercise.previous_version.then(|| "previous_version".into()));
-        }
-        if let (Some(project), Some(settings)) =
-            (self.course.project_of(exercise), settings.as_array_mut())
-        {
-            // The previous stage's fingerprint covers all of the regression tests.
-            let previous = self.course.previous_stage(exercise);
-            let previous = previous.map(|stage| self.exercise(stage)).transpose()?;
-            let previous = previous.map(|hash| hash.to_string());
-            settings.push(serde_json::json!([project.env, previous]));
+            let project = self.course.project_of(exercise);
+            settings.extend(project.map(|project| serde_json::json!(project.env)));
         }
         Ok(settings)
     }

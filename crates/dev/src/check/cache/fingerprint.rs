@@ -62,11 +62,26 @@ impl<'a> Keys<'a> {
         &self,
         course: &Course,
         exercise: &Exercise,
-    ) -> Result<ContentHash, CourseError> {
-        let fingerprint = self.fingerprints.exercise(exercise)?;
+    ) -> Result<SharedInputs, CourseError> {
         let rules = serde_json::json!(course.house_rules());
-        Ok(hash(&format!("{fingerprint} {rules}"), []))
+        let with_rules = |fingerprint| hash(&format!("{fingerprint} {rules}"), []);
+        let own = with_rules(self.fingerprints.own_tests(exercise)?);
+        let all = exercise
+            .is_stage()
+            .then(|| self.fingerprints.exercise(exercise));
+        Ok(SharedInputs {
+            own,
+            with_regressions: all.transpose()?.map(with_rules),
+        })
     }
+}
+
+/// The hash of the inputs that all targets of an exercise share.
+#[derive(Clone, Copy)]
+pub struct SharedInputs {
+    pub(crate) own: ContentHash,
+    /// For a stage, the same with the earlier stages' tests.
+    pub(crate) with_regressions: Option<ContentHash>,
 }
 
 /// Returns the key of a target that consists of these files.

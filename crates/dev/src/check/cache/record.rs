@@ -12,8 +12,9 @@ pub(in crate::check) fn result(record: &Record, target: &Target) -> Option<Targe
     let Verification { compiler, targets } = &record.verification;
     let verified = targets.get(&String::from(target.kind.clone()))?;
     let outcome = target.kind.expected(&record.failures)?;
-    (verified.key == seal(&target.key, &outcome)).then(|| TargetResult {
-        key: target.key.clone(),
+    let key = target.key(&outcome);
+    (verified.key == seal(key, &outcome)).then(|| TargetResult {
+        key: key.into(),
         compiler: compiler.clone(),
         outcome,
         findings: Vec::new(),
