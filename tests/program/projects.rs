@@ -4,6 +4,7 @@ mod authoring;
 mod deep;
 mod fixture;
 mod judging;
+mod limits;
 mod own_code;
 mod servers;
 mod watching;

@@ -18,6 +18,8 @@ pub struct Verdict {
     pub exercise: String,
     /// The language of the version that was judged.
     pub language: Language,
+    /// Whether the exercise is a stage, whose tests run the learner's service.
+    pub is_stage: bool,
     /// The hash of the sources that were judged.
     pub hash: ContentHash,
     /// The overall result.
@@ -143,6 +145,7 @@ impl Verdict {
     pub(super) fn new(exercise: &Exercise, sources: &Sources) -> Self {
         Self {
             language: exercise.language,
+            is_stage: exercise.is_stage(),
             ..Self::empty(&exercise.name, sources.hash)
         }
     }
@@ -152,6 +155,7 @@ impl Verdict {
         Self {
             exercise: exercise.into(),
             language: Language::default(),
+            is_stage: false,
             hash,
             kind: VerdictKind::NoTests {
                 what: String::new(),

@@ -256,7 +256,6 @@ impl WorkerThread {
             verdict,
             sources,
             finished_hints,
-            is_stage: exercise.is_stage(),
         })
     }
 

@@ -1,4 +1,4 @@
-//! Settings for servers that refuse to run as root, or that must clean up before they are killed.
+//! Settings for jobs that are servers, or that start them.
 
 /// How a supervisor starts and stops its jobs. It has no effect on Windows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -8,6 +8,9 @@ pub struct Launch {
     /// Whether the job's first process receives `SIGQUIT`, and a moment to exit, before the job is
     /// killed.
     pub quit_first: bool,
+    /// Whether the job can report the time that it spends starting services, which then counts
+    /// neither against its limits nor in its CPU time. The job needs a temporary directory.
+    pub free_startups: bool,
 }
 
 /// A user ID and a group ID.

@@ -45,6 +45,8 @@ mod pool;
 mod sandbox;
 mod scratch;
 mod spawn;
+#[cfg(unix)]
+mod startups;
 
 #[cfg_attr(unix, path = "unix.rs")]
 #[cfg_attr(windows, path = "windows/mod.rs")]

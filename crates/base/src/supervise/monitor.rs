@@ -45,6 +45,12 @@ pub trait UsageSource {
         None
     }
 
+    /// Returns the part of the job's CPU time that doesn't count against its limit. It is only
+    /// called once the total has reached the limit.
+    fn free_cpu(&self) -> Duration {
+        Duration::ZERO
+    }
+
     /// Returns how many bytes the machine can still allocate without swapping, if that is known.
     fn available_memory(&self) -> Option<u64> {
         None
@@ -101,14 +107,22 @@ impl UsageMonitor {
         }
         let now = Instant::now();
         self.next = Some(now + interval(headroom, now - start));
-        self.check_cpu(now, used.cpu)
+        self.check_cpu(now, used.cpu, job)
     }
 
-    fn check_cpu(&mut self, now: Instant, cpu_used: Duration) -> Option<LimitExceeded> {
+    fn check_cpu(
+        &mut self,
+        now: Instant,
+        cpu_used: Duration,
+        job: &impl UsageSource,
+    ) -> Option<LimitExceeded> {
         let limit = self.cpu?;
         let (since, before) = self.last_progress;
         if cpu_used >= limit {
-            return Some(LimitExceeded::Cpu(cpu_used));
+            let counted = cpu_used.saturating_sub(job.free_cpu());
+            if counted >= limit {
+                return Some(LimitExceeded::Cpu(counted));
+            }
         }
         if cpu_used >= before + limit / IDLE_DIVISOR {
             self.last_progress = (now, cpu_used);
@@ -190,7 +204,9 @@ mod tests {
         let limit = Duration::from_secs(1000);
         let mut monitor = UsageMonitor::new(None, Some(limit));
         let (start, _) = monitor.last_progress;
-        let mut at = |after: Duration, cpu: Duration| monitor.check_cpu(start + after, cpu);
+        let mut at = |after: Duration, cpu: Duration| {
+            monitor.check_cpu(start + after, cpu, &Usage::default())
+        };
         let base = Duration::from_secs(100);
         assert_eq!(at(limit / 2, base), None);
         assert_eq!(at(limit, base + limit / 100), None);

@@ -38,6 +38,7 @@ pub(super) fn run(
     let registration = cancel.on_cancel(move || control.close());
     let mut watch = RunningJob {
         job,
+        start,
         sink,
         outputs: pipes.map(|(stream, pipe)| OutputPipe {
             stream,
@@ -59,7 +60,7 @@ pub(super) fn run(
     drop(registration);
     drop(reaper);
     watched?;
-    Ok(watch.outcome(start))
+    Ok(watch.outcome())
 }
 
 /// The program's stdout or stderr.
@@ -84,6 +85,7 @@ enum Phase {
 /// The state of a running job.
 struct RunningJob<'a> {
     job: &'a Job,
+    start: Instant,
     sink: &'a mut dyn FnMut(Stream, &[u8]),
     outputs: [OutputPipe; 2],
     buffer: Vec<u8>,
@@ -233,9 +235,13 @@ impl RunningJob<'_> {
 
     /// Moves to the next phase if the current one is over.
     fn advance_phase(&mut self, reaper: &mut Reaper) -> Result<(), SuperviseError> {
-        let late = self
-            .deadline
-            .is_some_and(|deadline| deadline <= Instant::now());
+        let is_past = |deadline: Instant| deadline <= Instant::now();
+        if self.phase == Phase::Running && self.deadline.is_some_and(is_past) {
+            self.deadline = self
+                .start
+                .checked_add(self.job.limits.wall + reaper.free_time());
+        }
+        let late = self.deadline.is_some_and(is_past);
         let flooded = self.written > self.job.limits.max_output;
         let all_closed = self.outputs.iter().all(|output| output.pipe.is_none());
         match self.phase {
@@ -262,7 +268,7 @@ impl RunningJob<'_> {
         self.deadline = Instant::now().checked_add(length);
     }
 
-    fn outcome(self, start: Instant) -> Outcome {
+    fn outcome(self) -> Outcome {
         let ended = match self.exit {
             // This takes priority, so that the result doesn't depend on the race between the last
             // write and the exit.
@@ -280,7 +286,7 @@ impl RunningJob<'_> {
             termination: ended,
             stdout,
             stderr,
-            wall: start.elapsed(),
+            wall: self.start.elapsed(),
             cpu: self.processor,
             left_behind: self.left_behind.unwrap_or(0),
         }

@@ -148,6 +148,7 @@ impl Cluster {
                 user: User::instead_of_root(),
                 // An immediate shutdown releases System V shared memory, which `SIGKILL` would leak.
                 quit_first: true,
+                ..Launch::default()
             },
         }
     }

@@ -8,6 +8,7 @@ mod build;
 mod build_dir;
 mod first_build;
 mod previous;
+mod regressions;
 mod serve;
 mod stage_tests;
 
@@ -31,7 +32,8 @@ use super::{
 use build::Build;
 use build_dir::BuildDir;
 use previous::previous_versions;
-use stage_tests::{test_earlier_stages, test_service};
+use regressions::test_earlier_stages;
+use stage_tests::test_service;
 
 /// A project that has been built. Until it is dropped, nobody else can build the project.
 pub struct Service {

@@ -1,15 +1,13 @@
-//! Runs the tests of a stage, and of the stages before it, against a service that has been built.
+//! Runs the tests of a stage against a service that has been built.
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::time::Instant;
 
-use backlings_base::supervise::{Cancel, Cancelled, cores, run_parallel};
+use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::{ContentHash, Course, Exercise};
 
 use super::{Service, project_cache};
 use crate::runner::binary;
-use crate::runner::plan::COMPLETE;
 use crate::{
     BuildError, EnvironmentError, Judge, JudgeError, JudgeStep, Sources, TestBinary, TestFilter,
     TestPlan, Verdict, VerdictKind, compile, deps,
@@ -52,85 +50,8 @@ pub(super) fn test_service(
     test_stage(judge, course, stage, service, verdict, cancel, on)
 }
 
-/// Runs the earlier stages' tests as regression tests, and adds their results to a passing
-/// verdict.
-pub(super) fn test_earlier_stages(
-    judge: &Judge,
-    course: &Course,
-    stage: &Exercise,
-    service: &Service,
-    verdict: &mut Verdict,
-    cancel: &Cancel,
-    on: &mut dyn FnMut(JudgeStep),
-) -> Result<(), Cancelled> {
-    let stages = course.earlier_stages(stage);
-    let (passed, total) = (verdict.passed.len(), stages.len());
-    let mut report = |done| {
-        if done < total {
-            on(JudgeStep::Regressions {
-                passed,
-                done,
-                total,
-            });
-        }
-    };
-    report(0);
-    let started = Instant::now();
-    let judge = judge.with_plan(TestPlan {
-        interactive: judge.plan.interactive,
-        ..COMPLETE.clone()
-    });
-    let endpoints = &verdict.endpoints;
-    let work = |_, earlier: &&Exercise| {
-        let mut result = Verdict::new(earlier, &Sources::from_files(Vec::new()));
-        result.endpoints.clone_from(endpoints);
-        test_stage(
-            &judge,
-            course,
-            earlier,
-            service,
-            &mut result,
-            cancel,
-            &mut |_| {},
-        )
-        .ok()?;
-        Some(result)
-    };
-    let mut results = Vec::new();
-    run_parallel(&stages, cores(), &work, &mut |index, result| {
-        results.push((index, result));
-        report(results.len());
-    });
-    if results.len() < total {
-        return Err(Cancelled);
-    }
-    verdict.run += started.elapsed();
-    results.sort_by_key(|(index, _)| *index);
-    let mut broken = Vec::new();
-    for (index, mut result) in results {
-        qualify(&mut result, stages[index]);
-        if !result.passed() {
-            broken.push(stages[index].name.as_str());
-        }
-        if verdict.passed() {
-            verdict.kind = result.kind;
-            verdict.output = result.output;
-        }
-        verdict.expected.extend(result.expected);
-        verdict.passed.extend(result.passed);
-        verdict.failures.extend(result.failures);
-        verdict.unfinished += result.unfinished;
-    }
-    if !broken.is_empty() && !matches!(verdict.kind, VerdictKind::Environment { .. }) {
-        verdict.notes.push(format!(
-            "This stage's tests pass, but earlier stages must keep passing too. Failing: {}.",
-            broken.join(", ")
-        ));
-    }
-    Ok(())
-}
-
-fn test_stage(
+/// Runs one stage's tests.
+pub(super) fn test_stage(
     judge: &Judge,
     course: &Course,
     stage: &Exercise,
@@ -244,7 +165,7 @@ fn prefix(stage: &Exercise) -> String {
 }
 
 /// Adds the stage's name to the names of its tests.
-fn qualify(verdict: &mut Verdict, stage: &Exercise) {
+pub(super) fn qualify(verdict: &mut Verdict, stage: &Exercise) {
     let culprit = match &mut verdict.kind {
         VerdictKind::TimedOut { test, .. }
         | VerdictKind::Crashed { test, .. }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_base::supervise::{Cancel, Cancelled, Launch};
 use backlings_course::{Course, Exercise, File};
 
 use super::TestRunner;
@@ -45,7 +45,10 @@ pub(crate) fn test(
     let data = binary.built.and_then(|built| built.stage.data.as_deref());
     cancel.with_child(|stop| {
         let tests = TestRunner {
-            supervisor: &untrusted::test_supervisor(judge, data),
+            supervisor: &untrusted::test_supervisor(judge, data).with_launch(Launch {
+                free_startups: exercise.is_stage(),
+                ..Launch::default()
+            }),
             binary: binary.path.into(),
             exercise,
             endpoints: &endpoints,

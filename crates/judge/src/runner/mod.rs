@@ -16,7 +16,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use backlings_base::supervise::{
-    Cancel, Cancelled, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination,
+    Cancel, Cancelled, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination, cores,
 };
 use backlings_course::{Exercise, ExerciseLimits};
 
@@ -31,6 +31,10 @@ use plan::TestPlan;
 pub(super) const MAX_OUTPUT: u64 = 16 << 20;
 /// The largest file that a test may write.
 pub(super) const MAX_FILE_SIZE: u64 = 256 << 20;
+
+/// How many of a stage's tests may run at once. Each one can start several processes of the service,
+/// which would exceed the memory limit on a machine with many cores.
+const MAX_STAGE_THREADS: usize = 4;
 
 /// The environment variable that tells `kit/seeded` which case to run.
 const SEED: &str = "SEEDED_CASE";
@@ -206,7 +210,10 @@ impl TestRunner<'_> {
                     let args: Vec<&str> = args.iter().map(String::as_str).collect();
                     self.start(&args, budget, on)
                 }
-                None if self.plan.first.is_empty() => self.start(&[], budget, on),
+                // A stage's tests share a service, which a second process would have to start too.
+                None if self.plan.first.is_empty() || self.exercise.is_stage() => {
+                    self.start(&[], budget, on)
+                }
                 None => self.start_failed_first(budget, on),
             };
             match listing.join() {
@@ -273,6 +280,14 @@ impl TestRunner<'_> {
             .cloned()
             .collect();
         again.extend(rest);
+        if self.exercise.is_stage() && matches!(abnormal_exit, AbnormalExit::TimedOut(..)) {
+            // The service is slow, and each rerun would have to start it again.
+            results
+                .tests
+                .extend(again.into_iter().map(|name| (name, None)));
+            results.abnormal_exit = Some((abnormal_exit, culprit));
+            return Ok(());
+        }
         // Once the culprit is known, the remaining tests run only for completeness. The learner has
         // waited long enough, so they get a smaller budget.
         let culprit_known = culprit.is_some();
@@ -428,6 +443,10 @@ impl TestRunner<'_> {
         set_env(&mut env, "RUSTC_BOOTSTRAP", "1");
         let backtrace = if self.backtrace { "1" } else { "0" };
         set_env(&mut env, "RUST_BACKTRACE", backtrace);
+        if self.exercise.is_stage() {
+            let threads = cores().min(MAX_STAGE_THREADS);
+            set_env(&mut env, "RUST_TEST_THREADS", threads.to_string());
+        }
         labs::set_urls(&mut env, self.endpoints);
         for (name, value) in self.env {
             set_env(&mut env, name, value);

@@ -175,6 +175,11 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
         }
         VerdictKind::TimedOut { after, time, test } => {
             let (measured, advice) = match time {
+                TimeLimit::Cpu if verdict.is_stage => (
+                    " of CPU time",
+                    "Startup doesn't count, so your service used this time while it was running. \
+                     Look for expensive work in each request, or a background loop that never waits.",
+                ),
                 TimeLimit::Cpu => (
                     " of CPU time",
                     "Look for an infinite loop or an algorithm that is too slow.",

@@ -78,8 +78,6 @@ pub struct Judged {
     pub sources: Sources,
     /// The indices of the hints that are only about finished steps.
     pub finished_hints: Vec<usize>,
-    /// Whether the sources are a project.
-    pub is_stage: bool,
 }
 
 /// An input to the session.
@@ -304,7 +302,7 @@ impl Effect {
     pub fn can_wait(&self) -> bool {
         match self {
             // Passing a stage decides what the next one starts from.
-            Self::Record(_, judged) => !(judged.is_stage && judged.verdict.passed()),
+            Self::Record(_, judged) => !(judged.verdict.is_stage && judged.verdict.passed()),
             Self::SetCurrent(_) | Self::SetPending(_) | Self::ShowHint(..) => true,
             _ => false,
         }

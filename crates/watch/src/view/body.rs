@@ -226,6 +226,10 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
     {
         lines.extend([verdict::stage_passed(passed, style), String::new()]);
         lines.extend(status(session).map(|status| style.strong(Tone::Info, status)));
+        if let Some(failure) = early_failure {
+            lines.push(String::new());
+            lines.extend(verdict::failure(failure, width, style));
+        }
         return lines;
     }
     if let Some(mut status) = status(session) {

@@ -9,6 +9,7 @@ use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
+use std::time::Duration;
 
 use rustix::fs::{OFlags, fcntl_getfl, fcntl_setfl};
 use rustix::process::{Pid, Signal, kill_process, kill_process_group};
@@ -16,6 +17,7 @@ use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 use super::protocol::ReaperMessage;
 use super::{ReaperArgs, protocol};
 use crate::supervise::spawn::start;
+use crate::supervise::startups::{self, Startups};
 use crate::supervise::{Job, Launch, Sandbox, Stream, SuperviseError, scratch};
 
 /// The parent's end of the control socket.
@@ -48,6 +50,7 @@ pub struct Reaper {
     /// The program's PID, which is also its process group ID, while it is known to be running.
     program: Option<Pid>,
     scratch: Option<PathBuf>,
+    startup_log: Option<PathBuf>,
     /// The bytes of a partially received message.
     pending: Vec<u8>,
     /// If set, `drop` neither waits for the reaper nor cleans up after it.
@@ -92,6 +95,8 @@ impl Reaper {
         if let Some(path) = &scratch {
             command.envs(scratch::VARIABLES.map(|name| (name, path)));
         }
+        let startup_log = startups::log(launch, scratch.as_deref());
+        command.envs(startup_log.iter().map(|log| (startups::VARIABLE, log)));
         for (name, value) in &job.env {
             match value {
                 Some(value) => command.env(name, value),
@@ -116,6 +121,7 @@ impl Reaper {
             control,
             program: None,
             scratch,
+            startup_log,
             pending: Vec::new(),
             abandoned: false,
         };
@@ -131,6 +137,11 @@ impl Reaper {
 
     pub fn control(&self) -> &ControlSocket {
         &self.control
+    }
+
+    /// Returns the wall-clock time so far that doesn't count against the job's limit.
+    pub fn free_time(&self) -> Duration {
+        Startups::read(self.startup_log.as_deref()).wall
     }
 
     /// Returns the messages that have arrived. Fails once no more can arrive.

@@ -26,8 +26,8 @@ use std::time::{Duration, Instant};
 use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use rustix::process::{self, Pid, Resource, Rlimit};
 
-use super::monitor::UsageMonitor;
-use super::{Job, Launch, Sandbox, User, scratch};
+use super::monitor::{UsageMonitor, UsageSource as _};
+use super::{Job, Launch, Sandbox, User, scratch, startups};
 use protocol::ReaperMessage;
 use tree::Tree;
 
@@ -100,6 +100,7 @@ impl ReaperArgs {
             number(launch.user.map(|user| user.uid.into())),
             number(launch.user.map(|user| user.gid.into())),
             if launch.quit_first { "quit" } else { "" }.into(),
+            if launch.free_startups { "free" } else { "" }.into(),
             sandbox
                 .map_or("", |it| if it.offline { "offline" } else { "sandboxed" })
                 .into(),
@@ -140,6 +141,7 @@ impl ReaperArgs {
                     _ => None,
                 },
                 quit_first: non_empty(args.next()?).is_some(),
+                free_startups: non_empty(args.next()?).is_some(),
             },
             sandbox: non_empty(args.next()?).map(|mode| {
                 let mut list = || {
@@ -208,7 +210,8 @@ fn start(plan: &ReaperArgs) -> Result<(Tree, UnixStream), ReaperMessage> {
             })?;
     }
     let program = spawn(plan).map_err(failed)?;
-    Ok((Tree::new(program), ended))
+    let startup_log = startups::log(plan.launch, plan.scratch.as_deref());
+    Ok((Tree::new(program, startup_log), ended))
 }
 
 /// Prepares this process to adopt orphans and to survive termination signals.
@@ -349,7 +352,9 @@ fn watch(
     mut usage: UsageMonitor,
     launch: Launch,
 ) -> Vec<ReaperMessage> {
-    let cpu_time = || ReaperMessage::CpuTime(tree::reaped_cpu_time());
+    let cpu_time = |tree: &Tree| {
+        ReaperMessage::CpuTime(tree::reaped_cpu_time().saturating_sub(tree.free_cpu()))
+    };
     let mut exit_sent = false;
     loop {
         let closed = wait(&mut ended, usage.next());
@@ -361,7 +366,7 @@ fn watch(
         if tree.is_empty() {
             return exited
                 .into_iter()
-                .chain([cpu_time(), ReaperMessage::Finished(0)])
+                .chain([cpu_time(&tree), ReaperMessage::Finished(0)])
                 .collect();
         }
         if let Some(message) = exited {
@@ -380,7 +385,7 @@ fn watch(
             } else {
                 0
             };
-            return vec![cpu_time(), ReaperMessage::Finished(left)];
+            return vec![cpu_time(&tree), ReaperMessage::Finished(left)];
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Tracks, reaps and kills a job's process tree from inside the reaper.
 
 use std::mem::MaybeUninit;
+use std::path::PathBuf;
 use std::time::Duration;
 
 use rustix::io::Errno;
@@ -10,6 +11,7 @@ use rustix::process::{self, Pid, Signal, WaitOptions, WaitStatus};
 use super::procfs;
 use crate::supervise::ExitKind;
 use crate::supervise::monitor::{Usage, UsageSource};
+use crate::supervise::startups::Startups;
 
 /// Whether this system can report the resource usage of running processes.
 pub(crate) const MEASURABLE: bool = cfg!(any(target_os = "linux", target_os = "macos"));
@@ -20,15 +22,17 @@ pub struct Tree {
     program: Pid,
     exit: Option<ExitKind>,
     childless: bool,
+    startup_log: Option<PathBuf>,
 }
 
 impl Tree {
     /// Creates the tree rooted at `program`, which must be our child and a session leader.
-    pub fn new(program: Pid) -> Self {
+    pub fn new(program: Pid, startup_log: Option<PathBuf>) -> Self {
         Self {
             program,
             exit: None,
             childless: false,
+            startup_log,
         }
     }
 
@@ -126,6 +130,10 @@ impl Tree {
 }
 
 impl UsageSource for Tree {
+    fn free_cpu(&self) -> Duration {
+        Startups::read(self.startup_log.as_deref()).cpu
+    }
+
     fn usage(&self) -> Usage {
         #[cfg(target_os = "linux")]
         let running = procfs::usage(&procfs::descendants());

@@ -90,7 +90,6 @@ fn judged(verdict: Verdict) -> Arc<Judged> {
         verdict,
         sources: sources("v"),
         finished_hints: Vec::new(),
-        is_stage: false,
     })
 }
 

@@ -1,0 +1,113 @@
+//! Runs the tests of the earlier stages as regression tests.
+
+use std::fs;
+use std::time::Instant;
+
+use backlings_base::supervise::{Cancel, Cancelled, cores, run_parallel};
+use backlings_course::{Course, Exercise};
+
+use super::stage_tests::{qualify, test_stage};
+use super::{Service, project_cache};
+use crate::runner::plan::COMPLETE;
+use crate::{Judge, JudgeStep, Sources, TestPlan, Verdict, VerdictKind};
+
+/// The file in the project's cache that lists the earlier stages that didn't pass last time.
+const FAILED_STAGES: &str = "failed-stages";
+
+/// Runs the earlier stages' tests, and adds their results to a passing verdict.
+pub(super) fn test_earlier_stages(
+    judge: &Judge,
+    course: &Course,
+    stage: &Exercise,
+    service: &Service,
+    verdict: &mut Verdict,
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<(), Cancelled> {
+    let stages = course.earlier_stages(stage);
+    let (passed, total) = (verdict.passed.len(), stages.len());
+    let progress = |done| {
+        (done < total).then_some(JudgeStep::Regressions {
+            passed,
+            done,
+            total,
+        })
+    };
+    progress(0).into_iter().for_each(&mut *on);
+    let started = Instant::now();
+    let judge = judge.with_plan(TestPlan {
+        interactive: judge.plan.interactive,
+        ..COMPLETE.clone()
+    });
+
+    // After the stages that failed come the latest ones, which an edit is most likely to break.
+    let record = project_cache(&judge, stage).join(FAILED_STAGES);
+    let failed_before = fs::read_to_string(&record).unwrap_or_default();
+    let mut failed: Vec<&str> = failed_before.lines().collect();
+    let mut order: Vec<usize> = (0..total).rev().collect();
+    order.sort_by_key(|&index| !failed.contains(&stages[index].name.as_str()));
+
+    let endpoints = &verdict.endpoints;
+    let work = |_, &index: &usize| {
+        let earlier = stages[index];
+        let mut result = Verdict::new(earlier, &Sources::from_files(Vec::new()));
+        result.endpoints.clone_from(endpoints);
+        let quiet = &mut |_| {};
+        test_stage(&judge, course, earlier, service, &mut result, cancel, quiet).ok()?;
+        qualify(&mut result, earlier);
+        Some((index, result))
+    };
+    let mut results = Vec::new();
+    run_parallel(&order, cores(), &work, &mut |_, (index, result)| {
+        let name = stages[index].name.as_str();
+        failed.retain(|other| *other != name);
+        failed.extend((!result.passed()).then_some(name));
+        if let Some(failure) = result.failures.first().filter(|_| judge.plan.interactive) {
+            on(JudgeStep::Failed(failure.clone()));
+        }
+        results.push((index, result));
+        progress(results.len()).into_iter().for_each(&mut *on);
+    });
+    // A learner often saves a fix before the run ends, so a canceled run counts too. Without the
+    // file, only the order changes.
+    let _ = fs::write(&record, failed.join("\n"));
+    if results.len() < total {
+        return Err(Cancelled);
+    }
+    verdict.run += started.elapsed();
+    results.sort_by_key(|(index, _)| *index);
+    let results = results.into_iter().map(|(_, result)| result);
+    merge(verdict, stages.into_iter().zip(results));
+    Ok(())
+}
+
+/// Adds the earlier stages' results to `verdict`. The first one that isn't a pass decides its kind.
+fn merge<'a>(verdict: &mut Verdict, results: impl Iterator<Item = (&'a Exercise, Verdict)>) {
+    let (mut failing, mut unfinished) = (Vec::new(), Vec::new());
+    for (stage, result) in results {
+        if !result.failures.is_empty() {
+            failing.push(stage.name.as_str());
+        } else if !result.passed() {
+            unfinished.push(stage.name.as_str());
+        }
+        if verdict.passed() {
+            verdict.kind = result.kind;
+            verdict.output = result.output;
+        }
+        verdict.expected.extend(result.expected);
+        verdict.passed.extend(result.passed);
+        verdict.failures.extend(result.failures);
+        verdict.unfinished += result.unfinished;
+    }
+    if verdict.passed() || matches!(verdict.kind, VerdictKind::Environment { .. }) {
+        return;
+    }
+    let mut note =
+        String::from("This stage's tests pass, but earlier stages must keep passing too.");
+    for (label, names) in [("Failing", failing), ("Didn't finish", unfinished)] {
+        if !names.is_empty() {
+            note += &format!(" {label}: {}.", names.join(", "));
+        }
+    }
+    verdict.notes.push(note);
+}

@@ -1,0 +1,64 @@
+//! Tests a stage's time limit, and the order of its regression tests.
+
+use std::fs;
+
+use super::assert_has;
+use super::fixture::script;
+use crate::support::{TestProject, write};
+
+/// Returns a project whose first stage has a CPU limit of one second, and `service` as its script.
+fn with_one_second(service: &str) -> TestProject {
+    let project = TestProject::with_script_project();
+    let path = project
+        .course_dir()
+        .join("exercises/01_basics/one/exercise.toml");
+    let toml = fs::read_to_string(&path).unwrap();
+    write(&path, &format!("limits = {{ seconds = 1 }}\n{toml}"));
+    write(
+        &project.own("main.sh"),
+        &format!("#!/bin/sh\n{service}\necho hello one two\n"),
+    );
+    project
+}
+
+/// Uses two seconds of CPU time on any machine.
+const BUSY: &str = "sh -c 'ulimit -t 2; while :; do :; done'";
+
+#[test]
+fn startup_time_does_not_count_against_the_cpu_limit() {
+    let service = format!("echo 3000 3000 >> \"$BACKLINGS_STARTUP_LOG\"\n{BUSY}");
+    with_one_second(&service).succeed(&["run", "one"]);
+}
+
+#[test]
+fn a_timeout_says_what_was_slow_and_is_not_listed_as_a_failure() {
+    let project = with_one_second(&format!("[ $BACKLINGS_STAGE = two ] || {BUSY}"));
+    let output = project.fail(1, &["run", "two"]);
+    assert_has(&output, "Startup doesn't count");
+    assert_has(&output, "Didn't finish: one.");
+    assert!(!output.contains("Failing"), "{output}");
+}
+
+/// On one core, the earlier stages are tested one at a time.
+#[cfg(target_os = "linux")]
+#[test]
+fn regression_tests_start_with_the_stage_that_failed_last_time() {
+    // SAFETY: an all-zero set is valid, and the call only affects this thread and its children.
+    unsafe {
+        let mut cores: libc::cpu_set_t = std::mem::zeroed();
+        libc::CPU_SET(libc::sched_getcpu().try_into().unwrap(), &mut cores);
+        assert_eq!(libc::sched_setaffinity(0, size_of_val(&cores), &cores), 0);
+    }
+    let project = TestProject::with_script_project();
+    let log = project.path().join("order");
+    let logging = format!("echo $BACKLINGS_STAGE >> '{}'\necho", log.display());
+    write(
+        &project.own("main.sh"),
+        &script("two three").replace("echo", &logging),
+    );
+    for expected in ["three\ntwo\none\n", "three\none\ntwo\n"] {
+        write(&log, "");
+        project.fail(1, &["run", "three"]);
+        assert_eq!(fs::read_to_string(&log).unwrap(), expected);
+    }
+}
