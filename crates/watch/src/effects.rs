@@ -276,6 +276,7 @@ impl EffectRunner {
         // Only a summary is recorded, so don't clone the messages and output.
         let mut record = Verdict {
             language: verdict.language,
+            is_stage: verdict.is_stage,
             exercise: verdict.exercise.clone(),
             hash: verdict.hash,
             kind: verdict.kind.clone(),

@@ -1,5 +1,6 @@
 //! The judge's thread. It runs one job at a time, and a new job cancels any running or queued job.
 
+use std::iter;
 use std::sync::mpsc::Sender;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::thread::JoinHandle;
@@ -265,20 +266,24 @@ impl WorkerThread {
         const AHEAD: usize = 16;
         /// A project's build is much larger, so it waits until the learner is about an hour away.
         const PROJECT_AHEAD: usize = 4;
-        let current = item;
+        let (course, current) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
         // A learner who works in Python may never reach the Rust exercises further on.
-        let is_python = self.exercise_list.exercise(current).is_python();
-        let ahead = if is_python { 1 } else { AHEAD };
-        for item in (item + 1..self.exercise_list.len()).take(ahead) {
-            if self.exercise_list.exercise(item).is_stage() && item - current > PROJECT_AHEAD {
-                continue;
-            }
+        let ahead = if current.is_python() { 1 } else { AHEAD };
+        let next = (item + 1..self.exercise_list.len())
+            .take(ahead)
+            .filter_map(|next| {
+                let exercise = self.exercise_list.exercise(next);
+                (!exercise.is_stage() || next - item <= PROJECT_AHEAD).then_some(exercise)
+            });
+        // A learner may go straight from one stage to the next, however far apart the roadmap has them.
+        let stages = iter::successors(course.next_stage(current), |it| course.next_stage(it));
+        for exercise in stages.take(PROJECT_AHEAD).chain(next) {
             // Build one group at a time, because a learner who jumps elsewhere has to wait for that
             // build.
-            if !self.judge.prepare(
-                self.exercise_list.course(),
-                self.exercise_list.exercise(item),
-            ) {
+            if !self.judge.prepare(course, exercise) {
                 break;
             }
         }
