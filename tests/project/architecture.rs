@@ -3,8 +3,9 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::process::Command;
 
-use super::{files, root};
+use super::{files, root, succeed};
 
 /// The directories in `crates`, from the highest layer to the lowest.
 const LAYERS: [&[&str]; 6] = [
@@ -79,4 +80,25 @@ fn the_top_modules_of_a_crate_are_not_used_by_the_rest_of_it() {
         }
     }
     assert!(violations.is_empty(), "{violations:#?}");
+}
+
+#[test]
+fn the_tests_reuse_every_crate_that_cargo_run_built() {
+    let crates = |selection| {
+        let mut tree = Command::new(env!("CARGO"));
+        tree.args([
+            "tree",
+            "--frozen",
+            "--prefix=none",
+            "--format={p} {f}",
+            selection,
+        ]);
+        let output = String::from_utf8(succeed(tree.current_dir(root())).stdout).unwrap();
+        BTreeSet::from_iter(output.lines().map(|line| line.replace(" (*)", "")))
+    };
+    let rebuilt = &crates("--edges=no-dev") - &crates("--workspace");
+    assert!(
+        rebuilt.is_empty(),
+        "the tests add features to {rebuilt:?}: enable those in Cargo.toml too"
+    );
 }
