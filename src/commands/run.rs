@@ -6,7 +6,7 @@ use backlings_base::supervise::Cancel;
 use backlings_course::{Exercise, RealCheck};
 use backlings_judge::real_tools::{Outcome, Report, Request};
 use backlings_judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_use};
-use backlings_ui::status_line::StepLine;
+use backlings_ui::status_line::{StepLine, StepLog};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, invocation, output, real_report};
 use backlings_workspace::{Context, compiler_error_note};
@@ -172,7 +172,7 @@ fn judge(
     let plan = TestPlan::interactive(filter, options.shows_everything());
     let judge = context.judge()?.with_plan(plan);
     let judge = judge.with_width(output::width()).with_seed(options.seed);
-    let line = StepLine::stderr();
+    let mut line = StepLog::stderr(exercise.is_stage() && options.format.format == Format::Text);
     let verdict = judge.judge(
         &context.course,
         exercise,

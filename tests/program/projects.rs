@@ -1,6 +1,7 @@
 //! Tests projects: one codebase that the learner owns, with stages that test it from outside.
 
 mod authoring;
+mod building;
 mod deep;
 mod fixture;
 mod judging;

@@ -198,6 +198,7 @@ impl TestProject {
             "TERM_PROGRAM",
             "COLUMNS",
             "CARGO_PKG_NAME",
+            "CARGO_TARGET_DIR",
         ] {
             command.env_remove(name);
         }

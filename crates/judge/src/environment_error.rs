@@ -63,7 +63,14 @@ impl From<SuperviseError> for EnvironmentError {
 /// Returns a suggested action if the output of rustc, the linker, cargo or a test mentions a known
 /// resource or permission error.
 pub(super) fn remedy(text: &str) -> Option<&'static str> {
-    const KNOWN: [(&[&str], &str); 4] = [
+    let is_denied = text.contains("Permission denied") || text.contains("Read-only file system");
+    let access = "backlings needs write access to .backlings/cache: check its permissions";
+    resource_remedy(text).or(is_denied.then_some(access))
+}
+
+/// Like [`remedy`], but only for a lack of disk space, memory or file descriptors.
+pub(super) fn resource_remedy(text: &str) -> Option<&'static str> {
+    const KNOWN: [(&[&str], &str); 3] = [
         (
             &[
                 "No space left",
@@ -85,10 +92,6 @@ pub(super) fn remedy(text: &str) -> Option<&'static str> {
         (
             &["Too many open files"],
             "too many files are open: raise the limit with `ulimit -n`, then save again",
-        ),
-        (
-            &["Permission denied", "Read-only file system"],
-            "backlings needs write access to .backlings/cache: check its permissions",
         ),
     ];
     let known = KNOWN

@@ -68,11 +68,18 @@ use untrusted::Trust;
 use backlings_base::supervise::{Cancel, Cancelled, Supervisor};
 use backlings_course::{Course, Exercise, LabServer, Language};
 
+/// The name of the cache in the state directory.
+const CACHE: &str = "cache";
+
 /// The judge's current activity, for progress reporting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum JudgeStep {
     /// Waiting for another process that is judging the same exercise.
     Waiting,
+    /// Waiting for another cargo process that is using the project's target directory.
+    WaitingForCargo,
+    /// Building the version of the project that a stage began from.
+    PreviousVersion,
     /// Building the exercise's dependencies.
     Dependencies {
         /// The name of the dependency group.
@@ -117,7 +124,8 @@ pub struct Judge {
     groups: Arc<Groups>,
     servers: Arc<Servers>,
     first_builds: Arc<FirstBuilds>,
-    /// The directory with the code that each of the learner's stages began from.
+    /// The directory with the code that each of the learner's stages began from. It is set if
+    /// `dir` is a learner's workspace.
     stage_starts: Option<PathBuf>,
     toolchain: Arc<OnceLock<Toolchain>>,
     python: Arc<OnceLock<Python>>,
@@ -141,7 +149,7 @@ impl Judge {
     /// Creates a judge that stores its cache under `state` and uses the toolchain that is active in
     /// `dir`.
     pub fn new(supervisor: Supervisor, dir: &Path, state: &Path) -> Self {
-        let cache = state.join("cache");
+        let cache = state.join(CACHE);
         let groups = Groups::new(supervisor.clone(), &state.join("kit"), &cache);
         Self {
             servers: Arc::new(Servers::new(supervisor.clone())),
@@ -188,10 +196,11 @@ impl Judge {
         self
     }
 
-    /// Says where to find the code that each of the learner's stages began from. Without it, a
-    /// stage's previous version is the reference.
+    /// Builds projects in the learner's own directories, and finds the code that each stage began
+    /// from in `dir`. Otherwise, a stage's sources are written to the cache, and its previous
+    /// version is the reference.
     #[must_use]
-    pub fn with_stage_starts(self, dir: PathBuf) -> Self {
+    pub fn with_own_projects(self, dir: PathBuf) -> Self {
         Self {
             stage_starts: Some(dir),
             ..self

@@ -15,6 +15,7 @@ use super::{
     VerdictKind, clean_env, set_env,
 };
 use crate::self_test::triage;
+use crate::toolchain::Overrides;
 use crate::{compile, project};
 
 /// The supervisor needs a wall-clock limit, but a server runs until the learner stops it.
@@ -27,7 +28,9 @@ pub struct ServerBuild {
     /// The directory that holds the exercise's data files.
     pub(super) data: Option<PathBuf>,
     /// Additional environment variables.
-    pub(super) env: Vec<(String, String)>,
+    pub(super) env: Overrides,
+    /// The variables from the learner's shell that take precedence in `serve`.
+    pub(super) shell_env: Overrides,
     pub(super) servers: Vec<LabServer>,
     pub(super) _lock: Lock,
 }
@@ -70,6 +73,7 @@ pub fn build(
                     binary: built.binary,
                     data: built.stage.data.clone(),
                     env: Vec::new(),
+                    shell_env: Vec::new(),
                     servers: Vec::new(),
                     _lock: Lock::Exercise {
                         _stage: built.stage,
@@ -108,12 +112,7 @@ pub fn run(
     let program = judge.cache_dir("serve")?.join(format!("server-{port}"));
     let (data, servers) = (build.data.clone(), build.servers.clone());
     let mut env = clean_env();
-    for (name, value) in &build.env {
-        // The learner's own environment overrides a project's configuration.
-        if name.starts_with("BACKLINGS_") || std::env::var_os(name).is_none() {
-            set_env(&mut env, name, value);
-        }
-    }
+    let configuration = [&build.env[..], &build.shell_env].concat();
     build.copy_to(&program)?;
     set_env(&mut env, PORT_VARIABLE, port.to_string());
     if let Some(data) = &data {
@@ -138,6 +137,7 @@ pub fn run(
         limits: limits(exercise),
     };
     let _leases = judge.servers.connect(&servers, &mut job, cancel)?;
+    job.env.extend(configuration);
     let mut output = ServerOutput::new(&path);
     let outcome = judge.supervisor.run(&job, cancel, &mut |stream, bytes| {
         output.push(stream, bytes, print);

@@ -198,9 +198,12 @@ const KEPT: [&str; 9] = [
     "RUSTUP_",
 ];
 
+/// Environment variables to set (`Some`) or remove (`None`). The last entry for a name wins.
+pub(crate) type Overrides = Vec<(OsString, Option<OsString>)>;
+
 /// Returns environment overrides that unset every variable that could make cargo, rustc or the
 /// tests behave differently than on other machines.
-pub fn clean_env() -> Vec<(OsString, Option<OsString>)> {
+pub fn clean_env() -> Overrides {
     std::env::vars_os()
         .filter(|(name, _)| affects_build(&name.to_string_lossy()))
         .map(|(name, _)| (name, None))
@@ -214,7 +217,7 @@ fn affects_build(name: &str) -> bool {
 }
 
 /// Sets a variable in a list of overrides from [`clean_env`].
-pub fn set_env(env: &mut Vec<(OsString, Option<OsString>)>, name: &str, value: impl AsRef<OsStr>) {
+pub fn set_env(env: &mut Overrides, name: &str, value: impl AsRef<OsStr>) {
     env.retain(|(known, _)| known != name);
     env.push((name.into(), Some(value.as_ref().into())));
 }

@@ -22,6 +22,9 @@ pub struct Verdict {
     pub is_stage: bool,
     /// The hash of the sources that were judged.
     pub hash: ContentHash,
+    /// The sources that were judged, if they aren't the ones that were submitted. For example, a
+    /// project's build can update its lock file.
+    pub updated_sources: Option<Box<Sources>>,
     /// The overall result.
     pub kind: VerdictKind,
     /// The tests required for a pass, as listed by the compiled binary, in `tests.rs` order.
@@ -157,6 +160,7 @@ impl Verdict {
             language: Language::default(),
             is_stage: false,
             hash,
+            updated_sources: None,
             kind: VerdictKind::NoTests {
                 what: String::new(),
             },
@@ -174,6 +178,14 @@ impl Verdict {
             compile: Duration::ZERO,
             run: Duration::ZERO,
             cpu: Duration::ZERO,
+        }
+    }
+
+    /// Makes this a verdict about `sources`.
+    pub(super) fn update_sources(&mut self, sources: &Sources) {
+        if self.hash != sources.hash {
+            self.hash = sources.hash;
+            self.updated_sources = Some(Box::new(sources.clone()));
         }
     }
 

@@ -279,6 +279,7 @@ impl EffectRunner {
             is_stage: verdict.is_stage,
             exercise: verdict.exercise.clone(),
             hash: verdict.hash,
+            updated_sources: verdict.updated_sources.clone(),
             kind: verdict.kind.clone(),
             expected: Vec::new(),
             passed: Vec::new(),

@@ -6,6 +6,7 @@ use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
 
 use backlings_course::{Course, Exercise};
+use backlings_judge::project::own_data_dir;
 
 use super::exercise_list::ExerciseList;
 use super::watcher::{Change, FileWatcher, FsEvent};
@@ -26,6 +27,9 @@ impl Saves {
         let forward = Arc::new(move |event| drop(sender.send(event)));
         let mut watcher = FileWatcher::new(root, Arc::new(list), forward);
         watcher.watch(item.unwrap_or_default(), Instant::now());
+        if let Some(dir) = own_data_dir() {
+            watcher.ignore_data_dir(&dir);
+        }
         watcher.listen();
         // The caller reports an unreadable exercise when it reads the files itself.
         let _ = watcher.read();

@@ -1,15 +1,16 @@
 //! Runs an exercise or a project as a server, and restarts it on every save.
 
+use std::net::{Ipv4Addr, TcpStream};
 use std::sync::Arc;
 use std::thread::{self, ScopedJoinHandle};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
 use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest};
 use backlings_judge::{
     Judge, JudgeError, ServerBuild, Service, Sources, project, server, system_stage,
 };
-use backlings_ui::status_line::StepLine;
+use backlings_ui::status_line::StepLog;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, invocation, output, sanitize};
 use backlings_workspace::Workspace;
@@ -18,6 +19,8 @@ use super::saves::Saves;
 
 /// How often to check for Ctrl-C while waiting for a save.
 pub const QUIT_INTERVAL: Duration = Duration::from_millis(50);
+/// How long a project may take to listen before we point out that it doesn't.
+const SLOW_START: Duration = Duration::from_secs(15);
 
 /// Returns a token that is canceled by Ctrl-C or a termination signal, so that the port is free
 /// again by the time backlings exits.
@@ -83,6 +86,9 @@ impl Session {
     pub fn serve(&self) {
         let root = self.workspace.root();
         let mut saves = Saves::watch(root, Arc::clone(&self.course), &self.exercise);
+        if self.exercise.is_stage() {
+            self.describe_environment();
+        }
         thread::scope(|scope| {
             let mut running: Option<Running<'_>> = None;
             while !self.quit.is_cancelled() {
@@ -93,10 +99,19 @@ impl Session {
                             Some(_) => "Restarted",
                             None => "Serving",
                         };
-                        self.status(Mark::Passed, &self.announcement(verb, &server));
+                        let announcement = self.announcement(verb, &server);
                         let stop = Cancel::new();
                         let token = stop.clone();
-                        let thread = scope.spawn(move || self.supervise(server, &token));
+                        if self.exercise.is_stage() {
+                            let stop = stop.clone();
+                            scope.spawn(move || self.announce_when_listening(&announcement, &stop));
+                        } else {
+                            self.status(Mark::Passed, &announcement);
+                        }
+                        let thread = scope.spawn(move || {
+                            self.supervise(server, &token);
+                            token.cancel();
+                        });
                         running = Some(Running {
                             stop,
                             thread: Some(thread),
@@ -116,6 +131,45 @@ impl Session {
             }
         });
         self.print("\nStopped.");
+    }
+
+    /// Says how the service's configuration differs from the one in the tests. It leaves out the
+    /// values, which may be secrets.
+    fn describe_environment(&self) {
+        let names = project::shell_variables(&self.course, &self.exercise).join(", ");
+        if !names.is_empty() {
+            let mut message = format!("Using {names} from your shell, unlike the tests.");
+            if !self.exercise.servers.is_empty() {
+                message += " backlings still sets the variables that connect the processes and \
+                    servers that it starts.";
+            }
+            self.status(Mark::Attention, &message);
+        }
+        if let Some(port) = project::invalid_port() {
+            let message = format!(
+                "PORT={port} is not a port from 1 to 65535, so your service should reject it. To \
+                 listen on any free port, unset PORT and use `--port 0`."
+            );
+            self.status(Mark::Attention, &message);
+        }
+    }
+
+    fn announce_when_listening(&self, announcement: &str, stop: &Cancel) {
+        let address = (Ipv4Addr::LOCALHOST, self.port).into();
+        let mut warn_at = Some(Instant::now() + SLOW_START);
+        while !stop.is_cancelled() {
+            if TcpStream::connect_timeout(&address, QUIT_INTERVAL).is_ok() {
+                return self.status(Mark::Passed, announcement);
+            }
+            if warn_at.take_if(|at| Instant::now() >= *at).is_some() {
+                let message = format!(
+                    "Nothing is listening on {address} yet. If the service has finished starting, \
+                     check which address it binds."
+                );
+                self.status(Mark::Attention, &message);
+            }
+            thread::sleep(QUIT_INTERVAL);
+        }
     }
 
     fn announcement(&self, verb: &str, server: &Server) -> String {
@@ -141,7 +195,7 @@ impl Session {
         let sources = Sources::read(self.workspace.root(), exercise)
             .map_err(|error| output::error(&self.workspace.explain_missing(exercise, error).into()))
             .ok()?;
-        let line = StepLine::stderr();
+        let mut line = StepLog::stderr(exercise.is_stage());
         let (judge, on) = (&self.judge, &mut |step| line.show(&step));
         let system = exercise
             .is_stage()
@@ -208,6 +262,7 @@ impl Session {
             self.print(&line.unwrap_or_default());
         };
         let (judge, exercise, port) = (&self.judge, &self.exercise, self.port);
+        let is_project = matches!(server, Server::Project(_));
         let ended = match server {
             Server::Exercise(build, test) => {
                 server::run(judge, exercise, build, &test, port, stop, &mut print)
@@ -227,6 +282,9 @@ impl Session {
             Ok(Termination::Exited(ExitKind::Code(0))) => "exited".into(),
             Ok(Termination::Exceeded(LimitExceeded::Memory(used))) => {
                 format!("was stopped because it used {} MiB of memory", used >> 20)
+            }
+            Ok(Termination::Exited(ExitKind::Code(code))) if is_project => {
+                format!("exited with status {code}")
             }
             Ok(_) => "crashed".into(),
             Err(JudgeError::Environment(error)) => {

@@ -12,7 +12,7 @@ const MANIFEST: &str = concat!(
 [workspace]
 resolver = "3"
 members = ["exercises", ".backlings/packages/*"]
-exclude = [".backlings/kit"]
+exclude = [".backlings/cache", ".backlings/kit", "projects"]
 
 "#,
     include_str!("cargo/profile.toml.txt")

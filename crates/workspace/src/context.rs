@@ -178,7 +178,7 @@ impl Context {
             self.workspace.root(),
             &state,
         );
-        Ok(judge.with_stage_starts(self.workspace.starts_dir()))
+        Ok(judge.with_own_projects(self.workspace.starts_dir()))
     }
 }
 

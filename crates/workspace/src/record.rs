@@ -22,6 +22,8 @@ impl Workspace {
         sources: &Sources,
         store: &mut Store,
     ) -> bool {
+        let updated = verdict.updated_sources.clone();
+        let sources = updated.as_deref().unwrap_or(sources);
         let notes = self.join_group(course, exercise, verdict);
         verdict.notes.extend(notes);
         let started = verdict.passed() || !self.is_untouched(course, exercise, sources);

@@ -58,7 +58,7 @@ fn main() -> std::io::Result<()> {{
         let lines = BufReader::new(&stream).lines().map_while(Result::ok);
         lines.take_while(|line| !line.is_empty()).for_each(drop);
         let (greeting, names) = (variable("GREETING"), "{names}");
-        write!(stream, "HTTP/1.0 200 OK\r\n\r\n{{greeting}} {{names}}")?;
+        let _ = write!(stream, "HTTP/1.0 200 OK\r\n\r\n{{greeting}} {{names}}");
     }}
     Ok(())
 }}
@@ -124,7 +124,7 @@ impl TestProject {
         let path = self.course_dir().join("info.toml");
         let info = fs::read_to_string(&path).unwrap();
         let project = "[[project]]\nname = \"counter\"\nlanguages = [\"rust\", \"sh\"]\n\
-            env = { GREETING = \"hello\" }\n";
+            env = { GREETING = \"hello\" }\nvariables = [\"PORT\", \"STORE_*\"]\n";
         write(&path, &format!("house_rules = []\n{info}\n{project}"));
     }
 

@@ -23,7 +23,7 @@ fn a_cargo_project_is_rebuilt_whenever_its_files_change() {
     file.set_modified(SystemTime::UNIX_EPOCH).unwrap();
     project.succeed(&["run", "one"]);
     assert!(project.is_done("one"));
-    assert!(!project.own("target").exists() && !project.own("Cargo.lock").exists());
+    assert!(project.own("target/debug/counter").exists() && project.own("Cargo.lock").exists());
 
     write(&main, "mod names;\nfn main() {}\n");
     write(&project.own("src/names.rs"), "const ONE: u8 = \"one\";\n");
@@ -100,6 +100,12 @@ fn each_problem_with_the_commands_has_its_own_message() {
         "backlings.toml is invalid",
     );
     assert_has(&run(1, "start = []"), "must name a program");
+    assert_has(&run(1, r#"start = ["sh main.sh"]"#), r#"["sh", "main.sh"]"#);
+    assert_has(
+        &run(1, r#"start = ["A=1", "./main.sh"]"#),
+        "without a shell",
+    );
+    assert_has(&run(1, r#"start = ["main.sh"]"#), "./main.sh");
 
     write(&project.own("main.sh"), "if then\n");
     assert_has(&run(1, SH_CONFIG), "`sh -n main.sh` failed");

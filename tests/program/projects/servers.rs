@@ -118,7 +118,11 @@ fn one_server_serves_a_stage_and_its_regression_tests() {
 #[test]
 fn the_previous_version_is_the_code_that_the_stage_began_from() {
     let project = TestProject::with_script_project();
-    project.extend_stage("two", "exercise.toml", "previous_version = true\n");
+    project.extend_stage(
+        "two",
+        "exercise.toml",
+        "previous_version = true\nprevious_version_tests = \"previous\"\n",
+    );
     let test = "#[test]\nfn previous() {\n    \
         assert_eq!(output(\"PREVIOUS\"), std::env::var(\"EXPECTED\").unwrap());\n}\n";
     project.extend_stage("two", "tests.rs", &format!("{SYSTEM}{test}"));
@@ -127,17 +131,32 @@ fn the_previous_version_is_the_code_that_the_stage_began_from() {
         let output = command.env("EXPECTED", expected).output().unwrap();
         (output.status.success(), stdout(&output))
     };
-    write(&project.own("main.sh"), &script("one of my own"));
+    // The start command doesn't name the build's output, and the build changes the packages.
+    let build = "mkdir -p out; cp names.sh out; echo $PWD >> node_modules/builds";
+    let config = format!("build = [\"sh\", \"-c\", \"{build}\"]\nstart = [\"./main.sh\"]\n");
+    write(&project.own("backlings.toml"), &config);
+    write(&project.own(".gitignore"), "out\n");
+    write(&project.own("node_modules/run"), ". out/names.sh\n");
+    write(&project.own("main.sh"), "#!/bin/sh\n. node_modules/run\n");
+    write(&project.own("names.sh"), &script("one two of my own"));
+    assert_has(&project.fail(3, &["run", "two"]), "`backlings run one`");
+    project.succeed(&["run", "two", "--test", "names"]);
+
     project.succeed(&["run", "one"]);
-    write(&project.own("main.sh"), &script("one two three"));
+    write(&project.own("names.sh"), &script("one two three"));
     for stage in ["two", "three"] {
-        let (passed, output) = run(stage, "hello one of my own");
+        let (passed, output) = run(stage, "hello one two of my own");
         assert!(passed, "{output}");
     }
+    assert!(!project.read_own("node_modules/builds").contains("previous"));
 
     // The reference grew from its own previous version, which is compiled and listens on a port.
     project.succeed(&["solution", "three", "--spoil", "--take", "--language=rust"]);
-    assert_has(&run("three", "").1, "left: \"listening on ");
+    let (_, output) = run("two", "");
+    assert_has(&output, "left: \"listening on ");
+    assert_has(&output, "continues from the reference");
+    // Its build shares the target directory, but hasn't replaced the current executable.
+    project.succeed(&["run", "two", "--test", "names"]);
 }
 
 #[test]

@@ -82,7 +82,8 @@ fn serve_restarts_the_project_on_a_save_and_leaves_nothing_running() {
     let mut serve = project.command(&["serve", "one", "--port", "0"]);
     serve.env("GREETING", "mine");
     let mut terminal = Terminal::run(&project.workspace(), serve);
-    let screen = terminal.wait_for_text("listening on ");
+    let screen = terminal.wait_for_text("Save to restart it");
+    assert_has(&screen, "Using GREETING from your shell");
     let (_, rest) = screen.split_once("Serving counter at http://").unwrap();
     let (address, _) = rest.split_once(". ").unwrap();
     assert_has(&fetch(address).unwrap(), "\r\n\r\nmine");
@@ -102,10 +103,16 @@ fn serve_restarts_the_project_on_a_save_and_leaves_nothing_running() {
 #[test]
 fn serve_passes_on_an_invalid_port_so_that_the_failure_can_be_reproduced() {
     let project = TestProject::with_script_project();
-    write(&project.own("main.sh"), &script("on port $PORT"));
+    write(
+        &project.own("main.sh"),
+        &(script("on port $PORT") + "exit 2\n"),
+    );
     let mut serve = project.command(&["serve", "one", "--port", "0"]);
-    serve.env("PORT", "http");
-    Terminal::run(&project.workspace(), serve).wait_for_text("hello on port http");
+    serve.env("PORT", "0");
+    let screen = Terminal::run(&project.workspace(), serve).wait_for_text("exited with status 2");
+    assert_has(&screen, "PORT=0 is not a port");
+    assert_has(&screen, "hello on port 0");
+    assert!(!screen.contains("http://"), "{screen}");
 }
 
 #[cfg(target_os = "linux")]

@@ -195,6 +195,8 @@ pub struct Exercise {
     pub project: Option<String>,
     /// Whether the stage's tests also start the version of the project that the stage began from.
     pub previous_version: bool,
+    /// If set, only the tests whose names contain this string start the previous version.
+    pub previous_version_tests: Option<String>,
     /// The names of an incident's possible causes, if a seed selects one of them.
     pub causes: Vec<String>,
     /// An index into [`Self::causes`], if this is one of the exercise's [`Self::variants`].
@@ -373,6 +375,7 @@ struct Spec {
     project: Option<String>,
     #[serde(default)]
     previous_version: bool,
+    previous_version_tests: Option<String>,
     #[serde(default)]
     causes: Vec<String>,
 }
@@ -569,6 +572,7 @@ fn read(
         servers: spec.server.into_iter().collect(),
         project: spec.project,
         previous_version: spec.previous_version,
+        previous_version_tests: spec.previous_version_tests,
         causes: spec.causes,
         cause: None,
         language: Language::Rust,

@@ -29,9 +29,22 @@ pub struct Project {
     /// The environment variables that the service gets from the tests and from `serve`.
     #[serde(default)]
     pub env: BTreeMap<String, String>,
+    /// The other variables that the stages define, which the tests don't take from the learner's
+    /// shell. A name that ends in `*` is a prefix.
+    #[serde(default)]
+    pub variables: Vec<String>,
 }
 
 impl Project {
+    /// Returns whether the environment variable `name` configures the project's service.
+    pub fn defines(&self, name: &str) -> bool {
+        let matches = |pattern: &String| match pattern.strip_suffix('*') {
+            Some(prefix) => name.starts_with(prefix),
+            None => name == pattern,
+        };
+        self.env.contains_key(name) || self.variables.iter().any(matches)
+    }
+
     /// Returns the language of a new workspace's starter.
     pub fn default_language(&self) -> &str {
         &self.languages[0]

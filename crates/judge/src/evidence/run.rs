@@ -33,9 +33,7 @@ pub(super) fn run_evidence_test(
     for (name, value) in variables {
         env.push((name.into(), value.map(Into::into)));
     }
-    for (name, value) in &build.env {
-        set_env(&mut env, name, value);
-    }
+    env.extend_from_slice(&build.env);
     let data = build.data.clone();
     if let Some(data) = &data {
         set_env(&mut env, "CARGO_MANIFEST_DIR", data);

@@ -44,10 +44,12 @@ pub fn recheck(
     };
     // Without a compiler, no cached pass matches, and the verdict says how to install one.
     let compiler = judge.compiler(exercise.language).unwrap_or_default();
-    let key = match fingerprints.exercise(exercise) {
-        Ok(fingerprint) => Fingerprints::verdict(fingerprint, &sources, &compiler),
+    let fingerprint = match fingerprints.exercise(exercise) {
+        Ok(fingerprint) => fingerprint,
         Err(error) => return Ok(Rechecked::Broken(error)),
     };
+    let key_of = |sources: &Sources| Fingerprints::verdict(fingerprint, sources, &compiler);
+    let key = key_of(&sources);
     if cancel.is_cancelled() {
         return Err(Cancelled);
     }
@@ -55,6 +57,7 @@ pub fn recheck(
         return Ok(Rechecked::Unchanged(tests));
     }
     let verdict = judge.judge(course, exercise, &sources, cancel, &mut |_| {})?;
+    let key = verdict.updated_sources.as_deref().map_or(key, key_of);
     Ok(Rechecked::Judged {
         verdict: Box::new(verdict),
         sources,

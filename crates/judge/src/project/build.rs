@@ -1,23 +1,21 @@
 //! Runs a project's build command and interprets the result.
 
-use std::collections::BTreeSet;
-use std::ffi::OsString;
-use std::path::{Path, PathBuf};
+use std::fs;
+use std::path::PathBuf;
 use std::time::Duration;
 
 use backlings_base::supervise::{
     Cancel, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination,
 };
 use backlings_course::project::config::{CONFIG, ProjectConfig};
-use backlings_course::{ContentHash, File};
-use serde::Deserialize;
+use backlings_course::{Exercise, File, is_name};
 
-use super::build_dir::BuildDir;
-use crate::environment_error::{is_offline, remedy};
-use crate::line_buffer::LineBuffer;
-use crate::rustc::{self, Compiled};
-use crate::self_test::workarounds::linker_variable;
-use crate::{Diagnostic, EnvironmentError, JudgeError, Level, Toolchain, clean_env, set_env};
+use super::build_lock::BuildLock;
+use super::changes::{BUILDS_TO_CLASSIFY, Tracker, own_state};
+use super::command::{Command, allow_scripts, without_packages};
+use super::{checkout, freshness, project_cache};
+use crate::environment_error::resource_remedy;
+use crate::{Diagnostic, EnvironmentError, Judge, JudgeError, Level, Sources, Toolchain};
 
 /// A build that takes longer than this is considered stuck.
 const WALL: Duration = Duration::from_secs(30 * 60);
@@ -31,161 +29,186 @@ pub(super) struct Build {
     pub(super) linker: Option<String>,
     /// The learner's directory, relative to the workspace root.
     pub(super) shown_dir: String,
-    /// The build directory.
+    pub(super) place: Place,
+    /// The directory that the commands run in.
     pub(super) dir: PathBuf,
+    /// The path, without an extension, of the lock and the other state files.
+    pub(super) state: PathBuf,
     pub(super) config: ProjectConfig,
     pub(super) files: Vec<File>,
+}
+
+/// The kind of directory that a project is built in.
+#[derive(Clone)]
+pub(super) enum Place {
+    /// The learner's own directory.
+    Own {
+        workspace: PathBuf,
+        stage: Box<Exercise>,
+    },
+    /// A directory in the cache, for a course's references and wrong answers.
+    Checkout,
+    /// The previous version's directory in the cache.
+    Previous {
+        /// The current version's target directory.
+        dependencies: PathBuf,
+        is_learners: bool,
+    },
+}
+
+/// What cargo reports during a build.
+pub(super) enum Progress<'a> {
+    /// Another process holds cargo's lock.
+    Blocked,
+    /// This many crates are done, and `name` is the latest one.
+    Compiled { done: usize, name: &'a str },
 }
 
 /// The result of a build that ran to its end.
 pub(super) struct Built {
     pub(super) succeeded: bool,
     pub(super) diagnostics: Vec<Diagnostic>,
-    /// Whether cargo got as far as the project's own code.
-    pub(super) reached_project: bool,
+    /// The executables that are up to date, if cargo got as far as the project's own code.
+    pub(super) executables: Option<Vec<PathBuf>>,
 }
 
-/// One line of cargo's JSON output.
-#[derive(Deserialize)]
-struct CargoMessage {
-    reason: String,
-    #[serde(default)]
-    package_id: String,
-    target: Option<Target>,
-    message: Option<rustc::Message>,
-}
+impl Built {
+    const SUCCESS: Self = Self {
+        succeeded: true,
+        diagnostics: Vec::new(),
+        executables: None,
+    };
 
-#[derive(Deserialize)]
-struct Target {
-    name: String,
-    kind: Vec<String>,
+    pub(super) fn failure(error: Diagnostic) -> Self {
+        Self {
+            succeeded: false,
+            diagnostics: vec![error],
+            executables: None,
+        }
+    }
 }
 
 impl Build {
-    /// Identifies the inputs that decide which dependencies cargo builds, and how.
-    pub(super) fn dependencies_key(&self) -> String {
-        let manifests = self.files.iter().filter(|file| {
-            let name = file.name.rsplit('/').next().unwrap_or_default();
-            ["Cargo.toml", "Cargo.lock"].contains(&name) || file.name.starts_with(".cargo/")
-        });
-        let manifests = manifests.map(|file| (file.name.as_str(), file.bytes.as_slice()));
-        let settings = format!("{} {:?}", self.toolchain.id, self.config.build);
-        ContentHash::of(manifests.chain([("", settings.as_bytes())])).to_string()
-    }
-
-    /// Runs the build command.
-    pub(super) fn run(&self, dir: &BuildDir, cancel: &Cancel) -> Result<Built, JudgeError> {
-        if self.config.uses_cargo() {
-            return self.cargo(dir, &self.config.build[1..], cancel, &mut |_, _| {});
-        }
-        let mut built = Built {
-            succeeded: true,
-            diagnostics: Vec::new(),
-            reached_project: true,
+    pub(super) fn new(
+        judge: &Judge,
+        stage: &Exercise,
+        sources: &Sources,
+        config: ProjectConfig,
+    ) -> Result<Self, EnvironmentError> {
+        let checkouts = project_cache(judge, stage).join("build");
+        let (place, dir, state) = if judge.stage_starts.is_some() {
+            // An earlier release built a copy of the project here, which can take gigabytes.
+            let _ = fs::remove_dir_all(checkouts);
+            let place = Place::Own {
+                workspace: judge.dir.clone(),
+                stage: Box::new(stage.clone()),
+            };
+            let state = own_state(&judge.groups.cache, stage);
+            (place, judge.dir.join(stage.code_dir()), state)
+        } else {
+            let language = Some(&*config.language).filter(|name| is_name(name));
+            let dir = checkouts.join(language.unwrap_or("other"));
+            (Place::Checkout, dir.clone(), dir)
         };
-        let Some((program, args)) = self.config.build.split_first() else {
-            return Ok(built);
-        };
-        let Some(program) = find_program(program, &dir.path)? else {
-            built.succeeded = false;
-            built.diagnostics.push(self.no_such_file("build", program));
-            return Ok(built);
-        };
-        dir.mark_build()?;
-        let outcome = self.execute(program, args, cancel, &mut |_| {})?;
-        if outcome.termination != Termination::Exited(ExitKind::Code(0)) {
-            built.succeeded = false;
-            built.diagnostics.push(self.command_failed(&outcome)?);
-        }
-        Ok(built)
-    }
-
-    /// Runs a cargo command that compiles. Reports the number of crates that are done, and the name
-    /// of the latest one.
-    pub(super) fn cargo(
-        &self,
-        dir: &BuildDir,
-        args: &[String],
-        cancel: &Cancel,
-        on: &mut dyn FnMut(usize, &str),
-    ) -> Result<Built, JudgeError> {
-        let mut args = args.to_vec();
-        args.insert(1, "--message-format=json-diagnostic-rendered-ansi".into());
-        let (mut lines, mut messages) = (LineBuffer::default(), Vec::new());
-        let mut done = BTreeSet::new();
-        dir.mark_build()?;
-        let outcome = self.execute(self.toolchain.cargo.clone(), &args, cancel, &mut |bytes| {
-            lines.push(bytes, &mut |line| {
-                let Ok(line) = serde_json::from_slice::<CargoMessage>(&line.head) else {
-                    return;
-                };
-                messages.extend(line.message);
-                if let Some(target) = line.target.filter(|it| it.kind != ["custom-build"])
-                    && line.reason == "compiler-artifact"
-                {
-                    done.insert(line.package_id);
-                    on(done.len(), &target.name);
-                }
-            });
-        })?;
-        let succeeded = outcome.termination == Termination::Exited(ExitKind::Code(0));
-        let reached_project = succeeded || messages.iter().any(rustc::Message::is_error);
-        if !reached_project {
-            return Ok(Built {
-                succeeded,
-                diagnostics: vec![self.command_failed(&outcome)?],
-                reached_project,
-            });
-        }
-        // The messages are rustc's, so interpret them with the exit code that it would have had.
-        let exit = Termination::Exited(ExitKind::Code(i32::from(!succeeded)));
-        let mut diagnostics = match rustc::interpret(&exit, messages, &outcome.stderr.text()) {
-            Compiled::Done(diagnostics) | Compiled::Rejected(diagnostics) => diagnostics,
-            Compiled::EnvironmentError(error) => return Err(error.into()),
-            Compiled::Cancelled => return Err(JudgeError::Cancelled),
-            Compiled::Stale => {
-                let _ = std::fs::remove_dir_all(dir.path.join("target"));
-                let what = "the project's cached dependencies were corrupt, and have been deleted";
-                return Err(EnvironmentError::new(what, "save again to rebuild them").into());
-            }
-        };
-        for location in diagnostics.iter_mut().flat_map(|it| &mut it.location) {
-            if Path::new(location).is_relative() {
-                *location = format!("{}/{location}", self.shown_dir);
-            }
-        }
-        Ok(Built {
-            succeeded,
-            diagnostics,
-            reached_project,
+        Ok(Self {
+            supervisor: judge.supervisor.clone(),
+            toolchain: judge.toolchain()?.clone(),
+            linker: judge.linker(),
+            shown_dir: stage.code_dir(),
+            place,
+            dir,
+            state,
+            config,
+            files: sources.files.clone(),
         })
     }
 
-    /// Counts the crates that cargo will build, or returns 0 if it can't tell.
-    pub(super) fn count_crates(&self, cancel: &Cancel) -> Result<usize, JudgeError> {
-        let args = ["tree", "--edges=normal,build", "--prefix=none"].map(String::from);
-        let outcome = self.execute(self.toolchain.cargo.clone(), &args, cancel, &mut |_| {})?;
-        if outcome.termination != Termination::Exited(ExitKind::Code(0)) {
-            // Without a network, report that now instead of waiting for cargo's retries twice.
-            self.command_failed(&outcome)?;
+    /// Returns whether the build uses the learner's tools and settings instead of reproducible ones.
+    pub(super) fn is_learners(&self) -> bool {
+        match self.place {
+            Place::Own { .. } => true,
+            Place::Checkout => false,
+            Place::Previous { is_learners, .. } => is_learners,
         }
-        let tree = outcome.stdout.text();
-        let crates = tree.lines().map(|line| line.trim_end_matches(" (*)"));
-        Ok(crates.collect::<BTreeSet<_>>().len())
     }
 
-    fn execute(
+    /// Prepares the directory and calls `run` to build it. If the learner's files change in the
+    /// meantime, builds again, so that the result always belongs to the tracker's sources.
+    pub(super) fn on_current_files(
+        &self,
+        _lock: &BuildLock,
+        run: &mut dyn FnMut(&Self) -> Result<Built, JudgeError>,
+    ) -> Result<(Built, Option<Tracker>), JudgeError> {
+        let Place::Own { workspace, stage } = &self.place else {
+            checkout::sync(&self.dir, &self.files)?;
+            freshness::start_build(&self.dir, &self.state)?;
+            return Ok((run(self)?, None));
+        };
+        allow_scripts(&self.config.build, &self.files, &self.dir);
+        allow_scripts(&self.config.start, &self.files, &self.dir);
+        let mut tracker = Tracker::new(workspace, stage, &self.state, &self.config.build)?;
+        let mut changed = CONFIG.to_string();
+        for _ in 0..BUILDS_TO_CLASSIFY {
+            let files = tracker.sources().files.clone();
+            if !ProjectConfig::among(&files).is_ok_and(|config| config == self.config) {
+                break;
+            }
+            let last = freshness::start_build(&self.dir, &self.state)?;
+            let touched = freshness::touch_stale(&self.dir, &files, &tracker.difference(), last);
+            tracker.start_build(touched);
+            let built = run(&Self {
+                files,
+                ..self.clone()
+            });
+            freshness::mark_build(&self.state)?;
+            let built = built.inspect_err(|_| tracker.abandon_build())?;
+            match tracker.finish_build()? {
+                Some(name) => changed = name,
+                None => return Ok((built, Some(tracker))),
+            }
+        }
+        let what = format!("{}/{changed} changed during the build", self.shown_dir);
+        let help = "try again; if the build writes that file, add it to .gitignore";
+        Err(EnvironmentError::new(what, help).into())
+    }
+
+    /// Runs the build command.
+    pub(super) fn run(
+        &self,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(Progress<'_>),
+    ) -> Result<Built, JudgeError> {
+        if self.config.uses_cargo() {
+            return self.cargo(&self.config.build[1..], cancel, on);
+        }
+        if self.config.build.is_empty() {
+            return Ok(Built::SUCCESS);
+        }
+        let words = without_packages(&self.config.build, &self.files);
+        let command = match Command::find("build", &words, &self.dir)? {
+            Ok(command) => command,
+            Err(mistake) => return Ok(Built::failure(error(mistake, Some(&self.shown_dir)))),
+        };
+        let outcome = self.execute(command.program, &command.args, cancel, &mut |_, _| {})?;
+        if outcome.termination == Termination::Exited(ExitKind::Code(0)) {
+            return Ok(Built::SUCCESS);
+        }
+        let text = outcome.stdout.text() + &outcome.stderr.text();
+        Ok(Built::failure(self.command_failed(&outcome, &text)?))
+    }
+
+    pub(super) fn execute(
         &self,
         program: PathBuf,
         args: &[String],
         cancel: &Cancel,
-        on_stdout: &mut dyn FnMut(&[u8]),
+        on_output: &mut dyn FnMut(Stream, &[u8]),
     ) -> Result<Outcome, JudgeError> {
         let job = Job {
             program,
             args: args.iter().map(Into::into).collect(),
             dir: self.dir.clone(),
-            env: self.environment(),
+            env: self.cargo_environment(),
             limits: Limits {
                 kept_output: 256 << 10,
                 max_output: 256 << 20,
@@ -193,56 +216,24 @@ impl Build {
             },
             scratch: None,
         };
-        let outcome = self.supervisor.run(&job, cancel, &mut |stream, bytes| {
-            if stream == Stream::Out {
-                on_stdout(bytes);
-            }
-        })?;
+        let outcome = self.supervisor.run(&job, cancel, on_output)?;
         if outcome.termination == Termination::Cancelled {
             return Err(JudgeError::Cancelled);
         }
         Ok(outcome)
     }
 
-    /// Returns the build's environment. The project's own profile applies, so that it behaves as it
-    /// does with plain cargo.
-    fn environment(&self) -> Vec<(OsString, Option<OsString>)> {
-        let mut env = clean_env();
-        set_env(&mut env, "RUSTC", &self.toolchain.rustc);
-        set_env(&mut env, "CARGO_TARGET_DIR", self.dir.join("target"));
-        set_env(&mut env, "CARGO_TERM_COLOR", "never");
-        if let Some(linker) = &self.linker {
-            set_env(&mut env, &linker_variable(&self.toolchain.host), linker);
-        }
-        env
-    }
-
     /// Describes a failed command by its output.
     ///
     /// # Errors
     /// Fails if the output shows that the machine is at fault.
-    fn command_failed(&self, outcome: &Outcome) -> Result<Diagnostic, EnvironmentError> {
-        let mut text = outcome.stderr.text();
-        if !self.config.uses_cargo() {
-            text.insert_str(0, &outcome.stdout.text());
-        }
-        let is_progress = |line: &&str| {
-            let verbs = ["Compiling ", "Downloading ", "Downloaded ", "Updating "];
-            line.starts_with(' ') && verbs.iter().any(|it| line.trim_start().starts_with(it))
-        };
-        let lines: Vec<&str> = text.lines().filter(|line| !is_progress(line)).collect();
-        // Point at the learner's files instead of our copies.
-        let text = lines.join("\n");
-        let text = text.replace(&*self.dir.to_string_lossy(), &self.shown_dir);
-        let last = text.lines().last().unwrap_or_default().trim();
-        if self.config.uses_cargo() && is_offline(&text) {
-            return Err(EnvironmentError::new(
-                format!("the project's crates could not be downloaded: {last}"),
-                "connect to the network once, then save again; the other exercises don't depend \
-                 on the project, so you can go on with them in the meantime",
-            ));
-        }
-        if let Some(remedy) = remedy(&text) {
+    pub(super) fn command_failed(
+        &self,
+        outcome: &Outcome,
+        text: &str,
+    ) -> Result<Diagnostic, EnvironmentError> {
+        if let Some(remedy) = resource_remedy(text) {
+            let last = text.lines().last().unwrap_or_default().trim();
             let what = format!("the project could not be built: {last}");
             return Err(EnvironmentError::new(what, remedy));
         }
@@ -253,15 +244,6 @@ impl Build {
         let command = self.config.build.join(" ");
         Ok(error(format!("`{command}` {how}:\n{}", text.trim()), None))
     }
-
-    /// Reports that the command in the key `key` names a file that isn't there.
-    pub(super) fn no_such_file(&self, key: &str, program: &str) -> Diagnostic {
-        let text = format!(
-            "`{key}` in {CONFIG} runs {program}, but there is no such executable. If you renamed \
-             the package or changed the build command, update that file."
-        );
-        error(text, Some(&self.shown_dir))
-    }
 }
 
 /// Creates an error message. With `project`, it points at that directory's `backlings.toml`.
@@ -271,19 +253,4 @@ pub(super) fn error(rendered: String, project: Option<&str>) -> Diagnostic {
         rendered,
         location: project.map(|dir| format!("{dir}/{CONFIG}:1:1")),
     }
-}
-
-/// Finds the program that a command names. Returns `None` if it is a path with no executable.
-///
-/// # Errors
-/// Fails if it is a plain name, such as `python3`, that isn't on the `PATH`.
-pub(super) fn find_program(name: &str, dir: &Path) -> Result<Option<PathBuf>, EnvironmentError> {
-    let found = which::which_in(name, std::env::var_os("PATH"), dir).ok();
-    if found.is_some() || name.contains('/') {
-        return Ok(found);
-    }
-    Err(EnvironmentError::new(
-        format!("your project needs `{name}`, which was not found on your PATH"),
-        format!("install it, or change the command in your project's {CONFIG}, then save again"),
-    ))
 }

@@ -8,11 +8,12 @@ use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
+use backlings_base::fs_util;
 use backlings_base::supervise::Cancel;
 use backlings_base::sync::lock;
 
-use super::build::Build;
-use super::build_dir::BuildDir;
+use super::build::{Build, Progress};
+use super::build_lock::BuildLock;
 use crate::{EnvironmentError, JudgeError, JudgeStep};
 
 /// The file that says which dependencies a build directory has. It is in `target`, so that it
@@ -39,6 +40,8 @@ enum State {
         total: usize,
         name: String,
     },
+    /// Another process holds cargo's lock.
+    Blocked,
     Finished(Result<(), EnvironmentError>),
 }
 
@@ -76,9 +79,10 @@ impl FirstBuilds {
                 let state = lock(&state).clone();
                 match state {
                     State::Finished(result) => break result,
-                    State::Building { .. } if cancel.is_cancelled() => {
+                    _ if cancel.is_cancelled() => {
                         return Err(JudgeError::Cancelled);
                     }
+                    State::Blocked => on(JudgeStep::WaitingForCargo),
                     State::Building { done, total, name } => on(JudgeStep::Dependencies {
                         group: project.into(),
                         done,
@@ -101,7 +105,7 @@ impl FirstBuilds {
         build: &Build,
     ) -> Result<(String, Arc<Mutex<State>>), EnvironmentError> {
         let mut builds = lock(&self.builds);
-        let is_running = |it: &FirstBuild| matches!(*lock(&it.state), State::Building { .. });
+        let is_running = |it: &FirstBuild| !matches!(*lock(&it.state), State::Finished(_));
         if !builds.get(&build.dir).is_some_and(is_running) {
             builds.insert(build.dir.clone(), self.spawn(build, &[])?);
         }
@@ -154,19 +158,31 @@ fn run(
     quit: &Cancel,
     state: &Mutex<State>,
 ) -> Result<(), JudgeError> {
-    let dir = BuildDir::lock(&build.dir, quit, &mut || {})?;
+    let build_lock = BuildLock::acquire(&build.state, quit, &mut || {})?;
     // Another process may have built them while we waited for the lock.
     if is_built(build) {
         return Ok(());
     }
-    dir.sync(&build.files)?;
-    let total = build.count_crates(quit)?;
-    let built = build.cargo(&dir, args, quit, &mut |done, name| {
-        let name = name.to_string();
-        *lock(state) = State::Building { done, total, name };
+    let (built, tracker) = build.on_current_files(&build_lock, &mut |build| {
+        let total = build.count_crates(quit)?;
+        build.cargo(args, quit, &mut |progress| {
+            *lock(state) = match progress {
+                Progress::Blocked => State::Blocked,
+                Progress::Compiled { done, name } => State::Building {
+                    done,
+                    total,
+                    name: name.into(),
+                },
+            };
+        })
     })?;
-    if built.reached_project {
-        fs::write(dir.path.join(BUILT_KEY), build.dependencies_key())?;
+    if built.executables.is_some() {
+        // Cargo may have updated the lock file, which is part of the key.
+        let mut build = build.clone();
+        if let Some(tracker) = tracker {
+            build.files.clone_from(&tracker.sources().files);
+        }
+        fs_util::write(&build.dir.join(BUILT_KEY), build.dependencies_key())?;
     }
     Ok(())
 }

@@ -1,123 +1,201 @@
 //! Builds the version of a project that a stage began from, for tests that run it next to the
 //! current one, as a rolling deploy does.
 
-use std::collections::BTreeMap;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use backlings_base::supervise::{Cancel, with_spawns_paused};
+use backlings_base::supervise::Cancel;
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Course, CourseError, Exercise, File, apparent_tests};
 
-use super::build::{Build, find_program};
-use super::build_dir::{link_packages, write};
-use super::{fill_build_dir, project_build, project_cache};
-use crate::{EnvironmentError, Judge, JudgeError, JudgeStep, Sources, read_project};
+use super::build::{Build, Place};
+use super::command::{Command, allow_scripts};
+use super::{Service, checkout, packages, project_cache};
+use crate::{EnvironmentError, Judge, JudgeError, JudgeStep, Sources, TestFilter, read_project};
 
-/// A version of the project that is ready to start.
+/// A previous version that is ready to start.
 pub(super) struct Version {
-    pub(super) dir: PathBuf,
-    pub(super) program: PathBuf,
-    pub(super) args: Vec<String>,
+    pub(super) start: Command,
+    /// Tells the learner if the code isn't their own.
+    pub(super) note: Option<String>,
 }
 
-/// Returns the previous version for `stage` and for each earlier stage, if it needs one.
-pub(super) fn previous_versions(
+/// Where a previous version comes from.
+enum Origin {
+    /// The learner's own code, in this directory.
+    Own(PathBuf),
+    Reference,
+}
+
+/// Returns whether one of the tests that `filter` selects starts the previous version.
+pub(super) fn is_needed(stage: &Exercise, files: &[File], filter: Option<&TestFilter>) -> bool {
+    let (Some(filter), Some(part)) = (filter, &stage.previous_version_tests) else {
+        return stage.previous_version;
+    };
+    let tests = files.iter().filter(|file| file.name == stage.tests_file());
+    let mut tests = tests.flat_map(|file| apparent_tests(&String::from_utf8_lossy(&file.bytes)));
+    stage.previous_version && tests.any(|test| test.contains(part) && filter.matches(&test, ""))
+}
+
+/// Returns the previous version for `stage`, which is built on first use.
+pub(super) fn version(
     judge: &Judge,
     course: &Course,
     stage: &Exercise,
-    current: &Sources,
-    cancel: &Cancel,
-    on: &mut dyn FnMut(JudgeStep),
-) -> Result<BTreeMap<String, Version>, JudgeError> {
-    let mut versions = BTreeMap::new();
-    let stages = course.earlier_stages(stage).into_iter().chain([stage]);
-    for stage in stages.filter(|it| it.previous_version) {
-        let sources = Sources::from_files(previous_files(judge, course, stage, current)?);
-        let version = previous_version(judge, stage, &sources, cancel, on)?;
-        versions.insert(stage.name.clone(), version);
-    }
-    Ok(versions)
-}
-
-/// Returns the code that `current` has grown from. That is the learner's own, unless they have
-/// since taken the reference, whose database schema is unrelated to theirs.
-fn previous_files(
-    judge: &Judge,
-    course: &Course,
-    stage: &Exercise,
-    current: &Sources,
-) -> Result<Vec<File>, JudgeError> {
-    let language = course.project_of(stage).map(|it| it.default_language());
-    let reference = course.reference_before(stage, language.unwrap_or_default())?;
-    let start = judge.stage_starts.as_ref().map(|dir| dir.join(&stage.name));
-    let own = start.and_then(|dir| read_project(&dir).ok());
-    let shared = |files: &[File]| files.iter().filter(|it| current.files.contains(it)).count();
-    let own = own.filter(|own| !own.is_empty() && shared(own) >= shared(&reference));
-    Ok(own.unwrap_or(reference))
-}
-
-/// Builds `sources` once, and keeps a copy of the result.
-fn previous_version(
-    judge: &Judge,
-    stage: &Exercise,
-    sources: &Sources,
+    current: &Service,
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Version, JudgeError> {
-    let config = ProjectConfig::among(&sources.files).map_err(|_| broken(stage))?;
-    let build = project_build(judge, stage, sources, config)?;
+    let (origin, files) = choose(judge, course, stage, &current.build)?;
+    let broken = |why: &str| broken(judge, stage, &origin, why);
+    let config = ProjectConfig::among(&files).map_err(|error| broken(&error.to_string()))?;
+    let sources = Sources::from_files(files);
     let kept = project_cache(judge, stage)
         .join("previous")
         .join(&stage.name);
     let dir = kept.join(sources.hash.to_string());
-    if !dir.is_dir() {
-        // The regular build directory already has the dependencies.
-        let build_dir = fill_build_dir(judge, stage, &build, cancel, on)?;
-        // Another process may have built it while we waited for the lock.
-        if !dir.is_dir() {
-            on(JudgeStep::Compiling);
-            if !build.run(&build_dir, cancel)?.succeeded {
-                return Err(broken(stage).into());
-            }
+    let is_learners = judge.stage_starts.is_some();
+
+    // The start command is saved last, so it also marks the build as complete. It is saved with
+    // the directory, because a build doesn't survive a move of the workspace.
+    let marker = dir.with_extension("start");
+    let saved = fs::read(&marker).unwrap_or_default();
+    let start = match serde_json::from_slice::<(String, Vec<String>)>(&saved) {
+        Ok((built_in, start)) if built_in == dir.to_string_lossy() => start,
+        _ => {
+            on(JudgeStep::PreviousVersion);
             let _ = fs::remove_dir_all(&kept);
-            copy_version(judge, stage, &build, &kept.join("new"))?;
-            fs::rename(kept.join("new"), &dir)?;
+            match &origin {
+                Origin::Own(start) => packages::copy_tree(start, &dir)?,
+                Origin::Reference => checkout::sync(&dir, &sources.files)?,
+            }
+            if is_learners {
+                packages::copy_ignored(&current.build.dir, &dir)?;
+            }
+            allow_scripts(&config.build, &sources.files, &dir);
+            allow_scripts(&config.start, &sources.files, &dir);
+            let build = Build {
+                place: Place::Previous {
+                    dependencies: current.target_dir.clone(),
+                    is_learners,
+                },
+                dir: dir.clone(),
+                config,
+                files: sources.files,
+                ..Build::clone(&current.build)
+            };
+            let built = build.run(cancel, &mut |_| {})?;
+            if !built.succeeded {
+                let first = built.diagnostics.first();
+                return Err(broken(first.map_or("", |it| &it.rendered)).into());
+            }
+            let start = built.start_command(&build).map_err(|why| broken(&why))?;
+            fs::write(
+                &marker,
+                serde_json::json!([dir.to_string_lossy(), start]).to_string(),
+            )?;
+            start
         }
-    }
-    link_packages(&dir, &judge.dir.join(stage.code_dir()));
-    let start = &build.config.start;
+    };
+    let note = "Your project continues from the reference, so the previous version in these tests \
+        is the reference's too.";
     Ok(Version {
-        program: find_program(&start[0], &dir)?.ok_or_else(|| broken(stage))?,
-        args: start[1..].to_vec(),
-        dir,
+        start: Command::find("start", &start, &dir)?.map_err(|why| broken(&why))?,
+        note: (is_learners && matches!(origin, Origin::Reference)).then(|| note.into()),
     })
 }
 
-/// Copies the source files, and the output of the build that the start command names.
-fn copy_version(judge: &Judge, stage: &Exercise, build: &Build, to: &Path) -> std::io::Result<()> {
-    for file in &build.files {
-        write(&to.join(&file.name), &file.bytes)?;
+/// Returns the code that `current` has grown from. That is the learner's own, unless they have
+/// since taken the reference, whose database schema is unrelated to theirs.
+fn choose(
+    judge: &Judge,
+    course: &Course,
+    stage: &Exercise,
+    current: &Build,
+) -> Result<(Origin, Vec<File>), JudgeError> {
+    let Some(starts) = &judge.stage_starts else {
+        let language = course.project_of(stage).map(|it| it.default_language());
+        let files = course.reference_before(stage, language.unwrap_or_default())?;
+        return Ok((Origin::Reference, files));
+    };
+    let dir = starts.join(&stage.name);
+    let own = read_project(&dir).map_err(|error| EnvironmentError::new(error.to_string(), ""))?;
+    if follows_reference(course, stage, current, &own)? {
+        let files = course.reference_before(stage, &current.config.language)?;
+        return Ok((Origin::Reference, files));
     }
-    link_packages(to, &judge.dir.join(stage.code_dir()));
-    for word in &build.config.start {
-        let (output, copy) = (build.dir.join(word), to.join(word));
-        if output.is_file() && !copy.exists() {
-            fs::create_dir_all(copy.parent().unwrap_or(to))?;
-            // A child that is forked while the copy is open would keep us from running it.
-            with_spawns_paused(|| fs::copy(&output, &copy))?;
-        }
+    if own.is_empty() {
+        return Err(missing(course, stage).into());
     }
-    Ok(())
+    Ok((Origin::Own(dir), own))
 }
 
-fn broken(stage: &Exercise) -> EnvironmentError {
-    let name = &stage.name;
+/// Returns whether the project has at least a third of the files of some stage's reference, and
+/// has little in common with the learner's `own` previous version. The starter's files don't count.
+fn follows_reference(
+    course: &Course,
+    stage: &Exercise,
+    current: &Build,
+    own: &[File],
+) -> Result<bool, CourseError> {
+    let language = &current.config.language;
+    let is_known = course
+        .project_of(stage)
+        .is_some_and(|it| it.languages.contains(language));
+    if !is_known || !course.has_reference(stage, language) {
+        return Ok(false);
+    }
+    let starter = course.starter(stage, language)?;
+    let resembles = |files: &[File]| {
+        let files = files.iter().filter(|file| !starter.contains(file));
+        let shared = files
+            .clone()
+            .filter(|it| current.files.contains(it))
+            .count();
+        shared > 0 && shared * 3 >= files.count()
+    };
+    if resembles(own) {
+        return Ok(false);
+    }
+    let stages = std::iter::successors(Some(stage), |it| course.next_stage(it));
+    for stage in stages.take_while(|it| course.has_reference(it, language)) {
+        if resembles(&course.reference_after(stage, language)?) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+fn missing(course: &Course, stage: &Exercise) -> EnvironmentError {
+    let (name, before) = (
+        &stage.name,
+        &course.previous_stage(stage).unwrap_or(stage).name,
+    );
     EnvironmentError::new(
-        format!("the tests need your project as it was when {name} began, but it no longer builds"),
+        format!("the tests of {name} need the previous version of your project, but there is none"),
         format!(
-            "run `backlings reset {name}` to see why, and `backlings restore {name}` to return to \
-             your current code"
+            "run `backlings run {before}` on your code from before this stage, because a pass saves \
+             it as the previous version; or continue from the reference with `backlings solution \
+             {before} --spoil --take`"
         ),
+    )
+}
+
+fn broken(judge: &Judge, stage: &Exercise, origin: &Origin, why: &str) -> EnvironmentError {
+    let (name, why) = (&stage.name, console::strip_ansi_codes(why));
+    let help = match origin {
+        Origin::Own(dir) => {
+            let dir = dir.strip_prefix(&judge.dir).unwrap_or(dir).display();
+            format!("that code is in {dir}; fix it there, then run the tests again")
+        }
+        Origin::Reference => {
+            "that code is the reference; report this to the course's author".into()
+        }
+    };
+    EnvironmentError::new(
+        format!(
+            "the tests need the project as it was when {name} began, which doesn't build: {why}"
+        ),
+        help,
     )
 }

@@ -6,8 +6,8 @@ use std::{env, fs};
 use backlings_base::supervise::{Cancel, Cancelled, Job, Termination};
 use backlings_course::{Course, Exercise};
 
-use super::stage_tests::{stage_binary, test_env};
-use super::{Service, build_service, needed_servers, project_cache};
+use super::stage_tests::stage_binary;
+use super::{Service, environment, needed_servers, previous, project_cache};
 use crate::line_buffer::{Line, LineBuffer};
 use crate::server::{Lock, ServerBuild, limits};
 use crate::{Judge, JudgeError, JudgeStep, Sources, Verdict, set_env};
@@ -21,6 +21,19 @@ const DATA_VARIABLE: &str = "DATA_DIR";
 pub fn own_port() -> Option<u16> {
     let port = env::var(PORT_VARIABLE).ok()?.parse().ok();
     port.filter(|port| *port > 0)
+}
+
+/// Returns the value of `PORT` in the learner's environment if it isn't a port to listen on. The
+/// service gets it anyway, so that the learner can reproduce the test of an invalid port.
+pub fn invalid_port() -> Option<String> {
+    let value = env::var_os(PORT_VARIABLE).filter(|_| own_port().is_none())?;
+    Some(value.to_string_lossy().into())
+}
+
+/// Returns the data directory that the learner's own environment asks for. The path is absolute,
+/// because the service may run in another directory.
+pub fn own_data_dir() -> Option<PathBuf> {
+    Some(env::current_dir().ok()?.join(env::var_os(DATA_VARIABLE)?))
 }
 
 /// Returns the stage whose `serve_until_stopped` test starts the whole system for `stage`, or
@@ -49,11 +62,16 @@ pub(crate) fn build_system(
         Ok(service) => service,
         Err(verdict) => return Ok(Err(verdict)),
     };
-    match stage_binary(judge, course, stage, cancel, on) {
-        Ok(binary) => Ok(Ok(ServerBuild {
+    let prepared = stage_binary(judge, course, stage, cancel, on).and_then(|binary| {
+        let build = || previous::version(judge, course, stage, &service, cancel, on);
+        Ok((binary, stage.previous_version.then(build).transpose()?))
+    });
+    match prepared {
+        Ok((binary, previous)) => Ok(Ok(ServerBuild {
             binary,
             data: None,
-            env: test_env(course, stage, &service),
+            env: environment::for_tests(course, stage, &service, previous.as_ref()),
+            shell_env: environment::from_shell(course, stage),
             servers: needed_servers(stage, sources),
             _lock: Lock::Project { _service: service },
         })),
@@ -77,7 +95,7 @@ pub fn build_project(
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Result<Service, Verdict>, Cancelled> {
     let mut verdict = Verdict::new(stage, sources);
-    let service = build_service(judge, course, stage, sources, &mut verdict, cancel, on)?;
+    let service = Service::build(judge, course, stage, sources, &mut verdict, cancel, on)?;
     Ok(service.ok_or(verdict))
 }
 
@@ -100,14 +118,9 @@ pub fn run_service(
     cancel: &Cancel,
     print: &mut dyn FnMut(&str),
 ) -> Result<Termination, JudgeError> {
-    let mut overrides = Vec::new();
-    for (name, value) in course.project_of(stage).iter().flat_map(|it| &it.env) {
-        if env::var_os(name).is_none() {
-            set_env(&mut overrides, name, value);
-        }
-    }
-    // An invalid port is passed on, so that the learner can see how their service handles it.
-    if env::var_os(PORT_VARIABLE).is_none() || own_port().is_some() {
+    let mut overrides = environment::for_service(course, stage, &service);
+    overrides.extend(environment::from_shell(course, stage));
+    if invalid_port().is_none() {
         set_env(&mut overrides, PORT_VARIABLE, port.to_string());
     }
     let data = match temporary_data_dir(judge, stage, port) {
@@ -116,14 +129,13 @@ pub fn run_service(
             fs::create_dir_all(&dir)?;
             dir
         }
-        // The service runs in another directory, so a relative path would mean something else.
-        None => env::current_dir()?.join(env::var_os(DATA_VARIABLE).unwrap_or_default()),
+        None => own_data_dir().unwrap_or_default(),
     };
     set_env(&mut overrides, DATA_VARIABLE, data);
     let job = Job {
-        program: service.program.clone(),
-        args: service.args.iter().map(Into::into).collect(),
-        dir: service.dir.path.clone(),
+        program: service.start.program.clone(),
+        args: service.start.args.iter().map(Into::into).collect(),
+        dir: service.start.dir.clone(),
         env: overrides,
         scratch: Some(judge.cache_dir("tmp")?),
         limits: limits(stage),

@@ -1,28 +1,17 @@
 //! Runs the tests of a stage against a service that has been built.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::{ContentHash, Course, Exercise};
 
-use super::{Service, project_cache};
+use super::{Service, environment, previous, project_cache};
 use crate::runner::binary;
 use crate::{
     BuildError, EnvironmentError, Judge, JudgeError, JudgeStep, Sources, TestBinary, TestFilter,
     TestPlan, Verdict, VerdictKind, compile, deps,
 };
-
-/// The environment variable that holds the service's working directory.
-const DIR_VARIABLE: &str = "BACKLINGS_PROJECT_DIR";
-/// The environment variable that holds the start command, with one argument on each line.
-const START_VARIABLE: &str = "BACKLINGS_PROJECT_START";
-/// Like [`DIR_VARIABLE`], for the previous version.
-const PREVIOUS_DIR_VARIABLE: &str = "BACKLINGS_PREVIOUS_DIR";
-/// Like [`START_VARIABLE`], for the previous version.
-const PREVIOUS_START_VARIABLE: &str = "BACKLINGS_PREVIOUS_START";
-/// The environment variable that holds the name of the stage whose tests are running.
-const STAGE_VARIABLE: &str = "BACKLINGS_STAGE";
 
 /// Runs the stage's own tests. A filter such as `earlier_stage::test` selects from that stage's
 /// tests instead.
@@ -60,9 +49,13 @@ pub(super) fn test_stage(
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<(), Cancelled> {
-    let prepared = stage_binary(judge, course, stage, cancel, on);
-    let prepared = prepared.and_then(|path| Ok((path, course.original_files(stage)?)));
-    let (path, original_files) = match prepared {
+    let prepared = stage_binary(judge, course, stage, cancel, on).and_then(|path| {
+        let files = course.original_files(stage)?;
+        let previous = previous::is_needed(stage, &files, judge.plan.filter.as_ref())
+            .then(|| previous::version(judge, course, stage, service, cancel, on));
+        Ok((path, files, previous.transpose()?))
+    });
+    let (path, original_files, previous) = match prepared {
         Ok(prepared) => prepared,
         Err(JudgeError::Cancelled) => return Err(Cancelled),
         Err(JudgeError::Environment(error)) => {
@@ -70,7 +63,8 @@ pub(super) fn test_stage(
             return Ok(());
         }
     };
-    let env = test_env(course, stage, service);
+    let env = environment::for_tests(course, stage, service, previous.as_ref());
+    verdict.notes.extend(previous.and_then(|it| it.note));
     let binary = TestBinary {
         path: &path,
         original_files: &original_files,
@@ -123,40 +117,6 @@ pub(super) fn stage_binary(
     fs::create_dir_all(&dir)?;
     fs::rename(&built.binary, &path)?;
     Ok(path)
-}
-
-/// Returns the environment variables that tell a stage's tests how to start the service.
-pub(super) fn test_env(
-    course: &Course,
-    stage: &Exercise,
-    service: &Service,
-) -> Vec<(String, String)> {
-    let command = |program: &Path, args: &[String]| {
-        [&[program.display().to_string()], args].concat().join("\n")
-    };
-    let mut env = vec![
-        (DIR_VARIABLE.into(), service.dir.path.display().to_string()),
-        (
-            START_VARIABLE.into(),
-            command(&service.program, &service.args),
-        ),
-        (STAGE_VARIABLE.into(), stage.name.clone()),
-    ];
-    if let Some(previous) = service.previous.get(&stage.name) {
-        env.extend([
-            (
-                PREVIOUS_DIR_VARIABLE.into(),
-                previous.dir.display().to_string(),
-            ),
-            (
-                PREVIOUS_START_VARIABLE.into(),
-                command(&previous.program, &previous.args),
-            ),
-        ]);
-    }
-    let project = course.project_of(stage).into_iter();
-    env.extend(project.flat_map(|it| it.env.clone()));
-    env
 }
 
 /// Returns what precedes the names of an earlier stage's tests in a verdict.

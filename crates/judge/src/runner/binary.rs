@@ -1,5 +1,6 @@
 //! Runs a test binary with the judge's settings, and fills in the verdict.
 
+use std::ffi::OsString;
 use std::path::Path;
 
 use backlings_base::supervise::{Cancel, Cancelled, Launch};
@@ -17,8 +18,8 @@ use crate::{EnvironmentError, Judge, JudgeError, JudgeStep, Verdict};
 pub(crate) struct TestBinary<'a> {
     pub(crate) path: &'a Path,
     pub(crate) original_files: &'a [File],
-    /// Additional environment variables.
-    pub(crate) env: &'a [(String, String)],
+    /// Environment variables to set or remove.
+    pub(crate) env: &'a [(OsString, Option<OsString>)],
     /// The build that produced it, if it contains the learner's code.
     pub(crate) built: Option<&'a Built>,
 }

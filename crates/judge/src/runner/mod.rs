@@ -11,6 +11,7 @@ mod libtest_text;
 pub(super) mod plan;
 
 use std::collections::{BTreeSet, HashSet};
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -51,8 +52,8 @@ pub(super) struct TestRunner<'a> {
     pub(super) exercise: &'a Exercise,
     /// The URLs of a lab's server.
     pub(super) endpoints: &'a [Endpoint],
-    /// Additional environment variables.
-    pub(super) env: &'a [(String, String)],
+    /// Environment variables to set or remove.
+    pub(super) env: &'a [(OsString, Option<OsString>)],
     /// If set, randomized tests run only the case with this seed.
     pub(super) seed: Option<u64>,
     /// Whether to also run tests that the learner wrote.
@@ -448,9 +449,7 @@ impl TestRunner<'_> {
             set_env(&mut env, "RUST_TEST_THREADS", threads.to_string());
         }
         labs::set_urls(&mut env, self.endpoints);
-        for (name, value) in self.env {
-            set_env(&mut env, name, value);
-        }
+        env.extend_from_slice(self.env);
         if let Some(seed) = self.seed {
             set_env(&mut env, SEED, seed.to_string());
         }

@@ -21,7 +21,7 @@ pub enum TestFilter {
 
 impl TestFilter {
     /// Returns whether the filter selects the test that libtest calls `name`.
-    fn matches(&self, name: &str, prefix: &str) -> bool {
+    pub(crate) fn matches(&self, name: &str, prefix: &str) -> bool {
         match self {
             Self::Contains(part) => name.contains(part),
             Self::Exact(test) => libtest_names(test, prefix).iter().any(|full| full == name),

@@ -380,6 +380,12 @@ fn describe_step(step: Option<&JudgeStep>) -> String {
                 total => format!("{message}: {done} of {total} {name}"),
             }
         }
+        Some(JudgeStep::WaitingForCargo) => {
+            "Waiting for another cargo process to release its lock".into()
+        }
+        Some(JudgeStep::PreviousVersion) => {
+            "Building the previous version (first time only)".into()
+        }
         Some(JudgeStep::Compiling) => "Compiling".into(),
         Some(JudgeStep::StartingServer(server)) => format!("Starting {}", server.product()),
         Some(JudgeStep::Regressions { done, total, .. }) => {

@@ -20,7 +20,9 @@ use projects::ProjectDirs;
 use stamps::{Identity, Stamps, identity};
 
 use backlings_course::{ContentHash, Exercise, Language, python};
+use backlings_judge::project::{Cause, cause_of_change};
 use backlings_judge::{Sources, Unreadable, is_project_source};
+use backlings_workspace::STATE;
 
 use super::exercise_list::ExerciseList;
 
@@ -84,6 +86,10 @@ pub(super) struct FileWatcher {
     exercise_list: Arc<ExerciseList>,
     target: usize,
     known: Known,
+    /// The last known files, if the current exercise is a stage.
+    project: Option<Sources>,
+    /// The directory in the project where a running service stores its data.
+    data_dir: Option<PathBuf>,
     /// The previous exercise and its last known content hash.
     left: Option<(usize, ContentHash)>,
     stamps: Stamps,
@@ -107,6 +113,8 @@ impl FileWatcher {
             exercise_list,
             target: 0,
             known: Known::Nothing,
+            project: None,
+            data_dir: None,
             left: None,
             stamps: Stamps::new(),
             fresh: None,
@@ -136,10 +144,18 @@ impl FileWatcher {
         self.target = item;
         self.fresh = None;
         self.known = Known::Nothing;
+        self.project = None;
         self.due = None;
         self.doubtful = None;
         self.awaiting_event_since = None;
         self.next_scan = now + self.interval();
+    }
+
+    /// Stops reporting changes in `dir` as saves, if it is a subdirectory of the current project.
+    pub(super) fn ignore_data_dir(&mut self, dir: &Path) {
+        let project = self.root.join(self.exercise().code_dir());
+        let inner = dir.strip_prefix(project).ok();
+        self.data_dir = inner.filter(|it| it.file_name().is_some()).map(Into::into);
     }
 
     /// Reads the current exercise for judging. This content won't be reported as a save afterward.
@@ -150,7 +166,7 @@ impl FileWatcher {
         self.stamps = self.stamps_now();
         match Sources::read(&self.root, self.exercise()) {
             Ok(sources) => {
-                self.known = Known::Version(sources.hash);
+                self.remember(&sources);
                 Ok(sources)
             }
             Err(error) => {
@@ -364,6 +380,19 @@ impl FileWatcher {
             self.doubtful = None;
             return None;
         }
+        if let Ok(sources) = &sources {
+            match self.cause(sources) {
+                Cause::Edit => {}
+                Cause::Output => {
+                    self.remember(sources);
+                    return None;
+                }
+                Cause::Undecided => {
+                    self.due = Some(now + POLL_INTERVAL);
+                    return None;
+                }
+            }
+        }
         if doubtful {
             let since = *self.doubtful.get_or_insert(now);
             if now < since + GRACE {
@@ -372,12 +401,29 @@ impl FileWatcher {
             }
         }
         self.doubtful = None;
-        self.known = found;
+        match &sources {
+            Ok(sources) => self.remember(sources),
+            Err(_) => self.known = found,
+        }
         self.fresh = sources.ok();
         Some(match &self.known {
             Known::Unreadable(why) => Change::Unreadable(why.clone()),
             _ => Change::Saved,
         })
+    }
+
+    fn remember(&mut self, sources: &Sources) {
+        self.known = Known::Version(sources.hash);
+        self.project = self.exercise().is_stage().then(|| sources.clone());
+    }
+
+    /// Explains why the current exercise now consists of `sources`.
+    fn cause(&self, sources: &Sources) -> Cause {
+        let (Known::Version(_), Some(before)) = (&self.known, &self.project) else {
+            return Cause::Edit;
+        };
+        let (state, data_dir) = (self.root.join(STATE), self.data_dir.as_deref());
+        cause_of_change(&state, self.exercise(), [before, sources], data_dir)
     }
 
     /// Restarts the watcher if the `exercises` directory was replaced.

@@ -1,0 +1,291 @@
+//! Builds a project with cargo, whose JSON messages say what it has compiled.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use backlings_base::supervise::{Cancel, ExitKind, Outcome, Stream, Termination};
+use backlings_course::ContentHash;
+use backlings_course::project::config::CONFIG;
+use serde::Deserialize;
+
+use super::build::{Build, Built, Place, Progress};
+use crate::environment_error::is_offline;
+use crate::line_buffer::LineBuffer;
+use crate::rustc::{self, Compiled};
+use crate::self_test::workarounds::linker_variable;
+use crate::toolchain::Overrides;
+use crate::{Diagnostic, EnvironmentError, JudgeError, clean_env, set_env};
+
+/// One line of cargo's JSON output.
+#[derive(Deserialize)]
+struct CargoMessage {
+    reason: String,
+    #[serde(default)]
+    package_id: String,
+    target: Option<Target>,
+    executable: Option<PathBuf>,
+    message: Option<rustc::Message>,
+}
+
+#[derive(Deserialize)]
+struct Target {
+    name: String,
+    kind: Vec<String>,
+}
+
+impl Build {
+    /// Identifies the inputs that decide which dependencies cargo builds, and how.
+    pub(super) fn dependencies_key(&self) -> String {
+        let manifests = self.files.iter().filter(|file| {
+            let name = file.name.rsplit('/').next().unwrap_or_default();
+            ["Cargo.toml", "Cargo.lock"].contains(&name)
+                || name.starts_with("rust-toolchain")
+                || file.name.starts_with(".cargo/")
+        });
+        let manifests = manifests.map(|file| (file.name.as_str(), file.bytes.as_slice()));
+        let settings = format!("{} {:?}", self.toolchain.id, self.config.build);
+        ContentHash::of(manifests.chain([("", settings.as_bytes())])).to_string()
+    }
+
+    /// Runs a cargo command that compiles.
+    pub(super) fn cargo(
+        &self,
+        args: &[String],
+        cancel: &Cancel,
+        on: &mut dyn FnMut(Progress<'_>),
+    ) -> Result<Built, JudgeError> {
+        let mut args = args.to_vec();
+        args.insert(1, "--message-format=json-diagnostic-rendered-ansi".into());
+        let mut buffers = [LineBuffer::default(), LineBuffer::default()];
+        let (mut messages, mut executables, mut done) = (Vec::new(), Vec::new(), BTreeSet::new());
+        let outcome = self.execute(self.cargo_program(), &args, cancel, &mut |stream, bytes| {
+            buffers[stream as usize].push(bytes, &mut |line| {
+                if stream == Stream::Err && is_blocked(&String::from_utf8_lossy(&line.head)) {
+                    on(Progress::Blocked);
+                }
+                let Ok(line) = serde_json::from_slice::<CargoMessage>(&line.head) else {
+                    return;
+                };
+                messages.extend(line.message);
+                executables.extend(line.executable);
+                if let Some(target) = line.target.filter(|it| it.kind != ["custom-build"])
+                    && line.reason == "compiler-artifact"
+                {
+                    done.insert(line.package_id);
+                    on(Progress::Compiled {
+                        done: done.len(),
+                        name: &target.name,
+                    });
+                }
+            });
+        })?;
+        let succeeded = outcome.termination == Termination::Exited(ExitKind::Code(0));
+        if !succeeded && !messages.iter().any(rustc::Message::is_error) {
+            return Ok(Built::failure(self.cargo_failed(&outcome)?));
+        }
+        // The messages are rustc's, so interpret them with the exit code that it would have had.
+        let exit = Termination::Exited(ExitKind::Code(i32::from(!succeeded)));
+        let mut diagnostics = match rustc::interpret(&exit, messages, &outcome.stderr.text()) {
+            Compiled::Done(diagnostics) | Compiled::Rejected(diagnostics) => diagnostics,
+            Compiled::EnvironmentError(error) => return Err(error.into()),
+            Compiled::Cancelled => return Err(JudgeError::Cancelled),
+            Compiled::Stale => {
+                let help = format!(
+                    "run `cargo clean` in {}, then save again",
+                    self.dir.display()
+                );
+                let what = "the project's compiled dependencies are corrupt";
+                return Err(EnvironmentError::new(what, help).into());
+            }
+        };
+        for location in diagnostics.iter_mut().flat_map(|it| &mut it.location) {
+            if Path::new(location).is_relative() {
+                *location = format!("{}/{location}", self.shown_dir);
+            }
+        }
+        Ok(Built {
+            succeeded,
+            diagnostics,
+            executables: Some(executables),
+        })
+    }
+
+    /// Counts the crates that cargo will build, or returns 0 if it can't tell.
+    pub(super) fn count_crates(&self, cancel: &Cancel) -> Result<usize, JudgeError> {
+        let args = ["tree", "--edges=normal,build", "--prefix=none"].map(String::from);
+        let outcome = self.execute(self.cargo_program(), &args, cancel, &mut |_, _| {})?;
+        if outcome.termination != Termination::Exited(ExitKind::Code(0)) {
+            // Without a network, report that now instead of waiting for cargo's retries twice.
+            self.cargo_failed(&outcome)?;
+        }
+        let tree = outcome.stdout.text();
+        let crates = tree.lines().map(|line| line.trim_end_matches(" (*)"));
+        Ok(crates.collect::<BTreeSet<_>>().len())
+    }
+
+    /// The learner's own code goes through rustup's proxy, which reads `rust-toolchain.toml`.
+    fn cargo_program(&self) -> PathBuf {
+        let own = which::which("cargo").ok().filter(|_| self.is_learners());
+        own.unwrap_or_else(|| self.toolchain.cargo.clone())
+    }
+
+    /// Returns the settings for cargo, which any build or start command may run. The learner's own
+    /// apply, or else this build and the one in their terminal would invalidate each other.
+    pub(super) fn cargo_environment(&self) -> Overrides {
+        let mut env = clean_env();
+        if self.is_learners() {
+            for (name, value) in &mut env {
+                let is_ours = describes_backlings(&name.to_string_lossy());
+                *value = std::env::var_os(name).filter(|_| !is_ours);
+            }
+            // If cargo started backlings, rustup has set this to backlings' own toolchain.
+            let has_own = self
+                .files
+                .iter()
+                .any(|it| it.name.starts_with("rust-toolchain"));
+            if has_own && std::env::var_os("CARGO_MANIFEST_DIR").is_some() {
+                env.push(("RUSTUP_TOOLCHAIN".into(), None));
+            }
+        } else {
+            set_env(&mut env, "RUSTC", &self.toolchain.rustc);
+        }
+        // A script expects its executable in `target`, and we can't point it anywhere else.
+        let names_executable = self.config.start.iter().any(|it| is_executable_path(it));
+        let is_own = matches!(self.place, Place::Own { .. });
+        if !(is_own && self.config.uses_cargo() && names_executable) {
+            set_env(&mut env, "CARGO_TARGET_DIR", self.dir.join("target"));
+        }
+        if let Place::Previous { dependencies, .. } = &self.place
+            && names_executable
+        {
+            // Cargo keeps the output of a workspace wrapper separate, so the two versions share
+            // their dependencies and nothing else.
+            set_env(&mut env, "CARGO_BUILD_BUILD_DIR", dependencies);
+            set_env(&mut env, "RUSTC_WORKSPACE_WRAPPER", "env");
+        }
+        set_env(&mut env, "CARGO_TERM_COLOR", "never");
+        if let Some(linker) = &self.linker {
+            set_env(&mut env, &linker_variable(&self.toolchain.host), linker);
+        }
+        env
+    }
+
+    /// Describes a failure that has no message from the compiler.
+    ///
+    /// # Errors
+    /// Fails if the output shows that the machine is at fault.
+    fn cargo_failed(&self, outcome: &Outcome) -> Result<Diagnostic, EnvironmentError> {
+        let text = outcome.stderr.text();
+        let is_progress = |line: &&str| {
+            let verbs = ["Compiling ", "Downloading ", "Downloaded ", "Updating "];
+            line.starts_with(' ') && verbs.iter().any(|it| line.trim_start().starts_with(it))
+        };
+        let lines: Vec<&str> = text.lines().filter(|line| !is_progress(line)).collect();
+        let text = lines.join("\n");
+        let first = lines.iter().find_map(|line| line.strip_prefix("error: "));
+        let (first, last) = (
+            first.unwrap_or_default(),
+            lines.last().map_or("", |it| it.trim()),
+        );
+        if first.contains("toolchain") {
+            return Err(EnvironmentError::new(
+                format!("rustup can't run the project's toolchain: {first}"),
+                "install it with `rustup toolchain install`, or change rust-toolchain.toml, then save again",
+            ));
+        }
+        if first.contains(" -vV`") || first.contains("failed to run `rustc`") {
+            return Err(EnvironmentError::new(
+                format!("cargo can't run the compiler: {first}"),
+                "check `rustc-wrapper` and `rustflags` in your cargo configuration, and RUSTC_WRAPPER \
+                 and RUSTFLAGS in your shell, then try again",
+            ));
+        }
+        if is_offline(&text) {
+            return Err(EnvironmentError::new(
+                format!("the project's crates could not be downloaded: {last}"),
+                "connect to the network once, then save again; the other exercises don't depend \
+                 on the project, so you can go on with them in the meantime",
+            ));
+        }
+        self.command_failed(outcome, &text)
+    }
+}
+
+impl Built {
+    /// Returns the start command, with the executable wherever cargo has put it.
+    ///
+    /// # Errors
+    /// Fails if the command names an executable that this build didn't produce.
+    pub(super) fn start_command(&self, build: &Build) -> Result<Vec<String>, String> {
+        let mut words = build.config.start.clone();
+        let Some(executables) = &self.executables else {
+            return Ok(words);
+        };
+        let find = |word: &str| {
+            let tail = || Path::new(word).iter().rev().take(2);
+            let found = executables
+                .iter()
+                .find(|it| it.iter().rev().take(2).eq(tail()));
+            found.ok_or_else(|| not_built(word, executables, &build.dir))
+        };
+        for word in &mut words {
+            if is_executable_path(word) {
+                *word = find(word)?.display().to_string();
+                continue;
+            }
+            // The word may be a shell command, or the name of a script.
+            let script = build
+                .files
+                .iter()
+                .find(|it| it.name == word.trim_start_matches("./"));
+            let text = String::from_utf8_lossy(script.map_or(word.as_bytes(), |it| &it.bytes));
+            let named = text.split([' ', '\t', '\r', '\n', '"', '\'', ';']);
+            let named = named.filter(|it| it.contains("target/") && is_executable_path(it));
+            if let Some(Err(mistake)) = named.map(find).reduce(Result::or) {
+                return Err(mistake);
+            }
+        }
+        Ok(words)
+    }
+
+    /// Returns cargo's target directory.
+    pub(super) fn target_dir(&self, build: &Build) -> PathBuf {
+        let first = self.executables.iter().flatten().next();
+        let found = first.and_then(|path| path.ancestors().nth(2));
+        found.map_or_else(|| build.dir.join("target"), Into::into)
+    }
+}
+
+fn not_built(word: &str, executables: &[PathBuf], dir: &Path) -> String {
+    let shown = |path: &PathBuf| path.strip_prefix(dir).unwrap_or(path).display().to_string();
+    let built = match executables {
+        [] => "no executable".into(),
+        all => all.iter().map(shown).collect::<Vec<_>>().join(", "),
+    };
+    format!(
+        "`start` in {CONFIG} runs {word}, but cargo built {built}. If you renamed the package or \
+         changed the build command, update the start command."
+    )
+}
+
+/// Returns whether `word` looks like the path of an executable that cargo builds.
+fn is_executable_path(word: &str) -> bool {
+    let parts: Vec<&str> = word.trim_start_matches("./").split('/').collect();
+    let is_output = matches!(
+        parts[..],
+        ["target", _, _, ..] | [.., _, "debug" | "release", _]
+    );
+    let is_plain = |name: &&str| !name.is_empty() && !name.contains(['.', '$']);
+    is_output && !word.contains([' ', '=']) && parts.last().is_some_and(is_plain)
+}
+
+/// Returns whether cargo says that it is waiting for the target directory. It holds its other
+/// locks only briefly.
+fn is_blocked(line: &str) -> bool {
+    line.contains("Blocking waiting for file lock") && line.contains(" directory")
+}
+
+/// Returns whether `cargo run` sets this variable to describe the program that it starts.
+fn describes_backlings(name: &str) -> bool {
+    name == "CARGO" || name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_")
+}

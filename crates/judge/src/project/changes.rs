@@ -1,0 +1,277 @@
+//! Tells the learner's edits from what the build and the service write into the project.
+//!
+//! The operating system doesn't say who wrote a file. Most output is ignored by `.gitignore`, and
+//! lock files are known by name. Any other file is classified by how it changes from build to build.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+
+use backlings_course::project::config::CONFIG;
+use backlings_course::{ContentHash, Exercise, File};
+use serde::{Deserialize, Serialize};
+
+use super::build_lock::BuildLock;
+use super::lock_files::is_lock_file;
+use crate::{EnvironmentError, Sources, Unreadable, list_project};
+
+/// A file that this many builds in a row have written is the build's output.
+pub(super) const BUILDS_TO_CLASSIFY: u8 = 3;
+
+/// Who writes a file.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+enum Writer {
+    /// Not known yet. The file has changed during this many builds in a row.
+    Unknown(u8),
+    /// The learner, because a build has left the file alone.
+    Learner,
+    /// The build or the service.
+    Tool,
+}
+
+/// What is remembered about a project's files from run to run.
+#[derive(Default, Serialize, Deserialize)]
+struct Record {
+    command: Vec<String>,
+    hashes: BTreeMap<String, String>,
+    writers: BTreeMap<String, Writer>,
+    /// The files that existed when the latest build started.
+    inputs: BTreeSet<String>,
+}
+
+impl Record {
+    fn load(state: &Path) -> Self {
+        let bytes = fs::read(state.with_extension("json")).unwrap_or_default();
+        serde_json::from_slice(&bytes).unwrap_or_default()
+    }
+
+    fn writer(&self, name: &str) -> Writer {
+        match self.writers.get(name) {
+            _ if name == CONFIG => Writer::Learner,
+            _ if is_lock_file(name) => Writer::Tool,
+            Some(writer) => *writer,
+            None => Writer::Unknown(0),
+        }
+    }
+}
+
+/// A project's files at one moment.
+struct Snapshot {
+    sources: Sources,
+    hashes: BTreeMap<String, String>,
+    modified: BTreeMap<String, SystemTime>,
+}
+
+impl Snapshot {
+    fn take(workspace: &Path, stage: &Exercise) -> Result<Self, EnvironmentError> {
+        let unreadable = |error: Unreadable| EnvironmentError::new(error.to_string(), "");
+        let listing = list_project(&workspace.join(stage.code_dir())).map_err(unreadable)?;
+        let files = listing.files.into_iter();
+        let modified = files.filter_map(|(name, found)| Some((name, found.modified().ok()?)));
+        let sources = Sources::read(workspace, stage).map_err(unreadable)?;
+        Ok(Self {
+            hashes: hashes(&sources.files),
+            modified: modified.collect(),
+            sources,
+        })
+    }
+}
+
+/// How the project differs from the one that the previous build saw.
+pub(super) struct Difference {
+    pub(super) changed: BTreeSet<String>,
+    pub(super) added_or_removed: Vec<String>,
+}
+
+/// Follows a project's files through a build and its tests. The caller holds the [`BuildLock`].
+pub(super) struct Tracker {
+    workspace: PathBuf,
+    stage: Exercise,
+    state: PathBuf,
+    record: Record,
+    latest: Snapshot,
+}
+
+impl Tracker {
+    /// Reads the project, which `command` is about to build.
+    pub(super) fn new(
+        workspace: &Path,
+        stage: &Exercise,
+        state: &Path,
+        command: &[String],
+    ) -> Result<Self, EnvironmentError> {
+        let mut record = Record::load(state);
+        if record.command != command {
+            record.command = command.into();
+            record.writers.clear();
+        }
+        Ok(Self {
+            latest: Snapshot::take(workspace, stage)?,
+            workspace: workspace.into(),
+            stage: stage.clone(),
+            state: state.into(),
+            record,
+        })
+    }
+
+    /// Returns the project as it was last read.
+    pub(super) fn sources(&self) -> &Sources {
+        &self.latest.sources
+    }
+
+    pub(super) fn difference(&self) -> Difference {
+        let names = self.latest.hashes.keys().cloned().collect();
+        let added_or_removed = self.record.inputs.symmetric_difference(&names);
+        Difference {
+            changed: differing(&self.record.hashes, &self.latest.hashes),
+            added_or_removed: added_or_removed.cloned().collect(),
+        }
+    }
+
+    /// Records that a build is starting. We have just set the time of the files in `touched`.
+    pub(super) fn start_build(&mut self, touched: Vec<(String, SystemTime)>) {
+        self.latest.modified.extend(touched);
+        let (changed, now) = (self.difference().changed, &self.latest.hashes);
+        // A file that has changed between two runs may not be a tool's after all.
+        self.record.writers.retain(|name, writer| {
+            now.contains_key(name) && (*writer == Writer::Learner || !changed.contains(name))
+        });
+        self.record.hashes.clone_from(now);
+        self.record.inputs = now.keys().cloned().collect();
+        self.save();
+    }
+
+    /// Records what a build has written. Returns a file that the learner may have saved too late
+    /// for that build.
+    pub(super) fn finish_build(&mut self) -> Result<Option<String>, EnvironmentError> {
+        let before = self.read_again()?;
+        let mut written = differing(&before.modified, &self.latest.modified);
+        let changed = differing(&before.hashes, &self.latest.hashes);
+        written.extend(changed.iter().cloned());
+        let names: BTreeSet<&String> = written.iter().chain(before.hashes.keys()).collect();
+        for name in names {
+            let writer = match self.record.writer(name) {
+                Writer::Unknown(_) if !written.contains(name) => Writer::Learner,
+                Writer::Unknown(builds) if builds + 1 >= BUILDS_TO_CLASSIFY => Writer::Tool,
+                Writer::Unknown(builds) => Writer::Unknown(builds + 1),
+                known => known,
+            };
+            self.record.writers.insert(name.clone(), writer);
+        }
+        self.accept(&changed, |writer| writer != Writer::Learner);
+        let may_be_edit = |name: &String| match self.record.writer(name) {
+            Writer::Unknown(_) => true,
+            Writer::Learner => changed.contains(name),
+            Writer::Tool => false,
+        };
+        Ok(written.into_iter().find(may_be_edit))
+    }
+
+    /// Records what a build wrote before it was stopped, which says nothing about the other files.
+    pub(super) fn abandon_build(&mut self) {
+        if let Ok(before) = self.read_again() {
+            let changed = differing(&before.hashes, &self.latest.hashes);
+            self.accept(&changed, |writer| writer == Writer::Tool);
+        }
+    }
+
+    /// Records what the service has written. Returns a file that was edited since the build.
+    pub(super) fn finish_tests(&mut self) -> Result<Option<String>, EnvironmentError> {
+        let before = self.read_again()?;
+        let changed = differing(&before.hashes, &self.latest.hashes);
+        let own = before.hashes.keys();
+        let own = own.filter(|name| self.record.writer(name) == Writer::Learner);
+        let kinds: BTreeSet<_> = own.map(|name| Path::new(name).extension()).collect();
+        // A new file is the service's, unless the learner has others of its type.
+        for name in &changed {
+            if !kinds.contains(&Path::new(name).extension()) {
+                self.record.writers.insert(name.clone(), Writer::Tool);
+            }
+        }
+        self.accept(&changed, |writer| writer == Writer::Tool);
+        let is_edit = |name: &String| self.record.writer(name) != Writer::Tool;
+        Ok(changed.into_iter().find(is_edit))
+    }
+
+    /// Returns the snapshot that the new one replaces.
+    fn read_again(&mut self) -> Result<Snapshot, EnvironmentError> {
+        let now = Snapshot::take(&self.workspace, &self.stage)?;
+        Ok(std::mem::replace(&mut self.latest, now))
+    }
+
+    /// Saves the record, with the new contents of the files whose writer is `selected`.
+    fn accept(&mut self, changed: &BTreeSet<String>, selected: fn(Writer) -> bool) {
+        for name in changed {
+            if selected(self.record.writer(name)) {
+                match self.latest.hashes.get(name) {
+                    Some(hash) => self.record.hashes.insert(name.clone(), hash.clone()),
+                    None => self.record.hashes.remove(name),
+                };
+            }
+        }
+        self.save();
+    }
+
+    /// Without the record, the next run only builds more than it has to.
+    fn save(&self) {
+        if let Ok(bytes) = serde_json::to_vec(&self.record) {
+            let _ = fs::write(self.state.with_extension("json"), bytes);
+        }
+    }
+}
+
+/// Why a project's files have changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// The learner has saved a file.
+    Edit,
+    /// The build or the service has written the files.
+    Output,
+    /// The cause will be known when the run that is in progress ends.
+    Undecided,
+}
+
+/// Explains the difference between two versions of the learner's project. `state` is the
+/// workspace's state directory. The files below `data_dir`, a relative path, are the service's.
+pub fn cause_of_change(
+    state: &Path,
+    stage: &Exercise,
+    [before, now]: [&Sources; 2],
+    data_dir: Option<&Path>,
+) -> Cause {
+    let state = own_state(&state.join(crate::CACHE), stage);
+    // Check this first, because a run updates the record before it releases the lock.
+    let is_running = BuildLock::is_held(&state);
+    let (record, now) = (Record::load(&state), hashes(&now.files));
+    let mut cause = Cause::Output;
+    for name in differing(&hashes(&before.files), &now) {
+        match record.writer(&name) {
+            _ if data_dir.is_some_and(|dir| Path::new(&name).starts_with(dir)) => {}
+            Writer::Tool if record.hashes.get(&name) == now.get(&name) => {}
+            Writer::Tool | Writer::Unknown(_) if is_running => cause = Cause::Undecided,
+            _ => return Cause::Edit,
+        }
+    }
+    cause
+}
+
+/// Returns the path, without an extension, of the state files for the learner's own project.
+pub(super) fn own_state(cache: &Path, stage: &Exercise) -> PathBuf {
+    cache.join(stage.code_dir()).join("own")
+}
+
+/// Hashes each file's contents.
+pub(super) fn hashes(files: &[File]) -> BTreeMap<String, String> {
+    let hash = |file: &File| ContentHash::of([("", file.bytes.as_slice())]).to_string();
+    files.iter().map(|it| (it.name.clone(), hash(it))).collect()
+}
+
+fn differing<T: PartialEq>(
+    one: &BTreeMap<String, T>,
+    other: &BTreeMap<String, T>,
+) -> BTreeSet<String> {
+    let names = one.keys().chain(other.keys());
+    let differs = |name: &&String| one.get(*name) != other.get(*name);
+    names.filter(differs).cloned().collect()
+}

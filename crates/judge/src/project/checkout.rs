@@ -1,0 +1,64 @@
+//! Writes a version of a project that exists only in memory, such as a reference, to a directory.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::{fs, io};
+
+use backlings_base::fs_util;
+use backlings_course::File;
+
+use super::changes::hashes;
+
+/// Makes `dir` match `files`, and keeps the output of earlier builds.
+///
+/// Cargo decides what to rebuild by modification time. A changed file therefore gets the
+/// current time. If a file was added or removed, all files
+/// count as changed, because cargo doesn't know about macros that read a directory.
+pub(super) fn sync(dir: &Path, files: &[File]) -> io::Result<()> {
+    fs::create_dir_all(dir)?;
+    let record = dir.with_extension("json");
+    let known = fs::read(&record).unwrap_or_default();
+    let known: BTreeMap<String, String> = serde_json::from_slice(&known).unwrap_or_default();
+    let wanted = hashes(files);
+    let same_names = known.keys().eq(wanted.keys());
+
+    // If we are killed below, the next call must not trust any of the hashes.
+    let names = known.keys().chain(wanted.keys());
+    let untrusted: BTreeMap<&String, &str> = names.map(|name| (name, "")).collect();
+    fs::write(&record, serde_json::to_vec(&untrusted)?)?;
+    for name in known.keys().filter(|name| !wanted.contains_key(*name)) {
+        remove(dir, name);
+    }
+    for file in files {
+        let path = dir.join(&file.name);
+        // Comparing with the record keeps what a build added to `Cargo.lock` or `go.mod`.
+        if !same_names || known.get(&file.name) != wanted.get(&file.name) || !path.is_file() {
+            write(&path, &file.bytes)?;
+        }
+    }
+    fs::write(&record, serde_json::to_vec(&wanted)?)
+}
+
+/// Removes a file, and the directories that it leaves empty.
+fn remove(dir: &Path, name: &str) {
+    let path = dir.join(name);
+    let _ = fs::remove_file(&path);
+    let mut dirs = path.ancestors().skip(1).take_while(|parent| *parent != dir);
+    let _ = dirs.try_for_each(fs::remove_dir);
+}
+
+fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    fs_util::create_parent(path)?;
+    // A new file leaves a running script alone, and never writes through a link.
+    let _ = fs::remove_file(path);
+    // A child that is forked while a script is open for writing would keep us from running it.
+    backlings_base::supervise::with_spawns_paused(|| {
+        let mut options = fs::File::options();
+        #[cfg(unix)]
+        if bytes.starts_with(b"#!") {
+            std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o755);
+        }
+        let mut file = options.write(true).create_new(true).open(path)?;
+        io::Write::write_all(&mut file, bytes)
+    })
+}

@@ -1,0 +1,100 @@
+//! Turns the commands in `backlings.toml` into programs that can be run.
+
+use std::path::{Path, PathBuf};
+
+use backlings_course::File;
+use backlings_course::project::config::CONFIG;
+
+use crate::EnvironmentError;
+
+/// A program that exists, with its arguments and working directory.
+pub(super) struct Command {
+    pub(super) dir: PathBuf,
+    pub(super) program: PathBuf,
+    pub(super) args: Vec<String>,
+}
+
+impl Command {
+    /// Finds the program of the command `words`, which is the value of `key` and isn't empty. The
+    /// inner error describes a mistake in the command.
+    ///
+    /// # Errors
+    /// Fails if the program is a plain name, such as `python3`, that isn't on the `PATH`.
+    pub(super) fn find(
+        key: &str,
+        words: &[String],
+        dir: &Path,
+    ) -> Result<Result<Self, String>, EnvironmentError> {
+        let name = &words[0];
+        if let Ok(program) = which::which_in(name, std::env::var_os("PATH"), dir) {
+            let (dir, args) = (dir.into(), words[1..].to_vec());
+            return Ok(Ok(Self { dir, program, args }));
+        }
+        let mistake = if name.contains(['=', '&', '|', ';', '$']) {
+            let script = words.join(" ");
+            format!("runs without a shell. To use one, write {key} = [\"sh\", \"-c\", {script:?}]")
+        } else if name.contains(' ') {
+            let split: Vec<&str> = words.iter().flat_map(|it| it.split_whitespace()).collect();
+            format!("needs a separate string for each argument: {key} = {split:?}")
+        } else if name.contains('/') {
+            format!(
+                "runs {name}, but there is no such executable. If you renamed the package or \
+                 changed the build command, update that file."
+            )
+        } else if dir.join(name).is_file() {
+            format!("looks for {name} on your PATH. To run the project's file, write \"./{name}\".")
+        } else {
+            return Err(EnvironmentError::new(
+                format!("your project needs `{name}`, which was not found on your PATH"),
+                format!(
+                    "install it, or change the command in your project's {CONFIG}, then save again"
+                ),
+            ));
+        };
+        Ok(Err(format!("`{key}` in {CONFIG} {mistake}")))
+    }
+}
+
+/// Limits `python3 -m compileall .` to the project's own files. Otherwise, it would compile a
+/// whole virtual environment on every save. Other commands are returned unchanged.
+pub(super) fn without_packages(words: &[String], files: &[File]) -> Vec<String> {
+    let is_compileall = words.windows(2).any(|pair| pair == ["-m", "compileall"]);
+    let modules = files.iter().filter(|file| file.name.ends_with(".py"));
+    let modules: Vec<String> = modules.map(|file| format!("./{}", file.name)).collect();
+    match words.split_last() {
+        Some((last, rest)) if is_compileall && last == "." && !modules.is_empty() => {
+            [rest, &modules].concat()
+        }
+        _ => words.into(),
+    }
+}
+
+/// Makes the scripts that `words` runs by their path executable, along with the ones that those
+/// run. A course's diffs have no file modes, and neither do older snapshots.
+pub(super) fn allow_scripts(words: &[String], files: &[File], dir: &Path) {
+    let mut callers = format!("./{}", words.join(" "));
+    let scripts = files.iter().filter(|file| file.bytes.starts_with(b"#!"));
+    let mut scripts: Vec<&File> = scripts.collect();
+    let is_called = |script: &File, callers: &str| callers.contains(&format!("./{}", script.name));
+    while let Some(index) = scripts.iter().position(|it| is_called(it, &callers)) {
+        let script = scripts.swap_remove(index);
+        callers += &String::from_utf8_lossy(&script.bytes);
+        make_executable(&dir.join(&script.name));
+    }
+}
+
+/// If this fails, running the script reports the problem.
+#[cfg(unix)]
+fn make_executable(path: &Path) {
+    use std::os::unix::fs::PermissionsExt;
+
+    if let Ok(mode) = path.symlink_metadata().map(|it| it.permissions().mode())
+        && mode & 0o100 == 0
+    {
+        let _ = std::fs::set_permissions(path, PermissionsExt::from_mode(mode | 0o100));
+    }
+}
+
+/// Does nothing, because projects don't run on this platform.
+#[cfg(not(unix))]
+fn make_executable(_path: &Path) {}

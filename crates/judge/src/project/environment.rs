@@ -1,0 +1,86 @@
+//! Decides which environment variables a project's service gets.
+
+use std::env;
+
+use backlings_course::{Course, Exercise};
+
+use super::Service;
+use super::command::Command;
+use super::previous::Version;
+use crate::set_env;
+use crate::toolchain::Overrides;
+
+/// The environment variable that holds the name of the stage whose tests are running.
+const STAGE_VARIABLE: &str = "BACKLINGS_STAGE";
+/// The hosts of the servers and the fake services.
+const LOOPBACK: &str = "127.0.0.1,localhost,::1";
+
+/// Returns the service's configuration in the tests, none of which comes from the shell.
+pub(super) fn for_service(course: &Course, stage: &Exercise, service: &Service) -> Overrides {
+    // With other settings than the build had, `cargo run` would build the project again.
+    let mut overrides = service.build.cargo_environment();
+    overrides.retain(|(name, _)| configures_cargo(&name.to_string_lossy()));
+    let hidden = shell_variables(course, stage).into_iter();
+    overrides.extend(hidden.map(|name| (name.into(), None)));
+    for (name, value) in course.project_of(stage).iter().flat_map(|it| &it.env) {
+        set_env(&mut overrides, name, value);
+    }
+    // The proxy itself stays, because a start command such as `uv run` may download packages.
+    let names = ["no_proxy", "NO_PROXY"];
+    let mut lists = names.iter().filter_map(|name| env::var(name).ok());
+    let hosts = match lists.find(|hosts| !hosts.is_empty()) {
+        Some(all) if all == "*" => all,
+        Some(hosts) => format!("{LOOPBACK},{hosts}"),
+        None => LOOPBACK.into(),
+    };
+    for name in names {
+        set_env(&mut overrides, name, &hosts);
+    }
+    overrides
+}
+
+/// Returns the service's configuration, and the variables that tell a stage's tests how to start it.
+pub(super) fn for_tests(
+    course: &Course,
+    stage: &Exercise,
+    service: &Service,
+    previous: Option<&Version>,
+) -> Overrides {
+    let (current, previous) = (&service.start, previous.map(|it| &it.start));
+    let mut overrides = for_service(course, stage, service);
+    set_env(&mut overrides, STAGE_VARIABLE, &stage.name);
+    // The path is relative, so that each version uses its own directory.
+    set_env(&mut overrides, "CARGO_TARGET_DIR", "target");
+    for (version, start) in [("PROJECT", Some(current)), ("PREVIOUS", previous)] {
+        if let Some(Command { dir, program, args }) = start {
+            let lines = [&[program.display().to_string()], &args[..]]
+                .concat()
+                .join("\n");
+            set_env(&mut overrides, &format!("BACKLINGS_{version}_DIR"), dir);
+            set_env(&mut overrides, &format!("BACKLINGS_{version}_START"), lines);
+        }
+    }
+    overrides
+}
+
+/// Returns the names of the project's variables that are set in the learner's shell, sorted.
+pub fn shell_variables(course: &Course, stage: &Exercise) -> Vec<String> {
+    let is_defined = |name: &String| course.project_of(stage).is_some_and(|it| it.defines(name));
+    let names = env::vars_os().filter_map(|(name, _)| name.into_string().ok());
+    let mut names: Vec<String> = names.filter(is_defined).collect();
+    names.sort();
+    names
+}
+
+/// Returns the overrides with which `serve` lets the shell's values take precedence.
+pub(super) fn from_shell(course: &Course, stage: &Exercise) -> Overrides {
+    let names = shell_variables(course, stage).into_iter();
+    names
+        .map(|name| ((&name).into(), env::var_os(name)))
+        .collect()
+}
+
+fn configures_cargo(name: &str) -> bool {
+    name.starts_with("CARGO_")
+        || ["RUSTC", "RUSTC_WRAPPER", "RUSTFLAGS", "RUSTUP_TOOLCHAIN"].contains(&name)
+}

@@ -1,0 +1,110 @@
+//! Gives a project's previous version the installed packages and local files of the current one.
+//!
+//! They are copied, because a build command such as `npm ci` or `uv sync` would change the
+//! learner's own through a link.
+
+use std::path::Path;
+use std::{fs, io};
+
+use backlings_base::fs_util::entries;
+use backlings_base::supervise::with_spawns_paused;
+
+use crate::list_project;
+
+/// The directories of installed packages, apart from virtual environments, which can have any name.
+const PACKAGE_DIRS: [&str; 3] = ["node_modules", "vendor", "deps"];
+/// A larger file in a virtual environment isn't a script.
+const MAX_SCRIPT_BYTES: u64 = 64 << 10;
+
+/// Copies what a build needs, but isn't source code, from `project` to `to`. Other ignored
+/// directories start empty, because they may hold the current version's build output.
+pub(super) fn copy_ignored(project: &Path, to: &Path) -> io::Result<()> {
+    let listing = list_project(project).map_err(io::Error::other)?;
+    for path in listing.dirs.iter().flat_map(|dir| entries(dir)) {
+        let name = path.strip_prefix(project).unwrap_or(&path);
+        let copy = to.join(name);
+        let is_source = |(source, _): &(String, _)| Path::new(source).starts_with(name);
+        if copy.symlink_metadata().is_ok() || !copy.parent().is_some_and(Path::is_dir) {
+            continue;
+        }
+        if path.join("pyvenv.cfg").is_file() {
+            copy_tree(&path.canonicalize()?, &copy)?;
+            relocate(&copy, project, to)?;
+        } else if listing.files.iter().any(is_source) {
+            continue;
+        } else if path.is_dir() && PACKAGE_DIRS.iter().any(|dir| path.ends_with(dir)) {
+            copy_tree(&path.canonicalize()?, &copy)?;
+        } else if path.ends_with(".git") || path.ends_with(".env") {
+            // These are only read, and a secret shouldn't outlive its file.
+            symlink(&path, &copy)?;
+        } else if path.is_dir() {
+            fs::create_dir(&copy)?;
+        } else if path.parent() == Some(project) && !is_build_output(&path) {
+            copy_tree(&path, &copy)?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether a build might take this file as a sign that it has nothing to do.
+fn is_build_output(path: &Path) -> bool {
+    path.extension()
+        .is_some_and(|it| it == "tsbuildinfo" || it == "o")
+        || which::which(path).is_ok()
+}
+
+/// Copies a file or a directory, and keeps modes and links.
+pub(super) fn copy_tree(from: &Path, to: &Path) -> io::Result<()> {
+    let kind = from.symlink_metadata()?.file_type();
+    if kind.is_symlink() {
+        symlink(&fs::read_link(from)?, to)?;
+    } else if kind.is_dir() {
+        fs::create_dir_all(to)?;
+        for entry in fs::read_dir(from)? {
+            let entry = entry?;
+            copy_tree(&entry.path(), &to.join(entry.file_name()))?;
+        }
+    } else if kind.is_file() {
+        // A child that is forked while the copy is open would keep us from running it.
+        with_spawns_paused(|| {
+            fs::copy(from, to)?;
+            // Python discards its bytecode if a module's time changes.
+            if from.extension().is_some_and(|it| it == "py") {
+                fs::File::open(to)?.set_modified(from.metadata()?.modified()?)?;
+            }
+            io::Result::Ok(())
+        })?;
+    }
+    Ok(())
+}
+
+/// Replaces the project's path in a virtual environment's scripts and editable installs, which
+/// would otherwise run the current code.
+fn relocate(venv: &Path, project: &Path, to: &Path) -> io::Result<()> {
+    let project = project.canonicalize()?;
+    let (old, new) = (project.to_string_lossy(), to.to_string_lossy());
+    let versions = entries(&venv.join("lib")).into_iter();
+    let dirs = versions.map(|dir| dir.join("site-packages"));
+    for path in dirs.chain([venv.join("bin")]).flat_map(|dir| entries(&dir)) {
+        let found = path.symlink_metadata()?;
+        if found.is_file()
+            && found.len() <= MAX_SCRIPT_BYTES
+            && let Ok(text) = fs::read_to_string(&path)
+            && text.contains(&*old)
+        {
+            with_spawns_paused(|| fs::write(&path, text.replace(&*old, &new)))?;
+        }
+    }
+    Ok(())
+}
+
+#[cfg(unix)]
+fn symlink(target: &Path, link: &Path) -> io::Result<()> {
+    std::os::unix::fs::symlink(target, link)
+}
+
+/// Fails, because projects don't run on this platform.
+#[cfg(not(unix))]
+fn symlink(_target: &Path, _link: &Path) -> io::Result<()> {
+    Err(io::ErrorKind::Unsupported.into())
+}

@@ -1,0 +1,151 @@
+//! Builds a project into a service that is ready to start.
+
+use std::path::PathBuf;
+use std::time::Instant;
+
+use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_course::project::config::{CONFIG, ProjectConfig};
+use backlings_course::{Course, Exercise};
+
+use super::build::{self, Build, Progress};
+use super::build_lock::BuildLock;
+use super::changes::Tracker;
+use super::command::Command;
+use super::unsupported;
+use crate::{EnvironmentError, Judge, JudgeError, JudgeStep, Sources, Verdict, VerdictKind};
+
+/// A project that has been built. Until it is dropped, nobody else can build the project.
+pub struct Service {
+    pub(super) build: Box<Build>,
+    pub(super) start: Command,
+    /// Where cargo keeps the dependencies that it has built.
+    pub(super) target_dir: PathBuf,
+    /// Follows the files, if they are the learner's.
+    tracker: Option<Box<Tracker>>,
+    _lock: BuildLock,
+}
+
+impl Service {
+    /// Builds the project, and adds the compiler's messages to `verdict`. If the result is `None`,
+    /// the verdict says why.
+    pub(super) fn build(
+        judge: &Judge,
+        course: &Course,
+        stage: &Exercise,
+        sources: &Sources,
+        verdict: &mut Verdict,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Option<Self>, Cancelled> {
+        let started = Instant::now();
+        let built = Self::try_build(judge, course, stage, sources, verdict, cancel, on);
+        verdict.compile = started.elapsed();
+        match built {
+            Ok(Some(service)) => return Ok(Some(service)),
+            Ok(None) => verdict.kind = VerdictKind::CompileFailed,
+            Err(JudgeError::Environment(error)) => verdict.blame(error),
+            Err(JudgeError::Cancelled) => return Err(Cancelled),
+        }
+        Ok(None)
+    }
+
+    fn try_build(
+        judge: &Judge,
+        course: &Course,
+        stage: &Exercise,
+        sources: &Sources,
+        verdict: &mut Verdict,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Option<Self>, JudgeError> {
+        if let Some(error) = unsupported(stage) {
+            return Err(error.into());
+        }
+        let config_error = |text| build::error(text, Some(&stage.code_dir()));
+        let config = match ProjectConfig::among(&sources.files) {
+            Ok(config) => config,
+            Err(error) => {
+                let example = "language = \"rust\"\nbuild = [\"cargo\", \"build\"]\n\
+                    start = [\"target/debug/NAME\"]";
+                let text = format!("{error}\n\nA typical {CONFIG} looks like this:\n{example}");
+                verdict.diagnostics.push(config_error(text));
+                return Ok(None);
+            }
+        };
+        // Building the tests' crates first also finds a linker that works.
+        let (group, toolchain) = (course.group(stage), judge.toolchain()?);
+        judge
+            .groups
+            .ready(group, course.bundle(), toolchain, cancel, on)?;
+
+        let build = Build::new(judge, stage, sources, config)?;
+        let project = stage.project.as_deref().unwrap_or_default();
+        judge.first_builds.wait(&build, project, cancel, on)?;
+        let lock = BuildLock::acquire(&build.state, cancel, &mut || on(JudgeStep::Waiting))?;
+        on(JudgeStep::Compiling);
+        let mut was_blocked = false;
+        let (mut built, tracker) = build.on_current_files(&lock, &mut |build| {
+            build.run(cancel, &mut |progress| match progress {
+                Progress::Blocked => {
+                    was_blocked = true;
+                    on(JudgeStep::WaitingForCargo);
+                }
+                Progress::Compiled { .. } => on(JudgeStep::Compiling),
+            })
+        })?;
+        if was_blocked {
+            verdict.notes.push(
+                "The build had to wait for another cargo process, which held the lock on the \
+                 target directory. If that was your editor, set `rust-analyzer.cargo.targetDir` to \
+                 true."
+                    .into(),
+            );
+        }
+        if let Some(tracker) = &tracker {
+            verdict.update_sources(tracker.sources());
+        }
+        verdict.diagnostics.append(&mut built.diagnostics);
+        if !built.succeeded {
+            return Ok(None);
+        }
+        let start = match built.start_command(&build) {
+            Ok(words) => Command::find("start", &words, &build.dir)?,
+            Err(mistake) => Err(mistake),
+        };
+        match start {
+            Ok(start) => Ok(Some(Self {
+                target_dir: built.target_dir(&build),
+                build: Box::new(build),
+                start,
+                tracker: tracker.map(Box::new),
+                _lock: lock,
+            })),
+            Err(mistake) => {
+                verdict.diagnostics.insert(0, config_error(mistake));
+                Ok(None)
+            }
+        }
+    }
+
+    /// Withdraws a pass if the learner edited the project while the tests were running, because
+    /// the tests may have seen parts of two versions.
+    pub(super) fn check_for_edits(&mut self, verdict: &mut Verdict) {
+        let Some(tracker) = &mut self.tracker else {
+            return;
+        };
+        let error = match tracker.finish_tests() {
+            Ok(None) => return verdict.update_sources(tracker.sources()),
+            Ok(Some(name)) => EnvironmentError::new(
+                format!(
+                    "{}/{name} changed while the tests were running, so the pass was not recorded",
+                    self.build.shown_dir
+                ),
+                "run the tests again; if your service writes that file, add it to .gitignore",
+            ),
+            Err(error) => error,
+        };
+        if verdict.passed() && verdict.counts() {
+            verdict.blame(error);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! Tests that a project is built and started as it would be in the learner's terminal.
+
+use std::fs;
+
+use super::assert_has;
+use super::fixture::{rust, script};
+use crate::pty::Terminal;
+use crate::support::{TestProject, stderr, stdout, write};
+
+fn set_build(project: &TestProject, script: &str) {
+    let config = format!("build = [\"sh\", \"-c\", {script:?}]\nstart = [\"./main.sh\"]\n");
+    write(&project.own("backlings.toml"), &config);
+}
+
+/// Runs the first stage with `variables`, checks the exit code and returns the output.
+#[track_caller]
+fn run_with(project: &TestProject, variables: &[(&str, &str)], code: i32) -> String {
+    let mut command = project.command(&["run", "one"]);
+    let output = command.envs(variables.iter().copied()).output().unwrap();
+    let text = stdout(&output) + &stderr(&output);
+    assert_eq!(output.status.code(), Some(code), "{text}");
+    text
+}
+
+#[test]
+fn only_the_executable_that_cargo_has_just_built_is_started() {
+    let project = TestProject::with_project();
+    write(&project.own("src/main.rs"), &rust("one"));
+    project.succeed(&["run", "one"]);
+
+    write(&project.own("src/main.rs"), &rust("zero"));
+    let elsewhere = [("CARGO_TARGET_DIR", "../../../elsewhere")];
+    assert_has(&run_with(&project, &elsewhere, 1), "one is missing");
+    let wrapper = [("RUSTC_WRAPPER", "no-such-wrapper")];
+    assert_has(&run_with(&project, &wrapper, 3), "`rustc-wrapper`");
+
+    let manifest = project.read_own("Cargo.toml").replace("counter", "renamed");
+    write(
+        &project.own("Cargo.toml"),
+        &manifest.replace("[workspace]", ""),
+    );
+    assert_has(
+        &project.fail(1, &["run", "one"]),
+        "cargo built target/debug/renamed",
+    );
+    let config = project
+        .read_own("backlings.toml")
+        .replace("target/debug/counter", "./run.sh");
+    write(&project.own("backlings.toml"), &config);
+    write(
+        &project.own("run.sh"),
+        "#!/bin/sh\nexec target/debug/counter\n",
+    );
+    assert_has(
+        &project.fail(1, &["run", "one"]),
+        "cargo built target/debug/renamed",
+    );
+}
+
+#[test]
+fn a_new_migration_rebuilds_a_cargo_project_and_a_wait_for_the_lock_is_explained() {
+    let project = TestProject::with_project();
+    let built = || {
+        project.fail(1, &["run", "one"]);
+        let executable = fs::metadata(project.own("target/debug/counter"));
+        executable.unwrap().modified().unwrap()
+    };
+    let first = built();
+    assert_eq!(built(), first);
+    write(&project.own("migrations/1.sql"), "");
+    assert_ne!(built(), first);
+
+    let lock = fs::File::open(project.own("target/debug/.cargo-lock")).unwrap();
+    lock.lock().unwrap();
+    let terminal = Terminal::run(&project.workspace(), project.command(&["run", "one"]));
+    terminal.wait_for_text("waiting for another cargo process");
+    lock.unlock().unwrap();
+    terminal.wait_for_text("rust-analyzer.cargo.targetDir");
+}
+
+#[test]
+fn an_edit_during_a_run_is_never_recorded_as_a_pass() {
+    let project = TestProject::with_script_project();
+    write(&project.own("names.sh"), &script("one"));
+    write(
+        &project.own("main.sh"),
+        "#!/bin/sh\necho >> names.sh\n. ./names.sh\n",
+    );
+    assert_has(&project.fail(3, &["run", "one"]), "names.sh changed while");
+
+    // This edit arrives after the build has read the file.
+    write(&project.path().join("edit"), &script("zero"));
+    write(&project.own("main.sh"), "#!/bin/sh\n. target/names.sh\n");
+    set_build(
+        &project,
+        "mkdir -p target; cp names.sh target; mv ../../../edit names.sh; true",
+    );
+    assert_has(&project.fail(1, &["run", "one"]), "one is missing");
+    assert!(!project.is_done("one"));
+}
+
+#[test]
+fn what_the_build_and_the_service_write_is_not_an_edit() {
+    let project = TestProject::with_script_project();
+    set_build(&project, "echo >> packages.lock; echo >> version.sh");
+    let service = |names| format!("#!/bin/sh\necho >> starts.txt\n{}", script(names));
+    write(&project.own("main.sh"), &service("zero"));
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch"]));
+    terminal.wait_for_text("one is missing");
+    let builds = project.read_own("version.sh").len();
+
+    // Renaming is one event, so it can't start two runs.
+    write(&project.path().join("saved"), &service("one"));
+    fs::rename(project.path().join("saved"), project.own("main.sh")).unwrap();
+    terminal.wait_for_text("Passed: 1 test");
+    assert!(project.is_done("one"));
+    assert_eq!(project.read_own("version.sh").len(), builds + 1);
+}
+
+#[test]
+fn the_syntax_check_for_python_skips_installed_packages() {
+    let project = TestProject::with_script_project();
+    write(
+        &project.own("python"),
+        "#!/bin/sh\necho \"checked $*;\"\nexit 1\n",
+    );
+    write(&project.own("app/main.py"), "");
+    write(&project.own(".venv/lib/package.py"), "");
+    let config = "build = [\"./python\", \"-m\", \"compileall\", \".\"]\nstart = [\"./main.sh\"]\n";
+    write(&project.own("backlings.toml"), config);
+    assert_has(
+        &project.fail(1, &["run", "one"]),
+        "checked -m compileall ./app/main.py;",
+    );
+}
+
+#[test]
+fn the_tests_take_none_of_the_projects_variables_from_the_shell() {
+    let project = TestProject::with_script_project();
+    let report = "#!/bin/sh\necho \"${STORE_URL-unset} $OTHER $no_proxy $NO_PROXY\" > seen.log\n";
+    write(
+        &project.own("main.sh"),
+        &format!("{report}{}", script("one")),
+    );
+    let variables = ["GREETING", "STORE_URL", "OTHER", "no_proxy"].map(|name| (name, "mine"));
+    assert_has(&run_with(&project, &variables, 0), "compiling\n");
+    let hosts = "127.0.0.1,localhost,::1,mine";
+    assert_eq!(
+        project.read_own("seen.log"),
+        format!("unset mine {hosts} {hosts}\n")
+    );
+}
