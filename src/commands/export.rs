@@ -29,22 +29,22 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if let Err(unsuitable) = context.workspace.check_export_dir(dir) {
         return Err(UsageError(unsuitable.to_string()).into());
     }
-    let project = Project::new(
-        &context.course,
-        &official::bundle(),
-        exercise,
-        &context.sources(exercise)?,
-    )?;
-    project.write(dir)?;
+    let sources = context.sources(exercise)?;
     let (name, done) = (&exercise.name, Style::stdout().sign(Mark::Passed));
     if exercise.is_stage() {
+        let notes = context.workspace.export_stage(exercise, sources, dir)?;
         let (from, to) = (exercise.code_dir(), invocation::quoted(dir));
         output::lines([
             format!("{done} Copied {from} to {to}. Its README says how to run it."),
             "Editing the copy doesn't change your workspace.".into(),
         ])?;
+        notes
+            .into_iter()
+            .try_for_each(|note| output::lines([note]))?;
         return Ok(Exit::Passed);
     }
+    let project = Project::new(&context.course, &official::bundle(), exercise, &sources)?;
+    project.write(dir)?;
     let judge = context.judge()?;
     if !exercise.is_python()
         && !judge

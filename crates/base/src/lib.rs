@@ -1,5 +1,6 @@
 //! What every other backlings crate builds on: child processes, files, text and exit codes.
 
+pub mod attributes;
 pub mod exit;
 pub mod fs_util;
 pub mod supervise;

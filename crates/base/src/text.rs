@@ -159,6 +159,14 @@ pub fn capitalized(name: &str) -> String {
     first.chain(letters).collect()
 }
 
+/// Lists the first three names and counts the rest, as in "a, b, c and 2 more".
+pub fn first_few(names: &[String]) -> String {
+    match names.split_at(names.len().min(3)) {
+        (first, []) => first.join(", "),
+        (first, rest) => format!("{} and {} more", first.join(", "), rest.len()),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use std::time::Duration;

@@ -36,8 +36,10 @@ pub use python::Python;
 pub(crate) use runner::failure::BACKTRACE_NOTE;
 pub use runner::plan::{TestFilter, TestPlan};
 pub use server::ServerBuild;
+pub use sources::project::tree::ProjectTree;
 pub use sources::project::{
-    is_source as is_project_source, list as list_project, read as read_project,
+    Listing as ProjectListing, PROJECT_JOURNAL, PROJECT_STAGING, gitignore, list as list_project,
+    read as read_project,
 };
 pub use sources::walk::all_files;
 pub use sources::{Sources, Unreadable};

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
 use std::{io, iter};
 
+use backlings_base::attributes::Attributes;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -50,12 +51,39 @@ struct Meta {
     at: Timestamp,
     #[serde(default)]
     hash: String,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    modes: BTreeMap<String, u32>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    dirs: BTreeMap<String, u32>,
+    /// Links are only recorded here, so nothing that reads a snapshot can follow one out of it.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    links: BTreeMap<String, PathBuf>,
+}
+
+/// What a snapshot contains.
+pub struct SnapshotContents<'a> {
+    /// File contents, keyed by `/`-separated paths relative to the exercise directory.
+    pub files: BTreeMap<String, &'a [u8]>,
+    /// A project's modes, links and directories.
+    pub attributes: Attributes,
+}
+
+impl<'a> SnapshotContents<'a> {
+    /// Returns contents without attributes. If a name is repeated, its last entry counts.
+    pub fn of<N: AsRef<str>, B: AsRef<[u8]>>(files: &'a [(N, B)]) -> Self {
+        let files = files
+            .iter()
+            .map(|(name, bytes)| (name.as_ref().into(), bytes.as_ref()));
+        Self {
+            files: files.collect(),
+            attributes: Attributes::default(),
+        }
+    }
 }
 
 /// The contents and metadata of a snapshot to save.
 pub(super) struct NewSnapshot<'a> {
-    /// File contents, keyed by `/`-separated paths relative to the exercise directory.
-    pub(super) files: BTreeMap<&'a str, &'a [u8]>,
+    pub(super) contents: &'a SnapshotContents<'a>,
     pub(super) why: &'a str,
     pub(super) at: Timestamp,
     pub(super) hash: &'a str,
@@ -69,7 +97,7 @@ pub(super) fn save(
     folder: &str,
     snapshot: &NewSnapshot<'_>,
 ) -> Result<PathBuf, StateError> {
-    for path in snapshot.files.keys() {
+    for path in snapshot.contents.files.keys() {
         if parts(path)? == [META] {
             return Err(bad(path, "the name is reserved"));
         }
@@ -83,7 +111,7 @@ pub(super) fn save(
             if has_contents(
                 disk,
                 &exercise_dir.join(newest.to_string()),
-                &snapshot.files,
+                snapshot.contents,
             ) =>
         {
             exercise_dir.join(newest.to_string())
@@ -138,6 +166,17 @@ pub(super) fn load(disk: &dyn Disk, snapshot: &Path) -> Result<Vec<(String, Vec<
     Ok(files)
 }
 
+/// Returns a snapshot's attributes. Those of earlier releases have none.
+pub(super) fn attributes(disk: &dyn Disk, snapshot: &Path) -> Result<Attributes, StateError> {
+    let Meta {
+        modes, dirs, links, ..
+    } = meta(disk, snapshot).unwrap_or_default();
+    for path in dirs.keys().chain(links.keys()) {
+        parts(path)?;
+    }
+    Ok(Attributes { modes, dirs, links })
+}
+
 fn collect(
     disk: &dyn Disk,
     dir: &Path,
@@ -162,17 +201,19 @@ fn collect(
 }
 
 fn meta(disk: &dyn Disk, snapshot: &Path) -> Option<Meta> {
-    let bytes = atomic_write::read(disk, &snapshot.join(META), 64 * 1024).ok()?;
+    let bytes = atomic_write::read(disk, &snapshot.join(META), Snapshot::MAX_FILE_BYTES).ok()?;
     toml::from_slice(&bytes).ok()
 }
 
 /// Returns whether a snapshot contains exactly these files.
-fn has_contents(disk: &dyn Disk, snapshot: &Path, files: &BTreeMap<&str, &[u8]>) -> bool {
-    load(disk, snapshot).is_ok_and(|saved| {
-        saved.len() == files.len()
-            && iter::zip(&saved, files)
-                .all(|(saved, file)| saved.0 == *file.0 && saved.1 == *file.1)
-    })
+fn has_contents(disk: &dyn Disk, snapshot: &Path, contents: &SnapshotContents<'_>) -> bool {
+    let files = &contents.files;
+    attributes(disk, snapshot).is_ok_and(|saved| saved == contents.attributes)
+        && load(disk, snapshot).is_ok_and(|saved| {
+            saved.len() == files.len()
+                && iter::zip(&saved, files)
+                    .all(|(saved, file)| saved.0 == *file.0 && saved.1 == *file.1)
+        })
 }
 
 /// Writes a snapshot durably to a staging directory and renames it into place, so that a partial
@@ -184,13 +225,17 @@ fn write(
     snapshot: &NewSnapshot<'_>,
 ) -> Result<(), StateError> {
     let staging = exercise_dir.join(format!("{STAGING}{}", std::process::id()));
+    let Attributes { modes, dirs, links } = snapshot.contents.attributes.clone();
     let meta = Meta {
         why: snapshot.why.to_string(),
         at: snapshot.at,
         hash: snapshot.hash.to_string(),
+        modes,
+        dirs,
+        links,
     };
-    let written =
-        fill(disk, &staging, &snapshot.files, &meta).and_then(|()| disk.rename(&staging, path));
+    let written = fill(disk, &staging, &snapshot.contents.files, &meta)
+        .and_then(|()| disk.rename(&staging, path));
     if written.is_err() {
         let _ = remove_tree(disk, &staging);
     }
@@ -200,14 +245,14 @@ fn write(
 fn fill(
     disk: &dyn Disk,
     staging: &Path,
-    files: &BTreeMap<&str, &[u8]>,
+    files: &BTreeMap<String, &[u8]>,
     meta: &Meta,
 ) -> io::Result<()> {
     disk.create_dir(staging)?;
     let mut folders = vec![staging.to_path_buf()];
-    let meta = toml::to_string(meta).map_err(io::Error::other)?;
-    let all = files.iter().map(|(path, bytes)| (*path, *bytes));
-    for (name, bytes) in all.chain([(META, meta.as_bytes())]) {
+    let text = toml::to_string(meta).map_err(io::Error::other)?;
+    let all = files.iter().map(|(path, bytes)| (path.as_str(), *bytes));
+    for (name, bytes) in all.chain([(META, text.as_bytes())]) {
         let path = staging.join(name);
         // Create the missing parent directories below `staging`, outermost first.
         let mut missing: Vec<_> = path
@@ -221,8 +266,15 @@ fn fill(
             folders.push(folder);
         }
         disk.create(&path)?;
+        if let Some(mode) = meta.modes.get(name) {
+            // The copy of a private file is private too.
+            disk.set_mode(&path, mode | 0o600);
+        }
         disk.append(&path, bytes)?;
         disk.sync(&path)?;
+    }
+    for (name, mode) in &meta.dirs {
+        disk.set_mode(&staging.join(name), mode | 0o700);
     }
     folders.iter().try_for_each(|folder| disk.sync_dir(folder))
 }

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{io, mem};
 
+use backlings_base::attributes::Attributes;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
@@ -13,7 +14,7 @@ use super::activity::{self, Activity};
 use super::error::{Notice, StateError};
 use super::history::{self, Entry, Event, Names};
 use super::snapshots;
-use super::snapshots::{NewSnapshot, Snapshot};
+use super::snapshots::{NewSnapshot, Snapshot, SnapshotContents};
 use super::state::Progress;
 use super::storage::disk::{Disk, Lock, RealDisk};
 use super::storage::recover::{Health, Loaded, OnDisk, Paths, Stamp};
@@ -164,12 +165,22 @@ impl Store {
         files: &[(N, B)],
         change: impl FnOnce(&mut Progress),
     ) -> Result<(), StateError> {
+        self.pass_contents(passed, &SnapshotContents::of(files), change)
+    }
+
+    /// Like [`Self::pass_and`], for contents that may have attributes.
+    pub fn pass_contents(
+        &mut self,
+        passed: &Passed<'_>,
+        contents: &SnapshotContents<'_>,
+        change: impl FnOnce(&mut Progress),
+    ) -> Result<(), StateError> {
         let &Passed {
             exercise, at, hash, ..
         } = passed;
         let _lock = self.lock()?;
         let mut loaded = self.load_to_write()?;
-        let snapshot = self.save(passed.folder, files, "passed", at, hash);
+        let snapshot = self.save(passed.folder, contents, "passed", at, hash);
         let (compile, run) = (passed.compile, passed.run);
         let entry = Entry::judged(at, exercise, "passed", compile, run, hash);
         self.append_before(&mut loaded, &entry)?;
@@ -291,8 +302,20 @@ impl Store {
         at: Timestamp,
         hash: &str,
     ) -> Result<PathBuf, StateError> {
+        self.save_contents(folder, &SnapshotContents::of(files), why, at, hash)
+    }
+
+    /// Like [`Self::save_snapshot`], for contents that may have attributes.
+    pub fn save_contents(
+        &mut self,
+        folder: &str,
+        contents: &SnapshotContents<'_>,
+        why: &str,
+        at: Timestamp,
+        hash: &str,
+    ) -> Result<PathBuf, StateError> {
         let _lock = self.lock()?;
-        self.save(folder, files, why, at, hash)
+        self.save(folder, contents, why, at, hash)
     }
 
     /// Lists the snapshots of the exercise in `folder` (`NN_topic/NAME`), oldest first.
@@ -309,6 +332,14 @@ impl Store {
     /// Fails if a file is unreadable.
     pub fn load(&self, attempt: &Snapshot) -> Result<Vec<(String, Vec<u8>)>, StateError> {
         snapshots::load(&*self.disk, &attempt.path)
+    }
+
+    /// Returns the modes, links and directories in a snapshot of a project.
+    ///
+    /// # Errors
+    /// Fails if one of their paths leads out of the project.
+    pub fn load_attributes(&self, attempt: &Snapshot) -> Result<Attributes, StateError> {
+        snapshots::attributes(&*self.disk, &attempt.path)
     }
 
     fn cache_dir(&self) -> PathBuf {
@@ -385,19 +416,16 @@ impl Store {
         Ok(lock)
     }
 
-    fn save<N: AsRef<str>, B: AsRef<[u8]>>(
+    fn save(
         &self,
         folder: &str,
-        files: &[(N, B)],
+        contents: &SnapshotContents<'_>,
         why: &str,
         at: Timestamp,
         hash: &str,
     ) -> Result<PathBuf, StateError> {
-        let files = files
-            .iter()
-            .map(|(name, bytes)| (name.as_ref(), bytes.as_ref()));
         let version = NewSnapshot {
-            files: files.collect(),
+            contents,
             why,
             at,
             hash,

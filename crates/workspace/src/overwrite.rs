@@ -1,11 +1,12 @@
 //! Replaces and deletes files in the workspace, after saving whatever the learner wrote in them.
 //!
-//! Outside the state directory, every change to an existing file must go through
+//! Outside the state directory and the projects, every change to an existing file must go through
 //! [`Workspace::overwrite`].
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use backlings_base::text::first_few;
 use backlings_course::{Exercise, File};
 use backlings_progress::{Snapshot, StateError, Store, write_atomically};
 use jiff::Timestamp;
@@ -15,9 +16,6 @@ use super::files::{Contents, snapshot_entries};
 
 /// How many bytes one overwrite may copy into its snapshot. Any further files are moved instead.
 const MAX_COPIED_BYTES: u64 = 4 * Snapshot::MAX_FILE_BYTES;
-
-/// How many file names a message lists.
-const MAX_NAMES: usize = 3;
 
 /// Given a file's name and contents, returns whether it contains none of the learner's work.
 pub(super) type IsUntouched<'a> = dyn Fn(&str, &Contents) -> bool + 'a;
@@ -49,6 +47,8 @@ pub struct Saved {
     copied: Vec<PathBuf>,
     /// The old and new path of each file that was moved because it couldn't be copied.
     moved: Vec<(PathBuf, PathBuf)>,
+    /// Sentences about the files of a project that were kept or renamed instead of being replaced.
+    pub(super) remarks: Vec<String>,
 }
 
 impl Saved {
@@ -69,15 +69,11 @@ impl Saved {
     pub(super) fn notes(&self, workspace: &Workspace) -> Vec<String> {
         let mut notes = Vec::new();
         if let Some(path) = self.path.as_ref().filter(|_| !self.copied.is_empty()) {
-            let names = self.copied.iter().take(MAX_NAMES);
+            let names = self.copied.iter();
             let names: Vec<String> = names.map(|file| workspace.display_path(file)).collect();
-            let more = match self.copied.len() - names.len() {
-                0 => String::new(),
-                more => format!(" and {more} more"),
-            };
             notes.push(format!(
-                "Your copy of {}{more} was saved in {}",
-                names.join(", "),
+                "Your copy of {} was saved in {}",
+                first_few(&names),
                 workspace.display_path(path)
             ));
         }
@@ -85,7 +81,7 @@ impl Saved {
         notes
     }
 
-    /// Returns a note for each file that was moved.
+    /// Returns a note for each file that was moved or kept instead of being replaced.
     pub fn moved_notes(&self, workspace: &Workspace) -> Vec<String> {
         let note = |(from, to): &(PathBuf, PathBuf)| {
             format!(
@@ -94,7 +90,11 @@ impl Saved {
                 workspace.display_path(to)
             )
         };
-        self.moved.iter().map(note).collect()
+        self.moved
+            .iter()
+            .map(note)
+            .chain(self.remarks.clone())
+            .collect()
     }
 }
 

@@ -2,11 +2,12 @@
 
 use backlings_course::{Course, Exercise, File};
 use backlings_judge::{Sources, Verdict, VerdictKind};
-use backlings_progress::{Entry, Passed, StateError, Store};
+use backlings_progress::{Entry, Passed, SnapshotContents, StateError, Store};
 use jiff::Timestamp;
 
 use super::Workspace;
 use super::files::snapshot_entries;
+use super::project::snapshot;
 use super::update::renames::{current_names, hashes};
 
 impl Workspace {
@@ -90,10 +91,13 @@ impl Workspace {
         sources: &Sources,
         store: &mut Store,
     ) -> Result<(), StateError> {
-        if let Some(next) = course.next_stage(exercise)
-            && !store.progress().is_done(&exercise.name)
+        let project = exercise
+            .is_stage()
+            .then(|| self.tested_tree(exercise, sources));
+        if let (Some(project), Some(next)) = (&project, course.next_stage(exercise))
+            && !(store.progress().is_done(&exercise.name) && self.has_begun(next))
         {
-            self.begin_stage(next, &sources.files)?;
+            self.begin_stage(next, project)?;
         }
         let mut hash = verdict.hash.to_string();
         let known = hashes(exercise, sources);
@@ -120,7 +124,12 @@ impl Workspace {
             compile: verdict.compile,
             run: verdict.run,
         };
-        store.pass_and(&passed, &snapshot_entries(&sources.files), |progress| {
+        let entries = snapshot_entries(&sources.files);
+        let contents = match &project {
+            Some(project) => snapshot::contents(project),
+            None => SnapshotContents::of(&entries),
+        };
+        store.pass_contents(&passed, &contents, |progress| {
             let is_current = progress
                 .current
                 .as_deref()

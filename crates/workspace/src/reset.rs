@@ -10,6 +10,8 @@ use jiff::Timestamp;
 use super::files::Contents;
 use super::formatting::is_equivalent;
 use super::overwrite::Saved;
+use super::project::error::ReplaceError;
+use super::project::replace::Replacement;
 use super::update::course_version::{StartingFiles, older_course_warning};
 use super::{Context, Workspace};
 
@@ -29,6 +31,9 @@ pub enum ResetError {
     /// The learner's project couldn't be read, so it couldn't be saved.
     #[error(transparent)]
     Project(#[from] Unreadable),
+    /// The learner's project couldn't be replaced.
+    #[error(transparent)]
+    Replace(#[from] ReplaceError),
 }
 
 impl Workspace {
@@ -155,8 +160,9 @@ impl Workspace {
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
         if exercise.is_stage() {
-            let start = self.stage_start(course, exercise)?;
-            return self.replace_project(course, exercise, &start, why, store);
+            let (code, starts) = (self.stage_start(course, exercise)?, Vec::new());
+            let start = Replacement { code, starts, why };
+            return self.replace_project(course, exercise, start, store);
         }
         let original_files = self.starting_files(course, exercise)?.files;
         let edited = self.edited_files(exercise, &original_files);
@@ -174,7 +180,11 @@ impl Workspace {
 }
 
 /// Records the reset of code that had the hash `before`.
-fn record_reset(exercise: &Exercise, before: String, store: &mut Store) -> Result<(), StateError> {
+pub(super) fn record_reset(
+    exercise: &Exercise,
+    before: String,
+    store: &mut Store,
+) -> Result<(), StateError> {
     let now = Timestamp::now();
     let mut reset = Entry::event(now, &exercise.name, Event::Reset);
     reset.hash = before.into();

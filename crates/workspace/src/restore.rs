@@ -8,6 +8,9 @@ use jiff::Timestamp;
 use super::Workspace;
 use super::files::Contents;
 use super::overwrite::Saved;
+use super::project::changes::Current;
+use super::project::replace::Replacement;
+use super::project::snapshot::load as load_project;
 use super::reset::{EDITED_TESTS, ResetError};
 use super::update::renames::{current_file_name, current_names};
 
@@ -53,16 +56,16 @@ impl Workspace {
         let dir = self.dir(exercise);
         let differs = |file: &File| !Contents::of(&dir.join(&file.name)).is(&file.bytes);
         // A project's snapshot is restored as a whole, so an additional file is a difference too.
-        let project = exercise.is_stage().then(|| self.project_files(exercise));
-        let is_different = |files: Vec<File>| match &project {
-            Some(Ok(project)) => files != *project,
+        let project = exercise
+            .is_stage()
+            .then(|| Current::read(&self.project_dir(exercise)));
+        let is_different = |snapshot: &Snapshot| match &project {
+            Some(Ok(project)) => load_project(snapshot, store).is_ok_and(|it| !project.matches(it)),
             Some(Err(_)) => true,
-            None => files.iter().any(differs),
+            None => files(exercise, snapshot, store).is_ok_and(|it| it.iter().any(differs)),
         };
         let mut snapshots = self.all_snapshots(exercise, store)?;
-        snapshots.retain(|snapshot| {
-            snapshot.why != EDITED_TESTS && files(exercise, snapshot, store).is_ok_and(is_different)
-        });
+        snapshots.retain(|snapshot| snapshot.why != EDITED_TESTS && is_different(snapshot));
         Ok(snapshots)
     }
 
@@ -110,7 +113,7 @@ impl Workspace {
         let current = if exercise.is_stage() {
             let sources = Sources::read(self.root(), exercise).ok();
             let edited = sources.filter(|it| !self.is_untouched(course, exercise, it));
-            edited.map_or_else(Vec::new, |sources| sources.files)
+            edited.map_or_else(Vec::new, |it| self.tested_tree(exercise, &it).files)
         } else {
             self.edited_files(exercise, &self.base_files(exercise))
         };
@@ -158,23 +161,23 @@ impl Workspace {
                 exercise: name(),
                 there: snapshots.len(),
             })?;
-        let files = files(exercise, snapshot, store)?;
+        let mut hashes = Vec::new();
         let saved = if exercise.is_stage() {
-            self.replace_project(course, exercise, &files, "restore", store)?
+            let code = load_project(snapshot, store)?;
+            // The result may have another hash than the code that passed, because of ignored files.
+            hashes.push(Sources::from_files(code.files.clone()).hash.to_string());
+            let starts = self.starts_as_of(course, exercise, snapshot.at);
+            let (starts, why) = (starts.map_err(ResetError::from)?, "restore");
+            self.replace_project(course, exercise, Replacement { code, starts, why }, store)?
         } else {
+            let files = files(exercise, snapshot, store)?;
             let edited = self.edited_files(exercise, &self.base_files(exercise));
             self.write_exercise_files(exercise, &files, &edited, "restore", store)?
         };
         // A pass in either language counts. A version with a missing file has no pass to restore.
         let versions = self.versions_in(exercise, &exercise.shared_dir());
-        let hashes = versions
-            .iter()
-            .flat_map(|version| self.current_hashes(version));
-        let done = store.pass_with(
-            &exercise.name,
-            &Vec::from_iter(hashes),
-            &current_names(course),
-        )?;
+        hashes.extend(versions.iter().flat_map(|it| self.current_hashes(it)));
+        let done = store.pass_with(&exercise.name, &hashes, &current_names(course))?;
         store.restore(&exercise.name, done.as_ref(), Timestamp::now())?;
         Ok(saved)
     }

@@ -52,6 +52,10 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
     let course = load_course::for_workspace(&workspace, &mut store, global)?;
     let notices = workspace.repair_state(&course, &store);
     notices.iter().for_each(output::note);
+    workspace
+        .recover_projects(&course)
+        .iter()
+        .for_each(output::note);
     let mut context = Context {
         workspace,
         store,

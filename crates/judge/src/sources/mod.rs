@@ -54,12 +54,18 @@ pub enum Unreadable {
         limit: String,
     },
     /// A project exceeds a limit.
-    #[error("{} exceeds the limit of {limit} for a project; move what isn't source code somewhere else", path.display())]
+    #[error("the project exceeds the limit of {limit}, mostly because of {}; add what isn't source code to .gitignore", path.display())]
     ProjectTooLarge {
-        /// The file or directory that exceeds the limit.
+        /// The directory that contributes the most.
         path: PathBuf,
         /// A description of the limit.
         limit: String,
+    },
+    /// A command has begun to replace a project's code, and hasn't finished.
+    #[error("{} is only partly replaced; any command, such as `backlings list`, finishes the job", path.display())]
+    BeingReplaced {
+        /// The project's directory.
+        path: PathBuf,
     },
     /// The operating system reported an error.
     #[error("cannot read {}: {source}; check its permissions", path.display())]

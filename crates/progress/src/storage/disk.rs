@@ -23,6 +23,8 @@ pub trait Disk: Send + Sync {
     fn sync(&self, path: &Path) -> io::Result<()>;
     /// Copies the permissions of one file to another.
     fn copy_mode(&self, from: &Path, to: &Path) -> io::Result<()>;
+    /// Sets permission bits, if the file system has them.
+    fn set_mode(&self, _path: &Path, _mode: u32) {}
     /// Renames a file or directory, replacing any existing file at `to`.
     fn rename(&self, from: &Path, to: &Path) -> io::Result<()>;
     /// Removes a file.
@@ -128,7 +130,10 @@ impl Disk for RealDisk {
 
     fn sync(&self, path: &Path) -> io::Result<()> {
         // Windows can only flush handles that are open for writing.
-        let file = OpenOptions::new().append(true).open(path)?;
+        let file = OpenOptions::new()
+            .read(true)
+            .append(cfg!(windows))
+            .open(path)?;
         match file.sync_all() {
             #[cfg(unix)]
             Err(error) if is_unsupported(&error) => Ok(rustix::fs::fsync(&file)?),
@@ -138,6 +143,10 @@ impl Disk for RealDisk {
 
     fn copy_mode(&self, from: &Path, to: &Path) -> io::Result<()> {
         fs::set_permissions(to, fs::metadata(from)?.permissions())
+    }
+
+    fn set_mode(&self, path: &Path, mode: u32) {
+        backlings_base::attributes::set_mode(path, mode);
     }
 
     fn rename(&self, from: &Path, to: &Path) -> io::Result<()> {
@@ -192,6 +201,19 @@ impl Disk for RealDisk {
         let _ = write_pid(&mut file);
         Ok(Some(Lock(Some(file))))
     }
+}
+
+/// Makes everything in a directory durable. Symbolic links aren't followed.
+pub fn sync_tree(dir: &Path) -> io::Result<()> {
+    for item in RealDisk.list(dir)? {
+        let path = dir.join(item.name);
+        if item.folder {
+            sync_tree(&path)?;
+        } else if !path.is_symlink() {
+            RealDisk.sync(&path)?;
+        }
+    }
+    RealDisk.sync_dir(dir)
 }
 
 /// Writes our process ID to the lock file, unless the file already contains it.

@@ -21,7 +21,7 @@ use stamps::{Identity, Stamps, identity};
 
 use backlings_course::{ContentHash, Exercise, Language, python};
 use backlings_judge::project::{Cause, cause_of_change};
-use backlings_judge::{Sources, Unreadable, is_project_source};
+use backlings_judge::{Sources, Unreadable};
 use backlings_workspace::STATE;
 
 use super::exercise_list::ExerciseList;
@@ -229,9 +229,12 @@ impl FileWatcher {
             return changes;
         }
         self.next_scan = now + self.interval();
+        // The workspace's `.gitignore` isn't watched, so it can change a project without an event.
+        let has_new_rules = self.follow_projects();
         if self.due.is_none() && self.stamps_now() != self.stamps {
             let found = self.check(now);
             if found == Some(Change::Saved)
+                && !has_new_rules
                 && matches!(self.method, WatchMethod::Events { since, .. } if now >= since + EVENT_TIMEOUT)
             {
                 self.awaiting_event_since = Some(now);
@@ -240,7 +243,6 @@ impl FileWatcher {
             changes.extend(found);
         }
         self.follow_dir();
-        self.follow_projects();
         changes
     }
 
@@ -266,7 +268,7 @@ impl FileWatcher {
             if let Some(project) = self.touched_project(path) {
                 if self.exercise().project.as_ref() == Some(&project) {
                     affects_current = true;
-                } else if touched.kind != TouchKind::Other && is_project_source(path) {
+                } else if touched.kind != TouchKind::Other {
                     changes.push(Change::Project(project));
                 }
             }
@@ -323,13 +325,14 @@ impl FileWatcher {
         }
     }
 
-    /// Watches the directories that have appeared in the projects.
-    fn follow_projects(&mut self) {
-        if let WatchMethod::Events {
-            watcher, projects, ..
-        } = &mut self.method
-        {
-            projects.refresh(watcher, &self.root, self.exercise_list.course());
+    /// Watches the directories that have appeared in the projects. Returns whether the rules for
+    /// ignoring files have changed.
+    fn follow_projects(&mut self) -> bool {
+        match &mut self.method {
+            WatchMethod::Events {
+                watcher, projects, ..
+            } => projects.refresh(watcher, &self.root, self.exercise_list.course()),
+            WatchMethod::Starting | WatchMethod::Polling => false,
         }
     }
 

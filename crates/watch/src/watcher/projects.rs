@@ -8,41 +8,80 @@ use std::path::{Path, PathBuf};
 
 use backlings_course::Course;
 use backlings_course::project::PROJECTS;
-use backlings_judge::list_project;
+use backlings_judge::{ProjectListing, list_project};
 use notify::{RecommendedWatcher, RecursiveMode, Watcher};
 
-/// The watched directories, each with the name of its project.
+/// The watched directories of all projects.
 #[derive(Default)]
-pub(super) struct ProjectDirs(BTreeMap<PathBuf, String>);
+pub(super) struct ProjectDirs {
+    /// The name of each directory's project, and its path within that project.
+    dirs: BTreeMap<PathBuf, (String, PathBuf)>,
+    /// Each project as it was last seen.
+    listings: BTreeMap<String, ProjectListing>,
+}
 
 impl ProjectDirs {
-    /// Starts watching the directories that have appeared since the last call.
+    /// Starts watching the directories that have appeared since the last call. Returns whether the
+    /// rules in a `.gitignore` file have changed.
     pub(super) fn refresh(
         &mut self,
         watcher: &mut RecommendedWatcher,
         root: &Path,
         course: &Course,
-    ) {
-        self.0.retain(|dir, _| dir.is_dir());
-        for project in course.projects() {
+    ) -> bool {
+        self.dirs.retain(|dir, _| dir.is_dir());
+        let mut has_new_rules = false;
+        for name in course.projects().iter().map(|project| &project.name) {
+            let project = root.join(PROJECTS).join(name);
             // macOS reports canonical paths, regardless of the path being watched.
-            let dir = root.join(PROJECTS).join(&project.name).canonicalize();
-            let listing = dir.ok().and_then(|dir| list_project(&dir).ok());
-            for dir in listing.unwrap_or_default().dirs {
+            let (Ok(listing), Ok(canonical)) = (list_project(&project), project.canonicalize())
+            else {
+                continue;
+            };
+            for inner in listing
+                .dirs
+                .iter()
+                .flat_map(|dir| dir.strip_prefix(&project))
+            {
+                let dir = PathBuf::from_iter(canonical.iter().chain(inner));
                 // If this fails, the periodic scan still finds the saves.
-                if !self.0.contains_key(&dir)
+                if !self.dirs.contains_key(&dir)
                     && watcher.watch(&dir, RecursiveMode::NonRecursive).is_ok()
                 {
-                    self.0.insert(dir, project.name.clone());
+                    self.dirs.insert(dir, (name.clone(), inner.into()));
                 }
             }
+            has_new_rules |= self
+                .listings
+                .get(name)
+                .is_none_or(|it| it.rules != listing.rules);
+            self.listings.insert(name.clone(), listing);
         }
+        has_new_rules
     }
 
-    /// Returns the project that `path` is in. If `path` is a watched directory, it may have been
-    /// replaced, so the next refresh watches it again.
+    /// Returns the project that `path` belongs to, unless it is ignored. If `path` is a watched
+    /// directory, it may have been replaced, so the next refresh watches it again.
     pub(super) fn touched(&mut self, path: &Path) -> Option<String> {
-        let own = self.0.remove(path);
-        own.or_else(|| self.0.get(path.parent()?).cloned())
+        if let Some((project, _)) = self.dirs.remove(path) {
+            return Some(project);
+        }
+        let (project, dir) = self.dirs.get(path.parent()?)?;
+        let name = dir.join(path.file_name()?);
+        let mut name = name.to_str()?.replace(std::path::MAIN_SEPARATOR, "/");
+        if path.is_dir() && !path.is_symlink() {
+            name.push('/');
+        }
+        let listing = self.listings.get(project)?;
+        // A link in the project may lead to an ignored file.
+        let is_target = |link: &String| {
+            listing
+                .root
+                .join(link)
+                .canonicalize()
+                .is_ok_and(|it| it == path)
+        };
+        let counts = !listing.leaves_out(&name) || listing.attributes.links.keys().any(is_target);
+        counts.then(|| project.clone())
     }
 }

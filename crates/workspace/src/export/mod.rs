@@ -9,6 +9,7 @@ mod licenses;
 mod main_function;
 mod python;
 mod readme;
+mod stage;
 
 use std::fmt::Write as _;
 use std::fs;
@@ -78,13 +79,6 @@ impl Project {
         exercise: &Exercise,
         sources: &Sources,
     ) -> anyhow::Result<Self> {
-        if exercise.is_stage() {
-            // The learner's project is already standalone.
-            return Ok(Self {
-                files: sources.files.clone(),
-                is_server: true,
-            });
-        }
         let mut code = course.original_files(exercise)?;
         code.retain(|file| !exercise.files.contains(&file.name));
         code.extend(sources.files.iter().cloned());
@@ -145,13 +139,7 @@ impl Project {
     pub fn write(&self, dir: &Path) -> anyhow::Result<()> {
         for file in &self.files {
             let path = dir.join(&file.name);
-            create(&path, &file.bytes).map_err(|error| {
-                let path = path.display();
-                anyhow::anyhow!(
-                    "cannot create {path}: {error}; check the permissions and the free disk space, \
-                     or choose another directory"
-                )
-            })?;
+            create(&path, &file.bytes).map_err(|error| cannot_create(&path, &error))?;
         }
         Ok(())
     }
@@ -164,6 +152,14 @@ impl Project {
         cargo.env("RUSTC", &toolchain.rustc).current_dir(dir);
         backlings_base::supervise::output(&mut cargo).is_ok_and(|output| output.status.success())
     }
+}
+
+fn cannot_create(path: &Path, error: &io::Error) -> anyhow::Error {
+    anyhow::anyhow!(
+        "cannot create {}: {error}; check the permissions and the free disk space, or choose \
+         another directory",
+        path.display()
+    )
 }
 
 fn create(path: &Path, bytes: &[u8]) -> io::Result<()> {

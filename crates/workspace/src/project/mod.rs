@@ -1,21 +1,27 @@
-//! Replaces the code of a learner's project, and remembers what each stage started from.
-//!
-//! A stage begins when the previous one first passes, or when the learner takes the reference's
-//! code. A copy of the project at that moment is kept in `.backlings/starts/STAGE`.
+//! Chooses the code that a learner's project starts from, is reset to or takes from the reference.
+
+pub(crate) mod changes;
+pub(crate) mod error;
+mod ignored;
+mod journal;
+pub(crate) mod replace;
+pub(crate) mod snapshot;
+mod starts;
 
 use std::path::{Path, PathBuf};
-use std::{fs, io};
 
-use backlings_base::fs_util::write;
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, CourseError, Exercise, File};
-use backlings_judge::{Sources, Unreadable, read_project};
-use backlings_progress::{Progress, StateError, Store};
+use backlings_judge::gitignore::GITIGNORE;
+use backlings_judge::project::is_lock_file;
+use backlings_judge::{ProjectTree, Sources, Unreadable, list_project, read_project};
+use backlings_progress::{Progress, Store};
 
 use super::Workspace;
 use super::formatting::is_equivalent;
-use super::overwrite::{Overwrite, Saved};
-use super::reset::ResetError;
+use super::overwrite::Saved;
+use super::reset::{ResetError, record_reset};
+use replace::Replacement;
 
 impl Workspace {
     /// Returns the starters of the projects that the workspace doesn't have, with names relative to
@@ -79,12 +85,10 @@ impl Workspace {
         language: &str,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
-        let files = course.reference_after(stage, language)?;
-        let saved = self.replace_project(course, stage, &files, "reference", store)?;
-        if let Some(next) = course.next_stage(stage) {
-            self.begin_stage(next, &files)?;
-        }
-        Ok(saved)
+        let code = ProjectTree::from(course.reference_after(stage, language)?);
+        let starts = Vec::from_iter(course.next_stage(stage).map(|next| (next, code.clone())));
+        let why = "reference";
+        self.replace_project(course, stage, Replacement { code, starts, why }, store)
     }
 
     /// Returns [`backlings_study::joining_note`], unless the learner already has the code to begin from.
@@ -95,7 +99,7 @@ impl Workspace {
         stage: &Exercise,
     ) -> Option<String> {
         let note = backlings_study::joining_note(course, progress, stage);
-        note.filter(|_| !self.starts_dir().join(&stage.name).exists())
+        note.filter(|_| !self.has_begun(stage))
     }
 
     /// Resets a stage like [`Self::reset`], but to the starter or reference in `language`.
@@ -109,8 +113,22 @@ impl Workspace {
         language: &str,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
-        self.begin_stage(stage, &course.reference_before(stage, language)?)?;
-        self.reset(course, stage, store)
+        let before = self.current_hash(stage);
+        let saved = self.start_in_language(course, stage, language, store)?;
+        record_reset(stage, before, store)?;
+        Ok(saved)
+    }
+
+    fn start_in_language(
+        &self,
+        course: &Course,
+        stage: &Exercise,
+        language: &str,
+        store: &mut Store,
+    ) -> Result<Saved, ResetError> {
+        let code = ProjectTree::from(course.reference_before(stage, language)?);
+        let (starts, why) = (vec![(stage, code.clone())], "reset");
+        self.replace_project(course, stage, Replacement { code, starts, why }, store)
     }
 
     /// Replaces the project with the starter in `language`, unless the learner has edited it.
@@ -128,36 +146,14 @@ impl Workspace {
         };
         let is_starter = |language: &String| {
             let starter = course.starter(first, language);
-            starter.is_ok_and(|starter| is_same_code(&starter, &current))
+            starter.is_ok_and(|starter| self.is_same_code(first, &starter.into(), &current))
         };
         let languages = course.project_of(first).into_iter();
         if !current.is_empty() && !languages.flat_map(|it| &it.languages).any(is_starter) {
             return Ok(false);
         }
-        let starter = course.starter(first, language)?;
-        self.begin_stage(first, &starter)?;
-        self.replace_project(course, first, &starter, "reset", store)?;
+        self.start_in_language(course, first, language, store)?;
         Ok(true)
-    }
-
-    /// Records `files` as the code that a stage begins from.
-    pub(super) fn begin_stage(&self, stage: &Exercise, files: &[File]) -> Result<(), StateError> {
-        let (starts, dir) = (self.starts_dir(), self.starts_dir().join(&stage.name));
-        let replace = || -> io::Result<()> {
-            fs::create_dir_all(&starts)?;
-            let new = tempfile::TempDir::with_prefix_in(".tmp-", &starts)?;
-            for file in files {
-                write(&new.path().join("new").join(&file.name), &file.bytes)?;
-            }
-            // The old copy is also in a snapshot or in the course, so it can be discarded.
-            let _ = fs::rename(&dir, new.path().join("old"));
-            fs::rename(new.path().join("new"), &dir)
-        };
-        replace().map_err(|source| StateError::Io {
-            action: "write",
-            path: dir.clone(),
-            source,
-        })
     }
 
     /// Returns the code that a stage began from. For a stage that hasn't begun, that is the start
@@ -166,16 +162,16 @@ impl Workspace {
         &self,
         course: &Course,
         stage: &Exercise,
-    ) -> Result<Vec<File>, ResetError> {
+    ) -> Result<ProjectTree, ResetError> {
         let earlier = course.earlier_stages(stage).into_iter().rev();
         for stage in [stage].into_iter().chain(earlier) {
-            let files = read_project(&self.starts_dir().join(&stage.name))?;
-            if !files.is_empty() {
-                return Ok(files);
+            let start = ProjectTree::read(&self.starts_dir().join(&stage.name))?;
+            if !start.files.is_empty() {
+                return Ok(start);
             }
         }
         let language = course.project_of(stage).map(|it| it.default_language());
-        Ok(course.starter(stage, language.unwrap_or_default())?)
+        Ok(course.starter(stage, language.unwrap_or_default())?.into())
     }
 
     /// Returns whether `sources` is what the stage began from, apart from formatting.
@@ -186,60 +182,43 @@ impl Workspace {
         sources: &Sources,
     ) -> bool {
         let start = self.stage_start(course, stage);
-        start.is_ok_and(|start| is_same_code(&start, &sources.files))
+        start.is_ok_and(|start| self.is_same_code(stage, &start, &sources.files))
     }
 
-    /// Makes the project consist of `files`, after saving all of it in one snapshot. Build output
-    /// and whatever else isn't part of a project stays in place.
-    pub(super) fn replace_project(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        files: &[File],
-        why: &str,
-        store: &mut Store,
-    ) -> Result<Saved, ResetError> {
-        let current = self.project_files(stage)?;
-        let is_starter = |language: &String| {
-            let starter = course.starter(stage, language);
-            starter.is_ok_and(|starter| starter == current)
+    /// Returns whether the project's `files` are `original`, apart from what tools change.
+    fn is_same_code(&self, stage: &Exercise, original: &ProjectTree, files: &[File]) -> bool {
+        let is_code = |name: &str| {
+            !is_lock_file(name) && ![GITIGNORE, ".vscode/settings.json"].contains(&name)
         };
-        let languages = course.project_of(stage).into_iter();
-        let has_work = current != files && !languages.flat_map(|it| &it.languages).any(is_starter);
-        let names = current.iter().map(|file| file.name.clone());
-        let delete: Vec<String> = names
-            .filter(|name| files.iter().all(|file| file.name != *name))
-            .collect();
-        let change = Overwrite {
-            dir: &stage.code_dir(),
-            folder: &stage.code_dir(),
-            why,
-            write: files,
-            delete: &delete,
-            also_save: if has_work { &current } else { &[] },
-            is_untouched: &|name, now| {
-                let is_unchanged = |file: &File| file.name == name && now.is(&file.bytes);
-                !has_work && current.iter().any(is_unchanged)
-            },
+        let is_unedited = |File { name, bytes }: &File| match original.contents(name) {
+            Some(original) => is_equivalent(name, original, bytes),
+            None => original.attributes.links.contains_key(name),
         };
-        Ok(self.overwrite(&change, store)?)
+        let mut missing = original
+            .files
+            .iter()
+            .map(|file| &file.name)
+            .filter(|name| is_code(name) && files.iter().all(|file| file.name != **name));
+        files
+            .iter()
+            .filter(|file| is_code(&file.name))
+            .all(is_unedited)
+            && list_project(&self.project_dir(stage))
+                .is_ok_and(|project| missing.all(|name| project.leaves_out(name)))
+    }
+
+    /// Adds the project's current modes and links to the files that were tested.
+    pub(super) fn tested_tree(&self, stage: &Exercise, sources: &Sources) -> ProjectTree {
+        let listing = list_project(&self.project_dir(stage)).unwrap_or_default();
+        ProjectTree::new(sources.files.clone(), listing.attributes)
     }
 
     /// Reads the project's files. A missing project has none.
-    pub(super) fn project_files(&self, stage: &Exercise) -> Result<Vec<File>, Unreadable> {
-        read_project(&self.root.join(stage.code_dir()))
+    fn project_files(&self, stage: &Exercise) -> Result<Vec<File>, Unreadable> {
+        read_project(&self.project_dir(stage))
     }
 
-    /// Returns the directory that holds the code that each stage began from.
-    pub(crate) fn starts_dir(&self) -> PathBuf {
-        self.state().join("starts")
+    pub(super) fn project_dir(&self, stage: &Exercise) -> PathBuf {
+        self.root.join(stage.code_dir())
     }
-}
-
-/// Compares two sorted lists of files.
-fn is_same_code(one: &[File], other: &[File]) -> bool {
-    let is_same = |(one, other): (&File, &File)| {
-        one.name == other.name && is_equivalent(&one.name, &one.bytes, &other.bytes)
-    };
-    one.len() == other.len() && one.iter().zip(other).all(is_same)
 }

@@ -1,0 +1,125 @@
+//! Works out what has to change for a project to have new code.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use backlings_base::fs_util::entries;
+use backlings_judge::gitignore::parents;
+use backlings_judge::{ProjectListing, ProjectTree, Unreadable, list_project};
+
+use super::error::ReplaceError;
+use super::ignored::keep_ignored;
+use crate::files::Contents;
+
+/// A project as it is on disk.
+pub(crate) struct Current {
+    listing: ProjectListing,
+    pub(super) tree: ProjectTree,
+}
+
+/// The differences between a project and its new code.
+pub(super) struct Changes {
+    /// What to create or replace.
+    pub(super) write: ProjectTree,
+    /// The files and links that the new code doesn't have.
+    pub(super) delete: Vec<String>,
+    /// The ignored files that stay as they are, although the new code has another version.
+    pub(super) kept: Vec<String>,
+}
+
+impl Changes {
+    /// Returns the files and links that change.
+    pub(super) fn names(&self) -> impl Iterator<Item = &String> {
+        self.write.names().chain(&self.delete)
+    }
+}
+
+impl Current {
+    pub(crate) fn read(dir: &Path) -> Result<Self, Unreadable> {
+        let listing = list_project(dir)?;
+        let tree = ProjectTree::of(&listing)?;
+        Ok(Self { listing, tree })
+    }
+
+    /// Returns whether replacing the project with `new` would change nothing.
+    pub(crate) fn matches(&self, new: ProjectTree) -> bool {
+        self.changes(new)
+            .is_ok_and(|it| it.names().next().is_none())
+    }
+
+    pub(super) fn changes(&self, mut new: ProjectTree) -> Result<Changes, ReplaceError> {
+        let root = &self.listing.root;
+        let ignored = new.names().filter(|name| self.has_ignored(name));
+        let ignored: BTreeSet<String> = ignored.cloned().collect();
+        let differs = |name: &&String| Contents::of(&root.join(name)).bytes() != new.contents(name);
+        let kept = ignored.iter().filter(differs).cloned().collect();
+        new.retain(|name| !ignored.contains(name));
+        let new = keep_ignored(&self.listing, new);
+
+        let mut write = new.clone();
+        write.retain(|name| !self.has_same(&new, name));
+        if let Some(name) = write.names().find_map(|name| self.obstacle(name)) {
+            return Err(ReplaceError::InTheWay(root.join(name)));
+        }
+        for file in &write.files {
+            if let Some(mode) = self.tree.attributes.modes.get(&file.name) {
+                let mode = new.mode_of(file, *mode);
+                write.attributes.modes.insert(file.name.clone(), mode);
+            }
+        }
+        write.attributes.dirs.retain(|name, _| {
+            self.first_non_dir(name)
+                .is_none_or(|found| self.is_saved(found))
+        });
+        let names: BTreeSet<&String> = new.names().collect();
+        let delete = self.tree.names().filter(|name| !names.contains(name));
+        Ok(Changes {
+            write,
+            delete: delete.cloned().collect(),
+            kept,
+        })
+    }
+
+    fn has_same(&self, new: &ProjectTree, name: &str) -> bool {
+        let (now, then) = (&self.tree.attributes, &new.attributes);
+        let modes = now.modes.get(name).zip(then.modes.get(name));
+        self.tree.contents(name) == new.contents(name)
+            && now.links.get(name) == then.links.get(name)
+            && modes.is_none_or(|(now, then)| now == then)
+    }
+
+    fn has_ignored(&self, name: &str) -> bool {
+        !self.tree.attributes.modes.contains_key(name)
+            && self.first_non_dir(name) == Some(name)
+            && self.listing.leaves_out(name)
+    }
+
+    /// Returns what would be lost if a file were created at `name`.
+    fn obstacle<'n>(&self, name: &'n str) -> Option<&'n str> {
+        let occupied = self.first_non_dir(name).unwrap_or(name);
+        (!self.is_saved(occupied)).then_some(occupied)
+    }
+
+    /// Returns the first file or link on the way to `name`, which may be `name` itself.
+    fn first_non_dir<'n>(&self, name: &'n str) -> Option<&'n str> {
+        let dirs = parents(name).map(|dir| dir.trim_end_matches('/'));
+        dirs.chain([name]).find(|name| {
+            let found = self.listing.root.join(name).symlink_metadata();
+            found.is_ok_and(|found| !found.is_dir())
+        })
+    }
+
+    /// Returns whether a snapshot of the project has everything that is at `name`.
+    fn is_saved(&self, name: &str) -> bool {
+        let path = self.listing.root.join(name);
+        match path.symlink_metadata() {
+            Ok(found) if found.is_dir() => entries(&path).iter().all(|entry| {
+                let inner = entry.file_name().and_then(|inner| inner.to_str());
+                inner.is_some_and(|inner| self.is_saved(&format!("{name}/{inner}")))
+            }),
+            // Some file systems are case-insensitive.
+            Ok(_) => self.tree.names().any(|own| own.eq_ignore_ascii_case(name)),
+            Err(_) => true,
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! Keeps the learner's ignored files ignored when new code brings its own `.gitignore` files.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use backlings_base::fs_util::entries;
+use backlings_course::File;
+use backlings_judge::gitignore::{GITIGNORE, Rules, decode, exact_line, parents};
+use backlings_judge::{ProjectListing, ProjectTree};
+
+/// Returns `new` with the rules that it lacks for the ignored files that exist now.
+pub(super) fn keep_ignored(current: &ProjectListing, mut new: ProjectTree) -> ProjectTree {
+    for (dir, lines) in missing_rules(current, &new) {
+        let name = format!("{dir}{GITIGNORE}");
+        let mut text = decode(new.contents(&name).unwrap_or_default());
+        if !text.is_empty() && !text.ends_with('\n') {
+            text.push('\n');
+        }
+        new.retain(|other| other != name);
+        let bytes = (text + &lines).into_bytes();
+        new.files.push(File { name, bytes });
+        new = ProjectTree::new(new.files, new.attributes);
+    }
+    new
+}
+
+/// Returns the lines to append to each directory's `.gitignore`.
+fn missing_rules(current: &ProjectListing, new: &ProjectTree) -> BTreeMap<String, String> {
+    let mut rules = rules_after(current, new);
+    let code: Vec<&String> = new.names().filter(|name| !rules.ignores(name)).collect();
+    let mut missing: BTreeMap<String, String> = BTreeMap::new();
+    let mut paths = BTreeSet::from_iter(current.ignored.iter().cloned());
+    while let Some(path) = paths.pop_first() {
+        if rules.ignores(&path) {
+            continue;
+        }
+        if path.ends_with('/') && code.iter().any(|name| name.starts_with(&path)) {
+            // The new code uses this directory too, so only what it has now stays ignored.
+            for entry in entries(&current.root.join(&path)) {
+                let name = entry.file_name().unwrap_or_default().display();
+                let is_dir = entry.is_dir() && !entry.is_symlink();
+                paths.insert(format!("{path}{name}{}", if is_dir { "/" } else { "" }));
+            }
+            continue;
+        }
+        // The innermost file takes precedence.
+        let has_rules = |dir: &&str| new.contents(&format!("{dir}{GITIGNORE}")).is_some();
+        let dir = parents(&path).rfind(has_rules).unwrap_or_default();
+        let spares_the_code = |line: &String| {
+            let mut alone = Rules::default();
+            alone.add(dir, line.as_bytes());
+            !code.iter().any(|name| alone.ignores(name))
+        };
+        let original = current.rules.line_for(&path, dir).filter(spares_the_code);
+        let line = original.unwrap_or_else(|| exact_line(&path[dir.len()..])) + "\n";
+        rules.add(dir, line.as_bytes());
+        missing.entry(dir.into()).or_default().push_str(&line);
+    }
+    missing
+}
+
+/// Returns the rules that would apply if `new` replaced the project as it is.
+fn rules_after(current: &ProjectListing, new: &ProjectTree) -> Rules {
+    let mut rules = current.rules.clone();
+    for dir in current
+        .files
+        .iter()
+        .filter_map(|(name, _)| governed_dir(name))
+    {
+        rules.remove(dir);
+    }
+    for name in new.names() {
+        let Some(dir) = governed_dir(name) else {
+            continue;
+        };
+        let linked = new.attributes.links.get(name);
+        let linked = linked.and_then(|to| std::fs::read(current.root.join(dir).join(to)).ok());
+        rules.add(
+            dir,
+            new.contents(name).or(linked.as_deref()).unwrap_or_default(),
+        );
+    }
+    rules
+}
+
+/// If `name` is a `.gitignore` file, returns its directory.
+fn governed_dir(name: &str) -> Option<&str> {
+    let dir = name.strip_suffix(GITIGNORE)?;
+    (dir.is_empty() || dir.ends_with('/')).then_some(dir)
+}

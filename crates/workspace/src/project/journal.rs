@@ -1,0 +1,192 @@
+//! Applies changes to a project in a way that can be resumed after a crash.
+//!
+//! The new files are first written to a staging directory inside the project, which is certain to
+//! be on the same file system. Writing the journal there commits the change. The remaining steps
+//! only rename and delete, and can all be repeated.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Component, Path, PathBuf};
+use std::{fs, io};
+
+use backlings_course::ContentHash;
+use backlings_judge::gitignore::parents;
+use backlings_judge::{PROJECT_JOURNAL, PROJECT_STAGING};
+use backlings_progress::{Disk, RealDisk, sync_tree};
+use serde::{Deserialize, Serialize};
+
+use super::changes::Changes;
+use super::error::ReplaceError;
+use crate::files::Contents;
+
+/// What remains to be done, apart from moving the staged files into place.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Journal {
+    /// The files and links to delete.
+    delete: Vec<PathBuf>,
+    /// The directories to delete if they end up empty.
+    prune: BTreeSet<PathBuf>,
+    /// The fingerprint of each file that is to be deleted or replaced.
+    expected: BTreeMap<PathBuf, String>,
+}
+
+impl Journal {
+    /// Stages the changes. The project stays as it is until [`Self::commit`].
+    pub(super) fn prepare(project: &Path, changes: &Changes) -> Result<Self, ReplaceError> {
+        let staging = project.join(PROJECT_STAGING);
+        let stage = || {
+            changes.write.write(&staging.join("new"))?;
+            fs::create_dir(staging.join("deleted"))?;
+            sync_tree(&staging)?;
+            RealDisk.sync_dir(project)
+        };
+        stage().map_err(ReplaceError::unwritable(project))?;
+        // Find a read-only directory now, while giving up is still possible.
+        let is_present = |dir: &&str| is_plain_dir(project, Path::new(dir));
+        let dirs = changes
+            .names()
+            .filter_map(|name| parents(name).rfind(is_present));
+        for dir in BTreeSet::from_iter(dirs.map(|dir| project.join(dir))) {
+            tempfile::tempfile_in(&dir).map_err(ReplaceError::unwritable(&dir))?;
+        }
+        let is_wanted = |dir: &str| {
+            changes
+                .write
+                .attributes
+                .dirs
+                .contains_key(dir.trim_end_matches('/'))
+        };
+        let emptied = changes.delete.iter().flat_map(|name| parents(name));
+        let expected = |name: &String| Some((name.into(), fingerprint(&project.join(name))?));
+        Ok(Self {
+            delete: changes.delete.iter().map(PathBuf::from).collect(),
+            prune: emptied
+                .filter(|dir| !is_wanted(dir))
+                .map(PathBuf::from)
+                .collect(),
+            expected: changes.names().filter_map(expected).collect(),
+        })
+    }
+
+    /// Commits the staged changes. If this fails, they aren't committed.
+    pub(super) fn commit(&self, project: &Path) -> io::Result<()> {
+        let path = project.join(PROJECT_JOURNAL);
+        let draft = path.with_extension("tmp");
+        fs::write(&draft, serde_json::to_vec(self)?)?;
+        RealDisk.sync(&draft)?;
+        fs::rename(draft, path)
+    }
+
+    /// Reads a committed journal, and makes it durable before anyone acts on it.
+    pub(super) fn read(project: &Path) -> io::Result<Self> {
+        RealDisk.sync_dir(&project.join(PROJECT_STAGING))?;
+        Ok(serde_json::from_slice(&fs::read(
+            project.join(PROJECT_JOURNAL),
+        )?)?)
+    }
+
+    /// Changes the project. Files that were edited since the commit are in no snapshot, so they
+    /// aren't deleted. This returns the new paths of those that had to be renamed.
+    pub(super) fn apply(&self, project: &Path) -> io::Result<Vec<PathBuf>> {
+        let staging = project.join(PROJECT_STAGING);
+        for (index, name) in self.delete.iter().enumerate() {
+            // This also records the step, because a new file's name may differ only in case.
+            let deleted = staging.join("deleted").join(index.to_string());
+            if let Some(dir) = name.parent().filter(|dir| is_plain_dir(project, dir))
+                && deleted.symlink_metadata().is_err()
+                && self.is_unedited(project, name)
+            {
+                fs::rename(project.join(name), deleted)?;
+                RealDisk.sync_dir(&project.join(dir))?;
+            }
+        }
+        let mut renamed = Vec::new();
+        self.install(project, Path::new(""), &mut renamed)?;
+        for dir in self
+            .prune
+            .iter()
+            .rev()
+            .filter(|dir| is_plain_dir(project, dir))
+        {
+            // This fails unless the directory is empty.
+            let _ = fs::remove_dir(project.join(dir));
+        }
+        Ok(renamed)
+    }
+
+    /// Removes the journal, if there is one, and the staging directory.
+    pub(super) fn clear(project: &Path) -> io::Result<()> {
+        let (journal, staging) = (project.join(PROJECT_JOURNAL), project.join(PROJECT_STAGING));
+        if journal.exists() {
+            fs::remove_file(journal)?;
+            RealDisk.sync_dir(&staging)?;
+        }
+        if staging.exists() {
+            fs::remove_dir_all(staging)?;
+        }
+        Ok(())
+    }
+
+    /// Moves what is staged for `dir` into place. A rename replaces a link instead of following it.
+    fn install(&self, project: &Path, dir: &Path, renamed: &mut Vec<PathBuf>) -> io::Result<()> {
+        let staged = project.join(PROJECT_STAGING).join("new").join(dir);
+        for item in RealDisk.list(&staged)? {
+            let name = dir.join(&item.name);
+            let path = project.join(&name);
+            let is_free = match path.symlink_metadata() {
+                Ok(found) if found.is_dir() && item.folder => {
+                    self.install(project, &name, renamed)?;
+                    continue;
+                }
+                Ok(found) if found.is_dir() => remove_if_no_files(&path)?,
+                Ok(_) => self.is_unedited(project, &name),
+                Err(_) => true,
+            };
+            if !is_free {
+                renamed.push(set_aside(&path)?);
+            }
+            fs::rename(staged.join(&item.name), path)?;
+        }
+        RealDisk.sync_dir(&project.join(dir))
+    }
+
+    fn is_unedited(&self, project: &Path, name: &Path) -> bool {
+        fingerprint(&project.join(name)).is_some_and(|now| self.expected.get(name) == Some(&now))
+    }
+}
+
+/// Hashes a file's contents or a link's target.
+fn fingerprint(path: &Path) -> Option<String> {
+    let hash = match path.read_link() {
+        Ok(target) => ContentHash::of([("link", target.as_os_str().as_encoded_bytes())]),
+        Err(_) => ContentHash::of([("file", Contents::of(path).bytes()?)]),
+    };
+    Some(hash.to_string())
+}
+
+/// Returns whether `dir` is a directory inside the project that is reached without any link.
+fn is_plain_dir(project: &Path, dir: &Path) -> bool {
+    let mut path = project.to_path_buf();
+    dir.components().all(|part| {
+        path.push(part);
+        matches!(part, Component::Normal(_)) && path.symlink_metadata().is_ok_and(|it| it.is_dir())
+    })
+}
+
+/// Removes a directory if it contains only directories, and returns whether it did.
+fn remove_if_no_files(dir: &Path) -> io::Result<bool> {
+    for item in RealDisk.list(dir)? {
+        if !item.folder || !remove_if_no_files(&dir.join(item.name))? {
+            return Ok(false);
+        }
+    }
+    fs::remove_dir(dir).map(|()| true)
+}
+
+/// Renames a file to an unused name that ends with `.orig`.
+fn set_aside(path: &Path) -> io::Result<PathBuf> {
+    let mut aside = path.to_path_buf();
+    while aside.symlink_metadata().is_ok() {
+        aside.as_mut_os_string().push(".orig");
+    }
+    fs::rename(path, &aside).map(|()| aside)
+}

@@ -1,0 +1,157 @@
+//! Replaces a project's code and its stages' starts, either completely or not at all.
+
+use std::io;
+
+use backlings_course::{Course, Exercise};
+use backlings_judge::{PROJECT_JOURNAL, PROJECT_STAGING, ProjectTree};
+use backlings_progress::{Lock, Store};
+use jiff::Timestamp;
+
+use super::changes::{Changes, Current};
+use super::error::ReplaceError;
+use super::journal::Journal;
+use super::snapshot;
+use super::starts::Starts;
+use crate::reset::ResetError;
+use crate::{Saved, Workspace};
+
+/// New code for a project.
+pub(crate) struct Replacement<'a> {
+    pub(crate) code: ProjectTree,
+    /// The starts that change along with the code.
+    pub(crate) starts: Starts<'a>,
+    /// The reason to store in the snapshot, such as "reset".
+    pub(crate) why: &'a str,
+}
+
+impl Workspace {
+    /// Replaces the project, after saving all of it in one snapshot. Ignored files stay in place.
+    pub(crate) fn replace_project(
+        &self,
+        course: &Course,
+        stage: &Exercise,
+        new: Replacement<'_>,
+        store: &mut Store,
+    ) -> Result<Saved, ResetError> {
+        let dir = self.project_dir(stage);
+        let mut saved = Saved::default();
+        saved.remarks = self.finish_replacement(stage, &self.state_dir().lock()?)?;
+        let current = Current::read(&dir)?;
+        let changes = current.changes(new.code)?;
+        if changes.names().next().is_some() && has_work(course, stage, &current.tree) {
+            let (contents, now) = (snapshot::contents(&current.tree), Timestamp::now());
+            saved.path =
+                Some(store.save_contents(&stage.code_dir(), &contents, new.why, now, "")?);
+        }
+
+        let lock = self.state_dir().lock()?;
+        // Another process may have been interrupted while we didn't hold the lock.
+        saved.remarks.extend(self.finish_replacement(stage, &lock)?);
+        let committed = self.commit(stage, &current.tree, &changes, &new.starts);
+        let finished = self.finish_replacement(stage, &lock);
+        committed?;
+        saved.remarks.extend(finished?);
+        saved.remarks.extend(kept_note(&changes.kept));
+        Ok(saved)
+    }
+
+    /// Finishes the replacements that a crash interrupted, and returns notes for the learner.
+    pub fn recover_projects(&self, course: &Course) -> Vec<String> {
+        let projects = course.projects().iter();
+        let stages = projects.filter_map(|it| course.stages(&it.name).into_iter().next());
+        stages
+            .filter(|stage| self.project_dir(stage).join(PROJECT_STAGING).exists())
+            .flat_map(|stage| {
+                self.recover(stage)
+                    .unwrap_or_else(|error| vec![error.to_string()])
+            })
+            .collect()
+    }
+
+    fn recover(&self, stage: &Exercise) -> Result<Vec<String>, ResetError> {
+        let lock = self.state_dir().lock()?;
+        let is_committed = self.project_dir(stage).join(PROJECT_JOURNAL).exists();
+        let mut notes = Vec::from_iter(is_committed.then(|| {
+            format!(
+                "an interrupted command was replacing {}, and that is now finished; `backlings \
+                 restore {} --list` lists your earlier code",
+                stage.code_dir(),
+                stage.name
+            )
+        }));
+        notes.extend(self.finish_replacement(stage, &lock)?);
+        Ok(notes)
+    }
+
+    /// Prepares and commits the changes, provided that the project is still what was `saved`.
+    fn commit(
+        &self,
+        stage: &Exercise,
+        saved: &ProjectTree,
+        changes: &Changes,
+        starts: &Starts<'_>,
+    ) -> Result<(), ResetError> {
+        let dir = self.project_dir(stage);
+        let journal = Journal::prepare(&dir, changes)?;
+        self.prepare_starts(stage, starts)
+            .map_err(ReplaceError::unwritable(self.starts_dir()))?;
+        if ProjectTree::read(&dir)? != *saved {
+            return Err(ReplaceError::Edited(dir).into());
+        }
+        Ok(journal
+            .commit(&dir)
+            .map_err(ReplaceError::unwritable(&dir))?)
+    }
+
+    /// Applies a replacement that was committed, or discards one that wasn't. Returns notes about
+    /// the files that were edited in between.
+    fn finish_replacement(
+        &self,
+        stage: &Exercise,
+        _lock: &Lock,
+    ) -> Result<Vec<String>, ReplaceError> {
+        let dir = self.project_dir(stage);
+        let clean_up = || {
+            self.discard_prepared_starts(stage)
+                .and_then(|()| Journal::clear(&dir))
+        };
+        if !dir.join(PROJECT_JOURNAL).exists() {
+            clean_up().map_err(ReplaceError::unwritable(&dir))?;
+            return Ok(Vec::new());
+        }
+        let apply = || -> io::Result<_> {
+            let renamed = Journal::read(&dir)?.apply(&dir)?;
+            self.install_starts(stage)?;
+            clean_up().map(|()| renamed)
+        };
+        let renamed = apply().map_err(|cause| ReplaceError::Unfinished {
+            dir: dir.clone(),
+            stage: stage.name.clone(),
+            cause,
+        })?;
+        let paths = renamed.iter().map(|path| self.display_path(path));
+        Ok(paths
+            .map(|path| format!("The changes that you made in the meantime are in {path}"))
+            .collect())
+    }
+}
+
+/// Returns whether the project has anything that the course couldn't recreate.
+fn has_work(course: &Course, stage: &Exercise, project: &ProjectTree) -> bool {
+    let mut languages = course
+        .project_of(stage)
+        .into_iter()
+        .flat_map(|it| &it.languages);
+    let is_starter = languages.any(|it| {
+        course
+            .starter(stage, it)
+            .is_ok_and(|it| it == project.files)
+    });
+    !project.attributes.links.is_empty() || !(is_starter || project.files.is_empty())
+}
+
+fn kept_note(kept: &[String]) -> Option<String> {
+    let names = backlings_base::text::first_few(kept);
+    (!kept.is_empty())
+        .then(|| format!("Ignored files are never replaced, so you still have your own {names}."))
+}

@@ -1,0 +1,124 @@
+//! Remembers the code that each stage began from.
+//!
+//! A stage begins when the previous one first passes, or when the learner takes the reference's
+//! code. A copy of the project at that moment is kept in `.backlings/starts/STAGE`. When new code
+//! displaces a start, it moves to `.backlings/starts/.replaced/STAGE/TIME`, so that `restore` can
+//! bring it back. An empty directory there means that the stage hadn't begun.
+
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+
+use backlings_base::fs_util::{create_parent, entries};
+use backlings_course::{Course, Exercise};
+use backlings_judge::{ProjectTree, Unreadable};
+use backlings_progress::{Disk, RealDisk, StateError, sync_tree};
+use jiff::Timestamp;
+
+use crate::Workspace;
+
+const REPLACED: &str = ".replaced";
+
+/// Stages, each with the code that it is to begin from.
+pub(crate) type Starts<'c> = Vec<(&'c Exercise, ProjectTree)>;
+
+impl Workspace {
+    /// Returns the directory that holds the code that each stage began from.
+    pub(crate) fn starts_dir(&self) -> PathBuf {
+        self.state().join("starts")
+    }
+
+    pub(crate) fn has_begun(&self, stage: &Exercise) -> bool {
+        self.starts_dir().join(&stage.name).exists()
+    }
+
+    /// Records the code that has passed the previous stage as the start of `stage`.
+    pub(crate) fn begin_stage(
+        &self,
+        stage: &Exercise,
+        code: &ProjectTree,
+    ) -> Result<(), StateError> {
+        let (starts, dir) = (self.starts_dir(), self.starts_dir().join(&stage.name));
+        let replace = || -> io::Result<()> {
+            fs::create_dir_all(&starts)?;
+            let new = tempfile::TempDir::with_prefix_in(".tmp-", &starts)?;
+            code.write(&new.path().join("new"))?;
+            sync_tree(new.path())?;
+            // The old copy is also in a snapshot or in the course, so it can be discarded.
+            let _ = fs::rename(&dir, new.path().join("old"));
+            fs::rename(new.path().join("new"), &dir)
+        };
+        replace().map_err(|source| StateError::Io {
+            action: "write",
+            path: dir.clone(),
+            source,
+        })
+    }
+
+    /// Returns the starts that have been displaced since `time`, as they were then.
+    pub(crate) fn starts_as_of<'c>(
+        &self,
+        course: &'c Course,
+        stage: &Exercise,
+        time: Timestamp,
+    ) -> Result<Starts<'c>, Unreadable> {
+        let replaced_at = |dir: &Path| dir.file_name()?.to_str()?.parse::<i128>().ok();
+        let mut starts = Starts::new();
+        for stage in stage.project.iter().flat_map(|name| course.stages(name)) {
+            let mut dirs = entries(&self.starts_dir().join(REPLACED).join(&stage.name));
+            dirs.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));
+            if let Some(dir) = dirs.iter().min_by_key(|dir| replaced_at(dir)) {
+                let start = ProjectTree::read(dir)?;
+                if start != ProjectTree::read(&self.starts_dir().join(&stage.name))? {
+                    starts.push((stage, start));
+                }
+            }
+        }
+        Ok(starts)
+    }
+
+    /// Writes new starts for the project of `stage`, without putting them in place yet.
+    pub(super) fn prepare_starts(&self, stage: &Exercise, starts: &Starts<'_>) -> io::Result<()> {
+        let prepared = self.prepared_starts(stage);
+        fs::create_dir_all(&prepared)?;
+        for (stage, code) in starts {
+            code.write(&prepared.join(&stage.name))?;
+        }
+        sync_tree(&prepared)?;
+        RealDisk.sync_dir(&self.starts_dir())
+    }
+
+    /// Puts the prepared starts in place. This can be repeated after a crash.
+    pub(super) fn install_starts(&self, stage: &Exercise) -> io::Result<()> {
+        let (starts, now) = (self.starts_dir(), Timestamp::now().as_nanosecond());
+        for new in entries(&self.prepared_starts(stage)) {
+            let name = new.file_name().unwrap_or_default();
+            let (dir, old) = (
+                starts.join(name),
+                starts.join(REPLACED).join(name).join(now.to_string()),
+            );
+            create_parent(&old)?;
+            if dir.exists() {
+                fs::rename(&dir, old)?;
+            } else {
+                fs::create_dir(old)?;
+            }
+            if !entries(&new).is_empty() {
+                fs::rename(&new, dir)?;
+            }
+            RealDisk.sync_dir(&starts)?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn discard_prepared_starts(&self, stage: &Exercise) -> io::Result<()> {
+        match fs::remove_dir_all(self.prepared_starts(stage)) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+            removed => removed,
+        }
+    }
+
+    fn prepared_starts(&self, stage: &Exercise) -> PathBuf {
+        let project = stage.project.as_deref().unwrap_or_default();
+        self.starts_dir().join(format!(".new-{project}"))
+    }
+}
