@@ -1,9 +1,11 @@
 //! Tests projects: one codebase that the learner owns, with stages that test it from outside.
 
 mod authoring;
+mod building;
 mod deep;
 mod fixture;
 mod judging;
+mod limits;
 mod own_code;
 mod servers;
 mod watching;

@@ -18,8 +18,13 @@ pub struct Verdict {
     pub exercise: String,
     /// The language of the version that was judged.
     pub language: Language,
+    /// Whether the exercise is a stage, whose tests run the learner's service.
+    pub is_stage: bool,
     /// The hash of the sources that were judged.
     pub hash: ContentHash,
+    /// The sources that were judged, if they aren't the ones that were submitted. For example, a
+    /// project's build can update its lock file.
+    pub updated_sources: Option<Box<Sources>>,
     /// The overall result.
     pub kind: VerdictKind,
     /// The tests required for a pass, as listed by the compiled binary, in `tests.rs` order.
@@ -143,6 +148,7 @@ impl Verdict {
     pub(super) fn new(exercise: &Exercise, sources: &Sources) -> Self {
         Self {
             language: exercise.language,
+            is_stage: exercise.is_stage(),
             ..Self::empty(&exercise.name, sources.hash)
         }
     }
@@ -152,7 +158,9 @@ impl Verdict {
         Self {
             exercise: exercise.into(),
             language: Language::default(),
+            is_stage: false,
             hash,
+            updated_sources: None,
             kind: VerdictKind::NoTests {
                 what: String::new(),
             },
@@ -170,6 +178,14 @@ impl Verdict {
             compile: Duration::ZERO,
             run: Duration::ZERO,
             cpu: Duration::ZERO,
+        }
+    }
+
+    /// Makes this a verdict about `sources`.
+    pub(super) fn update_sources(&mut self, sources: &Sources) {
+        if self.hash != sources.hash {
+            self.hash = sources.hash;
+            self.updated_sources = Some(Box::new(sources.clone()));
         }
     }
 

@@ -276,8 +276,10 @@ impl EffectRunner {
         // Only a summary is recorded, so don't clone the messages and output.
         let mut record = Verdict {
             language: verdict.language,
+            is_stage: verdict.is_stage,
             exercise: verdict.exercise.clone(),
             hash: verdict.hash,
+            updated_sources: verdict.updated_sources.clone(),
             kind: verdict.kind.clone(),
             expected: Vec::new(),
             passed: Vec::new(),

@@ -1,30 +1,17 @@
-//! Runs the tests of a stage, and of the stages before it, against a service that has been built.
+//! Runs the tests of a stage against a service that has been built.
 
 use std::fs;
-use std::path::{Path, PathBuf};
-use std::time::Instant;
+use std::path::PathBuf;
 
-use backlings_base::supervise::{Cancel, Cancelled, cores, run_parallel};
+use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::{ContentHash, Course, Exercise};
 
-use super::{Service, project_cache};
+use super::{Service, environment, previous, project_cache};
 use crate::runner::binary;
-use crate::runner::plan::COMPLETE;
 use crate::{
     BuildError, EnvironmentError, Judge, JudgeError, JudgeStep, Sources, TestBinary, TestFilter,
     TestPlan, Verdict, VerdictKind, compile, deps,
 };
-
-/// The environment variable that holds the service's working directory.
-const DIR_VARIABLE: &str = "BACKLINGS_PROJECT_DIR";
-/// The environment variable that holds the start command, with one argument on each line.
-const START_VARIABLE: &str = "BACKLINGS_PROJECT_START";
-/// Like [`DIR_VARIABLE`], for the previous version.
-const PREVIOUS_DIR_VARIABLE: &str = "BACKLINGS_PREVIOUS_DIR";
-/// Like [`START_VARIABLE`], for the previous version.
-const PREVIOUS_START_VARIABLE: &str = "BACKLINGS_PREVIOUS_START";
-/// The environment variable that holds the name of the stage whose tests are running.
-const STAGE_VARIABLE: &str = "BACKLINGS_STAGE";
 
 /// Runs the stage's own tests. A filter such as `earlier_stage::test` selects from that stage's
 /// tests instead.
@@ -52,9 +39,8 @@ pub(super) fn test_service(
     test_stage(judge, course, stage, service, verdict, cancel, on)
 }
 
-/// Runs the earlier stages' tests as regression tests, and adds their results to a passing
-/// verdict.
-pub(super) fn test_earlier_stages(
+/// Runs one stage's tests.
+pub(super) fn test_stage(
     judge: &Judge,
     course: &Course,
     stage: &Exercise,
@@ -63,85 +49,13 @@ pub(super) fn test_earlier_stages(
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<(), Cancelled> {
-    let stages = course.earlier_stages(stage);
-    let (passed, total) = (verdict.passed.len(), stages.len());
-    let mut report = |done| {
-        if done < total {
-            on(JudgeStep::Regressions {
-                passed,
-                done,
-                total,
-            });
-        }
-    };
-    report(0);
-    let started = Instant::now();
-    let judge = judge.with_plan(TestPlan {
-        interactive: judge.plan.interactive,
-        ..COMPLETE.clone()
+    let prepared = stage_binary(judge, course, stage, cancel, on).and_then(|path| {
+        let files = course.original_files(stage)?;
+        let previous = previous::is_needed(stage, &files, judge.plan.filter.as_ref())
+            .then(|| previous::version(judge, course, stage, service, cancel, on));
+        Ok((path, files, previous.transpose()?))
     });
-    let endpoints = &verdict.endpoints;
-    let work = |_, earlier: &&Exercise| {
-        let mut result = Verdict::new(earlier, &Sources::from_files(Vec::new()));
-        result.endpoints.clone_from(endpoints);
-        test_stage(
-            &judge,
-            course,
-            earlier,
-            service,
-            &mut result,
-            cancel,
-            &mut |_| {},
-        )
-        .ok()?;
-        Some(result)
-    };
-    let mut results = Vec::new();
-    run_parallel(&stages, cores(), &work, &mut |index, result| {
-        results.push((index, result));
-        report(results.len());
-    });
-    if results.len() < total {
-        return Err(Cancelled);
-    }
-    verdict.run += started.elapsed();
-    results.sort_by_key(|(index, _)| *index);
-    let mut broken = Vec::new();
-    for (index, mut result) in results {
-        qualify(&mut result, stages[index]);
-        if !result.passed() {
-            broken.push(stages[index].name.as_str());
-        }
-        if verdict.passed() {
-            verdict.kind = result.kind;
-            verdict.output = result.output;
-        }
-        verdict.expected.extend(result.expected);
-        verdict.passed.extend(result.passed);
-        verdict.failures.extend(result.failures);
-        verdict.unfinished += result.unfinished;
-    }
-    if !broken.is_empty() && !matches!(verdict.kind, VerdictKind::Environment { .. }) {
-        verdict.notes.push(format!(
-            "This stage's tests pass, but earlier stages must keep passing too. Failing: {}.",
-            broken.join(", ")
-        ));
-    }
-    Ok(())
-}
-
-fn test_stage(
-    judge: &Judge,
-    course: &Course,
-    stage: &Exercise,
-    service: &Service,
-    verdict: &mut Verdict,
-    cancel: &Cancel,
-    on: &mut dyn FnMut(JudgeStep),
-) -> Result<(), Cancelled> {
-    let prepared = stage_binary(judge, course, stage, cancel, on);
-    let prepared = prepared.and_then(|path| Ok((path, course.original_files(stage)?)));
-    let (path, original_files) = match prepared {
+    let (path, original_files, previous) = match prepared {
         Ok(prepared) => prepared,
         Err(JudgeError::Cancelled) => return Err(Cancelled),
         Err(JudgeError::Environment(error)) => {
@@ -149,7 +63,8 @@ fn test_stage(
             return Ok(());
         }
     };
-    let env = test_env(course, stage, service);
+    let env = environment::for_tests(course, stage, service, previous.as_ref());
+    verdict.notes.extend(previous.and_then(|it| it.note));
     let binary = TestBinary {
         path: &path,
         original_files: &original_files,
@@ -204,47 +119,13 @@ pub(super) fn stage_binary(
     Ok(path)
 }
 
-/// Returns the environment variables that tell a stage's tests how to start the service.
-pub(super) fn test_env(
-    course: &Course,
-    stage: &Exercise,
-    service: &Service,
-) -> Vec<(String, String)> {
-    let command = |program: &Path, args: &[String]| {
-        [&[program.display().to_string()], args].concat().join("\n")
-    };
-    let mut env = vec![
-        (DIR_VARIABLE.into(), service.dir.path.display().to_string()),
-        (
-            START_VARIABLE.into(),
-            command(&service.program, &service.args),
-        ),
-        (STAGE_VARIABLE.into(), stage.name.clone()),
-    ];
-    if let Some(previous) = service.previous.get(&stage.name) {
-        env.extend([
-            (
-                PREVIOUS_DIR_VARIABLE.into(),
-                previous.dir.display().to_string(),
-            ),
-            (
-                PREVIOUS_START_VARIABLE.into(),
-                command(&previous.program, &previous.args),
-            ),
-        ]);
-    }
-    let project = course.project_of(stage).into_iter();
-    env.extend(project.flat_map(|it| it.env.clone()));
-    env
-}
-
 /// Returns what precedes the names of an earlier stage's tests in a verdict.
 fn prefix(stage: &Exercise) -> String {
     format!("{}::", stage.name)
 }
 
 /// Adds the stage's name to the names of its tests.
-fn qualify(verdict: &mut Verdict, stage: &Exercise) {
+pub(super) fn qualify(verdict: &mut Verdict, stage: &Exercise) {
     let culprit = match &mut verdict.kind {
         VerdictKind::TimedOut { test, .. }
         | VerdictKind::Crashed { test, .. }

@@ -1,8 +1,9 @@
 //! Runs a test binary with the judge's settings, and fills in the verdict.
 
+use std::ffi::OsString;
 use std::path::Path;
 
-use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_base::supervise::{Cancel, Cancelled, Launch};
 use backlings_course::{Course, Exercise, File};
 
 use super::TestRunner;
@@ -17,8 +18,8 @@ use crate::{EnvironmentError, Judge, JudgeError, JudgeStep, Verdict};
 pub(crate) struct TestBinary<'a> {
     pub(crate) path: &'a Path,
     pub(crate) original_files: &'a [File],
-    /// Additional environment variables.
-    pub(crate) env: &'a [(String, String)],
+    /// Environment variables to set or remove.
+    pub(crate) env: &'a [(OsString, Option<OsString>)],
     /// The build that produced it, if it contains the learner's code.
     pub(crate) built: Option<&'a Built>,
 }
@@ -45,7 +46,10 @@ pub(crate) fn test(
     let data = binary.built.and_then(|built| built.stage.data.as_deref());
     cancel.with_child(|stop| {
         let tests = TestRunner {
-            supervisor: &untrusted::test_supervisor(judge, data),
+            supervisor: &untrusted::test_supervisor(judge, data).with_launch(Launch {
+                free_startups: exercise.is_stage(),
+                ..Launch::default()
+            }),
             binary: binary.path.into(),
             exercise,
             endpoints: &endpoints,

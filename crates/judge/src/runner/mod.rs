@@ -11,12 +11,13 @@ mod libtest_text;
 pub(super) mod plan;
 
 use std::collections::{BTreeSet, HashSet};
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::thread;
 use std::time::{Duration, Instant};
 
 use backlings_base::supervise::{
-    Cancel, Cancelled, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination,
+    Cancel, Cancelled, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination, cores,
 };
 use backlings_course::{Exercise, ExerciseLimits};
 
@@ -31,6 +32,10 @@ use plan::TestPlan;
 pub(super) const MAX_OUTPUT: u64 = 16 << 20;
 /// The largest file that a test may write.
 pub(super) const MAX_FILE_SIZE: u64 = 256 << 20;
+
+/// How many of a stage's tests may run at once. Each one can start several processes of the service,
+/// which would exceed the memory limit on a machine with many cores.
+const MAX_STAGE_THREADS: usize = 4;
 
 /// The environment variable that tells `kit/seeded` which case to run.
 const SEED: &str = "SEEDED_CASE";
@@ -47,8 +52,8 @@ pub(super) struct TestRunner<'a> {
     pub(super) exercise: &'a Exercise,
     /// The URLs of a lab's server.
     pub(super) endpoints: &'a [Endpoint],
-    /// Additional environment variables.
-    pub(super) env: &'a [(String, String)],
+    /// Environment variables to set or remove.
+    pub(super) env: &'a [(OsString, Option<OsString>)],
     /// If set, randomized tests run only the case with this seed.
     pub(super) seed: Option<u64>,
     /// Whether to also run tests that the learner wrote.
@@ -206,7 +211,10 @@ impl TestRunner<'_> {
                     let args: Vec<&str> = args.iter().map(String::as_str).collect();
                     self.start(&args, budget, on)
                 }
-                None if self.plan.first.is_empty() => self.start(&[], budget, on),
+                // A stage's tests share a service, which a second process would have to start too.
+                None if self.plan.first.is_empty() || self.exercise.is_stage() => {
+                    self.start(&[], budget, on)
+                }
                 None => self.start_failed_first(budget, on),
             };
             match listing.join() {
@@ -273,6 +281,14 @@ impl TestRunner<'_> {
             .cloned()
             .collect();
         again.extend(rest);
+        if self.exercise.is_stage() && matches!(abnormal_exit, AbnormalExit::TimedOut(..)) {
+            // The service is slow, and each rerun would have to start it again.
+            results
+                .tests
+                .extend(again.into_iter().map(|name| (name, None)));
+            results.abnormal_exit = Some((abnormal_exit, culprit));
+            return Ok(());
+        }
         // Once the culprit is known, the remaining tests run only for completeness. The learner has
         // waited long enough, so they get a smaller budget.
         let culprit_known = culprit.is_some();
@@ -428,10 +444,12 @@ impl TestRunner<'_> {
         set_env(&mut env, "RUSTC_BOOTSTRAP", "1");
         let backtrace = if self.backtrace { "1" } else { "0" };
         set_env(&mut env, "RUST_BACKTRACE", backtrace);
-        labs::set_urls(&mut env, self.endpoints);
-        for (name, value) in self.env {
-            set_env(&mut env, name, value);
+        if self.exercise.is_stage() {
+            let threads = cores().min(MAX_STAGE_THREADS);
+            set_env(&mut env, "RUST_TEST_THREADS", threads.to_string());
         }
+        labs::set_urls(&mut env, self.endpoints);
+        env.extend_from_slice(self.env);
         if let Some(seed) = self.seed {
             set_env(&mut env, SEED, seed.to_string());
         }

@@ -226,6 +226,10 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
     {
         lines.extend([verdict::stage_passed(passed, style), String::new()]);
         lines.extend(status(session).map(|status| style.strong(Tone::Info, status)));
+        if let Some(failure) = early_failure {
+            lines.push(String::new());
+            lines.extend(verdict::failure(failure, width, style));
+        }
         return lines;
     }
     if let Some(mut status) = status(session) {
@@ -375,6 +379,12 @@ fn describe_step(step: Option<&JudgeStep>) -> String {
                 0 => message,
                 total => format!("{message}: {done} of {total} {name}"),
             }
+        }
+        Some(JudgeStep::WaitingForCargo) => {
+            "Waiting for another cargo process to release its lock".into()
+        }
+        Some(JudgeStep::PreviousVersion) => {
+            "Building the previous version (first time only)".into()
         }
         Some(JudgeStep::Compiling) => "Compiling".into(),
         Some(JudgeStep::StartingServer(server)) => format!("Starting {}", server.product()),
