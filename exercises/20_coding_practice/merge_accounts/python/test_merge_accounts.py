@@ -38,3 +38,9 @@ class Tests(TestCase):
         chain = [["Ann", a, b] for a, b in zip(emails, emails[1:])]
         # The first half of the accounts are unrelated, and the second half joins them one by one.
         check(chain[::2] + chain[1::2], expected=[["Ann", *emails]], seconds=1)
+
+    def test_an_address_in_every_account_is_fast_enough(self):
+        emails = [f"{i:05}@x.io" for i in range(20_000)]
+        expected = [["Ann", *emails, A]]
+        check([["Ann", email, A] for email in emails], expected=expected, seconds=1)
+        check([["Ann", A, email] for email in emails], expected=expected, seconds=1)
