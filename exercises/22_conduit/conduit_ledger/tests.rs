@@ -202,14 +202,20 @@ fn a_lost_database_connection_never_falsifies_the_books() {
     sweep(&proxy, |round| {
         let id = round.name("tip");
         books.prepare(&id, "alice");
-        books.audit(&round.send_webhook(service, &books.harness.settle(&id)));
+        books.audit_account(
+            "alice",
+            &round.send_webhook(service, &books.harness.settle(&id)),
+        );
     });
     sweep(&proxy, |round| {
         let id = round.name("out");
         let request = put_payout(service, &id, "alice", 10);
         let sent = round.send(service, "PUT /payouts/ID", request, &[201, 200]);
         books.expect_payout(&id, "alice", 10);
-        books.audit(&format!("when a payout was acknowledged {}", sent.about));
+        books.audit_account(
+            "alice",
+            &format!("when a payout was acknowledged {}", sent.about),
+        );
     });
 
     let payout = |id, amount| put_payout(service, id, "alice", amount);
@@ -250,7 +256,7 @@ fn a_lost_database_connection_never_falsifies_the_books() {
             response.expect(is_usual, &format!("expected 503 or the usual body {about}"));
         });
     }
-    books.audit("after repeated and rejected payouts");
+    books.audit("after lost database connections");
 
     let right = balance(service, "alice");
     sweep(&proxy, |round| {
@@ -265,7 +271,7 @@ fn a_lost_database_connection_never_falsifies_the_books() {
             response
         });
         response.expect_status(204);
-        books.audit(&format!("when a rebuild was acknowledged {about}"));
+        books.audit_account("alice", &format!("when a rebuild was acknowledged {about}"));
     });
 }
 

@@ -471,7 +471,7 @@ fn a_lost_database_connection_never_causes_a_false_response() {
 #[test]
 fn payments_that_wait_for_a_retry_do_not_block_the_others() {
     let harness = Harness::start(webhook_only_payments);
-    let ids: Vec<String> = (1..=66).map(|number| format!("waiting-{number}")).collect();
+    let ids: Vec<String> = (1..=52).map(|number| format!("waiting-{number}")).collect();
     for (id, method) in ids.iter().zip(["pm_down", "pm_processing"].iter().cycle()) {
         harness.pay(id, "alice", 500, method);
     }

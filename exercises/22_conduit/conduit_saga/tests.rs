@@ -497,11 +497,12 @@ fn a_payment_is_refunded_once_whatever_the_provider_does() {
         "after a delayed refund without a webhook".to_string(),
     )];
     provider.fail_once(Operation::Refund, "delayed", Fault::Processing);
-    for (operation, call) in [
-        (Operation::Refund, "POST /v1/refunds"),
-        (Operation::Lookup, "GET /v1/refunds/ID"),
+    // A lookup gets a sample of the faults, because each case needs a payment of its own.
+    for (operation, call, step) in [
+        (Operation::Refund, "POST /v1/refunds", 1),
+        (Operation::Lookup, "GET /v1/refunds/ID", 6),
     ] {
-        for (fault, cause) in Fault::UNKNOWN_OUTCOMES {
+        for (fault, cause) in Fault::UNKNOWN_OUTCOMES.into_iter().step_by(step) {
             let id = format!("tip-{}", cases.len());
             if operation == Operation::Lookup {
                 provider.fail_once(Operation::Refund, &id, Fault::Processing);

@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 use std::thread;
+use std::time::Duration;
 
 use amqpbed::{Broker, Event, Message, Step};
 use blackbox::{Database, Launch, PATIENCE, Request, Service, Signal, Value, json, poll};
@@ -104,7 +105,8 @@ impl Outside {
     /// Returns the body of an event about `id`, if one has arrived in `queue`.
     pub fn find_event(&self, queue: &'static str, routing_key: &str, id: &str) -> Option<Value> {
         let messages = self.received(queue).into_iter();
-        let mut bodies = messages.filter(|it| it.routing_key == routing_key);
+        let mut bodies =
+            messages.filter(|it| it.routing_key == routing_key && it.text().contains(id));
         bodies.find_map(|it| Some(it.json()).filter(|body| body["id"] == id))
     }
 
@@ -251,7 +253,8 @@ impl Outside {
             (is_step(it, Step::Ack, routing_key) || is_step(it, Step::Reject, routing_key))
                 && it.message.json()["id"] == id
         };
-        self.broker.events().iter().filter(is_verdict).count()
+        let count = |events: &[Event]| Some(events.iter().filter(is_verdict).count());
+        self.broker.wait_for(Duration::ZERO, count).unwrap_or(0)
     }
 
     /// Records what the test does to the system, as in "restarts the broker".
