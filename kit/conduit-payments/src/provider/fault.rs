@@ -30,15 +30,15 @@ pub struct Attempt {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     None,
-    /// A new charge or refund is `processing` until [`Provider::settle`].
+    /// A new charge or refund is `processing` until `Provider::settle`.
     Processing,
     ErrorBefore(u16),
     ErrorAfter(u16),
     CloseBefore,
     CloseAfter,
-    /// There is no response, and no effect, until [`Provider::release`].
+    /// There is no response, and no effect, until `Provider::release`.
     HoldBefore,
-    /// There is no response until [`Provider::release`].
+    /// There is no response until `Provider::release`.
     HoldAfter,
     /// The response has the status 200, but its body is an HTML page.
     GarbleAfter,
