@@ -108,6 +108,15 @@ fn updates_survive_a_restart_even_with_quotes_and_sql() {
         .about("with quotes in the bio and the image")
         .send()
         .expect_status(200);
+    let joe = register(&service, "joe");
+    for fields in [
+        json!({"bio": "Hi", "image": "joe.png"}),
+        json!({"image": null}),
+    ] {
+        user_update(&service, &joe, fields)
+            .send()
+            .expect_status(200);
+    }
     let changes = with(
         with(user_fields("Countess"), "bio", "Hello"),
         "image",
@@ -138,6 +147,12 @@ fn updates_survive_a_restart_even_with_quotes_and_sql() {
         .expect_json("/user/username", "bob")
         .expect_json("/user/bio", Value::Null)
         .expect_json("/user/image", "bob.png");
+    current_user(&service, &joe)
+        .about("after resetting the image and a restart")
+        .send()
+        .expect_status(200)
+        .expect_json("/user/bio", "Hi")
+        .expect_json("/user/image", Value::Null);
     registration(&service, user_fields("ada"))
         .about("with another user's old username and email, after a restart")
         .send()

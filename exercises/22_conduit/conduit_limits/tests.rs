@@ -556,13 +556,28 @@ fn a_new_window_can_start_when_the_old_one_ends() {
 }
 
 #[test]
-fn the_end_of_a_window_clears_the_whole_count() {
+fn the_end_of_a_window_clears_its_whole_count_and_no_other() {
     let (service, alice) = start(2, 1);
     let bob = register(&service, "bob");
     fail_logins(&service, &alice.email, 2);
     fail_logins(&service, &bob.email, 1);
-    service.note("Wait for the window to end.");
-    thread::sleep(Duration::from_millis(1500));
+    let started = Instant::now();
+    service.note("For the next 1.5 s, the test blocked another address every 0.1 s.");
+    // Removing expired windows must leave the others alone, whenever it happens.
+    let mut previous: Option<(String, Instant)> = None;
+    for number in (0..).take_while(|_| started.elapsed() < Duration::from_millis(1500)) {
+        let (email, earliest_start) = (format!("{number}-{}", bob.email), Instant::now());
+        fail_logins(&service, &email, 2);
+        if let Some((email, earliest_start)) = previous.replace((email, earliest_start)) {
+            let response = guess(&service, &email)
+                .about("within its window, after another address has failed")
+                .send();
+            if earliest_start.elapsed() < Duration::from_millis(900) {
+                expect_blocked(&response);
+            }
+        }
+        thread::sleep(Duration::from_millis(100));
+    }
     for user in [&alice, &bob] {
         fail_logins(&service, &user.email, 1);
         log_in(&service, user)

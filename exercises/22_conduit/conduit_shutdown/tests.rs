@@ -241,8 +241,8 @@ fn a_request_on_a_reused_connection_finishes() {
     );
 }
 
-#[test]
-fn a_stalled_request_is_abandoned_after_the_grace_period() {
+/// Checks that the service gives up on stalled requests one grace period after the signal.
+fn expect_grace_period(signal: Signal, name: &str) {
     let service = Launch::new().env(GRACE, "1").start();
     // The grace period is for all of them together.
     let _stalled = ["ada"; 8].map(|name| begin_registration(&service, name));
@@ -251,8 +251,8 @@ fn a_stalled_request_is_abandoned_after_the_grace_period() {
         service.fail("the service exited before it got a signal");
     }
     let signaled = Instant::now();
-    send(&service, Signal::Term);
-    let about = "with stalled requests and SHUTDOWN_GRACE_SECONDS=1";
+    send(&service, signal);
+    let about = format!("after {name}, with stalled requests and {GRACE}=1");
     if service
         .wait_for_exit(Duration::from_secs(1) + PROMPTLY)
         .is_none()
@@ -266,6 +266,16 @@ fn a_stalled_request_is_abandoned_after_the_grace_period() {
             "{about}: the service exited before the grace period was over"
         ));
     }
+}
+
+#[test]
+fn the_grace_period_limits_the_wait_after_sigterm() {
+    expect_grace_period(Signal::Term, "SIGTERM");
+}
+
+#[test]
+fn the_grace_period_limits_the_wait_after_sigint() {
+    expect_grace_period(Signal::Int, "SIGINT");
 }
 
 #[test]
