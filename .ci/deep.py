@@ -87,6 +87,7 @@ OPTIONAL = (
         ),
     ),
     Check("deep_production", 400, paths=("crates/judge/src/project/*", "tests/program/projects*")),
+    Check("deep_variant", 400, paths=("tests/project/variants/*", "exercises/22_conduit/*")),
     Check(
         "deep_browser",
         200,
