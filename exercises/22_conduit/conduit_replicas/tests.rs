@@ -1,5 +1,5 @@
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use blackbox::{
     Database, Launch, PATIENCE, Request, Response, STARTUP_LIMIT, Service, Signal, concurrently,
@@ -234,6 +234,33 @@ fn replicas_share_the_count_of_failed_logins() {
         (400..500).contains(&status),
         &format!("expected a 4xx status, got {status}"),
     );
+}
+
+#[test]
+fn a_new_window_begins_after_the_shared_one_has_ended() {
+    let launch = throttled()
+        .env("LOGIN_WINDOW_SECONDS", "1")
+        .database(&Database::create());
+    let [a, b] = ["replica A", "replica B"].map(|name| launch.clone().name(name).start());
+    let guess_until = |service: &Service, status: u16, about: &str| {
+        let request = guess(service, "alice@example.com").about(about);
+        let start = Instant::now();
+        loop {
+            let response = request.clone().send();
+            if response.status() == status || start.elapsed() > PATIENCE {
+                response.expect_error(status, "credentials");
+                return;
+            }
+            thread::sleep(Duration::from_millis(50));
+        }
+    };
+    guess_until(&a, 429, "repeatedly, with LOGIN_LIMIT=2");
+    guess_until(&b, 401, "after LOGIN_WINDOW_SECONDS has passed");
+    guess(&a, "alice@example.com")
+        .about("for the second time in a new window")
+        .send()
+        .expect_error(401, "credentials");
+    guess_until(&b, 429, "repeatedly, after the first window has ended");
 }
 
 #[test]
