@@ -1,6 +1,7 @@
 use blackbox::{Database, Launch, Request, Response, Service, json};
 use conduit_api::{
-    Authenticate, User, article_fields, create_article, create_comment, new_article, register,
+    Authenticate, User, article_fields, create_article, create_comment, expect_tags, new_article,
+    register,
 };
 use conduit_system::races::Races;
 use conduit_system::{article_path, edit, new_comment};
@@ -340,6 +341,41 @@ fn publishing_and_editing_do_not_run_a_statement_per_tag() {
     site.trace(|| edit(MANY))
         .expect_length("/article/tagList", MANY)
         .expect_as_few_statements_as(&one, "tags");
+}
+
+#[test]
+fn tags_that_are_stored_and_loaded_together_stay_intact() {
+    let service = &Service::shared();
+    let alice = register(service, "alice");
+    let tags = [
+        "a,b",
+        "a|b;c",
+        "{x}",
+        "it's \"x\"",
+        "back\\slash",
+        "NULL",
+        " sql ",
+        "sql",
+        "SQL",
+    ];
+    let list = service.get(&format!("/api/articles?author={}", alice.username));
+    let expect = |tags: &[&str], about| {
+        let response = list.clone().about(about).send().expect_status(200);
+        expect_tags(&response, "/articles/0/tagList", tags);
+    };
+    let repeated = [&tags[..], &["sql"]].concat();
+    let slug = create_article(service, &alice, "One", &repeated);
+    expect(&tags, "after publishing tags with punctuation");
+    for (sent, stored) in [
+        (&[][..], &[][..]),
+        (&repeated[..], &tags[..]),
+        (&tags[..2], &tags[..2]),
+    ] {
+        edit(service, &alice, &slug, json!({"tagList": sent}))
+            .send()
+            .expect_status(200);
+        expect(stored, "after an edit of the tags");
+    }
 }
 
 #[test]
