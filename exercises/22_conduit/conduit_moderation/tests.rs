@@ -380,6 +380,38 @@ fn every_failed_check_counts_and_a_late_verdict_does_not_end_the_cooldown() {
 }
 
 #[test]
+fn a_late_failure_does_not_extend_the_cooldown() {
+    let cooldown = Duration::from_millis(800);
+    let site = Site::start(&[
+        ("MODERATION_ATTEMPTS", "1"),
+        ("BREAKER_THRESHOLD", "1"),
+        ("BREAKER_COOLDOWN_MS", &cooldown.as_millis().to_string()),
+    ]);
+    let start = Instant::now();
+    let mut opened = start;
+    let slow = new_comment(&site.service, &site.alice, &site.slug, "Slow");
+    let slow = site.during_check(slow, Reply::Hold, || {
+        site.comment("moderation-down", "while the vendor is down", 503);
+        opened = Instant::now();
+        site.service.note("Wait for half of the cooldown.");
+        thread::sleep(cooldown / 2);
+        Reply::status(503)
+    });
+    slow.expect_status(503);
+    // On a busy machine, the failure can arrive after the cooldown, when it may reopen the breaker.
+    if start.elapsed() > cooldown {
+        opened = Instant::now();
+    }
+    site.service.note("Wait for the rest of the cooldown.");
+    thread::sleep((cooldown + cooldown / 8).saturating_sub(opened.elapsed()));
+    site.comment(
+        "Nice post",
+        "after a cooldown during which an earlier check failed",
+        201,
+    );
+}
+
+#[test]
 fn a_single_probe_reopens_or_closes_the_breaker() {
     let site = Site::start_with_open_breaker();
     let probe = site.hold_probe("First probe");
