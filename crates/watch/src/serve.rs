@@ -91,8 +91,9 @@ impl Session {
         }
         thread::scope(|scope| {
             let mut running: Option<Running<'_>> = None;
+            let mut latest = None;
             while !self.quit.is_cancelled() {
-                match self.build() {
+                match self.build(&mut latest) {
                     Some(server) => {
                         // The old server has to release the port first.
                         let verb = match running.take() {
@@ -189,12 +190,23 @@ impl Session {
         format!("{verb} {project} at {url}. {keys}{data}")
     }
 
-    /// Compiles the files that are on disk now. If that fails, prints the reason.
-    fn build(&self) -> Option<Server> {
+    /// Compiles the files that are on disk now. If that fails, prints the reason. `latest` holds
+    /// the files of the previous call.
+    fn build(&self, latest: &mut Option<Sources>) -> Option<Server> {
         let (course, exercise) = (&*self.course, &self.exercise);
         let sources = Sources::read(self.workspace.root(), exercise)
             .map_err(|error| output::error(&self.workspace.explain_missing(exercise, error).into()))
             .ok()?;
+        let before = latest
+            .replace(sources.clone())
+            .filter(|_| exercise.is_stage());
+        if let Some(name) = before.and_then(|it| project::changed_data_file(&it, &sources)) {
+            let message = format!(
+                "{name} changed. If your service writes that file, add it to .gitignore, or else \
+                 every write restarts the service."
+            );
+            self.status(Mark::Attention, &message);
+        }
         let mut line = StepLog::stderr(exercise.is_stage());
         let (judge, on) = (&self.judge, &mut |step| line.show(&step));
         let system = exercise

@@ -60,8 +60,9 @@ fn only_the_executable_that_cargo_has_just_built_is_started() {
 #[test]
 fn a_new_migration_rebuilds_a_cargo_project_and_a_wait_for_the_lock_is_explained() {
     let project = TestProject::with_project();
+    write(&project.own("src/main.rs"), &rust("one"));
     let built = || {
-        project.fail(1, &["run", "one"]);
+        project.succeed(&["run", "one"]);
         let executable = fs::metadata(project.own("target/debug/counter"));
         executable.unwrap().modified().unwrap()
     };
@@ -105,7 +106,10 @@ fn what_the_build_and_the_service_write_is_not_an_edit() {
     set_build(&project, "echo >> packages.lock; echo >> version.sh");
     let service = |names| format!("#!/bin/sh\necho >> starts.txt\n{}", script(names));
     write(&project.own("main.sh"), &service("zero"));
-    let terminal = Terminal::run(&project.workspace(), project.command(&["watch"]));
+    let terminal = Terminal::run(
+        &project.workspace(),
+        project.command(&["watch", "--no-advance"]),
+    );
     terminal.wait_for_text("one is missing");
     let builds = project.read_own("version.sh").len();
 
@@ -115,6 +119,17 @@ fn what_the_build_and_the_service_write_is_not_an_edit() {
     terminal.wait_for_text("Passed: 1 test");
     assert!(project.is_done("one"));
     assert_eq!(project.read_own("version.sh").len(), builds + 1);
+}
+
+#[test]
+fn a_data_file_that_the_service_rewrites_does_not_keep_watch_mode_busy() {
+    let project = TestProject::with_script_project();
+    write(&project.own("users.json"), "");
+    let service = format!("#!/bin/sh\necho >> users.json\n{}", script("one"));
+    write(&project.own("main.sh"), &service);
+    let start = |args: &[&str]| Terminal::run(&project.workspace(), project.command(args));
+    start(&["watch", "--no-advance"]).wait_for_text("Passed: 1 test");
+    start(&["serve", "one", "--port=0"]).wait_for_text("users.json changed");
 }
 
 #[test]

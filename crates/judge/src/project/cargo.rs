@@ -187,7 +187,7 @@ impl Build {
             first.unwrap_or_default(),
             lines.last().map_or("", |it| it.trim()),
         );
-        if first.contains("toolchain") {
+        if first.contains("toolchain '") {
             return Err(EnvironmentError::new(
                 format!("rustup can't run the project's toolchain: {first}"),
                 "install it with `rustup toolchain install`, or change rust-toolchain.toml, then save again",

@@ -38,6 +38,8 @@ struct Record {
     writers: BTreeMap<String, Writer>,
     /// The files that existed when the latest build started.
     inputs: BTreeSet<String>,
+    /// The files that changed during the latest tests.
+    changed_in_tests: BTreeSet<String>,
 }
 
 impl Record {
@@ -183,12 +185,17 @@ impl Tracker {
         let own = before.hashes.keys();
         let own = own.filter(|name| self.record.writer(name) == Writer::Learner);
         let kinds: BTreeSet<_> = own.map(|name| Path::new(name).extension()).collect();
-        // A new file is the service's, unless the learner has others of its type.
         for name in &changed {
-            if !kinds.contains(&Path::new(name).extension()) {
+            // The service writes data files, and types of files that the learner has none of.
+            let is_new = !before.hashes.contains_key(name);
+            let is_regular = self.record.changed_in_tests.contains(name);
+            if !kinds.contains(&Path::new(name).extension())
+                || (is_data(name) && (is_new || is_regular))
+            {
                 self.record.writers.insert(name.clone(), Writer::Tool);
             }
         }
+        self.record.changed_in_tests.clone_from(&changed);
         self.accept(&changed, |writer| writer == Writer::Tool);
         let is_edit = |name: &String| self.record.writer(name) != Writer::Tool;
         Ok(changed.into_iter().find(is_edit))
@@ -254,6 +261,20 @@ pub fn cause_of_change(
         }
     }
     cause
+}
+
+/// Returns a changed file if all of the changes look like a running service's data.
+pub fn changed_data_file(before: &Sources, now: &Sources) -> Option<String> {
+    let mut changed = differing(&hashes(&before.files), &hashes(&now.files));
+    let is_all_data = changed.iter().all(|name| is_data(name));
+    changed.pop_first().filter(|_| is_all_data)
+}
+
+fn is_data(name: &str) -> bool {
+    const ENDINGS: [&str; 5] = [".csv", ".json", ".jsonl", ".out", ".txt"];
+    const MANIFESTS: [&str; 3] = ["config.json", "package.json", "requirements.txt"];
+    let has_ending = |ending: &&str| name.ends_with(ending);
+    ENDINGS.iter().any(has_ending) && !MANIFESTS.iter().any(has_ending) && !is_lock_file(name)
 }
 
 /// Returns the path, without an extension, of the state files for the learner's own project.

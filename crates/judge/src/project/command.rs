@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use backlings_base::attributes::{mode, set_mode};
 use backlings_course::File;
 use backlings_course::project::config::CONFIG;
 
@@ -84,17 +85,9 @@ pub(super) fn allow_scripts(words: &[String], files: &[File], dir: &Path) {
 }
 
 /// If this fails, running the script reports the problem.
-#[cfg(unix)]
 fn make_executable(path: &Path) {
-    use std::os::unix::fs::PermissionsExt;
-
-    if let Ok(mode) = path.symlink_metadata().map(|it| it.permissions().mode())
-        && mode & 0o100 == 0
-    {
-        let _ = std::fs::set_permissions(path, PermissionsExt::from_mode(mode | 0o100));
+    let found = path.symlink_metadata().ok().and_then(|found| mode(&found));
+    if let Some(mode) = found.filter(|mode| mode & 0o100 == 0) {
+        set_mode(path, mode | 0o100);
     }
 }
-
-/// Does nothing, because projects don't run on this platform.
-#[cfg(not(unix))]
-fn make_executable(_path: &Path) {}

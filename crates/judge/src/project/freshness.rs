@@ -56,7 +56,7 @@ fn touch(path: &Path) -> io::Result<SystemTime> {
     let now = SystemTime::now();
     let times = fs::FileTimes::new().set_accessed(now).set_modified(now);
     fs::File::open(path)?.set_times(times)?;
-    path.symlink_metadata()?.modified()
+    path.metadata()?.modified()
 }
 
 fn modified(path: &Path) -> Option<SystemTime> {

@@ -21,7 +21,7 @@ mod serve;
 mod service;
 mod stage_tests;
 
-pub use changes::{Cause, cause_of_change};
+pub use changes::{Cause, cause_of_change, changed_data_file};
 pub use environment::shell_variables;
 pub(super) use first_build::FirstBuilds;
 pub use lock_files::is_lock_file;

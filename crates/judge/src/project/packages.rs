@@ -6,6 +6,7 @@
 use std::path::Path;
 use std::{fs, io};
 
+use backlings_base::attributes::symlink;
 use backlings_base::fs_util::entries;
 use backlings_base::supervise::with_spawns_paused;
 
@@ -54,7 +55,7 @@ fn is_build_output(path: &Path) -> bool {
 }
 
 /// Copies a file or a directory, and keeps modes and links.
-pub(super) fn copy_tree(from: &Path, to: &Path) -> io::Result<()> {
+fn copy_tree(from: &Path, to: &Path) -> io::Result<()> {
     let kind = from.symlink_metadata()?.file_type();
     if kind.is_symlink() {
         symlink(&fs::read_link(from)?, to)?;
@@ -96,15 +97,4 @@ fn relocate(venv: &Path, project: &Path, to: &Path) -> io::Result<()> {
         }
     }
     Ok(())
-}
-
-#[cfg(unix)]
-fn symlink(target: &Path, link: &Path) -> io::Result<()> {
-    std::os::unix::fs::symlink(target, link)
-}
-
-/// Fails, because projects don't run on this platform.
-#[cfg(not(unix))]
-fn symlink(_target: &Path, _link: &Path) -> io::Result<()> {
-    Err(io::ErrorKind::Unsupported.into())
 }

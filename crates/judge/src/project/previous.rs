@@ -10,8 +10,10 @@ use backlings_course::{Course, CourseError, Exercise, File, apparent_tests};
 
 use super::build::{Build, Place};
 use super::command::{Command, allow_scripts};
-use super::{Service, checkout, packages, project_cache};
-use crate::{EnvironmentError, Judge, JudgeError, JudgeStep, Sources, TestFilter, read_project};
+use super::{Service, packages, project_cache};
+use crate::{
+    EnvironmentError, Judge, JudgeError, JudgeStep, ProjectTree, Sources, TestFilter, read_project,
+};
 
 /// A previous version that is ready to start.
 pub(super) struct Version {
@@ -65,10 +67,12 @@ pub(super) fn version(
         _ => {
             on(JudgeStep::PreviousVersion);
             let _ = fs::remove_dir_all(&kept);
-            match &origin {
-                Origin::Own(start) => packages::copy_tree(start, &dir)?,
-                Origin::Reference => checkout::sync(&dir, &sources.files)?,
-            }
+            let tree = match &origin {
+                Origin::Own(start) => ProjectTree::read(start),
+                Origin::Reference => Ok(sources.files.clone().into()),
+            };
+            tree.map_err(|error| broken(&error.to_string()))?
+                .write(&dir)?;
             if is_learners {
                 packages::copy_ignored(&current.build.dir, &dir)?;
             }

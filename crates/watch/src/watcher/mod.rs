@@ -426,7 +426,11 @@ impl FileWatcher {
             return Cause::Edit;
         };
         let (state, data_dir) = (self.root.join(STATE), self.data_dir.as_deref());
-        cause_of_change(&state, self.exercise(), [before, sources], data_dir)
+        match cause_of_change(&state, self.exercise(), [before, sources], data_dir) {
+            // A run may have written its last file and ended since `sources` was read.
+            Cause::Edit if self.stamps_now() != self.stamps => Cause::Undecided,
+            cause => cause,
+        }
     }
 
     /// Restarts the watcher if the `exercises` directory was replaced.
