@@ -88,7 +88,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         verdict.notes.extend(note);
         let progress = context.store.progress();
         let note = backlings_study::project_note(&context.course, progress, &exercise);
-        verdict.notes.extend(note);
+        verdict.notes.extend(note.filter(|_| verdict.counts()));
     }
     if format == Format::Text {
         let ask = format!("Run `backlings hint {}`", exercise.name);
