@@ -137,6 +137,7 @@ mod tests {
             kind: TargetKind::Wrong(name.into()),
             files: Vec::new(),
             key: String::new(),
+            regression_key: None,
             scheduled: false,
         };
         let names = ["off_by_one", "off_by_two", "never_ends", "a", "b"];

@@ -120,9 +120,9 @@ pub type TargetResults = BTreeMap<TargetKind, TargetResult>;
 pub(super) struct Target {
     pub(super) kind: TargetKind,
     pub(super) files: Vec<File>,
-    key: String,
+    pub(super) key: String,
     /// For a stage, a key that also covers the earlier stages' tests.
-    regression_key: Option<String>,
+    pub(super) regression_key: Option<String>,
     /// Whether to judge the target in this run.
     pub(super) scheduled: bool,
 }
