@@ -2,12 +2,17 @@
 
 mod authoring;
 mod building;
+#[cfg(all(target_os = "linux", target_env = "gnu"))]
+mod crashes;
 mod deep;
 mod fixture;
+mod ignored_files;
 mod judging;
 mod limits;
 mod own_code;
+mod released;
 mod servers;
+mod trees;
 mod watching;
 
 #[track_caller]

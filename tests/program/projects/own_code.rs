@@ -1,9 +1,11 @@
 //! Tests the commands that replace or copy the learner's project.
 
 use std::fs;
+use std::os::unix::fs::symlink;
 
 use super::assert_has;
 use super::fixture::{rust, script};
+use super::trees::{TAKE, chmod, tree};
 use crate::support::{Exercise, TestProject, write};
 
 #[test]
@@ -129,4 +131,47 @@ fn an_export_is_the_project_as_it_is_and_builds_with_plain_cargo() {
     cargo.args(["check", "--offline", "--target-dir=target"]);
     let output = cargo.current_dir(&dir).output().unwrap();
     assert!(output.status.success(), "{output:?}");
+}
+
+#[test]
+fn modes_and_links_are_kept_and_nothing_is_written_through_a_link() {
+    let project = TestProject::with_awkward_project();
+    let outside = project.path().join("outside");
+    fs::rename(project.own("backlings.toml"), outside.join("config")).unwrap();
+    symlink(outside.join("config"), project.own("backlings.toml")).unwrap();
+    symlink("nowhere", project.own("broken")).unwrap();
+    fs::create_dir(project.own("static")).unwrap();
+    write(&project.own("attempt.toml"), "a name that snapshots use");
+    chmod(&project.own("main.sh"), 0o750);
+    project.succeed(&["run", "one"]);
+    let (mut before, before_outside) = (project.own_tree(), tree(&outside));
+
+    for back in [["restore", "one"], ["reset", "two"]] {
+        project.succeed(&["reset", "one", "--language=rust"]);
+        assert_eq!(project.read_own("src/main.rs"), rust(""));
+        assert_eq!(tree(&outside), before_outside);
+        project.succeed(&back);
+        assert_eq!(project.own_tree(), before, "{back:?}");
+    }
+
+    let dir = project.path().join("portfolio");
+    let output = project.succeed(&["export", "one", dir.to_str().unwrap()]);
+    assert_has(&output, "because of .gitignore: .env");
+    assert_has(&output, "aren't in the copy: backlings.toml, broken, src");
+    before.retain(|name, _| !name.ends_with(".env"));
+    assert_eq!(tree(&dir), before);
+}
+
+#[test]
+fn restore_brings_back_the_start_that_other_code_displaced() {
+    let project = TestProject::with_script_project();
+    write(&project.own("main.sh"), &script("one, my way"));
+    project.succeed(&["run", "one"]);
+    for displace in [TAKE, &["reset", "two", "--language=rust"]] {
+        project.succeed(displace);
+        project.succeed(&["restore", "two"]);
+        write(&project.own("main.sh"), "");
+        project.succeed(&["reset", "two"]);
+        assert_eq!(project.read_own("main.sh"), script("one, my way"));
+    }
 }

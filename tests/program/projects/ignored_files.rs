@@ -1,0 +1,179 @@
+//! Tests which files belong to a project, and that no command touches the others.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use super::assert_has;
+use super::fixture::{rust, script};
+use super::trees::{TAKE, tree};
+use crate::pty::Terminal;
+use crate::support::{TestProject, stdout, write};
+
+/// Returns the names of the files in an export.
+fn exported(project: &TestProject) -> BTreeSet<String> {
+    let dir = tempfile::tempdir().unwrap();
+    project.succeed(&["export", "one", dir.path().to_str().unwrap()]);
+    let files = tree(dir.path())
+        .into_keys()
+        .filter(|name| dir.path().join(name).is_file());
+    files.map(|name| name.display().to_string()).collect()
+}
+
+#[track_caller]
+fn assert_exports(project: &TestProject, names: &str) {
+    assert_eq!(Vec::from_iter(exported(project)).join(" "), names);
+}
+
+fn create(project: &TestProject, names: &str, text: &str) {
+    names
+        .split(' ')
+        .for_each(|name| write(&project.own(name), text));
+}
+
+#[test]
+fn ignored_files_are_never_saved_exported_or_deleted() {
+    let project = TestProject::with_script_project();
+    write(&project.path().join(".gitignore"), "*.sh\n");
+    write(
+        &project.workspace().join(".gitignore"),
+        "projects/**\n/projects/counter/token\n",
+    );
+    write(&project.own(".gitignore"), ".env\ndata/\n*.toml\n/src\n");
+    write(&project.own("uploads/.gitignore"), "*\n!.gitignore\n");
+    let ignored = ".env token data/users [local].toml src/old.rs uploads/photo dist/main.js \
+        py311/pyvenv.cfg py311/lib/site.py app.egg-info/PKG-INFO app.pid";
+    create(&project, ignored, "SECRET");
+    create(&project, "main.sh lib/target/mod.sh", &script("one"));
+    assert_exports(
+        &project,
+        ".gitignore backlings.toml lib/target/mod.sh main.sh uploads/.gitignore",
+    );
+    project.succeed(&["run", "one"]);
+    let before = project.own_tree();
+
+    project.succeed(TAKE);
+    assert_eq!(project.read_own("src/main.rs"), rust("one"));
+    assert_exports(&project, ".gitignore Cargo.toml backlings.toml src/main.rs");
+    project.succeed(&["restore", "one"]);
+    assert_eq!(project.own_tree(), before);
+    for dir in [".backlings/attempts", ".backlings/starts"] {
+        for (name, text) in tree(&project.workspace().join(dir)) {
+            assert!(!text.contains("SECRET"), "{name:?}");
+        }
+    }
+}
+
+#[test]
+fn an_ignored_file_is_not_replaced_by_new_code() {
+    let project = TestProject::with_script_project();
+    write(&project.own(".gitignore"), "Cargo.toml\nsrc\n");
+    create(&project, "Cargo.toml src", "mine");
+    let before = project.own_tree();
+    assert_has(&project.fail(3, TAKE), "src is in the way");
+    assert_eq!(project.own_tree(), before);
+
+    fs::remove_file(project.own("src")).unwrap();
+    assert_has(&project.succeed(TAKE), "your own Cargo.toml");
+    assert_eq!(project.read_own("Cargo.toml"), "mine");
+}
+
+#[test]
+fn the_encoding_of_the_rules_does_not_matter() {
+    let project = TestProject::with_script_project();
+    create(&project, ".env data/users", "");
+    let text = "\u{feff}.env\r\ndata/\r\n";
+    let utf16 = |unit: fn(u16) -> [u8; 2]| Vec::from_iter(text.encode_utf16().flat_map(unit));
+    for bytes in [
+        text.into(),
+        utf16(u16::to_le_bytes),
+        utf16(u16::to_be_bytes),
+    ] {
+        fs::write(project.own(".gitignore"), bytes).unwrap();
+        assert_exports(&project, ".gitignore backlings.toml main.sh");
+    }
+}
+
+#[test]
+fn a_directory_that_is_too_large_is_named_and_can_be_ignored() {
+    let project = TestProject::with_script_project();
+    fs::create_dir(project.own("videos")).unwrap();
+    for number in 0..9 {
+        let file = fs::File::create(project.own(&format!("videos/{number}")));
+        file.unwrap().set_len(4 << 20).unwrap();
+    }
+    assert_has(&project.fail(3, &["run", "one"]), "counter/videos/;");
+    write(&project.own(".gitignore"), "videos\n");
+    assert_exports(&project, ".gitignore backlings.toml main.sh");
+}
+
+#[test]
+fn watch_mode_does_not_treat_an_ignored_file_as_a_save() {
+    let project = TestProject::with_script_project();
+    write(&project.own(".gitignore"), "*.out\n");
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch"]));
+    terminal.wait_for_text("This is stage 1 of 3");
+    // If this counted, every run would cancel itself.
+    write(
+        &project.own("main.sh"),
+        &format!(
+            "#!/bin/sh\necho $$ >> {}\n{}",
+            project.own("runs.out").display(),
+            script("one")
+        ),
+    );
+    terminal.wait_for_text("Passed: 1 test");
+}
+
+fn git(dir: &Path, args: &[&str]) -> String {
+    let mut git = Command::new("git");
+    git.args(["-c", "core.excludesFile=", "-c", "core.ignoreCase=false"]);
+    let output = git.args(args).current_dir(dir).output().unwrap();
+    assert!(matches!(output.status.code(), Some(0 | 1)), "{output:?}");
+    stdout(&output)
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_random_rules_ignore_the_same_files_as_git() {
+    const NAMES: [&str; 12] = [
+        "c", "ab", "B", "a.c", ".a", "a ", "#a", "!", "]", "-", "*", "7",
+    ];
+    const PARTS: &str = r"a|b|c|a|b|.|/|/|/|*|*|?|/**/|/**|[a-c]|[!a]|[^b]|[]a]|[a-]|[\!7]|[[:upper:]]|\*|\ | |#|\#|\!";
+    let parts = Vec::from_iter(PARTS.split('|'));
+    let project = TestProject::with_script_project();
+    git(&project.workspace(), &["init"]);
+    let dirs = ["", "a/", "b/", "a/a/", "a/b/", "a/b/a/"];
+    let files = dirs
+        .map(|dir| NAMES.map(|name| format!("{dir}{name}")))
+        .concat();
+    files.iter().for_each(|name| write(&project.own(name), ""));
+    let mut check = vec!["check-ignore", "--"];
+    check.extend(files.iter().map(String::as_str));
+    let mut random = fastrand::Rng::with_seed(1);
+    for _ in 0..1000 {
+        let rules = [".gitignore", "a/.gitignore"].map(|file| {
+            let mut text = String::new();
+            for _ in 0..5 {
+                text += random.choice(["", "", "", "!", "!", "**/"]).unwrap();
+                (0..random.u8(1..4)).for_each(|_| text += random.choice(&parts).unwrap());
+                text += "\n";
+            }
+            write(&project.own(file), &text);
+            text
+        });
+        let ignored = git(&project.own(""), &check);
+        let listed = backlings_judge::list_project(&project.own(""))
+            .unwrap()
+            .files;
+        for name in &files {
+            let is_listed = listed.iter().any(|(listed, _)| listed == name);
+            assert_ne!(
+                is_listed,
+                ignored.lines().any(|it| it == name),
+                "{name:?} with {rules:?}"
+            );
+        }
+    }
+}
