@@ -60,6 +60,9 @@ pub(super) fn escape(path: &str) -> String {
 }
 
 fn component(text: &str) -> Option<String> {
+    if text.is_empty() {
+        return None;
+    }
     if text.len() > 1 && text.bytes().all(|byte| byte == b'*') {
         return Some("**".into());
     }
