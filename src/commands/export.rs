@@ -35,7 +35,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         let notes = context.workspace.export_stage(exercise, sources, dir)?;
         let (from, to) = (exercise.code_dir(), invocation::quoted(dir));
         output::lines([
-            format!("{done} Copied {from} to {to}. Its README says how to run it."),
+            format!("{done} Copied {from} to {to}."),
             "Editing the copy doesn't change your workspace.".into(),
         ])?;
         notes
