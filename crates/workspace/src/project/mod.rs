@@ -165,7 +165,7 @@ impl Workspace {
     ) -> Result<ProjectTree, ResetError> {
         let earlier = course.earlier_stages(stage).into_iter().rev();
         for stage in [stage].into_iter().chain(earlier) {
-            let start = ProjectTree::read(&self.starts_dir().join(&stage.name))?;
+            let start = starts::read(&self.starts_dir().join(&stage.name))?;
             if !start.files.is_empty() {
                 return Ok(start);
             }

@@ -17,6 +17,8 @@ use jiff::Timestamp;
 use crate::Workspace;
 
 const REPLACED: &str = ".replaced";
+/// Marks a start whose files have their original modes. Earlier releases didn't keep them.
+const HAS_MODES: &str = ".backlings-has-modes";
 
 /// Stages, each with the code that it is to begin from.
 pub(crate) type Starts<'c> = Vec<(&'c Exercise, ProjectTree)>;
@@ -41,7 +43,7 @@ impl Workspace {
         let replace = || -> io::Result<()> {
             fs::create_dir_all(&starts)?;
             let new = tempfile::TempDir::with_prefix_in(".tmp-", &starts)?;
-            code.write(&new.path().join("new"))?;
+            write(code, &new.path().join("new"))?;
             sync_tree(new.path())?;
             // The old copy is also in a snapshot or in the course, so it can be discarded.
             let _ = fs::rename(&dir, new.path().join("old"));
@@ -67,8 +69,8 @@ impl Workspace {
             let mut dirs = entries(&self.starts_dir().join(REPLACED).join(&stage.name));
             dirs.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));
             if let Some(dir) = dirs.iter().min_by_key(|dir| replaced_at(dir)) {
-                let start = ProjectTree::read(dir)?;
-                if start != ProjectTree::read(&self.starts_dir().join(&stage.name))? {
+                let start = read(dir)?;
+                if start != read(&self.starts_dir().join(&stage.name))? {
                     starts.push((stage, start));
                 }
             }
@@ -81,7 +83,7 @@ impl Workspace {
         let prepared = self.prepared_starts(stage);
         fs::create_dir_all(&prepared)?;
         for (stage, code) in starts {
-            code.write(&prepared.join(&stage.name))?;
+            write(code, &prepared.join(&stage.name))?;
         }
         sync_tree(&prepared)?;
         RealDisk.sync_dir(&self.starts_dir())
@@ -121,4 +123,22 @@ impl Workspace {
         let project = stage.project.as_deref().unwrap_or_default();
         self.starts_dir().join(format!(".new-{project}"))
     }
+}
+
+/// Reads a start, which is empty if the stage hasn't begun.
+pub(super) fn read(dir: &Path) -> Result<ProjectTree, Unreadable> {
+    let start = ProjectTree::read(dir)?;
+    if dir.join(HAS_MODES).exists() {
+        Ok(start)
+    } else {
+        Ok(start.files.into())
+    }
+}
+
+fn write(start: &ProjectTree, dir: &Path) -> io::Result<()> {
+    start.write(dir)?;
+    if !start.attributes.modes.is_empty() {
+        fs::write(dir.join(HAS_MODES), "")?;
+    }
+    Ok(())
 }

@@ -20,6 +20,8 @@ use crate::Unreadable;
 use generated::is_generated;
 use gitignore::{GITIGNORE, Rules, parents};
 
+/// Top-level names with this prefix belong to backlings.
+const RESERVED_PREFIX: &str = ".backlings-";
 /// The directory in a project where the code that will replace it is prepared.
 pub const PROJECT_STAGING: &str = ".backlings-staging";
 /// While this file exists in a project, the project is a mix of old and new code.
@@ -104,7 +106,7 @@ impl Listing {
                 continue;
             };
             let name = format!("{prefix}{name}");
-            if name == PROJECT_STAGING {
+            if name.starts_with(RESERVED_PREFIX) {
                 continue;
             }
             let path = format!("{name}{}", if found.is_dir() { "/" } else { "" });
