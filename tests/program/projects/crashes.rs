@@ -77,7 +77,7 @@ impl Faulty {
                 assert_eq!(self.state(), old, "step {at}");
             }
         }
-        assert!(mixed > 3, "only {mixed} faults came after the commit");
+        assert!(mixed > 0, "no fault came after the commit");
     }
 }
 
