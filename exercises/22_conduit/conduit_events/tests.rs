@@ -1,3 +1,5 @@
+mod nack_proxy;
+
 use std::thread;
 use std::time::Duration;
 
@@ -21,6 +23,7 @@ use conduit_payments::timing::{HEAD_START, NEVER, QUIET, eventually};
 use conduit_payments::tipping_site::Site;
 use conduit_payments::tips_api::{get_tip, new_tip};
 use conduit_system::InFlight;
+use nack_proxy::NackProxy;
 use testbed::{postgres, tcp};
 
 /// How long to wait for a step that a sound design may leave out. For example, a publisher that uses
@@ -43,6 +46,29 @@ fn expect_published(outside: &Outside, publisher: &Service, key: &str, id: &str,
         outside.fail(publisher, id, &message);
     }
     wait_for_step(outside, Step::Confirm, key, id, OPTIONAL);
+}
+
+/// Checks that a publisher's first event is published again, if its confirm was negative.
+#[track_caller]
+fn expect_republished(
+    outside: &Outside,
+    proxy: &NackProxy,
+    publisher: &Service,
+    key: &str,
+    id: &str,
+) {
+    if poll(OPTIONAL, || proxy.has_nacked().then_some(())).is_none() {
+        return;
+    }
+    outside.fault(publisher, "has replaced the first confirm with basic.nack");
+    let second = |events: &[Event]| {
+        let mut publishes = events.iter().filter(|it| is_step(it, Step::Publish, key));
+        publishes.nth(1).map(drop)
+    };
+    if outside.broker.wait_for(PATIENCE, second).is_none() {
+        let message = format!("after a negative confirm: expected {key} to be published again");
+        outside.fail(publisher, id, &message);
+    }
 }
 
 fn rename_article(site: &Site, title: &str) -> String {
@@ -204,12 +230,14 @@ fn a_retry_returns_the_original_tip() {
 fn the_worker_keeps_its_side_of_the_contract() {
     let outside = Outside::start();
     let site = outside.start_site();
-    let (paid, worker) = (site.tip("pm_ok"), outside.worker(&site).start());
+    let (paid, proxy) = (site.tip("pm_ok"), NackProxy::start(outside.broker.url()));
+    let worker = outside.worker(&site).env("AMQP_URL", &proxy.url).start();
     let request_for = |id: &str| {
         let about = "before the payments service has ever run";
         outside.expect_event(&worker, (PAYMENTS_QUEUE, REQUESTED), id, about)
     };
     let first = request_for(&paid);
+    expect_republished(&outside, &proxy, &worker, REQUESTED, &paid);
     if first["amount"] != 500 || first["paymentMethod"] != "pm_ok" {
         println!("The message was {first}");
         worker.fail("expected tip.requested to have the tip's amount and paymentMethod");
@@ -263,12 +291,17 @@ fn the_worker_keeps_its_side_of_the_contract() {
 #[test]
 fn the_payments_service_keeps_its_side_of_the_contract() {
     let outside = Outside::start();
-    let payments = outside.payments(&Database::create()).start();
+    let (database, proxy) = (Database::create(), NackProxy::start(outside.broker.url()));
+    let payments = outside
+        .payments(&database)
+        .env("AMQP_URL", &proxy.url)
+        .start();
     let about = "before the worker has ever run";
     let paid = with(tip_requested("tip-1", "pm_ok"), "addedLater", true);
     outside.send(&payments, REQUESTED, &paid);
     outside.send(&payments, REQUESTED, &paid);
     outside.expect_event(&payments, (TIPS_QUEUE, SUCCEEDED), "tip-1", about);
+    expect_republished(&outside, &proxy, &payments, SUCCEEDED, "tip-1");
 
     let valid = tip_requested("tip-2", "pm_ok");
     let mut poison = poison_bodies(&valid);
