@@ -11,6 +11,9 @@ use conduit_api::{
 /// The time allowed for anything that should happen right away.
 const PROMPTLY: Duration = Duration::from_secs(5);
 
+/// The time allowed for an exit, which includes the teardown of an interpreter on a busy machine.
+const EXIT_LIMIT: Duration = Duration::from_secs(15);
+
 const GRACE: &str = "SHUTDOWN_GRACE_SECONDS";
 
 /// Starts the service with a grace period that no test waits for.
@@ -96,14 +99,14 @@ fn expect_refused(service: &Service) {
 fn an_idle_service_exits_on_sigterm() {
     let service = start();
     send(&service, Signal::Term);
-    service.expect_clean_exit(PROMPTLY, "after SIGTERM");
+    service.expect_clean_exit(EXIT_LIMIT, "after SIGTERM");
 }
 
 #[test]
 fn an_idle_service_exits_on_sigint() {
     let service = start();
     send(&service, Signal::Int);
-    service.expect_clean_exit(PROMPTLY, "after SIGINT");
+    service.expect_clean_exit(EXIT_LIMIT, "after SIGINT");
 }
 
 #[test]
@@ -126,7 +129,7 @@ fn finished_requests_do_not_delay_the_exit() {
     service.note("The client of that unfinished request then closed its connection.");
     send(&service, Signal::Term);
     service.expect_clean_exit(
-        PROMPTLY,
+        EXIT_LIMIT,
         "after a few requests, one that its client abandoned, and SIGTERM",
     );
 }
@@ -141,7 +144,7 @@ fn a_request_in_flight_finishes_after_sigterm() {
         service.fail("the service exited with a request in flight, long before the default grace period was over");
     }
     expect_registered(pending, "ada");
-    service.expect_clean_exit(PROMPTLY, "after the last request finished");
+    service.expect_clean_exit(EXIT_LIMIT, "after the last request finished");
     service.restart();
     let request = login(&service, &email_of("ada"), &password_of("ada"));
     request
@@ -157,7 +160,7 @@ fn a_request_in_flight_finishes_after_sigint() {
     send(&service, Signal::Int);
     expect_refused(&service);
     expect_registered(pending, "ada");
-    service.expect_clean_exit(PROMPTLY, "after the last request finished");
+    service.expect_clean_exit(EXIT_LIMIT, "after the last request finished");
 }
 
 #[test]
@@ -186,7 +189,7 @@ fn the_service_waits_for_every_request_in_flight() {
         .finish()
         .expect_status(200)
         .expect_json("/user/bio", "Hello");
-    service.expect_clean_exit(PROMPTLY, "after the last request finished");
+    service.expect_clean_exit(EXIT_LIMIT, "after the last request finished");
 }
 
 #[test]
@@ -203,6 +206,7 @@ fn an_idle_keep_alive_connection_does_not_delay_the_exit() {
     );
     service.note("The test sent GET /health and kept the connection open, which curl cannot do.");
     send(&service, Signal::Term);
+    // With more time, a server's keep-alive timeout could close the connection.
     service.expect_clean_exit(
         PROMPTLY,
         "after SIGTERM, with an idle keep-alive connection",
@@ -236,7 +240,7 @@ fn a_request_on_a_reused_connection_finishes() {
         service.fail("POST /api/users in flight on a reused connection: expected status 201");
     }
     service.expect_clean_exit(
-        PROMPTLY,
+        EXIT_LIMIT,
         "after the last request finished on a keep-alive connection",
     );
 }

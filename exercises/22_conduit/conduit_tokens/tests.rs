@@ -4,8 +4,8 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use blackbox::{Launch, PATIENCE, Request, Response, Service, Value, json, poll};
 use conduit_api::{
-    Authenticate, EnvDefault, ExpectError, dotenv_sets, email_of, login, password_of,
-    registration, unique_user, with, without,
+    Authenticate, EnvDefault, ExpectError, dotenv_sets, email_of, login, password_of, registration,
+    unique_user, with, without,
 };
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::{Sha256, Sha512};
