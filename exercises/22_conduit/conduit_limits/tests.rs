@@ -467,19 +467,17 @@ fn expect_two_guesses_checked(service: &Service, email: &str, clients: usize) {
 }
 
 #[test]
-fn a_slow_hash_does_not_let_more_guesses_through() {
+fn concurrent_guesses_cannot_exceed_the_limit() {
+    let (service, _) = start(2, HOUR);
     // With production parameters, all guesses arrive before the first one has been checked.
-    let service = Launch::new()
+    let slow = Launch::new()
         .env("LOGIN_LIMIT", "2")
         .env("LOGIN_WINDOW_SECONDS", HOUR.to_string())
         .env_default("PASSWORD_HASHING", "production")
         .start();
-    expect_two_guesses_checked(&service, &register(&service, "alice").email, 4);
-}
+    expect_two_guesses_checked(&slow, &register(&slow, "alice").email, 4);
+    drop(slow);
 
-#[test]
-fn concurrent_guesses_cannot_exceed_the_limit() {
-    let (service, _) = start(2, HOUR);
     for round in 0..5 {
         service.checkpoint();
         let user = register(&service, &format!("user{round}"));

@@ -63,7 +63,9 @@ fn expect_one_winner(
         response.expect_error(status, key);
     }
     if winners.len() != 1 {
-        service.fail(&format!("expected exactly one of the concurrent requests to get {success}, and the others {status}"));
+        service.fail(&format!(
+            "expected exactly one of the concurrent requests to get {success}"
+        ));
     }
 }
 
