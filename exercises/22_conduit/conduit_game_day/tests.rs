@@ -21,6 +21,7 @@ use conduit_payments::provider::{Fault, Kind, Operation, Status};
 use conduit_payments::serve::{Layout, serve_with_broker};
 use conduit_payments::statement_sweep::{Sent, sweep, sweep_repeats};
 use conduit_payments::timing::eventually;
+use testbed::fake::{Fake, Reply};
 
 use crate::shop::Shop;
 
@@ -474,6 +475,22 @@ fn an_incomplete_list_is_an_error() {
         &[("tip-1", "extra_refund")],
     );
     shop.expect_chargebacks(&["tip-2"], "after reconciliations with an incomplete list");
+
+    let malformed = Fake::start("provider", |_| Reply::Close);
+    service.restart_with(payments(&shop.database, provider).env("PROVIDER_URL", malformed.url("")));
+    for (page, about) in [
+        (
+            json!({"data": [provider.books()[0].to_json()]}),
+            "when a page lacks hasMore",
+        ),
+        (json!({"hasMore": false}), "when a page lacks data"),
+    ] {
+        malformed.always(Reply::json(200, page));
+        reconciliation(service)
+            .about(about)
+            .send()
+            .expect_error(502, "provider");
+    }
 }
 
 #[test]
