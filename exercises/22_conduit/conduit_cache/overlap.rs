@@ -210,7 +210,8 @@ pub fn read_at_every_step(site: &Site, slug: &str, write: Case<'_>, name: &str) 
     a.warm(slug);
     let next_statement = || b.postgres.hold_statement(|_| true);
     let next_command = || b.redis.hold_command(|_| true);
-    a.service.note("The test read the article before each SQL statement and Redis command of the next request.");
+    a.service
+        .note("The test read the article before each step of the next request.");
     thread::scope(|scope| {
         let mut holds = [next_statement(), next_command()];
         let writer = InFlight::send(scope, write.request);
