@@ -36,7 +36,8 @@
 //!
 //! * Computation is free. Only sleeping, calling a dependency and blocking take time, and timers
 //!   have a resolution of one millisecond.
-//! * Use `tokio::time::Instant` and [`unix_millis`]. The standard library's clocks are not virtual.
+//! * Use `tokio::time::Instant` and [`unix_millis`]. The standard library's clocks are only virtual
+//!   on 64-bit Linux.
 //! * A blocking call stalls every pod, because they share one runtime. Inside `spawn_blocking`,
 //!   it takes no time at all.
 //! * A request handler keeps running after the client has given up on it.
@@ -58,6 +59,8 @@ mod incident;
 mod objective;
 mod registry;
 mod simulation;
+#[cfg(all(target_os = "linux", target_pointer_width = "64"))]
+mod std_clock;
 mod targets;
 pub mod traffic;
 pub mod upstream;

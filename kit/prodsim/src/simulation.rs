@@ -32,7 +32,11 @@ pub(crate) fn run_with<T>(
     let (runtime, sim) = start(seed, platform);
     let _recorder = metrics::set_default_local_recorder(&*sim.context);
     runtime
-        .block_on(async { tokio::time::timeout(LONGEST_RUN, scenario(&sim)).await })
+        .block_on(async {
+            #[cfg(all(target_os = "linux", target_pointer_width = "64"))]
+            let _clocks = crate::std_clock::VirtualClocks::enable();
+            tokio::time::timeout(LONGEST_RUN, scenario(&sim)).await
+        })
         .expect("the scenario did not finish within 30 simulated minutes")
 }
 

@@ -26,6 +26,9 @@ pub(super) fn print_on_panic(exercise: &str, scenario: &str) -> Hint {
         let print_message = panic::take_hook();
         panic::set_hook(Box::new(move |info| {
             if let Ok(Some(command)) = COMMAND.try_with(|it| it.borrow().clone()) {
+                if cfg!(not(all(target_os = "linux", target_pointer_width = "64"))) {
+                    println!("If your fix reads a clock, use tokio::time::Instant, not std::time.");
+                }
                 println!("To see the evidence for this test, run:\n{command}");
             }
             print_message(info);
