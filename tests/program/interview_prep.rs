@@ -6,7 +6,7 @@ use serde_json::Value;
 
 #[cfg(unix)]
 use crate::pty::Terminal;
-use crate::support::{TestProject, stderr, stdout, write};
+use crate::support::{TestProject, stderr, stdout};
 
 /// Creates a workspace for the official course.
 pub fn official(args: &[&str]) -> TestProject {
@@ -98,7 +98,7 @@ fn placement_asks_once_and_progress_repeats_its_count() {
     });
     let stored = std::fs::read_to_string(&path).unwrap();
     let failed: String = failed.collect();
-    write(
+    crate::support::write(
         &path,
         &format!("{stored}[placement]\n{}{failed}", answers.concat()),
     );

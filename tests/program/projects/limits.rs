@@ -3,7 +3,6 @@
 use std::fs;
 
 use super::assert_has;
-use super::fixture::script;
 use crate::support::{TestProject, write};
 
 /// Returns a project whose first stage has a CPU limit of one second, and `service` as its script.
@@ -54,7 +53,7 @@ fn regression_tests_start_with_the_stage_that_failed_last_time() {
     let logging = format!("echo $BACKLINGS_STAGE >> '{}'\necho", log.display());
     write(
         &project.own("main.sh"),
-        &script("two three").replace("echo", &logging),
+        &super::fixture::script("two three").replace("echo", &logging),
     );
     for expected in ["three\ntwo\none\n", "three\none\ntwo\n"] {
         write(&log, "");

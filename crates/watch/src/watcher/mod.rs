@@ -73,7 +73,7 @@ enum WatchMethod {
     Starting,
     Events {
         watcher: notify::RecommendedWatcher,
-        projects: ProjectDirs,
+        projects: Box<ProjectDirs>,
         prefix: PathBuf,
         since: Instant,
     },
@@ -197,7 +197,7 @@ impl FileWatcher {
                 if !matches!(self.method, WatchMethod::Polling) {
                     self.method = WatchMethod::Events {
                         watcher,
-                        projects: ProjectDirs::default(),
+                        projects: Box::default(),
                         prefix,
                         since: now,
                     };
