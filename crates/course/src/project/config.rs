@@ -19,6 +19,9 @@ pub struct ProjectConfig {
     pub build: Vec<String>,
     /// The command that starts the service.
     pub start: Vec<String>,
+    /// The command that runs the learner's own tests, or an empty list if there is none.
+    #[serde(default)]
+    pub test: Vec<String>,
     /// The servers that the service can't run without, even in a stage that doesn't need them.
     #[serde(default)]
     pub servers: Vec<LabServer>,
