@@ -12,14 +12,19 @@ use crate::external::tool::Program;
 use crate::{EnvironmentError, JudgeError};
 
 /// The password is sent in the clear, which is safe on loopback. A SCRAM handshake takes an
-/// unoptimized client about 70 ms of CPU time for each connection.
+/// unoptimized client about 70 ms of CPU time for each connection. The server still hashes the
+/// password each time. It is random, so one iteration is enough, which version 16 lets us choose.
 ///
 /// With the trap, `initdb` finishes before the script quits. Interrupting it leaks shared memory.
 const PRIMARY: &str = r#"
 trap 'exit 1' QUIT
 printf '%s\n' "$PGPASSWORD" > password
+case $("$BIN/initdb" --help) in
+    *--set*) hashing=--set=scram_iterations=1 ;;
+    *) hashing= ;;
+esac
 "$BIN/initdb" --pgdata=data --username=postgres --pwfile=password --auth=password \
-    --locale=C --encoding=UTF8 --no-sync
+    --locale=C --encoding=UTF8 --no-sync $hashing
 printf '%s\n' "$SETTINGS" >> data/postgresql.conf
 exec "$BIN/postgres" -D data -p "$PORT"
 "#;
