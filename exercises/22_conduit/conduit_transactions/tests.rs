@@ -1,75 +1,24 @@
+mod articles;
 mod crashes;
 mod races;
 
 use std::array;
 use std::collections::BTreeSet;
 
-use blackbox::{Request, Response, Service, Value, json};
+use articles::{
+    created, expect_count, expect_retry, is_complete, publish, publish_with_exact_key,
+    versioned_article,
+};
+use blackbox::{Request, Service, json};
 use conduit_api::{
-    Authenticate, ExpectError, User, article_fields, create_article, new_article, register,
-    registration, unique_user, user_update, with,
+    Authenticate, ExpectError, article_fields, create_article, new_article, register, registration,
+    unique_user, user_update, with,
 };
 use crashes::{CRASHES, WRITERS, crash_during};
 use races::{
     CLIENTS, ROUNDS, comment, contested, edit, expect_all, expect_one_winner, many_rounds, race,
     slugs,
 };
-
-fn publish<'a>(service: &'a Service, author: &User, key: &str, fields: Value) -> Request<'a> {
-    new_article(service, author, fields).header("Idempotency-Key", key)
-}
-
-/// Sends the request, expects 201 and returns the slug.
-#[track_caller]
-fn created(request: Request<'_>, about: &str) -> String {
-    request
-        .about(about)
-        .send()
-        .expect_status(201)
-        .capture("/article/slug", "SLUG")
-}
-
-/// Sends the request, and expects 201 with the article that has this slug.
-#[track_caller]
-fn expect_retry(request: Request<'_>, about: &str, slug: &str) -> Response {
-    request
-        .about(about)
-        .send()
-        .expect_status(201)
-        .expect_json("/article/slug", slug)
-}
-
-#[track_caller]
-fn expect_count(service: &Service, author: &User, about: &str, expected: usize) {
-    let response = service
-        .get(&format!("/api/articles?author={}&limit=1", author.username))
-        .about(about)
-        .send()
-        .expect_status(200);
-    let is_right = *response.at("/articlesCount") == expected;
-    response.expect(
-        is_right,
-        &format!("expected articlesCount to be {expected}"),
-    );
-}
-
-/// Returns an article whose ten tags are derived from its description.
-fn versioned_article(title: &str, version: &str) -> Value {
-    let tags: Vec<String> = (0..10)
-        .map(|number| format!("{version}/{number}"))
-        .collect();
-    json!({"title": title, "description": version, "body": "Text", "tagList": tags})
-}
-
-/// Returns whether a stored `versioned_article` has the tags that belong to its description.
-fn is_complete(article: &Value) -> bool {
-    let expected = versioned_article("", article["description"].as_str().unwrap_or_default());
-    let tags = |article: &Value| {
-        let tags = article["tagList"].as_array().into_iter().flatten();
-        tags.map(Value::to_string).collect::<BTreeSet<_>>()
-    };
-    tags(article) == tags(&expected)
-}
 
 #[test]
 fn a_retry_returns_the_same_article() {
@@ -127,8 +76,8 @@ fn only_the_same_key_from_the_same_user_is_a_retry() {
     ];
     let mut slugs = Vec::new();
     for (user, key) in keys {
-        let request =
-            publish(&service, user, key, fields()).about("with a key that is new for this user");
+        let request = publish_with_exact_key(&service, user, key, fields())
+            .about("with a key that is new for this user");
         let response = request.send().expect_status(201);
         let slug = response.capture("/article/slug", "SLUG");
         response.expect(
@@ -138,7 +87,11 @@ fn only_the_same_key_from_the_same_user_is_a_retry() {
         slugs.push(slug);
     }
     for ((user, key), slug) in keys.into_iter().zip(&slugs) {
-        expect_retry(publish(&service, user, key, fields()), "as a retry", slug);
+        expect_retry(
+            publish_with_exact_key(&service, user, key, fields()),
+            "as a retry",
+            slug,
+        );
     }
     for _ in 0..2 {
         created(new_article(&service, &alice, fields()), "without a key");
@@ -156,7 +109,7 @@ fn only_the_same_key_from_the_same_user_is_a_retry() {
         .expect_status(204);
     for ((user, key), slug) in keys.into_iter().zip(&slugs).skip(1) {
         expect_retry(
-            publish(&service, user, key, fields()),
+            publish_with_exact_key(&service, user, key, fields()),
             "as a retry after another article was deleted",
             slug,
         );
