@@ -151,14 +151,15 @@ fn invalid_requests_are_rejected_and_never_charged() {
     let longest = "aZ09-_xy".repeat(8);
     let (other_case, other_end) = (longest.to_lowercase(), format!("{}z", &longest[..63]));
     let accepted = [
-        ("1", 1),
-        (&longest, 99_999_999),
-        (&other_case, 1),
-        (&other_end, 1),
+        ("1", 1, "with the smallest values"),
+        (&longest, 99_999_999, "with the largest values"),
+        (&other_case, 1, "with an ID that differs only in case"),
+        (&other_end, 1, "with an ID that differs only at its end"),
     ];
-    for (id, amount) in accepted {
-        harness.pay(id, id, amount, id);
-        harness.expect_settled(id, "succeeded", "with values at their limits");
+    for (id, amount, about) in accepted {
+        let request = put_payment(service, id, payment_fields(id, amount, id));
+        request.about(about).send().expect_status(201);
+        harness.expect_settled(id, "succeeded", about);
     }
     if harness.provider.books().len() > accepted.len() {
         harness.fail("tip-1", "expected no charge for a rejected request");

@@ -741,8 +741,8 @@ fn the_balance_is_unavailable_without_the_payments_service() {
     // This comes first, because a circuit breaker may stay open after the failures.
     for expected in [-400, 5_000_000_000] {
         payments.always(Reply::json(200, account(expected)));
-        let response = send_until_available(&request.clone().by(&site.alice));
-        response
+        let about = format!("when the payments service reports a balance of {expected}");
+        send_until_available(&request.clone().by(&site.alice).about(&about))
             .expect_status(200)
             .expect_json("/balance", expected);
     }

@@ -36,7 +36,7 @@ pub(crate) fn problem(status: Option<ExitStatus>, shutdown: Option<Shutdown>) ->
         Some(None) => "but the signal killed it".into(),
         None => "but it's still running".into(),
     };
-    let caveat = if shutdown.is_some_and(|it| it.is_wrapped) {
+    let caveat = if status.is_some() && shutdown.is_some_and(|it| it.is_wrapped) {
         ". The start command is a wrapper, which may hide the service's own exit status. Start the \
          service directly in backlings.toml, or with `exec` in a script."
     } else {
