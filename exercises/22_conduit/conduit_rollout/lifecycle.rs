@@ -17,12 +17,12 @@ pub fn expect_ready(service: &Service, about: &str) {
     response.expect_status(200).expect_json("/status", "ready");
 }
 
-/// Sends a signal, and waits until the process no longer says that it's ready.
+/// Sends SIGTERM, and waits until the process no longer says that it's ready.
 #[track_caller]
-pub fn begin_shutdown(service: &Service, signal: Signal) {
+pub fn begin_shutdown(service: &Service) {
     // A Python thread that is just starting or ending can take the signal, so wait for a quiet moment.
     service.wait_for_exit(Duration::from_millis(20));
-    service.signal(signal);
+    service.signal(Signal::Term);
     service.wait_for_exit(Duration::from_millis(20));
     if poll(PATIENCE, || (readiness(service) != Some(200)).then_some(())).is_none() {
         service.fail("GET /ready after the signal: expected status 503, got 200");

@@ -1,15 +1,15 @@
 mod lifecycle;
 mod traffic;
 
-use std::io::ErrorKind;
 use std::sync::Mutex;
 use std::sync::atomic::AtomicBool;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, PATIENCE, Port, STARTUP_LIMIT, Service, Signal, poll};
+use blackbox::{Database, Launch, PATIENCE, Port, STARTUP_LIMIT, Service, poll};
 use conduit_api::{
-    ExpectError, create_article, create_comment, register, registration, user_fields,
+    ExpectError, create_article, create_comment, has_stopped_accepting, register, registration,
+    user_fields,
 };
 use conduit_system::routes::Samples;
 use conduit_system::{InFlight, Layout, is_starting, new_comment};
@@ -154,35 +154,31 @@ fn readiness_does_not_depend_on_shared_services() {
 #[test]
 fn a_signal_fails_the_readiness_check_but_not_the_requests() {
     let database = Database::create();
-    for (signal, username) in [(Signal::Term, "alice"), (Signal::Int, "bob")] {
-        let service = with_long_delay(conduit_system::replica(&database, "API")).start();
-        expect_ready(&service, "after the startup");
-        begin_shutdown(&service, signal);
-        let about = "during SHUTDOWN_DELAY_MS";
-        service
-            .get("/ready")
-            .about(about)
-            .send()
-            .expect_error(503, "ready");
-        service
-            .get("/health")
-            .about(about)
-            .send()
-            .expect_status(200);
-        service
-            .get("/api/tags")
-            .about(about)
-            .send()
-            .expect_status(200);
-        registration(&service, user_fields(username))
-            .about(about)
-            .send()
-            .expect_status(201);
-        if signal == Signal::Term {
-            for case in Samples::new(&service).all() {
-                case.send(about);
-            }
-        }
+    let service = with_long_delay(conduit_system::replica(&database, "API")).start();
+    expect_ready(&service, "after the startup");
+    begin_shutdown(&service);
+    let about = "during SHUTDOWN_DELAY_MS";
+    service
+        .get("/ready")
+        .about(about)
+        .send()
+        .expect_error(503, "ready");
+    service
+        .get("/health")
+        .about(about)
+        .send()
+        .expect_status(200);
+    service
+        .get("/api/tags")
+        .about(about)
+        .send()
+        .expect_status(200);
+    registration(&service, user_fields("alice"))
+        .about(about)
+        .send()
+        .expect_status(201);
+    for case in Samples::new(&service).all() {
+        case.send(about);
     }
 }
 
@@ -198,13 +194,12 @@ fn the_service_drains_after_the_delay() {
         .send_partly(20);
     expect_ready(&service, "after the startup");
     let signaled = Instant::now();
-    begin_shutdown(&service, Signal::Term);
-    let is_closed = || {
+    begin_shutdown(&service);
+    let has_stopped = || {
         thread::sleep(Duration::from_millis(20));
-        let error = service.connect().err()?;
-        (error.kind() == ErrorKind::ConnectionRefused).then_some(())
+        has_stopped_accepting(&service).then_some(())
     };
-    if poll(PATIENCE, is_closed).is_none() {
+    if poll(PATIENCE, has_stopped).is_none() {
         service.fail(
             "with SHUTDOWN_DELAY_MS=300: expected new connections to be refused after the delay",
         );
@@ -237,7 +232,7 @@ fn a_stopping_worker_finishes_or_releases_its_notifications() {
         worker.fail("expected the worker to send a notification");
     }
     timeline.record_fault("the worker gets SIGTERM");
-    begin_shutdown(&worker, Signal::Term);
+    begin_shutdown(&worker);
     // A worker that doesn't wait for the response has time to exit.
     worker.wait_for_exit(Duration::from_millis(100));
     comment("Late comment");
@@ -282,9 +277,9 @@ fn a_stuck_worker_exits_after_the_grace_period() {
     if notifier.wait_for_call(|_| true).is_none() {
         worker.fail("expected the worker to send a notification");
     }
-    timeline.record_fault("the worker gets SIGINT");
+    timeline.record_fault("the worker gets SIGTERM");
     let signaled = Instant::now();
-    begin_shutdown(&worker, Signal::Int);
+    begin_shutdown(&worker);
     if worker.wait_for_exit(PATIENCE).is_none() {
         worker.fail(
             "a worker with a stuck delivery and SHUTDOWN_GRACE_SECONDS=1: \
@@ -357,7 +352,7 @@ fn no_request_fails_during_a_rolling_deploy() {
             traffic
                 .timeline
                 .record_fault("the worker gets SIGTERM, and is replaced");
-            begin_shutdown(&worker, Signal::Term);
+            begin_shutdown(&worker);
             worker.expect_clean_exit(PATIENCE, "after SIGTERM to a worker");
             worker.restart();
             [first, traffic.replace(&old[1], replica("replica D"))]

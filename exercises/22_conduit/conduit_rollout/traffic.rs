@@ -115,7 +115,7 @@ impl Traffic<'_> {
         self.balancer.add(new.name(), new.address());
         let name = old.name();
         self.timeline.record_fault(&format!("{name} gets SIGTERM"));
-        begin_shutdown(old, Signal::Term);
+        begin_shutdown(old);
         self.balancer.wait_for_requests(name, 3);
         if !self.balancer.check(name, "/ready") {
             self.timeline

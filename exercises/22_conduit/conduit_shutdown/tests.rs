@@ -5,7 +5,8 @@ use std::time::{Duration, Instant};
 
 use blackbox::{Launch, Pending, Request, Service, Signal, json};
 use conduit_api::{
-    EnvDefault, email_of, login, password_of, register, registration, user_fields, user_update,
+    EnvDefault, email_of, has_stopped_accepting, login, password_of, register, registration,
+    user_fields, user_update,
 };
 
 /// The time allowed for anything that should happen right away.
@@ -80,16 +81,12 @@ fn expect_registered(pending: Pending<'_>, username: &str) {
         .expect_json("/user/username", username);
 }
 
-/// Waits until the service has closed its listening socket.
 #[track_caller]
-fn expect_refused(service: &Service) {
+fn expect_to_stop_accepting(service: &Service) {
     let start = Instant::now();
-    while !service
-        .connect()
-        .is_err_and(|error| error.kind() == ErrorKind::ConnectionRefused)
-    {
+    while !has_stopped_accepting(service) {
         if start.elapsed() > PROMPTLY {
-            service.fail("after the signal: expected new connections to be refused, but the port is still open");
+            service.fail("after the signal: expected new connections to be refused, but the service still accepts them");
         }
         thread::sleep(Duration::from_millis(10) + start.elapsed() / 2);
     }
@@ -139,7 +136,7 @@ fn a_request_in_flight_finishes_after_sigterm() {
     let service = Launch::new().env_default(GRACE, "10").start();
     let pending = begin_registration(&service, "ada");
     send(&service, Signal::Term);
-    expect_refused(&service);
+    expect_to_stop_accepting(&service);
     if service.wait_for_exit(Duration::from_millis(1200)).is_some() {
         service.fail("the service exited with a request in flight, long before the default grace period was over");
     }
@@ -154,16 +151,6 @@ fn a_request_in_flight_finishes_after_sigterm() {
 }
 
 #[test]
-fn a_request_in_flight_finishes_after_sigint() {
-    let service = start();
-    let pending = begin_registration(&service, "ada");
-    send(&service, Signal::Int);
-    expect_refused(&service);
-    expect_registered(pending, "ada");
-    service.expect_clean_exit(EXIT_LIMIT, "after the last request finished");
-}
-
-#[test]
 fn the_service_waits_for_every_request_in_flight() {
     let service = start();
     let update = user_update(
@@ -175,7 +162,7 @@ fn the_service_waits_for_every_request_in_flight() {
     let update = begin(&service, update, 0);
     let [ada, bob, eve] = ["ada", "bob", "eve"].map(|name| begin_registration(&service, name));
     send(&service, Signal::Term);
-    expect_refused(&service);
+    expect_to_stop_accepting(&service);
     expect_registered(bob, "bob");
     expect_registered(eve, "eve");
     if service.wait_for_exit(Duration::from_millis(100)).is_some() {
@@ -234,7 +221,7 @@ fn a_request_on_a_reused_connection_finishes() {
         return;
     }
     send(&service, Signal::Term);
-    expect_refused(&service);
+    expect_to_stop_accepting(&service);
     connection.write_all(body.as_bytes()).ok();
     if !read_response(&connection).contains("HTTP/1.1 201") {
         service.fail("POST /api/users in flight on a reused connection: expected status 201");
@@ -265,7 +252,7 @@ fn expect_grace_period(signal: Signal, name: &str) {
             "{about}: expected the service to exit, but it's still running"
         ));
     }
-    if signaled.elapsed() < Duration::from_millis(900) {
+    if signal == Signal::Term && signaled.elapsed() < Duration::from_millis(900) {
         service.fail(&format!(
             "{about}: the service exited before the grace period was over"
         ));

@@ -3,6 +3,7 @@
 mod checks;
 mod dotenv;
 mod requests;
+mod shutdown;
 mod timestamps;
 
 pub use checks::{ExpectError, earlier_tags, expect_new_tags, expect_tags};
@@ -12,4 +13,5 @@ pub use requests::{
     login, new_article, password_of, register, register_with, registration, unique_user,
     user_fields, user_update, with, without,
 };
+pub use shutdown::has_stopped_accepting;
 pub use timestamps::{expect_current_time, next_millisecond, timestamp};
