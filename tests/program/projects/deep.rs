@@ -76,7 +76,9 @@ fn deep_projects_pass_in_python_and_explain_a_broken_service() {
     let learner = Learner::new("python", std::env::var("PATH").unwrap());
     learner.pass(&stages(&Course::official().unwrap()));
 
-    let main = learner.project.workspace().join("projects/conduit/main.py");
+    // gunicorn runs this file before it does anything else.
+    let workspace = learner.project.workspace();
+    let main = workspace.join("projects/conduit/gunicorn.conf.py");
     let listen = "import os, socket, time\nlistener = socket.create_server((\"127.0.0.1\", PORT))\n\
         time.sleep(600)\n";
     for (code, message) in [
