@@ -45,6 +45,10 @@ RELEASE_ONLY = math.inf
 # Patterns match whole paths, and `*` also matches a slash.
 # The other tiers cover prose and generated files.
 NOT_JUDGED = ("*.md", "solutions/*/verification.toml")
+# Conduit's chapters are the exception, because their samples are compiled.
+CHAPTERS = tuple(
+    it.relative_to(ROOT).as_posix() for it in ROOT.glob("exercises/22_conduit/conduit_*.md")
+)
 SHARED_CODE = (
     *("src/*", "crates/*", "kit/*", "build.rs", "Cargo.*", "info.toml", ".ci/*"),
     *("tests/common/*", "tests/project/stages.rs"),
@@ -75,6 +79,7 @@ SAMPLE = (
 OPTIONAL = (
     Check("deep_python", 60, paths=("kit/python/*", "crates/judge/*", "tests/*python*")),
     Check("deep_kernel", 10, paths=("crates/base/*", "crates/grade/*", "tests/program/grade*")),
+    Check("deep_samples", 200, paths=(*CHAPTERS, "*/starter/*", "tests/project/samples*")),
     Check("deep_cross", 180, paths=("Cargo.*", "build.rs", "src/*", "crates/*", "tests/*")),
     Check("deep_package", 250, paths=("Cargo.*", "crates/*/Cargo.toml", "build.rs", ".package/*")),
     Check("deep_labs", 300, paths=("crates/judge/src/labs/*", "tests/program/labs*")),
@@ -87,7 +92,7 @@ OPTIONAL = (
         ),
     ),
     Check("deep_production", 400, paths=("crates/judge/src/project/*", "tests/program/projects*")),
-    Check("deep_variant", 400, paths=("tests/project/variants/*", "exercises/22_conduit/*")),
+    Check("deep_variant", 400, paths=("tests/project/variants/*", "exercises/22_conduit/*/*")),
     Check(
         "deep_browser",
         200,
@@ -153,7 +158,7 @@ def total_cost(checks: list[Check]) -> float:
 
 def choose(changed: Iterable[str], is_complete: bool = True) -> Plan:
     """Chooses the checks. If `changed` may be incomplete, it assumes that shared code changed."""
-    paths = [path for path in changed if not matches(path, NOT_JUDGED)]
+    paths = [path for path in changed if path in CHAPTERS or not matches(path, NOT_JUDGED)]
 
     def affected(checks: Iterable[Check]) -> list[Check]:
         return [check for check in checks if any(matches(path, check.paths) for path in paths)]

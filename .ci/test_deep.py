@@ -29,6 +29,10 @@ class Choice(unittest.TestCase):
         self.assertEqual(chosen(f"{TWO_SUM}/two_sum.rs", f"{TWO_SUM}/wrong/a.diff"), ["two_sum"])
         self.assertEqual(chosen("exercises/22_conduit/conduit_saga/tests.rs"), ["conduit_saga"])
 
+    def test_a_conduit_chapter_only_has_its_samples_compiled(self):
+        self.assertEqual(chosen("exercises/22_conduit/conduit_sqlite.md"), ["deep_samples"])
+        self.assertEqual(chosen("exercises/22_conduit/conduit_saga/README.md"), [])
+
     def test_a_deleted_exercise_is_ignored(self):
         self.assertEqual(chosen("exercises/01_data_structures/deleted/tests.rs"), [])
 

@@ -1,0 +1,10 @@
+//! Compiles the samples in Conduit's chapters against the real libraries.
+
+use crate::run;
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_samples_in_the_chapters_compile() {
+    let script = "tests/project/samples.py";
+    run("python3", &[script, "python", "go", "rust"]);
+}
