@@ -162,11 +162,11 @@ fn slow_clients_do_not_block_others() {
 
     // A fixed pool of threads copes with a few slow clients.
     service.note("The test kept opening such connections, up to 100 of them.");
-    let without_headers = ["", "GET /health HTTP/1.1\r\nHo"].repeat(48);
-    // This comes last, because gunicorn pauses briefly when it gives up on such a client.
+    let without_headers = ["", "GET /health HTTP/1.1\r\nHo"].repeat(33);
+    // These come last, because gunicorn pauses briefly when it gives up on such a client.
     let without_body = "POST /nowhere HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n{";
     let mut connections = Vec::new();
-    for beginning in without_headers.into_iter().chain([without_body; 2]) {
+    for beginning in without_headers.into_iter().chain([without_body; 32]) {
         let mut slow = connect();
         slow.write_all(beginning.as_bytes())
             .expect("the service closed a new connection");
