@@ -133,45 +133,59 @@ pub fn collect() {
     }
 }
 
-/// Sends a random request. Returns its status, and the milliseconds that the client waited.
-fn send(api: &Service, user: &User, slugs: &[String], rng: &mut Rng) -> (u16, f64) {
-    let slug = rng.pick(slugs);
-    let request = match rng.weighted(&[8, 3, 2, 2, 1, 4]) {
-        0 => api.get(&format!("/api/articles/{slug}")),
-        1 => api.get("/api/articles"),
-        2 => api.get("/api/articles/feed").by(user),
-        3 => api.get(&format!("/api/articles/{slug}/comments")),
-        4 => api.get(&format!("/api/articles/{}", rng.word(8))),
-        _ => new_comment(api, user, slug, "Nice post"),
-    };
-    let start = Instant::now();
-    (
-        request.send().status(),
-        start.elapsed().as_secs_f64() * 1000.0,
-    )
+/// What a client saw of one request.
+#[derive(Clone)]
+struct Outcome {
+    is_read: bool,
+    status: u16,
+    milliseconds: f64,
 }
 
-/// Summarizes what the clients saw, independently of the service's metrics.
-fn objectives(mut outcomes: Vec<(u16, f64)>) -> Value {
-    outcomes.sort_by(|a, b| a.1.total_cmp(&b.1));
-    let [p50, p99] = [50, 99].map(|percent| outcomes[outcomes.len() * percent / 100].1);
-    let successes = outcomes.iter().filter(|(status, _)| *status < 500).count();
+/// Sends a random request.
+fn send(api: &Service, user: &User, slugs: &[String], rng: &mut Rng) -> Outcome {
+    let slug = rng.pick(slugs);
+    let read = match rng.weighted(&[8, 3, 2, 2, 1, 4]) {
+        0 => Some(api.get(&format!("/api/articles/{slug}"))),
+        1 => Some(api.get("/api/articles")),
+        2 => Some(api.get("/api/articles/feed").by(user)),
+        3 => Some(api.get(&format!("/api/articles/{slug}/comments"))),
+        4 => Some(api.get(&format!("/api/articles/{}", rng.word(8)))),
+        _ => None,
+    };
+    let is_read = read.is_some();
+    let request = read.unwrap_or_else(|| new_comment(api, user, slug, "Nice post"));
+    let start = Instant::now();
+    let status = request.send().status();
+    Outcome {
+        is_read,
+        status,
+        milliseconds: start.elapsed().as_secs_f64() * 1000.0,
+    }
+}
+
+/// Summarizes what readers saw, independently of the service's metrics. Comments are left out,
+/// because a correct service has to reject them while moderation is down.
+fn objectives(mut outcomes: Vec<Outcome>) -> Value {
+    outcomes.retain(|it| it.is_read);
+    outcomes.sort_by(|a, b| a.milliseconds.total_cmp(&b.milliseconds));
+    let [p50, p99] = [50, 99].map(|percent| outcomes[outcomes.len() * percent / 100].milliseconds);
+    let successes = outcomes.iter().filter(|it| it.status < 500).count();
     let percent = 100.0 * successes as f64 / outcomes.len() as f64;
     let objective =
         |text, measured, met| json!({"objective": text, "measured": measured, "met": met});
     Value::from_iter([
         objective(
-            "99% of requests succeed",
+            "99% of reads succeed despite the scripted outages",
             format!("{percent:.1}%"),
             percent >= 99.0,
         ),
         objective(
-            "The clients' p50 is under 50 ms",
+            "The p50 of reads is under 50 ms",
             format!("{p50:.1} ms"),
             p50 < 50.0,
         ),
         objective(
-            "The clients' p99 is under 250 ms",
+            "The p99 of reads is under 250 ms",
             format!("{p99:.1} ms"),
             p99 < 250.0,
         ),

@@ -6,9 +6,9 @@ use std::{env, thread};
 
 use amqpbed::{Broker, Event, Step};
 use blackbox::{Database, Launch};
-use conduit_system::{Supervised, print_as, printing};
-use testbed::balancer::Balancer;
-use testbed::fake::Fake;
+use conduit_system::{
+    Controls, Supervised, Traffic, main_port, nearby_port, open_main_port, print_as, print_log,
+};
 
 use crate::payments_api::SERVICE_TOKEN;
 use crate::processes::default_payments;
@@ -17,6 +17,8 @@ use crate::standby::Standby;
 
 /// How long the provider leaves a transaction `processing`.
 const PROCESSING_TIME: Duration = Duration::from_secs(5);
+
+const HIDDEN_PATHS: &[&str] = &["/ready", "/health", "/metrics"];
 
 /// The servers that Conduit's database is on.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -28,41 +30,22 @@ pub enum Layout {
 /// Runs the system of part 2, the payments service and the provider until this process is killed.
 /// Every process also gets `variables`.
 pub fn serve(layout: Layout, variables: &[(&str, String)]) {
-    let port = setting("BACKLINGS_PORT").parse::<u16>();
-    let port = port.expect("backlings passes a valid port");
-    let balancer = Balancer::start_on(port).unwrap_or_else(|error| {
-        panic!("can't listen on port {port}: {error}. Set PORT to a free one.")
-    });
+    let url = format!("http://127.0.0.1:{}", main_port());
     let (database, payments_database) = (Database::create(), Database::create());
-    let moderator = Fake::start(
-        "moderation",
-        printing("moderation", conduit_system::moderate),
-    );
-    let notifier = Fake::start("notifier", printing("notifier", conduit_system::notify));
+    let controls = Controls::start(nearby_port(5));
+    let (moderator, notifier) = (controls.moderator(), controls.notifier());
     let provider = Provider::start();
     provider.on_event(|text| print_as("provider", text));
 
-    let start = |name: &'static str, offset, mut launch: Launch, balancer| {
+    let start = |name: &'static str, offset, mut launch: Launch| {
         for (variable, value) in variables {
             launch = launch.env(variable, value);
         }
-        let launch = launch.on_log(move |line: &str| {
-            if !line.contains("\"/ready\"") && !line.contains("\"/health\"") {
-                print_as(name, line);
-            }
-        });
-        let port = port.checked_add(offset).unwrap_or(0);
-        Supervised::start(name, launch, port, balancer)
+        let launch = launch.on_log(move |line| print_log(name, line, HIDDEN_PATHS));
+        Supervised::start(name, launch, nearby_port(offset), None)
     };
     let payments = default_payments(&payments_database, &provider);
-    // The commands that reproduce a failed test of the payments service set ROLE, and use PORT.
-    let is_for_payments = env::var("ROLE").is_ok_and(|role| role == "payments");
-    let payments = start(
-        "payments",
-        4,
-        payments,
-        is_for_payments.then_some(&balancer),
-    );
+    let payments = start("payments", 4, payments);
     let payments_address = payments.entrance.address();
     let payments_url = format!("http://{payments_address}");
     let standby_url = (layout == Layout::WithStandby).then(|| database.url_via(Standby::address()));
@@ -75,22 +58,17 @@ pub fn serve(layout: Layout, variables: &[(&str, String)]) {
         if let Some(url) = &standby_url {
             launch = launch.env("DATABASE_REPLICA_URL", url);
         }
-        start(
-            name,
-            offset,
-            launch,
-            (!is_for_payments).then_some(&balancer),
-        )
+        start(name, offset, launch)
     };
     let worker = conduit_system::default_worker(&database, &notifier);
     let mut processes = [
         api("replica A", 1),
         api("replica B", 2),
-        start("worker", 3, worker, None),
+        start("worker", 3, worker),
         payments,
     ];
 
-    println!("\n{:14} http://{}", "load balancer", balancer.address());
+    println!("\n{:14} {url}", "load balancer");
     for process in &processes {
         let (name, address) = (process.name, process.entrance.address());
         println!(
@@ -111,18 +89,35 @@ pub fn serve(layout: Layout, variables: &[(&str, String)]) {
         println!("{:14} redis-cli -u {url}", "cache");
     }
     println!("A process that exits is restarted. Its URL stays the same.");
-    println!("Log lines for /ready and /health are hidden. In another terminal, try:\n");
-    println!("API=http://{}/api", balancer.address());
+    let paths = HIDDEN_PATHS.join(", ");
+    println!("Log lines for {paths} and simulated users are hidden.");
+    println!("In another terminal, try:\n");
+    println!("API={url}/api");
     println!("PAYMENTS={payments_url}");
     println!("SERVICE='Authorization: Bearer {SERVICE_TOKEN}'");
     println!("curl $PAYMENTS/payments/tip-1 -H \"$SERVICE\"\n");
+    controls.print_usage();
 
+    let replicas = ..2;
+    let balancer = open_main_port(&processes[replicas]);
+    let [replica_a, replica_b, _, payments] = &mut processes;
+    // The commands that reproduce a failed test of the payments service set ROLE, and use PORT.
+    if env::var("ROLE").is_ok_and(|role| role == "payments") {
+        payments.join(&balancer);
+    } else {
+        replica_a.join(&balancer);
+        replica_b.join(&balancer);
+    }
+    let mut traffic = Traffic::default();
     let mut first_seen = BTreeMap::new();
     loop {
         thread::sleep(Duration::from_secs(1));
         for process in &mut processes {
             process.check_readiness();
             process.replace_if_exited();
+        }
+        if controls.is_traffic_on() {
+            traffic.send(&processes[replicas]);
         }
         for transaction in provider.books() {
             let since = first_seen.entry(transaction.id).or_insert(Instant::now());
@@ -156,8 +151,4 @@ pub fn serve_with_broker(layout: Layout) {
         }
     });
     serve(layout, &variables);
-}
-
-fn setting(name: &str) -> String {
-    env::var(name).unwrap_or_else(|_| panic!("{name} is not set. Run this with `backlings serve`."))
 }

@@ -1,13 +1,12 @@
 //! Runs the whole system for `backlings serve`.
 
 use std::time::Duration;
-use std::{env, thread};
+use std::{env, fs, thread};
 
-use blackbox::{Database, Launch, Service};
+use blackbox::Database;
 use testbed::balancer::Balancer;
-use testbed::fake::{Call, Fake, Reply};
 
-use crate::{default_worker, moderate, notify, replica};
+use crate::{Controls, Supervised, Traffic, default_worker, print_log, replica};
 
 /// The parts of the system that a stage has. Each layout includes the ones before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,16 +23,10 @@ pub enum Layout {
 
 /// Runs the system for `backlings serve` until this process is killed.
 pub fn serve(layout: Layout) {
-    let port = env::var("BACKLINGS_PORT").ok();
-    let port: u16 = port
-        .and_then(|port| port.parse().ok())
-        .expect("BACKLINGS_PORT is not set. Run this with `backlings serve`.");
-    let balancer = Balancer::start_on(port).unwrap_or_else(|error| {
-        panic!("can't listen on port {port}: {error}. Set PORT to a free one.")
-    });
+    let port = main_port();
     let database = Database::create();
-    let moderator = Fake::start("moderation", printing("moderation", moderate));
-    let notifier = Fake::start("notifier", printing("notifier", notify));
+    let controls = Controls::start(nearby_port(5));
+    let (moderator, notifier) = (controls.moderator(), controls.notifier());
 
     let api = |name| {
         let mut launch = replica(&database, name);
@@ -43,56 +36,60 @@ pub fn serve(layout: Layout) {
         if layout >= Layout::WithReadiness && env::var_os("SHUTDOWN_DELAY_MS").is_none() {
             launch = launch.env("SHUTDOWN_DELAY_MS", "3000");
         }
-        (name, launch, Some(&balancer))
+        (name, launch)
     };
     let mut launches = match layout {
         Layout::OneReplica => vec![api("service")],
         Layout::MixedVersions => {
-            let (name, launch, balancer) = api("old");
-            vec![(name, launch.previous_version(), balancer), api("new")]
+            let (name, launch) = api("old");
+            vec![(name, launch.previous_version()), api("new")]
         }
         _ => vec![api("replica A"), api("replica B")],
     };
+    let replicas = ..launches.len();
     if layout >= Layout::WithWorker {
-        launches.push(("worker", default_worker(&database, &notifier), None));
+        launches.push(("worker", default_worker(&database, &notifier)));
     }
     let has_checks = layout >= Layout::WithReadiness;
+    let hidden_paths: &[&str] = match layout {
+        _ if has_checks => &["/ready", "/health", "/metrics"],
+        Layout::WithWorker => &["/metrics"],
+        _ => &[],
+    };
     let mut processes = Vec::new();
-    for (offset, (name, launch, balancer)) in (1..).zip(launches) {
-        let launch = launch.on_log(move |line: &str| {
-            let is_check = line.contains("\"/ready\"") || line.contains("\"/health\"");
-            if !(has_checks && is_check) {
-                print_as(name, line);
-            }
-        });
-        let port = port.checked_add(offset).unwrap_or(0);
-        processes.push(Supervised::start(name, launch, port, balancer));
+    for (offset, (name, launch)) in (1..).zip(launches) {
+        let launch = launch.on_log(move |line| print_log(name, line, hidden_paths));
+        processes.push(Supervised::start(name, launch, nearby_port(offset), None));
     }
 
     println!();
     if layout > Layout::OneReplica {
-        println!("{:14} http://{}", "load balancer", balancer.address());
+        println!("{:14} http://127.0.0.1:{port}", "load balancer");
     }
     for process in &processes {
-        let is_alone = layout == Layout::OneReplica;
-        let entrance = if is_alone {
-            &balancer
-        } else {
-            &process.entrance
+        let port = match layout {
+            Layout::OneReplica => port,
+            _ => process.entrance.address().port(),
         };
         let (name, pid) = (process.name, process.service.pid());
-        println!("{name:14} http://{}  (PID {pid})", entrance.address());
+        println!("{name:14} http://127.0.0.1:{port}  (PID {pid})");
     }
     println!("These URLs forward to the processes, which get a new PORT at each start.");
     println!("psql {}", database.url());
     if let Some(url) = database.redis_url() {
         println!("redis-cli -u {url}");
     }
-    if has_checks {
-        println!("Log lines for /ready and /health are hidden.");
+    if layout >= Layout::WithWorker {
+        let paths = hidden_paths.join(", ");
+        println!("Log lines for {paths} and simulated users are hidden.\n");
+        controls.print_usage();
     }
-    println!();
 
+    let balancer = open_main_port(&processes[replicas]);
+    for process in &mut processes[replicas] {
+        process.join(&balancer);
+    }
+    let mut traffic = Traffic::default();
     loop {
         thread::sleep(Duration::from_secs(1));
         for process in &mut processes {
@@ -101,88 +98,34 @@ pub fn serve(layout: Layout) {
             }
             process.replace_if_exited();
         }
-    }
-}
-
-/// A process that is replaced when it exits, like a pod.
-pub struct Supervised<'a> {
-    pub name: &'static str,
-    launch: Launch,
-    pub service: Service,
-    /// Forwards to this process alone, so that its URL survives restarts.
-    pub entrance: Balancer,
-    /// The shared load balancer, if the process gets traffic from it.
-    balancer: Option<&'a Balancer>,
-}
-
-impl<'a> Supervised<'a> {
-    pub fn start(
-        name: &'static str,
-        launch: Launch,
-        port: u16,
-        balancer: Option<&'a Balancer>,
-    ) -> Self {
-        let process = Self {
-            name,
-            service: launch.clone().start(),
-            launch,
-            entrance: Balancer::start_on(port).unwrap_or_else(|_| Balancer::start()),
-            balancer,
-        };
-        process.register();
-        process
-    }
-
-    fn register(&self) {
-        for balancer in self.balancer.into_iter().chain([&self.entrance]) {
-            balancer.add(self.name, self.service.address());
-        }
-    }
-
-    pub fn check_readiness(&self) {
-        let Some(balancer) = self.balancer else {
-            return;
-        };
-        // The learner may not have written /ready yet.
-        let response = self.service.get("/ready").attempt();
-        let is_missing = response.is_ok_and(|response| response.status() == 404);
-        let path = if is_missing { "/health" } else { "/ready" };
-        let was_ready = balancer.backend(self.name).is_in_rotation;
-        if balancer.check(self.name, path) != was_ready {
-            let change = if was_ready { "leaves" } else { "rejoins" };
-            print_as("balancer", &format!("{} {change} the rotation", self.name));
-        }
-    }
-
-    pub fn replace_if_exited(&mut self) {
-        if let Some(status) = self.service.wait_for_exit(Duration::ZERO) {
-            print_as(self.name, &format!("exited ({status})"));
-            self.service = self.launch.clone().start();
-            self.register();
-            print_as(
-                self.name,
-                &format!("restarted (PID {})", self.service.pid()),
-            );
+        if controls.is_traffic_on() {
+            traffic.send(&processes[replicas]);
         }
     }
 }
 
-/// Makes a fake's script print each call and its reply.
-pub fn printing(name: &'static str, script: fn(&Call) -> Reply) -> impl Fn(&Call) -> Reply {
-    move |call| {
-        let reply = script(call);
-        let (method, path) = (call.method(), call.path());
-        print_as(name, &format!("{method} {path} {}", call.body));
-        for header in ["Idempotency-Key", "X-Request-Id", "traceparent"] {
-            if let Some(value) = call.header(header) {
-                print_as(name, &format!("  {header}: {value}"));
-            }
-        }
-        print_as(name, &format!("  {}", reply.describe()));
-        reply
-    }
+/// Returns the port that `backlings serve` has chosen for the load balancer.
+pub fn main_port() -> u16 {
+    let port = env::var("BACKLINGS_PORT").ok();
+    port.and_then(|port| port.parse().ok())
+        .expect("BACKLINGS_PORT is not set. Run this with `backlings serve`.")
 }
 
-pub fn print_as(name: &str, line: &str) {
-    println!("{name:10} | {line}");
+/// Returns the port that is `offset` above the main one, or 0 for any free port.
+pub fn nearby_port(offset: u16) -> u16 {
+    main_port().checked_add(offset).unwrap_or(0)
+}
+
+/// Tells backlings which `replicas` Prometheus should scrape, and starts the load balancer. Call
+/// this last, because backlings announces the system as soon as the main port accepts connections.
+pub fn open_main_port(replicas: &[Supervised<'_>]) -> Balancer {
+    if let Some(path) = env::var_os("BACKLINGS_SCRAPE_PORTS") {
+        let line = |it: &Supervised| format!("{}\n", it.entrance.address().port());
+        fs::write(&path, String::from_iter(replicas.iter().map(line)))
+            .unwrap_or_else(|error| panic!("can't write {}: {error}", path.display()));
+    }
+    let port = main_port();
+    Balancer::start_on(port).unwrap_or_else(|error| {
+        panic!("can't listen on port {port}: {error}. Set PORT to a free one.")
+    })
 }
