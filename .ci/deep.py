@@ -88,7 +88,7 @@ OPTIONAL = (
         300,
         paths=(
             *("crates/judge/src/project/*", "tests/program/projects*"),
-            *("solutions/*/python.diff", "solutions/*/go.diff"),
+            *("solutions/*/python.diff", "solutions/*/go.diff", "tests/common/go_env.py"),
         ),
     ),
     Check("deep_production", 400, paths=("crates/judge/src/project/*", "tests/program/projects*")),

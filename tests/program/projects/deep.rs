@@ -1,6 +1,6 @@
 //! Takes the official project through its stages in the languages other than Rust, which shows that
 //! the tests are neutral. `dev check` covers the Rust reference where its servers are installed, and the
-//! last test here installs them. This needs Python and micromamba.
+//! last test here installs them. This needs Python and micromamba, and libsqlite3-dev on Debian.
 
 use std::fs;
 use std::path::Path;
@@ -11,41 +11,41 @@ use backlings::course::Course;
 use super::assert_has;
 use crate::support::{TestProject, stderr, stdout, write};
 
-/// Returns a `PATH` that has Go, which is installed if necessary.
-fn path_with_go() -> String {
-    let path = std::env::var("PATH").unwrap();
+/// Installs Go and the reference's modules, and returns the variables that use them.
+fn go_env() -> Vec<(String, String)> {
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/common/go_env.py");
     let prefix = Path::new(env!("CARGO_TARGET_TMPDIR")).join("go");
-    if which::which("go").is_err() && !prefix.exists() {
-        let mut install = Command::new("micromamba");
-        install.args(["create", "-y", "-c", "conda-forge", "go-nocgo", "-p"]);
-        let output = install.arg(&prefix).output().unwrap();
-        assert!(output.status.success(), "{}", stderr(&output));
-    }
-    format!("{path}:{}", prefix.join("bin").display())
+    let mut install = Command::new(script);
+    let output = install.arg(prefix).arg("reference").output().unwrap();
+    assert!(output.status.success(), "{}", stderr(&output));
+    stdout(&output)
+        .lines()
+        .map(|line| line.split_once('=').unwrap())
+        .map(|(name, value)| (name.to_string(), value.to_string()))
+        .collect()
 }
 
 /// A workspace of the official course.
 struct Learner {
     project: TestProject,
-    path: String,
+    env: Vec<(String, String)>,
 }
 
 impl Learner {
-    fn new(language: &str, path: String) -> Self {
+    fn new(language: &str, env: Vec<(String, String)>) -> Self {
         let project = TestProject::course(&[]);
         project.succeed(&["init", "workspace", "--no-git", "--roadmap=junior"]);
         project.succeed(&["reset", "conduit_health", "--language", language]);
         // This is where Go looks for its telemetry setting, given XDG_CONFIG_HOME.
         write(&project.path().join("config/go/telemetry/mode"), "off");
-        Self { project, path }
+        Self { project, env }
     }
 
     #[track_caller]
     fn run(&self, code: i32, args: &[&str]) -> String {
         let mut command = self.project.command(args);
-        command.env("PATH", &self.path);
+        command.envs(self.env.clone());
         command.env("XDG_CONFIG_HOME", self.project.path().join("config"));
-        command.envs([("GOTOOLCHAIN", "local"), ("GOPROXY", "off")]);
         let output = command.output().unwrap();
         let text = stdout(&output) + &stderr(&output);
         assert_eq!(output.status.code(), Some(code), "{args:?}: {text}");
@@ -73,7 +73,7 @@ fn stages(course: &Course) -> Vec<&str> {
 #[test]
 #[ignore = "deep tier"]
 fn deep_projects_pass_in_python_and_explain_a_broken_service() {
-    let learner = Learner::new("python", std::env::var("PATH").unwrap());
+    let learner = Learner::new("python", Vec::new());
     learner.pass(&stages(&Course::official().unwrap()));
 
     // gunicorn runs this file before it does anything else.
@@ -104,16 +104,13 @@ fn deep_projects_pass_in_python_and_explain_a_broken_service() {
 
 #[test]
 #[ignore = "deep tier"]
-fn deep_projects_pass_in_go_until_the_database() {
-    let course = Course::official().unwrap();
-    let mut stages = stages(&course);
-    stages.truncate(
-        stages
-            .iter()
-            .position(|it| *it == "conduit_database")
-            .unwrap(),
-    );
-    Learner::new("go", path_with_go()).pass(&stages);
+fn deep_projects_pass_in_go() {
+    let learner = Learner::new("go", go_env());
+    learner.pass(&stages(&Course::official().unwrap()));
+
+    // No reference has this file, so the build wrote it.
+    let checksums = learner.project.workspace().join("projects/conduit/go.sum");
+    assert_has(&fs::read_to_string(checksums).unwrap(), "go-sqlite3");
 }
 
 #[test]
