@@ -29,6 +29,7 @@ BUILD_COST = {
     "core": 0,
     "faults": 0,
     "project": 20,
+    "testing": 20,
     "production": 20,
     "payments": 20,
     # The dependencies that the project's reference gains in each part.
@@ -129,7 +130,7 @@ def exercise_check(directory: Path) -> Check:
     exercise = tomllib.loads((directory / "exercise.toml").read_text("utf-8"))
     kind, group = exercise.get("kind", "rust"), exercise.get("group", "core")
     if kind == "stage":
-        part = {"project": 1, "deploy": 1, "payments": 3}.get(group, 2)
+        part = {"project": 1, "deploy": 1, "testing": 1, "payments": 3}.get(group, 2)
         builds = (f"{build} {it}" for it in range(1, part + 1) for build in ("part", "tests"))
         return Check(directory.name, STAGE_COST[part], (group, *builds))
     cost = LAB_COST if "server" in exercise else EXERCISE_COST[kind]

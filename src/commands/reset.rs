@@ -70,6 +70,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
                     format!("{dir} to the {language} starting code for {name}"),
                 )
             }
+            None if exercise.side => (workspace.reset(course, exercise, store)?, name.clone()),
             None if exercise.is_stage() => {
                 let saved = workspace.reset(course, exercise, store)?;
                 (saved, format!("{dir} to the code that {name} began from"))

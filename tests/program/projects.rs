@@ -12,6 +12,7 @@ mod limits;
 mod own_code;
 mod released;
 mod servers;
+mod side_stages;
 mod trees;
 mod watching;
 

@@ -16,7 +16,7 @@ const STARTER: &str = "starter";
 /// A project's reference in one language.
 pub struct Reference<'a> {
     pub course: &'a Course,
-    /// The project's stages. There must be at least one.
+    /// The project's stages, including the side stages. There must be at least one.
     pub stages: Vec<&'a Exercise>,
     pub language: &'a str,
 }
@@ -65,7 +65,12 @@ impl Reference<'_> {
         let log = String::from_utf8(git(dir, &["log", "--reverse", "--format=%H %s"])?)?;
         let commits: Vec<_> = log.lines().filter_map(|it| it.split_once(' ')).collect();
         let starter = self.course.starter_path(self.stages[0], self.language);
-        let stages = self.stages.iter();
+        // A side stage without a commit keeps its diff, which doesn't depend on the other files.
+        let has_commit = |name: &str| commits.iter().any(|(_, subject)| *subject == name);
+        let stages = self
+            .stages
+            .iter()
+            .filter(|it| !it.side || has_commit(&it.name));
         let stages = stages.map(|it| (&*it.name, Course::changes_path(it, self.language)));
         let mut targets = [(STARTER, starter)].into_iter().chain(stages);
 

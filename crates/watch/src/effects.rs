@@ -430,7 +430,9 @@ impl EffectRunner {
 
     fn backup_note(&self, saved: &Saved) -> String {
         let moved = saved.moved_notes(&self.workspace).into_iter();
-        let moved: String = moved.map(|note| format!(" {note}.")).collect();
+        let moved: String = moved
+            .map(|note| format!(" {}.", note.trim_end_matches('.')))
+            .collect();
         let Some(path) = &saved.path else {
             return moved;
         };

@@ -148,7 +148,7 @@ impl ExerciseList {
         let previous =
             previous.filter(|it| backlings_study::is_in_roadmap(&self.course, progress, it));
         Some(Stage {
-            number: earlier.len() + 1,
+            number: (!exercise.side).then_some(earlier.len() + 1),
             total: self.course.stages(&project).len(),
             previous: previous.map(|stage| stage.name.clone()),
 

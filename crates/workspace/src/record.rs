@@ -94,10 +94,8 @@ impl Workspace {
         let project = exercise
             .is_stage()
             .then(|| self.tested_tree(exercise, sources));
-        if let (Some(project), Some(next)) = (&project, course.next_stage(exercise))
-            && !(store.progress().is_done(&exercise.name) && self.has_begun(next))
-        {
-            self.begin_stage(next, project)?;
+        if let Some(project) = &project {
+            self.begin_following_stages(course, exercise, project, store)?;
         }
         let mut hash = verdict.hash.to_string();
         let known = hashes(exercise, sources);

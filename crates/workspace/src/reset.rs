@@ -95,8 +95,8 @@ impl Workspace {
     }
 
     /// Resets an exercise to its stub, after saving a snapshot of the learner's files. For a stage,
-    /// it resets the project to the code that the stage began from. An incident with several causes
-    /// gets a different one.
+    /// it resets the project to the code that the stage began from, but a side stage only becomes
+    /// pending. An incident with several causes gets a different one.
     ///
     /// # Errors
     /// Fails if a file can't be written. No file is replaced without a snapshot.
@@ -159,6 +159,15 @@ impl Workspace {
         why: &str,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
+        if exercise.side {
+            let mut saved = Saved::default();
+            saved.remarks.push(
+                "Your project is unchanged, because it may contain work on other stages. To start \
+                 over, delete the files that you added for this one."
+                    .into(),
+            );
+            return Ok(saved);
+        }
         if exercise.is_stage() {
             let (code, starts) = (self.stage_start(course, exercise)?, Vec::new());
             let start = Replacement { code, starts, why };

@@ -31,14 +31,14 @@ pub struct Options {
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
-    let (project, stages) = project::named(&course, &options.project)?;
+    let (project, _) = project::named(&course, &options.project)?;
     let language = match &options.language {
         Some(name) => project::language(project, name)?,
         None => project.default_language(),
     };
     let reference = Reference {
         course: &course,
-        stages,
+        stages: course.all_stages(&project.name),
         language,
     };
     output::lines([if options.write {

@@ -4,7 +4,7 @@ use backlings_base::exit::UsageError;
 use backlings_course::project::Project;
 use backlings_course::{Course, Exercise};
 
-/// Finds a project and its stages by the project's name.
+/// Finds a project and its numbered stages by the project's name.
 pub(crate) fn named<'c>(
     course: &'c Course,
     name: &str,

@@ -62,12 +62,21 @@ pub(super) fn text(
 
 pub(super) fn take(context: &mut Context, stage: &Exercise, language: &str) -> anyhow::Result<()> {
     let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
-    let saved = workspace.take_reference(course, stage, language, store)?;
-    let mut lines = vec![format!(
-        "{} now has the {language} reference's code as of the end of {}.",
-        stage.code_dir(),
-        stage.name
-    )];
+    let added = stage
+        .side
+        .then(|| workspace.add_reference_files(course, stage, language, store));
+    let (saved, what) = match added.transpose()?.flatten() {
+        Some(saved) => (
+            saved,
+            format!("files for {}, next to your own code", stage.name),
+        ),
+        None => (
+            workspace.take_reference(course, stage, language, store)?,
+            format!("code as of the end of {}", stage.name),
+        ),
+    };
+    let dir = stage.code_dir();
+    let mut lines = vec![format!("{dir} now has the {language} reference's {what}.")];
     lines.extend(saved.describe(workspace, stage));
     if !store.progress().is_done(&stage.name) {
         let name = &stage.name;

@@ -120,7 +120,15 @@ fn stage(index: usize) -> Exercise {
 impl TestProject {
     /// Writes the course, whose exercises are `one`, `two`, `plain` and `three`.
     pub fn write_project_course(&self) {
-        self.write_course(&[stage(0), stage(1), Exercise::answer("plain"), stage(2)]);
+        self.write_project_course_with(Vec::new());
+    }
+
+    /// Writes the course with `extra` exercises after `one`.
+    pub fn write_project_course_with(&self, extra: Vec<Exercise>) {
+        let mut exercises = vec![stage(0)];
+        exercises.extend(extra);
+        exercises.extend([stage(1), Exercise::answer("plain"), stage(2)]);
+        self.write_course(&exercises);
         let path = self.course_dir().join("info.toml");
         let info = fs::read_to_string(&path).unwrap();
         let project = "[[project]]\nname = \"counter\"\nlanguages = [\"rust\", \"sh\"]\n\

@@ -193,6 +193,10 @@ pub struct Exercise {
     pub servers: Vec<LabServer>,
     /// The name of the project, if the exercise is a stage.
     pub project: Option<String>,
+    /// Whether this is a side stage, which has no number and which no other stage builds on.
+    pub side: bool,
+    /// Whether the stage's tests run the project's `test` command.
+    pub learner_tests: bool,
     /// Whether the stage's tests also start the version of the project that the stage began from.
     pub previous_version: bool,
     /// If set, only the tests whose names contain this string start the previous version.
@@ -373,6 +377,10 @@ struct Spec {
     real: Option<RealCheck>,
     server: Option<LabServer>,
     project: Option<String>,
+    #[serde(default)]
+    side: bool,
+    #[serde(default)]
+    learner_tests: bool,
     #[serde(default)]
     previous_version: bool,
     previous_version_tests: Option<String>,
@@ -571,6 +579,8 @@ fn read(
         server: spec.server.filter(|_| spec.project.is_none()),
         servers: spec.server.into_iter().collect(),
         project: spec.project,
+        side: spec.side,
+        learner_tests: spec.learner_tests,
         previous_version: spec.previous_version,
         previous_version_tests: spec.previous_version_tests,
         causes: spec.causes,
@@ -604,9 +614,9 @@ fn stage_error(spec: &Spec, manifest: &Manifest) -> Option<String> {
             return Some("`kind = \"stage\"` and `project` must be used together".into());
         }
         (_, None) => {
-            return spec
-                .previous_version
-                .then(|| "only a stage can have `previous_version`".into());
+            return (spec.previous_version || spec.side || spec.learner_tests).then(|| {
+                "only a stage can have `previous_version`, `side` or `learner_tests`".into()
+            });
         }
     };
     let known = || manifest.projects.iter().map(|known| known.name.as_str());

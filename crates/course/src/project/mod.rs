@@ -2,6 +2,9 @@
 //! test it from outside.
 //!
 //! A course stores a project's code as diffs: one that creates the starter, and one for each stage.
+//!
+//! A *side stage* builds on the numbered stage before it, but nothing builds on it. Its diff only
+//! adds files, which the later references include.
 
 pub mod config;
 pub mod patch;
@@ -75,14 +78,16 @@ impl Exercise {
     }
 }
 
-/// Adds the servers of each stage to all later stages of its project.
+/// Adds the servers of each numbered stage to all later stages of its project.
 pub(super) fn inherit_servers(exercises: &mut [Exercise]) {
     let mut by_project: BTreeMap<String, Vec<LabServer>> = BTreeMap::new();
     for exercise in exercises {
         if let Some(project) = &exercise.project {
             let servers = by_project.entry(project.clone()).or_default();
-            *servers = LabServer::union(servers, &exercise.servers);
-            exercise.servers.clone_from(servers);
+            exercise.servers = LabServer::union(servers, &exercise.servers);
+            if !exercise.side {
+                servers.clone_from(&exercise.servers);
+            }
         }
     }
 }
@@ -99,16 +104,32 @@ impl Course {
         self.projects().iter().find(|it| it.name == *name)
     }
 
-    /// Returns a project's stages in order.
-    pub fn stages(&self, project: &str) -> Vec<&Exercise> {
+    /// Returns a project's stages in order, including the side stages.
+    pub fn all_stages(&self, project: &str) -> Vec<&Exercise> {
         let all = self.exercises().iter();
         all.filter(|it| it.project.as_deref() == Some(project))
             .collect()
     }
 
-    /// Returns the stages that come before `exercise` in its project.
+    /// Returns a project's numbered stages in order.
+    pub fn stages(&self, project: &str) -> Vec<&Exercise> {
+        let mut stages = self.all_stages(project);
+        stages.retain(|it| !it.side);
+        stages
+    }
+
+    /// Returns the numbered stages that come before `exercise` in its project.
     pub fn earlier_stages(&self, exercise: &Exercise) -> Vec<&Exercise> {
-        let stages = exercise.project.iter().flat_map(|name| self.stages(name));
+        let mut stages = self.all_stages_before(exercise);
+        stages.retain(|it| !it.side);
+        stages
+    }
+
+    fn all_stages_before(&self, exercise: &Exercise) -> Vec<&Exercise> {
+        let stages = exercise
+            .project
+            .iter()
+            .flat_map(|name| self.all_stages(name));
         stages.take_while(|it| it.name != exercise.name).collect()
     }
 
@@ -117,10 +138,20 @@ impl Course {
         self.earlier_stages(exercise).pop()
     }
 
-    /// Returns the stage that builds on `exercise`.
+    /// Returns the numbered stage that builds on `exercise`.
     pub fn next_stage(&self, exercise: &Exercise) -> Option<&Exercise> {
         let stages = self.stages(exercise.project.as_ref()?).into_iter();
         stages.skip_while(|it| it.name != exercise.name).nth(1)
+    }
+
+    /// Returns the stages that build directly on `stage`: its side stages and the next stage.
+    pub fn following_stages(&self, stage: &Exercise) -> Vec<&Exercise> {
+        let stages = stage.project.iter().flat_map(|name| self.all_stages(name));
+        let follows = |it: &&Exercise| {
+            self.previous_stage(it)
+                .is_some_and(|it| it.name == stage.name)
+        };
+        stages.filter(follows).collect()
     }
 
     /// Returns a stage's problem statement as Markdown.
@@ -159,8 +190,10 @@ impl Course {
     ) -> Result<Vec<File>, CourseError> {
         let mut files = Vec::new();
         self.apply(&self.starter_path(stage, language), &mut files)?;
-        for earlier in self.earlier_stages(stage) {
-            self.apply(&Self::changes_path(earlier, language), &mut files)?;
+        for earlier in self.all_stages_before(stage) {
+            if !earlier.side || self.has_reference(earlier, language) {
+                self.apply(&Self::changes_path(earlier, language), &mut files)?;
+            }
         }
         Ok(files)
     }
@@ -173,6 +206,18 @@ impl Course {
     ) -> Result<Vec<File>, CourseError> {
         let mut files = self.reference_before(stage, language)?;
         self.apply(&Self::changes_path(stage, language), &mut files)?;
+        Ok(files)
+    }
+
+    /// Returns the files that the reference adds in a side stage.
+    ///
+    /// # Errors
+    /// Fails if the diff also changes or deletes a file.
+    pub fn added_files(&self, stage: &Exercise, language: &str) -> Result<Vec<File>, CourseError> {
+        let (path, mut files) = (Self::changes_path(stage, language), Vec::new());
+        let what = "the reference of a side stage may only add files";
+        patch::apply(&self.bundle.text(&path)?, &mut files)
+            .map_err(|_| self.bundle.wrong(&path, what.to_string()))?;
         Ok(files)
     }
 

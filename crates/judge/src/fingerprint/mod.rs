@@ -95,6 +95,7 @@ impl<'a> Fingerprints<'a> {
         if let Some(settings) = settings.as_array_mut() {
             settings.extend(exercise.servers.iter().map(|server| server.name().into()));
             settings.extend(exercise.previous_version.then(|| "previous_version".into()));
+            settings.extend(exercise.learner_tests.then(|| "learner_tests".into()));
             let project = self.course.project_of(exercise);
             settings.extend(project.map(|project| serde_json::json!(project.env)));
         }

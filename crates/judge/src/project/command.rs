@@ -54,6 +54,13 @@ impl Command {
         };
         Ok(Err(format!("`{key}` in {CONFIG} {mistake}")))
     }
+
+    /// Returns the program and its arguments, one on each line.
+    pub(super) fn to_lines(&self) -> String {
+        [&[self.program.display().to_string()], &self.args[..]]
+            .concat()
+            .join("\n")
+    }
 }
 
 /// Limits `python3 -m compileall .` to the project's own files. Otherwise, it would compile a

@@ -5,7 +5,6 @@ use std::env;
 use backlings_course::{Course, Exercise};
 
 use super::Service;
-use super::command::Command;
 use super::previous::Version;
 use crate::set_env;
 use crate::toolchain::Overrides;
@@ -49,15 +48,25 @@ pub(super) fn for_tests(
     let (current, previous) = (&service.start, previous.map(|it| &it.start));
     let mut overrides = for_service(course, stage, service);
     set_env(&mut overrides, STAGE_VARIABLE, &stage.name);
-    // The path is relative, so that each version uses its own directory.
-    set_env(&mut overrides, "CARGO_TARGET_DIR", "target");
+    if let Some(test) = &service.test {
+        // The target directory stays as it is, because that is where the tests were built.
+        set_env(&mut overrides, "BACKLINGS_PROJECT_TEST", test.to_lines());
+    } else {
+        // The path is relative, so that each version uses its own directory.
+        set_env(&mut overrides, "CARGO_TARGET_DIR", "target");
+    }
     for (version, start) in [("PROJECT", Some(current)), ("PREVIOUS", previous)] {
-        if let Some(Command { dir, program, args }) = start {
-            let lines = [&[program.display().to_string()], &args[..]]
-                .concat()
-                .join("\n");
-            set_env(&mut overrides, &format!("BACKLINGS_{version}_DIR"), dir);
-            set_env(&mut overrides, &format!("BACKLINGS_{version}_START"), lines);
+        if let Some(start) = start {
+            set_env(
+                &mut overrides,
+                &format!("BACKLINGS_{version}_DIR"),
+                &start.dir,
+            );
+            set_env(
+                &mut overrides,
+                &format!("BACKLINGS_{version}_START"),
+                start.to_lines(),
+            );
         }
     }
     overrides

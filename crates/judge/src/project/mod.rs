@@ -13,6 +13,7 @@ mod command;
 mod environment;
 mod first_build;
 mod freshness;
+mod learner_tests;
 mod lock_files;
 mod packages;
 mod previous;
@@ -91,6 +92,12 @@ pub(crate) fn attempt(
     else {
         return Ok(vec![built]);
     };
+    if stage.learner_tests {
+        learner_tests::prepare(course, stage, &mut service, &mut built, cancel)?;
+        if service.test.is_none() {
+            return Ok(vec![built]);
+        }
+    }
     let run = |run| {
         let mut verdict = built.clone();
         let tested = with_servers(&mut leases, cancel, on, &mut verdict, |on, verdict| {

@@ -45,7 +45,13 @@ pub fn system_stage<'c>(
     sources: &Sources,
 ) -> Option<&'c Exercise> {
     let has_servers = !needed_servers(stage, sources).is_empty();
-    let next = |it: &&'c Exercise| course.next_stage(it).filter(|_| has_servers);
+    let next = |it: &&'c Exercise| {
+        if it.side {
+            course.previous_stage(it)
+        } else {
+            course.next_stage(it).filter(|_| has_servers)
+        }
+    };
     std::iter::successors(Some(stage), next).find(|it| course.is_server(it).unwrap_or(false))
 }
 

@@ -18,6 +18,8 @@ use crate::{EnvironmentError, Judge, JudgeError, JudgeStep, Sources, Verdict, Ve
 pub struct Service {
     pub(super) build: Box<Build>,
     pub(super) start: Command,
+    /// The command that runs the learner's own tests, once they have been built.
+    pub(super) test: Option<Command>,
     /// Where cargo keeps the dependencies that it has built.
     pub(super) target_dir: PathBuf,
     /// Follows the files, if they are the learner's.
@@ -117,6 +119,7 @@ impl Service {
                 target_dir: built.target_dir(&build),
                 build: Box::new(build),
                 start,
+                test: None,
                 tracker: tracker.map(Box::new),
                 _lock: lock,
             })),

@@ -7,8 +7,8 @@ use super::{Effect, Session, Source};
 pub struct Stage {
     /// The project's name.
     pub project: String,
-    /// The stage's position in the project, counted from 1.
-    pub number: usize,
+    /// The stage's position in the project, counted from 1. A side stage has none.
+    pub number: Option<usize>,
     /// The number of stages in the project.
     pub total: usize,
     /// The name of the stage that it builds on, if that is in the learner's roadmap.
@@ -31,7 +31,10 @@ impl Session {
             return false;
         };
         let source = Source::Statement(stage.statement.clone());
-        let title = format!("Stage {} of {}", stage.number, stage.total);
+        let title = match stage.number {
+            Some(number) => format!("Stage {number} of {}", stage.total),
+            None => "Side stage".into(),
+        };
         self.open_pager(source, title);
         true
     }
@@ -44,7 +47,17 @@ impl Session {
         };
         let stages = || (0..self.items.len()).filter(is_stage);
         let just_passed = self.passed.as_ref().map(|pass| pass.item).filter(is_stage);
-        let pending = || stages().find(|&item| !self.items[item].done);
+        let is_side = |item: &usize| {
+            self.items[*item]
+                .stage
+                .as_ref()
+                .is_some_and(|it| it.number.is_none())
+        };
+        let pending = || {
+            stages()
+                .filter(|&item| !self.items[item].done)
+                .min_by_key(is_side)
+        };
         match just_passed
             .or_else(pending)
             .or_else(|| stages().next_back())

@@ -132,11 +132,17 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
     let wrapped =
         |mark, message: &str| text::wrap(message, width, &format!("{} ", style.sign(mark)), "  ");
     let introduction = match &item.stage {
-        Some(stage) => format!(
-            "Not started. This is stage {} of {} of your own project, which is in {}. Press i for \
-             the instructions. The tests run every time you save.",
-            stage.number, stage.total, item.path
-        ),
+        Some(stage) => {
+            let which = match stage.number {
+                Some(number) => format!("stage {number} of {}", stage.total),
+                None => "a side stage".into(),
+            };
+            format!(
+                "Not started. This is {which} of your own project, which is in {}. Press i for the \
+                 instructions. The tests run every time you save.",
+                item.path
+            )
+        }
         None => "Not started. Open the file below and fill in the missing code. The tests run \
             every time you save."
             .into(),

@@ -5,6 +5,7 @@ pub(crate) mod error;
 mod ignored;
 mod journal;
 pub(crate) mod replace;
+mod side_stage;
 pub(crate) mod snapshot;
 mod starts;
 
@@ -86,7 +87,12 @@ impl Workspace {
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
         let code = ProjectTree::from(course.reference_after(stage, language)?);
-        let starts = Vec::from_iter(course.next_stage(stage).map(|next| (next, code.clone())));
+        let numbered = course.previous_stage(stage).filter(|_| stage.side);
+        let following = course
+            .following_stages(numbered.unwrap_or(stage))
+            .into_iter();
+        let following = following.filter(|next| next.name != stage.name);
+        let starts = following.map(|next| (next, code.clone())).collect();
         let why = "reference";
         self.replace_project(course, stage, Replacement { code, starts, why }, store)
     }

@@ -137,7 +137,7 @@ impl Workspace {
 }
 
 /// Returns whether the project has anything that the course couldn't recreate.
-fn has_work(course: &Course, stage: &Exercise, project: &ProjectTree) -> bool {
+pub(super) fn has_work(course: &Course, stage: &Exercise, project: &ProjectTree) -> bool {
     let mut languages = course
         .project_of(stage)
         .into_iter()

@@ -11,7 +11,7 @@ use std::{fs, io};
 use backlings_base::fs_util::{create_parent, entries};
 use backlings_course::{Course, Exercise};
 use backlings_judge::{ProjectTree, Unreadable};
-use backlings_progress::{Disk, RealDisk, StateError, sync_tree};
+use backlings_progress::{Disk, RealDisk, StateError, Store, sync_tree};
 use jiff::Timestamp;
 
 use crate::Workspace;
@@ -33,12 +33,26 @@ impl Workspace {
         self.starts_dir().join(&stage.name).exists()
     }
 
-    /// Records the code that has passed the previous stage as the start of `stage`.
-    pub(crate) fn begin_stage(
+    /// Records the code that has just passed `stage` as the start of the stages that follow it.
+    pub(crate) fn begin_following_stages(
         &self,
+        course: &Course,
         stage: &Exercise,
         code: &ProjectTree,
+        store: &Store,
     ) -> Result<(), StateError> {
+        let is_first_pass = !store.progress().is_done(&stage.name);
+        let mut following = course.following_stages(stage);
+        if stage.side {
+            following.extend(self.untried_stage_after(course, stage, store)?);
+        }
+        following.retain(|next| is_first_pass || !self.has_begun(next));
+        following
+            .iter()
+            .try_for_each(|next| self.begin_stage(next, code))
+    }
+
+    fn begin_stage(&self, stage: &Exercise, code: &ProjectTree) -> Result<(), StateError> {
         let (starts, dir) = (self.starts_dir(), self.starts_dir().join(&stage.name));
         let replace = || -> io::Result<()> {
             fs::create_dir_all(&starts)?;
@@ -65,7 +79,11 @@ impl Workspace {
     ) -> Result<Starts<'c>, Unreadable> {
         let replaced_at = |dir: &Path| dir.file_name()?.to_str()?.parse::<i128>().ok();
         let mut starts = Starts::new();
-        for stage in stage.project.iter().flat_map(|name| course.stages(name)) {
+        for stage in stage
+            .project
+            .iter()
+            .flat_map(|name| course.all_stages(name))
+        {
             let mut dirs = entries(&self.starts_dir().join(REPLACED).join(&stage.name));
             dirs.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));
             if let Some(dir) = dirs.iter().min_by_key(|dir| replaced_at(dir)) {

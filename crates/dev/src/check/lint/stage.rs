@@ -21,10 +21,17 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
             found.push(Finding::new(Rule::Header, place, what).under(HouseRule::Texts));
         }
     }
+    if stage.side && course.previous_stage(stage).is_none() {
+        let what = "a side stage must come after a numbered stage";
+        found.push(Finding::new(Rule::Files, stage.dir(), what));
+    }
     let languages = course.project_of(stage).into_iter();
     for language in languages.flat_map(|project| &project.languages) {
         let (place, files) = if course.has_reference(stage, language) {
-            let files = course.reference_after(stage, language);
+            let mut files = course.reference_after(stage, language);
+            if stage.side {
+                files = files.and_then(|files| course.added_files(stage, language).and(Ok(files)));
+            }
             (Course::changes_path(stage, language), files)
         } else if course.previous_stage(stage).is_none() {
             let files = course.starter(stage, language);

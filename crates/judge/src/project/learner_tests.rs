@@ -1,0 +1,75 @@
+//! Finds and builds the learner's own tests, for a stage whose tests run them.
+
+use std::time::Instant;
+
+use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_course::project::config::{CONFIG, ProjectConfig};
+use backlings_course::{Course, Exercise};
+
+use super::Service;
+use super::build::{self, Build};
+use super::command::{Command, allow_scripts};
+use crate::{Diagnostic, JudgeError, Verdict, VerdictKind};
+
+/// Sets the service's test command. If that isn't possible, the verdict says why.
+pub(super) fn prepare(
+    course: &Course,
+    stage: &Exercise,
+    service: &mut Service,
+    verdict: &mut Verdict,
+    cancel: &Cancel,
+) -> Result<(), Cancelled> {
+    let started = Instant::now();
+    match build_tests(course, stage, &service.build, cancel) {
+        Ok(Ok(command)) => service.test = Some(command),
+        Ok(Err(errors)) => {
+            verdict.kind = VerdictKind::CompileFailed;
+            verdict.diagnostics = errors;
+        }
+        Err(JudgeError::Environment(error)) => verdict.blame(error),
+        Err(JudgeError::Cancelled) => return Err(Cancelled),
+    }
+    verdict.compile += started.elapsed();
+    Ok(())
+}
+
+fn build_tests(
+    course: &Course,
+    stage: &Exercise,
+    build: &Build,
+    cancel: &Cancel,
+) -> Result<Result<Command, Vec<Diagnostic>>, JudgeError> {
+    let mistake = |text| vec![build::error(text, Some(&build.shown_dir))];
+    let mut words = build.config.test.clone();
+    match Vec::from_iter(build.config.test.iter().map(String::as_str))[..] {
+        [] => return Ok(Err(mistake(missing(course, stage, &build.config.language)))),
+        // A first build can take minutes, so it must not run under the tests' limits.
+        ["cargo", "test", ..] => {
+            let mut args = words[1..].to_vec();
+            args.insert(1, "--no-run".into());
+            let built = build.cargo(&args, cancel, &mut |_| {})?;
+            // If cargo didn't get to the code, as when there are no tests yet, the run reports that.
+            if !built.succeeded && built.executables.is_some() {
+                return Ok(Err(built.diagnostics));
+            }
+        }
+        // Go's cache of test results doesn't know that the service differs from run to run.
+        ["go", "test", next, ..] if next != "-C" => words.insert(2, "-count=1".into()),
+        _ => allow_scripts(&words, &build.files, &build.dir),
+    }
+    Ok(Command::find("test", &words, &build.dir)?.map_err(mistake))
+}
+
+/// Suggests the test command of the starter in the learner's language.
+fn missing(course: &Course, stage: &Exercise, language: &str) -> String {
+    let starter = course.starter(stage, language).unwrap_or_default();
+    let example = match ProjectConfig::among(&starter) {
+        Ok(config) if !config.test.is_empty() => config.test,
+        _ => vec!["PROGRAM".into(), "ARGUMENT".into()],
+    };
+    format!(
+        "{CONFIG} doesn't say how to run your tests. Add a line like this one:\n\n\
+         test = {example:?}\n\nThe rest of the setup is in {}.",
+        stage.main_path()
+    )
+}

@@ -1,0 +1,56 @@
+//! Handles side stages. A learner may do one long after the stages that follow it in the course, so
+//! nothing here takes the project back to an earlier state.
+
+use backlings_course::{Course, Exercise};
+use backlings_judge::ProjectTree;
+use backlings_progress::{StateError, Store};
+
+use super::replace::{Replacement, has_work};
+use crate::reset::ResetError;
+use crate::{Saved, Workspace};
+
+impl Workspace {
+    /// Adds the reference's files for a side stage to the project, after saving a snapshot. Returns
+    /// `None` if the project is still a starter, which needs the whole reference instead.
+    ///
+    /// # Errors
+    /// See [`Self::take_reference`].
+    pub fn add_reference_files(
+        &self,
+        course: &Course,
+        stage: &Exercise,
+        language: &str,
+        store: &mut Store,
+    ) -> Result<Option<Saved>, ResetError> {
+        let mut own = ProjectTree::read(&self.project_dir(stage))?;
+        if !has_work(course, stage, &own) {
+            return Ok(None);
+        }
+        let added = course.added_files(stage, language)?;
+        own.retain(|name| added.iter().all(|file| file.name != name));
+        let new = Replacement {
+            code: ProjectTree::new([own.files, added].concat(), own.attributes),
+            starts: Vec::new(),
+            why: "reference",
+        };
+        self.replace_project(course, stage, new, store).map(Some)
+    }
+
+    /// Returns the numbered stage after a side stage, unless the learner has already moved on to it.
+    /// That stage can then begin from the side stage's code, so that resetting it keeps that work.
+    pub(super) fn untried_stage_after<'c>(
+        &self,
+        course: &'c Course,
+        side: &Exercise,
+        store: &Store,
+    ) -> Result<Option<&'c Exercise>, StateError> {
+        let stages = std::iter::successors(course.previous_stage(side), |it| course.next_stage(it));
+        let later: Vec<&Exercise> = stages.skip(1).collect();
+        let mut has_moved_on = later.iter().skip(1).any(|it| self.has_begun(it));
+        store.history(|entry| {
+            has_moved_on |=
+                !entry.verdict.is_empty() && later.iter().any(|it| it.name == entry.exercise);
+        })?;
+        Ok(later.first().copied().filter(|_| !has_moved_on))
+    }
+}

@@ -1,0 +1,38 @@
+//! Runs a learner's own API tests, in order to find out which bugs they notice.
+//!
+//! ```no_run
+//! use blackbox::Launch;
+//!
+//! learner_tests::run(Launch::new()).expect_pass();
+//! let run = learner_tests::run_with(Launch::new(), |request| {
+//!     let mut response = request.send()?;
+//!     response.status = 200;
+//!     Ok(response)
+//! });
+//! assert!(!run.passed(), "your tests don't check any status code");
+//! ```
+//!
+//! With `learner_tests = true` in `exercise.toml`, backlings puts the project's `test` command in
+//! `BACKLINGS_PROJECT_TEST`. Each run gets a new service with no data, so the learner's tests may use
+//! fixed names. `BASE_URL` always points to a proxy, so a run with a bug looks like any other.
+
+mod http;
+mod proxy;
+mod run;
+
+pub use http::{Request, Response};
+pub use run::{Run, run, run_with};
+
+use blackbox::Launch;
+
+/// Checks that the learner's tests pass against their service and fail against its previous version.
+#[track_caller]
+pub fn expect_regression_test() {
+    run(Launch::new()).expect_pass();
+    let original = run(Launch::new().previous_version());
+    assert!(
+        !original.passed(),
+        "your tests also pass against the original code. Add a regression test that reproduces the \
+         problem by sending requests to BASE_URL."
+    );
+}

@@ -1,0 +1,138 @@
+//! One run of the project's `test` command.
+
+use std::fs::{self, File};
+use std::path::Path;
+use std::process::{Command, ExitStatus, Stdio};
+use std::sync::Mutex;
+use std::time::Duration;
+use std::{env, io};
+
+use blackbox::{Launch, TempDir, lock, poll, project_dir};
+
+use crate::proxy::Proxy;
+use crate::{Request, Response};
+
+/// This leaves time for a test runner that compiles the tests or installs packages on its first run.
+const TIME_LIMIT: Duration = Duration::from_secs(120);
+const SHOWN_LINES: usize = 40;
+
+/// The result of running the learner's tests.
+#[derive(Debug)]
+pub struct Run {
+    passed: bool,
+    sent_requests: bool,
+    output: String,
+}
+
+/// Runs the learner's tests against a new service. Panics if they don't finish.
+#[track_caller]
+pub fn run(service: Launch) -> Run {
+    run_with(service, Request::send)
+}
+
+/// Like [`run`], but `handler` answers each request, which it can [send](Request::send) on.
+#[track_caller]
+pub fn run_with(
+    service: Launch,
+    handler: impl Fn(&Request) -> io::Result<Response> + Send + Sync + 'static,
+) -> Run {
+    // `cargo test` may replace the executable that another run is about to start.
+    static CARGO: Mutex<()> = Mutex::new(());
+    let _turn = project_dir()
+        .join("Cargo.toml")
+        .exists()
+        .then(|| lock(&CARGO));
+
+    let service = service.start();
+    let proxy = Proxy::start(service.address(), handler).expect("the proxy can't listen");
+    let dir = TempDir::create();
+    let log = dir.path().join("output");
+    let status = execute(&format!("http://{}", proxy.address), &log);
+    drop(service);
+    let status = status.unwrap_or_else(|error| panic!("your `test` command can't be run: {error}"));
+    let run = Run {
+        passed: status.is_some_and(|status| status.success()),
+        sent_requests: proxy.was_used(),
+        output: String::from_utf8_lossy(&fs::read(log).unwrap_or_default()).into(),
+    };
+    if status.is_none() {
+        run.fail(&format!(
+            "your tests didn't finish within {} seconds",
+            TIME_LIMIT.as_secs()
+        ));
+    }
+    run
+}
+
+/// Returns `None` if the command had to be killed.
+fn execute(base_url: &str, log: &Path) -> io::Result<Option<ExitStatus>> {
+    let lines = env::var("BACKLINGS_PROJECT_TEST")
+        .expect("BACKLINGS_PROJECT_TEST is not set. Run these tests with backlings.");
+    let mut words = lines.lines();
+    let log = File::create(log)?;
+    let mut child = Command::new(words.next().unwrap_or_default())
+        .args(words)
+        .current_dir(project_dir())
+        .env("BASE_URL", base_url)
+        .env("NO_COLOR", "1")
+        // These are meant for the course's tests. The first would make cargo rebuild dependencies.
+        .env_remove("RUSTC_BOOTSTRAP")
+        .env_remove("RUST_TEST_THREADS")
+        .stdin(Stdio::null())
+        .stdout(log.try_clone()?)
+        .stderr(log)
+        .spawn()?;
+    let status = poll(TIME_LIMIT, || child.try_wait().transpose());
+    // Any descendants are in this process group, which backlings kills after the tests.
+    child.kill()?;
+    child.wait()?;
+    status.transpose()
+}
+
+impl Run {
+    /// Returns whether the command exited with status 0.
+    pub fn passed(&self) -> bool {
+        self.passed
+    }
+
+    /// Returns why the run isn't a pass that tested the service, if it isn't.
+    pub fn problem(&self) -> Option<&'static str> {
+        match (self.passed, self.sent_requests) {
+            (true, true) => None,
+            (false, true) => Some("your tests fail against your own service"),
+            (true, false) => Some(
+                "your `test` command succeeded without sending a request to BASE_URL. Check that \
+                 it finds your tests, and that they take the service's address from that variable.",
+            ),
+            (false, false) => Some(
+                "your `test` command failed before it sent a request to BASE_URL. Check that it \
+                 finds your tests, that they compile, and that they take the service's address \
+                 from that variable.",
+            ),
+        }
+    }
+
+    /// Fails if the run has a [problem](Self::problem).
+    #[track_caller]
+    pub fn expect_pass(&self) {
+        if let Some(problem) = self.problem() {
+            self.fail(problem);
+        }
+    }
+
+    /// Prints the end of the command's output, and panics with `message`.
+    #[track_caller]
+    pub fn fail(&self, message: &str) -> ! {
+        let lines: Vec<&str> = self.output.trim().lines().collect();
+        match lines.len() {
+            0 => println!("Your `test` command printed nothing."),
+            1..=SHOWN_LINES => println!("Your `test` command printed:"),
+            _ => println!("The last {SHOWN_LINES} lines that your `test` command printed:"),
+        }
+        for line in &lines[lines.len().saturating_sub(SHOWN_LINES)..] {
+            // The indentation keeps backlings from taking the learner's panics for this test's.
+            println!("  {line}");
+        }
+        panic!("{message}")
+    }
+}
