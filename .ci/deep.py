@@ -21,6 +21,7 @@ BUDGET = 540
 EXERCISE_COST = {"rust": 2, "files": 3, "incident": 15}
 LAB_COST = 10
 PYTHON_COST = 4
+TICKET_COST = 150
 # A stage's cost by the part of the project, including the earlier stages' tests.
 STAGE_COST = {1: 20, 2: 90, 3: 150}
 # Builds are shared, so each one counts once. GROUP_COST is for the dependency groups not listed.
@@ -133,6 +134,8 @@ def exercise_check(directory: Path) -> Check:
         part = {"project": 1, "deploy": 1, "testing": 1, "payments": 3}.get(group, 2)
         builds = (f"{build} {it}" for it in range(1, part + 1) for build in ("part", "tests"))
         return Check(directory.name, STAGE_COST[part], (group, *builds))
+    if kind == "ticket":
+        return Check(directory.name, TICKET_COST, (group, "project", "part 1", "tests 1"))
     cost = LAB_COST if "server" in exercise else EXERCISE_COST[kind]
     if (directory / "python").is_dir():
         cost += PYTHON_COST

@@ -43,8 +43,15 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         return Err(no_match(filters).into());
     }
     // A project is built only on request, because that can take minutes and need the network.
-    let stages = labs::remove_unless_requested(&mut selected, filters, Exercise::is_stage);
-    let stages: Vec<String> = stages.iter().map(|stage| stage.name.clone()).collect();
+    let mut stages = labs::remove_unless_requested(&mut selected, filters, Exercise::is_stage);
+    // Opening a ticket would replace the one that the learner is working on.
+    let is_put_aside = |it: &Exercise| context.workspace.is_put_aside(it);
+    stages.extend(labs::remove_unless_requested(
+        &mut selected,
+        filters,
+        is_put_aside,
+    ));
+    let stages: Vec<Exercise> = stages.into_iter().cloned().collect();
     let skipped = SkippedLabs::remove(&mut selected, filters);
     let (workspace, course, progress) = (
         &context.workspace,
@@ -94,7 +101,7 @@ fn print_json(
     selected: &[Exercise],
     results: &[Rechecked],
     skipped: &[SkippedLabs],
-    stages: &[String],
+    stages: &[Exercise],
 ) -> anyhow::Result<()> {
     #[derive(Serialize)]
     struct Check<'a> {
@@ -102,7 +109,7 @@ fn print_json(
         #[serde(skip_serializing_if = "<[_]>::is_empty")]
         skipped_labs: &'a [SkippedLabs],
         #[serde(skip_serializing_if = "<[_]>::is_empty")]
-        skipped_stages: &'a [String],
+        skipped_stages: Vec<&'a str>,
     }
     let results = selected
         .iter()
@@ -123,7 +130,7 @@ fn print_json(
     output::json(&Check {
         results,
         skipped_labs: skipped,
-        skipped_stages: stages,
+        skipped_stages: stages.iter().map(|it| it.name.as_str()).collect(),
     })
 }
 
@@ -131,7 +138,7 @@ fn print(
     selected: &[Exercise],
     results: &[Rechecked],
     skipped: &[SkippedLabs],
-    stages: &[String],
+    stages: &[Exercise],
 ) -> anyhow::Result<()> {
     let style = Style::stdout();
     let mut lines = Vec::new();
@@ -163,6 +170,14 @@ fn print(
             .iter()
             .map(|labs| format!("{} {}", style.sign(Mark::Pending), labs.note())),
     );
+    let (tickets, stages): (Vec<_>, Vec<_>) = stages.iter().partition(|it| it.is_ticket());
+    if !tickets.is_empty() {
+        lines.push(format!(
+            "{} Skipped {}. Run `backlings run NAME` to open and test one.",
+            style.sign(Mark::Pending),
+            count(tickets.len(), "ticket")
+        ));
+    }
     if !stages.is_empty() {
         lines.push(format!(
             "{} Skipped {}. Run `backlings check kind=stage` to test them.",

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use backlings_base::exit::{Exit, UsageError};
+use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_course::Language;
 use backlings_ui::{Mark, Style, invocation, output};
 use backlings_workspace::Project;
@@ -28,6 +28,12 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = &options.dir;
     if let Err(unsuitable) = context.workspace.check_export_dir(dir) {
         return Err(UsageError(unsuitable.to_string()).into());
+    }
+    if exercise.is_ticket() {
+        bail_usage!(
+            "a ticket can't be exported; its code is a Git repository in {}",
+            exercise.code_dir()
+        );
     }
     let sources = context.sources(exercise)?;
     let (name, done) = (&exercise.name, Style::stdout().sign(Mark::Passed));

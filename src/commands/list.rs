@@ -63,6 +63,7 @@ pub(crate) fn run(global: &Global, filters: &[String], format: Format) -> anyhow
             format!("{} {}", style.sign(mark), exercise.name),
             match exercise.server {
                 Some(_) => format!("[lab] {}", exercise.title),
+                None if exercise.is_ticket() => format!("[ticket] {}", exercise.title),
                 None if exercise.is_stage() => format!("[project] {}", exercise.title),
                 None => exercise.title.clone(),
             },

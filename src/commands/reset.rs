@@ -46,7 +46,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
     };
     if let (Some(language), [exercise]) = (&options.language, exercises.as_slice())
-        && !exercise.is_stage()
+        && (!exercise.is_stage() || exercise.is_ticket())
     {
         return switch_language(&mut context, exercise, language);
     }
@@ -106,18 +106,24 @@ fn switch_language(
              Python version, and {name} is neither"
         );
     }
-    let known = Vec::from_iter(exercise.versions().map(|it| it.language));
+    let known = Vec::from_iter(
+        Language::ALL
+            .into_iter()
+            .filter(|it| exercise.has_version(*it)),
+    );
     let language = find_language(language, &known)?;
-    let message = if exercise.language == language {
+    let message = if exercise.selected_language() == language {
         format!("{name} is already in {language}. To start over, run `backlings reset {name}`.")
     } else {
         context.switch_exercise(exercise, language)?;
         format!(
             "Switched {name} to {language}. Your {} code is kept.",
-            exercise.language
+            exercise.selected_language()
         )
     };
-    let path = context.exercise(Some(name))?.main_path();
+    let switched = context.exercise(Some(name))?;
+    open::ticket(context, switched)?;
+    let path = switched.edit_path();
     output::lines([message, format!("Open {path}")])?;
     Ok(Exit::Passed)
 }
@@ -162,7 +168,9 @@ fn select_started(context: &Context, words: &[String]) -> anyhow::Result<Vec<Exe
     let (workspace, course, store) = (&context.workspace, &context.course, &context.store);
     selected.retain(|exercise| {
         let untouched = |sources| workspace.is_untouched(course, exercise, &sources);
-        store.progress().is_done(&exercise.name) || !context.sources(exercise).is_ok_and(untouched)
+        store.progress().is_done(&exercise.name)
+            || !(workspace.is_new_ticket(exercise)
+                || context.sources(exercise).is_ok_and(untouched))
     });
     Ok(selected.into_iter().cloned().collect())
 }

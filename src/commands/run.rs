@@ -57,7 +57,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if options.seed.is_some() && exercise.is_python() {
         bail_usage!("the Python tests always use the same seed, so run them without `--seed`");
     }
-    let sources = match context.sources(&exercise) {
+    let sources = open::ticket(&context, &exercise).and_then(|()| Ok(context.sources(&exercise)?));
+    let sources = match sources {
         Ok(sources) => sources,
         Err(error) if format == Format::Json => {
             output::json(&VerdictJson::environment_error(
@@ -66,7 +67,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             ))?;
             return Ok(Exit::Environment);
         }
-        Err(error) => return Err(error.into()),
+        Err(error) => return Err(error),
     };
     let (mut verdict, recorded) = judge(&mut context, &exercise, &sources, options)?;
     interview_help::screen_verdict(&context, &exercise, &mut verdict)?;
@@ -260,7 +261,12 @@ fn print(
     } else if failed && workspace.is_untouched(course, exercise, sources) {
         // Don't present an untouched stub as a failure.
         let (sign, main) = (style.sign(Mark::Current), exercise.main_path());
-        lines[0] = if exercise.is_stage() {
+        lines[0] = if exercise.is_ticket() {
+            format!(
+                "{sign} Not started. Read {main}, then investigate in {}.",
+                exercise.code_dir()
+            )
+        } else if exercise.is_stage() {
             let project = exercise.code_dir();
             format!("{sign} Not started. Read {main}, then write your code in {project}.")
         } else {
@@ -291,9 +297,14 @@ fn print(
         .live_coding_mock(&context.course)
         .is_some();
     if passed && !in_interview && options.seed.is_none() && options.test.is_none() {
-        if exercise.is_incident() {
+        if exercise.is_incident() || exercise.is_ticket() {
             let name = &exercise.name;
-            let advice = format!("`backlings solution {name}` ends with the postmortem.");
+            let what = if exercise.is_ticket() {
+                "an experienced engineer's approach"
+            } else {
+                "the postmortem"
+            };
+            let advice = format!("`backlings solution {name}` ends with {what}.");
             lines.extend([String::new(), invocation::message(&advice).into_owned()]);
         }
         let progress = context.store.progress();

@@ -115,8 +115,9 @@ pub(crate) fn run(global: &Global, word: Option<&str>, format: Format) -> anyhow
         let command = format!("run `backlings inspect {}`", exercise.name);
         lines.push(row("dashboard", command));
     }
-    // An incident's concepts would give away its cause.
-    let hide_pattern = hide_pattern || exercise.is_incident() && status != Status::Done;
+    // An incident's or a ticket's concepts would give away its cause.
+    let hide_pattern =
+        hide_pattern || (exercise.is_incident() || exercise.is_ticket()) && status != Status::Done;
     for (name, values, hidden) in [
         ("aliases", &exercise.other_titles, false),
         ("concepts", &exercise.concepts, hide_pattern),

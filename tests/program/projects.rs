@@ -13,6 +13,7 @@ mod own_code;
 mod released;
 mod servers;
 mod side_stages;
+mod tickets;
 mod trees;
 mod watching;
 

@@ -230,7 +230,8 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
             )?))
         }
         "kind" => {
-            let kinds = ["rust", "files", "incident", "stage"].map(|kind| (kind, kind.to_string()));
+            let kinds = ["rust", "files", "incident", "stage", "ticket"]
+                .map(|kind| (kind, kind.to_string()));
             Ok(Condition::Kind(parse_choices("kind", &values, &kinds)?))
         }
         "language" => {

@@ -293,7 +293,7 @@ impl Course {
     /// previous stage.
     pub fn stub(&self, exercise: &Exercise) -> Result<Vec<File>, CourseError> {
         if let Some(project) = self.project_of(exercise) {
-            return self.reference_before(exercise, project.default_language());
+            return self.reference_before(exercise, project.language_of(exercise));
         }
         let read = |name: &String| self.own_file(exercise, &exercise.dir(), name);
         exercise.files.iter().map(read).collect()
@@ -320,7 +320,7 @@ impl Course {
     /// Fails if a course file is unreadable.
     pub fn solution(&self, exercise: &Exercise) -> Result<Vec<File>, CourseError> {
         if let Some(project) = self.project_of(exercise) {
-            return self.reference_after(exercise, project.default_language());
+            return self.reference_after(exercise, project.language_of(exercise));
         }
         let files = exercise.files.iter();
         let mut files: Vec<File> = files

@@ -169,6 +169,7 @@ fn step(
         report.chapters += 1;
     }
     terminal.clear();
+    workspace.open_ticket(course, exercise)?;
     for file in course.solution(exercise)? {
         let path = workspace.root().join(exercise.code_dir()).join(&file.name);
         save(&path, &file.bytes)?;

@@ -41,6 +41,7 @@ pub use sources::project::{
     Listing as ProjectListing, PROJECT_JOURNAL, PROJECT_STAGING, gitignore, list as list_project,
     read as read_project,
 };
+pub use sources::ticket::TicketDirs;
 pub use sources::walk::all_files;
 pub use sources::{Sources, Unreadable};
 pub use toolchain::{Toolchain, clean_env, set_env};

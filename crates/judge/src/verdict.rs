@@ -144,6 +144,18 @@ impl VerdictKind {
 }
 
 impl Verdict {
+    /// Adds the results of more tests. The first verdict that isn't a pass decides the kind.
+    pub(crate) fn append(&mut self, other: Self) {
+        if self.passed() {
+            self.kind = other.kind;
+            self.output = other.output;
+        }
+        self.expected.extend(other.expected);
+        self.passed.extend(other.passed);
+        self.failures.extend(other.failures);
+        self.unfinished += other.unfinished;
+    }
+
     /// Creates an empty verdict to be filled in.
     pub(super) fn new(exercise: &Exercise, sources: &Sources) -> Self {
         Self {

@@ -83,7 +83,11 @@ pub fn require_requested(
 /// Fails if `exercise` is a lab that has no usable server.
 pub fn require_server(exercise: &Exercise) -> Result<(), EnvironmentError> {
     unavailable(exercise).map_or(Ok(()), |EnvironmentError { what, help }| {
-        let kind = if exercise.is_stage() { "stage" } else { "lab" };
+        let kind = if exercise.is_stage() {
+            exercise.kind.name()
+        } else {
+            "lab"
+        };
         let what = format!("the {kind} {} can't run: {what}", exercise.name);
         Err(EnvironmentError { what, help })
     })

@@ -234,6 +234,17 @@ impl EffectRunner {
     }
 
     fn judge(&mut self, id: u64, item: usize, plan: TestPlan) -> Vec<Event> {
+        let list = &self.exercise_list;
+        let opened = match self
+            .workspace
+            .open_ticket(list.course(), list.exercise(item))
+        {
+            Ok(note) => note.map(|note| Event::Notice(Notice::info(note))),
+            Err(error) => return vec![Event::Unreadable(format!("{error:#}"))],
+        };
+        if opened.is_some() {
+            self.files.follow_ticket();
+        }
         let sources = match self.files.read() {
             Ok(sources) => sources,
             Err(why) => return vec![Event::Unreadable(why)],
@@ -253,7 +264,13 @@ impl EffectRunner {
         });
         // The judge always uses the course's own tests, regardless of the copy in the workspace.
         let restored = self.restore_tests(item);
-        Vec::from_iter(untouched.map(Event::Untouched).into_iter().chain(restored))
+        Vec::from_iter(
+            untouched
+                .map(Event::Untouched)
+                .into_iter()
+                .chain(opened)
+                .chain(restored),
+        )
     }
 
     /// Verdicts on untouched stubs aren't recorded, but the editor still needs their dependencies.

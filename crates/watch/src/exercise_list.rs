@@ -141,7 +141,7 @@ impl ExerciseList {
     }
 
     fn stage(&self, exercise: &Exercise, progress: &Progress) -> Option<Stage> {
-        let project = exercise.project.clone()?;
+        let project = exercise.project.clone().filter(|_| !exercise.is_ticket())?;
         let earlier = self.course.earlier_stages(exercise);
         let statement = self.course.statement(exercise);
         let previous = earlier.last();
@@ -197,6 +197,7 @@ impl ExerciseList {
             minutes: exercise.minutes,
             path: exercise.edit_path(),
             is_incident: exercise.is_incident(),
+            is_ticket: exercise.is_ticket(),
             stage: self.stage(exercise, progress),
             hints: exercise.hints.clone(),
             is_extra,

@@ -28,6 +28,7 @@ mod reset;
 mod restore;
 mod seed;
 mod stray_copy;
+mod ticket;
 mod update;
 mod versions;
 

@@ -34,6 +34,9 @@ pub enum ResetError {
     /// The learner's project couldn't be replaced.
     #[error(transparent)]
     Replace(#[from] ReplaceError),
+    /// A ticket couldn't be opened, or its repository couldn't be replaced.
+    #[error("{0:#}")]
+    Ticket(anyhow::Error),
 }
 
 impl Workspace {
@@ -171,7 +174,12 @@ impl Workspace {
         if exercise.is_stage() {
             let (code, starts) = (self.stage_start(course, exercise)?, Vec::new());
             let start = Replacement { code, starts, why };
-            return self.replace_project(course, exercise, start, store);
+            let mut saved = self.replace_project(course, exercise, start, store)?;
+            if exercise.is_ticket() {
+                self.reset_repository(course, exercise, &mut saved)
+                    .map_err(ResetError::Ticket)?;
+            }
+            return Ok(saved);
         }
         let original_files = self.starting_files(course, exercise)?.files;
         let edited = self.edited_files(exercise, &original_files);
@@ -211,6 +219,11 @@ impl Context {
     pub fn reset_for_review(&mut self, exercise: &Exercise) -> anyhow::Result<Saved> {
         let progress = self.store.progress();
         let name = &exercise.name;
+        if exercise.is_ticket() {
+            bail_usage!(
+                "tickets aren't reviewed; to do this one again, run `backlings reset {name}`"
+            );
+        }
         if exercise.is_stage() {
             bail_usage!("{name} can't be reviewed, because your project builds on it");
         }

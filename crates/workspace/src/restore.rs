@@ -91,7 +91,8 @@ impl Workspace {
         store: &Store,
     ) -> Result<Vec<Snapshot>, StateError> {
         let mut snapshots = Vec::new();
-        let of_project = exercise.is_stage().then(|| exercise.code_dir());
+        let of_project =
+            (exercise.is_stage() && !exercise.is_ticket()).then(|| exercise.code_dir());
         for folder in self.snapshot_dirs(exercise).into_iter().chain(of_project) {
             snapshots.extend(store.snapshots(&folder)?);
         }
@@ -147,6 +148,8 @@ impl Workspace {
         number: u32,
         store: &mut Store,
     ) -> Result<Saved, RestoreError> {
+        self.open_ticket(course, exercise)
+            .map_err(ResetError::Ticket)?;
         let snapshots = self.restorable_snapshots(exercise, store)?;
         let name = || exercise.name.clone();
         if snapshots.is_empty() {
@@ -162,7 +165,7 @@ impl Workspace {
                 there: snapshots.len(),
             })?;
         let mut hashes = Vec::new();
-        let saved = if exercise.is_stage() {
+        let mut saved = if exercise.is_stage() {
             let code = load_project(snapshot, store)?;
             // The result may have another hash than the code that passed, because of ignored files.
             hashes.push(Sources::from_files(code.files.clone()).hash.to_string());
@@ -174,6 +177,10 @@ impl Workspace {
             let edited = self.edited_files(exercise, &self.base_files(exercise));
             self.write_exercise_files(exercise, &files, &edited, "restore", store)?
         };
+        if exercise.is_ticket() {
+            self.restore_repository(exercise, &snapshot.path, &mut saved)
+                .map_err(ResetError::Ticket)?;
+        }
         // A pass in either language counts. A version with a missing file has no pass to restore.
         let versions = self.versions_in(exercise, &exercise.shared_dir());
         hashes.extend(versions.iter().flat_map(|it| self.current_hashes(it)));

@@ -67,6 +67,10 @@ impl Workspace {
     /// Returns the versions of an exercise that belong in this workspace, if the exercise is or
     /// will be installed in `shared_dir`.
     pub(super) fn versions_in(&self, exercise: &Exercise, shared_dir: &str) -> Vec<Exercise> {
+        // A ticket's languages share its statement and its tests.
+        if exercise.is_ticket() {
+            return vec![exercise.clone()];
+        }
         let has_python = || {
             let dir = format!("{shared_dir}/{}", backlings_course::python::DIR);
             exercise.is_python() || self.base_dir(&dir).is_dir()

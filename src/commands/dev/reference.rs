@@ -1,11 +1,12 @@
-//! `backlings dev reference`: turns a project's reference into a Git repository, and back.
+//! `backlings dev reference`: turns a project's reference or a ticket into a Git repository, and
+//! back.
 
 use std::path::PathBuf;
 
 use backlings_base::exit::Exit;
 use backlings_base::text::count;
 use backlings_course::Course;
-use backlings_dev::reference::Reference;
+use backlings_dev::reference::{Reference, ticket};
 use backlings_ui::output;
 
 use super::course_dir;
@@ -15,7 +16,7 @@ use crate::commands::shared::project;
 /// Options for `dev reference`.
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    /// Project name
+    /// Name of a project or a ticket
     project: String,
     /// Directory of the repository
     #[arg(value_hint = clap::ValueHint::DirPath)]
@@ -31,11 +32,25 @@ pub struct Options {
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
-    let (project, _) = project::named(&course, &options.project)?;
+    let ticket = course
+        .exercise(&options.project)
+        .filter(|it| it.is_ticket());
+    let name = ticket.and_then(|it| it.project.as_ref());
+    let (project, _) = project::named(&course, name.unwrap_or(&options.project))?;
     let language = match &options.language {
         Some(name) => project::language(project, name)?,
         None => project.default_language(),
     };
+    if let Some(ticket) = ticket {
+        output::lines([if options.write {
+            ticket::write(ticket, language, &options.dir, &dir)?;
+            "Wrote the history and the fix. Run `backlings dev check` to test them."
+        } else {
+            ticket::check_out(&course, ticket, language, &options.dir)?;
+            "Created the repository. Edit its commits, then run this command again with `--write`."
+        }])?;
+        return Ok(Exit::Passed);
+    }
     let reference = Reference {
         course: &course,
         stages: course.all_stages(&project.name),

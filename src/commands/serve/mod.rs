@@ -43,6 +43,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         let is_server = |it: &Exercise| course.is_server(it).unwrap_or(false);
         return Err(wrong_kind(course, &exercise, ["a server", "servers"], is_server).into());
     }
+    open::ticket(&context, &exercise)?;
     let port = options.port.or(own_port().filter(|_| exercise.is_stage()));
     let session = Session {
         port: free_port(port.unwrap_or(DEFAULT_PORT), &exercise)?,

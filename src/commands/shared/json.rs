@@ -48,7 +48,7 @@ impl<'a> ExerciseJson<'a> {
             difficulty: exercise.difficulty.name(),
             minutes: exercise.minutes,
             kind: exercise.kind.name(),
-            language: exercise.language,
+            language: exercise.selected_language(),
             status: context.status(exercise).name(),
             skipped: context.is_skipped(exercise),
             server: exercise.server.map(LabServer::name),

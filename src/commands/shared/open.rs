@@ -114,3 +114,14 @@ pub(crate) fn current_dir() -> anyhow::Result<PathBuf> {
     std::env::current_dir()
         .context("the current directory no longer exists; change to another directory")
 }
+
+/// Puts a ticket's code in its working directory, and says so. Does nothing for other exercises.
+pub(crate) fn ticket(
+    context: &Context,
+    exercise: &backlings_course::Exercise,
+) -> anyhow::Result<()> {
+    if let Some(note) = context.workspace.open_ticket(&context.course, exercise)? {
+        output::note(note);
+    }
+    Ok(())
+}

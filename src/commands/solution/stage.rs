@@ -6,7 +6,7 @@ use backlings_ui::{Style, diff, output};
 use backlings_workspace::Context;
 
 use super::Options;
-use crate::commands::shared::project;
+use crate::commands::shared::{open, project};
 
 /// Returns the language of the reference to use. Showing another language than the learner's only
 /// needs a note, but their code is never replaced by one unless they ask for it.
@@ -27,6 +27,12 @@ pub(super) fn language(
             _ => return Ok(fallback),
         },
     };
+    if stage.is_ticket() && wanted != fallback && (options.take || options.diff) {
+        bail_usage!(
+            "{0} is in {fallback}; to switch, run `backlings reset {0} --language {wanted}`",
+            stage.name
+        );
+    }
     if options.language.is_some() && course.has_reference(stage, &wanted) {
         return Ok(wanted);
     }
@@ -51,6 +57,7 @@ pub(super) fn text(
         let changes = context.course.changes(stage, language)?;
         return Ok(diff::lines(&changes, &style).join("\n") + "\n");
     }
+    open::ticket(context, stage)?;
     let yours = context.sources(stage)?;
     let mut reference = context.course.reference_after(stage, language)?;
     reference.retain(|file| !file.name.ends_with(".lock"));
@@ -72,7 +79,11 @@ pub(super) fn take(context: &mut Context, stage: &Exercise, language: &str) -> a
         ),
         None => (
             workspace.take_reference(course, stage, language, store)?,
-            format!("code as of the end of {}", stage.name),
+            if stage.is_ticket() {
+                format!("fix for {}", stage.name)
+            } else {
+                format!("code as of the end of {}", stage.name)
+            },
         ),
     };
     let dir = stage.code_dir();
@@ -80,7 +91,10 @@ pub(super) fn take(context: &mut Context, stage: &Exercise, language: &str) -> a
     lines.extend(saved.describe(workspace, stage));
     if !store.progress().is_done(&stage.name) {
         let name = &stage.name;
-        lines.push(format!("Run `backlings run {name}` to complete the stage."));
+        lines.push(format!(
+            "Run `backlings run {name}` to complete the {}.",
+            stage.kind.name()
+        ));
     }
     output::lines(lines)
 }

@@ -67,6 +67,13 @@ impl Exercise {
         self.language == Language::Python
     }
 
+    /// Returns the language that was selected. A ticket's tests are in Rust, whatever that is.
+    pub fn selected_language(&self) -> Language {
+        self.ticket
+            .as_ref()
+            .map_or(self.language, |ticket| ticket.language)
+    }
+
     /// Returns whether the learner writes Rust in this version.
     pub fn is_in_rust(&self) -> bool {
         !self.is_python() && matches!(self.kind, ExerciseKind::Rust | ExerciseKind::Incident)
@@ -80,6 +87,10 @@ impl Exercise {
     /// Returns whether the exercise has a version in `language`, whichever one is selected.
     pub fn has_version(&self, language: Language) -> bool {
         self.versions().any(|it| it.language == language)
+            || self
+                .ticket
+                .as_ref()
+                .is_some_and(|it| it.languages.contains(&language))
     }
 
     /// Returns this version, followed by the one in the other language if there is one.
@@ -95,7 +106,7 @@ impl Exercise {
 
     /// Like [`Self::version_key`], but for any of the exercise's current and former names.
     pub fn version_key_for(&self, name: &str) -> String {
-        match self.language {
+        match self.selected_language() {
             Language::Rust => name.into(),
             Language::Python => format!("{name}-python"),
         }
@@ -114,7 +125,7 @@ impl Exercise {
     pub fn in_language(&self, language: Language) -> Option<Self> {
         let mut version = self.clone();
         version.select(language);
-        (version.language == language).then_some(version)
+        (version.selected_language() == language).then_some(version)
     }
 
     /// Returns the [variants](Self::variants) of the exercise's versions in `languages`.
@@ -124,6 +135,13 @@ impl Exercise {
     }
 
     fn select(&mut self, language: Language) {
+        if let Some(ticket) = self
+            .ticket
+            .as_mut()
+            .filter(|it| it.languages.contains(&language))
+        {
+            ticket.language = language;
+        }
         if let Some(mut other) = self.other_version.take_if(|it| it.language == language) {
             std::mem::swap(self, &mut other);
             self.other_version = Some(other);

@@ -25,6 +25,7 @@ pub use language::Language;
 use super::error::CourseError;
 use super::manifest::Manifest;
 use super::project::STATEMENT;
+use super::project::ticket::{self, Ticket};
 use super::{Bundle, Complexity, LabServer, RealCheck, names};
 
 /// An exercise's difficulty level.
@@ -66,6 +67,8 @@ pub enum ExerciseKind {
     Incident,
     /// A stage of a project. The learner edits the project, and `tests.rs` is the crate root.
     Stage,
+    /// Like a stage, but the learner edits a copy of the reference that has something wrong with it.
+    Ticket,
 }
 
 impl ExerciseKind {
@@ -76,6 +79,7 @@ impl ExerciseKind {
             Self::Files => "files",
             Self::Incident => "incident",
             Self::Stage => "stage",
+            Self::Ticket => "ticket",
         }
     }
 }
@@ -195,6 +199,8 @@ pub struct Exercise {
     pub project: Option<String>,
     /// Whether this is a side stage, which has no number and which no other stage builds on.
     pub side: bool,
+    /// What is specific to a ticket, if the exercise is one.
+    pub ticket: Option<Ticket>,
     /// Whether the stage's tests run the project's `test` command.
     pub learner_tests: bool,
     /// Whether the stage's tests also start the version of the project that the stage began from.
@@ -229,10 +235,10 @@ impl Exercise {
 
     /// Returns the solution directory, such as `solutions/01_data_structures/two_sum`. The path is
     /// the same in the course and in a workspace. Each of an incident's causes has a subdirectory,
-    /// and so does a Python version.
+    /// and so do a Python version and each of a ticket's languages.
     pub fn solution_dir(&self) -> String {
         let python = self.is_python().then_some(python::DIR);
-        match self.cause_name().or(python) {
+        match self.cause_name().or(python).or(self.ticket_language()) {
             Some(variant) => format!("{}/{variant}", self.solution_root()),
             None => self.solution_root(),
         }
@@ -246,8 +252,8 @@ impl Exercise {
     /// Returns the course directory that contains `after.md`, which the languages share.
     pub fn afterword_dir(&self) -> String {
         match self.language {
-            Language::Rust => self.solution_dir(),
-            Language::Python => self.solution_root(),
+            Language::Rust if !self.is_ticket() => self.solution_dir(),
+            _ => self.solution_root(),
         }
     }
 
@@ -308,7 +314,7 @@ impl Exercise {
     pub fn root_file(&self) -> &str {
         match self.kind {
             ExerciseKind::Rust | ExerciseKind::Incident => &self.files[0],
-            ExerciseKind::Files | ExerciseKind::Stage => "tests.rs",
+            ExerciseKind::Files | ExerciseKind::Stage | ExerciseKind::Ticket => "tests.rs",
         }
     }
 
@@ -325,7 +331,7 @@ impl Exercise {
         match self.kind {
             _ if self.is_python() => "test_",
             ExerciseKind::Rust | ExerciseKind::Incident => "tests::",
-            ExerciseKind::Files | ExerciseKind::Stage => "",
+            ExerciseKind::Files | ExerciseKind::Stage | ExerciseKind::Ticket => "",
         }
     }
 }
@@ -379,6 +385,7 @@ struct Spec {
     project: Option<String>,
     #[serde(default)]
     side: bool,
+    after: Option<String>,
     #[serde(default)]
     learner_tests: bool,
     #[serde(default)]
@@ -468,7 +475,7 @@ fn read(
     ) {
         return Err(invalid(what));
     }
-    if spec.kind == ExerciseKind::Stage {
+    if spec.project.is_some() {
         spec.given.retain(|name| name != STATEMENT);
         spec.given.insert(0, STATEMENT.into());
     }
@@ -488,7 +495,7 @@ fn read(
                 "the first entry in `files` must be the crate root, \"{name}.rs\""
             )));
         }
-        (ExerciseKind::Stage, _) | (_, false) => spec.files,
+        (ExerciseKind::Stage | ExerciseKind::Ticket, _) | (_, false) => spec.files,
     };
     files.extend((!spec.causes.is_empty()).then(|| causes::SEED.into()));
     for file in files.iter().chain(&spec.given) {
@@ -580,6 +587,7 @@ fn read(
         servers: spec.server.into_iter().collect(),
         project: spec.project,
         side: spec.side,
+        ticket: None,
         learner_tests: spec.learner_tests,
         previous_version: spec.previous_version,
         previous_version_tests: spec.previous_version_tests,
@@ -588,7 +596,10 @@ fn read(
         language: Language::Rust,
         other_version: None,
     };
-    python::add_version(bundle, exercise)
+    match spec.after {
+        Some(after) => Ok(ticket::complete(bundle, exercise, after)),
+        None => python::add_version(bundle, exercise),
+    }
 }
 
 fn limits_error(minutes: u32, limits: ExerciseLimits) -> Option<String> {
@@ -608,9 +619,15 @@ fn is_error_code(word: &str) -> bool {
 
 /// Checks that `kind = "stage"` and `project` agree with each other and with the other keys.
 fn stage_error(spec: &Spec, manifest: &Manifest) -> Option<String> {
+    if (spec.kind == ExerciseKind::Ticket) != spec.after.is_some() {
+        return Some("`kind = \"ticket\"` and `after` must be used together".into());
+    }
+    if spec.after.is_some() && (spec.project.is_none() || spec.side) {
+        return Some("a ticket needs `project`, and can't have `side`".into());
+    }
     let project = match (spec.kind, &spec.project) {
-        (ExerciseKind::Stage, Some(project)) => project,
-        (ExerciseKind::Stage, None) | (_, Some(_)) => {
+        (ExerciseKind::Stage | ExerciseKind::Ticket, Some(project)) => project,
+        (ExerciseKind::Stage | ExerciseKind::Ticket, None) | (_, Some(_)) => {
             return Some("`kind = \"stage\"` and `project` must be used together".into());
         }
         (_, None) => {

@@ -7,7 +7,9 @@
 //! adds files, which the later references include.
 
 pub mod config;
+pub mod history;
 pub mod patch;
+pub mod ticket;
 
 use std::collections::BTreeMap;
 
@@ -17,6 +19,8 @@ use super::{Course, CourseError, Exercise, File, LabServer};
 
 /// The workspace directory that holds the learner's projects.
 pub const PROJECTS: &str = "projects";
+/// The workspace directory that holds the tickets' working copies.
+pub const TICKETS: &str = "tickets";
 /// The name of the provided file that holds a stage's problem statement.
 pub const STATEMENT: &str = "README.md";
 
@@ -52,19 +56,27 @@ impl Project {
     pub fn default_language(&self) -> &str {
         &self.languages[0]
     }
+
+    /// Returns the language of an exercise's stub and solution.
+    pub fn language_of(&self, exercise: &Exercise) -> &str {
+        exercise
+            .ticket_language()
+            .unwrap_or(self.default_language())
+    }
 }
 
 impl Exercise {
-    /// Returns whether the exercise is a stage of a project.
+    /// Returns whether the exercise is a stage of a project, or a ticket, which is judged like one.
     pub fn is_stage(&self) -> bool {
         self.project.is_some()
     }
 
     /// Returns the directory that holds the learner's code, relative to the workspace root.
     pub fn code_dir(&self) -> String {
-        match &self.project {
-            Some(project) => format!("{PROJECTS}/{project}"),
-            None => self.dir(),
+        match (&self.project, self.ticket_language()) {
+            (Some(project), Some(language)) => format!("{TICKETS}/{project}-{language}"),
+            (Some(project), None) => format!("{PROJECTS}/{project}"),
+            (None, _) => self.dir(),
         }
     }
 
@@ -78,13 +90,18 @@ impl Exercise {
     }
 }
 
-/// Adds the servers of each numbered stage to all later stages of its project.
+/// Adds the servers of each numbered stage to all later stages of its project, and to its tickets.
 pub(super) fn inherit_servers(exercises: &mut [Exercise]) {
     let mut by_project: BTreeMap<String, Vec<LabServer>> = BTreeMap::new();
+    let mut by_stage: BTreeMap<String, Vec<LabServer>> = BTreeMap::new();
     for exercise in exercises {
-        if let Some(project) = &exercise.project {
+        if let Some(ticket) = &exercise.ticket {
+            let servers = by_stage.get(&ticket.after).map_or(&[][..], Vec::as_slice);
+            exercise.servers = LabServer::union(servers, &exercise.servers);
+        } else if let Some(project) = &exercise.project {
             let servers = by_project.entry(project.clone()).or_default();
             exercise.servers = LabServer::union(servers, &exercise.servers);
+            by_stage.insert(exercise.name.clone(), exercise.servers.clone());
             if !exercise.side {
                 servers.clone_from(&exercise.servers);
             }
@@ -107,7 +124,7 @@ impl Course {
     /// Returns a project's stages in order, including the side stages.
     pub fn all_stages(&self, project: &str) -> Vec<&Exercise> {
         let all = self.exercises().iter();
-        all.filter(|it| it.project.as_deref() == Some(project))
+        all.filter(|it| it.project.as_deref() == Some(project) && !it.is_ticket())
             .collect()
     }
 
@@ -118,7 +135,8 @@ impl Course {
         stages
     }
 
-    /// Returns the numbered stages that come before `exercise` in its project.
+    /// Returns the numbered stages that come before `exercise` in its project. A ticket has none,
+    /// because it doesn't build on the learner's code.
     pub fn earlier_stages(&self, exercise: &Exercise) -> Vec<&Exercise> {
         let mut stages = self.all_stages_before(exercise);
         stages.retain(|it| !it.side);
@@ -130,7 +148,19 @@ impl Course {
             .project
             .iter()
             .flat_map(|name| self.all_stages(name));
-        stages.take_while(|it| it.name != exercise.name).collect()
+        stages
+            .take_while(|it| it.name != exercise.name && !exercise.is_ticket())
+            .collect()
+    }
+
+    /// Returns the stages whose tests follow those of `exercise` as regression tests.
+    pub fn regression_stages(&self, exercise: &Exercise) -> Vec<&Exercise> {
+        if !exercise.is_ticket() {
+            return self.earlier_stages(exercise);
+        }
+        let mut stages = self.base_stages(exercise).unwrap_or_default();
+        stages.retain(|it| !it.side);
+        stages
     }
 
     /// Returns the stage that `exercise` builds on.
@@ -162,12 +192,15 @@ impl Course {
 
     /// Returns the path of the diff that creates the starter. It belongs to the first stage.
     pub fn starter_path(&self, stage: &Exercise, language: &str) -> String {
-        let first = self.earlier_stages(stage).first().copied();
+        let first = self.regression_stages(stage).first().copied();
         format!("{}/starter/{language}.diff", first.unwrap_or(stage).dir())
     }
 
     /// Returns the path of the diff with the reference's changes for a stage.
     pub fn changes_path(stage: &Exercise, language: &str) -> String {
+        if stage.is_ticket() {
+            return format!("{}/{language}/{}", stage.solution_root(), ticket::FIX);
+        }
         format!("{}/{language}.diff", stage.solution_dir())
     }
 
@@ -188,6 +221,9 @@ impl Course {
         stage: &Exercise,
         language: &str,
     ) -> Result<Vec<File>, CourseError> {
+        if stage.is_ticket() {
+            return self.ticket_code(stage, language);
+        }
         let mut files = Vec::new();
         self.apply(&self.starter_path(stage, language), &mut files)?;
         for earlier in self.all_stages_before(stage) {

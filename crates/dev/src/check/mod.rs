@@ -33,6 +33,7 @@ use verify::run::{Item, RunOutput};
 
 use backlings_base::supervise::{Supervisor, run_parallel};
 use backlings_course::causes::OTHER_FIX;
+use backlings_course::project::ticket::UNTESTED_FIX;
 use backlings_course::{BrokenExercise, Course, CourseError, Exercise, ExpectedFailure, Language};
 use backlings_judge::{EnvironmentError, Judge, unavailable};
 
@@ -282,6 +283,9 @@ impl Checker<'_> {
             TargetKind::Wrong(name) => {
                 let place = match name.strip_prefix(OTHER_FIX) {
                     Some(cause) => format!("{}/{cause}", exercise.solution_root()),
+                    None if name == UNTESTED_FIX => {
+                        format!("{} (the fix without its test)", exercise.solution_dir())
+                    }
                     None => format!("{}/wrong/{name}.diff", exercise.solution_dir()),
                 };
                 expectations::wrong(&place, first).into_iter().collect()
@@ -291,9 +295,16 @@ impl Checker<'_> {
         result
             .findings
             .retain(|finding| finding.counts(self.course));
-        if let Some(cause) = exercise.cause_name() {
+        let cause = exercise
+            .cause_name()
+            .map(|it| format!("with the cause {it}"));
+        let language = exercise
+            .ticket
+            .as_ref()
+            .map(|it| format!("in {}", it.language));
+        if let Some(variant) = cause.or(language) {
             for finding in &mut result.findings {
-                finding.what = format!("with the cause {cause}, {}", finding.what);
+                finding.what = format!("{variant}, {}", finding.what);
             }
         }
         result.runs = runs;

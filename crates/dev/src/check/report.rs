@@ -1,6 +1,7 @@
 //! Combines the results of the static checks and the judged targets into a report.
 
 use backlings_course::causes::OTHER_FIX;
+use backlings_course::project::ticket::UNTESTED_FIX;
 use backlings_course::{BrokenExercise, Exercise, ExpectedFailures, HouseRule};
 
 use super::cache::fingerprint::Keys;
@@ -170,7 +171,7 @@ impl Checker<'_> {
                 let unseen = known
                     .wrong
                     .iter()
-                    .filter(|(name, _)| !name.starts_with(OTHER_FIX))
+                    .filter(|(name, _)| !name.starts_with(OTHER_FIX) && *name != UNTESTED_FIX)
                     .filter(|(_, outcome)| known.recognize(outcome).is_none());
                 unseen.map(|(name, _)| name.clone()).collect()
             }),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use backlings_course::project::ticket::UNTESTED_FIX;
 use backlings_course::{
     Course, CourseError, Exercise, ExpectedFailure, ExpectedFailures, File, HouseRule, Record,
 };
@@ -196,8 +197,8 @@ impl<'a> ExerciseCheck<'a> {
             }
         }
         let mut stub = self.results.get(&TargetKind::Stub)?.outcome.clone();
-        // Only an incident's starting code can fail like a wrong answer. Other stubs fail at a step.
-        if !self.exercise.is_incident() {
+        // Only an incident or a ticket starts out like a wrong answer. Other stubs fail at a step.
+        if !self.exercise.is_incident() && !self.exercise.is_ticket() {
             stub.messages.clear();
         }
         let judged = |outcome: &ExpectedFailure| outcome.verdict != "environment";
@@ -238,6 +239,9 @@ fn targets(
     }
     for (name, files) in course.other_fixes(exercise)? {
         add(TargetKind::Wrong(name), files);
+    }
+    if let Some(files) = course.untested_fix(exercise)? {
+        add(TargetKind::Wrong(UNTESTED_FIX.into()), files);
     }
     if course.enforces(HouseRule::Style) && !exercise.is_python() {
         add(TargetKind::Lints, sources);

@@ -236,7 +236,7 @@ fn files(own: &str, solution: &str, name: &str, kind: ExerciseKind) -> Vec<(Stri
     let (file, keys, stub, solved, tests) = match kind {
         ExerciseKind::Rust => ("NAME.rs", "", RUST_STUB, RUST_SOLUTION, RUST_TESTS),
         // `dev new` doesn't offer stages.
-        ExerciseKind::Files | ExerciseKind::Stage => (
+        ExerciseKind::Files | ExerciseKind::Stage | ExerciseKind::Ticket => (
             "NAME.txt",
             FILES_KEYS,
             FILES_STUB,

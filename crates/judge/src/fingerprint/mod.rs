@@ -44,7 +44,7 @@ impl<'a> Fingerprints<'a> {
     pub fn exercise(&self, exercise: &Exercise) -> Result<ContentHash, CourseError> {
         let own = self.own_tests(exercise)?;
         // The previous stage's fingerprint covers all of the regression tests.
-        match self.course.previous_stage(exercise) {
+        match self.course.regression_stages(exercise).pop() {
             Some(previous) => Ok(hash(&format!("{own} {}", self.exercise(previous)?), [])),
             None => Ok(own),
         }

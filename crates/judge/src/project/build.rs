@@ -7,13 +7,14 @@ use std::time::Duration;
 use backlings_base::supervise::{
     Cancel, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination,
 };
+use backlings_course::project::PROJECTS;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{Exercise, File, is_name};
 
 use super::build_lock::BuildLock;
 use super::changes::{BUILDS_TO_CLASSIFY, Tracker, own_state};
 use super::command::{Command, allow_scripts, without_packages};
-use super::{checkout, freshness, project_cache};
+use super::{checkout, freshness};
 use crate::environment_error::resource_remedy;
 use crate::{Diagnostic, EnvironmentError, Judge, JudgeError, Level, Sources, Toolchain};
 
@@ -95,7 +96,14 @@ impl Build {
         sources: &Sources,
         config: ProjectConfig,
     ) -> Result<Self, EnvironmentError> {
-        let checkouts = project_cache(judge, stage).join("build");
+        // A course's tickets are built in the same directories as its stages.
+        let project = stage.project.as_deref().unwrap_or_default();
+        let checkouts = judge
+            .groups
+            .cache
+            .join(PROJECTS)
+            .join(project)
+            .join("build");
         let (place, dir, state) = if judge.stage_starts.is_some() {
             // An earlier release built a copy of the project here, which can take gigabytes.
             let _ = fs::remove_dir_all(checkouts);

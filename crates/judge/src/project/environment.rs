@@ -47,7 +47,12 @@ pub(super) fn for_tests(
 ) -> Overrides {
     let (current, previous) = (&service.start, previous.map(|it| &it.start));
     let mut overrides = for_service(course, stage, service);
-    set_env(&mut overrides, STAGE_VARIABLE, &stage.name);
+    // Failures suggest `backlings serve` with this name, which must start the same code.
+    set_env(
+        &mut overrides,
+        STAGE_VARIABLE,
+        service.ticket.as_ref().unwrap_or(&stage.name),
+    );
     if let Some(test) = &service.test {
         // The target directory stays as it is, because that is where the tests were built.
         set_env(&mut overrides, "BACKLINGS_PROJECT_TEST", test.to_lines());

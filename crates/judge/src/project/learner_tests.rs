@@ -6,10 +6,23 @@ use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{Course, Exercise};
 
-use super::Service;
 use super::build::{self, Build};
 use super::command::{Command, allow_scripts};
-use crate::{Diagnostic, JudgeError, Verdict, VerdictKind};
+use super::{Service, previous};
+use crate::{Diagnostic, JudgeError, TestFilter, Verdict, VerdictKind};
+
+/// Returns whether one of the tests that `filter` selects runs the learner's tests.
+pub(super) fn are_needed(course: &Course, stage: &Exercise, filter: Option<&TestFilter>) -> bool {
+    if !stage.is_ticket() {
+        return stage.learner_tests;
+    }
+    // The same test needs a ticket's original code.
+    previous::is_needed(
+        stage,
+        &course.original_files(stage).unwrap_or_default(),
+        filter,
+    )
+}
 
 /// Sets the service's test command. If that isn't possible, the verdict says why.
 pub(super) fn prepare(

@@ -21,6 +21,7 @@ mod regressions;
 mod serve;
 mod service;
 mod stage_tests;
+mod ticket;
 
 pub use changes::{Cause, cause_of_change, changed_data_file};
 pub use environment::shell_variables;
@@ -57,14 +58,16 @@ pub fn needed_servers(exercise: &Exercise, sources: &Sources) -> Vec<LabServer> 
 }
 
 /// Returns the reason that `exercise` can't run, if it is a stage and this platform has no support
-/// for stages.
+/// for stages, or if it is a ticket and Git is missing.
 pub fn unsupported(exercise: &Exercise) -> Option<EnvironmentError> {
-    (cfg!(windows) && exercise.is_stage()).then(|| {
-        EnvironmentError::new(
-            "a project's tests send Unix signals, which Windows doesn't have",
-            "Run backlings in WSL to do the project.",
-        )
-    })
+    (cfg!(windows) && exercise.is_stage())
+        .then(|| {
+            EnvironmentError::new(
+                "a project's tests send Unix signals, which Windows doesn't have",
+                "Run backlings in WSL to do the project.",
+            )
+        })
+        .or_else(|| ticket::missing_git(exercise))
 }
 
 /// Builds the project once and runs the stage's tests `times` times. The earlier stages' tests
@@ -92,7 +95,8 @@ pub(crate) fn attempt(
     else {
         return Ok(vec![built]);
     };
-    if stage.learner_tests {
+    let has_two_steps = stage.is_ticket() && stage.learner_tests && built.filter.is_none();
+    if !has_two_steps && learner_tests::are_needed(course, stage, built.filter.as_ref()) {
         learner_tests::prepare(course, stage, &mut service, &mut built, cancel)?;
         if service.test.is_none() {
             return Ok(vec![built]);
@@ -101,7 +105,11 @@ pub(crate) fn attempt(
     let run = |run| {
         let mut verdict = built.clone();
         let tested = with_servers(&mut leases, cancel, on, &mut verdict, |on, verdict| {
-            test_service(judge, course, stage, &service, verdict, cancel, on)?;
+            if has_two_steps {
+                ticket::test(judge, course, stage, &mut service, verdict, cancel, on)?;
+            } else {
+                test_service(judge, course, stage, &service, verdict, cancel, on)?;
+            }
             verdict.known_mistake = mistakes::recognize_mistake(course, stage, sources, verdict);
             if run == 0 && verdict.passed() && verdict.filter.is_none() {
                 test_earlier_stages(judge, course, stage, &service, verdict, cancel, on)?;

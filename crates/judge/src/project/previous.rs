@@ -1,5 +1,5 @@
 //! Builds the version of a project that a stage began from, for tests that run it next to the
-//! current one, as a rolling deploy does.
+//! current one, as a rolling deploy does. A ticket's previous version is its original code.
 
 use std::fs;
 use std::path::PathBuf;
@@ -73,7 +73,7 @@ pub(super) fn version(
             };
             tree.map_err(|error| broken(&error.to_string()))?
                 .write(&dir)?;
-            if is_learners {
+            if is_learners || stage.is_ticket() {
                 packages::copy_ignored(&current.build.dir, &dir)?;
             }
             allow_scripts(&config.build, &sources.files, &dir);
@@ -105,7 +105,8 @@ pub(super) fn version(
         is the reference's too.";
     Ok(Version {
         start: Command::find("start", &start, &dir)?.map_err(|why| broken(&why))?,
-        note: (is_learners && matches!(origin, Origin::Reference)).then(|| note.into()),
+        note: (is_learners && !stage.is_ticket() && matches!(origin, Origin::Reference))
+            .then(|| note.into()),
     })
 }
 
@@ -117,10 +118,8 @@ fn choose(
     stage: &Exercise,
     current: &Build,
 ) -> Result<(Origin, Vec<File>), JudgeError> {
-    let Some(starts) = &judge.stage_starts else {
-        let language = course.project_of(stage).map(|it| it.default_language());
-        let files = course.reference_before(stage, language.unwrap_or_default())?;
-        return Ok((Origin::Reference, files));
+    let Some(starts) = judge.stage_starts.as_ref().filter(|_| !stage.is_ticket()) else {
+        return Ok((Origin::Reference, course.stub(stage)?));
     };
     let dir = starts.join(&stage.name);
     let own = read_project(&dir).map_err(|error| EnvironmentError::new(error.to_string(), ""))?;

@@ -24,7 +24,7 @@ pub(super) fn test_earlier_stages(
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<(), Cancelled> {
-    let stages = course.earlier_stages(stage);
+    let stages = course.regression_stages(stage);
     let (passed, total) = (verdict.passed.len(), stages.len());
     let progress = |done| {
         (done < total).then_some(JudgeStep::Regressions {
@@ -77,12 +77,16 @@ pub(super) fn test_earlier_stages(
     verdict.run += started.elapsed();
     results.sort_by_key(|(index, _)| *index);
     let results = results.into_iter().map(|(_, result)| result);
-    merge(verdict, stages.into_iter().zip(results));
+    merge(verdict, stage, stages.into_iter().zip(results));
     Ok(())
 }
 
 /// Adds the earlier stages' results to `verdict`. The first one that isn't a pass decides its kind.
-fn merge<'a>(verdict: &mut Verdict, results: impl Iterator<Item = (&'a Exercise, Verdict)>) {
+fn merge<'a>(
+    verdict: &mut Verdict,
+    own: &Exercise,
+    results: impl Iterator<Item = (&'a Exercise, Verdict)>,
+) {
     let (mut failing, mut unfinished) = (Vec::new(), Vec::new());
     for (stage, result) in results {
         if !result.failures.is_empty() {
@@ -90,20 +94,16 @@ fn merge<'a>(verdict: &mut Verdict, results: impl Iterator<Item = (&'a Exercise,
         } else if !result.passed() {
             unfinished.push(stage.name.as_str());
         }
-        if verdict.passed() {
-            verdict.kind = result.kind;
-            verdict.output = result.output;
-        }
-        verdict.expected.extend(result.expected);
-        verdict.passed.extend(result.passed);
-        verdict.failures.extend(result.failures);
-        verdict.unfinished += result.unfinished;
+        verdict.append(result);
     }
     if verdict.passed() || matches!(verdict.kind, VerdictKind::Environment { .. }) {
         return;
     }
-    let mut note =
-        String::from("This stage's tests pass, but earlier stages must keep passing too.");
+    let mut note = String::from(if own.is_ticket() {
+        "The ticket's tests pass, but the rest of the service must keep working too."
+    } else {
+        "This stage's tests pass, but earlier stages must keep passing too."
+    });
     for (label, names) in [("Failing", failing), ("Didn't finish", unfinished)] {
         if !names.is_empty() {
             note += &format!(" {label}: {}.", names.join(", "));

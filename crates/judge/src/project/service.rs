@@ -20,6 +20,8 @@ pub struct Service {
     pub(super) start: Command,
     /// The command that runs the learner's own tests, once they have been built.
     pub(super) test: Option<Command>,
+    /// The name of the ticket, if this is the code of one.
+    pub(super) ticket: Option<String>,
     /// Where cargo keeps the dependencies that it has built.
     pub(super) target_dir: PathBuf,
     /// Follows the files, if they are the learner's.
@@ -120,6 +122,7 @@ impl Service {
                 build: Box::new(build),
                 start,
                 test: None,
+                ticket: stage.is_ticket().then(|| stage.name.clone()),
                 tracker: tracker.map(Box::new),
                 _lock: lock,
             })),

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
+use backlings_base::fs_util::entries;
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::{ContentHash, Course, Exercise};
 
@@ -24,7 +25,7 @@ pub(super) fn test_service(
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<(), Cancelled> {
-    for earlier in course.earlier_stages(stage) {
+    for earlier in course.regression_stages(stage) {
         let within = |filter: &TestFilter| filter.strip_prefix(&prefix(earlier));
         if let Some(filter) = judge.plan.filter.as_ref().and_then(within) {
             let judge = judge.with_plan(TestPlan {
@@ -113,7 +114,10 @@ pub(super) fn stage_binary(
             .into());
         }
     };
-    let _ = fs::remove_dir_all(&dir);
+    // A ticket and a stage hold different locks, so another run may be using `path` by now.
+    for outdated in entries(&dir).into_iter().filter(|it| *it != path) {
+        let _ = fs::remove_file(outdated);
+    }
     fs::create_dir_all(&dir)?;
     fs::rename(&built.binary, &path)?;
     Ok(path)

@@ -117,7 +117,7 @@ fn job(
     match &judge.plan.filter {
         Some(TestFilter::Contains(part)) => args.extend(["contains".into(), part.into()]),
         Some(TestFilter::Exact(name)) => args.extend(["exact".into(), name.into()]),
-        None => {}
+        Some(TestFilter::Lacks(_)) | None => {}
     }
     let (scratch, limits) = (judge.cache_dir("tmp")?, exercise.limits);
     Ok(Job {

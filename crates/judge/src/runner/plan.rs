@@ -17,6 +17,8 @@ pub enum TestFilter {
     Contains(String),
     /// The test with this name, as it appears in a verdict.
     Exact(String),
+    /// The Rust tests whose names don't contain this string.
+    Lacks(String),
 }
 
 impl TestFilter {
@@ -24,6 +26,7 @@ impl TestFilter {
     pub(crate) fn matches(&self, name: &str, prefix: &str) -> bool {
         match self {
             Self::Contains(part) => name.contains(part),
+            Self::Lacks(part) => !name.contains(part),
             Self::Exact(test) => libtest_names(test, prefix).iter().any(|full| full == name),
         }
     }
@@ -33,6 +36,7 @@ impl TestFilter {
         Some(match self {
             Self::Contains(part) => Self::Contains(part.strip_prefix(prefix)?.into()),
             Self::Exact(test) => Self::Exact(test.strip_prefix(prefix)?.into()),
+            Self::Lacks(_) => return None,
         })
     }
 
@@ -41,6 +45,7 @@ impl TestFilter {
         match self {
             // Without `--`, libtest would parse a filter that starts with a dash as an option.
             Self::Contains(part) => vec!["--".into(), part.clone()],
+            Self::Lacks(part) => vec!["--skip".into(), part.clone()],
             Self::Exact(test) => {
                 let mut arguments = vec!["--exact".into()];
                 arguments.extend(libtest_names(test, prefix));

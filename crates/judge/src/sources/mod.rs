@@ -3,6 +3,7 @@
 
 pub(super) mod project;
 pub(super) mod staging;
+pub(crate) mod ticket;
 pub(super) mod walk;
 
 use std::io;
@@ -67,6 +68,14 @@ pub enum Unreadable {
         /// The project's directory.
         path: PathBuf,
     },
+    /// A ticket's working directory holds another ticket, or none.
+    #[error(
+        "the ticket {exercise} isn't open; `backlings run {exercise}` opens it, with any work that you have done on it"
+    )]
+    NotOpen {
+        /// The ticket's name.
+        exercise: String,
+    },
     /// The operating system reported an error.
     #[error("cannot read {}: {source}; check its permissions", path.display())]
     Io {
@@ -84,6 +93,13 @@ impl Sources {
     /// exceed a limit.
     pub fn read(workspace: &Path, exercise: &Exercise) -> Result<Self, Unreadable> {
         let dir = workspace.join(exercise.code_dir());
+        if exercise.is_ticket()
+            && !ticket::TicketDirs::of(workspace, exercise).is_open(&exercise.name)
+        {
+            return Err(Unreadable::NotOpen {
+                exercise: exercise.name.clone(),
+            });
+        }
         if exercise.is_stage() {
             let files = project::read(&dir)?;
             if files.is_empty() {

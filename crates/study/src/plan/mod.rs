@@ -16,6 +16,7 @@ mod settings;
 mod status;
 #[cfg(test)]
 mod tests;
+mod tickets;
 
 pub use left_out::{LeftOut, Reason, left_out};
 pub(crate) use rank::Ranking;

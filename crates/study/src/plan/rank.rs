@@ -131,6 +131,9 @@ pub fn rank<'c>(
         reading: Vec::new(),
         in_rust: Vec::new(),
     };
+    if guide.plan.is_some() {
+        super::tickets::insert(course, language, &mut ranking.coding);
+    }
     let essential = design.sections.iter().filter_map(|id| course.section(id));
     let mut sections: Vec<&Section> = essential.map(|(_, section)| section).collect();
     if language == Language::Rust {
@@ -202,6 +205,9 @@ pub fn kind_of(course: &Course, guide: &Guide, exercise: &Exercise) -> Option<Ta
         return Some(TaskKind::WarmUp);
     }
     let plan = guide.plan.as_ref()?;
+    if exercise.is_ticket() {
+        return Some(TaskKind::Coding);
+    }
     let kinds = [
         (TaskKind::Coding, &plan.coding),
         (TaskKind::Behavioral, &plan.behavioral),

@@ -44,6 +44,8 @@ pub struct Item {
     pub path: String,
     /// Whether it is a production incident.
     pub is_incident: bool,
+    /// Whether it is a ticket.
+    pub is_ticket: bool,
     /// Its place in a project, if it is a stage.
     pub stage: Option<super::Stage>,
     /// Its hints.

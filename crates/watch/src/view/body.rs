@@ -132,6 +132,11 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
     let wrapped =
         |mark, message: &str| text::wrap(message, width, &format!("{} ", style.sign(mark)), "  ");
     let introduction = match &item.stage {
+        None if item.is_ticket => format!(
+            "Not started. This ticket's code is a Git repository in {}. Press i for the report. \
+             The tests run every time you save.",
+            item.path
+        ),
         Some(stage) => {
             let which = match stage.number {
                 Some(number) => format!("stage {number} of {}", stage.total),

@@ -19,6 +19,7 @@ pub(super) use events::{EventSink, FsEvent, TouchKind, Touched};
 use projects::ProjectDirs;
 use stamps::{Identity, Stamps, identity};
 
+use backlings_course::project::PROJECTS;
 use backlings_course::{ContentHash, Exercise, Language, python};
 use backlings_judge::project::{Cause, cause_of_change};
 use backlings_judge::{Sources, Unreadable};
@@ -151,6 +152,18 @@ impl FileWatcher {
         self.next_scan = now + self.interval();
     }
 
+    /// Follows the files of a ticket that has just been opened.
+    pub(super) fn follow_ticket(&mut self) {
+        if let WatchMethod::Events {
+            watcher, projects, ..
+        } = &mut self.method
+        {
+            projects.clear(watcher);
+        }
+        self.fresh = None;
+        self.follow_projects();
+    }
+
     /// Stops reporting changes in `dir` as saves, if it is a subdirectory of the current project.
     pub(super) fn ignore_data_dir(&mut self, dir: &Path) {
         let project = self.root.join(self.exercise().code_dir());
@@ -266,10 +279,12 @@ impl FileWatcher {
         let mut affects_current = false;
         for path in &touched.paths {
             if let Some(project) = self.touched_project(path) {
-                if self.exercise().project.as_ref() == Some(&project) {
+                if self.exercise().code_dir() == project {
                     affects_current = true;
-                } else if touched.kind != TouchKind::Other {
-                    changes.push(Change::Project(project));
+                } else if touched.kind != TouchKind::Other
+                    && let Some((PROJECTS, name)) = project.split_once('/')
+                {
+                    changes.push(Change::Project(name.into()));
                 }
             }
             let Ok(inner) = path.strip_prefix(&prefix) else {
@@ -331,7 +346,12 @@ impl FileWatcher {
         match &mut self.method {
             WatchMethod::Events {
                 watcher, projects, ..
-            } => projects.refresh(watcher, &self.root, self.exercise_list.course()),
+            } => projects.refresh(
+                watcher,
+                &self.root,
+                self.exercise_list.course(),
+                self.exercise_list.exercise(self.target),
+            ),
             WatchMethod::Starting | WatchMethod::Polling => false,
         }
     }
@@ -504,6 +524,9 @@ fn describe(error: &Unreadable, root: &Path) -> String {
                 "{} is missing. Press x to restore the original.",
                 short(path)
             )
+        }
+        Unreadable::NotOpen { .. } => {
+            "This ticket is no longer open. Press r to open it again, with your work.".into()
         }
         Unreadable::NotAFile { path, .. } => {
             format!(

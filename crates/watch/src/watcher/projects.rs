@@ -6,15 +6,15 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use backlings_course::Course;
 use backlings_course::project::PROJECTS;
+use backlings_course::{Course, Exercise};
 use backlings_judge::{ProjectListing, list_project};
 use notify::{RecommendedWatcher, RecursiveMode, Watcher};
 
 /// The watched directories of all projects.
 #[derive(Default)]
 pub(super) struct ProjectDirs {
-    /// The name of each directory's project, and its path within that project.
+    /// Each directory's project, as a path in the workspace, and its path within that project.
     dirs: BTreeMap<PathBuf, (String, PathBuf)>,
     /// Each project as it was last seen.
     listings: BTreeMap<String, ProjectListing>,
@@ -28,11 +28,16 @@ impl ProjectDirs {
         watcher: &mut RecommendedWatcher,
         root: &Path,
         course: &Course,
+        current: &Exercise,
     ) -> bool {
         self.dirs.retain(|dir, _| dir.is_dir());
         let mut has_new_rules = false;
-        for name in course.projects().iter().map(|project| &project.name) {
-            let project = root.join(PROJECTS).join(name);
+        let projects = course
+            .projects()
+            .iter()
+            .map(|it| format!("{PROJECTS}/{}", it.name));
+        for name in projects.chain(current.is_ticket().then(|| current.code_dir())) {
+            let project = root.join(&name);
             // macOS reports canonical paths, regardless of the path being watched.
             let (Ok(listing), Ok(canonical)) = (list_project(&project), project.canonicalize())
             else {
@@ -53,11 +58,18 @@ impl ProjectDirs {
             }
             has_new_rules |= self
                 .listings
-                .get(name)
+                .get(&name)
                 .is_none_or(|it| it.rules != listing.rules);
-            self.listings.insert(name.clone(), listing);
+            self.listings.insert(name, listing);
         }
         has_new_rules
+    }
+
+    /// Stops watching, because a watch follows its directory when a ticket is put aside.
+    pub(super) fn clear(&mut self, watcher: &mut RecommendedWatcher) {
+        for dir in std::mem::take(&mut self.dirs).keys() {
+            let _ = watcher.unwatch(dir);
+        }
     }
 
     /// Returns the project that `path` belongs to, unless it is ignored. If `path` is a watched

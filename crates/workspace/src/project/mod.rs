@@ -47,6 +47,9 @@ impl Workspace {
 
     /// Returns the language that the learner's `backlings.toml` names, if it can be read.
     pub fn project_language(&self, stage: &Exercise) -> Option<String> {
+        if let Some(language) = stage.ticket_language() {
+            return Some(language.into());
+        }
         let config = ProjectConfig::among(&self.project_files(stage).ok()?).ok()?;
         Some(config.language).filter(|language| !language.is_empty())
     }
@@ -169,6 +172,9 @@ impl Workspace {
         course: &Course,
         stage: &Exercise,
     ) -> Result<ProjectTree, ResetError> {
+        if stage.is_ticket() {
+            return Ok(course.stub(stage)?.into());
+        }
         let earlier = course.earlier_stages(stage).into_iter().rev();
         for stage in [stage].into_iter().chain(earlier) {
             let start = starts::read(&self.starts_dir().join(&stage.name))?;

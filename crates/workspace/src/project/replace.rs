@@ -2,7 +2,7 @@
 
 use std::io;
 
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, Language};
 use backlings_judge::{PROJECT_JOURNAL, PROJECT_STAGING, ProjectTree};
 use backlings_progress::{Lock, Store};
 use jiff::Timestamp;
@@ -35,13 +35,23 @@ impl Workspace {
     ) -> Result<Saved, ResetError> {
         let dir = self.project_dir(stage);
         let mut saved = Saved::default();
-        saved.remarks = self.finish_replacement(stage, &self.state_dir().lock()?)?;
+        saved.remarks.extend(
+            self.open_ticket(course, stage)
+                .map_err(ResetError::Ticket)?,
+        );
+        saved
+            .remarks
+            .extend(self.finish_replacement(stage, &self.state_dir().lock()?)?);
         let current = Current::read(&dir)?;
         let changes = current.changes(new.code)?;
         if changes.names().next().is_some() && has_work(course, stage, &current.tree) {
             let (contents, now) = (snapshot::contents(&current.tree), Timestamp::now());
-            saved.path =
-                Some(store.save_contents(&stage.code_dir(), &contents, new.why, now, "")?);
+            let folder = if stage.is_ticket() {
+                stage.snapshot_dir()
+            } else {
+                stage.code_dir()
+            };
+            saved.path = Some(store.save_contents(&folder, &contents, new.why, now, "")?);
         }
 
         let lock = self.state_dir().lock()?;
@@ -59,8 +69,13 @@ impl Workspace {
     pub fn recover_projects(&self, course: &Course) -> Vec<String> {
         let projects = course.projects().iter();
         let stages = projects.filter_map(|it| course.stages(&it.name).into_iter().next());
+        let tickets = course.exercises().iter().filter(|it| it.is_ticket());
+        let tickets = Vec::from_iter(tickets.flat_map(|it| it.variants_in(&Language::ALL)));
         stages
-            .filter(|stage| self.project_dir(stage).join(PROJECT_STAGING).exists())
+            .chain(&tickets)
+            .filter(|stage| {
+                self.project_dir(stage).join(PROJECT_STAGING).exists() && !self.is_put_aside(stage)
+            })
             .flat_map(|stage| {
                 self.recover(stage)
                     .unwrap_or_else(|error| vec![error.to_string()])
@@ -138,6 +153,9 @@ impl Workspace {
 
 /// Returns whether the project has anything that the course couldn't recreate.
 pub(super) fn has_work(course: &Course, stage: &Exercise, project: &ProjectTree) -> bool {
+    if stage.is_ticket() && course.stub(stage).is_ok_and(|it| it == project.files) {
+        return !project.attributes.links.is_empty();
+    }
     let mut languages = course
         .project_of(stage)
         .into_iter()

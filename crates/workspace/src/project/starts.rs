@@ -79,11 +79,8 @@ impl Workspace {
     ) -> Result<Starts<'c>, Unreadable> {
         let replaced_at = |dir: &Path| dir.file_name()?.to_str()?.parse::<i128>().ok();
         let mut starts = Starts::new();
-        for stage in stage
-            .project
-            .iter()
-            .flat_map(|name| course.all_stages(name))
-        {
+        let project = stage.project.iter().filter(|_| !stage.is_ticket());
+        for stage in project.flat_map(|name| course.all_stages(name)) {
             let mut dirs = entries(&self.starts_dir().join(REPLACED).join(&stage.name));
             dirs.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));
             if let Some(dir) = dirs.iter().min_by_key(|dir| replaced_at(dir)) {
@@ -138,7 +135,8 @@ impl Workspace {
     }
 
     fn prepared_starts(&self, stage: &Exercise) -> PathBuf {
-        let project = stage.project.as_deref().unwrap_or_default();
+        let dir = self.project_dir(stage);
+        let project = dir.file_name().unwrap_or_default().display();
         self.starts_dir().join(format!(".new-{project}"))
     }
 }

@@ -98,6 +98,11 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let mut found = directory(course, exercise, &exercise.dir(), &exercise_files);
     if exercise.is_python() {
         found.extend(around_python(course, exercise));
+    } else if exercise.is_ticket() {
+        let path = format!("{}/after.md", exercise.afterword_dir());
+        if !course.bundle().contains(&path) {
+            found.push(Finding::new(Rule::Files, path, "file is missing").under(HouseRule::Texts));
+        }
     } else {
         solution_files.push("after.md");
     }

@@ -16,6 +16,8 @@ const MAX_COLUMNS: usize = 110;
 /// The minimum number of wrong answers per exercise. Drills and Python versions need fewer because
 /// there are fewer ways to get them wrong.
 const MIN_WRONG_ANSWERS: usize = 3;
+/// The minimum for each of a ticket's languages.
+const MIN_WRONG_FIXES: usize = 2;
 const MIN_DRILL_WRONG_ANSWERS: usize = 2;
 const DRILLS: &str = "coding_practice";
 
@@ -124,7 +126,9 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         let how = match exercise.kind {
             _ if exercise.is_python() => "`raise NotImplementedError(\"step 1: …\")`",
             ExerciseKind::Rust | ExerciseKind::Incident => "`todo!(\"step 1: …\")`",
-            ExerciseKind::Files | ExerciseKind::Stage => "a `TODO step 1: …` comment",
+            ExerciseKind::Files | ExerciseKind::Stage | ExerciseKind::Ticket => {
+                "a `TODO step 1: …` comment"
+            }
         };
         found.push(Finding::new(
             Rule::Steps,
@@ -195,7 +199,9 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     else {
         return Vec::new();
     };
-    let minimum = if course.topic(exercise).id == DRILLS || exercise.is_python() {
+    let minimum = if exercise.is_ticket() {
+        MIN_WRONG_FIXES
+    } else if course.topic(exercise).id == DRILLS || exercise.is_python() {
         MIN_DRILL_WRONG_ANSWERS
     } else {
         MIN_WRONG_ANSWERS

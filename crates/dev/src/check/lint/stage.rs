@@ -1,6 +1,7 @@
 //! Checks what is specific to the stages of a project.
 
 use backlings_course::project::config::ProjectConfig;
+use backlings_course::project::ticket::{FIX, REGRESSION_TEST};
 use backlings_course::{Course, Exercise, HouseRule};
 
 use super::prose::too_short;
@@ -21,12 +22,22 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
             found.push(Finding::new(Rule::Header, place, what).under(HouseRule::Texts));
         }
     }
+    let tests = course.apparent_tests(stage).unwrap_or_default();
+    if stage.is_ticket()
+        && stage.learner_tests != tests.iter().any(|it| it.contains(REGRESSION_TEST))
+    {
+        let what = format!(
+            "`learner_tests = true` and a test named `{REGRESSION_TEST}…` must be used together"
+        );
+        found.push(Finding::new(Rule::Tests, stage.root_path(), what));
+    }
     if stage.side && course.previous_stage(stage).is_none() {
         let what = "a side stage must come after a numbered stage";
         found.push(Finding::new(Rule::Files, stage.dir(), what));
     }
     let languages = course.project_of(stage).into_iter();
-    for language in languages.flat_map(|project| &project.languages) {
+    let languages = languages.flat_map(|project| &project.languages);
+    for language in languages.filter(|it| stage.ticket_language().is_none_or(|own| own == *it)) {
         let (place, files) = if course.has_reference(stage, language) {
             let mut files = course.reference_after(stage, language);
             if stage.side {
@@ -55,6 +66,13 @@ pub(super) fn diffs(course: &Course, stage: &Exercise) -> [Vec<String>; 2] {
     let Some(project) = course.project_of(stage) else {
         return Default::default();
     };
+    if let Some(ticket) = &stage.ticket {
+        let histories = ticket
+            .languages
+            .iter()
+            .map(|it| format!("history/{}.diff", it.name()));
+        return [histories.collect(), vec![FIX.into()]];
+    }
     let is_first = course.previous_stage(stage).is_none();
     let starters = project.languages.iter().filter(|_| is_first);
     let references = project.languages.iter().filter(|language| {

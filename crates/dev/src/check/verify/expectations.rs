@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use backlings_course::project::ticket::REGRESSION_TEST;
 use backlings_course::{Exercise, ExerciseKind, File, HouseRule, Language};
 use backlings_judge::{Diagnostic, Failure, Level, Verdict, VerdictKind};
 
@@ -123,10 +124,17 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
             ExerciseKind::Rust => &format!("the stub must fail the tests at {}", a_step(exercise)),
             ExerciseKind::Files => "the stub must fail the tests",
             ExerciseKind::Incident => "an incident's starting code must fail at least one test",
+            ExerciseKind::Ticket => "a ticket's original code must fail at least one test",
             ExerciseKind::Stage => "the code that a stage starts from must fail at least one test",
         };
         found.push(finding(format!("{how}, but {}", describe(verdict))));
         return found;
+    }
+    let shows_symptom = |test: &str| !test.contains(REGRESSION_TEST) && !test.contains("::");
+    if exercise.is_ticket() && !verdict.failures.iter().any(|it| shows_symptom(&it.test)) {
+        found.push(finding(
+            "none of the ticket's own tests shows the problem in its original code".into(),
+        ));
     }
     if exercise.kind == ExerciseKind::Rust {
         found.extend(

@@ -31,6 +31,7 @@ pub fn item(name: &str, done: bool) -> Item {
         minutes: 30,
         path: format!("exercises/01_data_structures/{name}/{name}.rs"),
         is_incident: false,
+        is_ticket: false,
         stage: None,
         hints: vec![
             "Look at `get`.".into(),

@@ -1,17 +1,20 @@
 //! Converts a project's reference between the course's diffs and a Git repository that has one
 //! commit for the starter and one for each stage. Authors edit the repository.
 
+pub mod ticket;
+
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 use anyhow::{Context as _, ensure};
 use backlings_base::fs_util::save;
+use backlings_base::git;
 use backlings_course::project::patch;
 use backlings_course::{Course, Exercise, File};
 
 /// The subject of the first commit.
 const STARTER: &str = "starter";
+const AUTHOR: &str = "backlings";
 
 /// A project's reference in one language.
 pub struct Reference<'a> {
@@ -31,30 +34,9 @@ impl Reference<'_> {
                 versions.push((&stage.name, course.reference_after(stage, language)?));
             }
         }
-        ensure!(
-            !dir.exists(),
-            "{} already exists; choose a new directory, or add `--write` to copy its commits \
-             into the course",
-            dir.display()
-        );
-        fs::create_dir_all(dir).with_context(|| format!("cannot create {}", dir.display()))?;
-        git(dir, &["init", "--quiet"])?;
+        init(dir)?;
         for (subject, files) in &versions {
-            git(dir, &["rm", "-rq", "--ignore-unmatch", "."])?;
-            for file in files {
-                save(&dir.join(&file.name), &file.bytes)?;
-            }
-            git(dir, &["add", "--all", "--force"])?;
-            let author = ["-c", "user.name=backlings", "-c", "user.email="];
-            let commit = [
-                "commit",
-                "-q",
-                "--no-gpg-sign",
-                "--no-verify",
-                "-m",
-                subject,
-            ];
-            git(dir, &[&author[..], &commit].concat())?;
+            commit(dir, AUTHOR, subject, files)?;
         }
         Ok(versions.len() - 1)
     }
@@ -62,7 +44,7 @@ impl Reference<'_> {
     /// Writes the diffs of the repository in `dir` to the course in `course_dir`. Returns the
     /// number of stages in the repository.
     pub fn write(&self, dir: &Path, course_dir: &Path) -> anyhow::Result<usize> {
-        let log = String::from_utf8(git(dir, &["log", "--reverse", "--format=%H %s"])?)?;
+        let log = String::from_utf8(git::run(dir, &["log", "--reverse", "--format=%H %s"])?)?;
         let commits: Vec<_> = log.lines().filter_map(|it| it.split_once(' ')).collect();
         let starter = self.course.starter_path(self.stages[0], self.language);
         // A side stage without a commit keeps its diff, which doesn't depend on the other files.
@@ -97,10 +79,35 @@ impl Reference<'_> {
     }
 }
 
+fn init(dir: &Path) -> anyhow::Result<()> {
+    ensure!(
+        !dir.exists(),
+        "{} already exists; choose a new directory, or add `--write` to copy its commits \
+         into the course",
+        dir.display()
+    );
+    fs::create_dir_all(dir).with_context(|| format!("cannot create {}", dir.display()))?;
+    git::run(dir, &["init", "--quiet"])?;
+    Ok(())
+}
+
+fn commit(dir: &Path, author: &str, message: &str, files: &[File]) -> anyhow::Result<()> {
+    git::run(dir, &["rm", "-rq", "--ignore-unmatch", "."])?;
+    for file in files {
+        save(&dir.join(&file.name), &file.bytes)?;
+    }
+    git::run(dir, &["add", "--all", "--force"])?;
+    let committer = ["-c", "user.name=backlings", "-c", "user.email="];
+    let commit = ["commit", "-q", "--no-gpg-sign", "--no-verify"];
+    let details = ["--author", &format!("{author} <>"), "-m", message];
+    git::run(dir, &[committer, commit, details].concat())?;
+    Ok(())
+}
+
 fn files_of(dir: &Path, commit: &str) -> anyhow::Result<Vec<File>> {
-    let names = String::from_utf8(git(dir, &["ls-tree", "-rz", "--name-only", commit])?)?;
+    let names = String::from_utf8(git::run(dir, &["ls-tree", "-rz", "--name-only", commit])?)?;
     let file = |name: &str| {
-        let bytes = git(dir, &["show", &format!("{commit}:{name}")])?;
+        let bytes = git::run(dir, &["show", &format!("{commit}:{name}")])?;
         ensure!(
             str::from_utf8(&bytes).is_ok(),
             "{name} is not UTF-8, but a reference can only contain text files"
@@ -109,19 +116,4 @@ fn files_of(dir: &Path, commit: &str) -> anyhow::Result<Vec<File>> {
         Ok(File { name, bytes })
     };
     names.split_terminator('\0').map(file).collect()
-}
-
-fn git(dir: &Path, args: &[&str]) -> anyhow::Result<Vec<u8>> {
-    let mut command = Command::new("git");
-    // Without this, Git would use an enclosing repository, such as the course's.
-    command.current_dir(dir).env("GIT_DIR", ".git").args(args);
-    let output = backlings_base::supervise::output(&mut command)
-        .with_context(|| format!("cannot run git in {}; is it installed?", dir.display()))?;
-    ensure!(
-        output.status.success(),
-        "git failed in {}: {}",
-        dir.display(),
-        String::from_utf8_lossy(&output.stderr).trim()
-    );
-    Ok(output.stdout)
 }

@@ -1,0 +1,137 @@
+//! The Git history of a ticket's code: one commit for each stage, followed by the ticket's own.
+
+use std::fmt;
+
+use super::patch;
+use crate::{Course, CourseError, Exercise, File};
+
+/// How the first line of a commit starts. No line of a diff can start like this.
+const AUTHOR: &str = "Author: ";
+/// The author of the stages' commits.
+const TEAM: &str = "API team";
+/// The tag of the last stage's commit.
+const BASE_TAG: &str = "v1.0.0";
+
+/// The contents of a ticket's `history/LANGUAGE.diff`.
+#[derive(Default)]
+pub struct History {
+    /// A diff that becomes part of a stage's commit, so that the log doesn't give it away.
+    pub planted: Option<String>,
+    pub commits: Vec<Change>,
+}
+
+/// One of a ticket's own commits, as it is stored.
+pub struct Change {
+    pub author: String,
+    /// This may have `Tag: NAME` and `Branch: NAME` lines.
+    pub message: String,
+    pub diff: String,
+}
+
+/// A commit in the learner's repository.
+pub struct Commit {
+    pub author: String,
+    pub message: String,
+    pub tag: Option<String>,
+    /// The branch that starts with this commit.
+    pub branch: Option<String>,
+    pub files: Vec<File>,
+}
+
+impl History {
+    pub(super) fn parse(text: &str) -> Self {
+        let mut history = Self::default();
+        for line in text.split_inclusive('\n') {
+            if let Some(author) = line.strip_prefix(AUTHOR) {
+                let (author, message, diff) = (author.trim().into(), String::new(), String::new());
+                history.commits.push(Change {
+                    author,
+                    message,
+                    diff,
+                });
+                continue;
+            }
+            let part = match history.commits.last_mut() {
+                None => history.planted.get_or_insert_default(),
+                Some(it) if it.diff.is_empty() && !line.starts_with("--- ") => &mut it.message,
+                Some(it) => &mut it.diff,
+            };
+            part.push_str(line);
+        }
+        history
+    }
+}
+
+impl fmt::Display for History {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(self.planted.as_deref().unwrap_or_default())?;
+        for Change {
+            author,
+            message,
+            diff,
+        } in &self.commits
+        {
+            write!(formatter, "{AUTHOR}{author}\n{}\n\n{diff}", message.trim())?;
+        }
+        Ok(())
+    }
+}
+
+impl Commit {
+    fn new(author: &str, message: &str, files: &[File]) -> Self {
+        let mut lines: Vec<&str> = message.lines().collect();
+        let mut take = |key: &str| {
+            let index = lines.iter().rposition(|line| line.starts_with(key))?;
+            Some(lines.remove(index)[key.len()..].trim().to_string())
+        };
+        Self {
+            tag: take("Tag: "),
+            branch: take("Branch: "),
+            author: author.into(),
+            message: format!("{}\n", lines.join("\n").trim()),
+            files: files.into(),
+        }
+    }
+}
+
+impl Course {
+    /// Returns all commits of a ticket's repository, oldest first.
+    pub fn commits(&self, ticket: &Exercise) -> Result<Vec<Commit>, CourseError> {
+        let language = ticket.selected_language().name();
+        let stages = self.base_stages(ticket)?;
+        let mut files = self.starter(ticket, language)?;
+        let mut commits = vec![Commit::new(TEAM, "Start the project", &files)];
+        for stage in stages {
+            if !stage.side || self.has_reference(stage, language) {
+                self.apply(&Self::changes_path(stage, language), &mut files)?;
+                commits.push(Commit::new(TEAM, &stage.title, &files));
+            }
+        }
+        if let Some(last) = commits.last_mut() {
+            last.tag = Some(BASE_TAG.into());
+        }
+
+        let history = self.history(ticket, language)?;
+        let invalid = |error| self.bad_history(ticket, language, &error);
+        if let Some(planted) = &history.planted {
+            patch::apply(planted, &mut files).map_err(invalid)?;
+            plant(planted, &mut commits);
+        }
+        for change in &history.commits {
+            patch::apply(&change.diff, &mut files).map_err(invalid)?;
+            commits.push(Commit::new(&change.author, &change.message, &files));
+        }
+        Ok(commits)
+    }
+}
+
+/// Applies a diff to the commits, going back for as long as it applies.
+fn plant(diff: &str, commits: &mut [Commit]) {
+    for commit in commits.iter_mut().rev() {
+        let mut files = commit.files.clone();
+        if patch::apply(diff, &mut files).is_err() {
+            return;
+        }
+        commit.files = files;
+    }
+}

@@ -1,0 +1,63 @@
+//! Judges what is specific to a ticket.
+
+use std::sync::LazyLock;
+
+use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_course::project::ticket::REGRESSION_TEST;
+use backlings_course::{Course, Exercise};
+
+use super::stage_tests::test_stage;
+use super::{Service, learner_tests};
+use crate::{EnvironmentError, Judge, JudgeStep, Sources, TestFilter, TestPlan, Verdict};
+
+pub(super) fn missing_git(exercise: &Exercise) -> Option<EnvironmentError> {
+    static HAS_GIT: LazyLock<bool> = LazyLock::new(|| which::which("git").is_ok());
+    (exercise.is_ticket() && !*HAS_GIT).then(|| {
+        EnvironmentError::new(
+            "a ticket's code is a Git repository, but `git` was not found on your PATH",
+            "Install Git from https://git-scm.com/downloads, and try again.",
+        )
+    })
+}
+
+/// Tests the fix and, if it works, the learner's regression test. That takes longer, because their
+/// tests and the original code have to be built.
+pub(super) fn test(
+    judge: &Judge,
+    course: &Course,
+    ticket: &Exercise,
+    service: &mut Service,
+    verdict: &mut Verdict,
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<(), Cancelled> {
+    let only = |filter| {
+        judge.with_plan(TestPlan {
+            filter: Some(filter),
+            ..judge.plan.clone()
+        })
+    };
+    let fix = only(TestFilter::Lacks(REGRESSION_TEST.into()));
+    test_stage(&fix, course, ticket, service, verdict, cancel, on)?;
+    if verdict.passed() {
+        learner_tests::prepare(course, ticket, service, verdict, cancel)?;
+    }
+    if !verdict.passed() {
+        return Ok(());
+    }
+    let mut result = Verdict::new(ticket, &Sources::from_files(Vec::new()));
+    result.endpoints.clone_from(&verdict.endpoints);
+    let regression = only(TestFilter::Contains(REGRESSION_TEST.into()));
+    test_stage(
+        &regression,
+        course,
+        ticket,
+        service,
+        &mut result,
+        cancel,
+        on,
+    )?;
+    verdict.run += result.run;
+    verdict.append(result);
+    Ok(())
+}

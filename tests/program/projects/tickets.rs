@@ -1,0 +1,318 @@
+//! Tickets, in a course whose "service" is a shell script in both languages.
+
+use std::fs;
+use std::path::PathBuf;
+
+use super::assert_has;
+use super::fixture::diff;
+use crate::pty::Terminal;
+use crate::support::{Exercise, TestProject, stderr, write};
+
+const HELPERS: &str = r#"fn setting(name: &str) -> String {
+    std::env::var(format!("BACKLINGS_{name}")).unwrap()
+}
+
+fn reply(version: &str) -> String {
+    let mut command = std::process::Command::new("sh");
+    command.arg("main.sh").current_dir(setting(&format!("{version}_DIR")));
+    String::from_utf8(command.output().unwrap().stdout).unwrap()
+}
+
+#[test]
+fn says_it() {
+    assert!(reply("PROJECT").contains("WORD"), "WORD is missing in {}", setting("STAGE"));
+}
+"#;
+const REGRESSION_TEST: &str = r#"
+#[test]
+fn your_regression_test_fails_on_the_original_code() {
+    let passes = |version| {
+        let test = setting("PROJECT_TEST");
+        let mut command = std::process::Command::new(test.lines().next().unwrap());
+        command.args(test.lines().skip(1)).current_dir(setting("PROJECT_DIR"));
+        command.env("REPLY", reply(version)).status().unwrap().success()
+    };
+    assert!(passes("PROJECT") && !passes("PREVIOUS"), "add a regression test");
+}
+"#;
+const FIXED: &str = "echo hello world\n";
+const BUGGY: &str = "echo hello wrld\n";
+const CHECK: &str = "echo $REPLY | grep -q world\n";
+
+fn exercise(name: &'static str, toml: &str, tests: String) -> Exercise {
+    let mut exercise = Exercise::answer(name).with_toml(&format!("project = \"app\"\n{toml}\n"));
+    exercise.files = vec![
+        ("README.md".into(), format!("# Report\n\nAbout {name}.\n")),
+        ("tests.rs".into(), tests),
+    ];
+    exercise.solution.remove(0);
+    exercise
+}
+
+/// `typo` has a planted bug and needs a regression test. `proposal` is a pull request.
+fn course() -> TestProject {
+    let ticket = "kind = \"ticket\"\nafter = \"greet\"\n";
+    let tests = HELPERS.replace("WORD", "world");
+    let mut stage = exercise(
+        "greet",
+        "kind = \"stage\"",
+        HELPERS.replace("WORD", "hello"),
+    );
+    let mut typo = exercise(
+        "typo",
+        &format!("{ticket}learner_tests = true"),
+        tests.clone() + REGRESSION_TEST,
+    );
+    let mut proposal = exercise("proposal", ticket, tests);
+    let (bug, fix) = (diff("main.sh", FIXED, BUGGY), diff("main.sh", BUGGY, FIXED));
+    let notes = format!(
+        "Author: Docs team\nAdd notes\n\nTag: v2\n\n{}",
+        diff("NOTES", "", "Hi\n")
+    );
+    for language in ["rust", "python"] {
+        let config = format!(
+            "language = \"{language}\"\nstart = [\"sh\", \"main.sh\"]\ntest = [\"sh\", \"tests/check.sh\"]\n"
+        );
+        let starter = diff("backlings.toml", "", &config) + &diff("tests/check.sh", "", "true\n");
+        stage
+            .files
+            .push((format!("starter/{language}.diff"), starter));
+        stage
+            .solution
+            .push((format!("{language}.diff"), diff("main.sh", "", FIXED)));
+
+        let (history, fixed) = (
+            format!("history/{language}.diff"),
+            format!("{language}/fix.diff"),
+        );
+        typo.files.push((history.clone(), format!("{bug}{notes}")));
+        typo.solution.push((
+            fixed.clone(),
+            fix.clone() + &diff("tests/check.sh", "true\n", CHECK),
+        ));
+        let change =
+            format!("{notes}Author: Coding assistant\nShorten\n\nBranch: shorter\n\n{bug}");
+        proposal.files.push((history, change));
+        proposal.solution.push((fixed, fix.clone()));
+    }
+    let project = TestProject::course(&[stage, typo, proposal]);
+    let path = project.course_dir().join("info.toml");
+    let info = fs::read_to_string(&path).unwrap();
+    let app = "[[project]]\nname = \"app\"\nlanguages = [\"rust\", \"python\"]\n";
+    write(&path, &format!("house_rules = []\n{info}\n{app}"));
+    project
+}
+
+fn workspace() -> TestProject {
+    let project = course();
+    let output = project.init(&[]);
+    assert!(output.status.success(), "{}", stderr(&output));
+    project
+}
+
+fn file(project: &TestProject, name: &str) -> PathBuf {
+    project.workspace().join("tickets/app-rust").join(name)
+}
+
+fn read(project: &TestProject, name: &str) -> String {
+    fs::read_to_string(file(project, name)).unwrap()
+}
+
+fn git(project: &TestProject, command: &str) -> String {
+    let command = format!("-c user.name=me -c user.email= -c commit.gpgsign=false {command}");
+    let output = backlings_base::git::run(&file(project, ""), &Vec::from_iter(command.split(' ')));
+    String::from_utf8(output.unwrap()).unwrap().trim().into()
+}
+
+#[test]
+fn a_ticket_needs_a_fix_and_a_regression_test_and_must_break_nothing() {
+    let project = workspace();
+    let first = project.fail(1, &["run", "typo"]);
+    assert_has(&first, "Not started");
+    assert!(!first.contains("regression test"), "{first}");
+    assert_eq!(git(&project, "status --porcelain"), "");
+    assert_eq!(git(&project, "log --format=%an -- main.sh"), "API team");
+
+    write(&file(&project, "main.sh"), "echo world\n");
+    assert_has(&project.fail(1, &["run", "typo"]), "add a regression test");
+    write(&file(&project, "tests/check.sh"), CHECK);
+    assert_has(
+        &project.fail(1, &["run", "typo"]),
+        "hello is missing in typo",
+    );
+    write(&file(&project, "main.sh"), FIXED);
+    project.succeed(&["run", "typo"]);
+    assert!(project.is_done("typo") && !project.is_done("greet"));
+    assert!(!project.workspace().join("projects/app/main.sh").exists());
+
+    assert_has(&project.succeed(&["solution", "typo"]), "+echo hello world");
+    assert_has(
+        &project.succeed(&["check", "kind=ticket"]),
+        "Skipped 1 ticket",
+    );
+    assert_has(&project.fail(2, &["export", "typo", "../out"]), "ticket");
+}
+
+#[test]
+fn switching_keeps_commits_a_bisection_and_the_built_dependencies() {
+    let project = workspace();
+    project.fail(1, &["run", "proposal"]);
+    assert_eq!(git(&project, "log --format=%B main..shorter"), "Shorten");
+    git(&project, "commit --allow-empty -m Mine");
+    git(&project, "bisect start HEAD v1.0.0");
+    write(&file(&project, "scratch.log"), "my notes");
+    write(&file(&project, "target/built"), "shared");
+
+    project.fail(1, &["run", "typo"]);
+    assert_eq!(git(&project, "branch"), "* main");
+    assert_eq!(read(&project, "target/built"), "shared");
+    assert!(!file(&project, "scratch.log").exists());
+
+    project.run(&["run", "proposal", "--test", "says"]);
+    assert_eq!(read(&project, "scratch.log"), "my notes");
+    let bisect = format!(
+        "bisect run {} run proposal --test says",
+        env!("CARGO_BIN_EXE_backlings")
+    );
+    git(&project, &bisect);
+    assert_eq!(git(&project, "log -1 --format=%s bisect/bad"), "Shorten");
+    assert_eq!(git(&project, "log -1 --format=%s shorter"), "Mine");
+}
+
+#[test]
+fn an_interrupted_switch_loses_nothing() {
+    let project = workspace();
+    project.succeed(&["solution", "proposal", "--spoil", "--take"]);
+    let saved = project.workspace().join("tickets/.saved/app-rust/proposal");
+    for next in ["proposal", "typo"] {
+        fs::create_dir(&saved).unwrap();
+        fs::rename(file(&project, "main.sh"), saved.join("main.sh")).unwrap();
+        project.succeed(&["restore", next, "--list"]);
+        project.succeed(&["restore", "proposal", "--list"]);
+        assert_eq!(git(&project, "status --porcelain"), "M main.sh");
+    }
+}
+
+#[test]
+fn restore_undoes_the_reset_of_a_ticket_along_with_its_commits() {
+    let project = workspace();
+    project.succeed(&["solution", "typo", "--spoil", "--take"]);
+    git(&project, "commit -am Mine");
+    project.succeed(&["reset", "typo"]);
+    assert_eq!(read(&project, "main.sh"), BUGGY);
+    assert_eq!(git(&project, "describe --tags --dirty"), "v2");
+
+    assert_has(
+        &project.fail(2, &["restore", "proposal"]),
+        "nothing to restore",
+    );
+    project.succeed(&["restore", "typo"]);
+    assert_eq!(read(&project, "main.sh"), FIXED);
+    assert_eq!(git(&project, "log -1 --format=%s"), "Mine");
+
+    project.succeed(&["reset", "typo", "--language", "python"]);
+    assert_eq!(read(&project, "../app-python/main.sh"), BUGGY);
+    assert_eq!(read(&project, "main.sh"), FIXED);
+    project.succeed(&["update"]);
+}
+
+#[test]
+fn watch_mode_opens_a_ticket_and_notices_when_another_takes_its_place() {
+    let project = workspace();
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "typo"]));
+    terminal.wait_for_text("Not started. This ticket");
+    write(&file(&project, "main.sh"), FIXED);
+    terminal.wait_for_text("add a regression test");
+
+    project.succeed(&["restore", "proposal", "--list"]);
+    terminal.wait_for_text("no longer open");
+    terminal.send("r");
+    terminal.wait_for_text("Opened typo");
+    write(&file(&project, "tests/check.sh"), CHECK);
+    terminal.wait_for_text("Passed:");
+}
+
+#[test]
+fn a_missing_git_is_explained() {
+    let project = workspace();
+    let output = project
+        .command(&["run", "typo"])
+        .env("PATH", "")
+        .output()
+        .unwrap();
+    assert_eq!(output.status.code(), Some(3));
+    assert_has(&stderr(&output), "Install Git");
+}
+
+#[test]
+fn interview_plans_include_tickets() {
+    let until = jiff::Zoned::now().date() + jiff::Span::new().days(14);
+    let project = course();
+    write(
+        &project.course_dir().join("guide.toml"),
+        "[plan.coding]\ntopics = [\"basics\"]\n",
+    );
+    assert!(project.init(&[]).status.success());
+    assert_has(
+        &project.succeed(&[
+            "plan",
+            "--until",
+            &until.to_string(),
+            "--hours=10",
+            "--format=json",
+        ]),
+        "\"typo\"",
+    );
+}
+
+#[test]
+fn authors_edit_a_ticket_in_git_and_verify_it_in_each_language() {
+    let project = course();
+    let dir = project.course_dir();
+    let dev = |code, args: &[&str]| {
+        project.fail(
+            code,
+            &[&["--track", dir.to_str().unwrap(), "dev"], args].concat(),
+        )
+    };
+    let history = dir.join("exercises/01_basics/typo/history/python.diff");
+    let before = fs::read_to_string(&history).unwrap();
+    dev(0, &["reference", "typo", "repository", "--language=python"]);
+    fs::remove_file(&history).unwrap();
+    dev(
+        0,
+        &[
+            "reference",
+            "typo",
+            "repository",
+            "--language=python",
+            "--write",
+        ],
+    );
+    assert_eq!(fs::read_to_string(&history).unwrap(), before);
+
+    let check = ["check", "typo", "--repeat=1", "--write"];
+    let wrong = dir.join("solutions/01_basics/typo/python/wrong/other.diff");
+    let answer = |code| {
+        format!(
+            "why: A typo.\nhint: Look again.\n{}",
+            diff("main.sh", FIXED, code)
+        )
+    };
+    write(&wrong, &answer("echo hello world!\n"));
+    assert_has(&dev(1, &check), "in Python, this wrong answer passes");
+    write(&wrong, &answer("echo hello word\n"));
+    dev(0, &check);
+    dev(0, &["check", "typo", "--records"]);
+
+    // Tests that already fail on the original code would count as the learner's regression test.
+    write(
+        &history,
+        &(before + &diff("tests/check.sh", "true\n", CHECK)),
+    );
+    write(
+        &dir.join("solutions/01_basics/typo/python/fix.diff"),
+        &diff("main.sh", BUGGY, FIXED),
+    );
+    assert_has(&dev(1, &check), "the fix without its test");
+}
