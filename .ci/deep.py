@@ -92,6 +92,7 @@ OPTIONAL = (
             *("solutions/*/python.diff", "solutions/*/go.diff", "tests/common/go_env.py"),
         ),
     ),
+    Check("deep_advice", 120, paths=("*/compiler_errors/*", "*/symptoms.rs", "*/projects/advice*")),
     Check("deep_production", 400, paths=("crates/judge/src/project/*", "tests/program/projects*")),
     Check("deep_variant", 400, paths=("tests/project/variants/*", "exercises/22_conduit/*/*")),
     Check(

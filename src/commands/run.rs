@@ -92,7 +92,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
     if format == Format::Text {
         let ask = format!("Run `backlings hint {}`", exercise.name);
-        let note = compiler_error_note(&context.course, &exercise, &verdict, &ask);
+        let note = compiler_error_note(&context.course, &exercise, &sources, &verdict, &ask);
         verdict.notes.extend(note);
     }
     let real = real.as_ref();

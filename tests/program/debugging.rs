@@ -112,9 +112,34 @@ fn a_common_compiler_error_is_explained_and_points_to_where_the_course_teaches_i
     assert!(text.contains("E0382: Assigning or passing"), "{text}");
     assert!(text.contains("See the exercise moves."), "{text}");
     assert!(!text.contains("/rustc/"), "{text}");
-    let text = run("true");
+    let text = run("1;");
     assert!(
-        text.contains("E0308: Types must") && !text.contains("See "),
+        text.contains("E0308: A block that ends") && !text.contains("See "),
+        "{text}"
+    );
+}
+
+#[test]
+fn advice_depends_on_the_message_and_not_only_on_the_code() {
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    let run = |body: &str| {
+        project.save("first", &format!("pub fn answer() -> u32 {{ {body} }}"));
+        stdout(&project.run(&["run", "first"]))
+    };
+    for (body, advice) in [
+        ("Some(1)?", "E0277: `?` returns early"),
+        ("1u32.checked_add(1)", "E0308: The value is still inside"),
+        ("let _: Option<u32> = 1; 1", "E0308: Rust doesn't turn"),
+        ("vec![1].map(|n| n)", "E0599: A collection isn't"),
+        ("Some(1u32).pow(2)", "E0599: The method belongs"),
+        ("std::io::stdout().flush(); 1", "E0599: A trait's methods"),
+    ] {
+        let text = run(body);
+        assert!(text.contains(advice), "{text}");
+    }
+    let text = run("1u32 + 1.0");
+    assert!(
+        text.contains("[E0277]") && !text.contains("E0277:"),
         "{text}"
     );
 }

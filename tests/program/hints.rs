@@ -66,6 +66,22 @@ fn the_hint_for_the_compiler_error_comes_first_and_the_solution_last() {
     assert!(text.contains("solution first --spoil"), "{text}");
 }
 
+#[test]
+fn another_error_with_the_same_code_gets_neither_the_hint_nor_the_lesson() {
+    let project = TestProject::new(&[
+        Exercise::answer("other"),
+        exercise(&format!("{ERROR_HINTS}\nteaches_errors = [\"E0308\"]")),
+    ]);
+    project.save("first", &format!("pub fn one() -> u32 {{ 'c' }}\n{OPEN}"));
+    let text = stdout(&project.run(&["hint", "first"]));
+    assert!(text.contains("alpha") && !text.contains("beta"), "{text}");
+    for (value, is_taught) in [("'c'", false), ("true", true)] {
+        project.save("other", &format!("pub fn answer() -> u32 {{ {value} }}"));
+        let text = stdout(&project.run(&["run", "other"]));
+        assert_eq!(text.contains("the exercise first"), is_taught, "{text}");
+    }
+}
+
 #[cfg(unix)]
 #[test]
 fn watch_mode_matches_the_error_and_records_the_solution_once_confirmed() {

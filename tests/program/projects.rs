@@ -1,5 +1,6 @@
 //! Tests projects: one codebase that the learner owns, with stages that test it from outside.
 
+mod advice;
 mod authoring;
 mod building;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]

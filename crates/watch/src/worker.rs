@@ -243,7 +243,9 @@ impl WorkerThread {
             .notes
             .extend(super::real_check::note(exercise, &verdict));
         verdict.notes.extend(connection_notes(exercise, &verdict));
-        let note = backlings_workspace::compiler_error_note(course, exercise, &verdict, "Press h");
+        let note = backlings_workspace::compiler_error_note(
+            course, exercise, &sources, &verdict, "Press h",
+        );
         verdict.notes.extend(note);
         if verdict.passed() {
             verdict.notes.extend(skipped_lab_note(course, exercise));

@@ -21,6 +21,7 @@ mod regressions;
 mod serve;
 mod service;
 mod stage_tests;
+mod symptoms;
 
 pub use changes::{Cause, cause_of_change, changed_data_file};
 pub use environment::shell_variables;
@@ -102,7 +103,8 @@ pub(crate) fn attempt(
         let mut verdict = built.clone();
         let tested = with_servers(&mut leases, cancel, on, &mut verdict, |on, verdict| {
             test_service(judge, course, stage, &service, verdict, cancel, on)?;
-            verdict.known_mistake = mistakes::recognize_mistake(course, stage, sources, verdict);
+            verdict.known_mistake = symptoms::recognize(&service.build, verdict)
+                .or_else(|| mistakes::recognize_mistake(course, stage, sources, verdict));
             if run == 0 && verdict.passed() && verdict.filter.is_none() {
                 test_earlier_stages(judge, course, stage, &service, verdict, cancel, on)?;
             }

@@ -1,0 +1,105 @@
+//! Recognizes mistakes that can happen in any stage, from the report of the first failure.
+
+use std::path::Path;
+
+use super::build::Build;
+use crate::{KnownMistake, Verdict};
+
+/// Programs that use whichever Python comes first in `PATH`, unlike `uv run` or a script.
+const PYTHON_PROGRAMS: [&str; 5] = ["python", "fastapi", "flask", "gunicorn", "uvicorn"];
+
+pub(super) fn recognize(build: &Build, verdict: &Verdict) -> Option<KnownMistake> {
+    let failure = verdict.first_failure()?;
+    // The report wraps long lines at spaces, which can split a phrase.
+    let report = Vec::from_iter(failure.details.split_whitespace()).join(" ");
+    missing_module(build, &report).or_else(|| quoted_json_string(build, &failure.message, &report))
+}
+
+fn missing_module(build: &Build, report: &str) -> Option<KnownMistake> {
+    let (_, rest) = report.split_once("No module named ")?;
+    let module = rest.split_whitespace().next()?.trim_matches(['\'', ';']);
+    let package = module.split('.').next()?;
+    let is_own = build.files.iter().any(|file| {
+        let path = file.name.strip_suffix(".py").unwrap_or_default();
+        path.split('/').any(|part| part == package)
+    });
+    let advice = if is_own {
+        "If you mean your own module, check its spelling and import it by its full path from the \
+         project's directory."
+            .into()
+    } else {
+        installation_advice(&build.dir, build.config.start.first()?)
+    };
+    Some(KnownMistake {
+        name: "missing_python_module".into(),
+        why: "the service imports a module that Python can't find.".into(),
+        hint: format!("Python can't find `{module}`. {advice}"),
+    })
+}
+
+fn installation_advice(dir: &Path, program: &str) -> String {
+    if !PYTHON_PROGRAMS.iter().any(|it| program.starts_with(it)) {
+        let has_list = dir.join("requirements.txt").exists();
+        let list = if has_list {
+            "requirements.txt"
+        } else {
+            "your dependencies"
+        };
+        return format!(
+            "Add the package that provides it to {list}, and install it unless `build` in \
+             backlings.toml does that. The package's name on PyPI may differ from the module's."
+        );
+    }
+    let is_venv = |name: &&str| dir.join(name).join("pyvenv.cfg").exists();
+    match [".venv", "venv", "env"].into_iter().find(is_venv) {
+        Some(venv) => format!(
+            "`start` in backlings.toml doesn't name your virtual environment. Change \
+             \"{program}\" to \"{venv}/bin/{program}\", and check that the package is installed \
+             there."
+        ),
+        None => format!(
+            "In your project, run `python3 -m venv .venv` and `.venv/bin/pip install PACKAGE`. \
+             Then change \"{program}\" to \".venv/bin/{program}\" in backlings.toml's `start`."
+        ),
+    }
+}
+
+/// Looks for `to_string()` on a field that the failed request sent. The extra quotes either show in
+/// the response, or make the service reject that field.
+fn quoted_json_string(build: &Build, message: &str, report: &str) -> Option<KnownMistake> {
+    let (request, response) = report.split_once("Response:")?;
+    let response = response.split("To reproduce").next()?;
+    let has_quotes = |text: &str| text.contains(r#""\""#);
+    let is_echoed = has_quotes(response) && !has_quotes(request);
+    let is_rejected = |key: &str| {
+        let key = format!("\"{key}\":");
+        let bad_login = message.contains("got 401") && response.contains("\"credentials\"");
+        request.contains(&key)
+            && (bad_login || message.contains("got 422") && response.contains(&key))
+    };
+    let mut sources = build
+        .files
+        .iter()
+        .filter(|file| file.name.starts_with("src/") && file.name.ends_with(".rs"));
+    let found = sources.any(|file| {
+        let code: String = String::from_utf8_lossy(&file.bytes)
+            .split_whitespace()
+            .collect();
+        is_echoed && code.contains(".to_string()") || stringified_keys(&code).any(is_rejected)
+    });
+    found.then(|| KnownMistake {
+        name: "json_value_to_string".into(),
+        why: "a JSON string is converted with `to_string()`, which keeps its quotes.".into(),
+        hint: "`to_string()` on a `serde_json::Value` returns JSON, so a string keeps its quotes. \
+               Use `as_str()`, or deserialize the request into a struct."
+            .into(),
+    })
+}
+
+/// Finds the keys in code such as `user["email"].to_string()`.
+fn stringified_keys(code: &str) -> impl Iterator<Item = &str> {
+    ["\"].to_string()", "\").unwrap().to_string()"]
+        .into_iter()
+        .flat_map(|call| code.match_indices(call))
+        .filter_map(|(index, _)| code[..index].rsplit('"').next())
+}

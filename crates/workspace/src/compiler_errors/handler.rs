@@ -1,0 +1,105 @@
+//! Works out why axum doesn't accept a function as a handler.
+//!
+//! rustc reports every cause in the same words and abbreviates the function's type, so this reads
+//! the signature from the learner's code.
+
+use backlings_course::File;
+use backlings_judge::Diagnostic;
+
+use super::rule::Advice;
+use super::service::{BODY_NOT_LAST, ENABLE_MACROS, HANDLERS, NOT_ASYNC, REQUESTS};
+
+const BODY_EXTRACTORS: [&str; 6] = ["Body", "Bytes", "Form", "Json", "Request", "String"];
+
+/// Returns the path of the function, such as `users::register`, if the error rejects a handler.
+pub(super) fn rejected(error: &Diagnostic) -> Option<String> {
+    let title = console::strip_ansi_codes(error.rendered.lines().next()?);
+    let (function, bound) = title.rsplit_once("}: ")?;
+    let (_, path) = function.rsplit_once('{')?;
+    bound.contains("Handler<").then(|| path.into())
+}
+
+/// Returns advice if the function's signature shows the cause.
+pub(super) fn check_signature(path: &str, files: &[File]) -> Option<Advice> {
+    let (before, after) = definition(path, files)?;
+    let (text, chapter) = if !before.trim_end().ends_with("async") {
+        (NOT_ASYNC, HANDLERS)
+    } else if parameters(after).into_iter().rev().skip(1).any(reads_body) {
+        (BODY_NOT_LAST, REQUESTS)
+    } else {
+        return None;
+    };
+    Some(Advice {
+        text: text.into(),
+        chapter: Some(chapter),
+    })
+}
+
+/// Explains how to get an error that names the cause.
+pub(super) fn suggest_debug_handler(files: &[File]) -> Advice {
+    let mut text = String::from(
+        "Put `#[axum::debug_handler]` above the handler to see why axum rejects it. The usual \
+         causes are an error type without `IntoResponse`, a missing serde derive, and a lock or \
+         connection held across an `.await`.",
+    );
+    let has_macros = |file: &File| {
+        file.name == "Cargo.lock" && String::from_utf8_lossy(&file.bytes).contains("axum-macros")
+    };
+    if !files.iter().any(has_macros) {
+        text = format!("{text} {ENABLE_MACROS}");
+    }
+    Advice {
+        text,
+        chapter: Some(REQUESTS),
+    }
+}
+
+/// Returns the code before and after `fn NAME(`, unless `path` could mean several functions.
+fn definition<'a>(path: &str, files: &'a [File]) -> Option<(&'a str, &'a str)> {
+    let (module, name) = path.rsplit_once("::").unwrap_or(("main", path));
+    let start = format!("fn {name}(");
+    let mut found = Vec::new();
+    for file in files.iter().filter(|file| file.name.starts_with("src/")) {
+        let code = str::from_utf8(&file.bytes).unwrap_or_default();
+        for (index, _) in code.match_indices(&start) {
+            found.push((&file.name, &code[..index], &code[index + start.len()..]));
+        }
+    }
+    if found.len() > 1 {
+        let stem = format!("src/{}", module.replace("::", "/"));
+        let names = [format!("{stem}.rs"), format!("{stem}/mod.rs")];
+        found.retain(|(file, ..)| names.contains(file));
+    }
+    match found[..] {
+        [(_, before, after)] => Some((before, after)),
+        _ => None,
+    }
+}
+
+/// Splits a parameter list, starting just after its opening parenthesis.
+fn parameters(code: &str) -> Vec<&str> {
+    let (mut parameters, mut start, mut depth) = (Vec::new(), 0, 0);
+    for (index, character) in code.char_indices() {
+        match character {
+            ',' | ')' if depth == 0 => {
+                parameters.push(&code[start..index]);
+                start = index + 1;
+                if character == ')' {
+                    break;
+                }
+            }
+            '(' | '[' | '{' | '<' => depth += 1,
+            ')' | ']' | '}' | '>' => depth -= 1,
+            _ => {}
+        }
+    }
+    // What follows a trailing comma isn't a parameter.
+    parameters.retain(|parameter| parameter.contains(':'));
+    parameters
+}
+
+fn reads_body(parameter: &str) -> bool {
+    let without_generics = parameter.split('<').next().unwrap_or_default();
+    let type_name = without_generics.rsplit(':').next().unwrap_or_default();
+    BODY_EXTRACTORS.contains(&type_name.trim())
+}

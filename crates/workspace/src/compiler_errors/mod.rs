@@ -1,0 +1,110 @@
+//! Finds help for a compiler error: a hint about it, a short explanation and where it is taught.
+
+mod handler;
+mod language;
+mod rule;
+mod service;
+
+use std::cmp::Reverse;
+
+use backlings_course::{Course, Exercise};
+use backlings_judge::{Diagnostic, Level, Sources, Verdict, VerdictKind};
+
+use rule::Advice;
+
+/// Each of these codes covers many unrelated mistakes.
+const BROAD_CODES: [&str; 4] = ["E0277", "E0308", "E0425", "E0599"];
+
+/// Returns the verdict's compiler errors, in the order they are shown.
+fn errors(verdict: &Verdict) -> impl Iterator<Item = &Diagnostic> {
+    let failed = verdict.kind == VerdictKind::CompileFailed;
+    let diagnostics = verdict.diagnostics.iter();
+    diagnostics.filter(move |it| failed && it.level == Level::Error)
+}
+
+/// Returns the index of the hint for the first error that a hint is about.
+pub fn hint_for_error(hints: &[String], verdict: &Verdict) -> Option<usize> {
+    errors(verdict).find_map(|error| best_hint(hints, error))
+}
+
+/// Among the hints that mention the error's code, returns the one that quotes the most from it.
+fn best_hint(hints: &[String], error: &Diagnostic) -> Option<usize> {
+    let code = error.code()?;
+    let is_broad = BROAD_CODES.contains(&code.as_str());
+    let candidates = hints.iter().enumerate().filter_map(|(index, hint)| {
+        let quoted = hint.split('"').skip(1).step_by(2);
+        let matches = quoted
+            .filter(|it| rule::mentions(&error.rendered, it))
+            .count();
+        let is_about_another = is_broad && hint.contains('"') && matches == 0;
+        (hint.contains(&code) && !is_about_another).then_some((Reverse(matches), index))
+    });
+    candidates.min().map(|(_, index)| index)
+}
+
+/// Explains the first compiler error if it is a common one, and says where to learn more.
+/// `ask_for_hint` tells the learner how to get a hint, as in "Press h".
+pub fn compiler_error_note(
+    course: &Course,
+    exercise: &Exercise,
+    sources: &Sources,
+    verdict: &Verdict,
+    ask_for_hint: &str,
+) -> Option<String> {
+    // The rules are about rustc's wording, and a build in another language can use similar words.
+    if !sources.files.iter().any(|file| file.name.ends_with(".rs")) {
+        return None;
+    }
+    let error = errors(verdict).next()?;
+    let advice = exercise
+        .is_stage()
+        .then(|| service_advice(error, sources, verdict));
+    let advice = advice
+        .flatten()
+        .or_else(|| rule::find(language::RULES, error));
+    let chapter = advice.as_ref().and_then(|it| course.section(it.chapter?));
+    let pointer = if best_hint(&exercise.hints, error).is_some() {
+        Some(format!("{ask_for_hint} for a hint about this error."))
+    } else if let Some((_, section)) = chapter {
+        Some(format!("See `backlings read {}`.", section.id))
+    } else {
+        lesson(course, exercise, error)
+    };
+    let sentences = Vec::from_iter(advice.map(|it| it.text).into_iter().chain(pointer));
+    let prefix = error.code().map_or_else(String::new, |code| code + ": ");
+    (!sentences.is_empty()).then(|| prefix + &sentences.join(" "))
+}
+
+fn service_advice(error: &Diagnostic, sources: &Sources, verdict: &Verdict) -> Option<Advice> {
+    let Some(path) = handler::rejected(error) else {
+        return rule::find(service::RULES, error);
+    };
+    // A later error often names the cause, especially one that comes from `debug_handler`.
+    let explain = |later: &Diagnostic| {
+        let mut advice = rule::find(service::RULES, later)?;
+        let location = later.location.as_ref()?;
+        advice.text = format!("Fix the error at {location} first. {}", advice.text);
+        Some(advice)
+    };
+    let mut others = errors(verdict).filter(|it| handler::rejected(it).is_none());
+    handler::check_signature(&path, &sources.files)
+        .or_else(|| others.find_map(explain))
+        .or_else(|| Some(handler::suggest_debug_handler(&sources.files)))
+}
+
+/// Points to the exercise that teaches an error, and to its chapter. If that exercise has hints
+/// for the error's code, they say which of its causes it covers.
+fn lesson(course: &Course, current: &Exercise, error: &Diagnostic) -> Option<String> {
+    let code = error.code()?;
+    let teaches = |exercise: &&Exercise| {
+        let has_hints = exercise.hints.iter().any(|hint| hint.contains(&code));
+        exercise.teaches_errors.contains(&code)
+            && (!has_hints || best_hint(&exercise.hints, error).is_some())
+    };
+    let exercise = course.exercises().iter().find(teaches)?;
+    let chapter = course.section_of(exercise);
+    let chapter = chapter.map(|section| format!("`backlings read {}`", section.id));
+    let other = (exercise.name != current.name).then(|| format!("the exercise {}", exercise.name));
+    let places = Vec::from_iter(chapter.into_iter().chain(other));
+    (!places.is_empty()).then(|| format!("See {}.", places.join(" and ")))
+}

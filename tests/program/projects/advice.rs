@@ -1,0 +1,147 @@
+//! Tests the advice for common mistakes in a service.
+
+use std::fs;
+
+use super::assert_has;
+use crate::support::{TestProject, stderr, write};
+
+/// Runs a stage that must fail, and returns the output as one line.
+fn failure(project: &TestProject, stage: &str) -> String {
+    Vec::from_iter(project.fail(1, &["run", stage]).split_whitespace()).join(" ")
+}
+
+/// Creates a workspace whose first stage fails with the report in the project's `report.txt`.
+fn reporting_project() -> TestProject {
+    let project = TestProject::course(&[]);
+    project.write_project_course();
+    let tests = r#"#[test]
+fn fails() {
+    let dir = std::env::var("BACKLINGS_PROJECT_DIR").unwrap();
+    println!("{}", std::fs::read_to_string(dir + "/report.txt").unwrap());
+    panic!("expected status 201, got 422");
+}
+"#;
+    let course = backlings::course::Course::from_dir(&project.course_dir()).unwrap();
+    let dir = project
+        .course_dir()
+        .join(course.exercise("one").unwrap().dir());
+    write(&dir.join("tests.rs"), tests);
+    let output = project.init(&[]);
+    assert!(output.status.success(), "init: {}", stderr(&output));
+    project.succeed(&["reset", "one", "--language", "sh"]);
+    project
+}
+
+#[test]
+fn a_missing_python_module_gets_advice_that_fits_the_project() {
+    let project = reporting_project();
+    let report = "Log:      ModuleNotFoundError: No module \n          named 'jwt'";
+    write(&project.own("report.txt"), report);
+    write(&project.own("requirements.txt"), "");
+    let advice = "find `jwt`. Add the package that provides it to requirements.txt";
+    assert_has(&failure(&project, "one"), advice);
+    write(&project.own("app/jwt.py"), "");
+    assert_has(&failure(&project, "one"), "import it by its full path");
+}
+
+#[test]
+fn to_string_is_only_blamed_for_the_field_that_it_converts() {
+    let project = reporting_project();
+    let report = r#"Request:  POST /users {"name":"ada","age":36}
+Response: 422 {"errors":{"name":["is invalid"]}}"#;
+    write(&project.own("report.txt"), report);
+    for (key, is_blamed) in [("name", true), ("age", false)] {
+        write(
+            &project.own("src/main.rs"),
+            &format!("user[{key:?}].to_string()"),
+        );
+        let text = failure(&project, "one");
+        assert_eq!(text.contains("keeps its quotes"), is_blamed, "{text}");
+    }
+}
+
+#[test]
+fn a_rejected_handler_is_diagnosed_from_its_signature() {
+    let project = TestProject::with_project();
+    let main = "mod api; mod db; trait Handler<T> {} fn post<T>(_: impl Handler<T>) {}
+        fn main() { post(api::create) }";
+    write(&project.own("src/main.rs"), main);
+    write(&project.own("src/db.rs"), "pub fn create() {}");
+    for (signature, advice) in [
+        ("fn create()", "Write `async fn`"),
+        ("async fn create(_: String, _: u8)", "as its last parameter"),
+        (
+            "async fn create(_: (String, u8), _: String,)",
+            "cargo add axum --features macros",
+        ),
+    ] {
+        write(&project.own("src/api.rs"), &format!("pub {signature} {{}}"));
+        let text = failure(&project, "one");
+        assert_has(&text, advice);
+        // This course doesn't have Conduit's chapters.
+        assert!(!text.contains("conduit"), "{text}");
+    }
+}
+
+const QUOTING_SERVICE: &str = r#"
+use axum::{Json, Router, http::StatusCode, routing::{get, post}};
+use serde_json::{Value, json};
+
+async fn register(Json(body): Json<Value>) -> (StatusCode, Json<Value>) {
+    let name = &body["user"]["username"];
+    (StatusCode::CREATED, Json(json!({ "user": { "username": name.to_string() } })))
+}
+
+#[tokio::main]
+async fn main() {
+    let address = format!("127.0.0.1:{}", std::env::var("PORT").unwrap());
+    let app = Router::new().route("/health", get("ok")).route("/api/users", post(register));
+    axum::serve(tokio::net::TcpListener::bind(address).await.unwrap(), app).await.unwrap();
+}
+"#;
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_advice_matches_the_errors_of_the_real_libraries() {
+    let project = TestProject::course(&[]);
+    project.succeed(&["init", "workspace", "--no-git", "--roadmap=junior"]);
+    let dir = project.workspace().join("projects/conduit");
+    let run = |name: &str, text: &str| {
+        write(&dir.join(name), text);
+        failure(&project, "conduit_registration")
+    };
+
+    let mut cases = include_str!("advice.txt").split("// Advice: ");
+    let preamble = cases.next().unwrap();
+    let (mut notes, mut wrong) = (String::new(), String::new());
+    for case in cases {
+        let (advice, code) = case.split_once('\n').unwrap();
+        let text = run("src/main.rs", &format!("{preamble}{code}"));
+        // The note comes before the compiler's own suggestions.
+        let (note, _) = text.split_once("-->").unwrap();
+        if !note.contains(advice) || note.contains("cargo add") {
+            wrong += &format!("expected {advice:?} in: {text}\n\n");
+        }
+        notes += note;
+    }
+    assert!(wrong.is_empty(), "{wrong}");
+    for chapter in ["config", "validation", "sessions", "sqlite"] {
+        assert_has(&notes, &format!("read conduit_{chapter}`"));
+    }
+    assert_has(&run("src/main.rs", QUOTING_SERVICE), "keeps its quotes");
+
+    let manifest = fs::read_to_string(dir.join("Cargo.toml")).unwrap();
+    write(
+        &dir.join("Cargo.toml"),
+        &manifest.replace(r#""json", "macros""#, r#""json""#),
+    );
+    let text = run(
+        "src/main.rs",
+        "#[axum::debug_handler] async fn f() {} fn main() {}",
+    );
+    assert_has(&text, "cargo add axum --features macros");
+
+    let start = r#"start = ["python3", "-c", "import not_installed"]"#;
+    assert_has(&run("backlings.toml", start), "python3 -m venv .venv");
+    assert_has(&run("venv/pyvenv.cfg", ""), r#"to "venv/bin/python3""#);
+}
