@@ -196,7 +196,9 @@ fn run(cli: Cli) -> anyhow::Result<Exit> {
     match cli.command {
         None => commands::default::run(global),
         Some(Command::Init(options)) => commands::init::run(global, &options),
-        Some(Command::Watch(options)) => commands::watch::run(global, &options),
+        Some(Command::Watch(options)) => {
+            commands::default::in_workspace(global, || commands::watch::run(global, &options))
+        }
         Some(Command::Run(options)) => commands::run::run(global, &options),
         Some(Command::Serve(options)) => commands::serve::run(global, &options),
         Some(Command::Inspect(options)) => commands::inspect::run(global, &options),

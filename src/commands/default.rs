@@ -36,12 +36,12 @@ pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
     if !created.language_note.is_empty() {
         // Watch mode would cover the note before the learner could read it.
         output::lines(created.language_note)?;
-        output::lines(["Press Enter to start the roadmap, or Esc to quit."])?;
+        output::lines(["Press Enter to start, or Esc to quit."])?;
         if !prompt::enter()? {
             return Ok(Exit::Passed);
         }
     }
-    watch::welcome(global, open::context(global)?)
+    watch::run(global, &watch::Options::default())
 }
 
 /// Runs a command that a new learner may well start with, first creating a workspace if needed.

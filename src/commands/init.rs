@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use backlings_base::exit::{Exit, UsageError};
 use backlings_base::text::{self, count};
 use backlings_course::{Course, Exercise, FULL_ROADMAP, Language, Roadmap, Section};
+use backlings_progress::Progress;
 use backlings_report::language;
 use backlings_ui::table::{Column, Table};
 use backlings_ui::terminal::{self, Terminal};
@@ -54,7 +55,15 @@ struct Choices<'a> {
     roadmap: &'a str,
     /// `None` if the learner wasn't asked.
     languages: Option<LanguageChoice>,
-    warm_up: bool,
+    first: FirstStep,
+}
+
+/// Where a new learner starts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FirstStep {
+    WarmUp,
+    Project,
+    Roadmap,
 }
 
 /// A new workspace.
@@ -123,6 +132,9 @@ pub(super) fn shortcuts(course: &Course) -> Vec<String> {
         "You can jump to any topic: press l for the list, or run `backlings watch NAME`. \
                    Use `backlings skip` for what you already know."
             .to_string();
+    if has_project(course) {
+        tip += " Tab switches between your roadmap and the project.";
+    }
     if course.guide().is_ok_and(|guide| guide.plan.is_some()) {
         tip += " If you have an interview coming up, run `backlings plan`.";
     }
@@ -155,7 +167,11 @@ fn choose<'a>(course: &'a Course, options: &'a Options) -> anyhow::Result<Option
     let mut choices = Choices {
         roadmap,
         languages: None,
-        warm_up: options.warm_up,
+        first: if options.warm_up {
+            FirstStep::WarmUp
+        } else {
+            FirstStep::Roadmap
+        },
     };
     if options.language.is_given() || (may_ask && LanguageChoice::names(course).len() > 1) {
         let Some(choice) = options.language.choice(course, Language::default())? else {
@@ -163,14 +179,42 @@ fn choose<'a>(course: &'a Course, options: &'a Options) -> anyhow::Result<Option
         };
         choices.languages = Some(choice);
     }
-    // The warm-up teaches Rust.
-    let writes_rust = choices
-        .languages
-        .iter()
-        .all(|it| it.problems == Language::Rust);
-    let topic = course.warm_up();
-    let Some(topic) = topic.filter(|_| may_ask && writes_rust && !options.warm_up) else {
+    if !may_ask || options.warm_up {
         return Ok(Some(choices));
+    }
+    let first = prompt_first_step(course, choices.languages.as_ref())?;
+    Ok(first.map(|first| Choices { first, ..choices }))
+}
+
+/// Whether the course has a project that can run on this machine.
+fn has_project(course: &Course) -> bool {
+    backlings_study::open_stage(course, &Progress::default()).is_some()
+}
+
+/// Offers the project to a learner who builds it in another language than Rust, and the warm-up to
+/// one who will write Rust. Returns `None` if the learner cancels.
+fn prompt_first_step(
+    course: &Course,
+    languages: Option<&LanguageChoice>,
+) -> anyhow::Result<Option<FirstStep>> {
+    let other = languages.filter(|it| it.project != Language::Rust.name());
+    if let Some(choice) = other.filter(|_| has_project(course)) {
+        let project = format!("The project, in {}", text::capitalized(&choice.project));
+        let answers = [
+            (project.as_str(), FirstStep::Project),
+            (
+                "My roadmap, which also has exercises in Rust",
+                FirstStep::Roadmap,
+            ),
+        ];
+        let picked = pick_step("What comes first?", &answers)?;
+        if picked != Some(FirstStep::Roadmap) {
+            return Ok(picked);
+        }
+    }
+    let writes_rust = languages.is_none_or(|it| it.problems == Language::Rust);
+    let Some(topic) = course.warm_up().filter(|_| writes_rust) else {
+        return Ok(Some(FirstStep::Roadmap));
     };
     let offer = format!(
         "\"{}\" is optional ({}). You can add it later with `backlings roadmap --warm-up`, or drop \
@@ -179,15 +223,19 @@ fn choose<'a>(course: &'a Course, options: &'a Options) -> anyhow::Result<Option
         size(course, &course.warm_up_exercises().collect::<Vec<_>>())
     );
     output::lines(output::paragraph(&offer))?;
-    let answers = [
-        "Yes, start with the warm-up",
-        "No, go straight to my roadmap",
+    let mut answers = vec![
+        ("Yes, start with the warm-up", FirstStep::WarmUp),
+        ("No, go straight to my roadmap", FirstStep::Roadmap),
     ];
-    let picked = prompt::pick("Take the warm-up?", &answers.map(String::from))?;
-    Ok(picked.map(|index| Choices {
-        warm_up: index == 0,
-        ..choices
-    }))
+    if other.is_none() && has_project(course) {
+        answers.push(("No, build the project first", FirstStep::Project));
+    }
+    pick_step("Take the warm-up?", &answers)
+}
+
+fn pick_step(question: &str, answers: &[(&str, FirstStep)]) -> anyhow::Result<Option<FirstStep>> {
+    let rows = Vec::from_iter(answers.iter().map(|(row, _)| row.to_string()));
+    Ok(prompt::pick(question, &rows)?.map(|index| answers[index].1))
 }
 
 /// Prompts for a roadmap. Returns `None` if the learner cancels, and the full roadmap if the
@@ -275,15 +323,18 @@ pub(super) fn create(
         error => UsageError(error.to_string()).into(),
     })?;
     let mut language_note = Vec::new();
-    if choices.warm_up || choices.languages.is_some() {
+    if choices.first != FirstStep::Roadmap || choices.languages.is_some() {
         let mut context = open::again(&created.workspace, global)?;
-        if choices.warm_up {
-            let store = &mut context.store;
-            store.update(|progress| backlings_study::set_warm_up(course, progress, true))?;
-        }
+        context.store.update(|progress| match choices.first {
+            FirstStep::WarmUp => backlings_study::set_warm_up(course, progress, true),
+            FirstStep::Project => backlings_study::set_project_first(course, progress, true),
+            FirstStep::Roadmap => {}
+        })?;
         if let Some(choice) = &choices.languages {
             let mut sentences = context.choose_languages(choice)?;
-            sentences.extend(language::roadmap_note(&context, choices.roadmap));
+            if choices.first != FirstStep::Project {
+                sentences.extend(language::roadmap_note(&context, choices.roadmap));
+            }
             if choice.project != Language::Rust.name() || choice.problems != Language::Rust {
                 language_note = output::paragraph(&sentences.join(" "));
                 language_note.push(String::new());

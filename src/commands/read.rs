@@ -56,7 +56,6 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if !allow_chapter(&context, section)? {
         return Ok(Exit::Passed);
     }
-    let chapter = course.chapter(topic, section)?;
     if format == ReportFormat::Json {
         #[derive(Serialize)]
         struct Chapter<'a> {
@@ -65,19 +64,19 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
         output::json(&Chapter {
             section: SectionJson::new(topic, section),
-            markdown: chapter,
+            markdown: course.chapter(topic, section)?,
         })?;
         return Ok(Exit::Passed);
     }
-    let Some(chapter) = chapter else {
+    let languages = &context.store.progress().languages;
+    let language =
+        named_exercise(&context, word)?.map_or(languages.problems(), |it| languages.of(&it.name));
+    let workspace = &context.workspace;
+    let Some(chapter) = workspace.chapter(course, (topic, section), language)? else {
         let title = &section.title;
         bail_usage!("the chapter \"{title}\" has not been written yet");
     };
     let style = Style::stdout();
-    let languages = &context.store.progress().languages;
-    let language =
-        named_exercise(&context, word)?.map_or(languages.problems(), |it| languages.of(&it.name));
-    let chapter = markdown::in_language(&chapter, language);
     let mut lines = markdown::lines(&chapter, output::page(), &style);
     lines.push(String::new());
     lines.extend(exercises(&context, section, &style));

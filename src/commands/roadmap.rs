@@ -1,6 +1,6 @@
 //! `backlings roadmap`: shows, switches and schedules the learner's roadmap.
 
-use backlings_base::exit::Exit;
+use backlings_base::exit::{Exit, bail_usage};
 use backlings_course::{DaysOff, Hours};
 use backlings_report::roadmap::{RoadmapJson, ics, text};
 use backlings_ui::output;
@@ -17,7 +17,7 @@ pub struct Options {
     #[arg(add = clap_complete::engine::ArgValueCandidates::new(super::shared::candidates::roadmaps))]
     name: Option<String>,
     /// Show the roadmap without switching to it
-    #[arg(long, requires = "name", conflicts_with_all = ["start", "hours", "days_off", "no_plan", "warm_up", "no_warm_up"])]
+    #[arg(long, requires = "name", conflicts_with_all = ["start", "hours", "days_off", "no_plan", "warm_up", "no_warm_up", "project_first", "no_project_first"])]
     show: bool,
     /// Schedule the roadmap to start on this date (YYYY-MM-DD)
     #[arg(long, value_name = "DATE", value_parser = parse_date)]
@@ -37,6 +37,12 @@ pub struct Options {
     /// Drop the warm-up
     #[arg(long, conflicts_with = "warm_up")]
     no_warm_up: bool,
+    /// Do all of the project's stages before the rest of your roadmap
+    #[arg(long)]
+    project_first: bool,
+    /// Return to the roadmap's own order
+    #[arg(long, conflicts_with = "project_first")]
+    no_project_first: bool,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: CalendarFormat,
@@ -49,6 +55,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let confirmation = if options.show {
         None
     } else {
+        apply_project_first(&mut context, options)?;
         apply_warm_up(&mut context, options)?;
         apply_changes(&mut context, &name, options)?
     };
@@ -59,6 +66,18 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         CalendarFormat::Text => output::lines(text::lines(&context, &roadmap(), confirmation))?,
     }
     Ok(Exit::Passed)
+}
+
+/// Puts the project first or returns to the roadmap's order, if that was requested.
+fn apply_project_first(context: &mut Context, options: &Options) -> anyhow::Result<()> {
+    let (course, store, wanted) = (&context.course, &mut context.store, options.project_first);
+    if wanted && course.projects().is_empty() {
+        bail_usage!("this course has no project; run the command without --project-first");
+    }
+    if wanted || options.no_project_first {
+        store.update(|progress| backlings_study::set_project_first(course, progress, wanted))?;
+    }
+    Ok(())
 }
 
 /// Adds or drops the warm-up, if that was requested.

@@ -73,7 +73,7 @@ fn select(context: &Context, words: &[String]) -> anyhow::Result<Vec<String>> {
             vec![exercise.name.clone()]
         } else if let Some((_, section)) = course.section(word) {
             section.exercises().cloned().collect()
-        } else if let Some(topic) = course.topic_of_id(word) {
+        } else if let Some(topic) = course.topic_of_id(&word.replace('-', "_")) {
             topic.exercises.clone()
         } else {
             vec![word.clone()]

@@ -28,22 +28,10 @@ pub struct Options {
     /// Command to open files with; supports the placeholders {file}, {line} and {column}
     #[arg(long, value_name = "COMMAND")]
     edit_cmd: Option<String>,
-    /// Whether the workspace was just created.
-    #[arg(skip)]
-    welcome: bool,
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     start(global, open::context(global)?, options)
-}
-
-/// Starts watch mode for a new learner, showing the first chapter before the first exercise.
-pub(crate) fn welcome(global: &Global, context: Context) -> anyhow::Result<Exit> {
-    let options = Options {
-        welcome: true,
-        ..Options::default()
-    };
-    start(global, context, &options)
 }
 
 /// Runs a mock coding interview that has just begun.
@@ -88,7 +76,11 @@ pub(crate) fn start(
         let summary = run_session(global, context, session)?;
         if !matches!(
             summary.end,
-            End::InterviewStarted | End::Practiced | End::LanguageChanged
+            End::InterviewStarted
+                | End::Practiced
+                | End::LanguageChanged
+                | End::SequenceChanged
+                | End::OrderChanged
         ) {
             exit_if_interrupted(summary.end);
             output::lines(goodbye(summary.agenda.as_ref()))?;
@@ -96,7 +88,6 @@ pub(crate) fn start(
         }
         context = open::again(&workspace, global)?;
         session = options.session();
-        session.welcome = false;
         match context.workspace.live_coding_mock(&context.course) {
             // The learner left the interview to resume it later, and has been told how.
             Some(_) if summary.end == End::Practiced => return Ok(Exit::Passed),
@@ -104,14 +95,37 @@ pub(crate) fn start(
                 session.notice = Some("A mock interview was started in another terminal.".into());
                 return run_interview(global, context, mock, Some(summary.current), session);
             }
-            None if summary.end == End::LanguageChanged => {
+            None if summary.end == End::Practiced || summary.end == End::InterviewStarted => {
+                session.start = Some(summary.current);
+            }
+            None => {
                 // The other terminal may not have replanned yet.
                 open::adapt_plan(&mut context);
                 session.start = context.current().map(|exercise| exercise.name.clone());
-                session.notice = Some("The language was changed in another terminal.".into());
+                session.notice = Some(change_notice(summary.end, &context).into());
             }
-            None => session.start = Some(summary.current),
         }
+    }
+}
+
+/// Says why the exercises were loaded again.
+fn change_notice(end: End, context: &Context) -> &'static str {
+    let progress = context.store.progress();
+    let has_plan = progress
+        .active_interview_plan(backlings_study::today())
+        .is_some();
+    match end {
+        End::LanguageChanged => "The language was changed in another terminal.",
+        End::OrderChanged if has_plan => {
+            "Your interview plan comes first. Tab switches between it and the project."
+        }
+        End::OrderChanged if progress.project_first => {
+            "The project now comes first. Press Tab to go back to the roadmap's order."
+        }
+        End::OrderChanged => {
+            "You're back in the roadmap's order. Press Tab to put the project first."
+        }
+        _ => "Your list of exercises was changed in another terminal.",
     }
 }
 
@@ -133,7 +147,6 @@ impl Options {
             no_advance: self.no_advance,
             poll: self.poll,
             edit_command: self.edit_cmd.clone(),
-            welcome: self.welcome,
             ..backlings_watch::Options::default()
         }
     }
@@ -205,6 +218,8 @@ fn exit_if_interrupted(end: End) {
         End::Quit
         | End::Practiced
         | End::LanguageChanged
+        | End::SequenceChanged
+        | End::OrderChanged
         | End::InterviewStarted
         | End::InterviewOver => {}
     }

@@ -46,6 +46,10 @@ fn a_function_with_a_signature_that_is_too_long(for_a_phone: u32, to_show: u32) 
 fn main() {}
 ```
 
+```go
+func main() {}
+```
+
 ```
 one ------------------------------------------------------------------> two
 ```
@@ -334,6 +338,12 @@ const results = {};
   results.fits = width() < 390;
   all("figure label")[0].click();
   results.zooms = width() > 600;
+  const shown = () => all("[role=tabpanel]").filter(panel => panel.offsetHeight).map(panel => panel.dataset.language);
+  results.tabs = shown();
+  all("[role=tab]")[0].dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true }));
+  results.tabs.push(...shown());
+  await load(() => frame.contentWindow.location.reload());
+  results.tabs.push(...shown());
   results.term = await follow("main a[href*='#term-']");
   results.next = await follow("a.next");
   results.previous = await follow("a.previous");
@@ -392,6 +402,7 @@ fn deep_browser_book_supports_search_and_navigation() {
         ("labels", json!(["<b>left", "read-only", "right"])),
         ("alt", json!("A <i>bead</i> \"moves\" to the right.")),
         ("fits", json!(true)),
+        ("tabs", json!(["rust", "go", "go"])),
         ("zooms", json!(true)),
         ("keyword", json!(["glossary/w"])),
         ("label", json!(["chapters/adding"])),

@@ -1,4 +1,4 @@
-//! Tests choosing and switching languages. Nothing here runs Python or the compiler.
+//! Tests choosing and switching languages. Nothing here runs Python or waits for the compiler.
 
 use std::fs;
 use std::path::PathBuf;
@@ -13,7 +13,7 @@ use crate::support::{Exercise, TestProject, stderr, write};
 const INFO: &str = r#"
 format_version = 1
 name = "sandbox"
-project = [{ name = "shop", languages = ["rust", "python", "go"] }]
+project = [{ name = "shop", languages = ["rust", "python", "go"], frameworks = { rust = "Axum" } }]
 
 [[topic]]
 id = "basics"
@@ -29,6 +29,9 @@ section = [
 
 const CHAPTER: &str = "# Sums\n\n```rust\nlet paired = 1;\n```\n\n```python\npaired = True\n```\n\n\
     Between.\n\n```rust\nlet alone = 2;\n```\n\nAfter.\n\n```python\nalone = None\n```\n";
+
+const PROJECT_CHAPTER: &str = "# Building\n\n## In Rust\n\nUse cargo.\n\n## In Python\n\nUse pip.\n\n\
+    ## In Go\n\nUse modules.\n\n---\n\nThen start it.\n";
 
 /// Creates a course with a problem in both languages, one in Rust and a project, but no workspace.
 fn course() -> TestProject {
@@ -57,6 +60,10 @@ fn course() -> TestProject {
         "[plan.coding]\ntopics = [\"basics\"]\n",
     );
     write(&dir.join("exercises/01_basics/sums.md"), CHAPTER);
+    write(
+        &dir.join("exercises/01_basics/building.md"),
+        PROJECT_CHAPTER,
+    );
     project
 }
 
@@ -208,6 +215,7 @@ fn a_chapter_shows_one_half_of_a_pair_of_examples() {
 #[test]
 fn the_official_python_plan_has_no_rust_and_tracks_chapters_and_sheets() {
     let project = official(&["--language", "python", "--warm-up"]);
+    run(&project, &["skip", "--undo", "warm-up"]);
     create_plan(&project, &["--company", "amazon"]);
     assert_eq!(project.json(&["plan"]).1["plan"]["in_rust"], 0);
     let first = |kind: &str| {
@@ -244,7 +252,69 @@ fn init_asks_a_go_programmer_for_the_language_of_the_problems() {
     terminal.send("Go\r");
     terminal.wait_for_text("And for the coding problems?");
     terminal.send("Python\r");
+    terminal.wait_for_text("What comes first?");
+    terminal.send("roadmap\r");
     terminal.wait_for_text("Created workspace");
     assert_eq!(terminal.wait_for_exit().code(), Some(0));
     assert!(is_in_python(&project) && has_starter(&project, "go"));
+    assert_eq!(project.json(&["progress"]).1["current"], "both");
+}
+
+#[cfg(unix)]
+#[test]
+fn a_go_programmer_reaches_the_first_stage_without_the_warm_up() {
+    let project = course();
+    let dir = project.course_dir();
+    let intro =
+        "[[topic]]\nid = 'intro'\nnumber = 2\ntitle = 'Intro'\ncategory = 'Rust'\nweeks = '1'";
+    write(
+        &dir.join("info.toml"),
+        &format!("warm_up = 'intro'\n{INFO}\n{intro}\nexercises = []\n"),
+    );
+    write(
+        &dir.join("exercises/01_basics/stage/README.md"),
+        PROJECT_CHAPTER,
+    );
+    let terminal = Terminal::spawn(project.path(), &["watch", "--track", dir.to_str().unwrap()]);
+    for (question, keys) in [
+        ("Which language?", "Go\r"),
+        ("And for the coding problems?", "\r"),
+        ("What comes first?", "\r"),
+    ] {
+        terminal.wait_for_text(question);
+        terminal.send(keys);
+    }
+    terminal.wait_for_text("exercise 1/3");
+    terminal.send("i");
+    let screen = terminal.wait_for_text("Then start it.");
+    assert!(
+        screen.contains("Use modules.") && !screen.contains("Use cargo."),
+        "{screen}"
+    );
+}
+
+#[test]
+fn a_projects_chapter_follows_the_projects_language() {
+    let project = workspace(&["--language", "go", "--problem-language", "python"]);
+    let shown = |args: &[&str]| {
+        let chapter = run(&project, args);
+        ["cargo", "pip", "modules", "Then start"].map(|text| chapter.contains(text))
+    };
+    assert_eq!(shown(&["read", "building"]), [false, false, true, true]);
+    assert_eq!(shown(&["read", "building", "--format=html"]), [true; 4]);
+    write(&config(&project), "language = 'java'\nstart = ['shop']\n");
+    assert_eq!(shown(&["read", "building"]), [true; 4]);
+}
+
+#[test]
+fn solution_names_the_references_framework_unless_the_project_uses_it() {
+    let project = workspace(&[]);
+    let notes = || stderr(&project.run(&["solution", "stage", "--spoil"]));
+    write(&config(&project).with_file_name("README.md"), "Try axum.");
+    assert!(notes().contains("The reference uses Axum"), "{}", notes());
+    write(
+        &config(&project).with_file_name("main.rs"),
+        "use axum::Router;",
+    );
+    assert!(!notes().contains("Axum"), "{}", notes());
 }

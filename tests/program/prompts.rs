@@ -80,7 +80,7 @@ fn the_selected_roadmap_is_saved() {
 }
 
 #[test]
-fn the_first_run_opens_a_chapter_and_then_an_exercise() {
+fn the_first_run_shows_a_task_and_offers_its_chapter() {
     let dir = tempfile::tempdir().unwrap();
     let mut terminal = Terminal::spawn(dir.path(), &[]);
     let welcome = terminal.wait_for_text("Which roadmap?");
@@ -92,6 +92,8 @@ fn the_first_run_opens_a_chapter_and_then_an_exercise() {
     terminal.send("\r");
     terminal.wait_for_text("Take the warm-up?");
     terminal.send("No,\r");
+    terminal.wait_for_text("press i to see the rest");
+    terminal.send("t");
     terminal.wait_for_text("min read");
     terminal.send("q");
     let screen = terminal.wait_for_text("Not started.");

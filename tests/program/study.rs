@@ -174,6 +174,25 @@ fn an_interactive_init_offers_the_warm_up() {
 }
 
 #[test]
+fn the_warm_up_is_neither_in_the_full_roadmap_nor_reviewed() {
+    let project = workspace(&["--warm-up"]);
+    assert!(!run(&project, &["list", "roadmap=full"]).contains("hello"));
+    let passes = ["hello", "first"].map(|name| {
+        let pass = json!({"at": "2020-01-05T10:00:00Z", "exercise": name, "verdict": "passed", "hash": "ab"});
+        format!("{pass}\n")
+    });
+    write(
+        &project.workspace().join(".backlings/history.jsonl"),
+        &passes.concat(),
+    );
+    let reviews = run(&project, &["review", "--all"]);
+    assert!(
+        reviews.contains("first") && !reviews.contains("hello"),
+        "{reviews}"
+    );
+}
+
+#[test]
 fn skipping_is_reversible_and_never_a_pass() {
     let project = workspace(&[]);
     run(&project, &["skip", "early", "fourth"]);

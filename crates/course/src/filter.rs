@@ -268,7 +268,8 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
                 let roadmap = course
                     .roadmap(value)
                     .ok_or_else(|| unknown("roadmap", value, known()))?;
-                let walk = course.exercises_in_order(&roadmap.name);
+                let mut walk = course.exercises_in_order(&roadmap.name);
+                walk.retain(|exercise| !course.is_warm_up(exercise));
                 names.extend(walk.iter().map(|exercise| exercise.name.clone()));
             }
             Ok(Condition::OneOf(names))

@@ -15,6 +15,7 @@ mod group;
 mod guide;
 mod hash;
 mod house_rules;
+pub mod language_tabs;
 mod manifest;
 pub mod names;
 mod placement;

@@ -26,6 +26,9 @@ pub struct Progress {
     /// Whether the learner has chosen to take the warm-up before their roadmap.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub warm_up: bool,
+    /// Whether the learner has chosen to do every stage of the project before their roadmap.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub project_first: bool,
     /// The names of the exercises that the learner has marked as known.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(super) skipped: BTreeSet<String>,
@@ -244,6 +247,7 @@ impl Progress {
         self.plan = later.plan.or_else(|| self.plan.take());
         self.interview_plan = later.interview_plan.or_else(|| self.interview_plan.take());
         self.warm_up |= later.warm_up;
+        self.project_first |= later.project_first;
         self.languages.merge(later.languages);
         self.capacity_sheets.extend(later.capacity_sheets);
         self.skipped.extend(later.skipped);

@@ -46,6 +46,15 @@ impl Store {
         })
     }
 
+    /// Marks an exercise as done because its tests passed along with another exercise's. This
+    /// doesn't count as an attempt.
+    ///
+    /// # Errors
+    /// See [`Self::update`].
+    pub fn credit(&mut self, exercise: &str, hash: &str, at: Timestamp) -> Result<(), StateError> {
+        self.restore(exercise, Some(&Done::new(at, hash)), at)
+    }
+
     /// Moves progress from former exercise names to the current ones.
     ///
     /// # Errors

@@ -15,8 +15,6 @@ pub struct Agenda {
     pub completion: Completion,
     /// The number of consecutive days of study, up to today or yesterday.
     pub streak: u32,
-    /// Whether the learner has neither run any tests nor made a plan.
-    pub is_first_visit: bool,
     pub reviews_due: usize,
     /// The first review that is due, or else one that was left unfinished.
     pub review: Option<Review>,
@@ -30,6 +28,13 @@ pub struct Agenda {
     pub task: Option<NextTask>,
     /// The mock interview to offer, if the course prepares for interviews.
     pub mock: Option<MockChoice>,
+}
+
+impl Agenda {
+    /// Whether a review, a flashcard or a task of the interview plan is waiting.
+    pub fn has_work_due(&self) -> bool {
+        self.review.is_some() || self.cards_due.unwrap_or(0) + self.tasks_due > 0
+    }
 }
 
 /// An exercise to solve again.
@@ -114,7 +119,6 @@ impl AgendaSources<'_> {
         Agenda {
             completion: Completion::of_sequence(course, progress),
             streak: self.activity.streak(self.today),
-            is_first_visit: self.activity.attempts() == 0 && self.plan.is_none(),
             reviews_due: reviews.due.len(),
             review: first_review.and_then(|due| self.review(due)),
             next_review_in: reviews

@@ -17,12 +17,17 @@ pub struct Reviews<'a> {
 }
 
 impl<'a> Reviews<'a> {
-    /// Leaves out the stages of projects, and the labs that have no server.
+    /// Leaves out the stages of projects and the labs that have no server. The warm-up is never
+    /// scheduled, but the learner can start a review of it by name.
     pub fn of(course: &Course, progress: &Progress, activity: &'a Activity, today: Date) -> Self {
         let is_reviewable = |due: &Due<'_>| {
             let exercise = course.exercise(due.exercise);
             progress.is_done(due.exercise)
-                && exercise.is_some_and(|it| !it.is_stage() && unavailable(it).is_none())
+                && exercise.is_some_and(|it| {
+                    !it.is_stage()
+                        && unavailable(it).is_none()
+                        && (!course.is_warm_up(it) || progress.in_review(&it.name))
+                })
         };
         let (begun, rest): (Vec<_>, Vec<_>) =
             backlings_progress::due(activity, &TimeZone::system())

@@ -25,7 +25,7 @@ pub fn sequence<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise
     exercises
 }
 
-fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
+pub(crate) fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
     !progress.is_skipped(&exercise.name) && unavailable(exercise).is_none()
 }
 
@@ -87,13 +87,16 @@ pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<String> {
     ))
 }
 
-/// Returns the warm-up, if the learner has accepted it, followed by their roadmap. Skipped
-/// exercises are included.
+/// Returns the warm-up if the learner has accepted it, the project if they have put it first, and
+/// then the rest of their roadmap. Skipped exercises are included.
 pub fn roadmap_exercises<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
     let warm_up = course.warm_up_exercises().filter(|_| progress.warm_up);
+    let comes_first = |exercise: &&Exercise| progress.project_first && exercise.is_stage();
+    let project = course.exercises().iter().filter(comes_first);
     let roadmap = course.exercises_in_order(&progress.roadmap).into_iter();
+    let rest = project.chain(roadmap.filter(|exercise| !comes_first(exercise)));
     warm_up
-        .chain(roadmap.filter(|exercise| !course.is_warm_up(exercise)))
+        .chain(rest.filter(|exercise| !course.is_warm_up(exercise)))
         .collect()
 }
 
@@ -152,7 +155,7 @@ pub fn next_pending<'c>(
 
 /// Returns the stage that `exercise` builds on, if that is still pending. A learner whose roadmap
 /// doesn't have it starts from the reference's code instead.
-fn pending_previous_stage<'c>(
+pub(crate) fn pending_previous_stage<'c>(
     course: &'c Course,
     progress: &Progress,
     exercise: &Exercise,
@@ -165,51 +168,6 @@ fn pending_previous_stage<'c>(
 pub fn is_in_roadmap(course: &Course, progress: &Progress, exercise: &Exercise) -> bool {
     let exercises = roadmap_exercises(course, progress);
     exercises.iter().any(|it| it.name == exercise.name)
-}
-
-/// Returns the advice for a learner who joins a project at `stage`, because the stages before it
-/// belong to another roadmap.
-pub fn joining_note(course: &Course, progress: &Progress, stage: &Exercise) -> Option<String> {
-    let previous = course.previous_stage(stage)?;
-    let name = &previous.name;
-    (!progress.is_done(name) && !is_in_roadmap(course, progress, previous)).then(|| {
-        format!(
-            "This stage builds on {name}, which isn't in your roadmap. To start from the \
-             reference's code, run `backlings solution {name} --spoil --take`."
-        )
-    })
-}
-
-/// Returns the note that follows a pass if the learner could go on with a project, but the sequence
-/// doesn't take them there.
-pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<String> {
-    let Some(stage) = course.next_stage(passed) else {
-        return blocked_stage_note(course, progress, passed);
-    };
-    let next = next_pending(course, progress, Some(&passed.name));
-    let name = &stage.name;
-    (!progress.is_done(name) && next.is_none_or(|next| next.name != *name))
-        .then(|| format!("To go on with the project right away, run `backlings watch {name}`."))
-}
-
-/// Returns a note if the sequence continues with a stage that the learner isn't ready for, because
-/// they joined the project late or put a stage off.
-fn blocked_stage_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<String> {
-    let sequence = sequence(course, progress);
-    let next = sequence
-        .iter()
-        .skip_while(|it| it.name != passed.name)
-        .nth(1)?;
-    let is_open = |it: &&Exercise| !progress.is_done(&it.name) && it.name != passed.name;
-    pending_previous_stage(course, progress, next).filter(is_open)?;
-    let first = course.earlier_stages(next).into_iter().find(is_open)?;
-    (is_open(next) && !progress.is_skipped(&first.name)).then(|| {
-        format!(
-            "The project's stage {} would come next, but it builds on earlier stages. Run \
-             `backlings watch {}` to catch up.",
-            next.name, first.name
-        )
-    })
 }
 
 /// Makes the first pending exercise of the sequence the current one.

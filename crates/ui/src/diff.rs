@@ -5,6 +5,15 @@ use backlings_judge::Sources;
 
 use super::{Style, Tone};
 
+/// Says what the diff of a stage's reference compares.
+pub fn stage_caption(language: &str) -> String {
+    format!(
+        "This diff shows what the stage changes in the {} reference. It is not a comparison with \
+         your code.",
+        backlings_base::text::capitalized(language)
+    )
+}
+
 /// Computing a minimal diff takes quadratic time, so longer files are shown as a full replacement.
 const MAX_DIFF_LINES: usize = 3_000;
 

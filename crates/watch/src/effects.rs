@@ -5,12 +5,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::mpsc::Sender;
 
-use backlings_course::{File, problem_text, schedule_status};
+use backlings_course::schedule_status;
 use backlings_judge::{Judge, TestPlan, Verdict};
-use backlings_progress::{Entry, Languages, StateError, Store};
+use backlings_progress::{Entry, Progress, StateError, Store};
 use backlings_study::interview::Help;
 use backlings_ui::editor::{Editor, Location};
-use backlings_ui::markdown::in_language;
 use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::{LearnerSpeed, Saved, Workspace, activity};
 use jiff::Timestamp;
@@ -49,15 +48,18 @@ pub(super) struct EffectRunner {
     /// shift mid-session.
     pub(super) speed: LearnerSpeed,
     pub(super) following: Following,
-    /// The languages that the exercises were loaded in.
-    pub(super) languages: Languages,
+    /// The progress that the exercises were last compared with.
+    pub(super) last_progress: Progress,
 }
 
 impl EffectRunner {
     /// Performs an effect and returns any events that it produces immediately.
     pub(super) fn perform(&mut self, effect: Effect) -> Vec<Event> {
         match effect {
-            Effect::Watch(item) => self.files.watch(item, std::time::Instant::now()),
+            Effect::Watch(item) => {
+                self.files.watch(item, std::time::Instant::now());
+                return Vec::from_iter(self.statement(item));
+            }
             Effect::Judge(id, item, plan) => return self.judge(id, item, plan),
             Effect::Add(name) => {
                 let item = self.exercise_list.add(&name, self.store.progress());
@@ -83,21 +85,15 @@ impl EffectRunner {
             Effect::Review(name) => return self.review(&name),
             Effect::Cancel => self.worker.cancel(),
             Effect::Advise(item, judged) => self.worker.advise(item, judged),
-            Effect::LoadChapter(item) => {
-                let list = &self.exercise_list;
-                if let Some(section) = list.course().section_of(list.exercise(item)) {
-                    self.workspace.record_reading(&mut self.store, &section.id);
-                }
-                return vec![self.chapter(item)];
-            }
+            Effect::LoadChapter(item) => return Vec::from_iter(self.chapter_of(item)),
             Effect::LoadReading(section) => {
-                self.workspace.record_reading(&mut self.store, &section);
-                return Vec::from_iter(self.reading(&section));
+                let language = self.store.progress().languages.problems();
+                return Vec::from_iter(self.chapter(&section, language));
             }
             Effect::LoadAfter(item) => {
                 let exercise = self.workspace.variant(self.exercise_list.exercise(item));
                 let course = self.exercise_list.course();
-                let after = exercise.map_or(String::new(), |it| course.after(&it));
+                let after = exercise.map_or(String::new(), |it| self.workspace.after(course, &it));
                 return vec![Event::After(item, after)];
             }
             Effect::LoadSolution(item) => return vec![self.solution(item)],
@@ -124,6 +120,7 @@ impl EffectRunner {
                 let changed = self.store.update(|progress| progress.set_current(&name));
                 return error_notice(changed);
             }
+            Effect::SetProjectFirst(wanted) => return vec![self.set_project_first(wanted)],
             Effect::Record(item, judged) => return self.record(item, &judged),
             Effect::SetPending(items) => {
                 let now = Timestamp::now();
@@ -216,12 +213,43 @@ impl EffectRunner {
         if self.store.refresh().unwrap_or(false) {
             events.push(Event::Done(self.exercise_list.done(self.store.progress())));
         }
-        if self.store.progress().languages != self.languages {
-            events.push(Event::Leave(End::LanguageChanged));
-        }
+        events.extend(self.reason_to_reload().map(Event::Leave));
         events.extend(self.schedule_status());
         events.extend(self.notices());
         events
+    }
+
+    /// Returns why the exercises have to be loaded again, if they do.
+    fn reason_to_reload(&mut self) -> Option<End> {
+        let progress = self.store.progress();
+        if *progress == self.last_progress {
+            return None;
+        }
+        let before = std::mem::replace(&mut self.last_progress, progress.clone());
+        if progress.languages != before.languages {
+            Some(End::LanguageChanged)
+        } else if progress.project_first != before.project_first {
+            Some(End::OrderChanged)
+        } else {
+            self.exercise_list
+                .is_outdated(progress)
+                .then_some(End::SequenceChanged)
+        }
+    }
+
+    fn set_project_first(&mut self, wanted: bool) -> Event {
+        let course = self.exercise_list.course();
+        if wanted && backlings_study::open_stage(course, self.store.progress()).is_none() {
+            return Event::Notice(Notice::info(
+                "There is no stage to go on with. `backlings list kind=stage` shows which ones are \
+                 done or skipped, and `backlings doctor` shows whether a server is missing.",
+            ));
+        }
+        let change = |it: &mut Progress| backlings_study::set_project_first(course, it, wanted);
+        match self.store.update(change) {
+            Ok(()) => Event::Leave(End::OrderChanged),
+            Err(error) => Event::Notice(Notice::warn(error.to_string())),
+        }
     }
 
     /// Restores the exercise's tests if they were modified, and returns a notice about it.
@@ -244,7 +272,14 @@ impl EffectRunner {
         );
         let untouched = self.workspace.is_untouched(course, exercise, &sources);
         let (workspace, progress) = (&self.workspace, self.store.progress());
-        let untouched = untouched.then(|| workspace.joining_note(course, progress, exercise));
+        let mut events = vec![Event::InReview(progress.in_review(&exercise.name))];
+        if untouched {
+            events.push(Event::Untouched(
+                workspace.joining_note(course, progress, exercise),
+            ));
+            // The project may have been started over in another language.
+            events.extend(self.statement(item));
+        }
         self.worker.submit(Job::Judge {
             id,
             item,
@@ -252,8 +287,8 @@ impl EffectRunner {
             plan,
         });
         // The judge always uses the course's own tests, regardless of the copy in the workspace.
-        let restored = self.restore_tests(item);
-        Vec::from_iter(untouched.map(Event::Untouched).into_iter().chain(restored))
+        events.extend(self.restore_tests(item));
+        events
     }
 
     /// Verdicts on untouched stubs aren't recorded, but the editor still needs their dependencies.
@@ -304,7 +339,11 @@ impl EffectRunner {
         if verdict.passed() {
             let (course, progress) = (self.exercise_list.course(), self.store.progress());
             let exercise = self.exercise_list.exercise(item);
-            let note = backlings_study::project_note(course, progress, exercise);
+            let note = if exercise.is_stage() {
+                backlings_study::skipped_lab_note(course, exercise)
+            } else {
+                backlings_study::blocked_stage_note(course, progress, exercise)
+            };
             events.extend(note.map(|note| Event::DeferredNotice(Notice::info(note))));
             events.extend(self.load_agenda(Purpose::Refresh));
         }
@@ -312,71 +351,6 @@ impl EffectRunner {
             events.push(Event::Notice(Notice::warn(record.notes.join("; "))));
         }
         events
-    }
-
-    fn chapter(&self, item: usize) -> Event {
-        let (course, exercise) = (
-            self.exercise_list.course(),
-            self.exercise_list.exercise(item),
-        );
-        let section = course.section_of(exercise);
-        let text = section.map_or(Ok(None), |section| {
-            course.chapter(course.topic(exercise), section)
-        });
-        match text {
-            Ok(text) => {
-                let language = self.languages.of(&exercise.name);
-                Event::Chapter(item, in_language(&text.unwrap_or_default(), language))
-            }
-            Err(error) => Event::Notice(Notice::warn(error.to_string())),
-        }
-    }
-
-    fn reading(&self, section: &str) -> Option<Event> {
-        let course = self.exercise_list.course();
-        let (topic, section) = course.section(section)?;
-        Some(match course.chapter(topic, section) {
-            Ok(text) => Event::Reading {
-                minutes: section.minutes,
-                text: in_language(&text.unwrap_or_default(), self.languages.problems()),
-            },
-            Err(error) => Event::Notice(Notice::warn(error.to_string())),
-        })
-    }
-
-    fn solution(&self, item: usize) -> Event {
-        let (course, exercise) = (
-            self.exercise_list.course(),
-            self.exercise_list.exercise(item),
-        );
-        if exercise.is_stage() {
-            let language = self.workspace.reference_language(course, exercise);
-            return match course.changes(exercise, &language) {
-                Ok(diff) => Event::Solution(item, vec![(format!("{language}.diff"), diff)]),
-                Err(error) => Event::Notice(Notice::warn(error.to_string())),
-            };
-        }
-        if backlings_workspace::has_new_cause(exercise, self.store.progress()) {
-            let why = "This review has a different cause, so its solution unlocks when you pass.";
-            return Event::Notice(Notice::info(why));
-        }
-        let exercise = match self.workspace.variant(exercise) {
-            Ok(exercise) => exercise,
-            Err(error) => return Event::Notice(Notice::warn(error.to_string())),
-        };
-        match course.changed_by_solution(&exercise) {
-            Ok(files) => {
-                let code = |file: File| {
-                    let text = String::from_utf8_lossy(&file.bytes);
-                    // Skip the problem statement, which the learner has already read.
-                    let problem = problem_text::header(&file.name, &text).len();
-                    let code = text[problem..].trim_start().to_string();
-                    (file.name, code)
-                };
-                Event::Solution(item, files.into_iter().map(code).collect())
-            }
-            Err(error) => Event::Notice(Notice::warn(error.to_string())),
-        }
     }
 
     fn reset(&mut self, item: usize) -> Vec<Event> {

@@ -28,10 +28,7 @@ impl ExerciseList {
     /// Lists the learner's sequence, or the whole course if the sequence is empty. If `start`
     /// isn't among them, it's inserted at the front.
     pub(super) fn new(course: Arc<Course>, progress: &Progress, start: Option<&str>) -> Self {
-        let mut names: Vec<&str> = names(backlings_study::sequence(&course, progress));
-        if names.is_empty() {
-            names = self::names(course.exercises_in_order(FULL_ROADMAP));
-        }
+        let mut names = sequence(&course, progress);
         let extra =
             start.filter(|start| !names.contains(start) && course.exercise(start).is_some());
         names.splice(0..0, extra);
@@ -65,6 +62,14 @@ impl ExerciseList {
             indices: Mutex::new(indices),
             interview: false,
         }
+    }
+
+    /// Whether the learner's sequence now has other pending exercises, or another order.
+    pub(super) fn is_outdated(&self, progress: &Progress) -> bool {
+        let is_pending = |name: &&str| !progress.is_done(name);
+        let listed = self.counted.clone().map(|it| &*self.exercise(it).name);
+        let wanted = sequence(&self.course, progress).into_iter();
+        !self.interview && listed.filter(is_pending).ne(wanted.filter(is_pending))
     }
 
     fn indices(&self) -> MutexGuard<'_, Vec<usize>> {
@@ -143,7 +148,6 @@ impl ExerciseList {
     fn stage(&self, exercise: &Exercise, progress: &Progress) -> Option<Stage> {
         let project = exercise.project.clone()?;
         let earlier = self.course.earlier_stages(exercise);
-        let statement = self.course.statement(exercise);
         let previous = earlier.last();
         let previous =
             previous.filter(|it| backlings_study::is_in_roadmap(&self.course, progress, it));
@@ -151,8 +155,8 @@ impl ExerciseList {
             number: (!exercise.side).then_some(earlier.len() + 1),
             total: self.course.stages(&project).len(),
             previous: previous.map(|stage| stage.name.clone()),
-
-            statement: statement.unwrap_or_else(|error| error.to_string()),
+            is_skipped: backlings_study::is_skipped(progress, exercise),
+            earlier: earlier.iter().map(|stage| stage.name.clone()).collect(),
             project,
         })
     }
@@ -205,7 +209,11 @@ impl ExerciseList {
     }
 }
 
-fn names(exercises: Vec<&Exercise>) -> Vec<&str> {
+fn sequence<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c str> {
+    let mut exercises = backlings_study::sequence(course, progress);
+    if exercises.is_empty() {
+        exercises = course.exercises_in_order(FULL_ROADMAP);
+    }
     let names = exercises.into_iter().map(|exercise| exercise.name.as_str());
     names.collect()
 }

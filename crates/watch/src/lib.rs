@@ -11,6 +11,7 @@ mod input;
 mod inspect;
 mod interview;
 mod options;
+mod reading;
 mod real_check;
 mod saves;
 pub mod serve;
@@ -115,7 +116,6 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         .filter(|&item| options.interview.is_none() || !items[item].done)
         .or_else(pending)
         .unwrap_or(0);
-    let chapter = options.welcome && items[current].chapter.is_some();
     let plan = progress.active_interview_plan(backlings_study::today());
     let farewell = if plan.is_some_and(|plan| plan.exercises().next().is_some()) {
         PLAN_FINISHED.to_string()
@@ -123,7 +123,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         exercise_list.course().messages().farewell.clone()
     };
     let following = Following::new(options.interview.as_ref());
-    let (session, mut effects) = Session::new(Start {
+    let (session, effects) = Session::new(Start {
         course_name: exercise_list.course().name().to_string(),
         root: workspace.root().to_path_buf(),
         farewell,
@@ -133,16 +133,13 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
             .map(|mock| interview::state(mock, &exercise_list, &items)),
         items,
         current,
+        project_first: progress.project_first,
         advance: !options.no_advance,
         has_editor: Editor::find(options.edit_command.as_deref()).is_ok(),
         notice: renamed.or(options.notice.map(Notice::info)),
         style: Style::stdout(),
         size: Terminal::size(),
     });
-
-    if chapter {
-        effects.push(Effect::LoadChapter(current));
-    }
 
     let (tx, messages) = mpsc::channel();
     let terminal = Terminal::new();
@@ -172,7 +169,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
     let runner = EffectRunner {
         real_check: None,
         inspection: None,
-        languages: store.progress().languages.clone(),
+        last_progress: store.progress().clone(),
         judge,
         workspace,
         store,

@@ -39,8 +39,6 @@ pub struct Options {
     pub edit_command: Option<String>,
     /// The `--track` option, to pass on to the commands that watch mode runs.
     pub track: Option<PathBuf>,
-    /// Open the exercise's chapter first, because the workspace was just created.
-    pub welcome: bool,
     /// A notice to show at startup.
     pub notice: Option<String>,
     /// Run this mock coding interview instead of the course.

@@ -21,6 +21,7 @@ mod learner_speed;
 mod overwrite;
 mod plan;
 mod project;
+mod reading;
 mod recheck;
 mod record;
 mod repair;

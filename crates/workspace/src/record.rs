@@ -98,6 +98,12 @@ impl Workspace {
             self.begin_following_stages(course, exercise, project, store)?;
         }
         let mut hash = verdict.hash.to_string();
+        // The earlier stages have just passed as regression tests.
+        for earlier in course.earlier_stages(exercise) {
+            if !store.progress().is_done(&earlier.name) {
+                store.credit(&earlier.name, &hash, Timestamp::now())?;
+            }
+        }
         let known = hashes(exercise, sources);
         // The learner may have undone a reset in the editor, so restore the earlier pass.
         if !store.progress().is_done(&exercise.name)

@@ -75,9 +75,14 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             Event::Solution,
         ))?;
     }
+    let notes = language
+        .iter()
+        .flat_map(|language| stage::notes(&context, &exercise, language, options));
+    let notes = Vec::from_iter(notes);
     let mut text = match language {
         Some(language) if options.take => {
             stage::take(&mut context, &exercise, &language)?;
+            notes.iter().for_each(output::note);
             return Ok(Exit::Passed);
         }
         Some(language) => stage::text(&context, &exercise, &language, options)?,
@@ -86,12 +91,15 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let style = Style::stdout();
     if done && !options.diff {
         text.push('\n');
-        for line in markdown::lines(&context.course.after(&exercise), COLUMNS, &style) {
+        let after = context.workspace.after(&context.course, &exercise);
+        for line in markdown::lines(&after, COLUMNS, &style) {
             text.push_str(&line);
             text.push('\n');
         }
     }
     output::text(&text)?;
+    // Above a long diff, the notes would scroll out of sight.
+    notes.iter().for_each(output::note);
     Ok(Exit::Passed)
 }
 

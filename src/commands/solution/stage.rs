@@ -39,6 +39,19 @@ pub(super) fn language(
     Ok(fallback)
 }
 
+/// Returns what the learner should know about the reference.
+pub(super) fn notes(
+    context: &Context,
+    stage: &Exercise,
+    language: &str,
+    options: &Options,
+) -> Vec<String> {
+    let (workspace, course) = (&context.workspace, &context.course);
+    let caption = (!options.diff && !options.take).then(|| diff::stage_caption(language));
+    let framework = workspace.framework_note(course, stage, language);
+    caption.into_iter().chain(framework).collect()
+}
+
 /// Returns the reference's changes or, with `--diff`, its differences from the learner's project.
 pub(super) fn text(
     context: &Context,

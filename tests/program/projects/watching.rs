@@ -29,12 +29,13 @@ fn watch_mode_follows_a_project_from_stage_to_stage() {
     let project = TestProject::with_script_project();
     let terminal = start(&project, &["watch"]);
     terminal.wait_for_text("This is stage 1 of 3");
-    terminal.send("i");
     terminal.wait_for_text("Mention one.");
+    terminal.send("i");
+    terminal.wait_for_text("Instructions for one");
     terminal.send("q");
     // A save also closes the statement, after which the key would quit.
     terminal.wait_for("the statement to close", |text| {
-        !text.contains("Mention one.")
+        !text.contains("Instructions for one")
     });
 
     // The second save is in a directory that didn't exist when watch mode started.
@@ -44,6 +45,7 @@ fn watch_mode_follows_a_project_from_stage_to_stage() {
     write(&project.own("lib/names.sh"), &script("one"));
     terminal.wait_for_text("Passed: 1 test");
     terminal.send("s");
+    terminal.wait_for_text("what the stage changes in the Sh reference");
     terminal.wait_for_text("+echo \"$GREETING one\"");
     terminal.send("q");
     terminal.wait_for_text("Next: two");
@@ -65,6 +67,33 @@ fn watch_mode_follows_a_project_from_stage_to_stage() {
 
     write(&project.own("main.sh"), &script("one two and more"));
     terminal.wait_for_text("You saved three");
+}
+
+#[test]
+fn one_key_puts_the_project_first_until_it_is_pressed_again() {
+    let project = TestProject::with_script_project();
+    write(&project.own("main.sh"), &script("one two"));
+    let mut terminal = start(&project, &["watch", "two"]);
+    terminal.wait_for_text("Next: plain");
+    terminal.wait_for_text("press Tab to go on to the next stage");
+    // The first stage has passed as a regression test.
+    terminal.wait_for_text("2/4 done");
+    assert!(project.is_done("one"));
+    terminal.send("\t");
+    terminal.wait_for_text("This is stage 3 of 3");
+    terminal.send("q");
+    terminal.wait_for_exit();
+
+    assert_has(&project.succeed(&["run", "two"]), "next: three");
+    let terminal = start(&project, &["watch"]);
+    terminal.wait_for_text("Tab roadmap");
+    terminal.send("\t");
+    terminal.wait_for_text("· plain");
+    assert_eq!(project.json(&["roadmap"]).1["project_first"], false);
+
+    let (_, roadmap) = project.json(&["roadmap", "--project-first"]);
+    assert_eq!(roadmap["blocks"][0]["exercises"][2], "plain");
+    terminal.wait_for_text("This is stage 3 of 3");
 }
 
 fn fetch(address: &str) -> std::io::Result<String> {

@@ -90,6 +90,41 @@ fn a_review_outside_the_roadmap_starts_without_changing_the_count() {
         text.contains("Reset third for review.") && text.contains("q quit")
     });
     assert!(screen.contains("0/2 done"), "{screen}");
+    assert!(
+        screen.contains("review ·") && !screen.contains("Not started"),
+        "{screen}"
+    );
+}
+
+#[test]
+fn skipping_in_another_terminal_changes_the_list() {
+    let project = course();
+    project.init(&[]);
+    let watch = watch(&project, &[]);
+    watch.wait_for_text("Not started");
+    watch.send("n");
+    crate::pty::workspace::eventually("the second exercise", || {
+        project.json(&["progress"]).1["current"] == "second"
+    });
+    project.run(&["skip", "early"]);
+    watch.wait_for("the exercise that is left", |text| {
+        text.contains("· third") && text.contains("0/1 done")
+    });
+}
+
+#[test]
+fn the_agenda_never_cuts_off_a_compiler_error() {
+    let project = workspace_after_a_break("first");
+    let message = "a\\n".repeat(12);
+    project.save(
+        "second",
+        &format!("compile_error!(\"{message}\");\npub fn answer() -> u32 {{ 1 }}"),
+    );
+    let watch = watch(&project, &["watch", "second"]);
+    watch.resize(80, 24);
+    watch.wait_for("the end of the error", |text| {
+        text.contains("^^^") && !text.contains("Today")
+    });
 }
 
 #[test]

@@ -7,6 +7,7 @@ pub mod incident;
 mod includes;
 pub(super) mod lab;
 mod language;
+mod problem_markdown;
 pub mod problem_text;
 pub mod python;
 pub(super) mod real_check;

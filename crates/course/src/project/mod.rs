@@ -29,6 +29,9 @@ pub struct Project {
     /// The languages that have a starter. The first is the default, and has a reference for every
     /// stage.
     pub languages: Vec<String>,
+    /// The framework that a language's reference uses, for learners whose project doesn't.
+    #[serde(default)]
+    pub frameworks: BTreeMap<String, String>,
     /// The environment variables that the service gets from the tests and from `serve`.
     #[serde(default)]
     pub env: BTreeMap<String, String>,

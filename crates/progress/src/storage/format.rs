@@ -96,6 +96,9 @@ impl Parser {
                 "plan" => self.progress.plan = self.get(&key, value),
                 "interview_plan" => self.progress.interview_plan = self.get(&key, value),
                 "warm_up" => self.progress.warm_up = self.get(&key, value).unwrap_or_default(),
+                "project_first" => {
+                    self.progress.project_first = self.get(&key, value).unwrap_or_default();
+                }
                 "skipped" => self.progress.skipped = self.get(&key, value).unwrap_or_default(),
                 "placement" => self.progress.placement = self.get(&key, value).unwrap_or_default(),
                 "languages" => self.progress.languages = self.get(&key, value).unwrap_or_default(),
@@ -232,6 +235,7 @@ mod tests {
         });
         progress.begin_review("two_sum", at);
         progress.warm_up = true;
+        progress.project_first = true;
         progress.set_skipped("kadane", true);
         progress.placement.insert("sql".into(), vec![true, false]);
         progress

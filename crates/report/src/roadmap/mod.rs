@@ -68,6 +68,8 @@ pub struct RoadmapJson<'a> {
     in_rust: usize,
     /// Whether the learner takes the warm-up first. It doesn't count toward the totals.
     warm_up: bool,
+    /// Whether the learner has put the project first.
+    project_first: bool,
     standing: Option<String>,
     blocks: Vec<BlockJson<'a>>,
     /// These topics don't count toward the totals.
@@ -114,6 +116,7 @@ impl<'a> RoadmapJson<'a> {
             skipped: blocks.iter().map(|block| block.skipped).sum(),
             in_rust: count_rust(entries.iter().flat_map(|it| it.exercises.iter().copied())),
             warm_up: context.store.progress().warm_up,
+            project_first: context.store.progress().project_first,
             total: blocks.iter().map(|block| block.total).sum(),
             standing: standing.map(|standing| standing.to_string()),
             blocks,
@@ -166,6 +169,7 @@ fn block<'a>(
     });
     let topics = entry.block.map_or(beside, |block| block.topics.as_slice());
     let topics = topics.iter().filter_map(|id| course.topic_of_id(id));
+    let topics = topics.filter(|topic| course.warm_up().is_none_or(|it| it.id != topic.id));
     let (today, exercises) = (today(), || entry.exercises.iter());
     let done = |exercise: &&&Exercise| context.status(exercise) == Status::Done;
     BlockJson {

@@ -80,6 +80,11 @@ pub fn lines(
     if let Some(plan) = plan.filter(|plan| !plan.days_off.is_empty()) {
         lines.push(format!("  days off: {}", plan.days_off));
     }
+    if roadmap.chosen && roadmap.project_first {
+        let note = "All of the project's stages come first. To return to the order below, run \
+                    `backlings roadmap --no-project-first`.";
+        lines.extend(text::wrap(&invocation::message(note), page, "  ", "  "));
+    }
     if roadmap.chosen {
         lines.extend(warm_up(context, &style, page));
     }

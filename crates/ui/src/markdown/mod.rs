@@ -1,7 +1,6 @@
 //! Renders Markdown (CommonMark with tables) as wrapped text for a terminal.
 
 mod inline;
-mod language;
 mod table;
 
 use backlings_base::text;
@@ -11,7 +10,6 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use super::style::{Mark, Style, Tone};
 use super::{invocation, sanitize};
 use inline::Inline;
-pub use language::in_language;
 
 const CODE_INDENT: &str = "    ";
 const QUOTE_INDENT: &str = "  ";
@@ -39,6 +37,14 @@ pub fn lines(source: &str, columns: usize, style: &Style) -> Vec<String> {
         page.lines.pop();
     }
     page.lines
+}
+
+/// Removes a text's own title, for a page or screen that already has one.
+pub fn without_title(markdown: &str) -> &str {
+    match markdown.strip_prefix("# ") {
+        Some(rest) => rest.split_once('\n').map_or("", |(_, body)| body),
+        None => markdown,
+    }
 }
 
 struct Page<'a> {

@@ -4,6 +4,7 @@
 mod diagnostics;
 mod fit;
 mod group_failures;
+mod snippet;
 mod timeouts;
 
 use std::collections::VecDeque;
@@ -57,30 +58,12 @@ const MESSAGE_ROWS: (usize, usize) = (3, 4);
 /// Renders the verdict. Lines wider than the viewport are wrapped.
 pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String> {
     let brief = viewport.height.is_some();
-    let mut lines = Vec::new();
-    for line in headline(verdict, style) {
-        let rows = wrapped(line, viewport.width).into_iter();
-        if brief {
-            lines.extend(abridged(rows, style));
-        } else {
-            lines.extend(rows);
-        }
-    }
-    for note in &verdict.notes {
-        lines.extend(note_lines(note, viewport.width, style));
-    }
-    if let Some(known) = &verdict.known_mistake {
-        let message = format!("Likely cause: {}", known.hint);
-        lines.extend(note_lines(&message, viewport.width, style));
-    }
+    let mut lines = preamble(verdict, brief, viewport.width, style);
     let max_rows = match verdict.kind {
         VerdictKind::CompileFailed => usize::MAX,
         // A stage's first failure is only useful as a whole.
         _ if verdict.failures.iter().any(|it| !it.details.is_empty()) => {
-            let first = blocks(verdict, brief, viewport.width, style).next();
-            let first = first.into_iter().flat_map(|block| block.lines);
-            let rows = first.flat_map(|line| wrapped(line, viewport.width)).count();
-            MAX_FAILURE_ROWS.max(lines.len() + rows.min(MAX_DETAIL_ROWS) + 2)
+            MAX_FAILURE_ROWS.max(lines.len() + first_block_rows(verdict, viewport.width, style))
         }
         _ => MAX_FAILURE_ROWS.max(lines.len() + 2),
     };
@@ -112,6 +95,42 @@ pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String
     }
     if let Some(height) = height {
         lines.truncate(height);
+    }
+    lines
+}
+
+/// Returns the height of the smallest viewport that shows the first error or failure in full.
+pub fn min_height(verdict: &Verdict, width: usize, style: &Style) -> usize {
+    let width = Some(width);
+    preamble(verdict, true, width, style).len() + first_block_rows(verdict, width, style)
+}
+
+/// Counts the first block's rows, the blank line above it and the summary below it.
+fn first_block_rows(verdict: &Verdict, width: Option<usize>, style: &Style) -> usize {
+    let first = blocks(verdict, true, width, style).next();
+    first.map_or(0, |block| {
+        let rows = block.lines.flat_map(|line| wrapped(line, width));
+        rows.take(MAX_DETAIL_ROWS).count() + 2
+    })
+}
+
+/// Renders the headline, the notes and the likely cause.
+fn preamble(verdict: &Verdict, brief: bool, width: Option<usize>, style: &Style) -> Vec<String> {
+    let mut lines = Vec::new();
+    for line in headline(verdict, style) {
+        let rows = wrapped(line, width).into_iter();
+        if brief {
+            lines.extend(abridged(rows, style));
+        } else {
+            lines.extend(rows);
+        }
+    }
+    for note in &verdict.notes {
+        lines.extend(note_lines(note, width, style));
+    }
+    if let Some(known) = &verdict.known_mistake {
+        let message = format!("Likely cause: {}", known.hint);
+        lines.extend(note_lines(&message, width, style));
     }
     lines
 }
@@ -295,7 +314,17 @@ fn blocks<'a>(
     style: &'a Style,
 ) -> impl Iterator<Item = Block<'a>> + 'a {
     let diagnostic = move |one: &'a Diagnostic| Block {
-        lines: Box::new(diagnostics::lines(one, style)),
+        lines: Box::new(
+            snippet::wrap(diagnostics::lines(one, style), width.unwrap_or(usize::MAX)).map(
+                move |line| {
+                    if brief && line.contains("--> ") {
+                        shorten_path(line, width, style)
+                    } else {
+                        line
+                    }
+                },
+            ),
+        ),
         kind: if one.level == Level::Error {
             BlockKind::Error
         } else {
@@ -414,10 +443,8 @@ fn failure_lines<'a>(
     } else {
         lines.extend(message);
     }
-    let location = first.location.as_ref().map(|location| {
-        let location = sanitize::one_line(location, &Style::plain());
-        format!("    {}", style.paint(Tone::Dim, format!("at {location}")))
-    });
+    let location = first.location.as_ref();
+    let location = location.map(|it| location_line(it, width.filter(|_| brief), style));
     let output = move |failure: &'a Failure| {
         let title = match tests {
             1 => "output:".to_string(),
@@ -500,15 +527,30 @@ fn step_lines<'a>(
             .map(|test| format!("      {}", sanitize::one_line(test, &plain)))
             .collect(),
     };
-    let location = location.map(|location| {
-        let location = sanitize::one_line(location, &plain);
-        format!("    {}", style.paint(Tone::Dim, format!("at {location}")))
-    });
+    let location = location.map(|it| location_line(it, width.filter(|_| brief), style));
     title
         .into_iter()
         .chain([format!("    {blocked}")])
         .chain(names)
         .chain(location)
+}
+
+fn location_line(location: &str, width: Option<usize>, style: &Style) -> String {
+    let location = sanitize::one_line(location, &Style::plain());
+    let line = format!("    {}", style.paint(Tone::Dim, format!("at {location}")));
+    shorten_path(line, width, style)
+}
+
+/// Drops leading directories from the path of an exercise's file, if that makes the line fit.
+fn shorten_path(line: String, width: Option<usize>, style: &Style) -> String {
+    let fits = |line: &String| width.is_none_or(|width| text::width(line) <= width);
+    let Some((before, path)) = line.split_once("exercises/").filter(|_| !fits(&line)) else {
+        return line;
+    };
+    let cut = style.mark(Mark::Cut);
+    let ends = iter::successors(Some(path), |path| Some(path.split_once('/')?.1));
+    let shortened = ends.map(|end| format!("{before}{cut}/{end}")).find(fits);
+    shortened.unwrap_or(line)
 }
 
 /// Indents and wraps one line of a failure message.

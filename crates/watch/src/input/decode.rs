@@ -24,6 +24,7 @@ fn first(bytes: &[u8], last: bool) -> Option<(Option<Key>, usize)> {
     let key = match byte {
         ESCAPE => return escape(rest, last).map(|(key, taken)| (key, taken + 1)),
         b'\r' | b'\n' => Some(Key::Enter),
+        b'\t' => Some(Key::Tab),
         0x7f | 0x08 => Some(Key::Backspace),
         0x01..=0x1a => Some(Key::Ctrl(char::from(byte - 1 + b'a'))),
         0x20..=0x7e => Some(Key::Char(char::from(byte))),

@@ -12,6 +12,8 @@ pub enum Key {
     Ctrl(char),
     /// Enter.
     Enter,
+    /// Tab.
+    Tab,
     /// Escape.
     Escape,
     /// Backspace.
@@ -44,6 +46,7 @@ impl Key {
             KeyCode::Char(character) if ctrl => Self::Ctrl(character.to_ascii_lowercase()),
             KeyCode::Char(character) => Self::Char(character),
             KeyCode::Enter => Self::Enter,
+            KeyCode::Tab => Self::Tab,
             KeyCode::Esc => Self::Escape,
             KeyCode::Backspace => Self::Backspace,
             KeyCode::Up => Self::Up,
@@ -68,6 +71,8 @@ pub enum Action {
     Next,
     /// Goes to the previous exercise.
     Previous,
+    /// Puts the project first, or returns to the roadmap's order.
+    Project,
     /// Opens the exercise list.
     List,
     /// Reruns the tests.
@@ -80,7 +85,7 @@ pub enum Action {
     Everything,
     /// Checks the exercise with the real tool.
     RealCheck,
-    /// Shows a stage's instructions or an incident's dashboard.
+    /// Shows the problem statement or an incident's dashboard.
     Inspect,
     /// Shows the solution.
     Solution,
@@ -155,13 +160,19 @@ pub const MAIN: &[Binding] = &[
         &[Key::Char('i')],
         Action::Inspect,
         "inspect",
-        "show a stage's instructions or an incident's dashboard",
+        "show the instructions or an incident's dashboard",
     ),
     binding(
         &[Key::Char('t')],
         Action::Chapter,
         "chapter",
         "read the chapter for this exercise",
+    ),
+    binding(
+        &[Key::Tab],
+        Action::Project,
+        "project",
+        "put the project first, or go back to the roadmap's order",
     ),
     binding(
         &[Key::Char('n')],
@@ -318,6 +329,7 @@ pub fn name(key: Key) -> String {
         Key::Char(character) => character.to_string(),
         Key::Ctrl(character) => format!("Ctrl-{}", character.to_ascii_uppercase()),
         Key::Enter => "Enter".into(),
+        Key::Tab => "Tab".into(),
         Key::Escape => "Esc".into(),
         Key::Backspace => "Backspace".into(),
         Key::Up => "Up".into(),

@@ -21,6 +21,16 @@ pub enum Purpose {
     Mock,
 }
 
+/// Whether the agenda is on screen, and why.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AgendaPanel {
+    Closed,
+    /// Something is due. The panel only gets the rows that the first failure leaves free.
+    Reminder,
+    /// The learner asked for it.
+    Requested,
+}
+
 /// A command that takes over the terminal until it ends.
 #[derive(Clone, Debug)]
 pub enum Practice {
@@ -34,10 +44,14 @@ impl Session {
     pub(super) fn agenda_loaded(&mut self, agenda: Agenda, purpose: Purpose) -> Vec<Effect> {
         self.agenda = Some(agenda.clone());
         let unavailable = match purpose {
-            Purpose::Refresh => return Vec::new(),
-            Purpose::Greet | Purpose::Show => {
-                self.is_agenda_open = purpose == Purpose::Show || !agenda.is_first_visit;
-                self.hint_dismissed |= purpose == Purpose::Show;
+            Purpose::Greet if agenda.has_work_due() => {
+                self.agenda_panel = AgendaPanel::Reminder;
+                return Vec::new();
+            }
+            Purpose::Greet | Purpose::Refresh => return Vec::new(),
+            Purpose::Show => {
+                self.agenda_panel = AgendaPanel::Requested;
+                self.hint_dismissed = true;
                 return Vec::new();
             }
             Purpose::Review => match agenda.review {
@@ -58,7 +72,8 @@ impl Session {
     }
 
     pub(super) fn toggle_agenda(&mut self) -> Vec<Effect> {
-        if std::mem::take(&mut self.is_agenda_open) {
+        if self.agenda_panel == AgendaPanel::Requested {
+            self.agenda_panel = AgendaPanel::Closed;
             return Vec::new();
         }
         vec![Effect::LoadAgenda(Purpose::Show)]
@@ -91,7 +106,7 @@ impl Session {
 
     /// Switches to an exercise, which doesn't have to be in the list.
     pub(super) fn open_exercise(&mut self, name: String) -> Vec<Effect> {
-        self.is_agenda_open = false;
+        self.agenda_panel = AgendaPanel::Closed;
         match self.items.iter().position(|item| item.name == name) {
             Some(item) => self.go(item),
             None => vec![Effect::Add(name)],

@@ -102,6 +102,8 @@ pub enum Event {
     /// The files being judged are the unmodified stub. Contains the advice for a learner who joins
     /// a project at this stage.
     Untouched(Option<String>),
+    /// Whether the exercise being judged is under review.
+    InReview(bool),
     /// A run made progress.
     Step(u64, JudgeStep),
     /// A run finished.
@@ -124,14 +126,20 @@ pub enum Event {
     },
     /// The recheck finished. The results are `None` if it was canceled.
     Checked(u64, Option<Vec<(usize, Checked)>>),
-    /// An item's chapter was loaded, as Markdown.
-    Chapter(usize, String),
-    /// A chapter of the interview plan was loaded, as Markdown.
-    Reading { minutes: u32, text: String },
+    /// A chapter was loaded, as Markdown.
+    Chapter { minutes: u32, text: String },
+    /// The current exercise's problem statement was loaded, as Markdown.
+    Statement(String),
     /// An item's explanation (`after.md`) was loaded.
     After(usize, String),
     /// An item's solution was loaded, as file names and contents.
     Solution(usize, Vec<(String, String)>),
+    /// The reference's changes for a stage were loaded, with the notes that introduce them.
+    Reference {
+        item: usize,
+        notes: Vec<String>,
+        diff: String,
+    },
     /// An item's check with the real tool started (`None`) or finished.
     RealCheck(usize, Option<Box<Report>>),
     /// An incident's evidence was collected, or couldn't be.
@@ -260,6 +268,8 @@ pub enum Effect {
     Inspect(usize),
     /// Save this item as the current exercise.
     SetCurrent(usize),
+    /// Put the project first, or return to the roadmap's order.
+    SetProjectFirst(bool),
     /// Record a verdict for this item, as an attempt or as a pass.
     Record(usize, Arc<Judged>),
     /// Mark these items as pending, because they no longer pass.
@@ -303,7 +313,10 @@ impl Effect {
         match self {
             // Passing a stage decides what the next one starts from.
             Self::Record(_, judged) => !(judged.verdict.is_stage && judged.verdict.passed()),
-            Self::SetCurrent(_) | Self::SetPending(_) | Self::ShowHint(..) => true,
+            Self::SetCurrent(_)
+            | Self::SetProjectFirst(_)
+            | Self::SetPending(_)
+            | Self::ShowHint(..) => true,
             _ => false,
         }
     }
@@ -322,6 +335,10 @@ pub enum End {
     Practiced,
     /// Another terminal changed the language, so the exercises have to be loaded again.
     LanguageChanged,
+    /// Another terminal changed the sequence, for example by skipping an exercise.
+    SequenceChanged,
+    /// The learner put the project first, or returned to the roadmap's order.
+    OrderChanged,
     /// Another terminal started a mock interview.
     InterviewStarted,
     /// Every problem of the mock interview is solved, time is up, or the learner ended it.

@@ -1,7 +1,8 @@
 //! Handles key presses.
 
 use super::{
-    Effect, End, List, Notice, Overlay, Picked, Practice, Purpose, Question, Session, Source, Work,
+    AgendaPanel, Effect, End, List, Notice, Overlay, Picked, Practice, Purpose, Question, Session,
+    Source, Work,
 };
 use crate::input::keybindings;
 use crate::input::keybindings::{Action, Key};
@@ -60,7 +61,7 @@ impl Session {
             Source::Help => Action::Help,
             Source::Chapter(_) => Action::Chapter,
             Source::Everything | Source::After => Action::Everything,
-            Source::Solution(_) => Action::Solution,
+            Source::Solution(_) | Source::Reference { .. } => Action::Solution,
             Source::RealCheck(_) => Action::RealCheck,
             Source::Dashboard(..) | Source::Statement(_) => Action::Inspect,
         };
@@ -101,7 +102,7 @@ impl Session {
     /// learner's earlier solution.
     pub(crate) fn is_disabled(&self, action: Action) -> bool {
         use Action::{
-            Agenda, Chapter, Check, Mock, PlanTask, Quiz, Reset, Restore, Review, Solution,
+            Agenda, Chapter, Check, Mock, PlanTask, Project, Quiz, Reset, Restore, Review, Solution,
         };
         self.interview.is_some()
             && matches!(
@@ -114,6 +115,7 @@ impl Session {
                     | Restore
                     | Agenda
                     | PlanTask
+                    | Project
                     | Quiz
                     | Mock
             )
@@ -135,6 +137,7 @@ impl Session {
             Action::Chapter => effects.extend(self.chapter()),
             Action::Next => effects.extend(self.next()),
             Action::Previous => effects.extend(self.previous()),
+            Action::Project => effects.push(Effect::SetProjectFirst(!self.is_following_project())),
             Action::List => {
                 self.overlay = Some(Overlay::List(List::new(&self.items, self.current)))
             }
@@ -157,7 +160,7 @@ impl Session {
             Action::GoToSaved => effects.extend(self.go_to_saved()),
             Action::Continue if self.passed.is_none() => {
                 self.hint_dismissed = true;
-                self.is_agenda_open = false;
+                self.agenda_panel = AgendaPanel::Closed;
             }
             Action::Continue => effects.extend(self.go_on()),
             Action::Help => self.open_pager(Source::Help, "Keys".into()),
@@ -183,7 +186,7 @@ impl Session {
                 | Action::Reset
                 | Action::Restore
                 | Action::Open
-        ) || (action == Action::Inspect && self.item().stage.is_some());
+        ) || (action == Action::Inspect && self.has_statement());
         if moved && about_current {
             self.go_on()
         } else {

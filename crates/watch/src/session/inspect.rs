@@ -24,13 +24,20 @@ impl Session {
         self.items[item].is_incident.then_some(item)
     }
 
-    /// Opens the pager and starts collecting the evidence.
+    /// Whether there is a problem statement to show. An incident has a dashboard instead.
+    pub(crate) fn has_statement(&self) -> bool {
+        !self.statement.trim().is_empty() && self.shown_incident().is_none()
+    }
+
+    /// Shows the problem statement or, for an incident, starts collecting the evidence.
     pub(super) fn inspect(&mut self) -> Option<Effect> {
-        if self.show_statement() {
+        if self.has_statement() {
+            let title = format!("Instructions for {}", self.item().name);
+            self.open_pager(Source::Statement(self.statement.clone()), title);
             return None;
         }
         let Some(item) = self.shown_incident() else {
-            self.notice = Some(Notice::info("Only production incidents have a dashboard."));
+            self.notice = Some(Notice::info("The instructions are in the exercise's file."));
             return None;
         };
         let title = format!("Dashboard for {}", self.items[item].name);

@@ -10,6 +10,7 @@ mod hints;
 mod input;
 mod inspect;
 mod interview;
+mod layout;
 mod list;
 mod pager;
 mod real_check;
@@ -28,7 +29,7 @@ use backlings_study::agenda::{Agenda, MockChoice, Review};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Size, Style, Tone, markdown, sanitize};
 
-pub use agenda::{Practice, Purpose};
+pub use agenda::{AgendaPanel, Practice, Purpose};
 pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Notice, Signal};
 pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
@@ -68,10 +69,12 @@ enum Elsewhere {
 #[derive(Clone, Debug)]
 pub(super) struct Pass {
     pub(super) item: usize,
-    /// The rendered verdict.
+    /// The rendered verdict, without its warnings.
     pub(super) lines: Vec<String>,
     /// The exercise's explanation (`after.md`).
     pub(super) after: String,
+    /// The compiler's rendered warnings.
+    pub(super) warnings: Vec<String>,
     /// Clippy's rendered suggestions for the learner's solution.
     pub(super) advice: Vec<String>,
     /// The next pending item.
@@ -129,12 +132,17 @@ pub struct Session {
     pub(super) schedule_status: Option<String>,
     /// `None` while it is being loaded, and during a mock interview.
     pub(super) agenda: Option<Agenda>,
-    pub(super) is_agenda_open: bool,
+    pub(super) agenda_panel: AgendaPanel,
     pub(super) items: Vec<Item>,
     /// The rest of the course.
     pub(super) unlisted: Vec<Item>,
     pub(super) has_editor: bool,
     pub(super) current: usize,
+    /// The current exercise's problem statement as Markdown, or an empty string.
+    pub(super) statement: String,
+    /// Whether the current exercise is under review.
+    pub(super) in_review: bool,
+    project_first: bool,
     pub(super) advance: bool,
     pub(super) style: Style,
     pub(super) size: Size,
@@ -186,6 +194,8 @@ pub struct Start {
     pub items: Vec<Item>,
     /// The item to start at.
     pub current: usize,
+    /// Whether the learner has put the project first.
+    pub project_first: bool,
     /// Whether to advance automatically after a pass.
     pub advance: bool,
     /// Whether an editor is configured.
@@ -209,11 +219,14 @@ impl Session {
             interview: start.interview,
             schedule_status: None,
             agenda: None,
-            is_agenda_open: false,
+            agenda_panel: AgendaPanel::Closed,
             items: start.items,
             unlisted: Vec::new(),
             has_editor: start.has_editor,
             current,
+            statement: String::new(),
+            in_review: false,
+            project_first: start.project_first,
             advance: start.advance,
             style: start.style,
             size: start.size,
@@ -251,7 +264,7 @@ impl Session {
         self.now = now;
         let mut effects = self.take(event);
         effects.extend(self.advance_interview());
-        if self.notice.is_none() && self.overlay.is_none() {
+        if self.notice.is_none() && self.overlay.is_none() && self.deferred_notice_fits() {
             self.notice = self.deferred_notice.take();
         }
         effects
@@ -281,11 +294,18 @@ impl Session {
             Event::Checking { id, done, total } => self.checking(id, done, total),
             Event::Checked(id, results) => return self.checked(id, results),
             Event::After(item, after) => self.after(item, after),
-            Event::Chapter(item, text) => {
-                let chapter = self.items[item].chapter.as_ref();
-                self.open_chapter(chapter.map_or(0, |chapter| chapter.minutes), text);
+            Event::Chapter { minutes, text } => {
+                self.open_pager(
+                    Source::Chapter(text),
+                    format!("Chapter, {minutes} min read"),
+                );
             }
-            Event::Reading { minutes, text } => self.open_chapter(minutes, text),
+            Event::Statement(text) => self.statement = text,
+            Event::InReview(in_review) => self.in_review = in_review,
+            Event::Reference { item, notes, diff } => {
+                let title = format!("Solution to {}", self.items[item].name);
+                self.open_pager(Source::Reference { notes, diff }, title);
+            }
             Event::Solution(item, files) => {
                 let title = format!("Solution to {}", self.items[item].name);
                 self.open_pager(Source::Solution(files), title);
@@ -455,11 +475,6 @@ impl Session {
         self.refresh_pager();
     }
 
-    fn open_chapter(&mut self, minutes: u32, text: String) {
-        let title = format!("Chapter, {minutes} min read");
-        self.open_pager(Source::Chapter(text), title);
-    }
-
     /// Renders the pager's lines again after its content or the terminal width has changed.
     fn refresh_pager(&mut self) {
         let lines = match &self.overlay {
@@ -484,13 +499,22 @@ impl Session {
                 let pass = self.passed.as_ref();
                 let mut lines = pass.map_or_else(Vec::new, |pass| pass.lines.clone());
                 lines.extend(self.after_lines());
+                for warning in pass.iter().flat_map(|pass| &pass.warnings) {
+                    lines.push(String::new());
+                    lines.extend(sanitize::lines(warning.trim_end(), &self.style));
+                }
                 lines
             }
             Source::Everything => {
                 let mut lines = self.hint_lines(width);
                 match &self.verdict {
                     Some(judged) => {
-                        let room = Viewport::UNBOUNDED;
+                        // Only the verdict's own wrapping keeps the compiler's marks in place.
+                        let is_error = judged.verdict.kind == VerdictKind::CompileFailed;
+                        let room = Viewport {
+                            width: is_error.then_some(width),
+                            ..Viewport::UNBOUNDED
+                        };
                         lines.extend(verdict::lines(&judged.verdict, room, &self.style));
                     }
                     None => lines.push("No results yet.".into()),
@@ -498,6 +522,12 @@ impl Session {
                 if self.passed.as_ref().is_some_and(|pass| !pass.moved) {
                     lines.extend(self.after_lines());
                 }
+                lines
+            }
+            Source::Reference { notes, diff } => {
+                let mut lines = text::wrap(&notes.join(" "), width, "", "");
+                lines.push(String::new());
+                lines.extend(backlings_ui::diff::lines(diff, &self.style));
                 lines
             }
             Source::RealCheck(report) => self.real_check_lines(report.as_deref()),

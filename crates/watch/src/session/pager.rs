@@ -12,7 +12,7 @@ pub enum Source {
     Help,
     /// A chapter, as Markdown.
     Chapter(String),
-    /// A stage's statement, as Markdown.
+    /// A problem statement, as Markdown.
     Statement(String),
     /// The full verdict and the hints shown so far.
     Everything,
@@ -20,6 +20,8 @@ pub enum Source {
     After,
     /// The solution's file names and contents.
     Solution(Vec<(String, String)>),
+    /// The reference's changes for a stage, with the notes that introduce them.
+    Reference { notes: Vec<String>, diff: String },
     /// The result of a check with the real tool, or `None` while it is running.
     RealCheck(Option<Box<Report>>),
     /// The dashboard of the incident at this index.
@@ -81,11 +83,7 @@ pub(super) fn solution(
         if files.len() > 1 || is_incident {
             lines.push(style.paint(Tone::Strong, name));
         }
-        if name.ends_with(".diff") {
-            lines.extend(backlings_ui::diff::lines(source, style));
-        } else {
-            lines.extend(sanitize::lines(source, &Style::plain()));
-        }
+        lines.extend(sanitize::lines(source, &Style::plain()));
     }
     lines
 }

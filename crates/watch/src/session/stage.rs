@@ -1,6 +1,6 @@
 //! Handles what is specific to the stages of a project.
 
-use super::{Effect, Session, Source};
+use super::{Effect, Session};
 
 /// The display data for a stage.
 #[derive(Clone, Debug)]
@@ -13,8 +13,10 @@ pub struct Stage {
     pub total: usize,
     /// The name of the stage that it builds on, if that is in the learner's roadmap.
     pub previous: Option<String>,
-    /// The problem statement, as Markdown.
-    pub statement: String,
+    /// The names of the stages whose tests it runs as regression tests.
+    pub earlier: Vec<String>,
+    /// Whether the learner has skipped it, or it can't run on this machine.
+    pub is_skipped: bool,
 }
 
 impl Session {
@@ -25,18 +27,25 @@ impl Session {
         (!self.items.iter().any(is_done)).then_some(previous)
     }
 
-    /// Shows the current stage's statement. Returns `false` if the current item isn't a stage.
-    pub(super) fn show_statement(&mut self) -> bool {
-        let Some(stage) = &self.item().stage else {
-            return false;
+    /// Marks the stages that have passed as the regression tests of `item` as done.
+    pub(super) fn credit_earlier_stages(&mut self, item: usize) {
+        let Some(stage) = self.items[item].stage.clone() else {
+            return;
         };
-        let source = Source::Statement(stage.statement.clone());
-        let title = match stage.number {
-            Some(number) => format!("Stage {number} of {}", stage.total),
-            None => "Side stage".into(),
-        };
-        self.open_pager(source, title);
-        true
+        for other in self.items.iter_mut().chain(&mut self.unlisted) {
+            other.done |= stage.earlier.contains(&other.name);
+        }
+    }
+
+    /// Whether the learner has put the project first, and is working on it.
+    pub(crate) fn is_following_project(&self) -> bool {
+        self.project_first && self.item().stage.is_some()
+    }
+
+    /// Whether a stage that the learner can work on is still pending.
+    pub(crate) fn has_pending_stage(&self) -> bool {
+        let mut all = self.items.iter().chain(&self.unlisted);
+        all.any(|item| !item.done && item.stage.as_ref().is_some_and(|it| !it.is_skipped))
     }
 
     /// Handles a save in a project while the current exercise isn't one of its stages.

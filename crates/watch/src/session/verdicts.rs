@@ -8,11 +8,12 @@ use backlings_judge::{JudgeStep, TODO_PREFIX, TestPlan, VerdictKind};
 use backlings_ui::verdict::{self, Viewport};
 
 use super::{
-    Checked, Effect, Elsewhere, Judged, Milestone, Notice, Overlay, Pass, Session, Source, Work,
+    AgendaPanel, Checked, Effect, Elsewhere, Judged, Milestone, Notice, Overlay, Pass, Session,
+    Source, Work,
 };
 
-/// The maximum number of rows for the verdict on the pass screen: the headline, notes and a
-/// warning.
+/// The maximum number of rows for the verdict on the pass screen: the headline, notes and
+/// any output.
 const PASS_ROWS: usize = 8;
 /// The maximum number of exercises to list in a notice before adding "and N more".
 const MAX_NAMES: usize = 5;
@@ -21,7 +22,7 @@ impl Session {
     /// Judges the saved files and shows the verdict, regardless of what is currently on screen.
     pub(super) fn saved(&mut self) -> Vec<Effect> {
         self.show_verdict();
-        self.is_agenda_open = false;
+        self.agenda_panel = AgendaPanel::Closed;
         self.judge(true)
     }
 
@@ -162,6 +163,7 @@ impl Session {
             let is_new = saved || !self.items[item].done;
             if is_new {
                 self.agenda = None;
+                self.credit_earlier_stages(item);
                 effects.push(Effect::Record(item, Arc::clone(&judged)));
             }
             effects.extend(self.pass(item, judged));
@@ -170,9 +172,10 @@ impl Session {
                 effects.push(Effect::Record(item, Arc::clone(&judged)));
             }
             self.finished = false;
-            // Hide the hint to make room for the compiler errors.
-            self.hint_dismissed |= saved && judged.verdict.kind == VerdictKind::CompileFailed;
+            let is_error = judged.verdict.kind == VerdictKind::CompileFailed;
             self.verdict = Some(judged);
+            // Hide the hint to make room for the compiler errors or the first failure.
+            self.hint_dismissed |= saved && (is_error || !self.hint_fits());
         }
         if saved {
             effects.extend(self.reinspect(item));
@@ -183,6 +186,7 @@ impl Session {
 
     fn pass(&mut self, item: usize, judged: Arc<Judged>) -> Vec<Effect> {
         let first_time = !std::mem::replace(&mut self.items[item].done, true);
+        self.in_review = false;
         if self.interview.is_some() {
             // The debrief replaces the pass screen, whose explanation would reveal the complexity.
             self.verdict = Some(judged);
@@ -193,7 +197,13 @@ impl Session {
             height: Some(PASS_ROWS),
             more: "",
         };
-        let lines = verdict::lines(&judged.verdict, room, &self.style);
+        let mut verdict = judged.verdict.clone();
+        let warnings = verdict
+            .diagnostics
+            .drain(..)
+            .map(|it| it.rendered)
+            .collect();
+        let lines = verdict::lines(&verdict, room, &self.style);
         let next = self.pending_after(item);
         let milestone = if first_time {
             self.is_chapter_done(item).then_some(Milestone::Chapter)
@@ -204,6 +214,7 @@ impl Session {
             item,
             lines,
             after: String::new(),
+            warnings,
             advice: Vec::new(),
             next,
             moved: false,

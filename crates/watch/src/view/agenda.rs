@@ -1,4 +1,4 @@
-//! Renders the agenda below the verdict: in full on request and when the learner comes back, and
+//! Renders the agenda below the verdict: in full on request and when something is due, and
 //! briefly after a chapter or a review.
 
 use backlings_base::text::{self, count};
@@ -7,8 +7,8 @@ use backlings_ui::agenda::DueKind;
 use backlings_ui::{Mark, Tone, agenda as words};
 
 use super::justify;
-use crate::input::keybindings::{Action, key_name};
-use crate::session::{Milestone, Session};
+use crate::input::keybindings::{Action, Key, key_name, name};
+use crate::session::{AgendaPanel, Milestone, Session};
 
 /// Returns at most `rows` lines, so that the agenda never crowds out the verdict.
 pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
@@ -17,7 +17,7 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
         return Vec::new();
     };
     let milestone = session.passed.as_ref().and_then(|pass| pass.milestone);
-    let full = session.is_agenda_open.then(|| full(session, agenda));
+    let full = (session.agenda_panel != AgendaPanel::Closed).then(|| full(session, agenda));
     let brief = (full.is_some() || milestone.is_some()).then(|| brief(session, agenda, milestone));
     let fitting = full.into_iter().chain(brief).find(|it| it.len() <= rows);
     fitting.unwrap_or_default()
@@ -32,7 +32,11 @@ fn full(session: &Session, agenda: &Agenda) -> Vec<String> {
         words::standing(agenda),
         dot = style.mark(Mark::Dot),
     );
-    let hide = style.paint(Tone::Dim, format!("{} hide", key_name(Action::Agenda)));
+    let key = match session.agenda_panel {
+        AgendaPanel::Requested => key_name(Action::Agenda),
+        _ => name(Key::Escape),
+    };
+    let hide = style.paint(Tone::Dim, format!("{key} hide"));
     let title = style.cut(&title, width.saturating_sub(text::width(&hide) + 2));
     let mut lines = vec![String::new(), justify(&title, &hide, width, style)];
     let is_mock_next = matches!(&agenda.task, Some(task) if matches!(task.work, Work::Mock(_)));

@@ -7,18 +7,39 @@ use backlings_judge::JudgeStep;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
-use crate::session::{Chapter, Notice, Overlay, Pass, Question, Session, Work};
+use super::status::status;
+use super::{excerpt, pass};
+use crate::input::keybindings::Action;
+use crate::session::{AgendaPanel, Chapter, Notice, Overlay, Question, Session, Work};
+
+/// Returns the number of rows that show the first failure or a pass in full, along with whatever is
+/// below it.
+pub(super) fn wanted_rows(session: &Session) -> usize {
+    let height = session.size.height;
+    let main = match &session.passed {
+        Some(passed) => pass::height(session, passed),
+        None => session.failure_rows(),
+    };
+    if main == 0 || session.debrief().is_some() {
+        return 0;
+    }
+    main + super::agenda::lines(session, height).len() + bottom(session, height).len()
+}
 
 pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     if let Some(debrief) = session.debrief() {
         return super::debrief::lines(session, debrief, rows);
     }
     let below = bottom(session, rows);
-    let mut bottom = super::agenda::lines(session, (rows / 2).saturating_sub(below.len()));
+    let room = match session.agenda_panel {
+        AgendaPanel::Requested => rows / 2,
+        _ => rows.saturating_sub(session.failure_rows()).min(rows / 2),
+    };
+    let mut bottom = super::agenda::lines(session, room.saturating_sub(below.len()));
     bottom.extend(below);
     let rows = rows.saturating_sub(bottom.len());
     let mut lines = match &session.passed {
-        Some(pass) => pass_body(session, pass, rows),
+        Some(passed) => pass::lines(session, passed, rows),
         None if session.finished => {
             markdown::lines(&session.farewell, session.size.width, &session.style)
         }
@@ -126,7 +147,8 @@ fn clip(mut lines: Vec<String>, rows: usize) -> Vec<String> {
     lines
 }
 
-/// Renders the instructions for an exercise that hasn't been started.
+/// Renders the instructions for an exercise that hasn't been started, and as much of its problem
+/// statement as fits.
 fn not_started(session: &Session, rows: usize) -> Vec<String> {
     let (style, width, item) = (&session.style, session.size.width, session.item());
     let wrapped =
@@ -142,6 +164,9 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
                  instructions. The tests run every time you save.",
                 item.path
             )
+        }
+        None if item.done => {
+            "You have passed this before. Solve it again in the file below.".into()
         }
         None => "Not started. Open the file below and fill in the missing code. The tests run \
             every time you save."
@@ -170,17 +195,13 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
             .then_some("Press o to open the file in your editor."),
     };
     parts.extend(how_to_open.map(|how| wrapped(Mark::Bullet, how)));
-    if let Some(status) = status(session) {
-        parts.push(text::fold_hanging(&style.paint(Tone::Dim, status), width));
-    }
-    let spread = parts.iter().map(|part| part.len() + 1).sum::<usize>() <= rows;
-    let mut lines = Vec::new();
-    for part in parts {
-        if spread && !lines.is_empty() {
-            lines.push(String::new());
-        }
-        lines.extend(part);
-    }
+    let mut lines = parts.concat();
+    // The status takes the place of a blank line, so that the statement doesn't move.
+    let status = style.paint(Tone::Dim, status(session).unwrap_or_default());
+    lines.extend(text::fold_hanging(&status, width));
+    let statement = markdown::lines(markdown::without_title(&session.statement), width, style);
+    let room = rows.saturating_sub(lines.len());
+    lines.extend(excerpt(statement, room, Action::Inspect, style));
     lines.truncate(rows);
     lines
 }
@@ -254,7 +275,12 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
         return lines;
     }
     let is_idle = lines.is_empty();
-    lines.extend(previous_stage_warning(session).into_iter().flatten());
+    let fits = |warning: &Vec<String>| warning.len() + session.failure_rows() <= rows;
+    lines.extend(
+        previous_stage_warning(session)
+            .filter(fits)
+            .unwrap_or_default(),
+    );
     if let Some(failure) = early_failure {
         lines.extend(verdict::failure(failure, width, style));
     } else if let Some(judged) = &session.verdict {
@@ -273,131 +299,4 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
         }
     }
     lines
-}
-
-fn pass_body(session: &Session, pass: &Pass, rows: usize) -> Vec<String> {
-    let (style, width) = (&session.style, session.size.width);
-    let wrapped = |line: &String| text::fold_hanging(line, width);
-    let mut lines: Vec<String> = pass.lines.iter().flat_map(wrapped).collect();
-    let suggestions = pass.advice.len();
-    if suggestions > 0 {
-        let them = if suggestions == 1 { "it" } else { "them" };
-        let suggestions = count(suggestions, "suggestion");
-        let advice = format!("Clippy has {suggestions} for your solution. Press a to see {them}.");
-        let sign = style.sign(Mark::Bullet);
-        lines.extend(wrapped(&format!("{sign} {advice}")));
-    }
-    let next_up = next_up(session, pass);
-    let room = rows.saturating_sub(lines.len() + next_up.len() + 2);
-    let after = markdown::lines(&pass.after, width, style);
-    if !after.is_empty() && room > 0 {
-        lines.push(String::new());
-        let whole = after.len() <= room;
-        let kept = if whole { room } else { room - 1 };
-        let rest = after.len().saturating_sub(kept);
-        lines.extend(after.into_iter().take(kept));
-        if !whole {
-            let more = format!(
-                "{} {}: press a to see the rest",
-                style.mark(Mark::Cut),
-                count(rest, "more line")
-            );
-            lines.push(style.paint(Tone::Dim, more));
-        }
-    }
-    lines.truncate(rows.saturating_sub(next_up.len()));
-    lines.resize(rows.saturating_sub(next_up.len()), String::new());
-    lines.extend(next_up);
-    lines
-}
-
-/// Renders the line that tells the learner what's next after a pass.
-fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
-    let (style, width) = (&session.style, session.size.width);
-    let message = match (pass.next, status(session)) {
-        (Some(number), status) => {
-            let next = &session.items[number];
-            let dot = style.mark(Mark::Dot);
-            let facts = format!("{} {dot} {} min", next.difficulty.name(), next.minutes);
-            let how = match status {
-                _ if pass.moved => "Press Enter to open it.".to_string(),
-                Some(status) => format!("({status})"),
-                None => "Press Enter to continue.".to_string(),
-            };
-            let chapter = match (&next.chapter, session.is_new_chapter(number)) {
-                (Some(chapter), true) => format!(
-                    " It starts a new chapter, \"{}\" ({} min).",
-                    chapter.title, chapter.minutes
-                ),
-                _ => String::new(),
-            };
-            format!(
-                "Next: {} {dot} {} {dot} {facts}. {how}{chapter}",
-                next.name, next.title
-            )
-        }
-        (None, Some(status)) => status,
-        (None, None) if session.finished => {
-            "All exercises are done. Press Enter to continue.".into()
-        }
-        (None, None) => "All exercises are done.".into(),
-    };
-    let sign = format!("{} ", style.sign(Mark::Current));
-    text::wrap(&message, width, &sign, "  ")
-}
-
-/// Describes what the judge is doing, and adds the elapsed time after the first second.
-pub(super) fn status(session: &Session) -> Option<String> {
-    let (message, since) = match &session.work {
-        Work::Idle => return None,
-        Work::Judging { step, since, .. } => (describe_step(step.as_ref()), since),
-        Work::Checking {
-            done, total, since, ..
-        } => (
-            format!("Rechecking completed exercises: {done} of {total}"),
-            since,
-        ),
-    };
-    let elapsed = session.now.saturating_sub(*since).as_secs();
-    let clock = if elapsed > 0 {
-        format!(" {} {elapsed} s", session.style.mark(Mark::Dot))
-    } else {
-        String::new()
-    };
-    Some(format!("{message}{clock}"))
-}
-
-fn describe_step(step: Option<&JudgeStep>) -> String {
-    match step {
-        None => "Starting".into(),
-        Some(JudgeStep::Waiting) => {
-            "Waiting for another backlings process that is judging this exercise".into()
-        }
-        Some(JudgeStep::Dependencies {
-            group,
-            done,
-            total,
-            name,
-        }) => {
-            let name = sanitize::one_line(name, &Style::plain());
-            let message = format!("Building the `{group}` dependencies (first time only)");
-            match total {
-                0 => message,
-                total => format!("{message}: {done} of {total} {name}"),
-            }
-        }
-        Some(JudgeStep::WaitingForCargo) => {
-            "Waiting for another cargo process to release its lock".into()
-        }
-        Some(JudgeStep::PreviousVersion) => {
-            "Building the previous version (first time only)".into()
-        }
-        Some(JudgeStep::Compiling) => "Compiling".into(),
-        Some(JudgeStep::StartingServer(server)) => format!("Starting {}", server.product()),
-        Some(JudgeStep::Regressions { done, total, .. }) => {
-            format!("Testing the earlier stages: {done} of {total}")
-        }
-        Some(JudgeStep::Testing { total: 0, .. } | JudgeStep::Failed(_)) => "Testing".into(),
-        Some(JudgeStep::Testing { done, total }) => format!("Testing: {done} of {total}"),
-    }
 }

@@ -4,6 +4,8 @@ mod agenda;
 mod body;
 mod debrief;
 mod overlays;
+mod pass;
+mod status;
 
 use std::borrow::Cow;
 use std::time::Duration;
@@ -12,7 +14,7 @@ use backlings_base::text;
 use backlings_ui::{Mark, Style, Tone, bar};
 
 use super::input::keybindings::{self, Action, MAIN};
-use super::session::{Overlay, Question, Session};
+use super::session::{AgendaPanel, Overlay, Question, Session};
 
 /// An interview's clock changes color when this much time is left.
 const LOW_ON_TIME: Duration = Duration::from_secs(5 * 60);
@@ -36,19 +38,8 @@ pub fn frame(session: &Session) -> Vec<String> {
     lines
 }
 
-/// Returns the heights of the header and the footer, which shrink on small terminals.
-fn margins(height: usize) -> (usize, usize) {
-    match height {
-        18.. => (3, 4),
-        11.. => (2, 2),
-        5.. => (1, 1),
-        3.. => (0, 1),
-        _ => (0, 0),
-    }
-}
-
 fn main_frame(session: &Session) -> Vec<String> {
-    let (above, below) = margins(session.size.height);
+    let (above, below) = session.margins(body::wanted_rows(session));
     let rows = session.size.height - above - below;
     let mut lines = header(session, above);
     let mut body = body::lines(session, rows);
@@ -101,7 +92,9 @@ fn header(session: &Session, rows: usize) -> Vec<String> {
     let name = style.paint(Tone::Dim, format!("{dot} {}", item.name));
     let title = format!("{} {name}", style.paint(Tone::Strong, &item.title));
     let mut facts = format!("{} {dot} {} min", item.difficulty.name(), item.minutes);
-    if item.done {
+    if item.done && session.in_review && index == session.current {
+        facts = format!("review {dot} {facts}");
+    } else if item.done {
         facts = format!("{} done {dot} {facts}", style.mark(Mark::Passed));
     }
     let room = width.saturating_sub(text::width(&facts) + 2);
@@ -156,7 +149,12 @@ fn key_line(session: &Session) -> String {
         Action::Chapter if session.item().chapter.is_none() => false,
         Action::Inspect => session.shown_incident().is_some() || session.item().stage.is_some(),
         Action::Focus => session.focus.is_some() || session.failure_to_focus().is_some(),
-        Action::Agenda => session.agenda.is_some() && !session.is_agenda_open,
+        Action::Agenda => {
+            session.agenda.is_some() && session.agenda_panel != AgendaPanel::Requested
+        }
+        Action::Project => {
+            session.is_not_started() && session.passed.is_none() && session.has_pending_stage()
+        }
         action => !session.is_disabled(action),
     };
     let shorts = MAIN
@@ -166,6 +164,7 @@ fn key_line(session: &Session) -> String {
             let short = match binding.action {
                 Action::Focus if session.focus.is_some() => "unfocus",
                 Action::Inspect if session.item().stage.is_some() => "instructions",
+                Action::Project if session.is_following_project() => "roadmap",
                 _ => binding.short,
             };
             (keybindings::name(binding.keys[0]), short)
@@ -235,6 +234,19 @@ fn justify(left: &str, right: &str, width: usize, style: &Style) -> String {
         return style.cut(left, width).into_owned();
     }
     format!("{left}{:1$}{right}", "", width - used)
+}
+
+/// Keeps at most `rows` lines. If some are left out, the last one says how to see them.
+fn excerpt(mut lines: Vec<String>, rows: usize, more: Action, style: &Style) -> Vec<String> {
+    if lines.len() > rows {
+        let rest = lines.split_off(rows.saturating_sub(1));
+        let (cut, key) = (style.mark(Mark::Cut), keybindings::key_name(more));
+        let rest = text::count(rest.len(), "more line");
+        let note = format!("{cut} {rest}: press {key} to see the rest");
+        lines.push(style.paint(Tone::Dim, note));
+    }
+    lines.truncate(rows);
+    lines
 }
 
 fn rule(session: &Session) -> String {

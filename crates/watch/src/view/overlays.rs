@@ -3,7 +3,7 @@
 use backlings_base::text;
 use backlings_ui::{Mark, Style, Tone, sanitize};
 
-use super::body::status;
+use super::status::status;
 use super::{fit_keys, justify};
 use crate::session::{List, Pager, Session, Show, Source};
 

@@ -30,6 +30,10 @@ fn a_failed_test_at_80x24() {
 fn an_exercise_that_is_not_started() {
     let mut play = TestSession::new(&[true, false, false]);
     play.session.items[1].chapter = Some(chapter());
+    play.event(Event::Statement(format!(
+        "# Title\n\n{}",
+        "1. A rule.\n".repeat(20)
+    )));
     play.event(Event::Untouched(None));
     play.judged(VerdictKind::TestsFailed);
     insta::assert_snapshot!("not_started_at_80x24", sized(&mut play, 80, 24));
@@ -189,4 +193,37 @@ fn meaning_never_depends_on_color_alone() {
     play.keys("l");
     assert!(play.screen().contains("✓ a  done"));
     assert!(play.screen().contains(">• · b"), "{}", play.screen());
+}
+
+#[test]
+fn a_long_failure_takes_the_rows_of_the_hint_the_header_and_the_footer() {
+    let mut play = failed();
+    play.keys("h");
+    play.event(Event::Saved);
+    let mut long = verdict(VerdictKind::TestsFailed, "v");
+    long.failures[0].details = "curl\n".repeat(14);
+    long.failures[0].location = Some(format!("exercises/{}/python/b.py:20", "b".repeat(70)));
+    play.judgement(Some(long), Some(hash("v")));
+    play.event(Event::DeferredNotice(Notice::info(
+        "An update is available.",
+    )));
+    let screen = play.screen();
+    assert!(screen.contains("curl\n    at …/python/b.py:20"), "{screen}");
+}
+
+#[test]
+fn a_warning_leaves_room_for_the_whole_explanation() {
+    let mut play = TestSession::new(&[false, false]);
+    let mut passed = broken();
+    passed.kind = VerdictKind::Passed;
+    passed.diagnostics[0].level = backlings_judge::Level::Warning;
+    play.judgement(Some(passed), Some(hash("v")));
+    play.event(Event::After(0, "- A point.\n".repeat(15) + "- The end."));
+    let screen = play.screen();
+    assert!(
+        screen.contains("1 warning") && screen.contains("The end."),
+        "{screen}"
+    );
+    play.keys("aG");
+    assert!(play.screen().contains("mismatched types"));
 }

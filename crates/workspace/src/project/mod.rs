@@ -62,6 +62,28 @@ impl Workspace {
             .unwrap_or_default()
     }
 
+    /// Returns a note if the reference in `language` uses a framework, and the learner's project in
+    /// the same language doesn't.
+    pub fn framework_note(
+        &self,
+        course: &Course,
+        stage: &Exercise,
+        language: &str,
+    ) -> Option<String> {
+        let framework = course.project_of(stage)?.frameworks.get(language)?;
+        let files = self.project_files(stage).ok()?;
+        let uses_it = files.iter().any(|file| {
+            let text = String::from_utf8_lossy(&file.bytes).to_lowercase();
+            !file.name.ends_with(".md") && text.contains(&framework.to_lowercase())
+        });
+        (ProjectConfig::among(&files).ok()?.language == language && !uses_it).then(|| {
+            format!(
+                "The reference uses {framework}, unlike your code. You don't have to switch, \
+                 because the tests accept any framework or none."
+            )
+        })
+    }
+
     /// Returns the file to open in the editor, relative to the workspace root. For a stage, that is
     /// the project's `main` file, or the statement if there is none.
     pub fn file_to_open(&self, exercise: &Exercise) -> String {

@@ -1,5 +1,6 @@
 //! Checks an exercise's text: the problem statement, steps, `after.md` and wrong-answer diffs.
 
+use backlings_course::language_tabs::{LANGUAGES, in_language};
 use backlings_course::{Course, Exercise, ExerciseKind, HouseRule, problem_text, steps};
 
 use super::{imports, incident, layout, metadata, stage};
@@ -32,9 +33,10 @@ pub fn exercise(course: &Course, exercise: &Exercise, named: bool) -> Vec<Findin
     found
 }
 
-/// Reports a file that is more than 10% shorter than `minimum` words.
+/// Reports a file that is more than 10% shorter than `minimum` words for a reader of any language.
 pub(crate) fn too_short(place: &str, text: &str, minimum: usize) -> Vec<Finding> {
-    let count = word_count(text);
+    let counts = LANGUAGES.map(|language| word_count(&in_language(text, language)));
+    let count = counts.into_iter().min().unwrap_or_default();
     if count * 10 >= minimum * 9 {
         return Vec::new();
     }
@@ -262,7 +264,14 @@ pub(crate) fn word_count(text: &str) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use super::word_count;
+    use super::{too_short, word_count};
+
+    #[test]
+    fn only_the_words_that_one_reader_sees_count() {
+        let text = "Shared\n\n## In Rust\n\none two three\n\n## In Go\n\none\n";
+        assert!(too_short("README.md", text, 2).is_empty());
+        assert_eq!(too_short("README.md", text, 3).len(), 1);
+    }
 
     #[test]
     fn punctuation_does_not_count_as_words() {

@@ -13,7 +13,8 @@ use std::collections::HashSet;
 use std::fmt::Write as _;
 use std::ops::Range;
 
-use backlings_base::text::count;
+use backlings_base::text::{capitalized, count};
+use backlings_course::language_tabs::{Passage, Tab, passages};
 use backlings_course::{Course, Exercise, Section, Topic, bare_term};
 use backlings_ui::html::escape;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
@@ -69,7 +70,7 @@ impl<'c> Renderer<'c> {
             .iter()
             .map(|term| term.anchor.clone())
             .collect();
-        let body = page.render(&parse(markdown), Links::Add);
+        let body = page.document(markdown);
         // Links to a term that never appears in bold lead to the top of the chapter.
         let anchors = page.unanchored.iter();
         let anchors = anchors.map(|term| format!("<span id=\"{}\"></span>", term.anchor));
@@ -78,7 +79,7 @@ impl<'c> Renderer<'c> {
 
     /// Renders any other text. Terms are linked only if it has a `scope`.
     pub fn text(&self, scope: Option<Scope<'_>>, markdown: &str) -> String {
-        Page::new(self, scope).render(&parse(markdown), Links::Add)
+        Page::new(self, scope).document(markdown)
     }
 }
 
@@ -135,6 +136,30 @@ impl<'p> Page<'p> {
             linked: HashSet::new(),
             heading_ids: HashSet::new(),
         }
+    }
+
+    fn document(&mut self, markdown: &str) -> String {
+        let passages = passages(markdown).into_iter().map(|passage| match passage {
+            Passage::Shared(text) => self.render(&parse(text), Links::Add),
+            Passage::Tabs(tabs) => self.tabs(&tabs),
+        });
+        passages.collect()
+    }
+
+    /// Renders every version of a passage. On the website, `tabs.js` shows one at a time.
+    fn tabs(&mut self, tabs: &[Tab<'_>]) -> String {
+        let mut html = String::from("<div class=\"languages\">\n");
+        // A term's first mention may be in a tab that the reader never opens.
+        let linked = self.linked.clone();
+        for Tab { language, body, .. } in tabs {
+            let (name, body) = (capitalized(language), self.render(&parse(body), Links::Add));
+            html += &format!(
+                "<div data-language=\"{language}\">\n\
+                 <p class=\"language-name\">{name}</p>\n{body}</div>\n"
+            );
+            self.linked.clone_from(&linked);
+        }
+        html + "</div>\n"
     }
 
     fn render(&mut self, mut events: &[Event<'_>], links: Links) -> String {

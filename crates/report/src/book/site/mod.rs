@@ -5,7 +5,6 @@
 
 mod glossary;
 mod pages;
-mod problem;
 mod starter_code;
 
 use std::fmt::Write as _;
@@ -18,6 +17,7 @@ use pages::{Page, Site, searchable};
 const SETTINGS: &str = include_str!("book.toml.txt");
 const CSS: &str = concat!(include_str!("site.css"), include_str!("figures.css"));
 const SEARCH_SCRIPT: &str = include_str!("search.js");
+const TABS_SCRIPT: &str = include_str!("tabs.js");
 
 /// Returns the project's files, with paths relative to its root.
 pub fn files(course: &Course) -> Result<Vec<File>, CourseError> {
@@ -58,6 +58,7 @@ pub fn files(course: &Course) -> Result<Vec<File>, CourseError> {
             format!("[book]\ntitle = {title}\n\n{SETTINGS}"),
         ),
         file("search.js", SEARCH_SCRIPT.into()),
+        file("tabs.js", TABS_SCRIPT.into()),
         file("site.css", format!("{CSS}{BLOCKS_CSS}")),
     ]);
     Ok(project.files)

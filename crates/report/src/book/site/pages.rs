@@ -5,8 +5,9 @@ use std::collections::HashSet;
 use backlings_base::text::count;
 use backlings_course::{Course, CourseError, Exercise, Section, Topic, escape_controls};
 use backlings_ui::html::escape;
+use backlings_ui::markdown::without_title;
 
-use super::{problem, starter_code};
+use super::starter_code;
 use crate::book::html::terms::{Definition, Scope};
 use crate::book::html::words::slug;
 use crate::book::html::{Layout, Renderer, effort, link};
@@ -237,19 +238,11 @@ pub(super) fn exercise(
         "<p><small>{facts}</small></p>\n{}{how}{}",
         renderer.text(
             Some(scope),
-            without_title(&problem::markdown(course, exercise)?)
+            without_title(&course.problem_markdown(exercise)?)
         ),
         starter_code::html(course, exercise)?,
     );
     Ok(Page::new(exercise_path(exercise), &exercise.title, &body))
-}
-
-/// Removes a text's own title, because the page already has one.
-fn without_title(markdown: &str) -> &str {
-    match markdown.strip_prefix("# ") {
-        Some(rest) => rest.split_once('\n').map_or("", |(_, body)| body),
-        None => markdown,
-    }
 }
 
 fn chapter_link(section: &Section) -> String {

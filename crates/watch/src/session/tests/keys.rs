@@ -229,10 +229,10 @@ fn the_chapter_opens_and_closes() {
     play.session.items[0].chapter = Some(chapter());
     assert_eq!(play.keys("t"), ["LoadChapter(0)"]);
     let drawing = format!("+{}+", "-".repeat(74));
-    play.event(Event::Chapter(
-        0,
-        format!("# Rows\n\n```\n{drawing}\n```\n"),
-    ));
+    play.event(Event::Chapter {
+        minutes: 15,
+        text: format!("# Rows\n\n```\n{drawing}\n```\n"),
+    });
     let screen = play.screen();
     assert!(
         screen.contains("Chapter, 15 min read") && screen.contains(&drawing),

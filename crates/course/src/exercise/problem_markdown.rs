@@ -1,31 +1,34 @@
 //! Converts an exercise's problem statement from a comment to Markdown.
 
-use backlings_course::{Course, CourseError, Exercise, escape_controls, problem_text};
+use crate::{Course, CourseError, Exercise, escape_controls, problem_text};
 
-/// Returns the leading comment of the exercise's stub, without its comment markers.
-pub(super) fn markdown(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
-    if exercise.is_stage() {
-        return course.statement(exercise);
+impl Course {
+    /// Returns a stage's statement, or else the stub's leading comment without its comment markers.
+    pub fn problem_markdown(&self, exercise: &Exercise) -> Result<String, CourseError> {
+        if exercise.is_stage() {
+            return self.statement(exercise);
+        }
+        let file = exercise.main_file();
+        let stub = self.bundle().text(&exercise.main_path())?;
+        let header =
+            problem_text::docstring(file, &stub).unwrap_or(problem_text::header(file, &stub));
+        let header = escape_controls(header);
+        let mut markers = problem_text::markers(file).iter();
+        let marker = markers.find(|marker| header.starts_with(**marker));
+        let lines = header.lines().map(|line| {
+            let line = marker
+                .and_then(|marker| line.strip_prefix(marker))
+                .unwrap_or(line);
+            line.strip_prefix(' ')
+                .filter(|_| marker.is_some())
+                .unwrap_or(line)
+        });
+        let text = lines.collect::<Vec<_>>().join("\n");
+        let text = text
+            .strip_prefix(&format!("{}\n", exercise.title))
+            .unwrap_or(&text);
+        Ok(fence_examples(text))
     }
-    let file = exercise.main_file();
-    let stub = course.bundle().text(&exercise.main_path())?;
-    let header = problem_text::docstring(file, &stub).unwrap_or(problem_text::header(file, &stub));
-    let header = escape_controls(header);
-    let mut markers = problem_text::markers(file).iter();
-    let marker = markers.find(|marker| header.starts_with(**marker));
-    let lines = header.lines().map(|line| {
-        let line = marker
-            .and_then(|marker| line.strip_prefix(marker))
-            .unwrap_or(line);
-        line.strip_prefix(' ')
-            .filter(|_| marker.is_some())
-            .unwrap_or(line)
-    });
-    let text = lines.collect::<Vec<_>>().join("\n");
-    let text = text
-        .strip_prefix(&format!("{}\n", exercise.title))
-        .unwrap_or(&text);
-    Ok(fence_examples(text))
 }
 
 /// Puts indented examples in code fences. Markdown would reflow those that are indented by less than

@@ -1,0 +1,176 @@
+//! Finds the passages of a Markdown text that are given in several programming languages: adjacent
+//! code blocks, or consecutive sections with headings such as "In Rust" and "In Go".
+
+use std::ops::Range;
+
+use backlings_base::text::capitalized;
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag};
+
+/// The languages that a passage can be given in.
+pub const LANGUAGES: [&str; 3] = ["rust", "python", "go"];
+
+/// A part of a text.
+#[derive(Debug)]
+pub enum Passage<'t> {
+    /// Markdown for every reader.
+    Shared(&'t str),
+    /// The same passage in at least two languages.
+    Tabs(Vec<Tab<'t>>),
+}
+
+/// One language's version of a passage.
+#[derive(Debug)]
+pub struct Tab<'t> {
+    /// One of [`LANGUAGES`].
+    pub language: &'static str,
+    /// The heading that names the language. It is empty for a code block.
+    heading: &'t str,
+    /// The Markdown below the heading.
+    pub body: &'t str,
+}
+
+/// Returns the text for a reader of `language`. A passage that lacks it keeps all of its versions.
+pub fn in_language(source: &str, language: &str) -> String {
+    let mut kept = String::new();
+    for passage in passages(source) {
+        match passage {
+            Passage::Shared(text) => kept += text,
+            Passage::Tabs(tabs) => match tabs.iter().find(|tab| tab.language == language) {
+                Some(own) => kept += own.body,
+                None => kept.extend(tabs.iter().flat_map(|tab| [tab.heading, tab.body])),
+            },
+        }
+    }
+    kept
+}
+
+/// Splits a text into passages. A horizontal rule that ends a language's section is left out.
+pub fn passages(source: &str) -> Vec<Passage<'_>> {
+    let blocks = blocks(source);
+    let offset = |rest: &[Block]| rest.first().map_or(source.len(), |it| it.range.start);
+    let (mut passages, mut copied, mut rest) = (Vec::new(), 0, &blocks[..]);
+    while let Some(first) = rest.first() {
+        let (mut tabs, mut after) = (Vec::<Tab<'_>>::new(), rest);
+        while let [block, below @ ..] = after
+            && let Some(language) = block.language.filter(|_| block.kind == first.kind)
+            && tabs.iter().all(|tab| tab.language != language)
+        {
+            let length = below.iter().take_while(|it| block.contains(it)).count();
+            after = &below[length..];
+            let body = match block.kind {
+                BlockKind::Heading(_) => block.range.end,
+                _ => block.range.start,
+            };
+            tabs.push(Tab {
+                language,
+                heading: &source[block.range.start..body],
+                body: &source[body..offset(after)],
+            });
+        }
+        if tabs.len() < 2 {
+            rest = &rest[1..];
+            continue;
+        }
+        passages.push(Passage::Shared(&source[copied..first.range.start]));
+        passages.push(Passage::Tabs(tabs));
+        copied = match (first.kind, after.first()) {
+            (BlockKind::Heading(_), Some(end)) if end.kind == BlockKind::Rule => end.range.end,
+            _ => offset(after),
+        };
+        rest = after;
+    }
+    passages.push(Passage::Shared(&source[copied..]));
+    passages
+}
+
+/// A top-level element of a text.
+struct Block {
+    kind: BlockKind,
+    language: Option<&'static str>,
+    range: Range<usize>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum BlockKind {
+    Heading(HeadingLevel),
+    Code,
+    Rule,
+    Other,
+}
+
+impl Block {
+    /// Returns whether this is a heading whose section continues through `later`.
+    fn contains(&self, later: &Self) -> bool {
+        match (self.kind, later.kind) {
+            (BlockKind::Heading(own), BlockKind::Heading(level)) => level > own,
+            (BlockKind::Heading(_), BlockKind::Code | BlockKind::Other) => true,
+            _ => false,
+        }
+    }
+}
+
+fn blocks(source: &str) -> Vec<Block> {
+    let mut blocks: Vec<Block> = Vec::new();
+    for (event, range) in Parser::new(source).into_offset_iter() {
+        if blocks.last().is_some_and(|it| range.start < it.range.end) {
+            continue;
+        }
+        let mut languages = LANGUAGES.into_iter();
+        let (kind, language) = match event {
+            Event::Start(Tag::Heading { level, .. }) => {
+                let title = source[range.clone()].trim_start_matches('#').trim();
+                let language = languages.find(|it| title == format!("In {}", capitalized(it)));
+                (BlockKind::Heading(level), language)
+            }
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
+                let name = info.split([' ', ',']).next();
+                (BlockKind::Code, languages.find(|it| name == Some(it)))
+            }
+            Event::Rule => (BlockKind::Rule, None),
+            _ => (BlockKind::Other, None),
+        };
+        blocks.push(Block {
+            kind,
+            language,
+            range,
+        });
+    }
+    blocks
+}
+
+#[cfg(test)]
+mod tests {
+    use backlings_base::text::one_line;
+
+    use super::in_language;
+
+    #[test]
+    fn a_section_ends_at_a_rule_a_heading_or_the_end_of_the_text() {
+        let tabs =
+            "A\n\n## In Rust\n\nR\n\n### Deeper\n\n```yaml\n---\n# no\n```\n\n## In Go\n\nG\n";
+        for (end, shown) in [("", ""), ("\n---\n\nZ", " Z"), ("\n## Z", " ## Z")] {
+            for line_ending in ["\n", "\r\n"] {
+                let text = format!("{tabs}{end}").replace('\n', line_ending);
+                let view = |language| one_line(&in_language(&text, language));
+                assert_eq!(view("go"), format!("A G{shown}"));
+                assert_eq!(
+                    view("rust"),
+                    format!("A R ### Deeper ```yaml --- # no ```{shown}")
+                );
+                assert_eq!(view("python"), one_line(tabs) + shown);
+            }
+        }
+    }
+
+    #[test]
+    fn a_repeated_language_starts_the_next_passage() {
+        let text = "```rust\nr\n```\n\n```go\ng\n```\n\n".repeat(2);
+        assert_eq!(in_language(&text, "go"), "```go\ng\n```\n\n".repeat(2));
+    }
+
+    #[test]
+    fn a_passage_in_one_language_is_for_everyone() {
+        let text = "## In Rust\n\n```rust\nr\n```\n\n---\n\n```go\ng\n```\n\n## In Go\n\nG\n";
+        assert_eq!(in_language(text, "go"), text);
+    }
+}

@@ -1,0 +1,81 @@
+//! Loads the texts that watch mode shows: chapters, problem statements and solutions.
+
+use backlings_course::{File, Language, problem_text};
+use backlings_ui::diff::stage_caption;
+
+use super::effects::EffectRunner;
+use super::interview::Following;
+use super::session::{Event, Notice};
+
+impl EffectRunner {
+    pub(super) fn chapter_of(&mut self, item: usize) -> Option<Event> {
+        let exercise = self.exercise_list.exercise(item);
+        let id = self.exercise_list.course().section_of(exercise)?.id.clone();
+        self.chapter(&id, self.store.progress().languages.of(&exercise.name))
+    }
+
+    /// Loads a section's chapter, and records that the learner has read it.
+    pub(super) fn chapter(&mut self, id: &str, problems: Language) -> Option<Event> {
+        let course = self.exercise_list.course();
+        let (topic, section) = course.section(id)?;
+        self.workspace.record_reading(&mut self.store, id);
+        Some(
+            match self.workspace.chapter(course, (topic, section), problems) {
+                Ok(text) => Event::Chapter {
+                    minutes: section.minutes,
+                    text: text.unwrap_or_default(),
+                },
+                Err(error) => Event::Notice(Notice::warn(error.to_string())),
+            },
+        )
+    }
+
+    /// Returns `None` during a mock interview, in which the course's statement may reveal too much.
+    pub(super) fn statement(&self, item: usize) -> Option<Event> {
+        if matches!(self.following, Following::Interview(..)) {
+            return None;
+        }
+        let list = &self.exercise_list;
+        let text = self.workspace.problem(list.course(), list.exercise(item));
+        Some(Event::Statement(text.unwrap_or_else(|it| it.to_string())))
+    }
+
+    pub(super) fn solution(&self, item: usize) -> Event {
+        let (course, exercise) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        if exercise.is_stage() {
+            let language = self.workspace.reference_language(course, exercise);
+            return match course.changes(exercise, &language) {
+                Ok(diff) => {
+                    let mut notes = vec![stage_caption(&language)];
+                    notes.extend(self.workspace.framework_note(course, exercise, &language));
+                    Event::Reference { item, notes, diff }
+                }
+                Err(error) => Event::Notice(Notice::warn(error.to_string())),
+            };
+        }
+        if backlings_workspace::has_new_cause(exercise, self.store.progress()) {
+            let why = "This review has a different cause, so its solution unlocks when you pass.";
+            return Event::Notice(Notice::info(why));
+        }
+        let exercise = match self.workspace.variant(exercise) {
+            Ok(exercise) => exercise,
+            Err(error) => return Event::Notice(Notice::warn(error.to_string())),
+        };
+        match course.changed_by_solution(&exercise) {
+            Ok(files) => {
+                let code = |file: File| {
+                    let text = String::from_utf8_lossy(&file.bytes);
+                    // Skip the problem statement, which the learner has already read.
+                    let problem = problem_text::header(&file.name, &text).len();
+                    let code = text[problem..].trim_start().to_string();
+                    (file.name, code)
+                };
+                Event::Solution(item, files.into_iter().map(code).collect())
+            }
+            Err(error) => Event::Notice(Notice::warn(error.to_string())),
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! Divides the screen's rows. The first error or failing test has priority over everything else.
+
+use backlings_base::text;
+use backlings_ui::verdict;
+
+use super::{Notice, Session, Work};
+
+/// The heights of the header and the footer, from the full size down. Each pair comes with the
+/// height of the smallest terminal that uses it.
+const MARGINS: [((usize, usize), usize); 4] =
+    [((3, 4), 18), ((2, 2), 11), ((1, 2), 11), ((1, 1), 5)];
+
+impl Session {
+    /// Returns the heights of the header and the footer, which shrink to leave `body` rows between
+    /// them if they can.
+    pub(crate) fn margins(&self, body: usize) -> (usize, usize) {
+        let height = self.size.height;
+        let mut margins = (0, usize::from(height >= 3));
+        for ((above, below), _) in MARGINS.into_iter().filter(|(_, min)| height >= *min) {
+            margins = (above, below);
+            if above + body + below <= height {
+                break;
+            }
+        }
+        margins
+    }
+
+    /// Returns the number of rows that the verdict needs to show its first error or failing test in
+    /// full, or zero if no verdict is on screen.
+    pub(crate) fn failure_rows(&self) -> usize {
+        if self.passed.is_some() || self.finished || self.is_not_started() {
+            return 0;
+        }
+        let (width, style) = (self.size.width, &self.style);
+        match (&self.work, &self.verdict) {
+            (
+                Work::Judging {
+                    failure: Some(early),
+                    ..
+                },
+                _,
+            ) => verdict::failure(early, width, style).len() + 2,
+            (_, Some(judged)) => verdict::min_height(&judged.verdict, width, style),
+            (_, None) => 0,
+        }
+    }
+
+    /// Whether the latest hint can be shown without cutting off the first failure.
+    pub(super) fn hint_fits(&self) -> bool {
+        let hint = self.hints.last().map(|&it| self.hint(it, self.size.width));
+        hint.is_some_and(|hint| self.fits_below_failure(&hint))
+    }
+
+    /// Like [`Self::hint_fits`], for the notice that is waiting to be shown.
+    pub(super) fn deferred_notice_fits(&self) -> bool {
+        let lines = |notice: &Notice| text::wrap(&notice.text, self.size.width, "  ", "  ");
+        let notice = self.deferred_notice.as_ref().map(lines);
+        notice.is_some_and(|notice| self.fits_below_failure(&notice))
+    }
+
+    fn fits_below_failure(&self, lines: &[String]) -> bool {
+        let body = self.failure_rows() + 1 + lines.len();
+        let (above, below) = self.margins(body);
+        above + body + below <= self.size.height
+    }
+}

@@ -1,0 +1,62 @@
+//! Describes the run in progress.
+
+use backlings_judge::JudgeStep;
+use backlings_ui::{Mark, Style, sanitize};
+
+use crate::session::{Session, Work};
+
+/// Describes what the judge is doing, and adds the elapsed time after the first second.
+pub(super) fn status(session: &Session) -> Option<String> {
+    let (message, since) = match &session.work {
+        Work::Idle => return None,
+        Work::Judging { step, since, .. } => (describe_step(step.as_ref()), since),
+        Work::Checking {
+            done, total, since, ..
+        } => (
+            format!("Rechecking completed exercises: {done} of {total}"),
+            since,
+        ),
+    };
+    let elapsed = session.now.saturating_sub(*since).as_secs();
+    let clock = if elapsed > 0 {
+        format!(" {} {elapsed} s", session.style.mark(Mark::Dot))
+    } else {
+        String::new()
+    };
+    Some(format!("{message}{clock}"))
+}
+
+fn describe_step(step: Option<&JudgeStep>) -> String {
+    match step {
+        None => "Starting".into(),
+        Some(JudgeStep::Waiting) => {
+            "Waiting for another backlings process that is judging this exercise".into()
+        }
+        Some(JudgeStep::Dependencies {
+            group,
+            done,
+            total,
+            name,
+        }) => {
+            let name = sanitize::one_line(name, &Style::plain());
+            let message = format!("Building the `{group}` dependencies (first time only)");
+            match total {
+                0 => message,
+                total => format!("{message}: {done} of {total} {name}"),
+            }
+        }
+        Some(JudgeStep::WaitingForCargo) => {
+            "Waiting for another cargo process to release its lock".into()
+        }
+        Some(JudgeStep::PreviousVersion) => {
+            "Building the previous version (first time only)".into()
+        }
+        Some(JudgeStep::Compiling) => "Compiling".into(),
+        Some(JudgeStep::StartingServer(server)) => format!("Starting {}", server.product()),
+        Some(JudgeStep::Regressions { done, total, .. }) => {
+            format!("Testing the earlier stages: {done} of {total}")
+        }
+        Some(JudgeStep::Testing { total: 0, .. } | JudgeStep::Failed(_)) => "Testing".into(),
+        Some(JudgeStep::Testing { done, total }) => format!("Testing: {done} of {total}"),
+    }
+}
