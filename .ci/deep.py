@@ -106,6 +106,7 @@ OPTIONAL = (
         paths=("kit/prodsim/*", "crates/judge/src/evidence*", "tests/program/incidents*"),
     ),
     Check("deep_real_tools", RELEASE_ONLY, paths=("*/real_tools*",)),
+    Check("deep_podman", RELEASE_ONLY, paths=("*/real_tools*",)),
     Check("deep_promtool", RELEASE_ONLY, paths=("*/real_tools*", "kit/promsim/*")),
     Check("deep_nightly", RELEASE_ONLY, paths=("crates/judge/src/deps/*", "tests/*/environment*")),
     Check("deep_wine", RELEASE_ONLY, paths=("*/windows*", "tests/cross/*", "tests/program/wine*")),

@@ -17,6 +17,9 @@ use super::shared::options::{Format, FormatOption, Global};
 use super::shared::real_json::RealJson;
 use super::shared::{interview_help, open};
 
+/// The exit status that a shell reports after Ctrl-C.
+const INTERRUPTED: i32 = 130;
+
 /// Options for `backlings run`.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
@@ -151,7 +154,14 @@ fn check_real(
         state: &context.workspace.state(),
     };
     let line = StepLine::stderr();
-    Ok(request.run(&Cancel::new(), &|step| line.show_text(step.into()))?)
+    // Unlike our child processes, a container would outlive us, so Ctrl-C waits for its removal.
+    let cancel = match check {
+        RealCheck::Container(_) => backlings_watch::serve::quit_on_signal()?,
+        _ => Cancel::new(),
+    };
+    let report = request.run(&cancel, &|step| line.show_text(step.into()));
+    drop(line);
+    Ok(report.unwrap_or_else(|_| std::process::exit(INTERRUPTED)))
 }
 
 fn judge(

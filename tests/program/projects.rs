@@ -6,7 +6,7 @@ mod building;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]
 mod crashes;
 mod deep;
-mod fixture;
+pub mod fixture;
 mod ignored_files;
 mod judging;
 mod limits;
@@ -18,6 +18,6 @@ mod trees;
 mod watching;
 
 #[track_caller]
-fn assert_has(text: &str, part: &str) {
+pub fn assert_has(text: &str, part: &str) {
     assert!(text.contains(part), "expected {part:?} in:\n{text}");
 }

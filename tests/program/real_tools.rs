@@ -1,5 +1,6 @@
 //! Tests `run --real` with shell scripts in place of the tools. `deep` uses the real ones.
 
+mod container;
 mod deep;
 
 use std::fs;

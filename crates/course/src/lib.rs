@@ -34,6 +34,7 @@ pub use complexity::{Complexity, MAX_COMPLEXITY_LENGTH, NotationError, Resource}
 pub use embedded::Embedded;
 pub use error::CourseError;
 pub use escape::escape_controls;
+pub use exercise::container_check::{ContainerCheck, HttpCheck};
 pub use exercise::expected_failures::{ExpectedFailure, ExpectedFailures};
 pub use exercise::lab::LabServer;
 pub use exercise::real_check::{RealCheck, TerraformPlan};

@@ -29,6 +29,9 @@ pub fn lines(
     let tools = tools.collect::<Vec<_>>().join(", ");
     let (mark, headline) = match &report.outcome {
         Outcome::Passed => (Mark::Passed, format!("Accepted by {tools}")),
+        Outcome::Failed if report.steps.iter().all(|step| step.passed) => {
+            (Mark::Failed, "A file for the real tool is missing.".into())
+        }
         Outcome::Failed => (Mark::Failed, format!("Rejected by {tools}")),
         Outcome::Unsupported(reason) => (
             Mark::Attention,

@@ -107,9 +107,51 @@ fn check_near(decoy: &Decoy, project: &TestProject, name: &str) -> Value {
 
 #[test]
 #[ignore = "deep tier"]
+fn deep_real_tools_check_the_files_of_a_project() {
+    let (project, decoy) = (workspace(), Decoy::new());
+    project.succeed(&["solution", "conduit_ci", "--spoil", "--take"]);
+    for (stage, file, old, new) in [
+        (
+            "conduit_deploy",
+            "k8s/conduit.yaml",
+            "replicas:",
+            "replica:",
+        ),
+        (
+            "conduit_metrics",
+            "monitoring/alerts.yml",
+            "for: 5m",
+            "for: 1m",
+        ),
+        (
+            "conduit_ci",
+            ".github/workflows/ci.yml",
+            "runs-on:",
+            "run-on:",
+        ),
+    ] {
+        // The container isn't checked, because there is no engine on the `PATH`.
+        let report = check_near(&decoy, &project, stage);
+        let last = report["steps"].as_array().unwrap().last();
+        assert!(last.is_some_and(|it| it["passed"] == true), "{report:#}");
+        edit(
+            &project.workspace().join("projects/conduit").join(file),
+            old,
+            new,
+        );
+        let report = check_near(&decoy, &project, stage);
+        assert_eq!(report["verdict"], "failed", "{report:#}");
+    }
+}
+
+#[test]
+#[ignore = "deep tier"]
 fn deep_real_tools_accept_every_solution() {
     let (project, course, decoy) = (workspace(), Course::official().unwrap(), Decoy::new());
-    let exercises = course.exercises().iter().filter(|it| it.real.is_some());
+    let exercises = course
+        .exercises()
+        .iter()
+        .filter(|it| it.real.is_some() && !it.is_stage());
     let names = exercises.map(|exercise| exercise.name.as_str());
     let names: Vec<&str> = names
         .filter(|name| !RUST_EXERCISES.contains(name))

@@ -62,7 +62,7 @@ pub use launch::{Launch, User};
 pub use pool::{cores, run_parallel};
 pub use sandbox::Sandbox;
 pub use scratch::remove as remove_dir;
-pub use spawn::{output, with_spawns_paused};
+pub use spawn::{output, start, with_spawns_paused};
 
 /// How long leftover processes may keep running after the program exits.
 const GRACE_PERIOD: Duration = Duration::from_millis(100);

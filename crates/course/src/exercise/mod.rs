@@ -1,6 +1,7 @@
 //! An exercise's metadata from `exercise.toml`, and the paths of its files.
 
 pub mod causes;
+pub(crate) mod container_check;
 pub(super) mod expected_failures;
 pub mod hint_steps;
 pub mod incident;
@@ -547,7 +548,8 @@ fn read(
     }
     if let Some(real) = &spec.real {
         let known: Vec<&String> = files.iter().chain(&spec.given).collect();
-        real.validate(&known).map_err(invalid)?;
+        real.validate(&known, spec.project.is_some())
+            .map_err(invalid)?;
     }
     let exercise = Exercise {
         name: name.to_string(),
@@ -628,7 +630,7 @@ fn stage_error(spec: &Spec, manifest: &Manifest) -> Option<String> {
         ));
     }
     let plain = spec.files.is_empty() && spec.data.is_empty();
-    (!plain || spec.real.is_some()).then(|| "a stage can't have `files`, `data` or `real`".into())
+    (!plain).then(|| "a stage can't have `files` or `data`".into())
 }
 
 /// Expands a `data` entry into file paths relative to the exercise directory.

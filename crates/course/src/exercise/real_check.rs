@@ -5,14 +5,17 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use crate::names;
+use crate::{ContainerCheck, names};
 
 /// The check that `backlings run --real` performs.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(tag = "check", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum RealCheck {
     /// Every editable file is a GitHub Actions workflow.
-    GithubActions {},
+    GithubActions {
+        /// For a stage, the project's file to check.
+        file: Option<String>,
+    },
     /// The main file is a GitLab CI/CD pipeline.
     GitlabCi {},
     /// The main file is a Dockerfile.
@@ -25,6 +28,8 @@ pub enum RealCheck {
     },
     /// The main file contains Prometheus rules.
     PrometheusRules {
+        /// For a stage, the project's file to check.
+        file: Option<String>,
         /// A test file for `promtool test rules`.
         tests: String,
     },
@@ -43,6 +48,8 @@ pub enum RealCheck {
     Redis {},
     /// The ignored `real_server_` tests run against Moto.
     Aws {},
+    /// The Dockerfile of a stage's project is built and run.
+    Container(Box<ContainerCheck>),
 }
 
 /// The inputs of one `terraform plan`.
@@ -62,7 +69,7 @@ impl RealCheck {
     /// Returns the names of the tools, for messages.
     pub fn tools(&self) -> &'static str {
         match self {
-            Self::GithubActions {} => "actionlint",
+            Self::GithubActions { .. } => "actionlint",
             Self::GitlabCi {} => "GitLab's schema",
             Self::Dockerfile {} => "hadolint",
             Self::Compose { .. } => "Docker Compose",
@@ -71,14 +78,33 @@ impl RealCheck {
             Self::Terraform { .. } => "Terraform",
             Self::Redis {} => "a Redis server",
             Self::Aws {} => "Moto",
+            Self::Container(_) => "Docker or Podman",
+        }
+    }
+
+    /// Returns the project's file that the check is about, if it is a check for a stage.
+    pub fn project_file(&self) -> Option<&str> {
+        match self {
+            Self::GithubActions { file } | Self::PrometheusRules { file, .. } => file.as_deref(),
+            Self::Container(_) => Some("Dockerfile"),
+            _ => None,
         }
     }
 
     /// Checks that the settings refer only to the exercise's `files` and to directories inside the
     /// configuration.
-    pub(super) fn validate(&self, files: &[&String]) -> Result<(), String> {
-        let Self::Terraform { modules, plans } = self else {
-            return Ok(());
+    pub(super) fn validate(&self, files: &[&String], is_stage: bool) -> Result<(), String> {
+        if self.project_file().is_some() != is_stage {
+            return Err(
+                "a stage needs `real.file` or the \"container\" check, and other \
+                        exercises can't have either"
+                    .into(),
+            );
+        }
+        let (modules, plans) = match self {
+            Self::Terraform { modules, plans } => (modules, plans),
+            Self::Container(check) => return check.validate(),
+            _ => return Ok(()),
         };
         let var_files = plans.iter().filter_map(|plan| plan.var_file.as_ref());
         let mut named = modules.keys().chain(var_files);

@@ -12,6 +12,20 @@ use super::tool;
 use crate::EnvironmentError;
 use crate::external::secret;
 
+/// Like [`check`], but only adds a note if a tool is missing.
+pub(super) fn check_if_installed(session: &mut Session<'_>, file: &File) -> Result<(), Stop> {
+    let tools = [&tool::KUBE_APISERVER, &tool::ETCD, &tool::KUBECTL];
+    if tools.iter().all(|tool| !tool.candidates().is_empty()) {
+        return check(session, file);
+    }
+    session.report().notes.push(format!(
+        "{} wasn't checked, because that needs kube-apiserver, etcd and kubectl. `backlings \
+         doctor` shows how to install them.",
+        file.name
+    ));
+    Ok(())
+}
+
 pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> {
     let apiserver = session.require(&tool::KUBE_APISERVER)?;
     let etcd = session.require(&tool::ETCD)?;

@@ -1,9 +1,11 @@
 //! Checks a learner's files with the real tools that the course's simulators stand in for.
 //!
 //! A check never touches the learner's own infrastructure. `session` gives every tool a copy of the
-//! files and an isolated environment, and `server` starts throwaway servers on loopback.
+//! files and an isolated environment, and `server` starts throwaway servers on loopback. Only
+//! `container` uses something of the learner's, which is the container engine on their machine.
 
 mod blackhole;
+mod container;
 mod kubernetes;
 mod linters;
 mod moto;
@@ -20,7 +22,8 @@ use std::path::Path;
 pub use report::{Outcome, Report, Step};
 
 use backlings_base::supervise::{Cancel, Cancelled};
-use backlings_course::{Course, CourseError, Exercise, File, RealCheck};
+use backlings_course::project::config::ProjectConfig;
+use backlings_course::{ContainerCheck, Course, CourseError, Exercise, File, RealCheck};
 
 use crate::{EnvironmentError, Judge, Sources};
 use session::{Session, Stop};
@@ -51,23 +54,54 @@ impl Request<'_> {
     }
 
     fn run_steps(&self, session: &mut Session<'_>) -> Result<(), Stop> {
-        let files = self.files()?;
+        let (files, editable) = match self.check.project_file() {
+            Some(name) => (vec![self.project_file(session, name)?], 1),
+            None => (self.files()?, self.exercise.files.len()),
+        };
         let main = &files[0];
         match self.check {
-            RealCheck::GithubActions {} => {
-                linters::github_actions(session, &files[..self.exercise.files.len()])
-            }
+            RealCheck::GithubActions { .. } => linters::github_actions(session, &files[..editable]),
             RealCheck::GitlabCi {} => linters::gitlab_ci(session, main),
             RealCheck::Dockerfile {} => linters::dockerfile(session, main),
             RealCheck::Compose { variables } => linters::compose(session, main, variables),
-            RealCheck::PrometheusRules { tests } => linters::prometheus_rules(session, main, tests),
+            RealCheck::PrometheusRules { tests, .. } => {
+                linters::prometheus_rules(session, main, tests)
+            }
             RealCheck::Kubernetes {} => kubernetes::check(session, main),
             RealCheck::Terraform { modules, plans } => {
                 terraform::check(session, &files, modules, plans)
             }
             RealCheck::Redis {} => redis::check(session, self),
             RealCheck::Aws {} => moto::check(session, self),
+            RealCheck::Container(check) => self.check_deployment(session, check),
         }
+    }
+
+    /// Checks a project's container, and then its manifest, which doesn't need a working engine.
+    fn check_deployment(
+        &self,
+        session: &mut Session<'_>,
+        check: &ContainerCheck,
+    ) -> Result<(), Stop> {
+        let dir = self.state.with_file_name(self.exercise.code_dir());
+        let servers = ProjectConfig::among(&self.sources.files).map(|config| config.servers);
+        let result = container::check(session, &dir, &servers.unwrap_or_default(), check);
+        if let (Ok(()) | Err(Stop::Environment(_)), Some(name)) = (&result, &check.manifest) {
+            let manifest = self.project_file(session, name)?;
+            kubernetes::check_if_installed(session, &manifest)?;
+        }
+        result
+    }
+
+    /// Returns one of a project's files. The check fails if it is missing.
+    fn project_file(&self, session: &mut Session<'_>, name: &str) -> Result<File, Stop> {
+        let found = self.sources.files.iter().find(|file| file.name == name);
+        found.cloned().ok_or_else(|| {
+            let dir = self.exercise.code_dir();
+            let note = format!("Create {dir}/{name}, and make sure that it isn't in .gitignore.");
+            session.report().notes.push(note);
+            Stop::Rejected
+        })
     }
 
     /// Returns the editable files, followed by the course's own. Files that the learner added are
@@ -113,10 +147,18 @@ pub fn inventory() -> Vec<(&'static str, Result<String, EnvironmentError>)> {
         terraform::provider::NAME,
         provider.map(|provider| provider.describe()),
     ));
-    match moto::find(&session) {
-        Ok(program) => entries.push((tool::MOTO.name(), Ok(program.describe()))),
-        Err(Stop::Environment(error)) => entries.push((tool::MOTO.name(), Err(error))),
-        Err(_) => {}
+    for (name, found) in [
+        (tool::MOTO.name(), moto::find(&session)),
+        (
+            "docker or podman",
+            container::engine::first_usable(&session, Ok),
+        ),
+    ] {
+        match found {
+            Ok(program) => entries.push((name, Ok(program.describe()))),
+            Err(Stop::Environment(error)) => entries.push((name, Err(error))),
+            Err(_) => {}
+        }
     }
     entries
 }

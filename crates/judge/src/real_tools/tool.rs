@@ -36,6 +36,13 @@ pub(super) const COMPOSE: Tool = Tool {
         "micromamba install -c conda-forge docker-compose",
     )
 };
+const INSTALL_ENGINE: &str = "apt install podman (macOS: install Docker Desktop)";
+/// The minimum also rules out a `docker` command that is really Podman.
+pub(super) const DOCKER: Tool = tool(&["docker"], Version(20, 10, 0), INSTALL_ENGINE);
+pub(super) const PODMAN: Tool = Tool {
+    upgrade: Some("upgrade Podman, or install Docker"),
+    ..tool(&["podman"], Version(4, 3, 0), INSTALL_ENGINE)
+};
 pub(super) const PROMTOOL: Tool = tool(
     &["promtool"],
     Version(2, 31, 0),

@@ -1,0 +1,178 @@
+//! Creates and removes the image and the container of one check.
+
+use std::path::Path;
+
+use backlings_course::{ContainerCheck, ContentHash};
+
+use super::client::Client;
+use crate::EnvironmentError;
+use crate::external::free_ports;
+use crate::real_tools::session::{Session, Stop};
+
+/// How many lines to show from the end of a failed build or of the container's log.
+const SHOWN_LINES: usize = 30;
+
+/// Lowercase messages that mean that a build failed because of the machine or its network.
+const MACHINE_PROBLEMS: [&str; 8] = [
+    "certificate signed by unknown authority",
+    "could not resolve host",
+    "dial tcp",
+    "no space left on device",
+    "short-name",
+    "temporary failure",
+    "tls handshake timeout",
+    "toomanyrequests",
+];
+
+/// A project's image and container, which may not exist yet.
+pub(super) struct Container<'a> {
+    client: &'a Client,
+    project: &'a Path,
+    /// The name of both. It is derived from the project's path, so that the next check can remove
+    /// them if backlings is killed.
+    name: String,
+}
+
+impl<'a> Container<'a> {
+    pub(super) fn of(client: &'a Client, project: &'a Path) -> Self {
+        let hash = ContentHash::of([("", project.as_os_str().as_encoded_bytes())]);
+        Self {
+            client,
+            project,
+            name: format!("backlings-{}", &hash.to_string()[..16]),
+        }
+    }
+
+    pub(super) fn build(&self, session: &mut Session<'_>) -> Result<(), Stop> {
+        // Without the label, the result could be an image that the learner already has.
+        let (name, label) = (&self.name, format!("--label={}", self.name));
+        let mut args = vec![
+            "build",
+            "-f",
+            "Dockerfile",
+            "-t",
+            name,
+            &label,
+            "--force-rm",
+        ];
+        // Podman would keep each layer as an image of its own.
+        args.extend(self.client.is_podman().then_some("--layers=false"));
+        args.push(".");
+        (session.on_step)("building the image, which can take several minutes");
+        let mut step = self.client.build(&args, self.project, session.cancel)?;
+        if step.passed {
+            step.summary = Some("Built the image.".into());
+            return session.record(step);
+        }
+        let lines: Vec<&str> = step.output.lines().collect();
+        let end = lines[lines.len().saturating_sub(SHOWN_LINES)..].join("\n");
+        let lowercase = end.to_lowercase();
+        step.summary = (lines.len() > SHOWN_LINES).then_some(end);
+        let rejected = session.record(step);
+        if MACHINE_PROBLEMS.iter().any(|it| lowercase.contains(it)) {
+            return Err(Stop::Environment(EnvironmentError::new(
+                "the build couldn't download or store something that it needs",
+                "check your network, your registry settings and the free disk space",
+            )));
+        }
+        rejected
+    }
+
+    /// Starts the container, and returns the port of 127.0.0.1 on which it is published.
+    pub(super) fn start(
+        &self,
+        session: &mut Session<'_>,
+        check: &ContainerCheck,
+    ) -> Result<u16, Stop> {
+        (session.on_step)("starting the container");
+        let ([published], port) = (free_ports()?, self.exposed_port()?.unwrap_or(check.port));
+        let mut options = vec![
+            format!("--publish=127.0.0.1:{published}:{port}"),
+            format!("--env=PORT={port}"),
+        ];
+        let (env, tmpfs) = (check.env.iter(), check.tmpfs.iter());
+        options.extend(env.map(|(name, value)| format!("--env={name}={value}")));
+        options.extend(tmpfs.map(|dir| format!("--tmpfs={dir}:mode=1777")));
+        let mut args = vec!["run", "--detach", "--pull=never", "--name", &self.name];
+        args.extend(options.iter().chain([&self.name]).map(String::as_str));
+        let mut step = self.client.run(&args)?;
+        if step.passed {
+            step.output.clear();
+        }
+        let is_machine_problem = !step.passed && !is_about_the_image(&step.output);
+        let recorded = session.record(step);
+        if is_machine_problem {
+            let engine = self.client.program.name;
+            return Err(Stop::Environment(EnvironmentError::new(
+                format!("{engine} couldn't start a container"),
+                format!("check that `{engine} run` works with another image"),
+            )));
+        }
+        recorded.map(|()| published)
+    }
+
+    /// Returns the port in the image's `EXPOSE`, if there is exactly one.
+    fn exposed_port(&self) -> Result<Option<u16>, Stop> {
+        let config = self.inspect("image", "{{json .Config}}")?;
+        let config: serde_json::Value = serde_json::from_str(&config).unwrap_or_default();
+        let ports = config["ExposedPorts"].as_object();
+        let only = ports.filter(|it| it.len() == 1);
+        Ok(only.and_then(|it| it.keys().next()?.strip_suffix("/tcp")?.parse().ok()))
+    }
+
+    /// Returns the container's exit status, or `None` while it is running.
+    pub(super) fn exit_status(&self) -> Result<Option<i32>, Stop> {
+        let state = self.inspect("container", "{{.State.Running}} {{.State.ExitCode}}")?;
+        Ok(state.strip_prefix("false ").and_then(|it| it.parse().ok()))
+    }
+
+    fn inspect(&self, kind: &str, format: &str) -> Result<String, Stop> {
+        let args = [kind, "inspect", "--format", format, &self.name];
+        self.client.query(&args)
+    }
+
+    /// Sends SIGTERM to the container's first process.
+    pub(super) fn terminate(&self) -> Result<(), Stop> {
+        self.client.query(&["kill", "--signal=TERM", &self.name])?;
+        Ok(())
+    }
+
+    /// Returns the end of what the service has printed.
+    pub(super) fn log(&self) -> Result<String, Stop> {
+        let tail = format!("--tail={SHOWN_LINES}");
+        Ok(self.client.run(&["logs", &tail, &self.name])?.output)
+    }
+
+    /// Removes the container, its anonymous volumes and the image. Returns a note about each one
+    /// that may be left.
+    pub(super) fn remove(&self) -> Vec<String> {
+        let mut container = vec!["container", "rm", "--force", "--volumes"];
+        container.extend(self.client.is_podman().then_some("--time=0"));
+        let mut notes = Vec::new();
+        for mut args in [container, vec!["image", "rm", "--no-prune"]] {
+            args.push(&self.name);
+            let is_gone = self.client.run(&args).is_ok_and(|step| {
+                let output = step.output.to_lowercase();
+                let missing = ["no such container", "no such image", "image not known"];
+                step.passed || missing.iter().any(|it| output.contains(it))
+            });
+            if !is_gone {
+                let (kind, command) = (args[0], self.client.line(&args));
+                notes.push(format!("The {kind} couldn't be removed. Run `{command}`."));
+            }
+        }
+        notes
+    }
+}
+
+/// Returns whether a container failed to start because of its `CMD`, `ENTRYPOINT` or `USER`.
+fn is_about_the_image(error: &str) -> bool {
+    const SIGNS: [&str; 5] = [
+        "exec: ",
+        "executable",
+        "no command",
+        "unable to find group",
+        "unable to find user",
+    ];
+    SIGNS.iter().any(|it| error.to_lowercase().contains(it))
+}

@@ -1,0 +1,211 @@
+//! Tests the container check with scripts in place of Docker and Podman. `deep` uses the real Podman.
+
+#[cfg(target_os = "linux")]
+mod deep;
+
+use std::fs;
+use std::process::Command;
+
+use super::{Decoy, install, real};
+use crate::projects::assert_has;
+use crate::support::{TestProject, write};
+
+const CHECK: &str = r#"
+[real]
+check = "container"
+manifest = "pod.yaml"
+port = 8080
+env = { DATA_DIR = "/mnt/data" }
+tmpfs = ["/mnt/data"]
+health = { method = "GET", path = "/health", status = 200, save = { id = "/id" } }
+requests = [{ method = "GET", path = "/{id}", status = 200, expect = { "/path" = "/seven" } }]
+in_flight = { method = "POST", path = "/", body = "{}", status = 200 }
+"#;
+
+fn project() -> TestProject {
+    let project = TestProject::with_project();
+    let folder = project.folder("one");
+    let folder = folder.strip_prefix(project.workspace()).unwrap();
+    let toml = project.course_dir().join(folder).join("exercise.toml");
+    write(&toml, &(fs::read_to_string(&toml).unwrap() + CHECK));
+    write(&project.own("Dockerfile"), "FROM scratch\n");
+    write(&project.own("pod.yaml"), "");
+    project
+}
+
+/// Returns a command that finds no program except those that the test has installed.
+fn check(project: &TestProject) -> Command {
+    let mut command = project.command(&["run", "one", "--real", "--format=json"]);
+    command.env("PATH", project.path().join("bin"));
+    command.env("HOME", project.path());
+    command
+        .env_remove("DOCKER_HOST")
+        .env_remove("DOCKER_CONTEXT");
+    command
+}
+
+/// Installs a local engine that logs its calls, and whose containers exit at once. `cases` are
+/// branches of a shell `case` that take precedence.
+fn install_engine(project: &TestProject, name: &str, cases: &str) {
+    let body = format!(
+        r#"echo {name} "$*" @ $DOCKER_HOST $DOCKER_CONTEXT $BUILDX_BUILDER $CONTAINER_HOST $CONTAINER_CONNECTION >>~/calls
+case "$*" in
+{cases}
+--help) echo --runtime-flag;;
+context*) echo unix:///fake.sock;;
+"image inspect"*) echo '{{"ExposedPorts": {{"3000/tcp": {{}}}}}}';;
+"container inspect"*) echo false 7;;
+logs*) echo libssl is missing >&2;;
+esac"#
+    );
+    install(project, name, "28.0.0", &body);
+}
+
+/// Returns the calls since the last time.
+fn calls(project: &TestProject) -> String {
+    let path = project.path().join("calls");
+    let calls = fs::read_to_string(&path).unwrap_or_default();
+    write(&path, "");
+    calls
+}
+
+#[track_caller]
+fn assert_verdict(command: &mut Command, verdict: &str, text: &str) {
+    let report = real(command);
+    assert_eq!(report["verdict"], verdict, "{report:#}");
+    assert_has(&report.to_string(), text);
+}
+
+/// Asserts that the last two calls remove what the build named.
+#[track_caller]
+fn assert_cleaned_up(calls: &str) {
+    let name = calls
+        .split(' ')
+        .skip_while(|it| *it != "-t")
+        .nth(1)
+        .unwrap();
+    for (call, kind) in calls.lines().rev().zip(["image rm", "container rm"]) {
+        assert!(call.contains(kind) && call.contains(name), "{calls}");
+    }
+}
+
+#[test]
+fn a_remote_docker_is_never_used() {
+    let project = project();
+    let remote = Decoy::new().url().replace("http", "tcp");
+    assert_verdict(&mut check(&project), "environment", "neither docker nor");
+    install_engine(
+        &project,
+        "docker",
+        &format!("context*prod) echo {remote};;"),
+    );
+    for (name, value) in [("DOCKER_HOST", &*remote), ("DOCKER_CONTEXT", "prod")] {
+        assert_verdict(check(&project).env(name, value), "environment", &remote);
+    }
+    install_engine(&project, "docker", &format!("context*) echo {remote};;"));
+    assert_verdict(&mut check(&project), "environment", "local engine");
+    assert!(
+        calls(&project)
+            .lines()
+            .all(|it| it.starts_with("docker context inspect"))
+    );
+
+    install_engine(&project, "podman", "");
+    assert_verdict(
+        check(&project).env("CONTAINER_HOST", &remote),
+        "failed",
+        "podman build",
+    );
+    assert!(!calls(&project).contains(&remote));
+}
+
+#[test]
+fn a_podman_client_only_connects_to_a_local_machine() {
+    let (project, decoy) = (project(), Decoy::new());
+    let uri = decoy.url().replace("http://", "ssh://core@");
+    for (is_machine, verdict) in [(false, "environment"), (true, "failed")] {
+        let list = serde_json::json!([{"Name": "vm", "URI": uri, "Default": true, "IsMachine": is_machine}]);
+        install_engine(
+            &project,
+            "podman",
+            &format!("--help) ;; system*) echo '{list}';;"),
+        );
+        assert_eq!(real(&mut check(&project))["verdict"], verdict);
+        let calls = calls(&project);
+        assert_eq!(
+            calls.lines().nth(2),
+            is_machine.then_some("podman ps --quiet @ vm")
+        );
+    }
+}
+
+#[test]
+fn a_container_that_exits_is_reported_with_its_log_and_removed() {
+    let project = project();
+    install_engine(&project, "docker", "");
+    let text = r"status 7 before it responded.\nThe container's log ends with:\nlibssl is missing";
+    assert_verdict(
+        check(&project).env("BUILDX_BUILDER", "cloud"),
+        "failed",
+        text,
+    );
+    let calls = calls(&project);
+    assert_has(&calls, " . @ unix:///fake.sock default\n");
+    assert_has(&calls, "--publish=127.0.0.1:");
+    assert_has(&calls, ":3000 --env=PORT=3000 --env=DATA_DIR=/mnt/data");
+    assert_cleaned_up(&calls);
+}
+
+#[test]
+fn the_learner_is_only_blamed_for_their_own_files() {
+    let project = project();
+    for (command, error, verdict) in [
+        ("ps", "Cannot connect to the Docker daemon", "environment"),
+        ("build", "dial tcp: no such host", "environment"),
+        ("build", "carg: not found", "failed"),
+        ("run", "port is already allocated", "environment"),
+        ("run", "executable file not found", "failed"),
+    ] {
+        install_engine(
+            &project,
+            "docker",
+            &format!("{command}*) echo {error} >&2; exit 1;;"),
+        );
+        assert_verdict(&mut check(&project), verdict, error);
+    }
+    fs::remove_file(project.own("Dockerfile")).unwrap();
+    assert_verdict(
+        &mut check(&project),
+        "failed",
+        "Create projects/counter/Dockerfile",
+    );
+}
+
+#[test]
+fn the_report_says_what_was_skipped_or_left_behind() {
+    let project = project();
+    install_engine(&project, "docker", "'image rm'*) exit 1;;");
+    let config = project.read_own("backlings.toml") + "servers = [\"postgres\"]\n";
+    write(&project.own("backlings.toml"), &config);
+    let messages = real(&mut check(&project))["messages"].to_string();
+    for text in [
+        "not started",
+        "Run `docker image rm",
+        "pod.yaml wasn't checked",
+    ] {
+        assert_has(&messages, text);
+    }
+}
+
+#[test]
+fn ctrl_c_removes_the_container_and_the_image() {
+    let project = project();
+    for cases in [
+        "build*) kill -INT $PPID; exec tail -f /dev/null;;",
+        "'container inspect'*) kill -INT $PPID; echo true 0;;",
+    ] {
+        install_engine(&project, "docker", cases);
+        assert_eq!(check(&project).output().unwrap().status.code(), Some(130));
+        assert_cleaned_up(&calls(&project));
+    }
+}
