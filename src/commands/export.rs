@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use backlings_base::exit::{Exit, UsageError};
+use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_course::Language;
 use backlings_ui::{Mark, Style, invocation, output};
 use backlings_workspace::Project;
@@ -20,11 +20,20 @@ pub struct Options {
     /// Directory for the project; it must be new, empty or an empty Git repository
     #[arg(value_hint = clap::ValueHint::DirPath)]
     dir: PathBuf,
+    /// For a project, also create a Git repository with a commit for each stage that you have passed
+    #[arg(long)]
+    history: bool,
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let context = open::for_editing(global)?;
     let exercise = context.exercise(Some(&options.exercise))?;
+    if options.history && !exercise.is_stage() {
+        bail_usage!(
+            "{} isn't a stage of a project, so export it without `--history`",
+            exercise.name
+        );
+    }
     let dir = &options.dir;
     if let Err(unsuitable) = context.workspace.check_export_dir(dir) {
         return Err(UsageError(unsuitable.to_string()).into());
@@ -32,7 +41,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let sources = context.sources(exercise)?;
     let (name, done) = (&exercise.name, Style::stdout().sign(Mark::Passed));
     if exercise.is_stage() {
-        let notes = context.workspace.export_stage(exercise, sources, dir)?;
+        let notes = context.export_stage(exercise, sources, dir, options.history)?;
         let (from, to) = (exercise.code_dir(), invocation::quoted(dir));
         output::lines([
             format!("{done} Copied {from} to {to}."),

@@ -6,6 +6,7 @@ mod building;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]
 mod crashes;
 mod deep;
+mod exporting;
 pub mod fixture;
 mod ignored_files;
 mod judging;

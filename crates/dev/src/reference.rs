@@ -7,6 +7,7 @@ use std::process::Command;
 
 use anyhow::{Context as _, ensure};
 use backlings_base::fs_util::save;
+use backlings_course::project::export::{FORMER_HASHES, readme_hashes};
 use backlings_course::project::patch;
 use backlings_course::{Course, Exercise, File};
 
@@ -74,7 +75,7 @@ impl Reference<'_> {
         let stages = stages.map(|it| (&*it.name, Course::changes_path(it, self.language)));
         let mut targets = [(STARTER, starter)].into_iter().chain(stages);
 
-        let (mut before, mut diffs) = (Vec::new(), Vec::new());
+        let (mut versions, mut diffs) = (Vec::new(), Vec::new());
         for &(commit, subject) in &commits {
             let (expected, path) = targets
                 .next()
@@ -85,15 +86,37 @@ impl Reference<'_> {
                  repository needs one commit for the starter and then one for each stage"
             );
             let after = files_of(dir, commit)?;
-            let diff = patch::diff(&before, &after);
+            let diff = patch::diff(versions.last().map_or(&[], Vec::as_slice), &after);
             ensure!(!diff.is_empty(), "the commit \"{subject}\" changes nothing");
             diffs.push((path, diff));
-            before = after;
+            versions.push(after);
         }
+        self.retire_readmes(&versions, course_dir)?;
         for (path, diff) in diffs {
             save(&course_dir.join(path), diff.as_bytes())?;
         }
         Ok(commits.len() - 1)
+    }
+
+    /// Records the READMEs that the `new` versions replace, because learners may still have them.
+    fn retire_readmes(&self, new: &[Vec<File>], course_dir: &Path) -> anyhow::Result<()> {
+        let (course, first) = (self.course, self.stages[0]);
+        let Some(mut list) = course.export_file(first, FORMER_HASHES)? else {
+            return Ok(());
+        };
+        // A new language has no diffs yet.
+        let old = course
+            .project_versions(first, self.language)
+            .unwrap_or_default();
+        for hash in readme_hashes(&old).difference(&readme_hashes(new)) {
+            if !list.contains(hash) {
+                list += &format!("{hash}\n");
+            }
+        }
+        save(
+            &course_dir.join(course.export_path(first, FORMER_HASHES)),
+            list,
+        )
     }
 }
 

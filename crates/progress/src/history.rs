@@ -33,6 +33,8 @@ pub enum Event {
     Update,
     /// The solution was shown before a pass.
     Solution,
+    /// A stage's reference was copied into the learner's project.
+    Take,
     /// A completed exercise was marked as pending again.
     Reopen,
     /// A completed exercise was reset for a review.
@@ -50,6 +52,7 @@ impl Event {
             Self::Restore => "restore",
             Self::Update => "update",
             Self::Solution => "solution",
+            Self::Take => "take",
             Self::Reopen => "reopen",
             Self::Review => "review",
             Self::Open => "open",

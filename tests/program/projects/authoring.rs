@@ -72,6 +72,12 @@ fn a_reference_survives_the_round_trip_through_git() {
         "repo",
         "--language=sh",
     ];
+    let changes = project.course_dir().join("solutions/01_basics/two/sh.diff");
+    let readme = diff("README.md", "", "Former\n");
+    write(&changes, &(readme + &fs::read_to_string(&changes).unwrap()));
+    let export = project.course_dir().join("exercises/01_basics/one/export");
+    write(&export.join("README.md"), "Generated\n");
+    write(&export.join("former-hashes.txt"), "");
     assert_has(&project.succeed(&reference), "the starter and 2 stages");
     assert_has(&project.fail(3, &reference), "already exists");
 
@@ -83,6 +89,7 @@ fn a_reference_survives_the_round_trip_through_git() {
         assert!(git.current_dir(&repo).status().unwrap().success());
     };
     write(&repo.join("main.sh"), &script("one, two"));
+    fs::remove_file(repo.join("README.md")).unwrap();
     let write_back = [&reference[..], &["--write"]].concat();
     commit("second");
     assert_has(
@@ -91,9 +98,21 @@ fn a_reference_survives_the_round_trip_through_git() {
     );
     commit("two");
     project.succeed(&write_back);
-    let changes = project.course_dir().join("solutions/01_basics/two/sh.diff");
     let expected = diff("main.sh", &script("one"), &script("one, two"));
     assert_eq!(fs::read_to_string(changes).unwrap(), expected);
+
+    // The README that was removed still doesn't count as the learner's own.
+    assert!(project.init(&[]).status.success());
+    write(&project.own("README.md"), "Former\n");
+    assert_has(
+        &project.succeed(&["export", "one", "../out"]),
+        "README.md is new",
+    );
+    write(&export.join("README.md"), "Text <!-- if tow -->\n");
+    assert_has(
+        &project.fail(3, &["export", "one", "../out2"]),
+        "\"tow\" is not a known",
+    );
 }
 
 #[test]

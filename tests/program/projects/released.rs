@@ -19,7 +19,7 @@ const HISTORY: &str = r#"{"at":"2026-12-27T23:46:57.669956904Z","exercise":"one"
 {"at":"2026-12-27T23:46:57.996437205Z","exercise":"one","event":"reopen"}
 "#;
 
-fn released_workspace() -> TestProject {
+pub fn released_workspace() -> TestProject {
     let project = TestProject::with_project();
     let state = project.workspace().join(".backlings");
     for (name, text) in CODE {

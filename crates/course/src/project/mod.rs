@@ -7,6 +7,7 @@
 //! adds files, which the later references include.
 
 pub mod config;
+pub mod export;
 pub mod patch;
 
 use std::collections::BTreeMap;

@@ -4,6 +4,7 @@ pub(crate) mod changes;
 pub(crate) mod error;
 mod ignored;
 mod journal;
+pub(crate) mod provenance;
 pub(crate) mod replace;
 mod side_stage;
 pub(crate) mod snapshot;
@@ -116,7 +117,11 @@ impl Workspace {
         let following = following.filter(|next| next.name != stage.name);
         let starts = following.map(|next| (next, code.clone())).collect();
         let why = "reference";
-        self.replace_project(course, stage, Replacement { code, starts, why }, store)
+        let hash = provenance::code_hash(&code.files);
+        let saved =
+            self.replace_project(course, stage, Replacement { code, starts, why }, store)?;
+        provenance::record_take(stage, Some(hash), store)?;
+        Ok(saved)
     }
 
     /// Returns [`backlings_study::joining_note`], unless the learner already has the code to begin from.
@@ -193,7 +198,7 @@ impl Workspace {
     ) -> Result<ProjectTree, ResetError> {
         let earlier = course.earlier_stages(stage).into_iter().rev();
         for stage in [stage].into_iter().chain(earlier) {
-            let start = starts::read(&self.starts_dir().join(&stage.name))?;
+            let start = self.read_start(stage)?;
             if !start.files.is_empty() {
                 return Ok(start);
             }

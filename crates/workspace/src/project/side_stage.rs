@@ -5,6 +5,7 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::ProjectTree;
 use backlings_progress::{StateError, Store};
 
+use super::provenance::record_take;
 use super::replace::{Replacement, has_work};
 use crate::reset::ResetError;
 use crate::{Saved, Workspace};
@@ -33,7 +34,9 @@ impl Workspace {
             starts: Vec::new(),
             why: "reference",
         };
-        self.replace_project(course, stage, new, store).map(Some)
+        let saved = self.replace_project(course, stage, new, store)?;
+        record_take(stage, None, store)?;
+        Ok(Some(saved))
     }
 
     /// Returns the numbered stage after a side stage, unless the learner has already moved on to it.

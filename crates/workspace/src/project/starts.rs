@@ -29,6 +29,11 @@ impl Workspace {
         self.state().join("starts")
     }
 
+    /// Reads the code that a stage began from, which is empty if it hasn't begun.
+    pub(crate) fn read_start(&self, stage: &Exercise) -> Result<ProjectTree, Unreadable> {
+        read(&self.starts_dir().join(&stage.name))
+    }
+
     pub(crate) fn has_begun(&self, stage: &Exercise) -> bool {
         self.starts_dir().join(&stage.name).exists()
     }
@@ -88,7 +93,7 @@ impl Workspace {
             dirs.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));
             if let Some(dir) = dirs.iter().min_by_key(|dir| replaced_at(dir)) {
                 let start = read(dir)?;
-                if start != read(&self.starts_dir().join(&stage.name))? {
+                if start != self.read_start(stage)? {
                     starts.push((stage, start));
                 }
             }
@@ -143,8 +148,7 @@ impl Workspace {
     }
 }
 
-/// Reads a start, which is empty if the stage hasn't begun.
-pub(super) fn read(dir: &Path) -> Result<ProjectTree, Unreadable> {
+fn read(dir: &Path) -> Result<ProjectTree, Unreadable> {
     let start = ProjectTree::read(dir)?;
     if dir.join(HAS_MODES).exists() {
         Ok(start)

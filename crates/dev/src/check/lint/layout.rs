@@ -1,5 +1,6 @@
 //! Checks the course's directories for missing and unexpected files.
 
+use backlings_course::project::export::{FORMER_HASHES, README_TEMPLATE};
 use backlings_course::{
     Course, Exercise, HouseRule, LEGACY_RECORD_FILES, Language, RECORD_FILE, Topic, python,
 };
@@ -86,10 +87,18 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let given = exercise.given.iter().filter(|_| !exercise.is_python());
     let (given, tests) = (given.map(String::as_str), exercise.tests_file());
     let [starters, references] = super::stage::diffs(course, exercise);
+    let for_export = [README_TEMPLATE, FORMER_HASHES].into_iter().filter(|name| {
+        let is_first_stage = exercise.is_stage() && course.previous_stage(exercise).is_none();
+        is_first_stage
+            && course
+                .bundle()
+                .contains(&course.export_path(exercise, name))
+    });
     let exercise_files: Vec<&str> = own
         .clone()
         .chain(given)
         .chain(starters.iter().map(String::as_str))
+        .chain(for_export)
         .chain([&tests, "exercise.toml"])
         .collect();
     let solved = own.filter(|name| course.solution_dir_of(exercise, name) != exercise.dir());

@@ -1,0 +1,57 @@
+//! The optional files that `export` uses for a project. They belong to its first stage.
+
+use std::collections::BTreeSet;
+
+use crate::{ContentHash, Course, CourseError, Exercise, File};
+
+/// The name of a project's README.
+pub const README: &str = "README.md";
+/// The template of the README that an export gets.
+pub const README_TEMPLATE: &str = "export/README.md";
+/// The hashes of READMEs and references that the course used to have, one on each line.
+pub const FORMER_HASHES: &str = "export/former-hashes.txt";
+
+/// Identifies a text, however its lines are wrapped and ended.
+pub fn text_hash(text: &str) -> String {
+    ContentHash::of(text.split_whitespace().map(|word| ("", word.as_bytes()))).to_string()
+}
+
+impl Course {
+    /// Returns the path of [`README_TEMPLATE`] or [`FORMER_HASHES`] for the project of `stage`.
+    pub fn export_path(&self, stage: &Exercise, name: &str) -> String {
+        let first = self.earlier_stages(stage).first().copied();
+        format!("{}/{name}", first.unwrap_or(stage).dir())
+    }
+
+    /// Reads the file at [`Self::export_path`], if there is one.
+    pub fn export_file(&self, stage: &Exercise, name: &str) -> Result<Option<String>, CourseError> {
+        let path = self.export_path(stage, name);
+        let text = self.bundle.contains(&path).then(|| self.bundle.text(&path));
+        Ok(text.transpose()?.map(String::from))
+    }
+
+    /// Returns the starter of the project of `stage`, followed by the reference after each stage.
+    pub fn project_versions(
+        &self,
+        stage: &Exercise,
+        language: &str,
+    ) -> Result<Vec<Vec<File>>, CourseError> {
+        let mut files = self.starter(stage, language)?;
+        let mut versions = vec![files.clone()];
+        for stage in stage.project.iter().flat_map(|name| self.all_stages(name)) {
+            if self.has_reference(stage, language) {
+                self.apply(&Self::changes_path(stage, language), &mut files)?;
+                versions.push(files.clone());
+            }
+        }
+        Ok(versions)
+    }
+}
+
+/// Returns the [`text_hash`] of the README in each version of a project.
+pub fn readme_hashes(versions: &[Vec<File>]) -> BTreeSet<String> {
+    let readmes = versions.iter().flatten().filter(|file| file.name == README);
+    readmes
+        .map(|file| text_hash(&String::from_utf8_lossy(&file.bytes)))
+        .collect()
+}

@@ -1,0 +1,153 @@
+//! Creates a repository with a commit for each version of a project.
+
+use anyhow::Context as _;
+use backlings_base::text::{count, first_few};
+use backlings_judge::ProjectTree;
+use jiff::Timestamp;
+use jiff::tz::TimeZone;
+
+use super::git::{Git, output};
+use super::timeline::{Origin, Timeline, Version};
+
+/// Commits the timeline's versions, and then `current` if it differs from the last one. Returns
+/// sentences about the result. The working tree is left for the caller to write.
+pub(super) fn create(
+    project: Git<'_>,
+    export: Git<'_>,
+    timeline: &Timeline<'_>,
+    current: &ProjectTree,
+) -> anyhow::Result<Vec<String>> {
+    let mut places = [export]
+        .into_iter()
+        .filter(|it| it.is_top_level())
+        .chain([project]);
+    let (name, email) = places.find_map(identity).context(
+        "Git doesn't know who you are; run `git config --global user.name \"Your Name\"` and `git \
+         config --global user.email you@example.com`, then export again",
+    )?;
+    export.init(&[])?;
+    let mut branch = Branch {
+        git: export,
+        name,
+        email,
+        commits: Vec::new(),
+    };
+    let mut last = None;
+    for version in &timeline.versions {
+        let tree = last.insert(branch.add(&version.tree)?);
+        branch.commit(tree, &message(version), version.at)?;
+    }
+    let tree = branch.add(current)?;
+    if last.as_ref() != Some(&tree) {
+        branch.commit(&tree, &final_message(timeline), Timestamp::now())?;
+    }
+    output(
+        export
+            .command(&["update-ref", "HEAD"])
+            .args(branch.commits.last()),
+    )?;
+
+    let Branch {
+        name,
+        email,
+        commits,
+        ..
+    } = branch;
+    let commits = count(commits.len(), "commit");
+    let mut notes = vec![format!(
+        "It is a Git repository with {commits} by {name} <{email}>."
+    )];
+    if !timeline.lost.is_empty() {
+        let lost = first_few(&timeline.lost);
+        notes.push(format!(
+            "No commit, because the stage's code is no longer saved: {lost}"
+        ));
+    }
+    Ok(notes)
+}
+
+/// Returns the name and the email address that a commit in this directory would get.
+fn identity(git: Git<'_>) -> Option<(String, String)> {
+    let ident = git.run(&["var", "GIT_AUTHOR_IDENT"]).ok()?;
+    let (name, rest) = ident.split_once(" <")?;
+    Some((name.into(), rest.split_once('>')?.0.into()))
+}
+
+fn message(version: &Version<'_>) -> String {
+    let (name, title) = (&version.stage.name, &version.stage.title);
+    match version.origin {
+        Origin::Own => format!("{title}\n\nPasses the stage {name}."),
+        Origin::Reference => format!(
+            "{title} (reference solution)\n\nThe code for the stage {name} was taken from the \
+             course."
+        ),
+        Origin::Takeover => format!(
+            "Continue from the reference solution\n\nThis is the course's code as of the end of \
+             {name}."
+        ),
+    }
+}
+
+/// Returns the message for the code that no stage's commit contains.
+fn final_message(timeline: &Timeline<'_>) -> String {
+    let versions = &timeline.versions;
+    let subject = if versions.is_empty() {
+        "Add the project"
+    } else {
+        "Add the changes since the last stage"
+    };
+    let is_marked = |stage| versions.iter().any(|it| it.scope.taken.contains(stage));
+    if timeline.now.taken.iter().all(is_marked) {
+        subject.into()
+    } else {
+        format!("{subject} (includes reference code)")
+    }
+}
+
+/// A line of commits that no ref points to yet, so a failure leaves the repository empty.
+struct Branch<'a> {
+    git: Git<'a>,
+    name: String,
+    email: String,
+    commits: Vec<String>,
+}
+
+impl Branch<'_> {
+    /// Replaces the index with `files`, and returns the ID of the tree. `git add` also applies the
+    /// version's own `.gitignore` and the learner's global one.
+    fn add(&self, files: &ProjectTree) -> anyhow::Result<String> {
+        let dir = tempfile::tempdir().and_then(|dir| files.write(dir.path()).map(|()| dir));
+        let dir = dir.context("cannot write to the temporary directory; check the free space")?;
+        self.git.run(&["read-tree", "--empty"])?;
+        output(
+            self.git
+                .command(&["add", "--all"])
+                .env("GIT_WORK_TREE", dir.path()),
+        )?;
+        self.git.run(&["write-tree"])
+    }
+
+    fn commit(&mut self, tree: &str, message: &str, at: Timestamp) -> anyhow::Result<()> {
+        let date = at
+            .to_zoned(TimeZone::system())
+            .strftime("@%s %z")
+            .to_string();
+        let mut command = self
+            .git
+            .command(&["commit-tree", "--no-gpg-sign", "-m", message, tree]);
+        if let Some(parent) = self.commits.last() {
+            command.args(["-p", parent]);
+        }
+        for role in ["AUTHOR", "COMMITTER"] {
+            for (field, value) in [
+                ("NAME", &self.name),
+                ("EMAIL", &self.email),
+                ("DATE", &date),
+            ] {
+                command.env(format!("GIT_{role}_{field}"), value);
+            }
+        }
+        self.commits.push(output(&mut command)?);
+        Ok(())
+    }
+}

@@ -1,0 +1,92 @@
+//! Runs Git without the learner's hooks, and without the variables that would redirect it.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context as _, ensure};
+
+/// The `GIT_` variables that only say who the learner is and where their settings are.
+const INHERITED: [&str; 6] = [
+    "GIT_AUTHOR_EMAIL",
+    "GIT_AUTHOR_NAME",
+    "GIT_CONFIG_GLOBAL",
+    "GIT_CONFIG_NOSYSTEM",
+    "GIT_CONFIG_SYSTEM",
+    "GIT_EXEC_PATH",
+];
+const SETTINGS: [&str; 6] = [
+    "core.fsmonitor=false",
+    "core.hooksPath=/dev/null",
+    "core.safecrlf=false",
+    "i18n.commitEncoding=UTF-8",
+    "maintenance.auto=false",
+    // Otherwise, Git makes up an address from the names of the user and the machine.
+    "user.useConfigOnly=true",
+];
+
+/// Git in a working directory.
+#[derive(Clone, Copy)]
+pub(super) struct Git<'a>(pub(super) &'a Path);
+
+impl Git<'_> {
+    pub(super) fn command(self, args: &[&str]) -> Command {
+        let mut command = Command::new("git");
+        for (name, _) in std::env::vars_os() {
+            if name.to_string_lossy().starts_with("GIT_") && !INHERITED.iter().any(|it| name == *it)
+            {
+                command.env_remove(name);
+            }
+        }
+        command.args(SETTINGS.iter().flat_map(|setting| ["-c", setting]));
+        command.args(args).current_dir(self.0);
+        command
+    }
+
+    pub(super) fn run(self, args: &[&str]) -> anyhow::Result<String> {
+        output(&mut self.command(args))
+    }
+
+    /// Returns whether the directory is the top of a repository, a worktree or a submodule.
+    pub(super) fn is_top_level(self) -> bool {
+        self.0.join(".git").exists()
+    }
+
+    /// Returns whether the directory is the top of a repository that has a commit.
+    pub(super) fn has_commits(self) -> anyhow::Result<bool> {
+        // Without `--git-dir`, Git would pass over a damaged repository and use an enclosing one.
+        let args = ["--git-dir=.git", "rev-list", "--all", "--max-count=1"];
+        Ok(self.is_top_level() && !self.run(&args)?.is_empty())
+    }
+
+    /// Returns the directory that all worktrees of the enclosing repository share.
+    pub(super) fn common_dir(self) -> Option<PathBuf> {
+        let dir = self.run(&["rev-parse", "--git-common-dir"]).ok()?;
+        self.0.join(dir).canonicalize().ok()
+    }
+
+    /// Creates the directory and a repository in it, unless there is one.
+    pub(super) fn init(self, options: &[&str]) -> anyhow::Result<()> {
+        if !self.is_top_level() {
+            std::fs::create_dir_all(self.0)
+                .map_err(|error| crate::export::cannot_create(self.0, &error))?;
+            self.run(&[&["init", "--initial-branch=main"], options].concat())?;
+        }
+        Ok(())
+    }
+}
+
+/// Runs a Git command that must succeed, and returns what it printed.
+pub(super) fn output(command: &mut Command) -> anyhow::Result<String> {
+    let output = backlings_base::supervise::output(command)
+        .context("cannot run git; install Git, or export without `--history`")?;
+    ensure!(
+        output.status.success(),
+        "git failed in {}: {}; fix that, or export without `--history`",
+        command
+            .get_current_dir()
+            .unwrap_or(Path::new("."))
+            .display(),
+        String::from_utf8_lossy(&output.stderr).trim()
+    );
+    Ok(String::from_utf8_lossy(&output.stdout).trim_end().into())
+}

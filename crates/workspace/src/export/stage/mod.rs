@@ -1,0 +1,107 @@
+//! Exports the project of a stage, with a README and optionally with a Git history.
+
+mod commits;
+mod git;
+mod own_repository;
+mod readme;
+mod replay;
+mod template;
+mod timeline;
+
+use std::io;
+use std::path::Path;
+
+use backlings_base::exit::bail_usage;
+use backlings_base::text::first_few;
+use backlings_course::Exercise;
+use backlings_course::project::config::ProjectConfig;
+use backlings_judge::{ProjectListing, ProjectTree, Sources, list_project};
+
+use crate::Context;
+use crate::project::provenance::Provided;
+use git::Git;
+use timeline::{Archive, Timeline};
+
+impl Context {
+    /// Copies a stage's project into `dir`, and returns sentences about the copy.
+    pub fn export_stage(
+        &self,
+        stage: &Exercise,
+        sources: Sources,
+        dir: &Path,
+        with_history: bool,
+    ) -> anyhow::Result<Vec<String>> {
+        let listing = list_project(&self.workspace.project_dir(stage))?;
+        let config = ProjectConfig::among(&sources.files);
+        let mut tree = ProjectTree::new(sources.files, listing.attributes.clone());
+        let archive = Archive {
+            context: self,
+            stages: &self
+                .course
+                .all_stages(stage.project.as_deref().unwrap_or_default()),
+            provided: &Provided::load(&self.course, stage)?,
+            listing: &listing,
+            current: &tree.clone(),
+        };
+        let timeline = archive.timeline()?;
+        let has_new_readme = readme::replace(&archive, &timeline.now, &mut tree)?;
+        let mut notes = Vec::new();
+        if with_history {
+            notes = write_history(&archive, timeline, &tree, dir)?;
+        }
+        tree.write(dir)
+            .map_err(|error| super::cannot_create(dir, &error))?;
+        if has_new_readme {
+            notes.push("Its README.md is new, and describes the stages so far.".into());
+        } else if let Err(error) = config {
+            notes.push(format!("No README was generated, because {error}"));
+        }
+        notes.extend(omissions(listing, dir)?);
+        Ok(notes)
+    }
+}
+
+fn write_history(
+    archive: &Archive<'_>,
+    mut timeline: Timeline<'_>,
+    current: &ProjectTree,
+    dir: &Path,
+) -> anyhow::Result<Vec<String>> {
+    let (project, export) = (Git(&archive.listing.root), Git(dir));
+    project.run(&["--version"])?;
+    if export.has_commits()? {
+        bail_usage!(
+            "the repository in {} already has commits; choose a new or empty directory",
+            dir.display()
+        );
+    }
+    if own_repository::exists(project, Git(archive.context.workspace.root()))? {
+        return own_repository::copy(archive.listing, export, current);
+    }
+    for version in &mut timeline.versions {
+        readme::replace(archive, &version.scope, &mut version.tree)?;
+    }
+    commits::create(project, export, &timeline, current)
+}
+
+/// Returns sentences about what the copy in `dir` lacks.
+fn omissions(listing: ProjectListing, dir: &Path) -> io::Result<Vec<String>> {
+    let copy = dir.canonicalize()?;
+    let is_inside = |name: &str| {
+        copy.join(name)
+            .canonicalize()
+            .is_ok_and(|it| it.starts_with(&copy))
+    };
+    let links = listing.attributes.links.into_keys().collect();
+    let lacking = [
+        ("Left out because of .gitignore", listing.ignored),
+        ("Left out because of their size", listing.too_large),
+        ("Links whose targets aren't in the copy", links),
+    ];
+    let notes = lacking.into_iter().filter_map(|(what, mut names)| {
+        names.retain(|name| !is_inside(name));
+        names.sort();
+        (!names.is_empty()).then(|| format!("{what}: {}", first_few(&names)))
+    });
+    Ok(notes.collect())
+}

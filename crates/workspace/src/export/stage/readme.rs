@@ -1,0 +1,104 @@
+//! Writes a README that describes a version of a project, from the course's template.
+//!
+//! The template's values are the commands `build`, `start` and `test`. These are its conditions:
+//!
+//! | Condition | Holds if |
+//! | --- | --- |
+//! | `STAGE` | the code has reached that numbered stage |
+//! | `reference` | some of the code was taken from the reference |
+//! | `COMMAND`, `COMMAND:TEXT` | the command is set, or contains the text |
+//! | `language:NAME`, `server:NAME` | `backlings.toml` names it |
+//! | `file:PATH`, `code:IDENTIFIER` | the project has that file, or uses that identifier |
+
+use backlings_course::project::config::{CONFIG, ProjectConfig};
+use backlings_course::project::export::{README, README_TEMPLATE};
+use backlings_course::{CourseError, File};
+use backlings_judge::ProjectTree;
+
+use super::replay::Scope;
+use super::template;
+use super::timeline::Archive;
+
+/// Gives `tree` a new README and returns `true`, unless it has the learner's own, the course has no
+/// template, or the project's commands are unknown.
+pub(super) fn replace(
+    archive: &Archive<'_>,
+    scope: &Scope,
+    tree: &mut ProjectTree,
+) -> Result<bool, CourseError> {
+    let (course, first) = (&archive.context.course, archive.stages[0]);
+    let template = course.export_file(first, README_TEMPLATE)?;
+    let (Some(template), Ok(config)) = (template, ProjectConfig::among(&tree.files)) else {
+        return Ok(false);
+    };
+    let has_own = match tree.contents(README) {
+        Some(contents) => !archive.provided.has_readme(contents),
+        None => tree
+            .names()
+            .any(|name| name.to_lowercase().starts_with("readme")),
+    };
+    if has_own || archive.listing.leaves_out(README) {
+        return Ok(false);
+    }
+    let command = |name: &str| match name {
+        "build" => Some(&config.build),
+        "start" => Some(&config.start),
+        "test" => Some(&config.test),
+        _ => None,
+    };
+    let root = format!("{}/", archive.listing.root.display());
+    let value = |name: &str| {
+        let words = command(name)?.iter();
+        Some(Vec::from_iter(words.map(|word| quote(&word.replace(&root, "./")))).join(" "))
+    };
+    let holds = |condition: &str| match condition.split_once(':') {
+        Some(("file", name)) => Some(tree.contents(name).is_some()),
+        Some(("server", name)) => Some(config.servers.iter().any(|it| it.name().starts_with(name))),
+        Some(("language", name)) => Some(config.language == name),
+        Some(("code", text)) => Some(mentions(tree, text)),
+        Some((name, text)) => Some(value(name)?.contains(text)),
+        None if condition == "reference" => Some(!scope.taken.is_empty()),
+        None => match archive
+            .stages
+            .iter()
+            .position(|it| it.name == condition && !it.side)
+        {
+            None => command(condition).map(|words| !words.is_empty()),
+            stage => Some(stage <= scope.reached),
+        },
+    };
+    let text = template::render(&template, holds, value).map_err(|error| {
+        let path = course.export_path(first, README_TEMPLATE);
+        course.bundle().wrong(&path, error.to_string())
+    })?;
+    tree.retain(|name| name != README);
+    let position = tree
+        .files
+        .partition_point(|file| file.name.as_str() < README);
+    let (name, bytes) = (README.into(), text.into_bytes());
+    tree.files.insert(position, File { name, bytes });
+    Ok(true)
+}
+
+/// Returns whether the project's code has the identifier `name`.
+fn mentions(tree: &ProjectTree, name: &str) -> bool {
+    let mut code = tree
+        .files
+        .iter()
+        .filter(|it| ![README, CONFIG].contains(&it.name.as_str()));
+    code.any(|file| {
+        let text = String::from_utf8_lossy(&file.bytes);
+        let mut words = text.split(|it: char| !it.is_alphanumeric() && it != '_');
+        text.contains(name) && words.any(|word| word == name)
+    })
+}
+
+/// Quotes an argument for a POSIX shell.
+fn quote(word: &str) -> String {
+    let is_plain = |it: char| it.is_ascii_alphanumeric() || "+,-./:=@_".contains(it);
+    if !word.is_empty() && word.chars().all(is_plain) {
+        word.into()
+    } else {
+        format!("'{}'", word.replace('\'', r"'\''"))
+    }
+}

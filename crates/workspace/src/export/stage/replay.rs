@@ -1,0 +1,114 @@
+//! Works out from the history when each stage was finished, and whose code finished it. Stages are
+//! identified by their index among all stages of the project.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use backlings_course::Exercise;
+use backlings_progress::{Entry, Event};
+use jiff::Timestamp;
+
+/// An entry of the history that concerns the project.
+pub(super) struct Change {
+    pub(super) stage: usize,
+    pub(super) at: Timestamp,
+    pub(super) kind: Kind,
+    pub(super) hash: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    Passed,
+    /// The stage passed as a regression test of a later one, so it has no code of its own.
+    Credited,
+    /// The solution was shown. Earlier releases logged nothing else when it was taken.
+    Shown,
+    /// The reference replaced the project.
+    Taken,
+    /// The reference's files for a side stage were added to the project.
+    Added,
+    Reset,
+    Restored,
+}
+
+impl Kind {
+    pub(super) fn of(entry: &Entry<'_>) -> Option<Self> {
+        let kinds = [
+            (entry.passed(), Self::Passed),
+            (entry.is(Event::Solution), Self::Shown),
+            (entry.is(Event::Take) && entry.hash.is_empty(), Self::Added),
+            (entry.is(Event::Take), Self::Taken),
+            (entry.is(Event::Reset), Self::Reset),
+            (entry.passed_at == entry.at, Self::Credited),
+            (entry.is(Event::Restore), Self::Restored),
+        ];
+        kinds.into_iter().find_map(|(is, kind)| is.then_some(kind))
+    }
+}
+
+/// What the project's code consists of at some point.
+#[derive(Clone, Default)]
+pub(super) struct Scope {
+    /// The last stage that the code implements.
+    pub(super) reached: Option<usize>,
+    /// The stages that were taken from the reference.
+    pub(super) taken: BTreeSet<usize>,
+}
+
+impl Scope {
+    pub(super) fn of_reference(stage: usize) -> Self {
+        Self {
+            reached: Some(stage),
+            taken: (0..=stage).collect(),
+        }
+    }
+}
+
+/// The result of replaying the history.
+pub(super) struct Replay<'a> {
+    /// The pass that finished each stage. That is the first one, unless the learner started the
+    /// stage over before moving on. Later passes may include the work of other stages.
+    pub(super) passes: BTreeMap<usize, (&'a Change, Scope)>,
+    pub(super) now: Scope,
+}
+
+pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<'a> {
+    let (mut passes, mut now) = (BTreeMap::new(), Scope::default());
+    // `replaced` is the code that `restore` would bring back.
+    let (mut replaced, mut started_over) = (None, None);
+    for change in changes {
+        let stage = change.stage;
+        match change.kind {
+            Kind::Passed => {
+                now.reached = now.reached.max(Some(stage));
+                replaced = None;
+                let is_redone = started_over.take_if(|it| *it == stage).is_some()
+                    && passes.keys().all(|other| *other <= stage);
+                if is_redone || !passes.contains_key(&stage) {
+                    passes.insert(stage, (change, now.clone()));
+                }
+            }
+            Kind::Taken => replaced = Some(std::mem::replace(&mut now, Scope::of_reference(stage))),
+            Kind::Added => {
+                replaced = Some(now.clone());
+                now.taken.insert(stage);
+            }
+            Kind::Reset => {
+                (replaced, started_over) = (Some(now.clone()), Some(stage));
+                if stages[stage].side {
+                    now.taken.remove(&stage);
+                } else {
+                    let known = passes.range(..stage).next_back().map(|(it, _)| *it);
+                    now.reached = now.reached.max(known).min(stage.checked_sub(1));
+                    now.taken.retain(|other| *other < stage);
+                }
+            }
+            Kind::Restored => {
+                if let Some(replaced) = &mut replaced {
+                    std::mem::swap(replaced, &mut now);
+                }
+            }
+            Kind::Credited | Kind::Shown => {}
+        }
+    }
+    Replay { passes, now }
+}

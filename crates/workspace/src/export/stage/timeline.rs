@@ -1,0 +1,204 @@
+//! Finds the versions of a project that are worth a commit, in snapshots and in stage starts.
+
+use backlings_course::Exercise;
+use backlings_judge::{ProjectListing, ProjectTree};
+use backlings_progress::StateError;
+use jiff::Timestamp;
+
+use super::replay::{Change, Kind, Scope, replay};
+use crate::project::provenance::{Provided, code_hash};
+use crate::project::snapshot;
+use crate::{Context, current_names};
+
+/// Where a version's code came from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Origin {
+    /// The learner's own code passed the stage.
+    Own,
+    /// The reference's code passed the stage, perhaps after some edits.
+    Reference,
+    /// The learner continued from the reference, without passing the stage with it.
+    Takeover,
+}
+
+/// The project at the end of a stage, without the files that are ignored now.
+pub(super) struct Version<'c> {
+    pub(super) stage: &'c Exercise,
+    pub(super) at: Timestamp,
+    pub(super) origin: Origin,
+    pub(super) scope: Scope,
+    pub(super) tree: ProjectTree,
+}
+
+/// A project's past and present.
+pub(super) struct Timeline<'c> {
+    /// The versions, oldest first.
+    pub(super) versions: Vec<Version<'c>>,
+    /// The names of the passed stages whose code is gone.
+    pub(super) lost: Vec<String>,
+    pub(super) now: Scope,
+}
+
+/// Everything that the workspace knows about a project.
+pub(super) struct Archive<'c> {
+    pub(super) context: &'c Context,
+    pub(super) stages: &'c [&'c Exercise],
+    pub(super) provided: &'c Provided,
+    pub(super) listing: &'c ProjectListing,
+    pub(super) current: &'c ProjectTree,
+}
+
+impl<'c> Archive<'c> {
+    pub(super) fn timeline(&self) -> Result<Timeline<'c>, StateError> {
+        let mut changes = self.changes()?;
+        let indexes = 0..self.stages.len();
+        let takeovers = Vec::from_iter(indexes.filter_map(|it| self.takeover(it, &mut changes)));
+        let replay = replay(self.stages, &changes);
+        let (mut versions, mut lost, mut now) = (Vec::new(), Vec::new(), replay.now);
+        let current = code_hash(&self.current.files);
+        let mut passed_hashes = Vec::new();
+        for (index, (pass, mut scope)) in replay.passes {
+            let stage = self.stages[index];
+            if !self.context.store.progress().is_done(&stage.name) {
+                continue;
+            }
+            let next_start = || self.start_of(self.context.course.next_stage(stage)?);
+            let Some(tree) = self.snapshot(stage, &pass.hash).or_else(next_start) else {
+                lost.push(stage.name.clone());
+                continue;
+            };
+            let hash = code_hash(&tree.files);
+            if self.provided.has_code(&hash) {
+                scope.taken.insert(index);
+            }
+            // The history doesn't say which snapshot was restored, or what Git checked out.
+            if hash == current && scope.reached >= now.reached {
+                now = scope.clone();
+            }
+            passed_hashes.push((&stage.name, hash));
+            let origin = if scope.taken.contains(&index) {
+                Origin::Reference
+            } else {
+                Origin::Own
+            };
+            versions.push(Version {
+                stage,
+                at: pass.at,
+                origin,
+                scope,
+                tree,
+            });
+        }
+        // A takeover is left out if the learner went back to an earlier stage, or if it has passed.
+        versions.extend(takeovers.into_iter().filter(|it| {
+            it.scope.reached <= now.reached
+                && !passed_hashes.contains(&(&it.stage.name, code_hash(&it.tree.files)))
+        }));
+        versions.sort_by_key(|version| version.at);
+        Ok(Timeline {
+            versions,
+            lost,
+            now,
+        })
+    }
+
+    /// Reads the history, and adds the passes that are missing from it.
+    fn changes(&self) -> Result<Vec<Change>, StateError> {
+        let (store, names) = (&self.context.store, current_names(&self.context.course));
+        let mut changes = Vec::new();
+        store.history(|entry| {
+            let name = names
+                .get(&*entry.exercise)
+                .map_or(&*entry.exercise, String::as_str);
+            let stage = self.stages.iter().position(|it| it.name == name);
+            if let (Some(stage), Some(at), Some(kind)) = (stage, entry.time(), Kind::of(entry)) {
+                let hash = entry.hash.to_string();
+                changes.push(Change {
+                    stage,
+                    at,
+                    kind,
+                    hash,
+                });
+            }
+        })?;
+        for (stage, exercise) in self.stages.iter().enumerate() {
+            let kind = Kind::Passed;
+            if let Some(done) = store.progress().done.get(&exercise.name)
+                && !changes
+                    .iter()
+                    .any(|it| it.stage == stage && [kind, Kind::Credited].contains(&it.kind))
+            {
+                let (at, hash) = (done.at, done.hash.clone());
+                let position = changes.partition_point(|it| it.at <= at);
+                changes.insert(
+                    position,
+                    Change {
+                        stage,
+                        at,
+                        kind,
+                        hash,
+                    },
+                );
+            }
+        }
+        Ok(changes)
+    }
+
+    /// Returns the reference for a stage, if the learner continued from it.
+    fn takeover(&self, index: usize, changes: &mut [Change]) -> Option<Version<'c>> {
+        let following = self.context.course.following_stages(self.stages[index]);
+        let mut places = following.into_iter().rev().map(Some).chain([None]);
+        places.find_map(|next| self.takeover_in(index, next, changes))
+    }
+
+    /// Looks for that reference in the start of `next`, or else in the current code. If it got there
+    /// through `reset --language` or in an earlier release, that entry of `changes` becomes a take.
+    fn takeover_in(
+        &self,
+        index: usize,
+        next: Option<&Exercise>,
+        changes: &mut [Change],
+    ) -> Option<Version<'c>> {
+        let stage = self.stages[index];
+        let tree = match next {
+            Some(next) => self.start_of(next)?,
+            None => self.current.clone(),
+        };
+        let hash = code_hash(&tree.files);
+        let is_take = |it: &Change| it.kind == Kind::Taken && it.hash == hash;
+        let position = changes.iter().rposition(is_take).or_else(|| {
+            let position = changes.iter().rposition(|it| match it.kind {
+                Kind::Shown => it.stage == index && next.is_some(),
+                Kind::Reset => next.is_some_and(|next| next.name == self.stages[it.stage].name),
+                _ => false,
+            });
+            let position = position.filter(|_| self.provided.has_code(&hash))?;
+            (changes[position].stage, changes[position].kind) = (index, Kind::Taken);
+            Some(position)
+        })?;
+        (changes[position].stage == index).then(|| Version {
+            stage,
+            at: changes[position].at,
+            origin: Origin::Takeover,
+            scope: Scope::of_reference(index),
+            tree,
+        })
+    }
+
+    /// Returns the snapshot of a pass, unless it is missing or damaged.
+    fn snapshot(&self, stage: &Exercise, hash: &str) -> Option<ProjectTree> {
+        let store = &self.context.store;
+        let snapshots = store.snapshots(&stage.snapshot_dir()).ok()?;
+        let found = snapshots.iter().find(|it| it.hash == hash)?;
+        self.without_ignored(snapshot::load(found, store).ok()?)
+    }
+
+    fn start_of(&self, stage: &Exercise) -> Option<ProjectTree> {
+        self.without_ignored(self.context.workspace.read_start(stage).ok()?)
+    }
+
+    fn without_ignored(&self, mut tree: ProjectTree) -> Option<ProjectTree> {
+        tree.retain(|name| !self.listing.leaves_out(name));
+        (!tree.files.is_empty()).then_some(tree)
+    }
+}

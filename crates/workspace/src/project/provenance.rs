@@ -1,0 +1,59 @@
+//! Tells the code and the READMEs that came from the course from the learner's own.
+
+use std::collections::BTreeSet;
+
+use backlings_course::project::export::{FORMER_HASHES, README, readme_hashes, text_hash};
+use backlings_course::{ContentHash, Course, CourseError, Exercise, File};
+use backlings_judge::gitignore::decode;
+use backlings_judge::project::is_lock_file;
+use backlings_progress::{Entry, Event, StateError, Store};
+use jiff::Timestamp;
+
+/// The hashes of everything that this or an earlier release has put in a project.
+pub(crate) struct Provided(BTreeSet<String>);
+
+impl Provided {
+    pub(crate) fn load(course: &Course, stage: &Exercise) -> Result<Self, CourseError> {
+        let former = course
+            .export_file(stage, FORMER_HASHES)?
+            .unwrap_or_default();
+        let mut hashes: BTreeSet<String> = former.lines().map(String::from).collect();
+        for language in course.project_of(stage).iter().flat_map(|it| &it.languages) {
+            let versions = course.project_versions(stage, language)?;
+            hashes.extend(readme_hashes(&versions));
+            hashes.extend(versions[1..].iter().map(|files| code_hash(files)));
+        }
+        Ok(Self(hashes))
+    }
+
+    pub(crate) fn has_readme(&self, contents: &[u8]) -> bool {
+        self.0.contains(&text_hash(&decode(contents)))
+    }
+
+    /// Returns whether a [`code_hash`] is that of a reference.
+    pub(crate) fn has_code(&self, hash: &str) -> bool {
+        self.0.contains(hash)
+    }
+}
+
+/// Identifies a project's code, without the files that tools and editors change. Courses and
+/// histories store these hashes, so the result must never change.
+pub(crate) fn code_hash(files: &[File]) -> String {
+    let is_hidden = |name: &str| name.starts_with('.') && !name.starts_with(".github/");
+    let code = files
+        .iter()
+        .filter(|it| !is_hidden(&it.name) && !is_lock_file(&it.name) && it.name != README);
+    ContentHash::of(code.map(|file| (file.name.as_str(), file.bytes.as_slice()))).to_string()
+}
+
+/// Logs that the learner took the reference for `stage`. `hash` is its [`code_hash`] if it replaced
+/// the whole project.
+pub(super) fn record_take(
+    stage: &Exercise,
+    hash: Option<String>,
+    store: &mut Store,
+) -> Result<(), StateError> {
+    let mut entry = Entry::event(Timestamp::now(), &stage.name, Event::Take);
+    entry.hash = hash.unwrap_or_default().into();
+    store.record(&entry)
+}

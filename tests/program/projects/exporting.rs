@@ -1,0 +1,286 @@
+//! Tests the README and the Git history of an exported project.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use super::assert_has;
+use super::fixture::script;
+use super::released::released_workspace;
+use super::trees::chmod;
+use crate::support::{TestProject, stderr, stdout, write};
+
+const IDENTITY: &str = "[user]\nname = Ada\nemail = ada@example.com\n";
+
+/// Hides the Git settings of whoever runs the tests.
+fn isolate(command: &mut Command, config: &Path) {
+    for (name, _) in std::env::vars().filter(|(name, _)| name.starts_with("GIT_")) {
+        command.env_remove(name);
+    }
+    command
+        .env("GIT_CONFIG_GLOBAL", config)
+        .env("GIT_CONFIG_NOSYSTEM", "1");
+}
+
+#[track_caller]
+fn git(dir: &Path, args: &str) -> String {
+    let mut git = Command::new("git");
+    isolate(&mut git, Path::new("/dev/null"));
+    git.args(["-c", "user.name=Own", "-c", "user.email=own@example.com"]);
+    let output = git.args(args.split(' ')).current_dir(dir).output().unwrap();
+    assert!(output.status.success(), "{args}: {}", stderr(&output));
+    stdout(&output).trim_end().into()
+}
+
+/// Returns the command for an export with the given global Git settings, and its new directory.
+fn export_command(project: &TestProject, settings: &str) -> (Command, PathBuf) {
+    let (config, dir) = (project.path().join("gitconfig"), project.path().join("out"));
+    write(&config, settings);
+    let _ = fs::remove_dir_all(&dir);
+    let mut command = project.command(&["export", "one", "../out", "--history"]);
+    isolate(&mut command, &config);
+    (command, dir)
+}
+
+#[track_caller]
+fn exit_with(code: i32, command: &mut Command) -> String {
+    let output = command.output().unwrap();
+    assert_eq!(output.status.code(), Some(code), "{output:?}");
+    stdout(&output) + &stderr(&output)
+}
+
+#[track_caller]
+fn export(project: &TestProject) -> (PathBuf, String) {
+    let (mut command, dir) = export_command(project, IDENTITY);
+    (dir, exit_with(0, &mut command))
+}
+
+/// Asserts that the export has one commit for each text, whose message contains it.
+#[track_caller]
+fn assert_log(project: &TestProject, expected: &[&str]) -> PathBuf {
+    let (dir, _) = export(project);
+    let log = git(&dir, "log --reverse -z --format=%B");
+    assert_eq!(log.matches('\0').count(), expected.len(), "{log}");
+    for (message, text) in log.split('\0').zip(expected) {
+        assert_has(message, text);
+    }
+    assert_eq!(git(&dir, "status --porcelain"), "");
+    dir
+}
+
+fn pass(project: &TestProject, stage: &str, names: &str) {
+    write(&project.own("main.sh"), &script(names));
+    project.succeed(&["run", stage]);
+}
+
+#[test]
+fn each_stage_gets_a_commit_that_says_whose_code_it_is() {
+    let project = TestProject::with_script_project();
+    assert_log(&project, &["Add the project"]);
+    project.succeed(&["solution", "one", "--spoil", "--take"]);
+    project.succeed(&["reset", "one"]);
+    write(&project.own("key.pem"), "secret");
+    pass(&project, "one", "my one");
+    project.succeed(&["solution", "two", "--spoil", "--take"]);
+    assert_log(
+        &project,
+        &["Passes the stage one", "Continue from the reference"],
+    );
+
+    write(&project.own(".gitignore"), "*.pem\n");
+    pass(&project, "two", "one two, edited");
+    pass(&project, "three", "one two three");
+    pass(&project, "one", "one two three four");
+    let dir = assert_log(
+        &project,
+        &[
+            "Passes the stage one",
+            "(reference solution)",
+            "Passes the stage three",
+            "changes since",
+        ],
+    );
+    assert_has(&git(&dir, "show main~3:main.sh"), "my one");
+    assert!(!git(&dir, "log --name-only").contains("key.pem"));
+
+    for saved in ["attempts", "starts/two"] {
+        fs::remove_dir_all(project.workspace().join(".backlings").join(saved)).unwrap();
+    }
+    assert_has(&export(&project).1, "no longer saved: one, three");
+}
+
+#[test]
+fn a_regression_pass_gets_no_commit_and_does_not_undo_a_take() {
+    let project = TestProject::with_script_project();
+    project.succeed(&["solution", "two", "--spoil", "--take"]);
+    pass(&project, "two", "one two, edited");
+    assert_log(&project, &["(reference solution)"]);
+    assert!(!export(&project).1.contains("no longer saved"));
+
+    for saved in ["attempts", "starts"] {
+        fs::remove_dir_all(project.workspace().join(".backlings").join(saved)).unwrap();
+    }
+    assert_log(&project, &["Add the project (includes reference code)"]);
+}
+
+#[test]
+fn a_change_of_language_is_not_credited_to_the_learner() {
+    let project = TestProject::with_script_project();
+    pass(&project, "one", "my one");
+    project.succeed(&["reset", "two", "--language=rust"]);
+    let dir = assert_log(
+        &project,
+        &["Passes the stage one", "Continue from the reference"],
+    );
+    assert!(!git(&dir, "ls-files").contains("main.sh"));
+}
+
+#[test]
+fn an_old_pass_keeps_its_date_but_not_its_secrets_whatever_git_is_set_to_do() {
+    let project = released_workspace();
+    project.succeed(&["restore", "one"]);
+    let (hooks, elsewhere) = (
+        project.path().join("hooks"),
+        project.path().join("elsewhere"),
+    );
+    write(&hooks.join("reference-transaction"), "#!/bin/sh\nexit 1\n");
+    chmod(&hooks.join("reference-transaction"), 0o755);
+    let settings = format!(
+        "{IDENTITY}[core]\nhooksPath = {hooks:?}\n[commit]\ngpgSign = true\n[gpg]\nprogram = false\n"
+    );
+    let (mut command, dir) = export_command(&project, &settings);
+    command.envs(["GIT_DIR", "GIT_INDEX_FILE", "GIT_OBJECT_DIRECTORY"].map(|it| (it, &elsewhere)));
+    exit_with(0, command.env("GIT_COMMITTER_DATE", "2001-01-01T00:00:00Z"));
+    assert_eq!(
+        git(&dir, "log --format=%an,%ce,%ai,%cs --name-only"),
+        "Ada,ada@example.com,2026-12-27 23:46:57 +0000,2026-12-27\n\n.gitignore\nbacklings.toml\nmain.sh"
+    );
+    assert!(!elsewhere.exists());
+}
+
+#[test]
+fn nothing_is_written_without_git_an_identity_or_an_empty_repository() {
+    let project = TestProject::with_project();
+    assert_has(
+        &project.fail(2, &["export", "plain", "../out", "--history"]),
+        "isn't a stage",
+    );
+    let (mut command, dir) = export_command(&project, "");
+    assert_has(&exit_with(3, &mut command), "user.email");
+    assert_has(&exit_with(3, command.env("PATH", &dir)), "install Git");
+    assert!(!dir.exists());
+
+    let (mut command, dir) = export_command(&project, IDENTITY);
+    git(project.path(), "init -b trunk out");
+    git(&dir, "commit --allow-empty -m mine");
+    assert_has(&exit_with(2, &mut command), "already has commits");
+    git(&dir, "update-ref -d HEAD");
+    exit_with(0, &mut command);
+    assert_eq!(git(&dir, "log --format=%s trunk"), "Add the project");
+}
+
+#[test]
+fn the_projects_own_repository_is_copied() {
+    let project = TestProject::with_script_project();
+    let own = project.own("");
+    write(&project.own(".env"), "A=1\n");
+    // Like a submodule's, this repository is stored elsewhere.
+    for args in [
+        "init -b trunk --separate-git-dir ../../../store",
+        "add .",
+        "commit -m mine",
+        "tag v1",
+    ] {
+        git(&own, args);
+    }
+    write(&project.own(".gitignore"), ".env\n");
+    write(&project.own(".env"), "A=2\n");
+    for (checkout, branch) in [("trunk", "trunk"), ("--detach", "backlings-export")] {
+        git(&own, &format!("checkout {checkout}"));
+        let (dir, output) = export(&project);
+        assert_has(&output, "before you publish: .env");
+        assert_eq!(
+            git(&dir, "rev-parse HEAD v1"),
+            git(&own, "rev-parse HEAD v1")
+        );
+        assert_eq!(
+            git(&dir, "status -sb"),
+            format!("## {branch}\n?? .gitignore")
+        );
+        assert!(dir.join(".git").is_dir());
+    }
+}
+
+#[test]
+fn a_worktree_is_copied_unless_it_belongs_to_the_workspace() {
+    let project = TestProject::with_script_project();
+    let other = project.path().join("other");
+    for (repository, message) in [(project.workspace(), "Add the project"), (other, "private")] {
+        write(&repository.join("notes"), "");
+        for args in ["init", "add notes", "commit -m private"] {
+            git(&repository, args);
+        }
+        assert_log(&project, &["Add the project"]);
+        fs::remove_dir_all(project.own("")).unwrap();
+        git(&repository, "worktree add ../workspace/projects/counter");
+        assert_log(&project, &[message]);
+    }
+}
+
+/// The README of the first release's Go starter.
+const RELEASED_README: &str = "# Conduit
+
+Conduit is the backend of a blogging site, where users publish articles, comment
+on them and follow each other. Its HTTP API comes from the
+[RealWorld](https://github.com/realworld-apps/realworld) project.
+
+## Running it
+
+You need Go 1.24 or newer.
+
+```sh
+go run .
+```
+";
+
+#[test]
+fn conduits_readme_follows_the_code_unless_it_is_the_learners_own() {
+    let project = TestProject::course(&[]);
+    project.succeed(&["init", "workspace", "--no-git"]);
+    let readme = || {
+        let dir = tempfile::tempdir().unwrap();
+        project.succeed(&["export", "conduit_health", dir.path().to_str().unwrap()]);
+        fs::read_to_string(dir.path().join("README.md")).unwrap()
+    };
+    for (stage, present, absent) in [
+        ("conduit_game_day", "export DATABASE_URL=", "DATA_DIR"),
+        ("conduit_tokens", "export TOKEN_SECRET=", "/api/articles"),
+    ] {
+        project.succeed(&["solution", stage, "--spoil", "--take"]);
+        let text = readme();
+        assert_has(&text, present);
+        assert_has(&text, "reference solution");
+        assert!(!text.contains(absent) && !text.contains("<!--"), "{text}");
+    }
+
+    // The first release only logged that the solution was shown.
+    let history = project.workspace().join(".backlings/history.jsonl");
+    let log = fs::read_to_string(&history).unwrap();
+    let released = log.split_inclusive('\n').filter(|it| !it.contains("take"));
+    write(&history, &released.collect::<String>());
+    assert_has(&readme(), "/api/users/login");
+
+    let own = project.workspace().join("projects/conduit");
+    write(
+        &own.join("backlings.toml"),
+        r#"start = ["./run", "it's {{test}}"]"#,
+    );
+    write(
+        &own.join("README.md"),
+        &format!("\u{feff}{RELEASED_README}").replace('\n', "\r\n"),
+    );
+    assert_has(&readme(), r"./run 'it'\''s {{test}}'");
+    let edited = format!("{RELEASED_README}My design.\n");
+    write(&own.join("README.md"), &edited);
+    assert_eq!(readme(), edited);
+}
