@@ -93,6 +93,7 @@ OPTIONAL = (
             *("solutions/*/python.diff", "solutions/*/go.diff", "tests/common/go_env.py"),
         ),
     ),
+    Check("deep_advice", 120, paths=("*/compiler_errors/*", "*/symptoms.rs", "*/projects/advice*")),
     Check("deep_production", 400, paths=("crates/judge/src/project/*", "tests/program/projects*")),
     Check("deep_variant", 400, paths=("tests/project/variants/*", "exercises/22_conduit/*/*")),
     Check(
@@ -106,6 +107,7 @@ OPTIONAL = (
         paths=("kit/prodsim/*", "crates/judge/src/evidence*", "tests/program/incidents*"),
     ),
     Check("deep_real_tools", RELEASE_ONLY, paths=("*/real_tools*",)),
+    Check("deep_podman", RELEASE_ONLY, paths=("*/real_tools*",)),
     Check("deep_promtool", RELEASE_ONLY, paths=("*/real_tools*", "kit/promsim/*")),
     Check("deep_nightly", RELEASE_ONLY, paths=("crates/judge/src/deps/*", "tests/*/environment*")),
     Check("deep_wine", RELEASE_ONLY, paths=("*/windows*", "tests/cross/*", "tests/program/wine*")),

@@ -46,7 +46,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
     };
     if let (Some(language), [exercise]) = (&options.language, exercises.as_slice())
-        && (!exercise.is_stage() || exercise.is_ticket())
+        && !exercise.is_own_stage()
     {
         return switch_language(&mut context, exercise, language);
     }

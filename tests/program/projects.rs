@@ -1,11 +1,13 @@
 //! Tests projects: one codebase that the learner owns, with stages that test it from outside.
 
+mod advice;
 mod authoring;
 mod building;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]
 mod crashes;
 mod deep;
-mod fixture;
+mod exporting;
+pub mod fixture;
 mod ignored_files;
 mod judging;
 mod limits;
@@ -18,6 +20,6 @@ mod trees;
 mod watching;
 
 #[track_caller]
-fn assert_has(text: &str, part: &str) {
+pub fn assert_has(text: &str, part: &str) {
     assert!(text.contains(part), "expected {part:?} in:\n{text}");
 }

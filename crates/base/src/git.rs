@@ -1,4 +1,4 @@
-//! Runs Git in a repository that backlings creates.
+//! Runs Git without the learner's hooks, and without the variables that would redirect it.
 
 use std::io::{Seek as _, Write as _};
 use std::path::Path;
@@ -6,14 +6,37 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
 
-/// The variables with which a hook or an alias would point Git at another repository.
-const REPOSITORY_VARIABLES: [&str; 5] = [
-    "GIT_COMMON_DIR",
-    "GIT_INDEX_FILE",
-    "GIT_NAMESPACE",
-    "GIT_OBJECT_DIRECTORY",
-    "GIT_WORK_TREE",
+/// The `GIT_` variables that only say who the learner is and where their settings are.
+const INHERITED: [&str; 6] = [
+    "GIT_AUTHOR_EMAIL",
+    "GIT_AUTHOR_NAME",
+    "GIT_CONFIG_GLOBAL",
+    "GIT_CONFIG_NOSYSTEM",
+    "GIT_CONFIG_SYSTEM",
+    "GIT_EXEC_PATH",
 ];
+const SETTINGS: [&str; 6] = [
+    "core.fsmonitor=false",
+    "core.hooksPath=/dev/null",
+    "core.safecrlf=false",
+    "i18n.commitEncoding=UTF-8",
+    "maintenance.auto=false",
+    // Otherwise, Git makes up an address from the names of the user and the machine.
+    "user.useConfigOnly=true",
+];
+
+/// Returns a command that runs Git in `dir`.
+pub fn command(dir: &Path, args: &[&str]) -> Command {
+    let mut command = Command::new("git");
+    for (name, _) in std::env::vars_os() {
+        if name.to_string_lossy().starts_with("GIT_") && !INHERITED.iter().any(|it| name == *it) {
+            command.env_remove(name);
+        }
+    }
+    command.args(SETTINGS.iter().flat_map(|setting| ["-c", setting]));
+    command.args(args).current_dir(dir);
+    command
+}
 
 /// Runs a command in the repository whose top-level directory is `dir`, and returns its output.
 pub fn run(dir: &Path, args: &[&str]) -> anyhow::Result<Vec<u8>> {
@@ -29,12 +52,9 @@ pub fn run_with_input(dir: &Path, args: &[&str], input: &[u8]) -> anyhow::Result
 }
 
 fn execute(dir: &Path, args: &[&str], input: Stdio) -> anyhow::Result<Vec<u8>> {
-    let mut command = Command::new("git");
+    let mut command = command(dir, args);
     // Without this, Git would use an enclosing repository, such as the course's.
-    command.current_dir(dir).env("GIT_DIR", ".git").args(args);
-    for name in REPOSITORY_VARIABLES {
-        command.env_remove(name);
-    }
+    command.env("GIT_DIR", ".git");
     command
         .stdin(input)
         .stdout(Stdio::piped())

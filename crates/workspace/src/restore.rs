@@ -91,8 +91,7 @@ impl Workspace {
         store: &Store,
     ) -> Result<Vec<Snapshot>, StateError> {
         let mut snapshots = Vec::new();
-        let of_project =
-            (exercise.is_stage() && !exercise.is_ticket()).then(|| exercise.code_dir());
+        let of_project = exercise.is_own_stage().then(|| exercise.code_dir());
         for folder in self.snapshot_dirs(exercise).into_iter().chain(of_project) {
             snapshots.extend(store.snapshots(&folder)?);
         }

@@ -7,6 +7,7 @@
 //! adds files, which the later references include.
 
 pub mod config;
+pub mod export;
 pub mod history;
 pub mod patch;
 pub mod ticket;
@@ -33,6 +34,9 @@ pub struct Project {
     /// The languages that have a starter. The first is the default, and has a reference for every
     /// stage.
     pub languages: Vec<String>,
+    /// The framework that a language's reference uses, for learners whose project doesn't.
+    #[serde(default)]
+    pub frameworks: BTreeMap<String, String>,
     /// The environment variables that the service gets from the tests and from `serve`.
     #[serde(default)]
     pub env: BTreeMap<String, String>,
@@ -69,6 +73,11 @@ impl Exercise {
     /// Returns whether the exercise is a stage of a project, or a ticket, which is judged like one.
     pub fn is_stage(&self) -> bool {
         self.project.is_some()
+    }
+
+    /// Returns whether the exercise is a stage of the learner's own project.
+    pub fn is_own_stage(&self) -> bool {
+        self.is_stage() && !self.is_ticket()
     }
 
     /// Returns the directory that holds the learner's code, relative to the workspace root.

@@ -59,7 +59,7 @@ pub fn measure(
         Workspace::init(&temp_dir.path().join("workspace"), course, &options)?.workspace;
     let (mut store, _) = Store::open(&workspace.state())?;
     // Otherwise, watch mode would build the next exercises' dependencies during the measurement.
-    let others = course.exercises().iter().filter(|it| !it.is_stage());
+    let others = course.exercises().iter().filter(|it| !it.is_own_stage());
     store.update(|progress| others.for_each(|it| progress.set_skipped(&it.name, true)))?;
 
     let mut measured = Vec::new();

@@ -4,6 +4,7 @@ pub(crate) mod changes;
 pub(crate) mod error;
 mod ignored;
 mod journal;
+pub(crate) mod provenance;
 pub(crate) mod replace;
 mod side_stage;
 pub(crate) mod snapshot;
@@ -65,6 +66,28 @@ impl Workspace {
             .unwrap_or_default()
     }
 
+    /// Returns a note if the reference in `language` uses a framework, and the learner's project in
+    /// the same language doesn't.
+    pub fn framework_note(
+        &self,
+        course: &Course,
+        stage: &Exercise,
+        language: &str,
+    ) -> Option<String> {
+        let framework = course.project_of(stage)?.frameworks.get(language)?;
+        let files = self.project_files(stage).ok()?;
+        let uses_it = files.iter().any(|file| {
+            let text = String::from_utf8_lossy(&file.bytes).to_lowercase();
+            !file.name.ends_with(".md") && text.contains(&framework.to_lowercase())
+        });
+        (ProjectConfig::among(&files).ok()?.language == language && !uses_it).then(|| {
+            format!(
+                "The reference uses {framework}, unlike your code. You don't have to switch, \
+                 because the tests accept any framework or none."
+            )
+        })
+    }
+
     /// Returns the file to open in the editor, relative to the workspace root. For a stage, that is
     /// the project's `main` file, or the statement if there is none.
     pub fn file_to_open(&self, exercise: &Exercise) -> String {
@@ -97,7 +120,11 @@ impl Workspace {
         let following = following.filter(|next| next.name != stage.name);
         let starts = following.map(|next| (next, code.clone())).collect();
         let why = "reference";
-        self.replace_project(course, stage, Replacement { code, starts, why }, store)
+        let hash = provenance::code_hash(&code.files);
+        let saved =
+            self.replace_project(course, stage, Replacement { code, starts, why }, store)?;
+        provenance::record_take(stage, Some(hash), store)?;
+        Ok(saved)
     }
 
     /// Returns [`backlings_study::joining_note`], unless the learner already has the code to begin from.
@@ -177,7 +204,7 @@ impl Workspace {
         }
         let earlier = course.earlier_stages(stage).into_iter().rev();
         for stage in [stage].into_iter().chain(earlier) {
-            let start = starts::read(&self.starts_dir().join(&stage.name))?;
+            let start = self.read_start(stage)?;
             if !start.files.is_empty() {
                 return Ok(start);
             }
