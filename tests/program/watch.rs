@@ -450,7 +450,7 @@ fn pressing_v_starts_a_due_review() {
     watch.send("y");
     watch.wait_for_text("Reset two for review.");
     watch.wait_for_text("exercise 2/3");
-    watch.wait_for_text("Not started");
+    watch.wait_for_text("Solve it again");
     assert_eq!(
         fs::read_to_string(workspace.file("two")).unwrap(),
         stub("two")

@@ -23,9 +23,10 @@ pub fn pick(question: &str, lines: &[String]) -> io::Result<Option<usize>> {
         return pick_by_number(question, lines);
     }
     let ask = || {
+        // The prompt can't redraw a line that wraps, so leave room for what the user types.
         dialoguer::FuzzySelect::new()
             .with_prompt(format!(
-                "{question} (arrow keys or type to search, Enter selects, Esc cancels)"
+                "{question} (arrows or type, then Enter; Esc cancels)"
             ))
             .items(lines)
             .default(0)

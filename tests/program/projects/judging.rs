@@ -68,7 +68,7 @@ fn a_stage_passes_only_if_the_earlier_ones_still_do() {
 
     write(&project.own("main.sh"), &script("one two three"));
     assert_has(&project.succeed(&["run", "three"]), "Passed: 3 tests");
-    assert!(project.is_done("three") && !project.is_done("two"));
+    assert!(project.is_done("three") && project.is_done("two"));
 }
 
 #[test]

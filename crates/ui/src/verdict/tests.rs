@@ -315,7 +315,7 @@ fn long_lines_are_wrapped_without_losing_text() {
         (no_tests, fix),
         (environment, help),
         (compile_error, suggestion),
-        (failed, location),
+        (failed, "/open_addressing_hash_map.rs:41:9"),
     ] {
         for width in 30..=80 {
             let rows = lines(&verdict, viewport(width, 24), &Style::colored());

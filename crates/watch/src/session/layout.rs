@@ -10,6 +10,9 @@ use super::{Notice, Session, Work};
 const MARGINS: [((usize, usize), usize); 4] =
     [((3, 4), 18), ((2, 2), 11), ((1, 2), 11), ((1, 1), 5)];
 
+/// The most rows that the status of a run takes above its first failure.
+const STATUS_ROWS: usize = 4;
+
 impl Session {
     /// Returns the heights of the header and the footer, which shrink to leave `body` rows between
     /// them if they can.
@@ -39,7 +42,7 @@ impl Session {
                     ..
                 },
                 _,
-            ) => verdict::failure(early, width, style).len() + 2,
+            ) => verdict::failure(early, width, style).len() + STATUS_ROWS,
             (_, Some(judged)) => verdict::min_height(&judged.verdict, width, style),
             (_, None) => 0,
         }

@@ -4,6 +4,7 @@
 use backlings_base::text::{self, count};
 use backlings_course::incident::RUNBOOK;
 use backlings_judge::JudgeStep;
+use backlings_study::agenda::Agenda;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
@@ -31,10 +32,13 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
         return super::debrief::lines(session, debrief, rows);
     }
     let below = bottom(session, rows);
-    let room = match session.agenda_panel {
-        AgendaPanel::Requested => rows / 2,
-        _ => rows.saturating_sub(session.failure_rows()).min(rows / 2),
+    let is_due = session.agenda.as_ref().is_some_and(Agenda::has_work_due);
+    let reserved = match &session.passed {
+        _ if session.agenda_panel == AgendaPanel::Requested => 0,
+        Some(passed) if !is_due => pass::height(session, passed),
+        _ => session.failure_rows(),
     };
+    let room = rows.saturating_sub(reserved).min(rows / 2);
     let mut bottom = super::agenda::lines(session, room.saturating_sub(below.len()));
     bottom.extend(below);
     let rows = rows.saturating_sub(bottom.len());
@@ -160,8 +164,8 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
                 None => "a side stage".into(),
             };
             format!(
-                "Not started. This is {which} of your own project, which is in {}. Press i for the \
-                 instructions. The tests run every time you save.",
+                "Not started. This is {which} of your own project, which is in {}. The \
+                 tests run every time you save.",
                 item.path
             )
         }
@@ -187,9 +191,12 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
         parts.push(wrapped(Mark::Bullet, &message));
     }
     let how_to_open = match item.stage {
-        Some(_) => Some(
-            "Open the project's directory in your editor, or press n to come back to it later.",
-        ),
+        Some(_) if session.is_following_project() => {
+            Some("Open the project's directory in your editor.")
+        }
+        Some(_) => {
+            Some("Open the project's directory in your editor, or press n to come back later.")
+        }
         None => session
             .has_editor
             .then_some("Press o to open the file in your editor."),

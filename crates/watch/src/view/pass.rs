@@ -67,15 +67,8 @@ fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
                 Some(status) => format!("({status})"),
                 None => "Press Enter to continue.".to_string(),
             };
-            let chapter = match (&next.chapter, session.is_new_chapter(number)) {
-                (Some(chapter), true) => format!(
-                    " It starts a new chapter, \"{}\" ({} min).",
-                    chapter.title, chapter.minutes
-                ),
-                _ => String::new(),
-            };
             format!(
-                "Next: {} {dot} {} {dot} {facts}. {how}{chapter}",
+                "Next: {} {dot} {} {dot} {facts}. {how}",
                 next.name, next.title
             )
         }
