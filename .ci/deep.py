@@ -100,6 +100,8 @@ OPTIONAL = (
         200,
         paths=("crates/report/*", "kit/book/*", "tests/program/book*", "tests/program/progress_h*"),
     ),
+    Check("deep_web_client", 150, paths=("*/web_client*", "crates/watch/src/serve/*")),
+    Check("deep_monitoring", 250, paths=("*/monitoring.rs", "*/pager.rs", "kit/conduit-system/*")),
     Check(
         "deep_incidents",
         500,

@@ -246,7 +246,8 @@ impl Report<'_> {
             }
         } else {
             let mut lines = replay.overview();
-            lines.extend(dashboard::next_steps(name, &self.typed_dir(), width, style));
+            let (dir, has_traces) = (self.typed_dir(), self.evidence.has_traces());
+            lines.extend(dashboard::next_steps(name, &dir, has_traces, width, style));
             lines
         })
     }

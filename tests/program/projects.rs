@@ -14,6 +14,7 @@ mod limits;
 mod own_code;
 mod released;
 mod servers;
+mod serving;
 mod side_stages;
 mod trees;
 mod watching;

@@ -1,7 +1,7 @@
 //! Tests `run --real` with shell scripts in place of the tools. `deep` uses the real ones.
 
 mod container;
-mod deep;
+pub mod deep;
 
 use std::fs;
 use std::io::ErrorKind;

@@ -164,6 +164,9 @@ impl Manifest {
             errors.extend(insert_unique("project name", &project.name, &mut projects));
             let languages = project.languages.iter();
             errors.extend(languages.flat_map(|name| check_name("language", name)));
+            let is_exercise =
+                |name: &String| self.topics.iter().any(|it| it.exercises.contains(name));
+            errors.extend(project.serving_errors(is_exercise));
             if project.languages.is_empty() {
                 errors.push(format!(
                     "project \"{}\": `languages` must name at least one language",

@@ -21,6 +21,9 @@ use crate::{compile, project};
 /// The supervisor needs a wall-clock limit, but a server runs until the learner stops it.
 pub(super) const NO_TIME_LIMIT: Duration = Duration::from_secs(365 * 24 * 60 * 60);
 
+/// Names the file in which a stage's system can list the ports for Prometheus to scrape.
+const SCRAPE_PORTS_VARIABLE: &str = "BACKLINGS_SCRAPE_PORTS";
+
 /// The test binary of a server, an incident or a stage. Until it is run or dropped, no other process
 /// can judge the exercise.
 pub struct ServerBuild {
@@ -115,6 +118,8 @@ pub fn run(
     let configuration = [&build.env[..], &build.shell_env].concat();
     build.copy_to(&program)?;
     set_env(&mut env, PORT_VARIABLE, port.to_string());
+    let scrape_ports = scrape_ports_file(judge, port)?;
+    set_env(&mut env, SCRAPE_PORTS_VARIABLE, &scrape_ports);
     if let Some(data) = &data {
         set_env(&mut env, "CARGO_MANIFEST_DIR", data);
     }
@@ -144,7 +149,20 @@ pub fn run(
     });
     output.finish(print);
     let _ = fs::remove_file(&job.program);
+    let _ = fs::remove_file(scrape_ports);
     Ok(outcome?.termination)
+}
+
+/// Returns the ports that expose the metrics of the server that is listening on `port`.
+pub fn scrape_ports(judge: &Judge, port: u16) -> Result<Vec<u16>, JudgeError> {
+    Ok(match fs::read_to_string(scrape_ports_file(judge, port)?) {
+        Ok(text) => text.lines().filter_map(|it| it.parse().ok()).collect(),
+        Err(_) => vec![port],
+    })
+}
+
+fn scrape_ports_file(judge: &Judge, port: u16) -> Result<PathBuf, JudgeError> {
+    Ok(judge.cache_dir("serve")?.join(format!("scrape-{port}")))
 }
 
 /// Returns the limits for a server that runs until the learner stops it.

@@ -75,6 +75,9 @@ fn inspect(
     if !notes.is_empty() {
         let _ = tx.send(Message::DeferredNotice(Notice::warn(notes.join("; "))));
     }
-    let replay = Box::new((evidence.dashboard, evidence.response));
-    Ok(Inspection::Ready(replay, dir))
+    Ok(Inspection::Ready {
+        has_traces: evidence.has_traces(),
+        replay: Box::new((evidence.dashboard, evidence.response)),
+        dir,
+    })
 }

@@ -53,7 +53,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         quit: quit_on_signal()?,
         style: Style::stdout(),
     };
-    session.serve();
+    session.serve()?;
     Ok(Exit::Passed)
 }
 

@@ -101,6 +101,9 @@ fn one_server_serves_a_stage_and_its_regression_tests() {
 
     let (_, logs) = labs::run(&project, &["inspect", "two", "--logs"]);
     assert_has(&logs, "hello one two three");
+    let (_, dashboard) = labs::run(&project, &["inspect", "two"]);
+    assert_has(&dashboard, "--metrics");
+    assert!(!dashboard.contains("--traces"), "{dashboard}");
 
     // Only a later stage knows how to start the whole system.
     let serve = labs::command(&project, &["serve", "one", "--port", "0"]);

@@ -196,6 +196,14 @@ impl Terminal {
     /// Resizes the terminal and waits until the process has redrawn the last row.
     #[track_caller]
     pub fn resize(&self, width: u16, height: u16) {
+        self.set_size(width, height);
+        self.wait("a redraw", |state| {
+            state.raw().contains(&format!("\x1b[{height};1H"))
+        });
+    }
+
+    /// Resizes the terminal without waiting for the process.
+    pub fn set_size(&self, width: u16, height: u16) {
         let mut state = self.screen.state.lock().unwrap();
         state
             .parser
@@ -204,9 +212,6 @@ impl Terminal {
         state.raw.clear();
         drop(state);
         tcsetwinsize(self.master(), size(width, height)).unwrap();
-        self.wait("a redraw", |state| {
-            state.raw().contains(&format!("\x1b[{height};1H"))
-        });
     }
 
     /// Returns the program's process ID.

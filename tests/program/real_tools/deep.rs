@@ -49,7 +49,7 @@ static SERVERS: LazyLock<String> = LazyLock::new(|| {
 });
 
 /// Runs each script whose directory doesn't exist yet, and returns the directories.
-fn install(installers: &[(&str, &str)]) -> String {
+pub fn install(installers: &[(&str, &str)]) -> String {
     let default = || Path::new(env!("CARGO_TARGET_TMPDIR")).join("real-tools");
     let cache = std::env::var_os("BACKLINGS_REAL_TOOLS").map_or_else(default, PathBuf::from);
     fs::create_dir_all(&cache).unwrap();

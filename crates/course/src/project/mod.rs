@@ -9,6 +9,7 @@
 pub mod config;
 pub mod export;
 pub mod patch;
+pub mod serving;
 
 use std::collections::BTreeMap;
 
@@ -40,6 +41,8 @@ pub struct Project {
     /// shell. A name that ends in `*` is a prefix.
     #[serde(default)]
     pub variables: Vec<String>,
+    pub web_client: Option<serving::WebClient>,
+    pub monitoring: Option<serving::Monitoring>,
 }
 
 impl Project {

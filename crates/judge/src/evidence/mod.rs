@@ -59,6 +59,10 @@ impl Evidence {
         printable
     }
 
+    pub fn has_traces(&self) -> bool {
+        !self.traces.is_empty()
+    }
+
     /// Parses the traces, in the order that they started.
     pub fn traces(&self) -> Result<Vec<Trace>, CollectError> {
         traces::parse(&self.traces).map_err(|error| CollectError::invalid(TRACES, error))

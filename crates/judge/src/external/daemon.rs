@@ -20,6 +20,7 @@ pub struct Daemon {
     /// Receives a message when the server is ready. `None` once that has happened.
     starting: Option<Receiver<()>>,
     thread: Option<JoinHandle<Result<Outcome, SuperviseError>>>,
+    failure_log: String,
 }
 
 impl Daemon {
@@ -52,6 +53,7 @@ impl Daemon {
             stop,
             starting: Some(starting),
             thread: Some(thread.map_err(|error| EnvironmentError::no_thread(&error))?),
+            failure_log: String::new(),
         })
     }
 
@@ -82,15 +84,21 @@ impl Daemon {
         }
     }
 
+    /// Returns the server's log once a failure has been reported, and an empty string until then.
+    pub(crate) fn failure_log(&self) -> &str {
+        &self.failure_log
+    }
+
     /// Stops the server and describes what went wrong.
     fn failure(&mut self, what: &str) -> EnvironmentError {
         const SHOWN_LINES: usize = 5;
-        let log = match self.kill() {
+        self.failure_log = match self.kill() {
             Some(Ok(outcome)) => outcome.stdout.text() + &outcome.stderr.text(),
             Some(Err(error)) => return error.into(),
             None => String::new(),
         };
-        let lines: Vec<&str> = log.lines().filter(|it| !it.trim().is_empty()).collect();
+        let lines = self.failure_log.lines();
+        let lines: Vec<&str> = lines.filter(|it| !it.trim().is_empty()).collect();
         let end = lines[lines.len().saturating_sub(SHOWN_LINES)..].join("\n");
         EnvironmentError::new(
             format!("{} {what}. Its log ends with:\n{end}", self.name),

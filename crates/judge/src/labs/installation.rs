@@ -92,6 +92,16 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
         LabServer::Redis => (&REDIS, |program| version(program, None)),
         LabServer::Rabbitmq => (&RABBITMQ, probe_rabbitmq),
     };
+    let program = search(product, tool, probe)?;
+    Ok(found.entry(product).or_insert(program).clone())
+}
+
+/// Finds a server that needs nothing but its own executable.
+pub(super) fn find_program(product: &str, tool: &Tool) -> Result<Program, EnvironmentError> {
+    search(product, tool, |program| version(program, None))
+}
+
+fn search(product: &str, tool: &Tool, probe: Probe) -> Result<Program, EnvironmentError> {
     let candidates = match std::env::var_os(SEARCH_PATH) {
         Some(path) => {
             let dirs = std::env::split_paths(&path).filter(|dir| !dir.as_os_str().is_empty());
@@ -103,7 +113,7 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
     for program in candidates {
         let version = probe(&program).map_err(|what| tool.problem(what));
         match version.and_then(|version| tool.accept(program, version)) {
-            Ok(program) => return Ok(found.entry(product).or_insert(program).clone()),
+            Ok(program) => return Ok(program),
             Err(problem) => first_problem = first_problem.or(Some(problem)),
         }
     }

@@ -5,6 +5,7 @@
 
 mod installation;
 mod instance;
+pub mod monitoring;
 mod postgres;
 mod rabbitmq;
 mod redis;

@@ -99,20 +99,27 @@ pub fn metrics(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String
 }
 
 /// Renders where the evidence files are and how to dig deeper. `dir` is quoted for the shell.
-pub fn next_steps(name: &str, dir: &str, width: usize, style: &Style) -> Vec<String> {
+pub fn next_steps(
+    name: &str,
+    dir: &str,
+    has_traces: bool,
+    width: usize,
+    style: &Style,
+) -> Vec<String> {
     let mut lines = heading("Evidence", width, style);
     let files = format!(
         "Saved {LOGS}, {TRACES}, {METRICS}, {DASHBOARD} and {PAGE} in {dir}. Open {PAGE} in a \
          browser, or dig deeper:"
     );
     lines.extend(text::wrap(&files, width, "  ", "  "));
-    for command in [
-        format!("grep -m 5 ERROR {dir}/{LOGS}"),
-        format!("jq -c 'select(.error)' {dir}/{TRACES}"),
-        format!("backlings inspect {name} --traces"),
-        format!("backlings inspect {name} --metrics"),
-        format!("backlings inspect {name} --query 'PROMQL'"),
-    ] {
+    let mut commands = vec![format!("grep -m 5 ERROR {dir}/{LOGS}")];
+    if has_traces {
+        commands.push(format!("jq -c 'select(.error)' {dir}/{TRACES}"));
+        commands.push(format!("backlings inspect {name} --traces"));
+    }
+    commands.push(format!("backlings inspect {name} --metrics"));
+    commands.push(format!("backlings inspect {name} --query 'PROMQL'"));
+    for command in commands {
         let command = format!("    {}", invocation::command(&command));
         let rows = text::fold_hanging(&command, width).into_iter();
         lines.extend(rows.map(|row| style.paint(Tone::Info, row)));

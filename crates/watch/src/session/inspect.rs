@@ -12,7 +12,11 @@ pub enum Inspection {
     /// The workload is running.
     Running,
     /// The replay's results, and the directory that holds the evidence files.
-    Ready(Box<(Dashboard, Response)>, String),
+    Ready {
+        replay: Box<(Dashboard, Response)>,
+        dir: String,
+        has_traces: bool,
+    },
     /// The reason that there is no evidence.
     Failed(String),
 }
@@ -72,7 +76,11 @@ impl Session {
         let (width, style) = (self.size.width, &self.style);
         match inspection {
             Inspection::Running => vec!["Running the workload against your code.".into()],
-            Inspection::Ready(replay, dir) => {
+            Inspection::Ready {
+                replay,
+                dir,
+                has_traces,
+            } => {
                 let name = &self.items[item].name;
                 let (dashboard, response) = &**replay;
                 let replay = Replay {
@@ -83,7 +91,7 @@ impl Session {
                     style,
                 };
                 let mut lines = replay.overview();
-                lines.extend(dashboard::next_steps(name, dir, width, style));
+                lines.extend(dashboard::next_steps(name, dir, *has_traces, width, style));
                 lines
             }
             Inspection::Failed(why) => {

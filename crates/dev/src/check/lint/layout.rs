@@ -37,6 +37,7 @@ pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
     // A malformed guide is reported by `guide_errors`.
     let designs = course.guide().unwrap_or_default().designs;
     let material: Vec<String> = designs.iter().flat_map(Material::paths).collect();
+    let web_clients = Vec::from_iter(course.projects().iter().flat_map(|it| &it.web_client));
     for part in ["exercises", "solutions"] {
         let Ok(paths) = course.bundle().list(part) else {
             continue;
@@ -48,6 +49,7 @@ pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
             let known = match (first, second, third) {
                 (Some(".keep"), None, None) => true,
                 _ if path == FULL_RUN || material.contains(&path) => true,
+                _ if web_clients.iter().any(|it| it.file_name(&path).is_some()) => true,
                 (Some(topic), Some("README.md"), None) if part == "exercises" => {
                     course.topics().iter().any(|known| known.dir() == topic)
                 }

@@ -1,10 +1,16 @@
 //! Runs an exercise or a project as a server, and restarts it on every save.
 
+mod http;
+mod monitoring;
+mod pager;
+mod web_client;
+
 use std::net::{Ipv4Addr, TcpStream};
 use std::sync::Arc;
 use std::thread::{self, ScopedJoinHandle};
 use std::time::{Duration, Instant};
 
+use anyhow::Context as _;
 use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
 use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest};
 use backlings_judge::{
@@ -16,6 +22,7 @@ use backlings_ui::{Mark, Style, invocation, output, sanitize};
 use backlings_workspace::Workspace;
 
 use super::saves::Saves;
+use monitoring::Monitor;
 
 /// How often to check for Ctrl-C while waiting for a save.
 pub const QUIT_INTERVAL: Duration = Duration::from_millis(50);
@@ -60,6 +67,12 @@ enum Server {
     Project(Service),
 }
 
+/// What runs next to a project's service, if its stage has it.
+struct Companions<'a> {
+    web_client_port: Option<u16>,
+    monitor: Option<Monitor<'a>>,
+}
+
 /// The thread that supervises a server. Dropping this stops the server and waits until it is gone.
 struct Running<'scope> {
     stop: Cancel,
@@ -83,7 +96,8 @@ impl Drop for Running<'_> {
 
 impl Session {
     /// Starts the server and restarts it after every save, until the learner quits.
-    pub fn serve(&self) {
+    pub fn serve(&self) -> anyhow::Result<()> {
+        let companions = &self.start_companions()?;
         let root = self.workspace.root();
         let mut saves = Saves::watch(root, Arc::clone(&self.course), &self.exercise);
         if self.exercise.is_stage() {
@@ -100,19 +114,10 @@ impl Session {
                             Some(_) => "Restarted",
                             None => "Serving",
                         };
-                        let announcement = self.announcement(verb, &server);
                         let stop = Cancel::new();
                         let token = stop.clone();
-                        if self.exercise.is_stage() {
-                            let stop = stop.clone();
-                            scope.spawn(move || self.announce_when_listening(&announcement, &stop));
-                        } else {
-                            self.status(Mark::Passed, &announcement);
-                        }
-                        let thread = scope.spawn(move || {
-                            self.supervise(server, &token);
-                            token.cancel();
-                        });
+                        let thread =
+                            scope.spawn(move || self.run(server, verb, companions, &token));
                         running = Some(Running {
                             stop,
                             thread: Some(thread),
@@ -132,6 +137,49 @@ impl Session {
             }
         });
         self.print("\nStopped.");
+        Ok(())
+    }
+
+    fn start_companions(&self) -> anyhow::Result<Companions<'_>> {
+        let (course, stage) = (&*self.course, &self.exercise);
+        let files = course.web_client(stage).map(|it| it.files(course));
+        let client = files
+            .transpose()?
+            .map(|it| web_client::start(it, self.port));
+        let monitor = course.monitoring(stage).map(|it| Monitor::new(self, it));
+        Ok(Companions {
+            web_client_port: client.transpose().context("cannot start the web client")?,
+            monitor: monitor.transpose().context("cannot listen for alerts")?,
+        })
+    }
+
+    /// Announces and runs one version of the server, until it exits or `stop` is canceled.
+    fn run(&self, server: Server, verb: &str, companions: &Companions<'_>, stop: &Cancel) {
+        let announcement = self.announcement(verb, &server);
+        if !self.exercise.is_stage() {
+            self.status(Mark::Passed, &announcement);
+            return self.supervise(server, stop);
+        }
+        // A whole system takes longer, and explains by itself why a process doesn't start.
+        let patience = matches!(server, Server::Project(_)).then_some(SLOW_START);
+        thread::scope(|scope| {
+            scope.spawn(|| {
+                self.supervise(server, stop);
+                stop.cancel();
+            });
+            if !self.wait_until_listening(patience, stop) {
+                return;
+            }
+            self.status(Mark::Passed, &announcement);
+            if let Some(port) = companions.web_client_port {
+                let message =
+                    format!("The web client is at http://127.0.0.1:{port}. Open it in a browser.");
+                self.status(Mark::Passed, &message);
+            }
+            if let Some(monitor) = &companions.monitor {
+                monitor.run(stop);
+            }
+        });
     }
 
     /// Says how the service's configuration differs from the one in the tests. It leaves out the
@@ -155,12 +203,13 @@ impl Session {
         }
     }
 
-    fn announce_when_listening(&self, announcement: &str, stop: &Cancel) {
+    /// Returns `false` if the server stops first. Prints a warning once `patience` has run out.
+    fn wait_until_listening(&self, patience: Option<Duration>, stop: &Cancel) -> bool {
         let address = (Ipv4Addr::LOCALHOST, self.port).into();
-        let mut warn_at = Some(Instant::now() + SLOW_START);
+        let mut warn_at = patience.map(|it| Instant::now() + it);
         while !stop.is_cancelled() {
             if TcpStream::connect_timeout(&address, QUIT_INTERVAL).is_ok() {
-                return self.status(Mark::Passed, announcement);
+                return true;
             }
             if warn_at.take_if(|at| Instant::now() >= *at).is_some() {
                 let message = format!(
@@ -171,6 +220,7 @@ impl Session {
             }
             thread::sleep(QUIT_INTERVAL);
         }
+        false
     }
 
     fn announcement(&self, verb: &str, server: &Server) -> String {
@@ -296,7 +346,18 @@ impl Session {
                 format!("was stopped because it used {} MiB of memory", used >> 20)
             }
             Ok(Termination::Exited(ExitKind::Code(code))) if is_project => {
+                if project::invalid_port().is_some() {
+                    let message = format!(
+                        "The server exited with status {code}, which is right for an invalid PORT. \
+                         Press Ctrl-C to stop."
+                    );
+                    return self.status(Mark::Passed, &message);
+                }
                 format!("exited with status {code}")
+            }
+            // This is the status of the test that runs the system, not that of the service.
+            Ok(Termination::Exited(ExitKind::Code(_))) if exercise.is_stage() => {
+                "stopped for the reason above".into()
             }
             Ok(_) => "crashed".into(),
             Err(JudgeError::Environment(error)) => {

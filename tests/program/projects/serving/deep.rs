@@ -1,0 +1,125 @@
+//! Uses Conduit's reference in Chromium, and gets paged by a real Prometheus and Alertmanager.
+
+use std::fs;
+use std::net::TcpStream;
+use std::process::Command;
+
+use rustix::process::Signal;
+
+use super::{address_after, assert_has, call};
+use crate::labs::deep::SERVERS;
+use crate::progress_html::browser;
+use crate::pty::Terminal;
+use crate::pty::workspace::eventually;
+use crate::real_tools::deep::install;
+use crate::support::{TestProject, stderr, stdout, write};
+
+/// Installing Debian's packages would start system services, so this only unpacks them. The programs
+/// have the path of their templates built in, which is replaced with a relative one of equal length.
+const UNPACK_MONITORING: &str = r#"
+set -e; mkdir -p monitoring/wrappers; cd monitoring
+for name in prometheus prometheus-alertmanager; do
+    apt-get download $name && dpkg -x ${name}_*.deb .
+    LC_ALL=C sed -i 's|/usr/share/prometheus/|usr//share/prometheus/|g' usr/bin/$name
+    printf '#!/bin/sh\ncd "%s" && exec usr/bin/%s "$@"\n' "$PWD" $name > wrappers/$name
+done
+chmod +x wrappers/*; mv wrappers bin
+"#;
+
+fn workspace() -> TestProject {
+    let project = TestProject::course(&[]);
+    project.succeed(&["init", "workspace", "--no-git", "--roadmap=junior"]);
+    project
+}
+
+/// Runs `serve` in a terminal so tall that nothing scrolls away.
+fn serve(project: &TestProject, stage: &str, server_path: &str) -> Terminal {
+    let mut command = project.command(&["serve", stage, "--port=0"]);
+    command.env("BACKLINGS_SERVER_PATH", server_path);
+    command.env("BREAKER_COOLDOWN_MS", "1000");
+    let terminal = Terminal::run(&project.workspace(), command);
+    terminal.set_size(200, 1000);
+    terminal
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_web_client_works_with_an_early_and_a_complete_service() {
+    let bin = install(&[(
+        "playwright/bin",
+        "python3 -m venv playwright && \
+         playwright/bin/pip install --disable-pip-version-check playwright",
+    )]);
+    let project = workspace();
+    for stage in ["conduit_login", "conduit_articles", "conduit_feed"] {
+        project.succeed(&["solution", stage, "--spoil", "--take"]);
+        // The first build may take longer than a terminal waits.
+        project.succeed(&["run", "conduit_health"]);
+        let terminal = serve(&project, stage, "");
+        let client = address_after(&terminal, "web client is at");
+        let mut script = Command::new(format!("{bin}/python"));
+        script.args(["-c", include_str!("web_client.py"), stage, &client]);
+        let output = script.arg(browser()).output().unwrap();
+        assert!(output.status.success(), "{stage}: {}", stderr(&output));
+    }
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_monitoring_pages_for_an_outage_and_resolves() {
+    let stage = "conduit_metrics";
+    let programs = install(&[("monitoring/bin", UNPACK_MONITORING)]);
+    let project = workspace();
+    project.succeed(&["solution", stage, "--spoil", "--take"]);
+    let mut inspect = crate::labs::deep::command(&project, &["inspect", stage, "--format=json"]);
+    let output = inspect.output().unwrap();
+    assert!(output.status.success(), "{}", stderr(&output));
+    let dashboard: serde_json::Value = stdout(&output).parse().unwrap();
+    assert_eq!(dashboard["objectives"][0]["met"], true);
+
+    let file = project
+        .workspace()
+        .join("projects/conduit/monitoring/alerts.yml");
+    let rules = fs::read_to_string(&file).unwrap();
+    write(&file, &rules.replace("max(", "maximum("));
+    let server_path = format!("{}:{programs}", SERVERS.display());
+    let mut terminal = serve(&project, stage, &server_path);
+    let service = address_after(&terminal, "Serving conduit at");
+    assert_has(&call(&service, "GET /health"), " 200 ");
+    let screen = terminal.wait_for_text("unknown function with name \"maximum\"");
+    assert_has(&screen, "it rejected your rules");
+
+    let rules = rules.replace("[2m]", "[20s]").replace("for: 5m", "for: 5s");
+    write(&file, &format!("\u{feff}{}", rules.replace('\n', "\r\n")));
+    terminal.wait_for("a second start", |screen| {
+        screen.matches("will appear here").count() == 2
+    });
+    let controls = address_after(&terminal, "curl -X PUT");
+    assert_has(&call(&controls, "PUT /outages/nothing"), " 404 ");
+    call(&controls, "PUT /traffic");
+    terminal.wait_for_text("comments get 201");
+    call(&controls, "PUT /outages/moderation");
+    terminal.wait_for_text("FIRING ConduitHighErrorRate severity=page");
+    terminal.wait_for_text("of Conduit's requests are failing");
+    call(&controls, "DELETE /outages/moderation");
+    terminal.wait_for_text("RESOLVED ConduitHighErrorRate");
+
+    let [client, prometheus, alertmanager] = ["web client", "Prometheus", "Alertmanager"]
+        .map(|name| address_after(&terminal, &format!("{name} is at")));
+    assert_has(&call(&client, "GET /api/articles"), "Simulated traffic");
+    assert_has(
+        &call(&prometheus, "GET /api/v1/query?query=count(up)"),
+        "\"2\"]",
+    );
+    assert_has(
+        &call(&alertmanager, "GET /api/v2/status"),
+        "\"status\":\"disabled\"",
+    );
+    terminal.signal(Signal::KILL);
+    terminal.wait_for_exit();
+    for address in [prometheus, alertmanager] {
+        eventually("the server to end", || {
+            TcpStream::connect(&address).is_err()
+        });
+    }
+}
