@@ -10,6 +10,7 @@ pub mod config;
 pub mod export;
 pub mod history;
 pub mod patch;
+pub mod serving;
 pub mod ticket;
 
 use std::collections::BTreeMap;
@@ -44,6 +45,8 @@ pub struct Project {
     /// shell. A name that ends in `*` is a prefix.
     #[serde(default)]
     pub variables: Vec<String>,
+    pub web_client: Option<serving::WebClient>,
+    pub monitoring: Option<serving::Monitoring>,
 }
 
 impl Project {
