@@ -115,6 +115,20 @@ fn init_applies_the_language_to_the_problems_and_the_starter() {
 }
 
 #[test]
+fn a_starter_from_an_earlier_release_counts_as_unedited() {
+    let project = course();
+    let former = "exercises/01_basics/stage/starter/former/rust.diff";
+    let diff = "--- /dev/null\n+++ b/backlings.toml\n@@ -0,0 +1 @@\n+start = [\"old\"]\n";
+    write(&project.course_dir().join(former), diff);
+    assert!(project.init(&[]).status.success());
+    for (start, is_replaced) in [("mine", false), ("old", true)] {
+        write(&config(&project), &format!("start = [\"{start}\"]\n"));
+        run(&project, &["plan", "--language", "python"]);
+        assert_eq!(has_starter(&project, "python"), is_replaced);
+    }
+}
+
+#[test]
 fn an_unknown_language_changes_nothing() {
     let project = course();
     for args in [

@@ -235,6 +235,21 @@ impl Course {
         Ok(files)
     }
 
+    /// Returns the starters of the course's earlier releases, which workspaces may still have.
+    pub fn former_starters(&self, stage: &Exercise) -> Result<Vec<Vec<File>>, CourseError> {
+        let read = |path: &String| {
+            let mut files = Vec::new();
+            self.apply(path, &mut files).map(|()| files)
+        };
+        self.former_starter_paths(stage)?.iter().map(read).collect()
+    }
+
+    /// Returns the paths of the diffs that create the [former starters](Self::former_starters).
+    pub fn former_starter_paths(&self, stage: &Exercise) -> Result<Vec<String>, CourseError> {
+        let first = self.earlier_stages(stage).first().copied().unwrap_or(stage);
+        self.bundle.list(&format!("{}/starter/former", first.dir()))
+    }
+
     fn apply(&self, path: &str, files: &mut Vec<File>) -> Result<(), CourseError> {
         patch::apply(&self.bundle.text(path)?, files)
             .map_err(|error| self.bundle.wrong(path, error.to_string()))

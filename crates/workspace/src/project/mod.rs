@@ -182,7 +182,10 @@ impl Workspace {
             starter.is_ok_and(|starter| self.is_same_code(first, &starter.into(), &current))
         };
         let languages = course.project_of(first).into_iter();
-        if !current.is_empty() && !languages.flat_map(|it| &it.languages).any(is_starter) {
+        if !current.is_empty()
+            && !languages.flat_map(|it| &it.languages).any(is_starter)
+            && !self.is_former_starter(course, first, &current)
+        {
             return Ok(false);
         }
         self.start_in_language(course, first, language, store)?;
@@ -216,6 +219,12 @@ impl Workspace {
     ) -> bool {
         let start = self.stage_start(course, stage);
         start.is_ok_and(|start| self.is_same_code(stage, &start, &sources.files))
+            || self.is_former_starter(course, stage, &sources.files)
+    }
+
+    fn is_former_starter(&self, course: &Course, stage: &Exercise, files: &[File]) -> bool {
+        let mut starters = course.former_starters(stage).into_iter().flatten();
+        starters.any(|starter| self.is_same_code(stage, &starter.into(), files))
     }
 
     /// Returns whether the project's `files` are `original`, apart from what tools change.

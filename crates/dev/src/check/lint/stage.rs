@@ -47,6 +47,11 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
         };
         found.push(Finding::new(Rule::Files, place, error));
     }
+    if course.previous_stage(stage).is_none()
+        && let Err(error) = course.former_starters(stage)
+    {
+        found.push(Finding::new(Rule::Files, stage.dir(), error.to_string()));
+    }
     found
 }
 
@@ -60,8 +65,12 @@ pub(super) fn diffs(course: &Course, stage: &Exercise) -> [Vec<String>; 2] {
     let references = project.languages.iter().filter(|language| {
         *language == project.default_language() || course.has_reference(stage, language)
     });
+    let dir = format!("{}/", stage.dir());
+    let former = course.former_starter_paths(stage).unwrap_or_default();
+    let former = former.iter().filter_map(|it| it.strip_prefix(&dir));
+    let starters = starters.map(|it| format!("starter/{it}.diff"));
     [
-        starters.map(|it| format!("starter/{it}.diff")).collect(),
+        starters.chain(former.map(String::from)).collect(),
         references.map(|it| format!("{it}.diff")).collect(),
     ]
 }
