@@ -5,6 +5,7 @@ use std::fs;
 use super::assert_has;
 use super::fixture::{rust, script};
 use crate::pty::Terminal;
+use crate::pty::workspace::eventually;
 use crate::support::{TestProject, stderr, stdout, write};
 
 fn set_build(project: &TestProject, script: &str) {
@@ -130,6 +131,45 @@ fn a_data_file_that_the_service_rewrites_does_not_keep_watch_mode_busy() {
     let start = |args: &[&str]| Terminal::run(&project.workspace(), project.command(args));
     start(&["watch", "--no-advance"]).wait_for_text("Passed: 1 test");
     start(&["serve", "one", "--port=0"]).wait_for_text("users.json changed");
+}
+
+#[test]
+fn a_build_that_lacks_the_network_is_not_the_learners_mistake() {
+    let project = TestProject::with_script_project();
+    for (build, message) in [
+        ("echo no network; echo plug it in; exit 69", "plug it in"),
+        (
+            "echo go: dial tcp: no such host; exit 1",
+            "connect to the network",
+        ),
+    ] {
+        set_build(&project, build);
+        assert_has(&project.fail(3, &["run", "one"]), message);
+    }
+}
+
+#[test]
+fn an_install_of_dependencies_survives_a_save() {
+    let project = TestProject::with_script_project();
+    let (gate, started) = (project.path().join("gate"), project.path().join("started"));
+    let made = std::process::Command::new("mkfifo").arg(&gate).status();
+    assert!(made.unwrap().success());
+    // Every later build fails unless the first one ran to its end.
+    let dir = project.path().display();
+    let install = "mkdir started && cat gate && touch installed; test -f installed";
+    set_build(&project, &format!("cd '{dir}'; {install}"));
+    write(&project.own("requirements.txt"), "flask\n");
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch"]));
+    eventually("the install to start", || started.exists());
+    // This error shows that the save has canceled the first run.
+    let config = project.read_own("backlings.toml");
+    write(&project.own("backlings.toml"), "start = ");
+    terminal.wait_for_text("A typical backlings.toml");
+    write(&project.own("main.sh"), &script("one"));
+    write(&project.own("backlings.toml"), &config);
+    terminal.wait_for_text("dependencies");
+    write(&gate, "");
+    terminal.wait_for_text("Passed: 1 test");
 }
 
 #[test]

@@ -20,6 +20,10 @@ use crate::{Diagnostic, EnvironmentError, Judge, JudgeError, Level, Sources, Too
 /// A build that takes longer than this is considered stuck.
 const WALL: Duration = Duration::from_secs(30 * 60);
 
+/// The status (`EX_UNAVAILABLE`) of a build command that can't work on this machine. The last two
+/// lines of its output are the problem and the remedy.
+const UNAVAILABLE: Termination = Termination::Exited(ExitKind::Code(69));
+
 /// Everything that is needed to build one version of a project.
 #[derive(Clone)]
 pub(super) struct Build {
@@ -236,6 +240,21 @@ impl Build {
             let last = text.lines().last().unwrap_or_default().trim();
             let what = format!("the project could not be built: {last}");
             return Err(EnvironmentError::new(what, remedy));
+        }
+        let lines: Vec<&str> = text.trim().lines().collect();
+        if outcome.termination == UNAVAILABLE
+            && let [.., what, remedy] = lines[..]
+        {
+            return Err(EnvironmentError::new(what, remedy));
+        }
+        if text.contains("go: ")
+            && let Some(line) = lines.iter().find(|it| it.contains("dial tcp"))
+        {
+            let what = format!("the project's modules could not be downloaded: {line}");
+            return Err(EnvironmentError::new(
+                what,
+                "connect to the network once, then save again",
+            ));
         }
         let how = match outcome.termination {
             Termination::TimedOut => "did not finish",

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use backlings_base::supervise::{Cancel, ExitKind, Outcome, Stream, Termination};
-use backlings_course::ContentHash;
 use backlings_course::project::config::CONFIG;
 use serde::Deserialize;
 
@@ -34,19 +33,6 @@ struct Target {
 }
 
 impl Build {
-    /// Identifies the inputs that decide which dependencies cargo builds, and how.
-    pub(super) fn dependencies_key(&self) -> String {
-        let manifests = self.files.iter().filter(|file| {
-            let name = file.name.rsplit('/').next().unwrap_or_default();
-            ["Cargo.toml", "Cargo.lock"].contains(&name)
-                || name.starts_with("rust-toolchain")
-                || file.name.starts_with(".cargo/")
-        });
-        let manifests = manifests.map(|file| (file.name.as_str(), file.bytes.as_slice()));
-        let settings = format!("{} {:?}", self.toolchain.id, self.config.build);
-        ContentHash::of(manifests.chain([("", settings.as_bytes())])).to_string()
-    }
-
     /// Runs a cargo command that compiles.
     pub(super) fn cargo(
         &self,

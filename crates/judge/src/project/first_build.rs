@@ -11,14 +11,11 @@ use std::time::Duration;
 use backlings_base::fs_util;
 use backlings_base::supervise::Cancel;
 use backlings_base::sync::lock;
+use backlings_course::{ContentHash, File};
 
 use super::build::{Build, Progress};
 use super::build_lock::BuildLock;
 use crate::{EnvironmentError, JudgeError, JudgeStep};
-
-/// The file that says which dependencies a build directory has. It is in `target`, so that it
-/// disappears along with them.
-const BUILT_KEY: &str = "target/backlings-dependencies";
 
 /// The latest background build of each build directory. Dropping this value cancels them.
 #[derive(Default)]
@@ -46,8 +43,8 @@ enum State {
 }
 
 impl FirstBuilds {
-    /// Starts a single-core build of dependencies that will be needed soon, unless one was already
-    /// tried. Returns whether there is nothing left to do.
+    /// Starts a build of dependencies that will be needed soon, unless one was already tried. Cargo
+    /// gets one core. Returns whether there is nothing left to do.
     pub(super) fn prepare(&self, build: &Build) -> bool {
         if is_built(build) {
             return true;
@@ -113,18 +110,20 @@ impl FirstBuilds {
         Ok((current.key.clone(), Arc::clone(&current.state)))
     }
 
-    fn spawn(&self, build: &Build, options: &[&str]) -> Result<FirstBuild, EnvironmentError> {
+    fn spawn(
+        &self,
+        build: &Build,
+        cargo_options: &'static [&str],
+    ) -> Result<FirstBuild, EnvironmentError> {
         let state = Arc::new(Mutex::new(State::Building {
             done: 0,
             total: 0,
             name: String::new(),
         }));
-        let mut args = build.config.build[1..].to_vec();
-        args.splice(1..1, options.iter().map(|option| option.to_string()));
         let key = build.dependencies_key();
         let (build, shared, quit) = (build.clone(), Arc::clone(&state), self.quit.clone());
         let work = move || {
-            let result = run(&build, &args, &quit, &shared).map_err(|error| match error {
+            let result = run(&build, cargo_options, &quit, &shared).map_err(|error| match error {
                 JudgeError::Environment(error) => error,
                 JudgeError::Cancelled => {
                     EnvironmentError::new("the build was canceled", "save again")
@@ -147,14 +146,48 @@ impl Drop for FirstBuilds {
     }
 }
 
+impl Build {
+    /// Returns the files that decide which dependencies the build installs, and how.
+    fn manifests(&self) -> impl Iterator<Item = &File> {
+        self.files.iter().filter(|file| {
+            let name = file.name.rsplit('/').next().unwrap_or_default();
+            if self.config.uses_cargo() {
+                ["Cargo.toml", "Cargo.lock"].contains(&name)
+                    || name.starts_with("rust-toolchain")
+                    || file.name.starts_with(".cargo/")
+            } else {
+                ["go.mod", "requirements.txt", "requirements-dev.txt"].contains(&name)
+            }
+        })
+    }
+
+    fn dependencies_key(&self) -> String {
+        let manifests = self.manifests();
+        let manifests = manifests.map(|file| (file.name.as_str(), file.bytes.as_slice()));
+        let settings = format!("{} {:?}", self.toolchain.id, self.config.build);
+        ContentHash::of(manifests.chain([("", settings.as_bytes())])).to_string()
+    }
+
+    /// Returns the file that says which dependencies have been built. Cargo's is in `target`, so
+    /// that it disappears along with them.
+    fn key_path(&self) -> PathBuf {
+        if self.config.uses_cargo() {
+            self.dir.join("target/backlings-dependencies")
+        } else {
+            self.state.with_extension("dependencies")
+        }
+    }
+}
+
 fn is_built(build: &Build) -> bool {
-    let recorded = || fs::read_to_string(build.dir.join(BUILT_KEY));
-    !build.config.uses_cargo() || recorded().is_ok_and(|key| key == build.dependencies_key())
+    build.config.build.is_empty()
+        || build.manifests().next().is_none()
+        || fs::read_to_string(build.key_path()).is_ok_and(|key| key == build.dependencies_key())
 }
 
 fn run(
     build: &Build,
-    args: &[String],
+    cargo_options: &[&str],
     quit: &Cancel,
     state: &Mutex<State>,
 ) -> Result<(), JudgeError> {
@@ -164,8 +197,13 @@ fn run(
         return Ok(());
     }
     let (built, tracker) = build.on_current_files(&build_lock, &mut |build| {
+        if !build.config.uses_cargo() {
+            return build.run(quit, &mut |_| {});
+        }
+        let mut args = build.config.build[1..].to_vec();
+        args.splice(1..1, cargo_options.iter().map(|option| option.to_string()));
         let total = build.count_crates(quit)?;
-        build.cargo(args, quit, &mut |progress| {
+        build.cargo(&args, quit, &mut |progress| {
             *lock(state) = match progress {
                 Progress::Blocked => State::Blocked,
                 Progress::Compiled { done, name } => State::Building {
@@ -176,13 +214,14 @@ fn run(
             };
         })
     })?;
-    if built.executables.is_some() {
+    // Other tools don't say how far a failed build got.
+    if built.executables.is_some() || !build.config.uses_cargo() {
         // Cargo may have updated the lock file, which is part of the key.
         let mut build = build.clone();
         if let Some(tracker) = tracker {
             build.files.clone_from(&tracker.sources().files);
         }
-        fs_util::write(&build.dir.join(BUILT_KEY), build.dependencies_key())?;
+        fs_util::write(&build.key_path(), build.dependencies_key())?;
     }
     Ok(())
 }
