@@ -93,6 +93,8 @@ OPTIONAL = (
         ),
     ),
     Check("deep_advice", 120, paths=("*/compiler_errors/*", "*/symptoms.rs", "*/projects/advice*")),
+    Check("deep_flask_build", 60, paths=("exercises/*/python.diff", "tests/*/flask.rs")),
+    Check("deep_flask_reference", 900, paths=("solutions/*/python.diff", "tests/*/flask.rs")),
     Check("deep_production", 400, paths=("crates/judge/src/project/*", "tests/program/projects*")),
     Check("deep_variant", 400, paths=("tests/project/variants/*", "exercises/22_conduit/*/*")),
     Check(

@@ -8,6 +8,7 @@ mod crashes;
 mod deep;
 mod exporting;
 pub mod fixture;
+mod flask;
 mod ignored_files;
 mod judging;
 mod limits;
