@@ -1,27 +1,58 @@
 package main
 
 import (
+	"errors"
 	"net/http"
 	"strings"
 	"time"
 )
 
-// issueToken ties a token to the user's ID, because everything else can change.
-func (app *App) issueToken(user User) string {
-	expiresAt := time.Now().Unix() + int64(app.config.TokenTTLSeconds)
-	return createToken(user.ID, expiresAt, app.config.TokenSecret)
+// A userHandler is a handler that also receives the user who sent the request.
+type userHandler func(http.ResponseWriter, *http.Request, User) error
+
+// requireUser is middleware that rejects a request unless it has a valid token.
+func (app *App) requireUser(next userHandler) handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		token := requestToken(r)
+		if token == "" {
+			return newAPIError(http.StatusUnauthorized, "token", "is missing")
+		}
+		userID, valid := verifyToken(token, app.config.TokenSecret)
+		if !valid {
+			return errInvalidToken
+		}
+		user, err := app.store.UserByID(r.Context(), userID)
+		if errors.Is(err, errUserNotFound) {
+			return errInvalidToken
+		}
+		if err != nil {
+			return err
+		}
+		return next(w, r, user)
+	}
 }
 
-// authenticate returns the user who sent the request, and the token they used.
-func (app *App) authenticate(r *http.Request) (User, string, error) {
-	token, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Token ")
-	if !ok {
-		return User{}, "", newAPIError(http.StatusUnauthorized, "token", "is missing")
+// optionalUser also allows anonymous requests. They get the zero User, whose ID matches no row.
+func (app *App) optionalUser(next userHandler) handler {
+	authenticated := app.requireUser(next)
+	return func(w http.ResponseWriter, r *http.Request) error {
+		if len(r.Header.Values("Authorization")) == 0 {
+			return next(w, r, User{})
+		}
+		return authenticated(w, r)
 	}
-	userID, valid := verifyToken(token, app.config.TokenSecret)
-	user, found := app.users.Find(userID)
-	if !valid || !found {
-		return User{}, "", newAPIError(http.StatusUnauthorized, "token", "is invalid")
+}
+
+// requestToken returns the token from the Authorization header, or "" if there is none.
+func requestToken(r *http.Request) string {
+	if token, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Token "); ok {
+		return token
 	}
-	return user, token, nil
+	return ""
+}
+
+// issueToken ties a token to the user's ID, because everything else can change.
+func (app *App) issueToken(user User) string {
+	expiresAt := time.Now().Add(app.config.TokenTTL).Unix()
+	return createToken(user.ID, expiresAt, app.config.TokenSecret)
 }

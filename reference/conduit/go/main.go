@@ -2,57 +2,43 @@
 package main
 
 import (
-	"log"
+	"context"
+	"fmt"
 	"log/slog"
-	"net/http"
 	"os"
-	"time"
+	"os/signal"
+	"syscall"
 )
 
-// App holds the state that all requests share.
-type App struct {
-	config Config
-	users  *UserStore
+func main() {
+	slog.SetDefault(slog.New(slog.NewJSONHandler(os.Stdout, nil)))
+	if err := run(); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
 }
 
-func main() {
+// run is separate from main because os.Exit skips deferred calls.
+func run() error {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+
 	config, err := loadConfig()
 	if err != nil {
-		log.Fatal(err)
+		return err
 	}
+	store, err := openStore(ctx, config.DataDir)
+	if err != nil {
+		return fmt.Errorf("open the database in DATA_DIR (%s): %w", config.DataDir, err)
+	}
+	defer store.Close()
+
 	app := &App{
-		config: config,
-		users:  newUserStore(),
+		config:    config,
+		store:     store,
+		passwords: newPasswordHasher(config.FastHashing),
+		logins:    newLoginLimiter(config.LoginLimit, config.LoginWindow),
 	}
-	logger := slog.New(slog.NewJSONHandler(os.Stdout, nil))
-
-	// Each connection gets a goroutine, so a slow client can't block the others.
-	server := &http.Server{
-		Addr:        config.Address,
-		Handler:     logRequests(logger, app.routes()),
-		ReadTimeout: time.Minute,
-	}
-	log.Printf("Listening on %s", config.Address)
-	log.Fatal(server.ListenAndServe())
-}
-
-func (app *App) routes() http.Handler {
-	mux := http.NewServeMux()
-	mux.Handle("GET /health", handler(health))
-	mux.Handle("POST /api/users", handler(app.register))
-	mux.Handle("POST /api/users/login", handler(app.login))
-	mux.Handle("GET /api/user", handler(app.currentUser))
-	mux.Handle("PUT /api/user", handler(app.updateUser))
-	// This pattern matches every request that no other pattern does.
-	mux.Handle("/", handler(notFound))
-	return mux
-}
-
-func health(w http.ResponseWriter, r *http.Request) error {
-	writeJSON(w, http.StatusOK, map[string]string{"status": "ok"})
-	return nil
-}
-
-func notFound(w http.ResponseWriter, r *http.Request) error {
-	return newAPIError(http.StatusNotFound, "path", "not found")
+	go app.logins.Sweep(ctx)
+	return serve(ctx, config, app.routes())
 }

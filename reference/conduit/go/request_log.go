@@ -8,10 +8,9 @@ import (
 )
 
 // logRequests is middleware that gives each request an ID and logs one line for it.
-func logRequests(logger *slog.Logger, next http.Handler) http.Handler {
+func logRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		started := time.Now()
-		// Unlike a counter, a random ID doesn't repeat after a restart.
 		requestID := rand.Text()
 		w.Header().Set("X-Request-Id", requestID)
 
@@ -19,7 +18,7 @@ func logRequests(logger *slog.Logger, next http.Handler) http.Handler {
 		next.ServeHTTP(recorder, r)
 
 		// The query string, headers and body are left out because they may contain secrets.
-		logger.Info("request",
+		slog.Info("request",
 			"request_id", requestID,
 			"method", r.Method,
 			"path", r.URL.Path,

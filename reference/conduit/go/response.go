@@ -4,23 +4,16 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"log"
+	"log/slog"
 	"net/http"
+	"strconv"
 )
 
-// APIError is an error that is reported to the client.
-type APIError struct {
-	Status int                 `json:"-"`
-	Errors map[string][]string `json:"errors"`
-}
+// statusClientClosedRequest is nginx's convention for logging a request that the client abandoned.
+const statusClientClosedRequest = 499
 
-func newAPIError(status int, key, message string) *APIError {
-	return &APIError{Status: status, Errors: map[string][]string{key: {message}}}
-}
-
-func (e *APIError) Error() string {
-	return fmt.Sprintf("status %d: %v", e.Status, e.Errors)
-}
+// An envelope is the outer object of a response body.
+type envelope map[string]any
 
 // A handler returns its error, so that all error responses are written in one place.
 type handler func(http.ResponseWriter, *http.Request) error
@@ -31,17 +24,30 @@ func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var apiError *APIError
-	if !errors.As(err, &apiError) {
-		log.Printf("The request failed: %v", err)
+	switch {
+	case errors.As(err, &apiError):
+	// This error is meant for the client. The details of any other error are private.
+	case r.Context().Err() != nil:
+		apiError = newAPIError(statusClientClosedRequest, "request", "was canceled")
+	default:
+		slog.Error("request failed", "request_id", w.Header().Get("X-Request-Id"), "error", err)
 		apiError = newAPIError(http.StatusInternalServerError, "server", "internal error")
 	}
-	writeJSON(w, apiError.Status, apiError)
+	// Encoding an APIError can't fail.
+	_ = writeJSON(w, apiError.Status, apiError)
 }
 
-func writeJSON(w http.ResponseWriter, status int, body any) {
-	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(status)
-	if err := json.NewEncoder(w).Encode(body); err != nil {
-		log.Printf("Couldn't write the response: %v", err)
+// writeJSON sends a response. If it returns an error, it has sent nothing.
+func writeJSON(w http.ResponseWriter, status int, body any) error {
+	data, err := json.Marshal(body)
+	if err != nil {
+		return fmt.Errorf("encode the response: %w", err)
 	}
+	w.Header().Set("Content-Type", "application/json")
+	// With the length, the client has a complete response while lingeringClose is still reading.
+	w.Header().Set("Content-Length", strconv.Itoa(len(data)))
+	w.WriteHeader(status)
+	// If the write fails, the connection is broken, so there is no way to tell the client.
+	_, _ = w.Write(data)
+	return nil
 }

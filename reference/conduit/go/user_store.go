@@ -1,57 +1,33 @@
 package main
 
 import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
 	"net/http"
-	"strconv"
-	"strings"
-	"sync"
 )
 
 type User struct {
-	ID       string
-	Username string
-	Email    string
-	Password string
-	Bio      string
-	Image    string
+	ID           string
+	Username     string
+	Email        string
+	PasswordHash string
+	Bio          string
+	Image        string
 }
 
 // UserChanges is a partial update, in which nil leaves a field unchanged.
 type UserChanges struct {
-	Username, Email, Password, Bio, Image *string
+	Username, Email, PasswordHash, Bio, Image *string
 }
 
-// UserStore keeps users in memory.
-type UserStore struct {
-	// Requests run concurrently. The mutex protects the map, and keeps another
-	// request from taking a username between the check for conflicts and the write.
-	mutex sync.Mutex
-	users map[string]User
-}
-
-func newUserStore() *UserStore {
-	return &UserStore{users: map[string]User{}}
-}
-
-// Create gives the user an ID and stores it.
-func (s *UserStore) Create(user User) (User, error) {
-	s.mutex.Lock()
-	defer s.mutex.Unlock()
-	user.ID = strconv.Itoa(len(s.users) + 1)
-	return user, s.save(user)
-}
-
-func (s *UserStore) Update(id string, changes UserChanges) (User, error) {
-	s.mutex.Lock()
-	defer s.mutex.Unlock()
-	// This is a copy, so a rejected update changes nothing.
-	user := s.users[id]
-	setIfPresent(&user.Username, changes.Username)
-	setIfPresent(&user.Email, changes.Email)
-	setIfPresent(&user.Password, changes.Password)
-	setIfPresent(&user.Bio, changes.Bio)
-	setIfPresent(&user.Image, changes.Image)
-	return user, s.save(user)
+func (c UserChanges) applyTo(user *User) {
+	setIfPresent(&user.Username, c.Username)
+	setIfPresent(&user.Email, c.Email)
+	setIfPresent(&user.PasswordHash, c.PasswordHash)
+	setIfPresent(&user.Bio, c.Bio)
+	setIfPresent(&user.Image, c.Image)
 }
 
 func setIfPresent(field, value *string) {
@@ -60,51 +36,84 @@ func setIfPresent(field, value *string) {
 	}
 }
 
-func (s *UserStore) Find(id string) (User, bool) {
-	s.mutex.Lock()
-	defer s.mutex.Unlock()
-	user, found := s.users[id]
-	return user, found
+func (s *Store) CreateUser(ctx context.Context, user User) error {
+	return s.Transact(ctx, func(tx *Queries) error {
+		if err := tx.checkConflicts(ctx, user); err != nil {
+			return err
+		}
+		_, err := tx.db.ExecContext(ctx,
+			`INSERT INTO users (id, username, email, password_hash) VALUES (?, ?, ?, ?)`,
+			user.ID, user.Username, user.Email, user.PasswordHash)
+		if err != nil {
+			return fmt.Errorf("insert user: %w", err)
+		}
+		return nil
+	})
 }
 
-func (s *UserStore) FindByEmail(email string) (User, bool) {
-	s.mutex.Lock()
-	defer s.mutex.Unlock()
-	for _, user := range s.users {
-		if lowerASCII(user.Email) == lowerASCII(email) {
-			return user, true
+// UpdateUser reads the user inside its transaction, so that it can't undo a concurrent update.
+func (s *Store) UpdateUser(ctx context.Context, id string, changes UserChanges) (User, error) {
+	var user User
+	err := s.Transact(ctx, func(tx *Queries) (err error) {
+		if user, err = tx.UserByID(ctx, id); err != nil {
+			return err
 		}
+		changes.applyTo(&user)
+		if err := tx.checkConflicts(ctx, user); err != nil {
+			return err
+		}
+		_, err = tx.db.ExecContext(ctx,
+			`UPDATE users SET username = ?, email = ?, password_hash = ?, bio = ?, image = ? WHERE id = ?`,
+			user.Username, user.Email, user.PasswordHash, user.Bio, user.Image, id)
+		if err != nil {
+			return fmt.Errorf("update user: %w", err)
+		}
+		return nil
+	})
+	return user, err
+}
+
+const selectUsers = `SELECT id, username, email, password_hash, bio, image FROM users`
+
+func (q *Queries) UserByID(ctx context.Context, id string) (User, error) {
+	return scanUser(q.db.QueryRowContext(ctx, selectUsers+` WHERE id = ?`, id))
+}
+
+func (q *Queries) UserByEmail(ctx context.Context, email string) (User, error) {
+	return scanUser(q.db.QueryRowContext(ctx, selectUsers+` WHERE email = ?`, email))
+}
+
+func scanUser(row *sql.Row) (User, error) {
+	var user User
+	err := row.Scan(&user.ID, &user.Username, &user.Email, &user.PasswordHash, &user.Bio, &user.Image)
+	if errors.Is(err, sql.ErrNoRows) {
+		return User{}, errUserNotFound
 	}
-	return User{}, false
+	if err != nil {
+		return User{}, fmt.Errorf("find user: %w", err)
+	}
+	return user, nil
 }
 
-// save stores the user unless there is a conflict. The caller holds the mutex.
-func (s *UserStore) save(user User) error {
+// checkConflicts reports every field that is taken. A UNIQUE violation would only name one.
+func (q *Queries) checkConflicts(ctx context.Context, user User) error {
+	var usernameTaken, emailTaken bool
+	err := q.db.QueryRowContext(ctx, `
+		SELECT EXISTS (SELECT 1 FROM users WHERE username = ? AND id <> ?),
+		       EXISTS (SELECT 1 FROM users WHERE email = ? AND id <> ?)`,
+		user.Username, user.ID, user.Email, user.ID).Scan(&usernameTaken, &emailTaken)
+	if err != nil {
+		return fmt.Errorf("check for conflicts: %w", err)
+	}
 	conflicts := map[string][]string{}
-	for _, other := range s.users {
-		if other.ID == user.ID {
-			continue
-		}
-		if lowerASCII(other.Username) == lowerASCII(user.Username) {
-			conflicts["username"] = []string{"has already been taken"}
-		}
-		if lowerASCII(other.Email) == lowerASCII(user.Email) {
-			conflicts["email"] = []string{"has already been taken"}
-		}
+	if usernameTaken {
+		conflicts["username"] = []string{"has already been taken"}
+	}
+	if emailTaken {
+		conflicts["email"] = []string{"has already been taken"}
 	}
 	if len(conflicts) > 0 {
 		return &APIError{Status: http.StatusConflict, Errors: conflicts}
 	}
-	s.users[user.ID] = user
 	return nil
-}
-
-// lowerASCII is like strings.ToLower, but leaves letters such as É alone.
-func lowerASCII(text string) string {
-	return strings.Map(func(r rune) rune {
-		if 'A' <= r && r <= 'Z' {
-			return r - 'A' + 'a'
-		}
-		return r
-	}, text)
 }

@@ -1,93 +1,133 @@
 package main
 
 import (
-	"crypto/subtle"
+	"crypto/rand"
+	"errors"
+	"math"
 	"net/http"
+	"strconv"
+	"time"
 )
 
+type userRequest struct {
+	Username Field[string] `json:"username"`
+	Email    Field[string] `json:"email"`
+	Password Field[string] `json:"password"`
+	Bio      Field[string] `json:"bio"`
+	Image    Field[string] `json:"image"`
+}
+
+// userResponse is separate from User, so the password can't leak by accident.
+type userResponse struct {
+	Username string  `json:"username"`
+	Email    string  `json:"email"`
+	Bio      *string `json:"bio"`
+	Image    *string `json:"image"`
+	Token    string  `json:"token"`
+}
+
 func (app *App) register(w http.ResponseWriter, r *http.Request) error {
-	form, err := readForm(r, "user")
+	var input userRequest
+	if err := readJSON(r, "user", &input); err != nil {
+		return err
+	}
+	v := Validator{}
+	username := v.Username("username", input.Username)
+	email := v.Email("email", input.Email)
+	password := v.NewPassword("password", input.Password)
+	if err := v.Err(); err != nil {
+		return err
+	}
+	hash, err := app.passwords.Hash(r.Context(), password)
 	if err != nil {
 		return err
 	}
-	user := User{
-		Username: form.Username("username"),
-		Email:    form.Email("email"),
-		Password: form.NewPassword("password"),
-	}
-	if err := form.Err(); err != nil {
+	// Unlike a counter in memory, a random ID doesn't repeat after a restart.
+	user := User{ID: rand.Text(), Username: username, Email: email, PasswordHash: hash}
+	if err := app.store.CreateUser(r.Context(), user); err != nil {
 		return err
 	}
-	user, err = app.users.Create(user)
-	if err != nil {
-		return err
-	}
-	writeJSON(w, http.StatusCreated, userJSON(user, app.issueToken(user)))
-	return nil
+	return writeUser(w, http.StatusCreated, user, app.issueToken(user))
 }
 
 func (app *App) login(w http.ResponseWriter, r *http.Request) error {
-	form, err := readForm(r, "user")
+	var input userRequest
+	if err := readJSON(r, "user", &input); err != nil {
+		return err
+	}
+	v := Validator{}
+	email := v.Email("email", input.Email)
+	password := v.Text("password", input.Password)
+	if err := v.Err(); err != nil {
+		return err
+	}
+	if wait := app.logins.Check(email); wait > 0 {
+		return tooManyLogins(w, wait)
+	}
+	user, err := app.store.UserByEmail(r.Context(), email)
+	if err != nil && !errors.Is(err, errUserNotFound) {
+		return err
+	}
+	valid, err := app.passwords.Verify(r.Context(), password, user.PasswordHash)
 	if err != nil {
 		return err
 	}
-	email, password := form.Email("email"), form.Text("password")
-	if err := form.Err(); err != nil {
-		return err
+	if wait := app.logins.Record(email, valid); wait > 0 {
+		return tooManyLogins(w, wait)
 	}
-	user, found := app.users.FindByEmail(email)
-	if !found || subtle.ConstantTimeCompare([]byte(user.Password), []byte(password)) != 1 {
+	if !valid {
 		return newAPIError(http.StatusUnauthorized, "credentials", "are invalid")
 	}
-	writeJSON(w, http.StatusOK, userJSON(user, app.issueToken(user)))
-	return nil
+	return writeUser(w, http.StatusOK, user, app.issueToken(user))
 }
 
-func (app *App) currentUser(w http.ResponseWriter, r *http.Request) error {
-	user, token, err := app.authenticate(r)
-	if err != nil {
-		return err
-	}
-	writeJSON(w, http.StatusOK, userJSON(user, token))
-	return nil
+func tooManyLogins(w http.ResponseWriter, wait time.Duration) error {
+	w.Header().Set("Retry-After", strconv.Itoa(int(math.Ceil(wait.Seconds()))))
+	return newAPIError(http.StatusTooManyRequests, "credentials", "too many failed logins")
 }
 
-func (app *App) updateUser(w http.ResponseWriter, r *http.Request) error {
-	user, token, err := app.authenticate(r)
-	if err != nil {
+func (app *App) currentUser(w http.ResponseWriter, r *http.Request, user User) error {
+	return writeUser(w, http.StatusOK, user, requestToken(r))
+}
+
+func (app *App) updateUser(w http.ResponseWriter, r *http.Request, user User) error {
+	var input userRequest
+	if err := readJSON(r, "user", &input); err != nil {
 		return err
 	}
-	form, err := readForm(r, "user")
-	if err != nil {
-		return err
-	}
+	v := Validator{}
 	changes := UserChanges{
-		Username: form.IfPresent("username", form.Username),
-		Email:    form.IfPresent("email", form.Email),
-		Password: form.IfPresent("password", form.NewPassword),
-		Bio:      form.IfPresent("bio", form.OptionalText),
-		Image:    form.IfPresent("image", form.OptionalText),
+		Username: ifPresent("username", input.Username, v.Username),
+		Email:    ifPresent("email", input.Email, v.Email),
+		Bio:      ifPresent("bio", input.Bio, v.NullableText),
+		Image:    ifPresent("image", input.Image, v.NullableText),
 	}
-	if err := form.Err(); err != nil {
+	password := ifPresent("password", input.Password, v.NewPassword)
+	if err := v.Err(); err != nil {
 		return err
 	}
-	user, err = app.users.Update(user.ID, changes)
+	if password != nil {
+		hash, err := app.passwords.Hash(r.Context(), *password)
+		if err != nil {
+			return err
+		}
+		changes.PasswordHash = &hash
+	}
+	updated, err := app.store.UpdateUser(r.Context(), user.ID, changes)
 	if err != nil {
 		return err
 	}
-	writeJSON(w, http.StatusOK, userJSON(user, token))
-	return nil
+	return writeUser(w, http.StatusOK, updated, requestToken(r))
 }
 
-// userJSON lists the fields one by one, so the password can't leak by accident.
-func userJSON(user User, token string) map[string]any {
-	return map[string]any{"user": map[string]any{
-		"username": user.Username,
-		"email":    user.Email,
-		"bio":      nullIfEmpty(user.Bio),
-		"image":    nullIfEmpty(user.Image),
-		"token":    token,
-	}}
+func writeUser(w http.ResponseWriter, status int, user User, token string) error {
+	return writeJSON(w, status, envelope{"user": userResponse{
+		Username: user.Username,
+		Email:    user.Email,
+		Bio:      nullIfEmpty(user.Bio),
+		Image:    nullIfEmpty(user.Image),
+		Token:    token,
+	}})
 }
 
 func nullIfEmpty(text string) *string {

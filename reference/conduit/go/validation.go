@@ -1,10 +1,12 @@
 package main
 
 import (
-	"encoding/json"
-	"io"
+	"fmt"
 	"net/http"
+	"net/url"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -15,82 +17,98 @@ var (
 	emailPattern    = regexp.MustCompile(`^[^@]+@[^@]+$`)
 )
 
-// Form validates the fields of a request, and collects an error for each invalid one.
-type Form struct {
-	// Unlike a struct, a map can hold a value of the wrong type, and it
-	// distinguishes a missing field from null.
-	fields map[string]any
-	errors map[string][]string
-}
+// Validator collects an error message for each invalid field of a request.
+type Validator map[string][]string
 
-// readForm reads the inner object of a request body such as {"user": {...}}.
-func readForm(r *http.Request, name string) (*Form, error) {
-	body, err := io.ReadAll(r.Body)
-	var document map[string]any
-	if err != nil || !utf8.Valid(body) || json.Unmarshal(body, &document) != nil {
-		return nil, newAPIError(http.StatusUnprocessableEntity, "body", "must be a JSON object")
-	}
-	fields, ok := document[name].(map[string]any)
-	if !ok {
-		return nil, newAPIError(http.StatusUnprocessableEntity, "body", "must contain the object "+name)
-	}
-	return &Form{fields: fields, errors: map[string][]string{}}, nil
-}
-
-// Err returns a 422 error if any of the fields that were read are invalid.
-func (f *Form) Err() error {
-	if len(f.errors) == 0 {
+// Err returns a 422 error if any of the fields that were checked are invalid.
+func (v Validator) Err() error {
+	if len(v) == 0 {
 		return nil
 	}
-	return &APIError{Status: http.StatusUnprocessableEntity, Errors: f.errors}
+	return &APIError{Status: http.StatusUnprocessableEntity, Errors: v}
 }
 
 // check records the message unless the field is valid or already has an error.
-func (f *Form) check(valid bool, name, message string) {
-	if !valid && f.errors[name] == nil {
-		f.errors[name] = []string{message}
+func (v Validator) check(valid bool, name, message string) {
+	if !valid && v[name] == nil {
+		v[name] = []string{message}
 	}
 }
 
-func (f *Form) Text(name string) string {
-	text, isString := f.fields[name].(string)
-	f.check(isString, name, "must be a string")
-	f.check(strings.TrimSpace(text) != "", name, "can't be blank")
-	return text
+func (v Validator) checkLength(name, text string, maximum int) {
+	message := fmt.Sprintf("is too long (maximum is %d characters)", maximum)
+	v.check(utf8.RuneCountInString(text) <= maximum, name, message)
 }
 
-// OptionalText returns "" for null.
-func (f *Form) OptionalText(name string) string {
-	text, isString := f.fields[name].(string)
-	f.check(isString || f.fields[name] == nil, name, "must be a string or null")
-	return text
-}
-
-// IfPresent reads a field with the given method, or returns nil if it was left out.
-func (f *Form) IfPresent(name string, read func(string) string) *string {
-	if _, present := f.fields[name]; !present {
+// ifPresent validates a field of a partial update, or returns nil if it was left out.
+func ifPresent[T any](name string, field Field[T], validate func(string, Field[T]) T) *T {
+	if !field.Present {
 		return nil
 	}
-	value := read(name)
+	value := validate(name, field)
 	return &value
 }
 
-func (f *Form) Username(name string) string {
-	username := f.Text(name)
-	f.check(usernamePattern.MatchString(username), name, "must be 1 to 64 letters, digits, '_', '-' or '.'")
+// NullableText accepts any string, and returns "" for null.
+func (v Validator) NullableText(name string, field Field[string]) string {
+	v.check(!field.WrongType, name, "must be a string or null")
+	return field.Value
+}
+
+// Text requires a string that isn't blank.
+func (v Validator) Text(name string, field Field[string]) string {
+	v.check(field.Present, name, "is required")
+	v.check(!field.Null && !field.WrongType, name, "must be a string")
+	v.check(strings.TrimSpace(field.Value) != "", name, "can't be blank")
+	return field.Value
+}
+
+func (v Validator) Username(name string, field Field[string]) string {
+	username := v.Text(name, field)
+	v.check(usernamePattern.MatchString(username), name, "must be 1 to 64 letters, digits, '_', '-' or '.'")
 	return username
 }
 
-func (f *Form) Email(name string) string {
-	email := f.Text(name)
-	f.check(emailPattern.MatchString(email), name, "is invalid")
-	f.check(!strings.ContainsFunc(email, unicode.IsSpace), name, "can't contain whitespace")
+func (v Validator) Email(name string, field Field[string]) string {
+	email := v.Text(name, field)
+	v.check(emailPattern.MatchString(email), name, "is invalid")
+	v.check(!strings.ContainsFunc(email, unicode.IsSpace), name, "can't contain whitespace")
+	v.checkLength(name, email, 254)
 	return email
 }
 
-func (f *Form) NewPassword(name string) string {
-	password := f.Text(name)
+func (v Validator) NewPassword(name string, field Field[string]) string {
+	password := v.Text(name, field)
 	// len would count bytes instead of characters.
-	f.check(utf8.RuneCountInString(password) >= 8, name, "is too short")
+	v.check(utf8.RuneCountInString(password) >= 8, name, "is too short")
+	v.checkLength(name, password, 128)
 	return password
+}
+
+func (v Validator) Title(name string, field Field[string]) string {
+	title := v.Text(name, field)
+	v.checkLength(name, title, 200)
+	return title
+}
+
+// Tags returns the tags sorted and without duplicates. The field may be left out.
+func (v Validator) Tags(name string, field Field[[]string]) []string {
+	v.check(!field.Null && !field.WrongType, name, "must be an array of strings")
+	v.check(len(field.Value) <= 10, name, "has too many tags (maximum is 10)")
+	for _, tag := range field.Value {
+		v.check(strings.TrimSpace(tag) != "", name, "can't have a blank tag")
+		v.check(utf8.RuneCountInString(tag) <= 40, name, "has a tag of more than 40 characters")
+	}
+	return slices.Compact(slices.Sorted(slices.Values(field.Value)))
+}
+
+// Integer reads an optional query parameter.
+func (v Validator) Integer(name string, query url.Values, fallback, minimum, maximum int) int {
+	if !query.Has(name) {
+		return fallback
+	}
+	number, err := strconv.Atoi(query.Get(name))
+	message := fmt.Sprintf("must be an integer from %d to %d", minimum, maximum)
+	v.check(err == nil && minimum <= number && number <= maximum, name, message)
+	return number
 }

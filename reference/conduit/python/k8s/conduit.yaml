@@ -3,10 +3,13 @@ kind: Deployment
 metadata:
   name: conduit
 spec:
-  # The database is one SQLite file, so two pods must never run at the same time.
-  replicas: 1
+  # All state is in PostgreSQL, so any pod can serve any request.
+  replicas: 2
+  # A new pod has to be ready before an old one is stopped.
   strategy:
-    type: Recreate
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
   selector:
     matchLabels:
       app: conduit
@@ -15,52 +18,58 @@ spec:
       labels:
         app: conduit
     spec:
-      # Longer than SHUTDOWN_GRACE_SECONDS, so the service has time to drain.
+      # Longer than SHUTDOWN_GRACE_SECONDS, so the service exits before Kubernetes sends SIGKILL.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
-        fsGroup: 10001 # Makes the volume writable for the service.
       containers:
         - name: conduit
-          image: conduit:1.0.0
+          image: conduit:0.1.0
           ports:
             - name: http
               containerPort: 8080
-          # The Dockerfile sets HOST, PORT and DATA_DIR.
           env:
             - name: SHUTDOWN_GRACE_SECONDS
               value: "20"
-            # The Secret is created separately, so it stays out of Git.
+            # Kubernetes sends SIGTERM while it is still removing the pod from the Service.
+            - name: SHUTDOWN_DELAY_MS
+              value: "5000"
+            # Without this variable, comments are stored unchecked.
+            - name: MODERATION_URL
+              value: http://moderation/check
+            # The Secret is created separately, so its value never enters version control.
             - name: TOKEN_SECRET
               valueFrom:
                 secretKeyRef:
                   name: conduit
                   key: token-secret
+            # The URL contains the database password.
+            - name: DATABASE_URL
+              valueFrom:
+                secretKeyRef:
+                  name: conduit
+                  key: database-url
+            # Without this key in the Secret, the service runs without a cache.
+            - name: REDIS_URL
+              valueFrom:
+                secretKeyRef:
+                  name: conduit
+                  key: redis-url
+                  optional: true
           readinessProbe:
             httpGet:
-              path: /health
+              path: /ready
               port: http
           livenessProbe:
             httpGet:
               path: /health
               port: http
-          volumeMounts:
-            - name: data
-              mountPath: /data
-      volumes:
-        - name: data
-          persistentVolumeClaim:
-            claimName: conduit-data
----
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: conduit-data
-spec:
-  accessModes: [ReadWriteOnce]
-  resources:
-    requests:
-      storage: 1Gi
+          resources:
+            requests:
+              cpu: 100m
+              memory: 128Mi
+            limits:
+              memory: 512Mi
 ---
 apiVersion: v1
 kind: Service

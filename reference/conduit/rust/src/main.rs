@@ -22,6 +22,7 @@ mod passwords;
 mod payments;
 mod payments_client;
 mod replica;
+mod request;
 mod server;
 mod shutdown;
 mod slug;

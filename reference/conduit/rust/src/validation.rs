@@ -1,55 +1,31 @@
-//! Reads the fields of a JSON request body and checks them.
+//! Checks the fields of a request.
 
 use axum::http::StatusCode;
-use serde_json::{Map, Value};
 
 use crate::db;
 use crate::error::{ApiError, Errors};
+use crate::request::Field;
 
 /// A check of one string. Its error is the message for the client.
 type Rule = fn(&str) -> Result<(), &'static str>;
 
 const CONTAINS_NUL: &str = "can't contain the NUL character";
 
-/// The fields of a request. Errors are collected, so that the client gets all of them at once.
-/// Call `finish` before you use any of the values.
-pub struct Fields {
-    values: Map<String, Value>,
+/// Collects errors, so that the client gets all of them at once. An invalid field yields a
+/// placeholder, so call `finish` before you use any of the values.
+#[derive(Default)]
+pub struct Validator {
     errors: Errors,
 }
 
-impl Fields {
-    /// Parses a body such as `{"user":{...}}`, where `wrapper` is `user`.
-    pub fn parse(body: &[u8], wrapper: &str) -> Result<Self, ApiError> {
-        let Ok(mut json) = serde_json::from_slice::<Value>(body) else {
-            return Err(ApiError::invalid("body", "is not valid JSON"));
-        };
-        let Some(Value::Object(values)) = json.get_mut(wrapper).map(Value::take) else {
-            return Err(ApiError::invalid(
-                "body",
-                "must wrap its fields in an object",
-            ));
-        };
-        Ok(Self::new(values))
-    }
-
-    pub fn new(values: Map<String, Value>) -> Self {
-        let errors = Errors::new();
-        Self { values, errors }
-    }
-
+impl Validator {
     pub fn errors(&self) -> &Errors {
         &self.errors
     }
 
-    pub fn has(&self, name: &str) -> bool {
-        self.values.contains_key(name)
-    }
-
     /// A string that must be present and not blank.
-    pub fn required(&mut self, name: &'static str, rule: Rule) -> String {
-        let value = self.values.remove(name).unwrap_or(Value::Null);
-        match checked_string(value, rule) {
+    pub fn required(&mut self, name: &'static str, field: Field<String>, rule: Rule) -> String {
+        match checked_string(field, rule) {
             Ok(text) => text,
             Err(message) => {
                 self.errors.insert(name, message);
@@ -59,9 +35,9 @@ impl Fields {
     }
 
     /// An amount of money in cents, which must be present.
-    pub fn amount(&mut self, name: &'static str) -> i64 {
-        match self.values.get(name).and_then(Value::as_i64) {
-            Some(cents @ 1..=99_999_999) => cents,
+    pub fn amount(&mut self, name: &'static str, field: Field<i64>) -> i64 {
+        match field {
+            Field::Present(cents @ 1..=99_999_999) => cents,
             _ => {
                 self.errors
                     .insert(name, "must be an integer from 1 to 99999999");
@@ -71,32 +47,37 @@ impl Fields {
     }
 
     /// Checks a value from outside the body, such as a part of the path.
-    pub fn check(&mut self, name: &'static str, text: &str, rule: Rule) {
+    pub fn parameter(&mut self, name: &'static str, text: &str, rule: Rule) {
         if let Err(message) = rule(text) {
             self.errors.insert(name, message);
         }
     }
 
     /// Like `required`, except that the field may be absent.
-    pub fn optional(&mut self, name: &'static str, rule: Rule) -> Option<String> {
-        if self.has(name) {
-            Some(self.required(name, rule))
-        } else {
-            None
+    pub fn optional(
+        &mut self,
+        name: &'static str,
+        field: Field<String>,
+        rule: Rule,
+    ) -> Option<String> {
+        match field {
+            Field::Missing => None,
+            _ => Some(self.required(name, field, rule)),
         }
     }
 
     /// Returns `None` if the field is absent, and `Some(None)` if it is null or empty.
-    pub fn nullable(&mut self, name: &'static str) -> Option<Option<String>> {
-        match self.values.remove(name)? {
-            Value::Null => Some(None),
-            Value::String(text) if text.is_empty() => Some(None),
-            Value::String(text) if !db::can_store(&text) => {
+    pub fn nullable(&mut self, name: &'static str, field: Field<String>) -> Option<Option<String>> {
+        match field {
+            Field::Missing => None,
+            Field::Null => Some(None),
+            Field::Present(text) if text.is_empty() => Some(None),
+            Field::Present(text) if !db::can_store(&text) => {
                 self.errors.insert(name, CONTAINS_NUL);
                 None
             }
-            Value::String(text) => Some(Some(text)),
-            _ => {
+            Field::Present(text) => Some(Some(text)),
+            Field::WrongType(_) => {
                 self.errors.insert(name, "must be a string or null");
                 None
             }
@@ -104,8 +85,11 @@ impl Fields {
     }
 
     /// A list of tags that may be absent. The result is sorted and has no duplicates.
-    pub fn tags(&mut self, name: &'static str) -> Option<Vec<String>> {
-        match checked_tags(self.values.remove(name)?) {
+    pub fn tags(&mut self, name: &'static str, field: Field<Vec<String>>) -> Option<Vec<String>> {
+        if let Field::Missing = field {
+            return None;
+        }
+        match checked_tags(field) {
             Ok(tags) => Some(tags),
             Err(message) => {
                 self.errors.insert(name, message);
@@ -124,18 +108,18 @@ impl Fields {
     }
 }
 
-fn checked_string(value: Value, rule: Rule) -> Result<String, &'static str> {
-    match value {
-        Value::Null => Err("can't be blank"),
-        Value::String(text) if text.trim().is_empty() => Err("can't be blank"),
-        Value::String(text) if !db::can_store(&text) => Err(CONTAINS_NUL),
-        Value::String(text) => rule(&text).map(|()| text),
-        _ => Err("must be a string"),
+fn checked_string(field: Field<String>, rule: Rule) -> Result<String, &'static str> {
+    match field {
+        Field::Missing | Field::Null => Err("can't be blank"),
+        Field::Present(text) if text.trim().is_empty() => Err("can't be blank"),
+        Field::Present(text) if !db::can_store(&text) => Err(CONTAINS_NUL),
+        Field::Present(text) => rule(&text).map(|()| text),
+        Field::WrongType(_) => Err("must be a string"),
     }
 }
 
-fn checked_tags(value: Value) -> Result<Vec<String>, &'static str> {
-    let Value::Array(items) = value else {
+fn checked_tags(field: Field<Vec<String>>) -> Result<Vec<String>, &'static str> {
+    let Field::Present(items) = field else {
         return Err("must be a list of strings");
     };
     if items.len() > 10 {
@@ -143,7 +127,7 @@ fn checked_tags(value: Value) -> Result<Vec<String>, &'static str> {
     }
     let mut tags = Vec::new();
     for item in items {
-        tags.push(checked_string(item, tag)?);
+        tags.push(checked_string(Field::Present(item), tag)?);
     }
     tags.sort();
     tags.dedup();

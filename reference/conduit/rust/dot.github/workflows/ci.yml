@@ -45,6 +45,7 @@ jobs:
     env:
       DATABASE_URL: postgres://postgres:postgres@localhost:5432/conduit
       REDIS_URL: redis://localhost:6379
+      BASE_URL: http://127.0.0.1:8080
     steps:
       - uses: actions/checkout@v7
       - uses: actions/cache@v5
@@ -53,6 +54,14 @@ jobs:
             ~/.cargo/registry
             target
           key: test-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
+      - run: cargo build --locked
+      - name: Start the service for the API tests
+        env:
+          TOKEN_SECRET: this-key-only-signs-tokens-during-the-tests
+          PASSWORD_HASHING: fast
+        run: |
+          target/debug/conduit > service.log &
+          curl --fail --retry 30 --retry-delay 1 --retry-connrefused "$BASE_URL/health"
       - run: cargo test --locked
 
   image:

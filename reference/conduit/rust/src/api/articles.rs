@@ -5,6 +5,7 @@ use axum::body::Bytes;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use deadpool_postgres::Object;
+use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio_postgres::Client;
 
@@ -14,9 +15,21 @@ use crate::db::articles::{ArticleRef, Lock};
 use crate::error::ApiError;
 use crate::extract::Path;
 use crate::models::{Article, ArticleChanges, NewArticle};
+use crate::request::{self, Field};
 use crate::state::AppState;
-use crate::validation::{self, Fields};
+use crate::validation::{self, Validator};
 use crate::{db, idempotency, slug};
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct ArticleInput {
+    title: Field<String>,
+    summary: Field<String>,
+    description: Field<String>,
+    language: Field<String>,
+    body: Field<String>,
+    tag_list: Field<Vec<String>>,
+}
 
 pub async fn create(
     State(state): State<AppState>,
@@ -25,17 +38,19 @@ pub async fn create(
     body: Bytes,
 ) -> Result<(StatusCode, Json<Value>), ApiError> {
     let key = idempotency::key(&headers)?;
-    let mut fields = Fields::parse(&body, "article")?;
+    let input: ArticleInput = request::parse(&body, "article")?;
+    let (summary_name, summary) = summary_field(input.summary, input.description);
+    let mut check = Validator::default();
     let new = NewArticle {
-        title: fields.required("title", validation::title),
-        summary: fields.required(summary_name(&fields), validation::any_text),
-        language: fields
-            .optional("language", validation::language)
+        title: check.required("title", input.title, validation::title),
+        summary: check.required(summary_name, summary, validation::any_text),
+        language: check
+            .optional("language", input.language, validation::language)
             .unwrap_or_else(|| "en".to_string()),
-        body: fields.required("body", validation::any_text),
-        tags: fields.tags("tagList").unwrap_or_default(),
+        body: check.required("body", input.body, validation::any_text),
+        tags: check.tags("tagList", input.tag_list).unwrap_or_default(),
     };
-    fields.finish()?;
+    check.finish()?;
 
     // The article, its tags and the key are committed together, or not at all. Returning early
     // drops the transaction, which rolls it back.
@@ -219,23 +234,27 @@ async fn lock_owned(conn: &Client, slug: &str, user_id: &str) -> Result<ArticleR
 }
 
 fn parse_changes(body: &[u8]) -> Result<ArticleChanges, ApiError> {
-    let mut fields = Fields::parse(body, "article")?;
+    let input: ArticleInput = request::parse(body, "article")?;
+    let (summary_name, summary) = summary_field(input.summary, input.description);
+    let mut check = Validator::default();
     let changes = ArticleChanges {
-        title: fields.optional("title", validation::title),
-        summary: fields.optional(summary_name(&fields), validation::any_text),
-        language: fields.optional("language", validation::language),
-        body: fields.optional("body", validation::any_text),
-        tags: fields.tags("tagList"),
+        title: check.optional("title", input.title, validation::title),
+        summary: check.optional(summary_name, summary, validation::any_text),
+        language: check.optional("language", input.language, validation::language),
+        body: check.optional("body", input.body, validation::any_text),
+        tags: check.tags("tagList", input.tag_list),
     };
-    fields.finish()?;
+    check.finish()?;
     Ok(changes)
 }
 
 /// Older clients still send the summary as `description`.
-fn summary_name(fields: &Fields) -> &'static str {
-    if fields.has("summary") {
-        "summary"
-    } else {
-        "description"
+fn summary_field(
+    summary: Field<String>,
+    description: Field<String>,
+) -> (&'static str, Field<String>) {
+    match summary {
+        Field::Missing => ("description", description),
+        _ => ("summary", summary),
     }
 }

@@ -5,6 +5,7 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
 use deadpool_postgres::Object;
+use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio_postgres::Client;
 
@@ -16,9 +17,16 @@ use crate::error::ApiError;
 use crate::extract::Path;
 use crate::models::Comment;
 use crate::moderation::Verdict;
+use crate::request::{self, Field};
 use crate::state::AppState;
 use crate::trace_context::TraceContext;
-use crate::validation::{self, Fields};
+use crate::validation::{self, Validator};
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct CommentInput {
+    body: Field<String>,
+}
 
 pub async fn create(
     State(state): State<AppState>,
@@ -32,9 +40,10 @@ pub async fn create(
     let article_id = articles::find_ref(&conn, &slug, Lock::None).await?.id;
     // If requests kept their connections during the check, a slow vendor would exhaust the pool.
     drop(conn);
-    let mut fields = Fields::parse(&body, "comment")?;
-    let text = fields.required("body", validation::any_text);
-    fields.finish()?;
+    let input: CommentInput = request::parse(&body, "comment")?;
+    let mut check = Validator::default();
+    let text = check.required("body", input.body, validation::any_text);
+    check.finish()?;
 
     match state.moderation.check(&text, &trace).await {
         Ok(Verdict { allowed: true }) => {}

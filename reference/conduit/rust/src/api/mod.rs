@@ -46,7 +46,7 @@ pub fn router(state: AppState) -> Router {
             get(comments::list).post(comments::create),
         )
         .route(
-            "/api/articles/{slug}/comments/{id}",
+            "/api/articles/{slug}/comments/{comment_id}",
             delete(comments::delete),
         )
         .route(

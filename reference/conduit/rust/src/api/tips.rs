@@ -4,6 +4,7 @@ use axum::Json;
 use axum::body::Bytes;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
+use serde::Deserialize;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
@@ -15,9 +16,17 @@ use crate::error::ApiError;
 use crate::events::{self, Event, TipRequest};
 use crate::extract::Path;
 use crate::models::{Tip, TipStatus};
+use crate::request::{self, Field};
 use crate::state::AppState;
-use crate::validation::{self, Fields};
+use crate::validation::{self, Validator};
 use crate::{db, idempotency};
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct TipInput {
+    amount: Field<i64>,
+    payment_method: Field<String>,
+}
 
 pub async fn create(
     State(state): State<AppState>,
@@ -28,10 +37,15 @@ pub async fn create(
 ) -> Result<(StatusCode, Json<Value>), ApiError> {
     let key = idempotency::key(&headers)?;
     let key = key.ok_or_else(|| ApiError::invalid("idempotency_key", "is required"))?;
-    let mut fields = Fields::parse(&body, "tip")?;
-    let amount = fields.amount("amount");
-    let payment_method = fields.required("paymentMethod", validation::identifier);
-    fields.finish()?;
+    let input: TipInput = request::parse(&body, "tip")?;
+    let mut check = Validator::default();
+    let amount = check.amount("amount", input.amount);
+    let payment_method = check.required(
+        "paymentMethod",
+        input.payment_method,
+        validation::identifier,
+    );
+    check.finish()?;
     let fingerprint = Sha256::digest(json!([slug, amount, payment_method]).to_string()).to_vec();
 
     let mut conn = state.pool.get().await?;

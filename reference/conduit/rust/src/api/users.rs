@@ -4,6 +4,7 @@ use axum::body::Bytes;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
+use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio_postgres::Client;
 use uuid::Uuid;
@@ -12,21 +13,48 @@ use crate::auth::{self, Auth};
 use crate::db;
 use crate::error::{ApiError, Errors};
 use crate::models::{User, UserChanges};
+use crate::request::{self, Field};
 use crate::state::AppState;
 use crate::trace_context::TraceContext;
-use crate::validation::{self, Fields};
+use crate::validation::{self, Validator};
 
 const TAKEN: &str = "has already been taken";
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Registration {
+    username: Field<String>,
+    email: Field<String>,
+    password: Field<String>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Credentials {
+    email: Field<String>,
+    password: Field<String>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct UserUpdate {
+    username: Field<String>,
+    email: Field<String>,
+    password: Field<String>,
+    bio: Field<String>,
+    image: Field<String>,
+}
 
 pub async fn register(
     State(state): State<AppState>,
     body: Bytes,
 ) -> Result<(StatusCode, Json<Value>), ApiError> {
-    let mut fields = Fields::parse(&body, "user")?;
-    let username = fields.required("username", validation::username);
-    let email = fields.required("email", validation::email);
-    let password = fields.required("password", validation::password);
-    fields.finish()?;
+    let input: Registration = request::parse(&body, "user")?;
+    let mut check = Validator::default();
+    let username = check.required("username", input.username, validation::username);
+    let email = check.required("email", input.email, validation::email);
+    let password = check.required("password", input.password, validation::password);
+    check.finish()?;
 
     let user = User {
         id: Uuid::new_v4().to_string(),
@@ -49,10 +77,11 @@ pub async fn register(
 }
 
 pub async fn login(State(state): State<AppState>, body: Bytes) -> Result<Json<Value>, ApiError> {
-    let mut fields = Fields::parse(&body, "user")?;
-    let email = fields.required("email", validation::email);
-    let password = fields.required("password", validation::any_text);
-    fields.finish()?;
+    let input: Credentials = request::parse(&body, "user")?;
+    let mut check = Validator::default();
+    let email = check.required("email", input.email, validation::email);
+    let password = check.required("password", input.password, validation::any_text);
+    check.finish()?;
 
     state.login_limiter.check(&email).await?;
     let user = check_credentials(&state, email.clone(), password).await?;
@@ -75,16 +104,17 @@ pub async fn update(
     auth: Auth,
     body: Bytes,
 ) -> Result<Json<Value>, ApiError> {
-    let mut fields = Fields::parse(&body, "user")?;
-    let password = fields.optional("password", validation::password);
+    let input: UserUpdate = request::parse(&body, "user")?;
+    let mut check = Validator::default();
+    let password = check.optional("password", input.password, validation::password);
     let mut changes = UserChanges {
-        username: fields.optional("username", validation::username),
-        email: fields.optional("email", validation::email),
+        username: check.optional("username", input.username, validation::username),
+        email: check.optional("email", input.email, validation::email),
         password_hash: None,
-        bio: fields.nullable("bio"),
-        image: fields.nullable("image"),
+        bio: check.nullable("bio", input.bio),
+        image: check.nullable("image", input.image),
     };
-    fields.finish()?;
+    check.finish()?;
     if let Some(password) = password {
         changes.password_hash = Some(state.passwords.hash(password).await?);
     }

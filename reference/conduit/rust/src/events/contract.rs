@@ -2,9 +2,11 @@
 //! here must work with the other side's previous version.
 
 use anyhow::{Context, Result, bail, ensure};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
-use crate::validation::{Fields, identifier};
+use crate::request::Field;
+use crate::validation::{Validator, identifier};
 
 pub const EXCHANGE: &str = "events";
 pub const DEAD_LETTERS: &str = "dead-letters";
@@ -56,6 +58,17 @@ pub struct TipRequest {
     pub payment_method: String,
 }
 
+/// A message's body before it is checked. Most events only have an ID.
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct EventInput {
+    id: Field<String>,
+    payer: Field<String>,
+    payee: Field<String>,
+    amount: Field<i64>,
+    payment_method: Field<String>,
+}
+
 impl Event {
     pub fn routing_key(&self) -> &'static str {
         match self {
@@ -70,16 +83,18 @@ impl Event {
     /// A message is checked as strictly as a request. If a bad value reached the database, the
     /// error would look like an outage, and the message would be retried forever.
     pub fn parse(routing_key: &str, body: &[u8]) -> Result<Self> {
-        let object = serde_json::from_slice(body).context("the body isn't a JSON object")?;
-        let mut fields = Fields::new(object);
-        let id = fields.required("id", identifier);
+        let json: Value = serde_json::from_slice(body).context("the body isn't JSON")?;
+        ensure!(json.is_object(), "the body isn't a JSON object");
+        let input: EventInput = serde_json::from_value(json)?;
+        let mut check = Validator::default();
+        let id = check.required("id", input.id, identifier);
         let event = match routing_key {
             TIP_REQUESTED => Self::TipRequested(TipRequest {
                 id,
-                payer: fields.required("payer", identifier),
-                payee: fields.required("payee", identifier),
-                amount: fields.amount("amount"),
-                payment_method: fields.required("paymentMethod", identifier),
+                payer: check.required("payer", input.payer, identifier),
+                payee: check.required("payee", input.payee, identifier),
+                amount: check.amount("amount", input.amount),
+                payment_method: check.required("paymentMethod", input.payment_method, identifier),
             }),
             PAYMENT_SUCCEEDED => Self::PaymentSucceeded { id },
             PAYMENT_FAILED => Self::PaymentFailed { id },
@@ -87,7 +102,7 @@ impl Event {
             PAYMENT_REFUNDED => Self::PaymentRefunded { id },
             _ => bail!("the routing key is unknown"),
         };
-        let errors = fields.errors();
+        let errors = check.errors();
         ensure!(errors.is_empty(), "invalid fields: {errors:?}");
         Ok(event)
     }

@@ -6,6 +6,7 @@ use axum::Json;
 use axum::body::Bytes;
 use axum::extract::State;
 use axum::http::StatusCode;
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::error::ApiError;
@@ -14,7 +15,15 @@ use crate::payments::ledger::{self, Withdrawal};
 use crate::payments::models::Payout;
 use crate::payments::reconciliation::{self, Report};
 use crate::payments::{Service, db};
-use crate::validation::{self, Fields};
+use crate::request::{self, Field};
+use crate::validation::{self, Validator};
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct PayoutInput {
+    account: Field<String>,
+    amount: Field<i64>,
+}
 
 pub async fn account(
     State(service): State<Arc<Service>>,
@@ -39,14 +48,15 @@ pub async fn payout(
     Path(id): Path<String>,
     body: Bytes,
 ) -> Result<(StatusCode, Json<Value>), ApiError> {
-    let mut fields = Fields::parse(&body, "payout")?;
-    fields.check("id", &id, validation::identifier);
+    let input: PayoutInput = request::parse(&body, "payout")?;
+    let mut check = Validator::default();
+    check.parameter("id", &id, validation::identifier);
     let payout = Payout {
         id,
-        account: fields.required("account", validation::identifier),
-        amount: fields.amount("amount"),
+        account: check.required("account", input.account, validation::identifier),
+        amount: check.amount("amount", input.amount),
     };
-    fields.finish()?;
+    check.finish()?;
 
     let mut conn = service.pool.get().await?;
     let tx = conn.transaction().await?;

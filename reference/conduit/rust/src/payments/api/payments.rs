@@ -6,6 +6,7 @@ use axum::Json;
 use axum::body::Bytes;
 use axum::extract::State;
 use axum::http::StatusCode;
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::error::ApiError;
@@ -13,7 +14,17 @@ use crate::extract::Path;
 use crate::payments::db::payments::Recorded;
 use crate::payments::models::Terms;
 use crate::payments::{Service, db};
-use crate::validation::{self, Fields};
+use crate::request::{self, Field};
+use crate::validation::{self, Validator};
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct PaymentInput {
+    payer: Field<String>,
+    payee: Field<String>,
+    amount: Field<i64>,
+    payment_method: Field<String>,
+}
 
 /// This only records the payment. The poller charges it, so no charge can precede its record.
 pub async fn create(
@@ -21,15 +32,20 @@ pub async fn create(
     Path(id): Path<String>,
     body: Bytes,
 ) -> Result<(StatusCode, Json<Value>), ApiError> {
-    let mut fields = Fields::parse(&body, "payment")?;
-    fields.check("id", &id, validation::identifier);
+    let input: PaymentInput = request::parse(&body, "payment")?;
+    let mut check = Validator::default();
+    check.parameter("id", &id, validation::identifier);
     let terms = Terms {
-        payer: fields.required("payer", validation::identifier),
-        payee: fields.required("payee", validation::identifier),
-        amount: fields.amount("amount"),
-        payment_method: fields.required("paymentMethod", validation::identifier),
+        payer: check.required("payer", input.payer, validation::identifier),
+        payee: check.required("payee", input.payee, validation::identifier),
+        amount: check.amount("amount", input.amount),
+        payment_method: check.required(
+            "paymentMethod",
+            input.payment_method,
+            validation::identifier,
+        ),
     };
-    fields.finish()?;
+    check.finish()?;
 
     let conn = service.pool.get().await?;
     let (status, payment) = match db::payments::record(&conn, &id, &terms).await? {
