@@ -24,8 +24,8 @@ PYTHON_TOOLS = ["mypy==2.5.0", "ruff==0.17.8", "types-gunicorn==27.0.1.20261122"
 # Go samples may use these packages without importing them.
 GO_PACKAGES = """
     bytes context crypto/hmac crypto/pbkdf2 crypto/rand crypto/sha256 database/sql encoding/base64
-    encoding/json errors fmt io log/slog net/http os os/signal path/filepath strconv strings sync
-    syscall testing time unicode/utf8
+    encoding/json errors fmt io log/slog net/http os os/signal path/filepath runtime/debug strconv
+    strings sync syscall testing time unicode/utf8
 """
 
 
