@@ -45,7 +45,7 @@ enum Command {
     Serve(commands::serve::Options),
     /// Show a production incident's dashboard, logs and traces
     Inspect(commands::inspect::Options),
-    /// Copy an exercise into a standalone cargo project
+    /// Copy an exercise or your project into a standalone directory
     Export(commands::export::Options),
     /// Test multiple exercises in parallel
     #[command(after_help = FILTERS)]
