@@ -209,8 +209,9 @@ fn the_evidence_follows_the_learners_code() {
     assert!(output.status.success(), "{}", stderr(&output));
     assert_mentions(
         &stdout(&output),
-        &["SLO missed", "firing since 14:14:00", "jq "],
+        &["SLO missed", "firing since 14:14:00", "grep "],
     );
+    assert!(!stdout(&output).contains("--traces"), "there are none");
     let read = |file| fs::read_to_string(project.workspace().join("evidence/outage").join(file));
     assert!(read("logs.jsonl").unwrap().contains("503"));
     assert!(read("dashboard.html").unwrap().contains("<svg"));
@@ -411,6 +412,7 @@ fn traces_are_listed_and_drawn() {
     spans += &span("bb33", 1, Some("1"), "its own parent", Some(1));
     stage(&project, "traces.jsonl", &spans);
 
+    assert_mentions(&stdout(&inspect(&project, &[])), &["jq ", "--traces"]);
     let list = stdout(&inspect(&project, &["--traces"]));
     let slowest = "aa11 14:13:20 90 ms 42 error GET /orders aa22 14:13:20 unfinished 1 open";
     assert_mentions(&list, &[slowest, "1 trace with errors"]);

@@ -224,7 +224,7 @@ fn inspect_replays_the_chosen_scenario_with_the_learners_actions() {
         "Saved 7.5 times the replay's error budget: 25 bad events instead of 100.",
         "No effect: 100 bad events either way.",
         "Cost 2.0 times",
-        "--do restart --traces",
+        "--do restart --metrics",
     ];
     assert_mentions(&stdout(&inspect(&project, &args)), &expected);
     let listed = stdout(&inspect(&project, &["--scenarios"]));
