@@ -95,14 +95,14 @@ pub fn describe(step: &JudgeStep) -> String {
         }
         JudgeStep::Dependencies {
             group, total: 0, ..
-        } => format!("building dependency group {group}"),
+        } => format!("building the dependencies of {group}"),
         JudgeStep::Dependencies {
             group,
             done,
             total,
             name,
         } => {
-            format!("building dependency group {group}: {done} of {total} {name}")
+            format!("building the dependencies of {group}: {done} of {total} {name}")
         }
         JudgeStep::WaitingForCargo => {
             "waiting for another cargo process to release its lock".into()
