@@ -133,6 +133,12 @@ impl Process {
         self.tree(&mut lock(&self.child))?.cpu_time()
     }
 
+    /// Returns whether the process or a descendant is known to have work to do right now.
+    pub(crate) fn is_runnable(&self) -> bool {
+        self.tree(&mut lock(&self.child))
+            .is_some_and(|it| it.is_runnable())
+    }
+
     /// Lists and remembers the processes, unless `child` has exited.
     fn tree(&self, child: &mut Child) -> Option<ProcessTree> {
         let tree = matches!(child.try_wait(), Ok(None)).then(|| ProcessTree::of(child.id()))?;

@@ -11,6 +11,7 @@ const CLOCK_TICK: Duration = Duration::from_millis(10);
 struct Entry {
     pid: u32,
     parent: u32,
+    is_runnable: bool,
     /// Includes the children that the process has waited for.
     cpu_time: Option<Duration>,
 }
@@ -45,6 +46,11 @@ impl ProcessTree {
     /// Returns the CPU time so far, or `None` if the system doesn't report it.
     pub(crate) fn cpu_time(&self) -> Option<Duration> {
         self.0.iter().map(|it| it.cpu_time).sum()
+    }
+
+    /// Returns whether a process is running, or only waiting for a core or the disk.
+    pub(crate) fn is_runnable(&self) -> bool {
+        self.0.iter().any(|it| it.is_runnable)
     }
 
     /// Returns the service's main process, given the processes that listen on its port.
@@ -92,13 +98,15 @@ fn entries_from_proc() -> Vec<Entry> {
         let stat = fs::read_to_string(entry.path().join("stat")).ok()?;
         // The command name before these fields may contain spaces and parentheses.
         let mut fields = stat.rsplit_once(')')?.1.split_whitespace();
-        let parent = fields.nth(1)?.parse().ok()?;
+        let is_runnable = matches!(fields.next()?, "R" | "D");
+        let parent = fields.next()?.parse().ok()?;
         // These are `utime`, `stime`, `cutime` and `cstime`.
         let times = fields.skip(9).take(4);
         let cpu_time = times.map(|it| Some(CLOCK_TICK * it.parse().ok()?)).sum();
         Some(Entry {
             pid,
             parent,
+            is_runnable,
             cpu_time,
         })
     };
@@ -115,7 +123,7 @@ fn entries_from_ps() -> Vec<Entry> {
         Some(Entry {
             pid: fields.next()?.parse().ok()?,
             parent: fields.next()?.parse().ok()?,
-            cpu_time: None,
+            ..Entry::default()
         })
     };
     let table = String::from_utf8_lossy(&table);
@@ -125,6 +133,27 @@ fn entries_from_ps() -> Vec<Entry> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    #[cfg(target_os = "linux")]
+    fn a_process_is_only_runnable_while_it_has_work() {
+        use std::process::Stdio;
+
+        let mut shell = Command::new("sh");
+        shell.args(["-c", "read line; while :; do :; done"]);
+        let mut child = shell.stdin(Stdio::piped()).spawn().unwrap();
+        let pid = child.id();
+        let becomes = |expected| {
+            let check = || (ProcessTree::of(pid).is_runnable() == expected).then_some(());
+            crate::process::poll(crate::PATIENCE, check).is_some()
+        };
+        let waits = becomes(false);
+        child.stdin = None;
+        let works = becomes(true);
+        child.kill().unwrap();
+        child.wait().unwrap();
+        assert!(waits && works);
+    }
 
     #[test]
     fn the_main_process_is_below_wrappers_and_above_workers() {
@@ -141,7 +170,7 @@ mod tests {
         let entry = |(pid, parent)| Entry {
             pid,
             parent,
-            cpu_time: None,
+            ..Entry::default()
         };
         let tree = ProcessTree(parents.map(entry).into());
         assert_eq!(tree.main_process(&[server]), server);

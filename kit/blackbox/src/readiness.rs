@@ -72,7 +72,9 @@ impl Startup<'_> {
             Ok(_) => return Some(Ok(())),
             Err(http::Error::Refused) => {}
             // A pre-fork server listens before its workers have loaded the application.
-            Err(http::Error::TimedOut) if self.has_been_busy() => {}
+            Err(http::Error::TimedOut) if self.has_been_busy() || self.process.is_runnable() => {}
+            // If the worker became ready just before the timeout, it had no time to finish.
+            Err(http::Error::Stalled) if self.process.is_runnable() => {}
             // A process closes its sockets shortly before it can be seen to have exited.
             Err(error) => {
                 let exit = self.process.wait(Duration::from_secs(1));
@@ -109,6 +111,10 @@ impl Startup<'_> {
             return None;
         }
         let Some(wrong) = wrong_address(self.process) else {
+            // On an overloaded machine, a busy service may get almost no CPU time.
+            if self.process.is_runnable() {
+                self.idle_since = Instant::now();
+            }
             return (self.idle_since.elapsed() >= IDLE_LIMIT).then_some(NotReady::Idle);
         };
         let since = self.wrong_since.get_or_insert_with(Instant::now);
