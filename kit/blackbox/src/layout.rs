@@ -8,8 +8,8 @@ const TEXT_WIDTH: usize = 76 - LABEL_WIDTH;
 pub(crate) fn log_rows(lines: &[String], max_rows: usize) -> Vec<String> {
     let mut rows = Vec::new();
     for line in lines.iter().rev() {
-        let mut wrapped = wrap(line.trim_end(), 4);
-        if let [_, _, _, last] = &mut wrapped[..]
+        let mut wrapped = wrap(line.trim_end(), (max_rows / 2).max(4));
+        if let [_, _, _, .., last] = &mut wrapped[..]
             && last.ends_with('…')
         {
             let skipped = line.chars().count() - (TEXT_WIDTH - 1);

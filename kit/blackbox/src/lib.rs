@@ -82,6 +82,7 @@ mod shutdown;
 mod signal;
 mod slot;
 mod sockets;
+mod stack_trace;
 mod temp_dir;
 #[cfg(all(test, unix))]
 mod tests;

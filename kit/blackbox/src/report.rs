@@ -12,13 +12,13 @@ use crate::printer::Printer;
 use crate::reproduce::{EarlierTest, Storage};
 use crate::server_url::ServerUrl;
 use crate::transcript::{Capture, Exchange, Source, Step, Transcript, join};
-use crate::{Value, dotenv_variables, http, lock, reproduce};
+use crate::{Value, dotenv_variables, http, lock, reproduce, setting, stack_trace};
 
 /// The number of rows that backlings shows without scrolling.
 const ROWS: usize = 14;
 
 /// Enough room for a short stack trace.
-const CRASH_LOG_ROWS: usize = 10;
+const CRASH_LOG_ROWS: usize = 12;
 
 /// What a test did to all services that share a database, or to a single service without one.
 #[derive(Default)]
@@ -202,7 +202,8 @@ fn excerpt(body: &str, mut pointer: &str) -> Option<String> {
 }
 
 fn detailed_log(log: &Log) -> String {
-    let mut rows = log_rows(&log.lines(), CRASH_LOG_ROWS);
+    let lines = stack_trace::shorten(&log.lines(), &setting("BACKLINGS_PROJECT_DIR"));
+    let mut rows = log_rows(&lines, CRASH_LOG_ROWS);
     if rows.is_empty() {
         rows.push("(the service printed nothing)".into());
     }
