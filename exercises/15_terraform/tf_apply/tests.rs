@@ -691,3 +691,24 @@ fn random_plans_match_a_model() {
         }
     });
 }
+
+#[test]
+fn a_plan_without_changes_can_be_stale() {
+    for (lineage, serial, expected) in [
+        (1, 7, Ok(vec![])),
+        (1, 6, Err(ApplyError::Stale)),
+        (1, 8, Err(ApplyError::Stale)),
+        (2, 7, Err(ApplyError::Stale)),
+    ] {
+        let plan = Plan {
+            lineage,
+            serial,
+            changes: vec![],
+        };
+        same(
+            &format!("the state has lineage 1 and serial 7, and the plan is {plan:?}"),
+            expected,
+            run(&world(), &plan, &[], usize::MAX),
+        );
+    }
+}

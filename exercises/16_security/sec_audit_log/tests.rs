@@ -449,3 +449,26 @@ fn detector_forgets_old_failures_of_an_active_account_or_address() {
         );
     }
 }
+
+#[test]
+fn a_value_cannot_absorb_the_next_detail() {
+    // Common ways to write a length of 1: as text, and as an integer in either byte order.
+    let mut lengths = Vec::from(["1", "1:", "1,", "1;", "1|", "1 "].map(String::from));
+    for width in [1, 2, 4, 8] {
+        let zeros = "\0".repeat(width - 1);
+        lengths.extend([format!("{zeros}\u{1}"), format!("\u{1}{zeros}")]);
+    }
+    for length in lengths {
+        // Both events have two details, so encoding their number doesn't tell them apart.
+        let (first, second) = (format!("d{length}ef"), format!("f{length}gh"));
+        let original = event(1, "a", "b", &[("c", "d"), ("e", &second)]);
+        let changed = event(1, "a", "b", &[("c", &first), ("g", "h")]);
+        let mut entry = empty_log().append(original.clone());
+        entry.event = changed.clone();
+        assert_eq!(
+            verify(&[entry], &KEY, Checkpoint::default()),
+            Err(BadEntry(0)),
+            "{original:?} was changed to {changed:?}"
+        );
+    }
+}
