@@ -234,6 +234,49 @@ fn an_unmatched_filter_or_a_missing_course_is_a_usage_error() {
 }
 
 #[test]
+fn a_known_mistake_is_recognized_whether_or_not_its_panic_is_the_first() {
+    let at_zero = |code: &str| format!("if number == 0 {{ {code} }} else {{ number * 2 }}");
+    let after_a_panic = |value| {
+        at_zero(&format!(
+            "std::panic::catch_unwind(|| panic!()).unwrap_or({value})"
+        ))
+    };
+    let mut files = exercise("one");
+    replace_once(
+        &mut files,
+        "tests.rs",
+        "assert_eq!(double(0), 0, \"double(0)\");",
+        r#"if let Err(panic) = std::panic::catch_unwind(|| assert_eq!(double(0), 0)) {
+        eprintln!("while testing: double(0)");
+        std::panic::resume_unwind(panic);
+    }"#,
+    );
+    for (name, body) in [("same", at_zero("1")), ("square", after_a_panic(2))] {
+        let diff = wrong(&body).replace("NAME", "one");
+        files.insert(format!("solution/wrong/{name}.diff"), diff);
+    }
+    let course = Course::new(&[("one", files)]);
+    course.check(&["--format", "json", "--no-agree", "--write"]);
+    let dir = course.dir.path();
+    let track = dir.to_str().unwrap();
+    let init = backlings(dir, &["--track", track, "init", "mine", "--no-git"]);
+    assert!(init.status.success(), "{init:?}");
+    let mine = course.path("mine");
+    for (body, known) in [
+        (after_a_panic(1), true),
+        (at_zero("2"), true),
+        (after_a_panic(3), false),
+    ] {
+        let text = STUB.replace("todo!(\"step 1: add the number to itself\")", &body);
+        std::fs::write(mine.join("exercises/01_numbers/one/one.rs"), text).unwrap();
+        let output = backlings(&mine, &["run", "one", "--format", "json"]);
+        let json: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+        assert_eq!(json["verdict"], "tests_failed", "{body}");
+        assert_eq!(json["misconception"].is_string(), known, "{body}");
+    }
+}
+
+#[test]
 fn a_known_mistake_shows_its_hint() {
     let mut files = exercise("one");
     let same = "solution/wrong/same.diff";

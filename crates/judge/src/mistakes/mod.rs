@@ -1,5 +1,6 @@
 //! Recognizes a known mistake from the tests that fail and their messages.
 
+mod context;
 pub(super) mod normalize;
 
 use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures};
@@ -18,17 +19,27 @@ pub(super) fn recognize_mistake(
         return None;
     }
     let exercise = &exercise.variant_in(&sources.files)?;
-    let signatures = course.expected_failures(exercise).ok()??;
-    let name = match verdict.unfinished {
-        0 => signatures.recognize(&verdict.failure_summary())?,
-        _ => recognize_stopped(&signatures, &verdict.failure_summary(), &verdict.passed)?,
-    };
-    let answer = course.wrong_answer(exercise, name).ok()?.ok()?;
+    let mut signatures = course.expected_failures(exercise).ok()??;
+    let name = recognize(&signatures, verdict).or_else(|| {
+        context::align(&mut signatures, &verdict.failures);
+        recognize(&signatures, verdict)
+    })?;
+    let answer = course.wrong_answer(exercise, &name).ok()?.ok()?;
     Some(KnownMistake {
         name: answer.name,
         why: answer.why,
         hint: answer.hint,
     })
+}
+
+/// Returns the name of the wrong answer that fails like `verdict`.
+fn recognize(signatures: &ExpectedFailures, verdict: &Verdict) -> Option<String> {
+    let seen = verdict.failure_summary();
+    let name = match verdict.unfinished {
+        0 => signatures.recognize(&seen),
+        _ => recognize_stopped(signatures, &seen, &verdict.passed),
+    };
+    name.map(str::to_string)
 }
 
 /// Returns the only wrong answer that agrees with every result of a run that was stopped early.

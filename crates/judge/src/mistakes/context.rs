@@ -1,0 +1,40 @@
+//! Handles the context that a failing test prints after its panic message.
+//!
+//! Only Rust's note about backtraces marks the end of a message, and only the first panic in a
+//! process has that note. The context therefore ends up in the output of whichever test fails
+//! first, and in the message of every other test. A record can have the hash of either form.
+
+use backlings_course::ExpectedFailures;
+
+use super::normalize::hash;
+use crate::Failure;
+
+/// How the context starts, in the course's tests and in the kit.
+const MARKS: [&str; 2] = ["\nwhile testing: ", "\nsimulation trace ("];
+
+/// Rewrites the recorded hashes as if the tests had failed in the same order as in this run.
+pub(super) fn align(signatures: &mut ExpectedFailures, failures: &[Failure]) {
+    for failure in failures {
+        let Some(other) = other_form(failure).as_deref().map(hash) else {
+            continue;
+        };
+        for known in signatures.wrong.values_mut().chain([&mut signatures.stub]) {
+            if let Some(recorded) = known.messages.get_mut(&failure.test)
+                && *recorded == other
+            {
+                *recorded = hash(&failure.message);
+            }
+        }
+    }
+}
+
+/// Returns the message without the context if it includes it, and with the context if it doesn't.
+fn other_form(failure: &Failure) -> Option<String> {
+    let start = |text: &str| MARKS.iter().filter_map(|mark| text.find(mark)).min();
+    let message = &failure.message;
+    if let Some(start) = start(message) {
+        return Some(message[..start].to_string());
+    }
+    let output = format!("\n{}", failure.output);
+    Some(format!("{message}{}", &output[start(&output)?..]))
+}
