@@ -25,25 +25,66 @@ pub enum BlockKind {
     Output,
 }
 
+/// The lines between the headline and the first block.
+pub enum Advice {
+    /// All of the advice, with room for a blank line below it.
+    Spaced(Vec<String>),
+    /// Advice that also takes the place of the blank line.
+    Squeezed { lines: Vec<String>, is_cut: bool },
+}
+
+impl Advice {
+    /// Fits the advice into the `spare` rows that the first block doesn't need.
+    pub fn squeezed(
+        mut lines: Vec<String>,
+        spare: usize,
+        viewport: Viewport,
+        style: &Style,
+    ) -> Self {
+        let is_cut = lines.len() > spare + 1;
+        if is_cut {
+            lines.truncate(spare + 1);
+            let last = format!("{} {}", lines[spare], style.mark(Mark::Cut));
+            lines[spare] = style
+                .cut(&last, viewport.width.unwrap_or(usize::MAX))
+                .into_owned();
+        }
+        Self::Squeezed { lines, is_cut }
+    }
+}
+
 /// The fewest rows in which part of a failure is worth showing: its name and a line of its message.
 const MIN_FAILURE_ROWS: usize = 2;
 
-/// Appends as many blocks as fit, and then a line that counts the rest. The first block, or a
-/// failure, is truncated to fill the remaining rows.
+/// Appends the advice, as many blocks as fit, and then a line that counts the rest. The first
+/// block, or a failure, is truncated to fill the remaining rows.
 pub fn fill<'a>(
     lines: &mut Vec<String>,
+    advice: Advice,
     blocks: impl Iterator<Item = Block<'a>>,
     height: usize,
     viewport: Viewport,
     style: &Style,
 ) {
     let mut omitted = Omitted::default();
+    let mut separator = None;
+    match advice {
+        Advice::Spaced(advice) => lines.extend(advice),
+        Advice::Squeezed {
+            lines: mut advice,
+            is_cut,
+        } => {
+            separator = advice.pop();
+            lines.extend(advice);
+            omitted.advice = is_cut;
+        }
+    }
     let mut first = true;
     // Reserve one row for the blank line before the block and one for the final count.
     let rows_left = |lines: &Vec<String>| height.saturating_sub(lines.len() + 2);
     for block in blocks {
         let available = rows_left(lines);
-        if omitted.any() || available == 0 {
+        if omitted.any_block() || available == 0 {
             omitted.add(block.kind);
             continue;
         }
@@ -58,7 +99,7 @@ pub fn fill<'a>(
             omitted.truncated = true;
         }
         first = false;
-        lines.push(String::new());
+        lines.push(separator.take().unwrap_or_default());
         lines.extend(shown);
     }
     if let Some(summary) = omitted.summary() {
@@ -79,9 +120,10 @@ pub fn fill<'a>(
     }
 }
 
-/// The blocks that didn't fit.
+/// The advice and the blocks that didn't fit.
 #[derive(Default)]
 struct Omitted {
+    advice: bool,
     truncated: bool,
     errors: usize,
     failures: usize,
@@ -99,12 +141,15 @@ impl Omitted {
         }
     }
 
-    fn any(&self) -> bool {
+    fn any_block(&self) -> bool {
         self.truncated || self.errors + self.failures + self.warnings > 0 || self.output
     }
 
     fn summary(&self) -> Option<String> {
         let mut parts = Vec::new();
+        if self.advice {
+            parts.push("more advice".into());
+        }
         for (number, one) in [
             (self.errors, "more error"),
             (self.failures, "more failed test"),

@@ -17,7 +17,7 @@ use backlings_judge::{Diagnostic, Failure, Level, TestOutput, TimeLimit, Verdict
 
 use super::style::{Mark, Style, Tone};
 use super::{invocation, sanitize};
-use fit::{Block, BlockKind, fill};
+use fit::{Advice, Block, BlockKind, fill};
 use group_failures::{FailureGroup, group};
 
 /// The space available for a verdict.
@@ -42,7 +42,7 @@ impl Viewport {
 
 /// The maximum number of rows for failed tests. Nobody reads more than that before saving again.
 const MAX_FAILURE_ROWS: usize = 20;
-/// The maximum number of rows for the first failure of a project's stage.
+/// The maximum number of rows for the first failure, which is long in a project's stage.
 const MAX_DETAIL_ROWS: usize = 60;
 /// How many lines of a failed test's output are shown in the brief view.
 const OUTPUT_LINES: usize = 4;
@@ -58,14 +58,13 @@ const MESSAGE_ROWS: (usize, usize) = (3, 4);
 /// Renders the verdict. Lines wider than the viewport are wrapped.
 pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String> {
     let brief = viewport.height.is_some();
-    let mut lines = preamble(verdict, brief, viewport.width, style);
+    let mut lines = wrapped_headline(verdict, brief, viewport.width, style);
+    let advice = advice(verdict, viewport.width, style);
+    let first_rows = first_block_rows(verdict, viewport.width, style);
     let max_rows = match verdict.kind {
         VerdictKind::CompileFailed => usize::MAX,
-        // A stage's first failure is only useful as a whole.
-        _ if verdict.failures.iter().any(|it| !it.details.is_empty()) => {
-            MAX_FAILURE_ROWS.max(lines.len() + first_block_rows(verdict, viewport.width, style))
-        }
-        _ => MAX_FAILURE_ROWS.max(lines.len() + 2),
+        // The first failure is only useful as a whole.
+        _ => MAX_FAILURE_ROWS.max(lines.len() + advice.len() + first_rows),
     };
     let height = viewport.height.map(|height| height.min(max_rows));
     let blocks = blocks(verdict, brief, viewport.width, style).map(|block| Block {
@@ -78,12 +77,22 @@ pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String
     });
     match height {
         None => {
+            lines.extend(advice);
             for block in blocks {
                 lines.push(String::new());
                 lines.extend(block.lines);
             }
         }
-        Some(height) => fill(&mut lines, blocks, height, viewport, style),
+        Some(height) => {
+            let has_failure = errors(verdict) > 0 || !verdict.failures.is_empty();
+            let spare = height.saturating_sub(lines.len() + first_rows);
+            let advice = if has_failure && advice.len() > spare {
+                Advice::squeezed(advice, spare, viewport, style)
+            } else {
+                Advice::Spaced(advice)
+            };
+            fill(&mut lines, advice, blocks, height, viewport, style);
+        }
     }
     // In a very narrow terminal, a marker or a wide character can still overflow.
     if let Some(width) = viewport.width {
@@ -99,10 +108,13 @@ pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String
     lines
 }
 
-/// Returns the height of the smallest viewport that shows the first error or failure in full.
+/// Returns the height of the smallest viewport that shows the advice and the first error or failure
+/// in full.
 pub fn min_height(verdict: &Verdict, width: usize, style: &Style) -> usize {
     let width = Some(width);
-    preamble(verdict, true, width, style).len() + first_block_rows(verdict, width, style)
+    wrapped_headline(verdict, true, width, style).len()
+        + advice(verdict, width, style).len()
+        + first_block_rows(verdict, width, style)
 }
 
 /// Counts the first block's rows, the blank line above it and the summary below it.
@@ -114,8 +126,12 @@ fn first_block_rows(verdict: &Verdict, width: Option<usize>, style: &Style) -> u
     })
 }
 
-/// Renders the headline, the notes and the likely cause.
-fn preamble(verdict: &Verdict, brief: bool, width: Option<usize>, style: &Style) -> Vec<String> {
+fn wrapped_headline(
+    verdict: &Verdict,
+    brief: bool,
+    width: Option<usize>,
+    style: &Style,
+) -> Vec<String> {
     let mut lines = Vec::new();
     for line in headline(verdict, style) {
         let rows = wrapped(line, width).into_iter();
@@ -125,6 +141,12 @@ fn preamble(verdict: &Verdict, brief: bool, width: Option<usize>, style: &Style)
             lines.extend(rows);
         }
     }
+    lines
+}
+
+/// Renders the notes and the likely cause.
+fn advice(verdict: &Verdict, width: Option<usize>, style: &Style) -> Vec<String> {
+    let mut lines = Vec::new();
     for note in &verdict.notes {
         lines.extend(note_lines(note, width, style));
     }

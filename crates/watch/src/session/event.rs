@@ -8,8 +8,9 @@ use backlings_judge::real_tools::Report;
 use backlings_judge::{JudgeStep, Sources, TestPlan, Verdict};
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::ComplexityAnswers;
-use backlings_ui::{Size, Tone};
+use backlings_ui::Size;
 
+use super::Notice;
 use crate::input::keybindings::Key;
 
 /// The display data for a chapter.
@@ -206,41 +207,6 @@ pub enum Checked {
     Fails,
     /// It couldn't be checked.
     Unknown,
-}
-
-/// A message that stays on screen until the next key press or save.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Notice {
-    /// How the message is styled.
-    pub tone: Tone,
-    /// The message.
-    pub text: String,
-}
-
-impl Notice {
-    /// Creates a success notice.
-    pub fn good(text: impl Into<String>) -> Self {
-        Self {
-            tone: Tone::Good,
-            text: text.into(),
-        }
-    }
-
-    /// Creates an informational notice.
-    pub fn info(text: impl Into<String>) -> Self {
-        Self {
-            tone: Tone::Info,
-            text: text.into(),
-        }
-    }
-
-    /// Creates a warning.
-    pub fn warn(text: impl Into<String>) -> Self {
-        Self {
-            tone: Tone::Warn,
-            text: text.into(),
-        }
-    }
 }
 
 /// An action that the session asks the event loop to perform.

@@ -20,7 +20,10 @@ impl Session {
         if let Some(effects) = self.debrief_key(key) {
             return effects;
         }
-        self.notice = None;
+        // The details include a notice that may have been cut off.
+        if keybindings::action(key) != Some(Action::Everything) || self.footer_notice().is_none() {
+            self.notice = None;
+        }
         match self.overlay.take() {
             Some(Overlay::List(list)) => self.list_key(list, key),
             Some(Overlay::Pager(mut pager)) => {

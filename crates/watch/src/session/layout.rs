@@ -1,6 +1,5 @@
 //! Divides the screen's rows. The first error or failing test has priority over everything else.
 
-use backlings_base::text;
 use backlings_ui::verdict;
 
 use super::{Notice, Session, Work};
@@ -56,9 +55,21 @@ impl Session {
 
     /// Like [`Self::hint_fits`], for the notice that is waiting to be shown.
     pub(super) fn deferred_notice_fits(&self) -> bool {
-        let lines = |notice: &Notice| text::wrap(&notice.text, self.size.width, "  ", "  ");
-        let notice = self.deferred_notice.as_ref().map(lines);
-        notice.is_some_and(|notice| self.fits_below_failure(&notice))
+        let notice = self.deferred_notice.as_ref();
+        notice.is_some_and(|notice| self.notice_fits(notice))
+    }
+
+    /// Returns the notice if it has to replace the footer so that it doesn't cut off the first
+    /// failure. It stays in the body next to a hint or a prompt, which the learner asked for.
+    pub(crate) fn footer_notice(&self) -> Option<&Notice> {
+        let has_hint = !self.hint_dismissed && !self.hints.is_empty();
+        let is_covered = has_hint || self.overlay.is_some() || self.debrief().is_some();
+        let notice = self.notice.as_ref().filter(|_| !is_covered)?;
+        (self.failure_rows() > 0 && !self.notice_fits(notice)).then_some(notice)
+    }
+
+    fn notice_fits(&self, notice: &Notice) -> bool {
+        self.fits_below_failure(&notice.lines(self.size.width, &self.style))
     }
 
     fn fits_below_failure(&self, lines: &[String]) -> bool {

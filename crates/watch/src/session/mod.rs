@@ -12,6 +12,7 @@ mod inspect;
 mod interview;
 mod layout;
 mod list;
+mod notice;
 mod pager;
 mod real_check;
 mod stage;
@@ -30,10 +31,11 @@ use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Size, Style, Tone, markdown, sanitize};
 
 pub use agenda::{AgendaPanel, Practice, Purpose};
-pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Notice, Signal};
+pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Signal};
 pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
 pub use list::{List, Picked, Show};
+pub use notice::Notice;
 pub use pager::{Pager, Source};
 pub use stage::Stage;
 
@@ -506,7 +508,12 @@ impl Session {
                 lines
             }
             Source::Everything => {
-                let mut lines = self.hint_lines(width);
+                let mut lines = Vec::new();
+                if let Some(notice) = &self.notice {
+                    lines.extend(notice.lines(width, &self.style));
+                    lines.push(String::new());
+                }
+                lines.extend(self.hint_lines(width));
                 match &self.verdict {
                     Some(judged) => {
                         // Only the verdict's own wrapping keeps the compiler's marks in place.

@@ -104,9 +104,11 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
         return clip(text::wrap(&question, width, &sign, "  "), rows);
     }
     let mut notice = Vec::new();
-    if let Some(shown) = &session.notice {
+    if let Some(shown) = &session.notice
+        && session.footer_notice().is_none()
+    {
         notice.push(String::new());
-        notice.extend(notice_lines(shown, width, style));
+        notice.extend(shown.lines(width, style));
     }
     // Allocate rows to the notice first, because the hint can be read in full elsewhere.
     let room = rows.div_ceil(2).min(rows.saturating_sub(notice.len()));
@@ -130,17 +132,6 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
     }
     lines.extend(notice);
     clip(lines, rows)
-}
-
-fn notice_lines(notice: &Notice, width: usize, style: &Style) -> Vec<String> {
-    let mark = match notice.tone {
-        Tone::Good => Mark::Passed,
-        Tone::Warn | Tone::Bad => Mark::Attention,
-        _ => Mark::Bullet,
-    };
-    let sign = format!("{} ", style.paint(notice.tone, style.mark(mark)));
-    let message = sanitize::one_line(&invocation::message(&notice.text), &Style::plain());
-    text::wrap(&message, width, &sign, "  ")
 }
 
 fn clip(mut lines: Vec<String>, rows: usize) -> Vec<String> {
@@ -226,7 +217,7 @@ fn previous_stage_warning(session: &Session) -> Option<Vec<String>> {
         "This stage builds on {previous}. Pass that first. If you're stuck, \
          `backlings solution {previous} --spoil --take` gives you code that passes it."
     ));
-    Some(notice_lines(&warning, session.size.width, &session.style))
+    Some(warning.lines(session.size.width, &session.style))
 }
 
 /// Renders the instructions for an incident that hasn't been started, above its failing tests.

@@ -14,7 +14,7 @@ use backlings_base::text;
 use backlings_ui::{Mark, Style, Tone, bar};
 
 use super::input::keybindings::{self, Action, MAIN};
-use super::session::{AgendaPanel, Overlay, Question, Session};
+use super::session::{AgendaPanel, Notice, Overlay, Question, Session};
 
 /// An interview's clock changes color when this much time is left.
 const LOW_ON_TIME: Duration = Duration::from_secs(5 * 60);
@@ -39,13 +39,21 @@ pub fn frame(session: &Session) -> Vec<String> {
 }
 
 fn main_frame(session: &Session) -> Vec<String> {
-    let (above, below) = session.margins(body::wanted_rows(session));
-    let rows = session.size.height - above - below;
+    let height = session.size.height;
+    let (above, footer) = if let Some(notice) = session.footer_notice() {
+        let (above, below) = session.margins(height);
+        let spare = height.saturating_sub(above + session.failure_rows());
+        (above, notice_footer(session, notice, spare.max(below)))
+    } else {
+        let (above, below) = session.margins(body::wanted_rows(session));
+        (above, footer(session, below))
+    };
+    let rows = height - above - footer.len();
     let mut lines = header(session, above);
     let mut body = body::lines(session, rows);
     body.resize(rows, String::new());
     lines.extend(body);
-    lines.extend(footer(session, below));
+    lines.extend(footer);
     lines
 }
 
@@ -135,6 +143,23 @@ fn footer(session: &Session, rows: usize) -> Vec<String> {
             keys,
         ],
     }
+}
+
+/// Renders as much of a notice as fits in `rows`, and how to see the rest.
+fn notice_footer(session: &Session, notice: &Notice, rows: usize) -> Vec<String> {
+    let (style, width) = (&session.style, session.size.width);
+    let whole = notice.lines(width, style);
+    if whole.len() <= rows {
+        return whole;
+    }
+    let key = keybindings::key_name(Action::Everything);
+    let more = format!(" {} press {key}", style.mark(Mark::Cut));
+    let mut lines = notice.lines(width.saturating_sub(text::width(&more)).max(1), style);
+    lines.truncate(rows);
+    if let Some(last) = lines.last_mut() {
+        last.push_str(&style.paint(Tone::Dim, more));
+    }
+    lines
 }
 
 fn key_line(session: &Session) -> String {

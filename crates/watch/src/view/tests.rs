@@ -227,3 +227,29 @@ fn a_warning_leaves_room_for_the_whole_explanation() {
     play.keys("aG");
     assert!(play.screen().contains("mismatched types"));
 }
+
+#[test]
+fn advice_and_notices_never_cut_off_the_first_error_or_failure() {
+    let long = |name: &str| format!("{name} begins, {}{name}-ends.", "and goes on, ".repeat(30));
+    for rows in 0..=13 {
+        let text = "line\n".repeat(rows) + "the last line";
+        let (mut error, mut failure) = (broken(), verdict(VerdictKind::TestsFailed, "v"));
+        error.diagnostics[0].rendered = "error\n".repeat(4) + &text;
+        failure.failures[0].details = text;
+        for mut result in [error, failure] {
+            result.notes = vec![long("Advice")];
+            let mut play = TestSession::new(&[false]);
+            play.judgement(Some(result), Some(hash("v")));
+            play.event(Event::Notice(Notice::warn(long("Notice"))));
+            let screen = play.screen();
+            for expected in ["the last line", "Advice begins", "Notice begins"] {
+                assert!(screen.contains(expected), "{expected}\n{screen}");
+            }
+            play.keys("a");
+            let both = screen + &play.screen();
+            for expected in ["Advice-ends", "Notice-ends"] {
+                assert!(both.contains(expected), "{expected}\n{both}");
+            }
+        }
+    }
+}

@@ -1,0 +1,51 @@
+//! Short messages at the bottom of the screen.
+
+use backlings_base::text;
+use backlings_ui::{Mark, Style, Tone, invocation, sanitize};
+
+/// A message that stays on screen until the next key press or save.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Notice {
+    /// How the message is styled.
+    pub tone: Tone,
+    /// The message.
+    pub text: String,
+}
+
+impl Notice {
+    /// Creates a success notice.
+    pub fn good(text: impl Into<String>) -> Self {
+        Self {
+            tone: Tone::Good,
+            text: text.into(),
+        }
+    }
+
+    /// Creates an informational notice.
+    pub fn info(text: impl Into<String>) -> Self {
+        Self {
+            tone: Tone::Info,
+            text: text.into(),
+        }
+    }
+
+    /// Creates a warning.
+    pub fn warn(text: impl Into<String>) -> Self {
+        Self {
+            tone: Tone::Warn,
+            text: text.into(),
+        }
+    }
+
+    /// Renders the message, wrapped to `width`.
+    pub(crate) fn lines(&self, width: usize, style: &Style) -> Vec<String> {
+        let mark = match self.tone {
+            Tone::Good => Mark::Passed,
+            Tone::Warn | Tone::Bad => Mark::Attention,
+            _ => Mark::Bullet,
+        };
+        let sign = format!("{} ", style.paint(self.tone, style.mark(mark)));
+        let message = sanitize::one_line(&invocation::message(&self.text), &Style::plain());
+        text::wrap(&message, width, &sign, "  ")
+    }
+}
