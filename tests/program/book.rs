@@ -30,7 +30,7 @@ const COUNTING: &str =
 
 const ADDING: &str = "# Adding
 
-Add two whole numbers, as in RFC 9110.
+Add two whole numbers, as in RFC 9110. See `backlings read counting`, not `backlings read NAME`.
 
 <div>raw block</div>
 
@@ -144,6 +144,10 @@ fn the_sources_have_every_page_but_no_solutions_and_no_raw_html() {
             "chapters/adding",
             "href=\"https://www.rfc-editor.org/rfc/rfc9110\"",
         ),
+        (
+            "chapters/adding",
+            "counting.html\"><code>backlings read counting</code></a>, not <code>",
+        ),
         ("chapters/adding", "&lt;div&gt;raw block"),
         ("chapters/adding", "&lt;b&gt;raw&lt;/b&gt; local</p>"),
         ("chapters/adding", "<pre><code class=\"language-rust\">"),
@@ -218,6 +222,31 @@ fn slow_the_official_book_has_no_dead_links() {
         .map(|(_, page)| page.contains("<details"))
         .collect();
     assert!(!with_code.is_empty() && !with_code.contains(&true));
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_the_official_book_presents_the_project_the_incidents_and_the_tickets() {
+    let pages = sources(&TestProject::course(&[]), &[]);
+    let (_, rest) = pages["index"]
+        .split_once("Work on a whole service")
+        .unwrap();
+    let (list, _) = rest.split_once("</ul>").unwrap();
+    let topics: Vec<&str> = attributes(list, "href=\"topics/").collect();
+    assert_eq!(
+        topics,
+        ["production_incidents.html", "conduit.html", "tickets.html"]
+    );
+    assert!(pages["chapters/conduit_config"].contains(">Stage 1: "));
+    assert!(pages["exercises/conduit_schema_change"].contains(">Stage 26: "));
+    let ticket = &pages["exercises/ticket_lost_comments"];
+    assert!(
+        ticket.contains("backlings watch ticket_lost_comments"),
+        "{ticket}"
+    );
+    for unwanted in ["Side stage", "<details", "+++"] {
+        assert!(!ticket.contains(unwanted), "{ticket}");
+    }
 }
 
 #[test]

@@ -105,6 +105,10 @@ impl Layout for SinglePage<'_> {
             .then(|| format!("#exercise-{}", exercise.name))
     }
 
+    fn chapter(&self, section: &Section) -> Option<String> {
+        self.includes(section).then(|| format!("#{}", section.id))
+    }
+
     /// Demotes the heading by one level, because the page's title is the `<h1>`.
     fn heading(&self, level: usize, _id: &str, html: &str) -> String {
         let level = (level + 1).min(4);

@@ -32,6 +32,8 @@ pub trait Layout {
     fn definition(&self, definition: &Definition<'_>) -> Option<String>;
     /// Returns the URL of an exercise, or `None` if the output doesn't include it.
     fn exercise(&self, exercise: &Exercise) -> Option<String>;
+    /// Returns the URL of a chapter, or `None` if the output doesn't include it.
+    fn chapter(&self, section: &Section) -> Option<String>;
     /// Renders a heading. `id` is unique within the text that it belongs to.
     fn heading(&self, level: usize, id: &str, html: &str) -> String;
 }
@@ -168,7 +170,7 @@ impl<'p> Page<'p> {
             let custom = match event {
                 Event::Start(tag) => self.element(tag, events, links),
                 Event::Text(text) if links == Links::Add => Some((self.prose(text), 1)),
-                Event::Code(name) if links == Links::Add => self.exercise(name).zip(Some(1)),
+                Event::Code(code) if links == Links::Add => self.reference(code).zip(Some(1)),
                 _ => None,
             };
             let (event, length) = match custom {
@@ -275,9 +277,26 @@ impl<'p> Page<'p> {
         html + &escape(&text[at..])
     }
 
-    /// Renders inline code as a link if it names another exercise. In another topic, a one-word name
+    /// Renders inline code as a link if it refers to an exercise or a chapter.
+    fn reference(&self, code: &str) -> Option<String> {
+        let url = self.exercise_url(code).or_else(|| self.chapter_url(code))?;
+        Some(link(&url, &format!("<code>{}</code>", escape(code))))
+    }
+
+    /// Returns the URL of the chapter that a `backlings read` command shows.
+    fn chapter_url(&self, command: &str) -> Option<String> {
+        let course = self.renderer.course;
+        let name = command.strip_prefix("backlings read ")?;
+        let section = course.section(name).map(|(_, section)| section);
+        let section = section
+            .or_else(|| course.section_of(course.exercise(name)?))
+            .or_else(|| Some(course.explaining(name)?.1))?;
+        self.renderer.layout.chapter(section)
+    }
+
+    /// Returns the URL of another exercise with this name. In another topic, a one-word name
     /// such as `select` is more likely to be an identifier.
-    fn exercise(&self, name: &str) -> Option<String> {
+    fn exercise_url(&self, name: &str) -> Option<String> {
         let course = self.renderer.course;
         let exercise = course.exercise(name).filter(|found| found.name == name)?;
         let scope = self.scope?;
@@ -285,8 +304,7 @@ impl<'p> Page<'p> {
         if is_own || (!name.contains('_') && course.topic(exercise).id != scope.topic.id) {
             return None;
         }
-        let url = self.renderer.layout.exercise(exercise)?;
-        Some(link(&url, &format!("<code>{}</code>", escape(name))))
+        self.renderer.layout.exercise(exercise)
     }
 }
 

@@ -44,6 +44,10 @@ impl Layout for Site {
         Some(url(&exercise_path(exercise)))
     }
 
+    fn chapter(&self, section: &Section) -> Option<String> {
+        Some(url(&chapter_path(section)))
+    }
+
     fn heading(&self, level: usize, id: &str, html: &str) -> String {
         let html = html.replace("&lt;", &escape(&searchable("<")));
         format!("<h{level} id=\"{id}\"><a class=\"header\" href=\"#{id}\">{html}</a></h{level}>\n")
@@ -80,6 +84,7 @@ pub(super) fn home(course: &Course) -> Page {
          <p>Press <kbd>/</kbd> to search, and <kbd>←</kbd> or <kbd>→</kbd> to turn the page.</p>\n",
     );
     body += &list("Where to start", starting_points(course).into_iter());
+    body += &list("Work on a whole service", service_topics(course));
     for part in course
         .topics()
         .chunk_by(|one, two| one.category == two.category)
@@ -139,6 +144,27 @@ fn starting_points(course: &Course) -> Vec<String> {
     items
 }
 
+/// Introduces the topics that consist of a project's stages, of incidents or of tickets.
+fn service_topics(course: &Course) -> impl Iterator<Item = String> {
+    course.topics().iter().filter_map(|topic| {
+        let first = course.exercise(topic.exercises.first()?)?;
+        let task = if first.is_ticket() {
+            "Work from a report, in a Git repository that someone else wrote."
+        } else if first.is_stage() {
+            "Build a service of your own, one stage at a time."
+        } else if first.is_incident() {
+            "Start from an alert, mitigate the outage and fix its cause."
+        } else {
+            return None;
+        };
+        let title = link(
+            &format!("{}.html", topic_path(topic)),
+            &escape(&topic.title),
+        );
+        Some(format!("{title}. {task}"))
+    })
+}
+
 pub(super) fn topic(
     course: &Course,
     renderer: &Renderer<'_>,
@@ -162,7 +188,7 @@ pub(super) fn topic(
     body += &list("Chapters", chapters);
     body += &list(
         "Exercises",
-        without_section(course, topic).map(exercise_item),
+        without_section(course, topic).map(|it| exercise_item(course, it)),
     );
     Ok(Page::new(topic_path(topic), &topic.title, &body))
 }
@@ -195,7 +221,7 @@ pub(super) fn chapter(
         ("Further practice", &section.deeper),
     ] {
         let exercises = names.iter().filter_map(|name| course.exercise(name));
-        body += &list(title, exercises.map(exercise_item));
+        body += &list(title, exercises.map(|it| exercise_item(course, it)));
     }
     Ok(Page::new(chapter_path(section), &section.title, &body))
 }
@@ -228,6 +254,11 @@ pub(super) fn exercise(
              <pre><code>backlings inspect {name}\nbacklings run {name}</code></pre>\n",
             escape(&exercise.runbook_path())
         )
+    } else if exercise.is_ticket() {
+        format!(
+            "<p>To open this ticket's Git repository in your workspace, run:</p>\n\
+             <pre><code>backlings watch {name}</code></pre>\n"
+        )
     } else {
         format!(
             "<p>To solve this exercise, edit <code>{main}</code> in your workspace and run:</p>\n\
@@ -242,15 +273,37 @@ pub(super) fn exercise(
         ),
         starter_code::html(course, exercise)?,
     );
-    Ok(Page::new(exercise_path(exercise), &exercise.title, &body))
+    Ok(Page::new(
+        exercise_path(exercise),
+        &exercise_title(course, exercise),
+        &body,
+    ))
+}
+
+/// Returns an exercise's title, with its number if it is a stage.
+fn exercise_title(course: &Course, exercise: &Exercise) -> String {
+    let title = &exercise.title;
+    let Some(project) = exercise
+        .project
+        .as_ref()
+        .filter(|_| exercise.is_own_stage())
+    else {
+        return title.clone();
+    };
+    let stages = course.stages(project);
+    match stages.iter().position(|it| it.name == exercise.name) {
+        Some(index) => format!("Stage {}: {title}", index + 1),
+        None => format!("Side stage: {title}"),
+    }
 }
 
 fn chapter_link(section: &Section) -> String {
     link(&url(&chapter_path(section)), &escape(&section.title))
 }
 
-fn exercise_item(exercise: &Exercise) -> String {
-    let title = link(&url(&exercise_path(exercise)), &escape(&exercise.title));
+fn exercise_item(course: &Course, exercise: &Exercise) -> String {
+    let title = escape(&exercise_title(course, exercise));
+    let title = link(&url(&exercise_path(exercise)), &title);
     format!("{title} <small>{}</small>", effort(exercise))
 }
 
