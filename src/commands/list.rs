@@ -25,14 +25,12 @@ pub(crate) fn run(global: &Global, filters: &[String], format: Format) -> anyhow
     let filter = Filter::search(filters, &context.course)?;
     let mut selected = context.select(&[])?;
     selected.retain(|exercise| filter.matches(exercise, context.status(exercise)));
-    let current = context.current().map(|exercise| exercise.name.clone());
-    let is_current = |name: &str| current.as_deref() == Some(name);
     if format == Format::Json {
-        let all = selected.iter();
-        let all = all.map(|it| ExerciseJson::new(&context, it, is_current(&it.name)));
-        output::json_field("exercises", &Vec::from_iter(all))?;
+        output::json_field("exercises", &ExerciseJson::list(&context, &selected))?;
         return Ok(Exit::Passed);
     }
+    let current = context.current().map(|exercise| exercise.name.clone());
+    let is_current = |name: &str| current.as_deref() == Some(name);
     let headings = rank_for_company(&context, filters, &mut selected)?;
     // List interview problems first and separately, because their chapter would reveal the pattern.
     let unsolved = context.unsolved_problems();

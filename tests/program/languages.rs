@@ -115,6 +115,22 @@ fn init_applies_the_language_to_the_problems_and_the_starter() {
 }
 
 #[test]
+fn a_stage_has_its_projects_language_in_json() {
+    let project = workspace(&["--language", "go", "--problem-language", "python"]);
+    let (_, list) = project.json(&["list"]);
+    let languages = [0, 1, 2].map(|index| &list["exercises"][index]["language"]);
+    assert_eq!(languages, ["python", "rust", "go"]);
+    let shown = || {
+        project.json(&["show", "stage"]).1["exercise"]
+            .get("language")
+            .cloned()
+    };
+    assert_eq!(shown(), Some("go".into()));
+    write(&config(&project), "start = [\"shop\"]\n");
+    assert_eq!(shown(), Some(Value::Null));
+}
+
+#[test]
 fn a_starter_from_an_earlier_release_counts_as_unedited() {
     let project = course();
     let former = "exercises/01_basics/stage/starter/former/rust.diff";

@@ -1,7 +1,9 @@
 //! JSON output types shared by several commands (format version 1). Fields may be added, but
 //! existing ones must never change.
 
-use backlings_course::{Exercise, LabServer, Language};
+use std::collections::HashMap;
+
+use backlings_course::{Exercise, LabServer};
 use backlings_judge::{Failure, Verdict, VerdictKind};
 use backlings_workspace::Context;
 use serde::Serialize;
@@ -17,8 +19,8 @@ pub(crate) struct ExerciseJson<'a> {
     difficulty: &'a str,
     minutes: u32,
     kind: &'a str,
-    /// The language of the selected version.
-    language: Language,
+    /// The language of the selected version or, for a stage, the one that its project names.
+    language: Option<String>,
     status: &'a str,
     /// Whether the learner has marked the exercise as known, or it is a lab that has no server. Its
     /// status is still `pending`.
@@ -36,6 +38,28 @@ pub(crate) struct ExerciseJson<'a> {
 
 impl<'a> ExerciseJson<'a> {
     pub(crate) fn new(context: &'a Context, exercise: &'a Exercise, current: bool) -> Self {
+        Self::in_language(context, exercise, current, language(context, exercise))
+    }
+
+    /// Describes several exercises, and reads each project only once.
+    pub(crate) fn list(context: &'a Context, exercises: &[&'a Exercise]) -> Vec<Self> {
+        let current = context.current();
+        let mut languages = HashMap::new();
+        let describe = |&exercise: &&'a Exercise| {
+            let known = languages.entry(exercise.code_dir());
+            let language = known.or_insert_with(|| language(context, exercise));
+            let is_current = current.is_some_and(|it| it.name == exercise.name);
+            Self::in_language(context, exercise, is_current, language.clone())
+        };
+        exercises.iter().map(describe).collect()
+    }
+
+    fn in_language(
+        context: &'a Context,
+        exercise: &'a Exercise,
+        current: bool,
+        language: Option<String>,
+    ) -> Self {
         let course = &context.course;
         Self {
             name: &exercise.name,
@@ -48,7 +72,7 @@ impl<'a> ExerciseJson<'a> {
             difficulty: exercise.difficulty.name(),
             minutes: exercise.minutes,
             kind: exercise.kind.name(),
-            language: exercise.selected_language(),
+            language,
             status: context.status(exercise).name(),
             skipped: context.is_skipped(exercise),
             server: exercise.server.map(LabServer::name),
@@ -62,6 +86,14 @@ impl<'a> ExerciseJson<'a> {
                 .map(|file| format!("{}/{file}", exercise.dir()))
                 .collect(),
         }
+    }
+}
+
+fn language(context: &Context, exercise: &Exercise) -> Option<String> {
+    if exercise.is_stage() {
+        context.workspace.project_language(exercise)
+    } else {
+        Some(exercise.language.name().into())
     }
 }
 
