@@ -9,7 +9,7 @@ use backlings_base::supervise::Cancel;
 use backlings_base::text;
 use backlings_course::Exercise;
 use backlings_judge::evidence::{
-    CollectError, Dashboard, Evidence, QueryResult, Request, Text, Trace,
+    CollectError, Dashboard, Evidence, PAGE, QueryResult, Request, Text, Trace,
 };
 use backlings_judge::{JudgeStep, Verdict};
 use backlings_ui::dashboard::{self, html, traces, waterfall};
@@ -37,6 +37,9 @@ pub struct Options {
     /// Take an action during the replay, such as 'rollback at 14:01:30'; can be repeated
     #[arg(long = "do", value_name = "ACTION")]
     take: Vec<String>,
+    /// Show the whole dashboard instead of a summary
+    #[arg(long, group = "view")]
+    all: bool,
     /// List the scenarios
     #[arg(long, group = "view")]
     scenarios: bool,
@@ -244,11 +247,18 @@ impl Report<'_> {
                     format!("To see one, run `backlings inspect {name} --trace ID`."),
                 ),
             }
-        } else {
+        } else if options.all {
             let mut lines = replay.overview();
             let (dir, has_traces) = (self.typed_dir(), self.evidence.has_traces());
             lines.extend(dashboard::next_steps(name, &dir, has_traces, width, style));
             lines
+        } else if options.take.is_empty() {
+            with_advice(
+                replay.summary(self.evidence.has_traces()),
+                format!("Saved {PAGE} and the raw data in {}.", self.typed_dir()),
+            )
+        } else {
+            replay.outcome()
         })
     }
 

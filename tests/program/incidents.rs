@@ -209,7 +209,7 @@ fn the_evidence_follows_the_learners_code() {
     assert!(output.status.success(), "{}", stderr(&output));
     assert_mentions(
         &stdout(&output),
-        &["SLO missed", "firing since 14:14:00", "grep "],
+        &["SLO missed", "firing since 14:14:00", "--logs"],
     );
     assert!(!stdout(&output).contains("--traces"), "there are none");
     let read = |file| fs::read_to_string(project.workspace().join("evidence/outage").join(file));
@@ -273,7 +273,7 @@ fn failures_are_explained() {
 #[test]
 fn graphs_are_readable_without_color_or_unicode() {
     let project = staged_project();
-    let text = stdout(&inspect(&project, &[]));
+    let text = stdout(&inspect(&project, &["--all"]));
     let expected = [
         "shop: 2026-09-21 14:13:20 to 14:18:20 UTC",
         "3 s ┤",
@@ -293,7 +293,7 @@ fn graphs_are_readable_without_color_or_unicode() {
     // The 70 columns after the margin of 10 cover 300 seconds.
     assert_eq!((column('A'), column('!')), (24, 32));
 
-    let mut command = project.command(&["inspect", NAME]);
+    let mut command = project.command(&["inspect", NAME, "--all"]);
     let ascii = stdout(&command.env("LC_ALL", "C").output().unwrap());
     assert!(ascii.is_ascii(), "{ascii}");
     assert_mentions(&ascii, &["** {route=\"/r3\"}", "oo {route=\"/r2\"}"]);
@@ -339,6 +339,10 @@ fn the_first_screen_summarizes_the_incident() {
     assert_mentions(&screen, &expected);
     assert_eq!(screen.matches("3 s /r3").count(), 6, "{screen}");
 
+    assert!(text.lines().count() <= 30, "{text}");
+
+    let text = stdout(&inspect(&project, &["--all"]));
+    assert_mentions(&text, &["Add coupons", "latency > 1", "grep "]);
     assert_mentions(&text, &["{status=\"502\"} ended 14:15:50 max 30/s"]);
     let bottom = text.lines().find(|line| line.contains(" 0/s ┤")).unwrap();
     assert!(bottom.ends_with(&"═".repeat(70)), "{text}");
@@ -350,6 +354,17 @@ fn the_first_screen_summarizes_the_incident() {
         .lines()
         .find(|line| line.contains("\"tip\"") && line.contains("14:15:00"));
     assert_mentions(tooltip.unwrap(), &[">502<", ">30/s<"]);
+}
+
+#[test]
+fn the_summary_lists_every_change_in_full() {
+    let project = staged_project();
+    let summary = |day| format!("{}change {day}", "very long ".repeat(8));
+    let change = |day: i32| json!({"at": -86_400 * day, "kind": "config", "summary": summary(day), "details": []});
+    let mut board = dashboard();
+    board["changes"] = (1..=5).map(change).collect();
+    stage(&project, "dashboard.json", &board.to_string());
+    assert_mentions(&stdout(&inspect(&project, &[])), &["change 5", "change 1"]);
 }
 
 #[test]
@@ -412,7 +427,11 @@ fn traces_are_listed_and_drawn() {
     spans += &span("bb33", 1, Some("1"), "its own parent", Some(1));
     stage(&project, "traces.jsonl", &spans);
 
-    assert_mentions(&stdout(&inspect(&project, &[])), &["jq ", "--traces"]);
+    assert_mentions(&stdout(&inspect(&project, &[])), &["--traces"]);
+    assert_mentions(
+        &stdout(&inspect(&project, &["--all"])),
+        &["jq ", "--traces"],
+    );
     let list = stdout(&inspect(&project, &["--traces"]));
     let slowest = "aa11 14:13:20 90 ms 42 error GET /orders aa22 14:13:20 unfinished 1 open";
     assert_mentions(&list, &[slowest, "1 trace with errors"]);
@@ -486,7 +505,7 @@ fn evidence_is_sanitized_and_bounded() {
         &format!("{record}\n").repeat(20_000),
     );
 
-    for args in [&[][..], &["--format", "html"], &["--logs"]] {
+    for args in [&[][..], &["--all"], &["--format", "html"], &["--logs"]] {
         let text = stdout(&inspect(&project, args));
         assert!(text.contains("script"), "{args:?}");
         assert!(!text.contains(['\u{1b}', '\u{9b}', '\u{202e}']), "{args:?}");
@@ -495,7 +514,7 @@ fn evidence_is_sanitized_and_bounded() {
                 let first = text.lines().next().unwrap();
                 assert_eq!(serde_json::from_str::<Value>(first).unwrap(), record);
             }
-            [] => assert!(text.len() < 20_000),
+            [] | ["--all"] => assert!(text.len() < 20_000),
             _ => assert!(!text.contains("<script")),
         }
     }

@@ -3,8 +3,8 @@
 use std::cmp::Ordering;
 
 use backlings_base::text;
+use backlings_judge::evidence::Dashboard;
 use backlings_judge::evidence::response::{Effect, Response};
-use backlings_judge::evidence::{Dashboard, Text};
 
 use super::dashboard::timeline::clock;
 use super::{Mark, Style, Tone, dashboard, invocation};
@@ -20,16 +20,49 @@ pub struct Replay<'a> {
 }
 
 impl Replay<'_> {
-    /// Renders the dashboard, below the scenario and the effect of the actions, and above what the
-    /// learner can do next.
-    pub fn overview(&self) -> Vec<String> {
-        let mut lines = Vec::new();
-        if let Some(scenario) = self.response.other_scenario() {
-            let name = self.style.paint(Tone::Strong, &*scenario.name);
-            lines.extend(self.wrap(&format!("Scenario {name}: {}", scenario.description)));
-            lines.push(String::new());
+    /// Renders the dashboard's summary and the options that show more.
+    pub fn summary(&self, has_traces: bool) -> Vec<String> {
+        let mut lines = self.introduction();
+        lines.extend(dashboard::summary(self.dashboard, self.width, self.style));
+        lines.extend([
+            String::new(),
+            self.style.paint(Tone::Strong, "To see more, add an option"),
+        ]);
+        let mut options = vec![(
+            "--all",
+            "Full graphs, the alert rule and the details of each change",
+        )];
+        if !self.response.available_actions.is_empty() {
+            options.push(("--actions", "What you can do to mitigate the incident"));
         }
-        lines.extend(self.effects());
+        options.push(("--metrics", "The metrics that you can graph with --query"));
+        options.push(("--logs", "The logs, for grep or jq"));
+        if has_traces {
+            options.push(("--traces", "Slow, failed and typical traces"));
+        }
+        if self.response.scenarios.len() > 1 {
+            options.push(("--scenarios", "The other workloads that you can replay"));
+        }
+        lines.extend(self.list(options));
+        lines
+    }
+
+    /// Renders only the effect of the actions, and the state of the alert and the objectives.
+    pub fn outcome(&self) -> Vec<String> {
+        let mut lines = self.introduction();
+        lines.extend(dashboard::status(self.dashboard, self.width, self.style));
+        lines.push(String::new());
+        lines.extend(
+            self.wrap("Add --all for this replay's graphs, or --actions for what else you can do."),
+        );
+        lines.extend(self.mitigation_reminder());
+        lines
+    }
+
+    /// Renders the whole dashboard, below the scenario and the effect of the actions, and above what
+    /// the learner can do next.
+    pub fn overview(&self) -> Vec<String> {
+        let mut lines = self.introduction();
         lines.extend(dashboard::overview(self.dashboard, self.width, self.style));
         if !self.response.available_actions.is_empty() {
             lines.push(String::new());
@@ -52,7 +85,7 @@ impl Replay<'_> {
             return self.wrap(&format!("{} has only one scenario.", self.name));
         };
         let mut lines = vec![self.style.paint(Tone::Strong, "Scenarios")];
-        lines.extend(self.list(all.iter().map(|it| (&it.name, &it.description)).collect()));
+        lines.extend(self.list(all.iter().map(|it| (&*it.name, &*it.description)).collect()));
         lines.push(String::new());
         lines.extend(self.wrap("The first one is the default. To replay another:"));
         lines.extend(self.command(&format!("--scenario {}", last.name)));
@@ -66,7 +99,13 @@ impl Replay<'_> {
             return self.wrap(&format!("{} has no actions to take.", self.name));
         };
         let mut lines = vec![self.style.paint(Tone::Strong, "Actions you can take")];
-        lines.extend(self.list(all.iter().map(|it| (&it.action, &it.description)).collect()));
+        lines.extend(
+            self.list(
+                all.iter()
+                    .map(|it| (&*it.action, &*it.description))
+                    .collect(),
+            ),
+        );
         lines.push(String::new());
         let now = self.clock(self.response.paged_at);
         lines.extend(self.wrap(&format!(
@@ -77,11 +116,28 @@ impl Replay<'_> {
         let scenario = self.response.other_scenario();
         let scenario = scenario.map_or(String::new(), |it| format!("--scenario {} ", it.name));
         lines.extend(self.command(&format!("{scenario}--do '{}'", first.action)));
-        if let Some(file) = &self.response.mitigation_file {
-            lines.extend(self.wrap(&format!(
-                "The tests require a working mitigation, so write yours in {file}."
-            )));
+        lines.extend(self.mitigation_reminder());
+        lines
+    }
+
+    fn mitigation_reminder(&self) -> Vec<String> {
+        let Some(file) = &self.response.mitigation_file else {
+            return Vec::new();
+        };
+        self.wrap(&format!(
+            "The tests require a working mitigation, so write yours in {file}."
+        ))
+    }
+
+    /// Renders the scenario, unless it is the default, and the effect of the actions.
+    fn introduction(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        if let Some(scenario) = self.response.other_scenario() {
+            let name = self.style.paint(Tone::Strong, &*scenario.name);
+            lines.extend(self.wrap(&format!("Scenario {name}: {}", scenario.description)));
+            lines.push(String::new());
         }
+        lines.extend(self.effects());
         lines
     }
 
@@ -104,12 +160,12 @@ impl Replay<'_> {
         lines
     }
 
-    fn list(&self, rows: Vec<(&Text, &Text)>) -> Vec<String> {
+    fn list(&self, rows: Vec<(&str, &str)>) -> Vec<String> {
         let longest = rows.iter().map(|(name, _)| text::width(name)).max();
         let column = longest.unwrap_or(0) + 4;
         let mut lines = Vec::new();
         for (name, description) in rows {
-            let name = format!("  {}", self.style.paint(Tone::Info, &**name));
+            let name = format!("  {}", self.style.paint(Tone::Info, name));
             if column > self.width / 2 {
                 lines.extend(text::fold(&name, self.width));
                 lines.extend(text::wrap(description, self.width, "    ", "    "));
@@ -142,23 +198,25 @@ fn compare(effect: &Effect) -> (Mark, String) {
     let Effect { with, without, .. } = effect;
     let counts = with.bad_events.zip(without.bad_events);
     let change = counts.map_or(with.met.cmp(&without.met), |(now, then)| then.cmp(&now));
-    let (mark, verb) = match change {
-        Ordering::Greater => (Mark::Passed, "Saved"),
-        Ordering::Equal => (Mark::Attention, "No effect:"),
-        Ordering::Less => (Mark::Failed, "Cost"),
+    let (mark, result) = match change {
+        Ordering::Greater => (Mark::Passed, "Better"),
+        Ordering::Equal => (Mark::Attention, "No effect"),
+        Ordering::Less => (Mark::Failed, "Worse"),
     };
     let Some((now, then)) = counts else {
         let (now, then) = (&with.measured, &without.measured);
         return (mark, format!("Measured {now}, and {then} with no action."));
     };
     let events = if now == 1 { "event" } else { "events" };
-    let message = match effect.error_budget.filter(|budget| *budget > 0.0) {
-        _ if now == then => format!("{verb} {now} bad {events} either way."),
-        Some(budget) => format!(
-            "{verb} {:.1} times the replay's error budget: {now} bad {events} instead of {then}.",
-            now.abs_diff(then) as f64 / budget
-        ),
-        None => format!("{now} bad {events} instead of {then}."),
+    let mut message = if now == then {
+        format!("{result}: {now} bad {events} either way.")
+    } else {
+        format!("{result}: {now} bad {events} instead of {then}.")
     };
+    if let Some(budget) = effect.error_budget.filter(|budget| *budget > 0.0) {
+        // A budget of 10 may have been computed as 9.999999999999998.
+        let allowed = (budget + 1e-6).floor();
+        message += &format!(" The SLO's error budget allows {allowed}.");
+    }
     (mark, message)
 }

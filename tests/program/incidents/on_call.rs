@@ -221,12 +221,16 @@ fn inspect_replays_the_chosen_scenario_with_the_learners_actions() {
     let expected = [
         "Scenario sale: A sale",
         "14:15:00 scale to 2; restart",
-        "Saved 7.5 times the replay's error budget: 25 bad events instead of 100.",
+        "Better: 25 bad events instead of 100. The SLO's error budget allows 10.",
         "No effect: 100 bad events either way.",
-        "Cost 2.0 times",
-        "--do restart --metrics",
+        "Worse: 120 bad events instead of 100.",
+        "SLO missed",
     ];
-    assert_mentions(&stdout(&inspect(&project, &args)), &expected);
+    let outcome = stdout(&inspect(&project, &args));
+    assert_mentions(&outcome, &expected);
+    assert!(outcome.lines().count() < 24, "{outcome}");
+    let all = stdout(&inspect(&project, &[&args[..], &["--all"]].concat()));
+    assert_mentions(&all, &["Better: 25", "3 s ┤", "--do restart --metrics"]);
     let listed = stdout(&inspect(&project, &["--scenarios"]));
     assert_mentions(&listed, &["today Today sale A sale"]);
     let listed = stdout(&inspect(&project, &["--actions"]));

@@ -22,14 +22,18 @@ const MAX_LINES: usize = 5;
 const MIN_PANEL_WIDTH: usize = 64;
 /// The columns between panels.
 const GAP: usize = 4;
-/// The most changes from before the graphs begin that the first screen lists.
-const MAX_EARLIER_CHANGES: usize = 3;
 
-/// Renders a summary that fits on one screen, followed by every panel and the deploy history.
-pub fn overview(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
+/// Renders the alert, the objectives, a small graph for each panel and the recent changes.
+pub(super) fn summary(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
     let mut lines = status(dashboard, width, style);
     lines.extend(sparklines::lines(dashboard, width, style));
     lines.extend(recent_changes(dashboard, width, style));
+    lines
+}
+
+/// Renders the summary, followed by every panel and the deploy history.
+pub fn overview(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
+    let mut lines = summary(dashboard, width, style);
     lines.extend(heading("Alert rule", width, style));
     lines.extend(promql(&dashboard.alert.query, Tone::Dim, width, style));
     let per_row = ((width + GAP) / (MIN_PANEL_WIDTH + GAP)).clamp(1, 3);
@@ -150,7 +154,7 @@ fn heading(title: &str, width: usize, style: &Style) -> Vec<String> {
 }
 
 /// Renders the service's name, the alert and the objectives.
-fn status(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
+pub(super) fn status(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
     let service = style.paint(Tone::Strong, &*dashboard.service);
     let title = format!("{service}: {}", timeline::period(dashboard));
     let mut lines = text::wrap(&title, width, "", "  ");
@@ -192,17 +196,15 @@ fn describe(
     )
 }
 
-/// Renders the latest changes with one line each, and explains the markers.
+/// Lists every change, because even the oldest may be the trigger, and explains the markers.
 fn recent_changes(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
     let mut lines = heading("Recent changes", width, style);
     if dashboard.changes.is_empty() {
         lines.push("  None".into());
     }
-    let earlier = dashboard.changes.partition_point(|change| change.at < 0.0);
-    let changes = timeline::changes(dashboard).into_iter();
-    for change in changes.skip(earlier.saturating_sub(MAX_EARLIER_CHANGES)) {
+    for change in timeline::changes(dashboard) {
         let (marker, what) = describe(dashboard, change, style);
-        lines.push(style.cut(&(marker + &what), width).into());
+        lines.extend(text::wrap(&what, width, &marker, "    "));
     }
     lines.extend(alert_marker(dashboard, width, style));
     lines
