@@ -153,7 +153,7 @@ fn notice_footer(session: &Session, notice: &Notice, rows: usize) -> Vec<String>
         return whole;
     }
     let key = keybindings::key_name(Action::Everything);
-    let more = format!(" {} press {key}", style.mark(Mark::Cut));
+    let more = format!(" {} ({key} for more)", style.mark(Mark::Cut));
     let mut lines = notice.lines(width.saturating_sub(text::width(&more)).max(1), style);
     lines.truncate(rows);
     if let Some(last) = lines.last_mut() {
