@@ -143,6 +143,10 @@ impl Canvas {
             Cell::BoxStart(_) | Cell::BoxEnd if !is_vertical => Point::center(next),
             _ => Point::edge(at, direction),
         };
+        if let Some(side) = incoming_diagonal(grid, at, direction).filter(|_| sides.is_empty()) {
+            let start = Point::edge(at, direction.opposite()).toward(side, WIDTH / 2.0);
+            return self.slanted_arrow(start, tip.toward(side, -WIDTH / 2.0));
+        }
         let base = tip.toward(direction, -ARROWHEAD);
         let wing = if is_vertical { Left } else { Up };
         let (one, two) = (base.toward(wing, 4.5), base.toward(wing, -4.5));
@@ -158,6 +162,16 @@ impl Canvas {
         }
     }
 
+    fn slanted_arrow(&mut self, start: Point, tip: Point) {
+        let (x, y) = (tip.0 - start.0, tip.1 - start.1);
+        let scale = ARROWHEAD / x.hypot(y);
+        let (x, y) = (x * scale, y * scale);
+        let base = Point(tip.0 - x, tip.1 - y);
+        let [one, two] = [0.5, -0.5].map(|half| Point(base.0 + half * y, base.1 - half * x));
+        self.arrowheads += &format!("M{tip}L{one}L{two}Z");
+        self.line(Stroke::Solid, start, base);
+    }
+
     /// Adds a line, or extends one that it continues, so that dashes are spaced evenly.
     fn line(&mut self, stroke: Stroke, from: Point, to: Point) {
         let is_forward = (from.0, from.1) < (to.0, to.1);
@@ -169,6 +183,21 @@ impl Canvas {
             Some(line) => line.2 = to,
             None => self.lines.push((stroke, from, to)),
         }
+    }
+}
+
+/// Returns the side from which a diagonal leads into an arrowhead, if exactly one does.
+fn incoming_diagonal(grid: &Grid, at: At, direction: Side) -> Option<Side> {
+    let (left, right) = match direction {
+        Down => (Cell::Falling, Cell::Rising),
+        Up => (Cell::Rising, Cell::Falling),
+        Left | Right => return None,
+    };
+    let behind = |side: Side| grid.cell(side.of(direction.opposite().of(at)));
+    match (behind(Left) == left, behind(Right) == right) {
+        (true, false) => Some(Left),
+        (false, true) => Some(Right),
+        _ => None,
     }
 }
 

@@ -52,6 +52,13 @@ fn lines_and_arrows_leave_only_their_labels() {
 }
 
 #[test]
+fn a_diagonal_continues_into_its_arrowhead() {
+    let html = page("", "\\\n \\\n  v");
+    assert!(html.contains("L22 48M22 48L"), "the line: {html}");
+    assert!(html.contains("d=\"M31 70L"), "the tip: {html}");
+}
+
+#[test]
 fn a_label_keeps_its_row_and_column() {
     assert!(page("", "a\n  b c").contains("<text x=\"22\" y=\"42\" textLength=\"27\">b c<"));
 }
