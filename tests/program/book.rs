@@ -222,12 +222,10 @@ fn slow_the_official_book_has_no_dead_links() {
         .map(|(_, page)| page.contains("<details"))
         .collect();
     assert!(!with_code.is_empty() && !with_code.contains(&true));
+    assert_presents_stages_and_tickets(&pages);
 }
 
-#[test]
-#[ignore = "slow tier"]
-fn slow_the_official_book_presents_the_project_the_incidents_and_the_tickets() {
-    let pages = sources(&TestProject::course(&[]), &[]);
+fn assert_presents_stages_and_tickets(pages: &BTreeMap<String, String>) {
     let (_, rest) = pages["index"]
         .split_once("Work on a whole service")
         .unwrap();
