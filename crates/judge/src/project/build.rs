@@ -255,14 +255,8 @@ impl Build {
         {
             return Err(EnvironmentError::new(what, remedy));
         }
-        if text.contains("go: ")
-            && let Some(line) = lines.iter().find(|it| it.contains("dial tcp"))
-        {
-            let what = format!("the project's modules could not be downloaded: {line}");
-            return Err(EnvironmentError::new(
-                what,
-                "connect to the network once, then save again",
-            ));
+        if let Some(error) = go_download_error(text) {
+            return Err(error);
         }
         let how = match outcome.termination {
             Termination::TimedOut => "did not finish",
@@ -271,6 +265,17 @@ impl Build {
         let command = self.config.build.join(" ");
         Ok(error(format!("`{command}` {how}:\n{}", text.trim()), None))
     }
+}
+
+/// Recognizes the output of a Go build that couldn't reach its module proxy.
+fn go_download_error(output: &str) -> Option<EnvironmentError> {
+    let line = output.lines().find(|it| it.contains("dial tcp"))?;
+    output.contains("go: ").then(|| {
+        EnvironmentError::new(
+            format!("the project's modules could not be downloaded: {line}"),
+            "connect to the network once, then save again",
+        )
+    })
 }
 
 /// Creates an error message. With `project`, it points at that directory's `backlings.toml`.
