@@ -2,9 +2,9 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 
 use backlings_base::fs_util::write;
+use backlings_base::git;
 use backlings_course::project::PROJECTS;
 use backlings_course::{Course, File};
 use backlings_progress::Store;
@@ -184,22 +184,6 @@ fn in_git(dir: &Path) -> bool {
 
 /// Runs `git init` and returns whether it succeeded. The workspace works without git.
 fn git_init(dir: &Path) -> bool {
-    let mut git = Command::new("git");
-    git.args(["init", "--quiet"])
-        .current_dir(dir)
-        .stdin(Stdio::null())
-        .stdout(Stdio::null())
-        .stderr(Stdio::null());
-    // Git hooks run with variables such as `GIT_DIR` set, which would redirect this command to the
-    // hook's repository.
-    let Ok(names) = Command::new("git")
-        .args(["rev-parse", "--local-env-vars"])
-        .output()
-    else {
-        return false;
-    };
-    for name in String::from_utf8_lossy(&names.stdout).lines() {
-        git.env_remove(name);
-    }
-    names.status.success() && git.status().is_ok_and(|status| status.success())
+    let output = git::command(dir, &["init", "--quiet"]).output();
+    output.is_ok_and(|output| output.status.success())
 }

@@ -1,8 +1,8 @@
 //! Resolves the arguments of `dev check`: its exercises and its sampling seed.
 
 use std::path::Path;
-use std::process::Command;
 
+use backlings_base::git;
 use backlings_course::{BrokenExercise, Course, Exercise, Filter, Language, no_match};
 
 /// Returns the exercises that match the filters. A broken exercise can only be matched by name.
@@ -39,10 +39,7 @@ pub fn languages(course: &Course, terms: &[String]) -> Vec<Language> {
 /// Returns the default sampling seed: the commit hash, so that each commit gets a different sample.
 /// Outside a git repository, it falls back to the backlings version.
 pub fn default_seed(dir: &Path) -> String {
-    let output = Command::new("git")
-        .args(["rev-parse", "HEAD"])
-        .current_dir(dir)
-        .output();
+    let output = git::command(dir, &["rev-parse", "HEAD"]).output();
     let successful = output.ok().filter(|output| output.status.success());
     successful.map_or_else(
         || env!("CARGO_PKG_VERSION").to_string(),
