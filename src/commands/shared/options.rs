@@ -15,7 +15,7 @@ Filters (exercises must match all filters; separate multiple values with commas)
   company=google                Company whose emphasis the exercise fits
   roadmap=junior                Roadmap that includes the exercise
   status=done|pending           Whether you have completed the exercise
-  kind=NAME                     rust, files (not Rust), incident or stage (of a project)
+  kind=NAME                     rust, files (not Rust), incident, stage (of a project) or ticket
   NAME...                       Part of an exercise name, or several full names";
 
 /// Options accepted by every command.
