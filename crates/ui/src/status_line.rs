@@ -113,7 +113,7 @@ pub fn describe(step: &JudgeStep) -> String {
         JudgeStep::Testing { total: 0, .. } => "testing".into(),
         JudgeStep::Testing { done, total } => format!("testing: {done} of {total}"),
         JudgeStep::Regressions { done, total, .. } => {
-            format!("this stage's tests passed; testing the earlier stages: {done} of {total}")
+            format!("its own tests passed; running the regression tests: {done} of {total} stages")
         }
         JudgeStep::Failed(_) => "testing: a test failed".into(),
     }

@@ -119,7 +119,8 @@ fn a_long_draft_is_checked_in_full_at_a_similar_cost_per_line() {
     let text = draft(LONG, 0);
     let cost = cost_of_checking(&service, &text, expected * MARGIN);
     println!(
-        "Measured CPU time: {expected:.2?} in short drafts, at least {cost:.2?} in one draft."
+        "The same lines took {expected:.0?} of CPU time in short drafts, and {cost:.0?} in one draft.\n\
+         The test stops measuring at {MARGIN} times the first figure."
     );
     if cost > expected * MARGIN {
         service.fail("a long draft takes over 5 times as much CPU time per line as a short one");

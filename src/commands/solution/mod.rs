@@ -89,7 +89,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         None => text(&context, &exercise, options.diff)?,
     };
     let style = Style::stdout();
-    if done && !options.diff {
+    // A ticket's fix says little without the explanation of how to find it.
+    if (done || exercise.is_ticket()) && !options.diff {
         text.push('\n');
         let after = context.workspace.after(&context.course, &exercise);
         for line in markdown::lines(&after, COLUMNS, &style) {

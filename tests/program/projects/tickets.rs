@@ -120,7 +120,10 @@ fn read(project: &TestProject, name: &str) -> String {
 
 fn git(project: &TestProject, command: &str) -> String {
     let command = format!("-c user.name=me -c user.email= -c commit.gpgsign=false {command}");
-    let output = backlings_base::git::run(&file(project, ""), &Vec::from_iter(command.split(' ')));
+    let output = backlings_base::supervise::git::run(
+        &file(project, ""),
+        &Vec::from_iter(command.split(' ')),
+    );
     String::from_utf8(output.unwrap()).unwrap().trim().into()
 }
 
@@ -151,6 +154,17 @@ fn a_ticket_needs_a_fix_and_a_regression_test_and_must_break_nothing() {
         "Skipped 1 ticket",
     );
     assert_has(&project.fail(2, &["export", "typo", "../out"]), "ticket");
+}
+
+#[test]
+fn a_spoiled_ticket_comes_with_its_explanation() {
+    let project = workspace();
+    let after = project
+        .course_dir()
+        .join("solutions/01_basics/typo/after.md");
+    write(&after, "Bisect first.\n");
+    let solution = project.succeed(&["solution", "typo", "--spoil"]);
+    assert_has(&solution, "Bisect first.");
 }
 
 #[test]
