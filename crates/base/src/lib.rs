@@ -3,7 +3,6 @@
 pub mod attributes;
 pub mod exit;
 pub mod fs_util;
-pub mod git;
 pub mod supervise;
 pub mod sync;
 pub mod text;

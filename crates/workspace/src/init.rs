@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use backlings_base::fs_util::write;
-use backlings_base::git;
+use backlings_base::supervise::git;
 use backlings_course::project::PROJECTS;
 use backlings_course::{Course, File};
 use backlings_progress::Store;

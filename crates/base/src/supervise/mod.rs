@@ -24,6 +24,7 @@
 //! The memory limit applies to memory in use. Reserved address space is not counted, because it
 //! grows with the number of cores.
 
+pub mod git;
 #[cfg(unix)]
 pub mod reaper;
 #[cfg(not(unix))]

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use backlings_base::git;
+use backlings_base::supervise::git;
 use backlings_course::{BrokenExercise, Course, Exercise, Filter, Language, no_match};
 
 /// Returns the exercises that match the filters. A broken exercise can only be matched by name.

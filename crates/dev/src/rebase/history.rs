@@ -76,7 +76,7 @@ impl<'a> History<'a> {
 
 /// Runs git and returns its output, or `None` if the command failed.
 fn git(dir: &Path, args: &[&str]) -> anyhow::Result<Option<Vec<u8>>> {
-    let output = backlings_base::git::command(dir, args).output();
+    let output = backlings_base::supervise::git::command(dir, args).output();
     let output = output.context("cannot run git to read the earlier solutions; install git")?;
     Ok(output.status.success().then_some(output.stdout))
 }

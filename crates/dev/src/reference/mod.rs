@@ -8,7 +8,7 @@ use std::path::Path;
 
 use anyhow::{Context as _, ensure};
 use backlings_base::fs_util::save;
-use backlings_base::git;
+use backlings_base::supervise::git;
 use backlings_course::project::export::{FORMER_HASHES, readme_hashes};
 use backlings_course::project::patch;
 use backlings_course::{Course, Exercise, File};

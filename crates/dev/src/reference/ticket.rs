@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::{Context as _, bail, ensure};
 use backlings_base::fs_util::save;
-use backlings_base::git;
+use backlings_base::supervise::git;
 use backlings_course::project::history::{Change, History};
 use backlings_course::project::patch;
 use backlings_course::{Course, Exercise};

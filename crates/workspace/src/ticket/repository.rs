@@ -3,7 +3,7 @@
 use std::io::Write as _;
 use std::path::Path;
 
-use backlings_base::git;
+use backlings_base::supervise::git;
 use backlings_course::project::history::Commit;
 use backlings_judge::ProjectTree;
 

@@ -11,7 +11,7 @@ pub(super) struct Git<'a>(pub(super) &'a Path);
 
 impl Git<'_> {
     pub(super) fn command(self, args: &[&str]) -> Command {
-        backlings_base::git::command(self.0, args)
+        backlings_base::supervise::git::command(self.0, args)
     }
 
     pub(super) fn run(self, args: &[&str]) -> anyhow::Result<String> {

@@ -59,7 +59,7 @@ fn execute(dir: &Path, args: &[&str], input: Stdio) -> anyhow::Result<Vec<u8>> {
         .stdin(input)
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());
-    let output = crate::supervise::start(&mut command)
+    let output = super::start(&mut command)
         .and_then(|child| child.wait_with_output())
         .with_context(|| format!("cannot run git in {}; is it installed?", dir.display()))?;
     ensure!(
