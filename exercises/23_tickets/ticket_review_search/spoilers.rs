@@ -21,7 +21,7 @@ pub fn blocker_1() -> bool {
         "ascending",
         "-1+desc",
     ] {
-        for sort in ["", "sort=title&"] {
+        for sort in ["", "sortBy=title&"] {
             list(&service, &format!("{sort}order={order}")).expect_error(422, "order");
         }
     }

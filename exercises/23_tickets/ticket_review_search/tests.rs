@@ -51,11 +51,11 @@ fn articles_can_be_sorted() {
         .send()
         .expect_status(200);
     for (query, titles) in [
-        ("sort=created", ["Cams", "axles", "Belts"]),
+        ("sortBy=created", ["Cams", "axles", "Belts"]),
         ("order=asc", ["Belts", "axles", "Cams"]),
-        ("sort=title&order=asc", ["axles", "Belts", "Cams"]),
-        ("sort=favorites&order=desc", ["Belts", "Cams", "axles"]),
-        ("sort=favorites&order=asc", ["Cams", "axles", "Belts"]),
+        ("sortBy=title&order=asc", ["axles", "Belts", "Cams"]),
+        ("sortBy=favorites&order=desc", ["Belts", "Cams", "axles"]),
+        ("sortBy=favorites&order=asc", ["Cams", "axles", "Belts"]),
     ] {
         expect_titles(
             &service,
@@ -63,7 +63,7 @@ fn articles_can_be_sorted() {
             &titles,
         );
     }
-    list(&service, "sort=size").expect_error(422, "sort");
+    list(&service, "sortBy=size").expect_error(422, "sortBy");
 }
 
 #[test]
