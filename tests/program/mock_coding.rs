@@ -60,6 +60,37 @@ fn the_draw_fits_the_time_and_mixes_difficulties_and_patterns() {
 }
 
 #[test]
+fn two_medium_problems_are_preferred_to_easy_ones() {
+    let project = project(&[
+        ("first", "easy", 10, "a"),
+        ("second", "medium", 20, "b"),
+        ("third", "medium", 25, "c"),
+    ]);
+    run_ok(&project, &["mock", "coding"]);
+    let drawn = problems(&project);
+    let names: Vec<&str> = drawn.iter().flat_map(|one| one["name"].as_str()).collect();
+    assert_eq!(names, ["second", "third"]);
+}
+
+#[cfg(unix)]
+#[test]
+fn watch_mode_shows_the_statement_without_its_suggested_approach() {
+    let project = project(&[("first", "easy", 5, "a")]);
+    let path = project
+        .course_dir()
+        .join("exercises/01_basics/first/first.rs");
+    let statement = "//! Before you start, multiply.\n//!\n//! Find the number.\n";
+    write(
+        &path,
+        &(statement.to_string() + &fs::read_to_string(&path).unwrap()),
+    );
+    run_ok(&project, &["mock", "coding"]);
+    let watch = crate::pty::Terminal::spawn(&project.workspace(), &[]);
+    let screen = watch.wait_for_text("Find the number.");
+    assert!(!screen.contains("multiply"), "{screen}");
+}
+
+#[test]
 fn a_skipped_problem_is_not_drawn_and_a_failed_one_is_listed_for_review() {
     let project = project(&[("first", "easy", 5, "a"), ("second", "easy", 5, "b")]);
     run_ok(&project, &["skip", "first"]);

@@ -58,7 +58,7 @@ impl EffectRunner {
         match effect {
             Effect::Watch(item) => {
                 self.files.watch(item, std::time::Instant::now());
-                return Vec::from_iter(self.statement(item));
+                return vec![self.statement(item)];
             }
             Effect::Judge(id, item, plan) => return self.judge(id, item, plan),
             Effect::Add(name) => {
@@ -289,7 +289,7 @@ impl EffectRunner {
                 workspace.joining_note(course, progress, exercise),
             ));
             // The project may have been started over in another language.
-            events.extend(self.statement(item));
+            events.push(self.statement(item));
         }
         self.worker.submit(Job::Judge {
             id,

@@ -2,6 +2,7 @@
 
 use backlings_course::{File, Language, problem_text};
 use backlings_ui::diff::stage_caption;
+use backlings_workspace::Workspace;
 
 use super::effects::EffectRunner;
 use super::interview::Following;
@@ -30,14 +31,15 @@ impl EffectRunner {
         )
     }
 
-    /// Returns `None` during a mock interview, in which the course's statement may reveal too much.
-    pub(super) fn statement(&self, item: usize) -> Option<Event> {
-        if matches!(self.following, Following::Interview(..)) {
-            return None;
-        }
+    pub(super) fn statement(&self, item: usize) -> Event {
         let list = &self.exercise_list;
-        let text = self.workspace.problem(list.course(), list.exercise(item));
-        Some(Event::Statement(text.unwrap_or_else(|it| it.to_string())))
+        let (course, exercise) = (list.course(), list.exercise(item));
+        let text = match self.following {
+            // The usual statement may suggest an approach.
+            Following::Interview(..) => Workspace::neutral_problem(course, exercise),
+            _ => self.workspace.problem(course, exercise),
+        };
+        Event::Statement(text.unwrap_or_else(|it| it.to_string()))
     }
 
     pub(super) fn solution(&self, item: usize) -> Event {

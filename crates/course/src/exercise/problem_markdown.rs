@@ -8,10 +8,16 @@ impl Course {
         if exercise.is_stage() {
             return self.statement(exercise);
         }
-        let file = exercise.main_file();
-        let stub = self.bundle().text(&exercise.main_path())?;
+        Ok(exercise.problem_in(&self.bundle().text(&exercise.main_path())?))
+    }
+}
+
+impl Exercise {
+    /// Returns the leading comment of `stub`, a version of the main file, as Markdown.
+    pub fn problem_in(&self, stub: &str) -> String {
+        let file = self.main_file();
         let header =
-            problem_text::docstring(file, &stub).unwrap_or(problem_text::header(file, &stub));
+            problem_text::docstring(file, stub).unwrap_or(problem_text::header(file, stub));
         let header = escape_controls(header);
         let mut markers = problem_text::markers(file).iter();
         let marker = markers.find(|marker| header.starts_with(**marker));
@@ -25,9 +31,9 @@ impl Course {
         });
         let text = lines.collect::<Vec<_>>().join("\n");
         let text = text
-            .strip_prefix(&format!("{}\n", exercise.title))
+            .strip_prefix(&format!("{}\n", self.title))
             .unwrap_or(&text);
-        Ok(fence_examples(text))
+        fence_examples(text)
     }
 }
 

@@ -16,7 +16,13 @@ fn mixes(level: Level) -> &'static [&'static [Difficulty]] {
     match level {
         Level::Junior => &[&[Medium, Easy], &[Easy]],
         Level::Senior => &[&[Hard, Medium], &[Hard, Easy], &[Medium], &[Easy]],
-        Level::Mid => &[&[Hard, Medium, Medium], &[Medium, Easy], &[Medium], &[Easy]],
+        Level::Mid => &[
+            &[Hard, Medium, Medium],
+            &[Medium, Medium],
+            &[Medium, Easy],
+            &[Medium],
+            &[Easy],
+        ],
     }
 }
 

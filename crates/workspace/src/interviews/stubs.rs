@@ -1,6 +1,6 @@
 //! Replaces an exercise's stub with a neutral one for the duration of a mock coding interview.
 
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Course, CourseError, Exercise, File};
 use backlings_judge::Sources;
 use backlings_progress::Store;
 use backlings_study::interview::{neutral_python, neutral_stub};
@@ -37,6 +37,14 @@ impl Workspace {
             self.save_base_version(exercise, file)?;
         }
         Ok(saved)
+    }
+
+    /// Returns the neutral stub's problem statement as Markdown.
+    pub fn neutral_problem(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
+        let stub = course.bundle().text(&exercise.main_path())?;
+        let neutral = neutral(exercise, exercise.main_file(), stub.as_bytes(), b"");
+        let stub = neutral.as_deref().unwrap_or(stub.as_bytes());
+        Ok(exercise.problem_in(&String::from_utf8_lossy(stub)))
     }
 
     /// Brings back the steps in each of an exercise's files that is still a neutral stub.
