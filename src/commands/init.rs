@@ -203,7 +203,7 @@ fn prompt_first_step(
         let answers = [
             (project.as_str(), FirstStep::Project),
             (
-                "My roadmap, which also has exercises in Rust",
+                "An interview plan, or my roadmap (which is partly in Rust)",
                 FirstStep::Roadmap,
             ),
         ];

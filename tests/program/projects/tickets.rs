@@ -277,6 +277,7 @@ fn interview_plans_include_tickets() {
         ]),
         "\"typo\"",
     );
+    assert_has(&project.succeed(&["plan", "--all"]), " ticket  ");
 }
 
 #[test]

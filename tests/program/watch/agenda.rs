@@ -71,7 +71,7 @@ fn due_reviews_are_mentioned_on_return_after_a_chapter_and_on_quitting() {
         text.contains("2 of 2 tests failed") && text.contains("v  1 review due: The title of first")
     });
     project.solve("second");
-    watch.wait_for_text("You finished the chapter. 2 of 2 done, 1-day streak. Due today: 1 review");
+    watch.wait_for_text("You finished the section. 2 of 2 done, 1-day streak. Due today: 1 review");
     watch.send("q");
     watch.wait_for_text("Run the same command to continue.");
     let screen = watch.text();

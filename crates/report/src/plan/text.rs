@@ -293,11 +293,13 @@ impl<'r> Page<'r> {
             }
             minutes = minutes.saturating_sub(chapter.minutes);
         }
+        let named = task.name.and_then(|name| course.exercise(name));
         let label = match task.kind {
             // The chapter is the whole task.
             TaskKind::Reading => return,
             TaskKind::WarmUp => "warm-up",
             TaskKind::Review => "review",
+            TaskKind::Coding if named.is_some_and(|it| it.is_ticket()) => "ticket",
             TaskKind::Coding => "coding",
             TaskKind::Design | TaskKind::CapacitySheet => "design",
             TaskKind::Behavioral | TaskKind::Rehearsal => "stories",

@@ -128,7 +128,10 @@ fn statistics(progress: &Progress<'_>) -> String {
         parts.push(skipped);
     }
     if progress.without_server > 0 {
-        parts.push(format!("{} waiting for a server", progress.without_server));
+        parts.push(format!(
+            "{} waiting for a server that isn't installed",
+            count(progress.without_server, "exercise")
+        ));
     }
     if progress.repetitions > 0 {
         parts.push(count(progress.repetitions, "review"));

@@ -104,7 +104,7 @@ fn brief(session: &Session, agenda: &Agenda, milestone: Option<Milestone>) -> Ve
     };
     let is_chapter = milestone == Some(Milestone::Chapter);
     let sentences = [
-        is_chapter.then(|| "You finished the chapter.".into()),
+        is_chapter.then(|| "You finished the section.".into()),
         Some(format!("{}.", words::standing(agenda))),
         words::due(agenda, key),
     ];
