@@ -16,8 +16,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 
-# All costs are wall-clock seconds on two idle cores. The rest of `.ci/run` takes about 10 minutes.
-BUDGET = 540
+# All costs are wall-clock seconds on two idle cores. The rest of `.ci/run` takes about 12 minutes.
+BUDGET = 480
 EXERCISE_COST = {"rust": 2, "files": 3, "incident": 15}
 LAB_COST = 10
 PYTHON_COST = 4
