@@ -156,7 +156,10 @@ pub fn run(
 /// Returns the ports that expose the metrics of the server that is listening on `port`.
 pub fn scrape_ports(judge: &Judge, port: u16) -> Result<Vec<u16>, JudgeError> {
     Ok(match fs::read_to_string(scrape_ports_file(judge, port)?) {
-        Ok(text) => text.lines().filter_map(|it| it.parse().ok()).collect(),
+        Ok(text) => text
+            .lines()
+            .filter_map(|it| it.parse::<u16>().ok())
+            .collect(),
         Err(_) => vec![port],
     })
 }
