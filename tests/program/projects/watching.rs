@@ -70,6 +70,22 @@ fn watch_mode_follows_a_project_from_stage_to_stage() {
 }
 
 #[test]
+fn what_a_build_writes_does_not_bring_back_the_project() {
+    let project = TestProject::with_script_project();
+    write(&project.own("main.sh"), &script("one two"));
+    let terminal = start(&project, &["watch", "two"]);
+    terminal.wait_for_text("Next: plain");
+
+    std::fs::create_dir(project.own("target8fKq2x")).unwrap();
+    write(&project.own("go.sum"), "checksums\n");
+    project.solve("plain");
+    let screen = terminal.wait_for("a response to the save", |text| {
+        text.contains("3/4 done") || text.contains("You saved")
+    });
+    assert_has(&screen, "3/4 done");
+}
+
+#[test]
 fn one_key_puts_the_project_first_until_it_is_pressed_again() {
     let project = TestProject::with_script_project();
     write(&project.own("main.sh"), &script("one two"));

@@ -282,6 +282,7 @@ impl FileWatcher {
                 if self.exercise().code_dir() == project {
                     affects_current = true;
                 } else if touched.kind != TouchKind::Other
+                    && projects::may_be_save(path)
                     && let Some((PROJECTS, name)) = project.split_once('/')
                 {
                     changes.push(Change::Project(name.into()));

@@ -8,8 +8,15 @@ use std::path::{Path, PathBuf};
 
 use backlings_course::project::PROJECTS;
 use backlings_course::{Course, Exercise};
+use backlings_judge::project::is_lock_file;
 use backlings_judge::{ProjectListing, list_project};
 use notify::{RecommendedWatcher, RecursiveMode, Watcher};
+
+/// Rules out what a build in the background writes: lock files, and the temporary directory that cargo
+/// renames to `target`.
+pub(super) fn may_be_save(path: &Path) -> bool {
+    path.is_file() && !is_lock_file(&path.to_string_lossy())
+}
 
 /// The watched directories of all projects.
 #[derive(Default)]
