@@ -58,6 +58,15 @@ impl ExpectedFailure {
         let same = |(test, message)| seen.messages.get(test) == Some(message);
         self.messages.iter().all(same)
     }
+
+    /// Returns whether most of the tests that fail in either run fail in both, with the same message.
+    fn resembles(&self, seen: &Self) -> bool {
+        let is_same =
+            |&(test, message): &(&String, &String)| seen.messages.get(test) == Some(message);
+        let same = self.messages.iter().filter(is_same).count();
+        let only_seen = seen.tests.iter().filter(|it| !self.tests.contains(it));
+        self.verdict == seen.verdict && 2 * same > self.tests.len() + only_seen.count()
+    }
 }
 
 /// The expected failures of an exercise's stub and wrong answers.
@@ -104,6 +113,16 @@ impl ExpectedFailures {
         });
         match (matching.next(), matching.next()) {
             (Some((name, _)), None) => Some(name),
+            _ => None,
+        }
+    }
+
+    /// Like [`Self::recognize`], for an exercise whose failures vary between runs. It is enough that
+    /// most of them match, as long as that is true of only one wrong answer.
+    pub fn recognize_similar(&self, seen: &ExpectedFailure) -> Option<&str> {
+        let mut similar = self.wrong.iter().filter(|(_, known)| known.resembles(seen));
+        match (similar.next(), similar.next()) {
+            (Some((name, _)), None) if !self.stub.resembles(seen) => Some(name),
             _ => None,
         }
     }
@@ -229,6 +248,35 @@ mod tests {
         assert!(!known.agrees(&less, false));
         assert!(!known.agrees(&other, true));
         assert!(!known.agrees(&dead, true));
+    }
+
+    #[test]
+    fn a_varying_run_matches_the_only_wrong_answer_that_shares_most_of_its_failures() {
+        // "a1" is the test "a" with the message "1".
+        let run = |failures: &str| {
+            let pairs = failures
+                .split(' ')
+                .map(|it| (it[..1].into(), it[1..].into()));
+            let messages: Messages = pairs.collect();
+            ExpectedFailure::new("tests_failed", messages.keys().cloned().collect())
+                .with_messages(messages)
+        };
+        let wrong = [
+            ("one", "a1 b1 c1"),
+            ("two", "a2 b2 c2"),
+            ("too", "a2 b2 d2"),
+            ("stubby", "a0 b0 c0"),
+        ];
+        let known = ExpectedFailures {
+            stub: run("a0 b0 c0 d0"),
+            wrong: wrong.map(|(name, it)| (name.into(), run(it))).into(),
+        };
+        for seen in ["a1 b1", "a1 b1 c9", "a1 b1 c1 d9"] {
+            assert_eq!(known.recognize_similar(&run(seen)), Some("one"), "{seen}");
+        }
+        for seen in ["a1", "a1 b1 d9", "a9 b9 c9", "a2 b2", "a0 b0 c0 d0"] {
+            assert_eq!(known.recognize_similar(&run(seen)), None, "{seen}");
+        }
     }
 
     #[test]

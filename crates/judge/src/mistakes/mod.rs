@@ -23,6 +23,10 @@ pub(super) fn recognize_mistake(
     let name = recognize(&signatures, verdict).or_else(|| {
         context::align(&mut signatures, &verdict.failures);
         recognize(&signatures, verdict)
+    });
+    let name = name.or_else(|| {
+        let seen = exercise.varies.then(|| verdict.failure_summary())?;
+        signatures.recognize_similar(&seen).map(str::to_string)
     })?;
     let answer = course.wrong_answer(exercise, &name).ok()?.ok()?;
     Some(KnownMistake {
