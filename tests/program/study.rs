@@ -361,7 +361,7 @@ fn watch_mode_follows_the_plan() {
     let project = workspace(&[]);
     create_plan(&project);
     let mut terminal = Terminal::run(&project.workspace(), project.command(&["watch"]));
-    let screen = terminal.wait_for_text("1 left today");
+    let screen = terminal.wait_for_text("2 left today");
     assert!(screen.contains("exercise 1/2"), "{screen}");
     terminal.send("q");
     assert_eq!(terminal.wait_for_exit().code(), Some(0));

@@ -23,6 +23,7 @@ pub struct Agenda {
     /// The number of flashcards that are due, or `None` if there are none to practice.
     pub cards_due: Option<usize>,
     /// The number of the interview plan's tasks that are left for today, including overdue ones.
+    /// Each unread chapter counts as one, because `backlings plan` lists it separately.
     pub tasks_due: usize,
     /// The interview plan's next task, which may belong to a later day.
     pub task: Option<NextTask>,
@@ -108,8 +109,8 @@ impl AgendaSources<'_> {
         let (course, progress) = (self.course, self.progress);
         let reviews = Reviews::of(course, progress, self.activity, self.today);
         let tasks = self.pending_tasks(&reviews);
-        let due = || tasks.iter().filter(|task| task.in_days == 0);
-        let planned_mock = due().find_map(|task| match &task.work {
+        let due = || tasks.iter().filter(|(task, _)| task.in_days == 0);
+        let planned_mock = due().find_map(|(task, _)| match &task.work {
             Work::Mock(MockChoice::CapacitySheet { .. }) => None,
             Work::Mock(mock) => Some(mock.clone()),
             _ => None,
@@ -128,31 +129,36 @@ impl AgendaSources<'_> {
             cards_due: (has_cards || self.cards_due > 0).then_some(self.cards_due),
             // A rehearsal is never ticked off, so it would be due all day.
             tasks_due: due()
-                .filter(|task| !matches!(task.work, Work::Rehearsal(_)))
-                .count(),
+                .filter(|(task, _)| !matches!(task.work, Work::Rehearsal(_)))
+                .map(|(_, items)| items)
+                .sum(),
             mock: planned_mock.or_else(|| self.guide.plan.as_ref().map(|_| self.coding_mock())),
-            task: tasks.into_iter().next(),
+            task: tasks.into_iter().next().map(|(task, _)| task),
         }
     }
 
     /// Returns the plan's pending tasks in order, with today's rehearsal at the end of the day.
-    fn pending_tasks(&self, reviews: &Reviews<'_>) -> Vec<NextTask> {
-        let tasks = self.plan.iter().flat_map(Status::tasks);
-        let pending = tasks.filter(|(task, completed)| {
+    /// Each one comes with its [`Status::items_left`].
+    fn pending_tasks(&self, reviews: &Reviews<'_>) -> Vec<(NextTask, usize)> {
+        let Some(plan) = &self.plan else {
+            return Vec::new();
+        };
+        let pending = plan.tasks().filter(|(task, completed)| {
             completed.is_none() && (!task.kind.is_recurring() || task.date == self.today)
         });
-        let mut tasks: Vec<NextTask> = pending
+        let mut tasks: Vec<_> = pending
             .filter_map(|(task, _)| {
                 let work = self.work(task, reviews)?;
                 let (work, minutes) = self.reading(task).unwrap_or((work, task.minutes));
-                Some(NextTask {
+                let next = NextTask {
                     work,
                     minutes,
                     in_days: days(self.today, task.date),
-                })
+                };
+                Some((next, plan.items_left(task)))
             })
             .collect();
-        tasks.sort_by_key(|task| (task.in_days, matches!(task.work, Work::Rehearsal(_))));
+        tasks.sort_by_key(|(task, _)| (task.in_days, matches!(task.work, Work::Rehearsal(_))));
         tasks
     }
 

@@ -134,6 +134,23 @@ fn a_chapter_is_only_ticked_once_it_is_opened() {
 }
 
 #[test]
+fn an_unread_chapter_counts_toward_what_is_left_today() {
+    let project = workspace_with("exercises/01_basics/early.md", "# Early\n\nText.\n");
+    super::create_plan(&project);
+    let before = run(&project, &["progress"]);
+    assert!(
+        before.contains("2 left today") && before.contains("2 plan tasks"),
+        "{before}"
+    );
+    run(&project, &["read", "early"]);
+    let after = run(&project, &["progress"]);
+    assert!(
+        after.contains("1 left today") && after.contains("1 plan task"),
+        "{after}"
+    );
+}
+
+#[test]
 fn only_an_attempted_mock_interview_completes_its_task() {
     let project = workspace_for_mocks();
     create(&project, 4, &["--hours", "7"]);

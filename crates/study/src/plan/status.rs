@@ -81,6 +81,14 @@ impl<'p> Status<'p> {
             .map(|(task, _)| task)
     }
 
+    /// Returns how many lines a pending task has left in the plan: its unread chapters, and the
+    /// task itself unless it is only reading.
+    pub(crate) fn items_left(&self, task: &Task) -> usize {
+        let chapters = task.chapters.iter();
+        let unread = chapters.filter(|it| !self.plan.read.contains(*it)).count();
+        unread + usize::from(task.kind != TaskKind::Reading)
+    }
+
     /// Returns the number of tasks that are done, without the recurring ones.
     pub fn done(&self) -> usize {
         self.completed.iter().flatten().count()
@@ -112,11 +120,11 @@ impl fmt::Display for Status<'_> {
             0 => return write!(f, "the interview is today"),
             _ => {}
         }
-        let today = self.pending().filter(|task| task.date == self.today);
-        let today: Vec<TaskKind> = today.map(|task| task.kind).collect();
-        let mocks = today.iter().filter(|kind| kind.is_mock()).count();
+        let today = || self.pending().filter(|task| task.date == self.today);
+        let items: usize = today().map(|task| self.items_left(task)).sum();
+        let mocks = today().filter(|task| task.kind.is_mock()).count();
         let plural = |count: usize| if count == 1 { "" } else { "s" };
-        match (self.missed(), today.len() - mocks, mocks) {
+        match (self.missed(), items - mocks, mocks) {
             (0, 0, 0) => write!(f, "no exercises left today"),
             (0, 0, _) => write!(f, "mock interview today"),
             (0, left, 0) => write!(f, "{left} left today"),
