@@ -122,6 +122,15 @@ fn fetch(address: &str) -> std::io::Result<String> {
 }
 
 #[test]
+fn serve_does_not_warn_about_a_variable_that_has_the_same_value_in_the_tests() {
+    let project = TestProject::with_project();
+    let mut serve = project.command(&["serve", "one", "--port", "0"]);
+    serve.env("GREETING", "hello");
+    let screen = Terminal::run(&project.workspace(), serve).wait_for_text("Save to restart it");
+    assert!(!screen.contains("from your shell"), "{screen}");
+}
+
+#[test]
 fn serve_restarts_the_project_on_a_save_and_leaves_nothing_running() {
     let project = TestProject::with_project();
     let mut serve = project.command(&["serve", "one", "--port", "0"]);

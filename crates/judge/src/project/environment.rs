@@ -78,11 +78,22 @@ pub(super) fn for_tests(
 }
 
 /// Returns the names of the project's variables that are set in the learner's shell, sorted.
-pub fn shell_variables(course: &Course, stage: &Exercise) -> Vec<String> {
+fn shell_variables(course: &Course, stage: &Exercise) -> Vec<String> {
     let is_defined = |name: &String| course.project_of(stage).is_some_and(|it| it.defines(name));
     let names = env::vars_os().filter_map(|(name, _)| name.into_string().ok());
     let mut names: Vec<String> = names.filter(is_defined).collect();
     names.sort();
+    names
+}
+
+/// Returns the names of the project's variables that the learner's shell sets differently than the
+/// tests do.
+pub fn overridden_variables(course: &Course, stage: &Exercise) -> Vec<String> {
+    let mut names = shell_variables(course, stage);
+    names.retain(|name| {
+        let in_tests = course.project_of(stage).and_then(|it| it.env.get(name));
+        in_tests.is_none_or(|value| env::var(name).as_ref() != Ok(value))
+    });
     names
 }
 

@@ -25,7 +25,7 @@ mod symptoms;
 mod ticket;
 
 pub use changes::{Cause, cause_of_change, changed_data_file};
-pub use environment::shell_variables;
+pub use environment::overridden_variables;
 pub(super) use first_build::FirstBuilds;
 pub use lock_files::is_lock_file;
 pub(crate) use serve::build_system;

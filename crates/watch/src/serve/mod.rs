@@ -185,7 +185,7 @@ impl Session {
     /// Says how the service's configuration differs from the one in the tests. It leaves out the
     /// values, which may be secrets.
     fn describe_environment(&self) {
-        let names = project::shell_variables(&self.course, &self.exercise).join(", ");
+        let names = project::overridden_variables(&self.course, &self.exercise).join(", ");
         if !names.is_empty() {
             let mut message = format!("Using {names} from your shell, unlike the tests.");
             if !self.exercise.servers.is_empty() {
