@@ -24,7 +24,7 @@ pub fn lines(progress: &Progress<'_>, all: bool, exercises: bool) -> Vec<String>
     let topics = topics.map(|topic| (topic.title.to_string(), topic.tally));
     let levels = Difficulty::ALL.map(|it| (it.name().to_string(), progress.difficulty[it.name()]));
     let sections: [(&str, Vec<(String, Tally)>); 3] = [
-        ("Topics", topics.collect()),
+        ("Topics in your roadmap", topics.collect()),
         ("Roadmap", blocks.collect()),
         ("Difficulty", levels.into()),
     ];

@@ -545,7 +545,7 @@ impl Session {
         };
         lines
             .iter()
-            .flat_map(|line| text::fold_at_spaces(line, width))
+            .flat_map(|line| text::fold_hanging(line, width))
             .collect()
     }
 

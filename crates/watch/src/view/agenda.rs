@@ -77,7 +77,7 @@ fn plan_task(task: &NextTask, agenda: &Agenda) -> String {
 fn review(agenda: &Agenda) -> Option<String> {
     let Some(review) = &agenda.review else {
         let when = words::when(agenda.next_review_in?);
-        return Some(format!("Nothing to review. The next review is {when}"));
+        return Some(format!("No reviews due. The next one is {when}"));
     };
     Some(match agenda.reviews_due {
         0 => format!("Finish your review of {}", review.title),

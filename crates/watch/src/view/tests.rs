@@ -229,6 +229,18 @@ fn a_warning_leaves_room_for_the_whole_explanation() {
 }
 
 #[test]
+fn the_pager_indents_the_rest_of_a_wrapped_line() {
+    let mut failure = verdict(VerdictKind::TestsFailed, "v");
+    failure.failures[0].details = "word ".repeat(40);
+    let mut play = TestSession::new(&[false]);
+    play.judgement(Some(failure), Some(hash("v")));
+    play.keys("a");
+    let screen = play.screen();
+    let indents = Vec::from_iter(screen.lines().filter_map(|line| line.find("word")));
+    assert!(indents.len() > 1 && !indents.contains(&0), "{screen}");
+}
+
+#[test]
 fn advice_and_notices_never_cut_off_the_first_error_or_failure() {
     let long = |name: &str| format!("{name} begins, {}{name}-ends.", "and goes on, ".repeat(30));
     for rows in 0..=13 {
