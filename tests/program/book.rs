@@ -55,7 +55,7 @@ one ------------------------------------------------------------------> two
 ```
 
 ```figure A <i>bead</i> \"moves\" to the right.
-[ <b>left ] ---------------- read-only --------------------------> right
+[ <b>left ] ---------------- lock-free --------------------------> right
 ```
 ";
 
@@ -277,7 +277,7 @@ fn without_a_network_the_single_page_is_opened_but_not_published() {
         assert!(notes.contains(expected), "{notes}");
     }
     let page = fs::read_to_string(stdout(&output).lines().last().unwrap().trim()).unwrap();
-    assert!(page.contains("read-only ---"), "{page}");
+    assert!(page.contains("lock-free ---"), "{page}");
 
     let output = offline(&project, "no-such-browser", &["site"]);
     assert_eq!(output.status.code(), Some(3), "{}", stderr(&output));
@@ -388,7 +388,7 @@ const results = {};
   };
   results.ranked = await hits("the whole number");
   results.keyword = await hits("WHERE");
-  results.label = await hits("read-only");
+  results.label = await hits("lock-free");
   await search("beads");
   results.injected = all("#mdbook-searchresults i, #mdbook-sidebar i").length;
   results.found = await follow("#mdbook-searchresults a");
@@ -426,7 +426,7 @@ fn deep_browser_book_supports_search_and_navigation() {
         assert_eq!(results[key], expected, "{results}");
     }
     for (key, expected) in [
-        ("labels", json!(["<b>left", "read-only", "right"])),
+        ("labels", json!(["<b>left", "lock-free", "right"])),
         ("alt", json!("A <i>bead</i> \"moves\" to the right.")),
         ("fits", json!(true)),
         ("tabs", json!(["rust", "go", "go"])),
