@@ -54,6 +54,13 @@ impl Context {
         };
         self.course.require_intact(&[name])?;
         self.find_exercise(name).ok_or_else(|| {
+            if let Some(stage) = self.stage_to_suggest(name) {
+                return UsageError(format!(
+                    "{name} is a project; name one of its stages instead, such as {}",
+                    stage.name
+                ))
+                .into();
+            }
             let known = self
                 .course
                 .exercises()
@@ -63,6 +70,13 @@ impl Context {
             let help = help.unwrap_or("run `backlings list` to see all exercises".into());
             UsageError(format!("unknown exercise \"{name}\"; {help}")).into()
         })
+    }
+
+    /// Returns the stage that the learner has reached in a project, or else its last one.
+    fn stage_to_suggest(&self, project: &str) -> Option<&Exercise> {
+        backlings_study::open_stage(&self.course, self.store.progress())
+            .filter(|stage| stage.project.as_deref() == Some(project))
+            .or_else(|| self.course.stages(project).pop())
     }
 
     /// Finds an exercise by name or path. A path may be relative to the working directory or, like
