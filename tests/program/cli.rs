@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::support::{Exercise, TestProject, stderr, stdout, write};
+use crate::support::{Exercise, TestProject, skip_without_git, stderr, stdout, write};
 
 fn two_exercises() -> TestProject {
     TestProject::new(&[Exercise::answer("first"), Exercise::answer("second")])
@@ -601,6 +601,9 @@ fn doctor_reports_a_missing_toolchain() {
 
 #[test]
 fn init_does_not_create_a_nested_git_repository() {
+    if skip_without_git() {
+        return;
+    }
     let project = TestProject::course(&[Exercise::answer("first")]);
     let init = |name: &str| {
         let workspace = project.path().join(name);

@@ -3,7 +3,7 @@
 use std::fs;
 use std::process::Command;
 
-use crate::support::{Exercise, TestProject, stderr, stdout, write};
+use crate::support::{Exercise, TestProject, skip_without_git, stderr, stdout, write};
 
 const SOLUTION: &str = "// Old comment.\nconst A: u32 = 1;\nconst B: u32 = 2;";
 const HEAD: &str = "why: The value is wrong.\nhint: Check the value.\n";
@@ -26,6 +26,9 @@ fn commit(project: &TestProject) {
 
 #[test]
 fn diffs_are_rebased_and_conflicts_are_reported() {
+    if skip_without_git() {
+        return;
+    }
     let project = TestProject::course(&[Exercise::rust("one", "", SOLUTION, "")]);
     let course = project.course_dir();
     let dir = course.join("solutions/01_basics/one");

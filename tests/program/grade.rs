@@ -14,7 +14,7 @@ use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
-use crate::support::{Exercise, TestProject, stderr, stdout, write};
+use crate::support::{Exercise, TestProject, skip_without_git, stderr, stdout, write};
 use flate2::Compression;
 use flate2::write::{DeflateEncoder, GzEncoder};
 use serde_json::Value;
@@ -131,6 +131,9 @@ fn assert_stderr_contains(output: &Output, expected: &str) {
 
 #[test]
 fn answers_are_found_in_directories_archives_and_repositories() {
+    if skip_without_git() {
+        return;
+    }
     let (class, right) = (Class::new(), answer("42"));
     class.submit("workspace", "42");
     write(

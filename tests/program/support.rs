@@ -286,3 +286,13 @@ pub fn processes_of(dir: &Path) -> Vec<String> {
         .map(String::from)
         .collect()
 }
+
+/// Returns whether Git is missing, and if so, reports that the current test is skipped.
+pub fn skip_without_git() -> bool {
+    let is_missing = which::which("git").is_err();
+    if is_missing {
+        let test = std::thread::current();
+        crate::skip::skip(test.name().unwrap_or("a test"), "Git isn't installed");
+    }
+    is_missing
+}

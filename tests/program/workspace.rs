@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
-use crate::support::{Exercise, TestProject, stderr, stdout, write};
+use crate::support::{Exercise, TestProject, skip_without_git, stderr, stdout, write};
 
 fn project() -> TestProject {
     TestProject::new(&[Exercise::answer("first")])
@@ -241,6 +241,9 @@ pub fn two_groups() -> TestProject {
 
 #[test]
 fn cargo_test_works_for_every_group_from_the_start() {
+    if skip_without_git() {
+        return;
+    }
     let project = two_groups();
     let assert_cargo_passes = |dir: &Path| {
         for name in ["near", "far"] {
@@ -391,6 +394,9 @@ fn init_does_not_break_a_parent_cargo_workspace() {
 
 #[test]
 fn init_ignores_git_environment_variables() {
+    if skip_without_git() {
+        return;
+    }
     let project = TestProject::course(&[Exercise::answer("first")]);
     let other = project.path().join("other.git");
     let mut command = project.command(&["init", "mine", "--track", "track"]);

@@ -3,7 +3,7 @@
 use std::fs;
 
 use super::{Class, FILE, answer};
-use crate::support::{Exercise, TestProject, stderr, write};
+use crate::support::{Exercise, TestProject, skip_without_git, stderr, write};
 
 #[track_caller]
 fn assert_contains(report: &str, expected: &[&str]) {
@@ -133,6 +133,9 @@ fn the_answer_that_a_review_set_aside_is_graded() {
 
 #[test]
 fn a_bare_repository_without_commits_on_head_is_graded_by_its_only_branch() {
+    if skip_without_git() {
+        return;
+    }
     let class = Class::new();
     class.submit("a", "42");
     for line in [

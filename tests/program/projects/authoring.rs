@@ -5,7 +5,7 @@ use std::process::Command;
 
 use super::assert_has;
 use super::fixture::{diff, rust, script};
-use crate::support::{TestProject, write};
+use crate::support::{TestProject, skip_without_git, write};
 
 fn course() -> (TestProject, String) {
     let project = TestProject::course(&[]);
@@ -62,6 +62,9 @@ fn dev_check_verifies_a_stage_and_learners_get_its_known_mistakes() {
 
 #[test]
 fn a_reference_survives_the_round_trip_through_git() {
+    if skip_without_git() {
+        return;
+    }
     let (project, dir) = course();
     let reference = [
         "--track",

@@ -8,7 +8,7 @@ use super::assert_has;
 use super::fixture::script;
 use super::released::released_workspace;
 use super::trees::chmod;
-use crate::support::{TestProject, stderr, stdout, write};
+use crate::support::{TestProject, skip_without_git, stderr, stdout, write};
 
 const IDENTITY: &str = "[user]\nname = Ada\nemail = ada@example.com\n";
 
@@ -74,7 +74,18 @@ fn pass(project: &TestProject, stage: &str, names: &str) {
 }
 
 #[test]
+fn naming_the_project_suggests_the_stage_that_the_learner_has_reached() {
+    let project = TestProject::with_script_project();
+    pass(&project, "one", "one");
+    let error = project.fail(2, &["export", "counter", "../out"]);
+    assert_has(&error, "one of its stages instead, such as two");
+}
+
+#[test]
 fn each_stage_gets_a_commit_that_says_whose_code_it_is() {
+    if skip_without_git() {
+        return;
+    }
     let project = TestProject::with_script_project();
     assert_log(&project, &["Add the project"]);
     project.succeed(&["solution", "one", "--spoil", "--take"]);
@@ -111,6 +122,9 @@ fn each_stage_gets_a_commit_that_says_whose_code_it_is() {
 
 #[test]
 fn a_regression_pass_gets_no_commit_and_does_not_undo_a_take() {
+    if skip_without_git() {
+        return;
+    }
     let project = TestProject::with_script_project();
     project.succeed(&["solution", "two", "--spoil", "--take"]);
     pass(&project, "two", "one two, edited");
@@ -125,6 +139,9 @@ fn a_regression_pass_gets_no_commit_and_does_not_undo_a_take() {
 
 #[test]
 fn a_change_of_language_is_not_credited_to_the_learner() {
+    if skip_without_git() {
+        return;
+    }
     let project = TestProject::with_script_project();
     pass(&project, "one", "my one");
     project.succeed(&["reset", "two", "--language=rust"]);
@@ -137,6 +154,9 @@ fn a_change_of_language_is_not_credited_to_the_learner() {
 
 #[test]
 fn an_old_pass_keeps_its_date_but_not_its_secrets_whatever_git_is_set_to_do() {
+    if skip_without_git() {
+        return;
+    }
     let project = released_workspace();
     project.succeed(&["restore", "one"]);
     let (hooks, elsewhere) = (
@@ -160,6 +180,9 @@ fn an_old_pass_keeps_its_date_but_not_its_secrets_whatever_git_is_set_to_do() {
 
 #[test]
 fn nothing_is_written_without_git_an_identity_or_an_empty_repository() {
+    if skip_without_git() {
+        return;
+    }
     let project = TestProject::with_project();
     assert_has(
         &project.fail(2, &["export", "plain", "../out", "--history"]),
@@ -181,6 +204,9 @@ fn nothing_is_written_without_git_an_identity_or_an_empty_repository() {
 
 #[test]
 fn the_projects_own_repository_is_copied() {
+    if skip_without_git() {
+        return;
+    }
     let project = TestProject::with_script_project();
     let own = project.own("");
     write(&project.own(".env"), "A=1\n");
@@ -213,6 +239,9 @@ fn the_projects_own_repository_is_copied() {
 
 #[test]
 fn a_worktree_is_copied_unless_it_belongs_to_the_workspace() {
+    if skip_without_git() {
+        return;
+    }
     let project = TestProject::with_script_project();
     let other = project.path().join("other");
     for (repository, message) in [(project.workspace(), "Add the project"), (other, "private")] {

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use super::assert_has;
 use super::fixture::diff;
 use crate::pty::Terminal;
-use crate::support::{Exercise, TestProject, stderr, write};
+use crate::support::{Exercise, TestProject, skip_without_git, stderr, write};
 
 const HELPERS: &str = r#"fn setting(name: &str) -> String {
     std::env::var(format!("BACKLINGS_{name}")).unwrap()
@@ -129,6 +129,9 @@ fn git(project: &TestProject, command: &str) -> String {
 
 #[test]
 fn a_ticket_needs_a_fix_and_a_regression_test_and_must_break_nothing() {
+    if skip_without_git() {
+        return;
+    }
     let project = workspace();
     let first = project.fail(1, &["run", "typo"]);
     assert_has(&first, "Not started");
@@ -169,6 +172,9 @@ fn a_spoiled_ticket_comes_with_its_explanation() {
 
 #[test]
 fn switching_keeps_commits_a_bisection_and_the_built_dependencies() {
+    if skip_without_git() {
+        return;
+    }
     let project = workspace();
     project.fail(1, &["run", "proposal"]);
     assert_eq!(git(&project, "log --format=%B main..shorter"), "Shorten");
@@ -195,6 +201,9 @@ fn switching_keeps_commits_a_bisection_and_the_built_dependencies() {
 
 #[test]
 fn an_interrupted_switch_loses_nothing() {
+    if skip_without_git() {
+        return;
+    }
     let project = workspace();
     project.succeed(&["solution", "proposal", "--spoil", "--take"]);
     let saved = project.workspace().join("tickets/.saved/app-rust/proposal");
@@ -209,6 +218,9 @@ fn an_interrupted_switch_loses_nothing() {
 
 #[test]
 fn restore_undoes_the_reset_of_a_ticket_along_with_its_commits() {
+    if skip_without_git() {
+        return;
+    }
     let project = workspace();
     project.succeed(&["solution", "typo", "--spoil", "--take"]);
     git(&project, "commit -am Mine");
@@ -232,6 +244,9 @@ fn restore_undoes_the_reset_of_a_ticket_along_with_its_commits() {
 
 #[test]
 fn watch_mode_opens_a_ticket_and_notices_when_another_takes_its_place() {
+    if skip_without_git() {
+        return;
+    }
     let project = workspace();
     let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "typo"]));
     terminal.wait_for_text("Not started. This ticket");
@@ -260,6 +275,9 @@ fn a_missing_git_is_explained() {
 
 #[test]
 fn interview_plans_include_tickets() {
+    if skip_without_git() {
+        return;
+    }
     let until = jiff::Zoned::now().date() + jiff::Span::new().days(14);
     let project = course();
     write(
@@ -282,6 +300,9 @@ fn interview_plans_include_tickets() {
 
 #[test]
 fn authors_edit_a_ticket_in_git_and_verify_it_in_each_language() {
+    if skip_without_git() {
+        return;
+    }
     let project = course();
     let dir = project.course_dir();
     let dev = |code, args: &[&str]| {
