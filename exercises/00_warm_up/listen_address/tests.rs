@@ -1,3 +1,5 @@
+use std::panic::{catch_unwind, resume_unwind};
+
 use super::AddressError::{InvalidPort, MissingPort};
 use super::{Address, AddressError, parse_address};
 
@@ -7,7 +9,10 @@ fn check(text: &str, expected: Result<(&str, u16), AddressError>) {
         host: host.to_string(),
         port,
     });
-    let got = parse_address(text);
+    let got = catch_unwind(|| parse_address(text)).unwrap_or_else(|panic| {
+        eprintln!("while testing: parse_address({text:?})");
+        resume_unwind(panic)
+    });
     assert!(
         got == expected,
         "parse_address({text:?})\n  expected: {expected:?}\n  got:      {got:?}"
