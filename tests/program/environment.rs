@@ -407,8 +407,12 @@ fn deep_nightly_builds_every_kind_of_crate() {
         let judged = if exercise.is_stage() {
             // The learner's service is built by a plain `cargo build`, which obeys their settings.
             write(&settings, "");
-            let taken = backlings(&["solution", name, "--spoil", "--take"]);
-            assert!(taken.status.success(), "{name}: {}", stderr(&taken));
+            // A side stage's reference only adds files to the project.
+            let base = course.previous_stage(exercise).filter(|_| exercise.side);
+            for stage in base.into_iter().chain([exercise]) {
+                let taken = backlings(&["solution", &stage.name, "--spoil", "--take"]);
+                assert!(taken.status.success(), "{name}: {}", stderr(&taken));
+            }
             // The filter leaves out the earlier stages' tests.
             backlings(&["run", name, "--test", ""])
         } else {
