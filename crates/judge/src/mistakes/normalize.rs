@@ -3,9 +3,19 @@
 
 use backlings_course::ContentHash;
 
+/// How the transcript of a `loopback` client starts. It differs between runs, because it has dates
+/// and random keys, and depends on how much had arrived.
+const TRANSCRIPT: &str = "\n  transcript for ";
+
 /// Returns a short hash of the normalized message. Expected and actual values are included, because
 /// the same mistake produces the same values.
 pub fn hash(message: &str) -> String {
+    let before = message.split_once(TRANSCRIPT).map(|(before, _)| before);
+    hash_with_transcript(before.unwrap_or(message))
+}
+
+/// Returns the hash that releases up to 0.10 recorded.
+pub(super) fn hash_with_transcript(message: &str) -> String {
     // Use the hash's trailing digits, because the end of the message barely affects the leading
     // ones.
     const KEPT: usize = 12;
@@ -92,6 +102,23 @@ mod tests {
             assert_eq!(normalize(one), normalize(other));
             assert_eq!(hash(one), hash(other));
         }
+    }
+
+    #[test]
+    fn ignores_a_connections_transcript() {
+        let failure = |what, time| {
+            hash(&format!(
+                "ann: {what}\n  transcript for ann (> sent, < received):\n    < {time}"
+            ))
+        };
+        assert_eq!(
+            failure("no body", "09:10:46"),
+            failure("no body", "09:10:49")
+        );
+        assert_ne!(
+            failure("no body", "09:10:46"),
+            failure("no header", "09:10:46")
+        );
     }
 
     #[test]
