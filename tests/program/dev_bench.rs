@@ -4,7 +4,9 @@ use std::path::Path;
 
 use backlings::dev::bench::{self, Plan};
 
-use crate::support::{Exercise, TestProject, write};
+use crate::projects::assert_has;
+use crate::projects::fixture::{MANIFEST, diff};
+use crate::support::{Exercise, TestProject, stderr, stdout, write};
 
 #[test]
 #[ignore = "slow tier"]
@@ -87,4 +89,37 @@ fn slow_a_sample_compares_two_binaries_and_keeps_their_caches() {
     assert!(edited.unwrap().contains("{\nlet _edit = 1;\n"));
     assert!(earlier.join(".backlings/cache/deps/library").exists());
     assert!(!earlier.join("exercises/outdated").exists());
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_project_benchmark_ignores_the_toolchain_file_of_a_dependency() {
+    let project = TestProject::course(&[]);
+    project.write_project_course();
+    let pinned = project.path().join("pinned");
+    let package = "[package]\nname = \"pinned\"\nedition = \"2024\"\n";
+    write(&pinned.join("Cargo.toml"), package);
+    write(&pinned.join("src/lib.rs"), "");
+    let toolchain = "[toolchain]\npath = \"/no/such/toolchain\"\n";
+    write(&pinned.join("rust-toolchain.toml"), toolchain);
+
+    let manifest = format!(
+        "{MANIFEST}\n[dependencies]\npinned.path = '{}'\n",
+        pinned.display()
+    );
+    let reference = project
+        .course_dir()
+        .join("solutions/01_basics/one/rust.diff");
+    let changes = std::fs::read_to_string(&reference).unwrap();
+    write(
+        &reference,
+        &(diff("Cargo.toml", MANIFEST, &manifest) + &changes),
+    );
+
+    let mut bench = project.command(&["--track", "track", "dev", "bench", "--quick"]);
+    bench.args(["--project", "counter", "--stages", "one"]);
+    // `cargo test` sets this, and it overrides every toolchain file.
+    let output = bench.env_remove("RUSTUP_TOOLCHAIN").output().unwrap();
+    let text = stdout(&output) + &stderr(&output);
+    assert_has(&text, "one, later than cargo build");
 }

@@ -73,7 +73,7 @@ pub fn script(names: &str) -> String {
 
 const RUST_CONFIG: &str =
     "language = \"rust\"\nbuild = [\"cargo\", \"build\"]\nstart = [\"target/debug/counter\"]\n";
-const MANIFEST: &str = "[workspace]\n\n[package]\nname = \"counter\"\nedition = \"2024\"\n\n\
+pub const MANIFEST: &str = "[workspace]\n\n[package]\nname = \"counter\"\nedition = \"2024\"\n\n\
     [profile.dev]\ndebug = false\n";
 pub const SH_CONFIG: &str =
     "language = \"sh\"\nbuild = [\"sh\", \"-n\", \"main.sh\"]\nstart = [\"./main.sh\"]\n";

@@ -127,8 +127,11 @@ fn time_saves(
 ) -> anyhow::Result<Times> {
     let source = fs::read_to_string(plain.join(MAIN))
         .with_context(|| format!("the reference for {} has no {MAIN}", stage.name))?;
-    let mut cargo = Command::new(Toolchain::find(plain)?.cargo);
+    let toolchain = Toolchain::find(plain)?;
+    let mut cargo = Command::new(&toolchain.cargo);
     cargo.arg("build").current_dir(plain);
+    // Otherwise, rustup's proxy would follow a `rust-toolchain` file in a dependency's source.
+    cargo.env("RUSTC", &toolchain.rustc);
     cargo.env("CARGO_TARGET_DIR", plain.join("target"));
     let own = workspace.root().join(stage.code_dir()).join(MAIN);
     let edit = |statement: &str| {
@@ -154,7 +157,7 @@ fn time_saves(
         &["watch", &stage.name, "--no-advance"],
     )?;
     // A failure is only recorded after a save, so the history doesn't show this one.
-    terminal.wait_for_within(&["tests failed"], FIRST_BUILD)?;
+    terminal.wait_for_within(&["tests failed", "1 test failed"], FIRST_BUILD)?;
 
     let mut times = Times::default();
     for run in 0..runs {
