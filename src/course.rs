@@ -5,7 +5,7 @@ use std::path::Path;
 
 use backlings_course::CourseError;
 pub use backlings_course::{
-    DaysOff, FULL_ROADMAP, Filter, LabServer, Level, Status, apparent_tests,
+    DaysOff, FULL_ROADMAP, Filter, LabServer, Language, Level, Status, apparent_tests,
 };
 
 /// A loaded and validated course. It wraps the internal type, which can't have

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use backlings_base::supervise::Supervisor;
-use backlings_course::{Course, Exercise, LabServer, escape_controls};
+use backlings_course::{Course, LabServer, Runner, escape_controls};
 use backlings_judge::labs::find_server;
 use backlings_judge::{
     EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Python, Toolchain, disk_use, real_tools,
@@ -66,11 +66,13 @@ pub(crate) fn tools(
     workspace: Option<&Workspace>,
     course: Option<&Course>,
 ) -> Vec<Finding> {
-    let mut findings = vec![rust(cwd)];
+    let without_rust = if_missing(Runner::Rust, course);
+    let mut findings = vec![rust(cwd, without_rust)];
     // On Windows, rustc locates Visual Studio's linker itself, so only the self-test can check it.
-    findings.extend(cfg!(unix).then(linker));
+    findings.extend(cfg!(unix).then(|| linker(without_rust)));
     findings.extend(course.and_then(|course| self_test(cwd, workspace, course)));
-    findings.push(python(workspace.map_or(cwd, Workspace::root), course));
+    let root = workspace.map_or(cwd, Workspace::root);
+    findings.push(python(root, if_missing(Runner::Python, course)));
     findings.extend(OPTIONAL.iter().map(|(name, program, purpose, remedy)| {
         match which::which(program) {
             Ok(path) => Finding::good(name, path.display().to_string()),
@@ -145,12 +147,25 @@ fn lab_server(server: LabServer) -> Finding {
     }
 }
 
-fn rust(cwd: &Path) -> Finding {
+/// A toolchain is required if the selected version of any exercise needs it.
+fn if_missing(toolchain: Runner, course: Option<&Course>) -> State {
+    let is_needed = course.map_or(toolchain == Runner::default(), |course| {
+        let mut exercises = course.exercises().iter();
+        exercises.any(|it| it.needs().toolchain(toolchain))
+    });
+    if is_needed {
+        State::Missing
+    } else {
+        State::Optional
+    }
+}
+
+fn rust(cwd: &Path, if_missing: State) -> Finding {
     const NAME: &str = "Rust";
     let toolchain = match Toolchain::find(cwd) {
         Ok(toolchain) => toolchain,
         Err(environment) => {
-            return Finding::problem(NAME, State::Missing, environment.what, environment.help);
+            return Finding::problem(NAME, if_missing, environment.what, environment.help);
         }
     };
     Finding::good(
@@ -159,15 +174,16 @@ fn rust(cwd: &Path) -> Finding {
     )
 }
 
-/// Python is required once the course has a Python version selected.
-fn python(dir: &Path, course: Option<&Course>) -> Finding {
+fn python(dir: &Path, if_missing: State) -> Finding {
     const NAME: &str = "Python";
-    let is_needed = course.is_some_and(|course| course.exercises().iter().any(Exercise::is_python));
+
     match Python::find(dir) {
         Ok(Python { version, path, .. }) => {
             Finding::good(NAME, format!("{version}, {}", path.display()))
         }
-        Err(error) if is_needed => Finding::problem(NAME, State::Missing, error.what, error.help),
+        Err(error) if if_missing == State::Missing => {
+            Finding::problem(NAME, State::Missing, error.what, error.help)
+        }
         Err(error) => {
             let detail = format!("for the coding problems in Python: {}", error.what);
             Finding::problem(NAME, State::Optional, detail, error.help)
@@ -176,7 +192,7 @@ fn python(dir: &Path, course: Option<&Course>) -> Finding {
 }
 
 /// Looks for a C compiler, which rustc uses as its linker.
-fn linker() -> Finding {
+fn linker(if_missing: State) -> Finding {
     const NAME: &str = "linker";
     match ["cc", "gcc", "clang"]
         .iter()
@@ -185,7 +201,7 @@ fn linker() -> Finding {
         Some(path) => Finding::good(NAME, path.display().to_string()),
         None => Finding::problem(
             NAME,
-            State::Missing,
+            if_missing,
             "no C compiler (cc, gcc or clang) found on the PATH; rustc needs one for linking",
             INSTALL_C_TOOLCHAIN,
         ),

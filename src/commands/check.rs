@@ -43,7 +43,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         return Err(no_match(filters).into());
     }
     // A project is built only on request, because that can take minutes and need the network.
-    let mut stages = labs::remove_unless_requested(&mut selected, filters, Exercise::is_stage);
+    let mut stages = labs::remove_unless_requested(&mut selected, filters, Exercise::edits_project);
     // Opening a ticket would replace the one that the learner is working on.
     let is_put_aside = |it: &Exercise| context.workspace.is_put_aside(it);
     stages.extend(labs::remove_unless_requested(
@@ -52,7 +52,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         is_put_aside,
     ));
     let stages: Vec<Exercise> = stages.into_iter().cloned().collect();
-    let skipped = SkippedLabs::remove(&mut selected, filters);
+    let mut skipped = SkippedLabs::remove(&mut selected, filters);
     let (workspace, course, progress) = (
         &context.workspace,
         &context.course,
@@ -61,7 +61,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let versions = selected
         .into_iter()
         .map(|it| workspace.version_to_recheck(course, it, progress));
-    let selected: Vec<Exercise> = versions.collect();
+    let versions: Vec<Exercise> = versions.collect();
+    let mut selected = Vec::from_iter(&versions);
+    skipped.extend(context.skip_other_toolchains(&mut selected, filters)?);
+    let selected: Vec<Exercise> = selected.into_iter().cloned().collect();
     let workers = options.jobs.map_or_else(cores, usize::from);
     let bar = progress_bar(selected.len(), format);
     let results = context.recheck(&selected, options.force, workers, &|exercise| {
@@ -170,7 +173,7 @@ fn print(
             .iter()
             .map(|labs| format!("{} {}", style.sign(Mark::Pending), labs.note())),
     );
-    let (tickets, stages): (Vec<_>, Vec<_>) = stages.iter().partition(|it| it.is_ticket());
+    let (tickets, stages): (Vec<_>, Vec<_>) = stages.iter().partition(|it| it.has_repository());
     if !tickets.is_empty() {
         lines.push(format!(
             "{} Skipped {}. Run `backlings run NAME` to open and test one.",

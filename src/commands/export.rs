@@ -3,7 +3,6 @@
 use std::path::PathBuf;
 
 use backlings_base::exit::{Exit, UsageError, bail_usage};
-use backlings_course::Language;
 use backlings_ui::{Mark, Style, invocation, output};
 use backlings_workspace::Project;
 
@@ -28,7 +27,7 @@ pub struct Options {
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let context = open::for_editing(global)?;
     let exercise = context.exercise(Some(&options.exercise))?;
-    if options.history && !exercise.is_stage() {
+    if options.history && !exercise.edits_project() {
         bail_usage!(
             "{} isn't a stage of a project, so export it without `--history`",
             exercise.name
@@ -38,7 +37,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if let Err(unsuitable) = context.workspace.check_export_dir(dir) {
         return Err(UsageError(unsuitable.to_string()).into());
     }
-    if exercise.is_ticket() {
+    if exercise.has_repository() {
         bail_usage!(
             "a ticket can't be exported; its code is a Git repository in {}",
             exercise.code_dir()
@@ -46,7 +45,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
     let sources = context.sources(exercise)?;
     let (name, done) = (&exercise.name, Style::stdout().sign(Mark::Passed));
-    if exercise.is_stage() {
+    if exercise.edits_project() {
         let notes = context.export_stage(exercise, sources, dir, options.history)?;
         let (from, to) = (exercise.code_dir(), invocation::quoted(dir));
         output::lines([
@@ -61,7 +60,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let project = Project::new(&context.course, &official::bundle(), exercise, &sources)?;
     project.write(dir)?;
     let judge = context.judge()?;
-    if !exercise.is_python()
+    if exercise.runner().uses_cargo()
         && !judge
             .toolchain()
             .is_ok_and(|tools| Project::lock(dir, tools))
@@ -73,11 +72,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         format!("{done} Exported {name}. To try it, run:"),
         String::new(),
         format!("  cd {}", invocation::quoted(dir)),
-        match exercise.language {
-            Language::Rust => "  cargo test".into(),
-            Language::Python if cfg!(windows) => "  py -m unittest".into(),
-            Language::Python => "  python3 -m unittest".into(),
-        },
+        format!("  {}", exercise.runner().test_command()),
     ];
     lines.extend(project.is_server().then(|| "  cargo run".into()));
     lines.push(String::new());

@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use backlings_base::exit::{Exit, UsageError};
 use backlings_base::supervise::{Sandbox, Supervisor};
 use backlings_base::text::count;
-use backlings_course::{Course, Exercise, Filter, Language, no_match};
+use backlings_course::{Course, Exercise, Filter, Language, Runner, no_match};
 use backlings_grade::report::{self, Assignment, GradeFormat, dry_run, feedback, moodle};
 use backlings_grade::{Class, Finder, Grader, Journal, Layout, Partition, Results};
 use backlings_judge::{Fingerprints, Judge};
@@ -158,15 +158,21 @@ fn assigned<'a>(
         return Err(no_match(filters).into());
     }
     keep_language(&mut exercises, filters, language)?;
-    let is_lab = |exercise: &Exercise| exercise.server.is_some();
+    let is_lab = |exercise: &Exercise| exercise.lab_server().is_some();
     let why = "a submission could escape the sandbox through the lab's server";
     leave_out(&mut exercises, filters, is_lab, "lab", why)?;
     let why = "a project chooses its own build commands and dependencies";
-    leave_out(&mut exercises, filters, Exercise::is_ticket, "ticket", why)?;
     leave_out(
         &mut exercises,
         filters,
-        Exercise::is_stage,
+        Exercise::has_repository,
+        "ticket",
+        why,
+    )?;
+    leave_out(
+        &mut exercises,
+        filters,
+        Exercise::edits_project,
         "project stage",
         why,
     )?;
@@ -181,14 +187,14 @@ fn keep_language(
     language: Language,
 ) -> Result<(), UsageError> {
     let others: Vec<&Exercise> = exercises
-        .extract_if(.., |it| it.language != language)
+        .extract_if(.., |it| it.language() != language)
         .collect();
     let named = others.iter().find(|it| filters.contains(&it.name));
     if let Some(other) = named.or(others.first().filter(|_| exercises.is_empty())) {
         return Err(UsageError(format!(
             "{} has no {language} version; grade it with `--language {}`",
             other.name,
-            other.language.name()
+            other.language().name()
         )));
     }
     if !others.is_empty() {
@@ -279,7 +285,7 @@ fn grade(
         &std::env::current_dir()?,
         &std::path::absolute(cache)?.join("backlings"),
     );
-    let compiler = judge.compiler(options.language)?;
+    let compiler = judge.compiler(Runner::of(options.language).unwrap_or_default())?;
     let journal = Journal::open(path).with_context(|| {
         format!(
             "cannot save the grades to {} (use --journal to choose a different file)",

@@ -120,7 +120,7 @@ fn solution_offer(context: &Context, exercise: &Exercise) -> Option<String> {
         "If you are still stuck, run `backlings solution {name} --spoil`. Your progress will show \
          that you used the solution."
     );
-    if exercise.is_own_stage() {
+    if exercise.builds_on_own_code() {
         offer +=
             &format!(" To continue from its code, run `backlings solution {name} --spoil --take`.");
     }

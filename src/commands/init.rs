@@ -173,7 +173,7 @@ fn choose<'a>(course: &'a Course, options: &'a Options) -> anyhow::Result<Option
             FirstStep::Roadmap
         },
     };
-    if options.language.is_given() || (may_ask && LanguageChoice::names(course).len() > 1) {
+    if options.language.is_given() || (may_ask && LanguageChoice::all(course).len() > 1) {
         let Some(choice) = options.language.choice(course, Language::default())? else {
             return Ok(None);
         };
@@ -197,9 +197,9 @@ fn prompt_first_step(
     course: &Course,
     languages: Option<&LanguageChoice>,
 ) -> anyhow::Result<Option<FirstStep>> {
-    let other = languages.filter(|it| it.project != Language::Rust.name());
+    let other = languages.filter(|it| !it.project.is_rust());
     if let Some(choice) = other.filter(|_| has_project(course)) {
-        let project = format!("The project, in {}", text::capitalized(&choice.project));
+        let project = format!("The project, in {}", choice.project);
         let answers = [
             (project.as_str(), FirstStep::Project),
             (
@@ -212,7 +212,7 @@ fn prompt_first_step(
             return Ok(picked);
         }
     }
-    let writes_rust = languages.is_none_or(|it| it.problems == Language::Rust);
+    let writes_rust = languages.is_none_or(|it| it.problems.is_rust());
     let Some(topic) = course.warm_up().filter(|_| writes_rust) else {
         return Ok(Some(FirstStep::Roadmap));
     };
@@ -335,7 +335,7 @@ pub(super) fn create(
             if choices.first != FirstStep::Project {
                 sentences.extend(language::roadmap_note(&context, choices.roadmap));
             }
-            if choice.project != Language::Rust.name() || choice.problems != Language::Rust {
+            if !choice.project.is_rust() || !choice.problems.is_rust() {
                 language_note = output::paragraph(&sentences.join(" "));
                 language_note.push(String::new());
             }

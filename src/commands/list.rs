@@ -4,8 +4,8 @@ use std::collections::HashMap;
 
 use backlings_base::exit::Exit;
 use backlings_base::text::{self, count};
-use backlings_course::{Course, Exercise, Filter, Language, Level, Status};
-use backlings_judge::labs::missing_server;
+use backlings_course::{Course, Exercise, ExerciseKind, Filter, Language, Level, Status};
+use backlings_judge::needs::missing_server;
 use backlings_study::plan::rank;
 use backlings_study::today;
 use backlings_ui::table::{Column, Table};
@@ -59,10 +59,8 @@ pub(crate) fn run(global: &Global, filters: &[String], format: Format) -> anyhow
         };
         table.row([
             format!("{} {}", style.sign(mark), exercise.name),
-            match exercise.server {
-                Some(_) => format!("[lab] {}", exercise.title),
-                None if exercise.is_ticket() => format!("[ticket] {}", exercise.title),
-                None if exercise.is_stage() => format!("[project] {}", exercise.title),
+            match label(exercise) {
+                Some(label) => format!("[{label}] {}", exercise.title),
                 None => exercise.title.clone(),
             },
             exercise.difficulty.name().to_string(),
@@ -184,4 +182,15 @@ fn emphasis(course: &Course, filters: &[String], style: &Style) -> anyhow::Resul
         lines.push(String::new());
     }
     Ok(lines)
+}
+
+/// Returns the word that marks an exercise that needs more than a toolchain.
+fn label(exercise: &Exercise) -> Option<&'static str> {
+    match exercise.kind {
+        ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {
+            exercise.lab_server().map(|_| "lab")
+        }
+        ExerciseKind::Stage(_) => Some("project"),
+        ExerciseKind::Ticket(_) => Some("ticket"),
+    }
 }

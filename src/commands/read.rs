@@ -2,7 +2,7 @@
 
 use backlings_base::exit::{Exit, bail_usage};
 use backlings_base::text::count;
-use backlings_course::{Exercise, Language, Section, Status, Topic, unknown};
+use backlings_course::{Exercise, Section, Status, Topic, unknown};
 use backlings_report::book::SinglePage;
 use backlings_ui::{Mark, Style, Tone, invocation, markdown, output};
 use backlings_workspace::Context;
@@ -212,8 +212,8 @@ fn exercises(context: &Context, section: &Section, style: &Style) -> Vec<String>
             };
             let (sign, name) = (style.sign(mark), &exercise.name);
             let mut title = exercise.title.clone();
-            if exercise.is_in_rust()
-                && context.store.progress().languages.problems() != Language::Rust
+            if exercise.needs().writes_rust()
+                && !context.store.progress().languages.problems().is_rust()
             {
                 title += " (in Rust)";
             }

@@ -46,7 +46,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
     };
     if let (Some(language), [exercise]) = (&options.language, exercises.as_slice())
-        && !exercise.is_own_stage()
+        && !exercise.builds_on_own_code()
     {
         return switch_language(&mut context, exercise, language);
     }
@@ -67,17 +67,19 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
                 let saved = workspace.reset_to_language(course, exercise, language, store)?;
                 (
                     saved,
-                    format!("{dir} to the {language} starting code for {name}"),
+                    format!("{dir} to the {} starting code for {name}", language.name()),
                 )
             }
-            None if exercise.side => (workspace.reset(course, exercise, store)?, name.clone()),
-            None if exercise.is_stage() => {
+            None if exercise.is_side_stage() => {
+                (workspace.reset(course, exercise, store)?, name.clone())
+            }
+            None if exercise.edits_project() => {
                 let saved = workspace.reset(course, exercise, store)?;
                 (saved, format!("{dir} to the code that {name} began from"))
             }
             None => {
                 let saved = workspace.reset(course, exercise, store)?;
-                let cause = if exercise.causes.is_empty() {
+                let cause = if exercise.causes().is_empty() {
                     ""
                 } else {
                     ", with a different cause"
@@ -100,25 +102,22 @@ fn switch_language(
     language: &str,
 ) -> anyhow::Result<Exit> {
     let name = &exercise.name;
-    if !exercise.has_version(Language::Python) {
+    let known = exercise.languages();
+    if known == [Language::default()] {
         bail_usage!(
             "`--language` only applies to the stages of a project and to exercises that have a \
              Python version, and {name} is neither"
         );
     }
-    let known = Vec::from_iter(
-        Language::ALL
-            .into_iter()
-            .filter(|it| exercise.has_version(*it)),
-    );
+
     let language = find_language(language, &known)?;
-    let message = if exercise.selected_language() == language {
+    let message = if exercise.language() == language {
         format!("{name} is already in {language}. To start over, run `backlings reset {name}`.")
     } else {
         context.switch_exercise(exercise, language)?;
         format!(
             "Switched {name} to {language}. Your {} code is kept.",
-            exercise.selected_language()
+            exercise.language()
         )
     };
     let switched = context.exercise(Some(name))?;
@@ -129,15 +128,16 @@ fn switch_language(
 }
 
 /// Finds the language that the user named, and checks that it has code to start `stage` from.
-fn starting_language<'c>(
-    course: &'c Course,
+fn starting_language(
+    course: &Course,
     stage: &Exercise,
     name: &str,
-) -> Result<&'c str, UsageError> {
+) -> Result<Language, UsageError> {
     let language = project::language(project::required_for(course, stage, "--language")?, name)?;
     match course.previous_stage(stage) {
         Some(previous) if !course.has_reference(previous, language) => Err(UsageError(format!(
-            "the {language} reference ends before {}; choose an earlier stage or another language",
+            "the {} reference ends before {}; choose an earlier stage or another language",
+            language.name(),
             stage.name
         ))),
         _ => Ok(language),

@@ -133,7 +133,7 @@ pub(crate) fn start(global: &Global, word: &str) -> anyhow::Result<Exit> {
         "Reset {} for review. It still counts as done.",
         exercise.name
     )];
-    if !exercise.causes.is_empty() {
+    if !exercise.causes().is_empty() {
         lines.push("This time, the incident has a different cause.".into());
     }
     lines.extend(saved.describe(&context.workspace, &exercise));

@@ -57,8 +57,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if options.real && exercise.real.is_none() {
         return Err(no_real_check(&context, &exercise).into());
     }
-    if options.seed.is_some() && exercise.is_python() {
-        bail_usage!("the Python tests always use the same seed, so run them without `--seed`");
+    if options.seed.is_some() && !exercise.runner().uses_cargo() {
+        let language = exercise.language();
+        bail_usage!("the {language} tests always use the same seed, so run them without `--seed`");
     }
     let sources = open::ticket(&context, &exercise).and_then(|()| Ok(context.sources(&exercise)?));
     let sources = match sources {
@@ -183,7 +184,8 @@ fn judge(
     let plan = TestPlan::interactive(filter, options.shows_everything());
     let judge = context.judge()?.with_plan(plan);
     let judge = judge.with_width(output::width()).with_seed(options.seed);
-    let mut line = StepLog::stderr(exercise.is_stage() && options.format.format == Format::Text);
+    let mut line =
+        StepLog::stderr(exercise.edits_project() && options.format.format == Format::Text);
     let verdict = judge.judge(
         &context.course,
         exercise,
@@ -271,12 +273,12 @@ fn print(
     } else if failed && workspace.is_untouched(course, exercise, sources) {
         // Don't present an untouched stub as a failure.
         let (sign, main) = (style.sign(Mark::Current), exercise.main_path());
-        lines[0] = if exercise.is_ticket() {
+        lines[0] = if exercise.has_repository() {
             format!(
                 "{sign} Not started. Read {main}, then investigate in {}.",
                 exercise.code_dir()
             )
-        } else if exercise.is_stage() {
+        } else if exercise.edits_project() {
             let project = exercise.code_dir();
             format!("{sign} Not started. Read {main}, then write your code in {project}.")
         } else {
@@ -307,12 +309,12 @@ fn print(
         .live_coding_mock(&context.course)
         .is_some();
     if passed && !in_interview && options.seed.is_none() && options.test.is_none() {
-        if exercise.is_incident() || exercise.is_ticket() {
+        if exercise.starts_with_fault() {
             let name = &exercise.name;
-            let what = if exercise.is_ticket() {
-                "an experienced engineer's approach"
-            } else {
+            let what = if exercise.is_incident() {
                 "the postmortem"
+            } else {
+                "an experienced engineer's approach"
             };
             let advice = format!("`backlings solution {name}` ends with {what}.");
             lines.extend([String::new(), invocation::message(&advice).into_owned()]);

@@ -404,11 +404,13 @@ fn deep_nightly_builds_every_kind_of_crate() {
         if !(all || ["core", "stores"].contains(&group)) || !seen.insert(group) {
             continue;
         }
-        let judged = if exercise.is_stage() {
+        let judged = if exercise.edits_project() {
             // The learner's service is built by a plain `cargo build`, which obeys their settings.
             write(&settings, "");
             // A side stage's reference only adds files to the project.
-            let base = course.previous_stage(exercise).filter(|_| exercise.side);
+            let base = course
+                .previous_stage(exercise)
+                .filter(|_| exercise.is_side_stage());
             for stage in base.into_iter().chain([exercise]) {
                 let taken = backlings(&["solution", &stage.name, "--spoil", "--take"]);
                 assert!(taken.status.success(), "{name}: {}", stderr(&taken));

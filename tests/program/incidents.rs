@@ -566,8 +566,8 @@ fn deep_incidents_alert_until_they_are_fixed() {
         let variants = course.exercise(name).unwrap().variants();
         for (cause, incident) in variants.iter().enumerate() {
             let dir = project.workspace().join(incident.dir());
-            let what = format!("{name} {:?}", incident.causes.get(cause));
-            let has_causes = !incident.causes.is_empty();
+            let what = format!("{name} {:?}", incident.causes().get(cause));
+            let has_causes = !incident.causes().is_empty();
             if has_causes {
                 assert!(project.run(&["reset", name]).status.success());
                 write(&dir.join("seed.txt"), &cause.to_string());

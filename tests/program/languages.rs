@@ -206,6 +206,58 @@ fn switching_replans_and_plans_and_roadmaps_count_their_rust() {
 }
 
 #[test]
+fn rust_among_the_files_of_an_exercise_counts_as_writing_rust() {
+    let project = course();
+    let dir = project.course_dir().join("exercises/01_basics/rust_only");
+    let spec = "title = 'Files'\ndifficulty = 'easy'\nminutes = 5\nkind = 'files'\n";
+    for (name, files, in_rust) in [
+        ("with", "'pod.yaml', 'rust_only.rs'", 1),
+        ("without", "'pod.yaml'", 0),
+    ] {
+        write(
+            &dir.join("exercise.toml"),
+            &format!("{spec}files = [{files}]\n"),
+        );
+        write(&dir.join("pod.yaml"), "");
+        let _ = fs::remove_dir_all(project.workspace());
+        assert!(project.init(&["--language", "python"]).status.success());
+        assert_eq!(project.json(&["roadmap"]).1["in_rust"], in_rust, "{name}");
+    }
+}
+
+#[test]
+fn check_requires_the_toolchain_of_the_learners_language_and_of_a_named_exercise() {
+    let project = workspace(&[]);
+    run(&project, &["reset", "both", "--language", "python"]);
+    let check = |filters: &[&str]| {
+        let mut command = project.command(&[&["check", "--format=json"], filters].concat());
+        command.env("PATH", project.path()).output().unwrap()
+    };
+    // The learner's own language is Rust, so its toolchain is required.
+    assert!(stderr(&check(&[])).contains("rustc"));
+    assert!(stderr(&check(&["both"])).contains("Python"));
+    run(&project, &["plan", "--language", "python"]);
+    assert!(stderr(&check(&[])).contains("Python"));
+    assert!(stderr(&check(&["rust_only"])).contains("rustc"));
+}
+
+#[test]
+fn a_project_can_have_a_starter_in_any_language() {
+    let project = course();
+    let dir = project.course_dir();
+    write(&dir.join("info.toml"), &INFO.replace("\"go\"", "\"zig\""));
+    let starters = dir.join("exercises/01_basics/stage/starter");
+    let diff = fs::read_to_string(starters.join("go.diff")).unwrap();
+    write(&starters.join("zig.diff"), &diff.replace("go", "zig"));
+    assert!(project.init(&["--language", "Zig"]).status.success());
+    assert!(has_starter(&project, "zig"));
+    assert_eq!(
+        project.json(&["show", "stage"]).1["exercise"]["language"],
+        "zig"
+    );
+}
+
+#[test]
 fn a_python_mock_draws_no_rust_and_blocks_switching() {
     let project = workspace(&["--language", "python"]);
     let started = run(&project, &["mock", "coding"]);

@@ -22,6 +22,7 @@ mod interview_prep;
 mod languages;
 mod mock_coding;
 mod mock_design;
+mod needs;
 mod pass_cache;
 mod progress_html;
 mod python;

@@ -83,6 +83,23 @@ fn the_top_modules_of_a_crate_are_not_used_by_the_rest_of_it() {
 }
 
 #[test]
+fn the_judges_modules_for_servers_and_projects_import_one_way() {
+    let order = ["server", "project", "needs", "labs", "external"];
+    let mut paths = BTreeSet::new();
+    files("crates/judge/src", &mut paths);
+    for (index, module) in order.iter().enumerate() {
+        let inside = format!("crates/judge/src/{module}");
+        let own = Vec::from_iter(paths.iter().filter(|path| path.starts_with(&inside)));
+        assert!(!own.is_empty(), "{inside}");
+        for path in own {
+            let text = fs::read_to_string(root().join(path)).unwrap();
+            let uses = |it: &&&str| text.contains(&format!("crate::{it}"));
+            assert_eq!(order[..index].iter().find(uses), None, "in {path}");
+        }
+    }
+}
+
+#[test]
 fn the_tests_reuse_every_crate_that_cargo_run_built() {
     let crates = |selection| {
         let mut tree = Command::new(env!("CARGO"));

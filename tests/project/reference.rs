@@ -25,11 +25,11 @@ fn expected_files() -> BTreeMap<String, Vec<u8>> {
     let mut expected = BTreeMap::new();
     for project in course.projects() {
         let stages = course.all_stages(&project.name);
-        for language in &project.languages {
+        for &language in &project.languages {
             let last = stages.iter().rfind(|it| course.has_reference(it, language));
             for file in course.reference_after(last.unwrap(), language).unwrap() {
                 let name = stored_name(&file.name);
-                let path = format!("reference/{}/{language}/{name}", project.name);
+                let path = format!("reference/{}/{}/{name}", project.name, language.name());
                 expected.insert(path, file.bytes);
             }
         }

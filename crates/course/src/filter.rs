@@ -150,7 +150,7 @@ impl Filter {
 
     /// Returns the languages that the filter doesn't rule out.
     pub fn languages(&self) -> Vec<Language> {
-        let mut languages = Language::ALL.to_vec();
+        let mut languages = Language::KNOWN.to_vec();
         for condition in &self.conditions {
             if let Condition::Language(wanted) = condition {
                 languages.retain(|language| wanted.contains(language));
@@ -235,7 +235,7 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
             Ok(Condition::Kind(parse_choices("kind", &values, &kinds)?))
         }
         "language" => {
-            let languages = Language::ALL.map(|language| (language.name(), language));
+            let languages = Language::FOR_EXERCISES.map(|language| (language.name(), language));
             Ok(Condition::Language(parse_choices(
                 "language", &values, &languages,
             )?))

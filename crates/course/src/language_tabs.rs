@@ -3,11 +3,9 @@
 
 use std::ops::Range;
 
-use backlings_base::text::capitalized;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag};
 
-/// The languages that a passage can be given in.
-pub const LANGUAGES: [&str; 3] = ["rust", "python", "go"];
+use crate::Language;
 
 /// A part of a text.
 #[derive(Debug)]
@@ -21,21 +19,22 @@ pub enum Passage<'t> {
 /// One language's version of a passage.
 #[derive(Debug)]
 pub struct Tab<'t> {
-    /// One of [`LANGUAGES`].
-    pub language: &'static str,
+    /// One of [`Language::KNOWN`].
+    pub language: Language,
     /// The heading that names the language. It is empty for a code block.
     heading: &'t str,
     /// The Markdown below the heading.
     pub body: &'t str,
 }
 
-/// Returns the text for a reader of `language`. A passage that lacks it keeps all of its versions.
-pub fn in_language(source: &str, language: &str) -> String {
+/// Returns the text for a reader of `language`. A passage that lacks it keeps all of its versions,
+/// and so does every passage if the language is unknown.
+pub fn in_language(source: &str, language: Option<Language>) -> String {
     let mut kept = String::new();
     for passage in passages(source) {
         match passage {
             Passage::Shared(text) => kept += text,
-            Passage::Tabs(tabs) => match tabs.iter().find(|tab| tab.language == language) {
+            Passage::Tabs(tabs) => match tabs.iter().find(|tab| Some(tab.language) == language) {
                 Some(own) => kept += own.body,
                 None => kept.extend(tabs.iter().flat_map(|tab| [tab.heading, tab.body])),
             },
@@ -86,7 +85,7 @@ pub fn passages(source: &str) -> Vec<Passage<'_>> {
 /// A top-level element of a text.
 struct Block {
     kind: BlockKind,
-    language: Option<&'static str>,
+    language: Option<Language>,
     range: Range<usize>,
 }
 
@@ -115,16 +114,19 @@ fn blocks(source: &str) -> Vec<Block> {
         if blocks.last().is_some_and(|it| range.start < it.range.end) {
             continue;
         }
-        let mut languages = LANGUAGES.into_iter();
+        let mut languages = Language::KNOWN.into_iter();
         let (kind, language) = match event {
             Event::Start(Tag::Heading { level, .. }) => {
                 let title = source[range.clone()].trim_start_matches('#').trim();
-                let language = languages.find(|it| title == format!("In {}", capitalized(it)));
+                let language = languages.find(|it| title == format!("In {it}"));
                 (BlockKind::Heading(level), language)
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
                 let name = info.split([' ', ',']).next();
-                (BlockKind::Code, languages.find(|it| name == Some(it)))
+                (
+                    BlockKind::Code,
+                    languages.find(|it| name == Some(it.name())),
+                )
             }
             Event::Rule => (BlockKind::Rule, None),
             _ => (BlockKind::Other, None),
@@ -142,7 +144,11 @@ fn blocks(source: &str) -> Vec<Block> {
 mod tests {
     use backlings_base::text::one_line;
 
-    use super::in_language;
+    use crate::Language;
+
+    fn in_language(source: &str, name: &str) -> String {
+        super::in_language(source, Some(Language::from_name(name)))
+    }
 
     #[test]
     fn a_section_ends_at_a_rule_a_heading_or_the_end_of_the_text() {

@@ -15,6 +15,7 @@ mod group;
 mod guide;
 mod hash;
 mod house_rules;
+mod language;
 pub mod language_tabs;
 mod manifest;
 pub mod names;
@@ -27,6 +28,7 @@ mod section;
 mod term_search;
 mod toml_reader;
 mod topic;
+mod verdict_name;
 
 pub use bundle::{Bundle, File};
 pub use calendar::{Calendar, DaysOff, Hours};
@@ -37,14 +39,15 @@ pub use escape::escape_controls;
 pub use exercise::container_check::{ContainerCheck, HttpCheck};
 pub use exercise::expected_failures::{ExpectedFailure, ExpectedFailures};
 pub use exercise::lab::LabServer;
+pub use exercise::load::BrokenExercise;
 pub use exercise::real_check::{RealCheck, TerraformPlan};
 pub use exercise::server::{PORT_VARIABLE, ServerTest};
 pub use exercise::test_names::apparent_tests;
 pub(crate) use exercise::wrong_answer::NamedWrongAnswer;
 pub use exercise::wrong_answer::{WrongAnswer, WrongAnswerError};
 pub use exercise::{
-    BrokenExercise, Difficulty, Exercise, ExerciseKind, ExerciseLimits, Language, causes,
-    hint_steps, incident, problem_text, python, steps,
+    Difficulty, Exercise, ExerciseKind, ExerciseLimits, Needs, ProjectTests, Runner, Stage, Ticket,
+    causes, hint_steps, incident, problem_text, python, steps,
 };
 pub use figure::Figure;
 pub use filter::{COMPANIES, Filter, FilterError, Status, no_match};
@@ -54,6 +57,7 @@ pub use group::Group;
 pub use guide::{Countdown, Design, Guide, Scope, Step, Term};
 pub use hash::ContentHash;
 pub use house_rules::HouseRule;
+pub use language::Language;
 pub(crate) use manifest::Messages;
 pub use names::{did_you_mean, is_name, unknown};
 pub use placement::{Question, Subject};
@@ -62,6 +66,7 @@ pub use record::{LEGACY_RECORD_FILES, RECORD_FILE, Record, Verification, Verifie
 pub use roadmap::schedule::{ScheduleStatus, ScheduledBlock, schedule_blocks, schedule_status};
 pub use roadmap::{BlockExercises, Phase, Practice, Roadmap};
 pub use topic::{Section, Topic};
+pub use verdict_name::VerdictName;
 
 use std::collections::HashMap;
 use std::path::Path;
@@ -120,12 +125,12 @@ impl Course {
     fn read(bundle: Bundle) -> Result<Self, CourseError> {
         let manifest = Manifest::read(&bundle)?;
         let mut faults = Vec::new();
-        let mut exercises: Vec<Exercise> = exercise::read_each(&bundle, &manifest)
+        let mut exercises: Vec<Exercise> = exercise::load::read_each(&bundle, &manifest)
             .into_iter()
             .filter_map(|read| read.map_err(|fault| faults.push(fault)).ok())
             .collect();
-        project::inherit_servers(&mut exercises);
-        let by_name = exercise::index(&manifest, &exercises)?;
+        project::stages::inherit_servers(&mut exercises);
+        let by_name = exercise::load::index(&manifest, &exercises)?;
         Ok(Self {
             bundle,
             manifest,
@@ -309,9 +314,9 @@ impl Course {
     pub fn apparent_tests(&self, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
         let tests = self.bundle.file(&exercise.dir(), &exercise.tests_file())?;
         let tests = String::from_utf8_lossy(&tests.bytes);
-        Ok(match exercise.language {
-            Language::Rust => apparent_tests(&escape_controls(&tests)),
-            Language::Python => python::apparent_tests(&escape_controls(&tests)),
+        Ok(match exercise.runner() {
+            Runner::Rust => apparent_tests(&escape_controls(&tests)),
+            Runner::Python => python::apparent_tests(&escape_controls(&tests)),
         })
     }
 

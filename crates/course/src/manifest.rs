@@ -163,7 +163,7 @@ impl Manifest {
         for project in &self.projects {
             errors.extend(insert_unique("project name", &project.name, &mut projects));
             let languages = project.languages.iter();
-            errors.extend(languages.flat_map(|name| check_name("language", name)));
+            errors.extend(languages.flat_map(|it| check_name("language", it.name())));
             let is_exercise =
                 |name: &String| self.topics.iter().any(|it| it.exercises.contains(name));
             errors.extend(project.serving_errors(is_exercise));

@@ -18,7 +18,7 @@ pub fn advice(
     cancel: &Cancel,
 ) -> Option<Vec<Diagnostic>> {
     // Checking a project would mean compiling all of its dependencies a second time.
-    if exercise.is_stage() || exercise.is_python() {
+    if !exercise.is_cargo_target() {
         return None;
     }
     let messages = lints(judge, course, exercise, sources, cancel).ok()?;
@@ -57,7 +57,7 @@ pub fn lints(
     let original_files = course.original_files(exercise)?;
     let mut project = Vec::new();
     let mut files = sources.files.as_slice();
-    if exercise.is_stage() {
+    if exercise.edits_project() {
         project = project::lints(judge, exercise, sources, cancel)?;
         files = &[];
     }

@@ -12,15 +12,18 @@ pub mod fingerprint;
 pub mod labs;
 mod line_buffer;
 mod mistakes;
+pub mod needs;
 mod pass_cache;
 pub mod project;
 mod python;
 pub mod real_tools;
 mod runner;
+pub mod rust_source;
 mod rustc;
 pub mod self_test;
 pub mod server;
 mod sources;
+mod standalone;
 mod toolchain;
 pub mod untrusted;
 mod verdict;
@@ -29,9 +32,10 @@ pub use deps::cargo_config::group_env;
 pub use deps::install_kit;
 pub use environment_error::{INSTALL_C_TOOLCHAIN, JudgeError};
 pub use fingerprint::Fingerprints;
+pub use needs::{needed_servers, unavailable};
 pub use pass_cache::PassCache;
 pub use pass_cache::recheck::{Rechecked, recheck};
-pub use project::{Service, needed_servers, own_port, system_stage};
+pub use project::{Service, own_port, system_stage};
 pub use python::Python;
 pub(crate) use runner::failure::BACKTRACE_NOTE;
 pub use runner::plan::{TestFilter, TestPlan};
@@ -56,12 +60,10 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, OnceLock};
 
-use compile::BuildError;
 use deps::Groups;
-use labs::{Servers, with_servers};
+use labs::Servers;
 use project::FirstBuilds;
-use runner::binary;
-use runner::binary::TestBinary;
+
 use runner::plan::COMPLETE;
 use self_test::triage;
 use self_test::triage::Triage;
@@ -69,7 +71,7 @@ use self_test::workarounds::Workarounds;
 use untrusted::Trust;
 
 use backlings_base::supervise::{Cancel, Cancelled, Supervisor};
-use backlings_course::{Course, Exercise, LabServer, Language};
+use backlings_course::{Course, Exercise, LabServer, Runner};
 
 /// The name of the cache in the state directory.
 const CACHE: &str = "cache";
@@ -142,10 +144,22 @@ pub struct Judge {
     plan: TestPlan,
 }
 
-/// Returns the reason that an exercise can't run on this machine: a server is missing, or it
-/// is a stage on a platform that doesn't support projects.
-pub fn unavailable(exercise: &Exercise) -> Option<EnvironmentError> {
-    project::unsupported(exercise).or_else(|| labs::missing_server(exercise))
+/// The way from an exercise's sources to its verdict.
+#[derive(Clone, Copy)]
+enum Pipeline {
+    Standalone,
+    Project,
+    Python,
+}
+
+impl Pipeline {
+    fn of(exercise: &Exercise) -> Self {
+        match exercise.runner() {
+            Runner::Rust if exercise.edits_project() => Self::Project,
+            Runner::Rust => Self::Standalone,
+            Runner::Python => Self::Python,
+        }
+    }
 }
 
 impl Judge {
@@ -262,17 +276,21 @@ impl Judge {
         cancel: &Cancel,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Vec<Verdict>, Cancelled> {
-        if exercise.is_python() {
-            let run = |_| python::attempt(self, course, exercise, sources, cancel, on);
-            return (0..times).map(run).collect();
-        }
+        let attempt = match Pipeline::of(exercise) {
+            Pipeline::Standalone => standalone::attempt,
+            Pipeline::Project => project::attempt,
+            Pipeline::Python => {
+                let run = |_| python::attempt(self, course, exercise, sources, cancel, on);
+                return (0..times).map(run).collect();
+            }
+        };
         let used = self.workarounds();
-        let mut verdicts = self.attempt(course, exercise, sources, times, cancel, on)?;
+        let mut verdicts = attempt(self, course, exercise, sources, times, cancel, on)?;
         for verdict in &mut verdicts {
             match triage::triage(self, course, exercise, verdict, &used, cancel)? {
                 Triage::Confirmed => {}
                 Triage::Retry => {
-                    return self.attempt(course, exercise, sources, times, cancel, on);
+                    return attempt(self, course, exercise, sources, times, cancel, on);
                 }
                 Triage::EnvironmentError(environment) => verdict.blame(environment),
             }
@@ -280,74 +298,21 @@ impl Judge {
         Ok(verdicts)
     }
 
-    fn attempt(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        sources: &Sources,
-        times: u32,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<Vec<Verdict>, Cancelled> {
-        if exercise.is_stage() {
-            return project::attempt(self, course, exercise, sources, times, cancel, on);
-        }
-        let mut verdict = Verdict::new(exercise, sources);
-        verdict.filter.clone_from(&self.plan.filter);
-        // A lab's server starts while the code is being compiled.
-        let mut leases = match self.servers.lease_all(&exercise.servers) {
-            Ok(leases) => leases,
-            Err(error) => {
-                verdict.kind = error.into();
-                return Ok(vec![verdict]);
-            }
-        };
-        match compile::build(self, course, exercise, sources, cancel, on) {
-            Ok(built) => {
-                verdict.compile = built.compile;
-                verdict.diagnostics = built.warnings.clone();
-                let binary = TestBinary {
-                    path: &built.binary,
-                    original_files: &built.original_files,
-                    env: &[],
-                    built: Some(&built),
-                };
-                let mut run = || {
-                    let mut verdict = verdict.clone();
-                    let test = |on: &mut dyn FnMut(JudgeStep), verdict: &mut Verdict| {
-                        binary::test(self, course, exercise, &binary, cancel, on, verdict)
-                    };
-                    with_servers(&mut leases, cancel, on, &mut verdict, test)?;
-                    verdict.known_mistake =
-                        mistakes::recognize_mistake(course, exercise, sources, &verdict);
-                    Ok(verdict)
-                };
-                return (0..times).map(|_| run()).collect();
-            }
-            Err(BuildError::Compile(diagnostics, compile)) => {
-                verdict.compile = compile;
-                verdict.diagnostics = diagnostics;
-                verdict.kind = VerdictKind::CompileFailed;
-            }
-            Err(BuildError::Environment(error)) => verdict.kind = error.into(),
-            Err(BuildError::Cancelled) => return Err(Cancelled),
-        }
-        Ok(vec![verdict])
-    }
-
     /// Starts building an upcoming exercise's dependencies in the background. Returns whether they
     /// are already built.
     pub fn prepare(&self, course: &Course, exercise: &Exercise) -> bool {
-        if exercise.is_python() {
-            return true;
+        let group = || {
+            self.toolchain().is_ok_and(|toolchain| {
+                self.groups
+                    .prepare(course.group(exercise), course.bundle(), toolchain)
+            })
+        };
+        match Pipeline::of(exercise) {
+            Pipeline::Standalone => group(),
+            // A project takes much longer to build than its tests' crates, so both start at once.
+            Pipeline::Project => group() & project::prepare(self, exercise),
+            Pipeline::Python => true,
         }
-        let group = self.toolchain().is_ok_and(|toolchain| {
-            self.groups
-                .prepare(course.group(exercise), course.bundle(), toolchain)
-        });
-        // A project takes much longer to build than its tests' crates, so it doesn't wait for them.
-        let project = !exercise.is_stage() || project::prepare(self, exercise);
-        group && project
     }
 
     /// Returns the toolchain. A successful lookup is cached, and a failed one is retried on the
@@ -375,14 +340,14 @@ impl Judge {
         Ok(self.python.get_or_init(|| found))
     }
 
-    /// Identifies the compiler or interpreter for `language`, for [`Fingerprints::verdict`].
+    /// Identifies the compiler or interpreter of a runner, for [`Fingerprints::verdict`].
     ///
     /// # Errors
     /// Fails with installation instructions if there is none.
-    pub fn compiler(&self, language: Language) -> Result<String, EnvironmentError> {
-        Ok(match language {
-            Language::Rust => self.toolchain()?.describe(),
-            Language::Python => format!("Python {}", self.python()?.version),
+    pub fn compiler(&self, runner: Runner) -> Result<String, EnvironmentError> {
+        Ok(match runner {
+            Runner::Rust => self.toolchain()?.describe(),
+            Runner::Python => format!("Python {}", self.python()?.version),
         })
     }
 

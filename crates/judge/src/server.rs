@@ -1,25 +1,24 @@
 //! Compiles an exercise that is a server, and runs it until it is canceled.
 
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+
 use std::{fs, io};
 
-use backlings_base::supervise::{Cancel, Cancelled, Job, Limits, Stream, Termination};
+use backlings_base::supervise::{Cancel, Cancelled, Job, Stream, Termination};
 use backlings_course::{Course, Exercise, LabServer, PORT_VARIABLE, ServerTest};
 
 use super::line_buffer::{Line, LineBuffer};
 use super::self_test::triage::Triage;
 use super::sources::staging::Stage;
 use super::{
-    BACKTRACE_NOTE, BuildError, Judge, JudgeError, JudgeStep, Service, Sources, Verdict,
-    VerdictKind, clean_env, set_env,
+    BACKTRACE_NOTE, Judge, JudgeError, JudgeStep, Service, Sources, Verdict, VerdictKind,
+    clean_env, needed_servers, set_env,
 };
+use crate::compile::{self, BuildError};
+use crate::external::server_limits;
+use crate::project::{self, System};
 use crate::self_test::triage;
 use crate::toolchain::Overrides;
-use crate::{compile, project};
-
-/// The supervisor needs a wall-clock limit, but a server runs until the learner stops it.
-pub(super) const NO_TIME_LIMIT: Duration = Duration::from_secs(365 * 24 * 60 * 60);
 
 /// Names the file in which a stage's system can list the ports for Prometheus to scrape.
 const SCRAPE_PORTS_VARIABLE: &str = "BACKLINGS_SCRAPE_PORTS";
@@ -35,11 +34,11 @@ pub struct ServerBuild {
     /// The variables from the learner's shell that take precedence in `serve`.
     pub(super) shell_env: Overrides,
     pub(super) servers: Vec<LabServer>,
-    pub(super) _lock: Lock,
+    _lock: Lock,
 }
 
 /// Keeps other processes from replacing what was built.
-pub(super) enum Lock {
+enum Lock {
     Exercise { _stage: Stage },
     Project { _service: Service },
 }
@@ -63,8 +62,23 @@ pub fn build(
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Result<ServerBuild, Verdict>, Cancelled> {
-    if exercise.is_stage() {
-        return project::build_system(judge, course, exercise, sources, cancel, on);
+    if exercise.edits_project() {
+        let system = project::build_system(judge, course, exercise, sources, cancel, on)?;
+        return Ok(system.map(
+            |System {
+                 binary,
+                 env,
+                 shell_env,
+                 service,
+             }| ServerBuild {
+                binary,
+                data: None,
+                env,
+                shell_env,
+                servers: needed_servers(exercise, sources),
+                _lock: Lock::Project { _service: service },
+            },
+        ));
     }
     let mut retried = false;
     loop {
@@ -139,7 +153,7 @@ pub fn run(
         dir: data.unwrap_or_else(|| judge.dir.clone()),
         env,
         scratch: Some(judge.cache_dir("tmp")?),
-        limits: limits(exercise),
+        limits: server_limits(exercise),
     };
     let _leases = judge.servers.connect(&servers, &mut job, cancel)?;
     job.env.extend(configuration);
@@ -166,18 +180,6 @@ pub fn scrape_ports(judge: &Judge, port: u16) -> Result<Vec<u16>, JudgeError> {
 
 fn scrape_ports_file(judge: &Judge, port: u16) -> Result<PathBuf, JudgeError> {
     Ok(judge.cache_dir("serve")?.join(format!("scrape-{port}")))
-}
-
-/// Returns the limits for a server that runs until the learner stops it.
-pub(super) fn limits(exercise: &Exercise) -> Limits {
-    Limits {
-        wall: NO_TIME_LIMIT,
-        cpu: None,
-        memory: Some(exercise.limits.memory()),
-        file_size: None,
-        kept_output: 1 << 10,
-        max_output: u64::MAX,
-    }
 }
 
 /// Splits a server's output into lines and removes what libtest adds to it.

@@ -40,6 +40,14 @@ impl Toolchain {
         format!("{} {} {}", self.version, self.commit, self.host)
     }
 
+    /// Returns a cargo command that uses this toolchain's compiler. Otherwise, rustup's proxy would
+    /// follow a `rust-toolchain` file in a dependency's source.
+    pub fn cargo_command(&self) -> Command {
+        let mut cargo = Command::new(&self.cargo);
+        cargo.env("RUSTC", &self.rustc);
+        cargo
+    }
+
     /// Finds the toolchain that is active in `dir`. If it is unusable, for example because a parent
     /// directory has another project's `rust-toolchain.toml`, falls back to the default toolchain.
     ///

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use backlings_course::{ContentHash, Exercise, ExpectedFailure, Language};
+use backlings_course::{ContentHash, Exercise, ExpectedFailure, Runner, VerdictName};
 
 use super::labs::Endpoint;
 use super::mistakes::normalize;
@@ -16,10 +16,10 @@ pub const TODO_PREFIX: &str = "not yet implemented";
 pub struct Verdict {
     /// The exercise's name.
     pub exercise: String,
-    /// The language of the version that was judged.
-    pub language: Language,
-    /// Whether the exercise is a stage, whose tests run the learner's service.
-    pub is_stage: bool,
+    /// The toolchain that ran the tests.
+    pub runner: Runner,
+    /// Whether the tests ran the service in a project.
+    pub of_project: bool,
     /// The hash of the sources that were judged.
     pub hash: ContentHash,
     /// The sources that were judged, if they aren't the ones that were submitted. For example, a
@@ -128,18 +128,19 @@ pub enum TimeLimit {
 impl VerdictKind {
     /// Returns the stable name used in JSON, the history and the documentation.
     pub fn name(&self) -> &'static str {
-        match self {
-            Self::Passed => "passed",
-            Self::TestsFailed => "tests_failed",
-            Self::CompileFailed => "compile_failed",
-            Self::TimedOut { .. } => "timed_out",
-            Self::Crashed { .. } => "crashed",
-            Self::OutOfMemory { .. } => "out_of_memory",
-            Self::TooMuchOutput { .. } => "too_much_output",
-            Self::Tampered { .. } => "tampered",
-            Self::NoTests { .. } => "no_tests",
-            Self::Environment { .. } => "environment",
-        }
+        let name = match self {
+            Self::Passed => VerdictName::Passed,
+            Self::TestsFailed => VerdictName::TestsFailed,
+            Self::CompileFailed => VerdictName::CompileFailed,
+            Self::TimedOut { .. } => VerdictName::TimedOut,
+            Self::Crashed { .. } => VerdictName::Crashed,
+            Self::OutOfMemory { .. } => VerdictName::OutOfMemory,
+            Self::TooMuchOutput { .. } => VerdictName::TooMuchOutput,
+            Self::Tampered { .. } => VerdictName::Tampered,
+            Self::NoTests { .. } => VerdictName::NoTests,
+            Self::Environment { .. } => VerdictName::Environment,
+        };
+        name.as_str()
     }
 }
 
@@ -159,8 +160,8 @@ impl Verdict {
     /// Creates an empty verdict to be filled in.
     pub(super) fn new(exercise: &Exercise, sources: &Sources) -> Self {
         Self {
-            language: exercise.language,
-            is_stage: exercise.is_stage(),
+            runner: exercise.runner(),
+            of_project: exercise.edits_project(),
             ..Self::empty(&exercise.name, sources.hash)
         }
     }
@@ -169,8 +170,8 @@ impl Verdict {
     pub fn empty(exercise: &str, hash: ContentHash) -> Self {
         Self {
             exercise: exercise.into(),
-            language: Language::default(),
-            is_stage: false,
+            runner: Runner::default(),
+            of_project: false,
             hash,
             updated_sources: None,
             kind: VerdictKind::NoTests {

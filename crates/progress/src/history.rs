@@ -1,5 +1,6 @@
 //! `history.jsonl`, an append-only log of verdicts and events with one JSON object per line.
 
+use backlings_course::VerdictName;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::{self, BufRead, BufReader, Read};
@@ -157,7 +158,7 @@ impl<'a> Entry<'a> {
 
     /// Returns whether this is a passing verdict.
     pub fn passed(&self) -> bool {
-        self.event.is_empty() && self.verdict == "passed"
+        self.event.is_empty() && VerdictName::Passed.is(&self.verdict)
     }
 
     /// Returns whether this entry records `event`.

@@ -14,7 +14,7 @@ pub struct Languages {
     problems: Option<Language>,
     /// The language of the projects' starters, if the learner has chosen one.
     #[serde(skip_serializing_if = "Option::is_none")]
-    project: Option<String>,
+    project: Option<Language>,
     /// The exercises that were switched individually, keyed by name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     exercises: BTreeMap<String, Language>,
@@ -27,8 +27,8 @@ impl Languages {
     }
 
     /// Returns the language of the projects' starters, if the learner has chosen one.
-    pub fn project(&self) -> Option<&str> {
-        self.project.as_deref()
+    pub fn project(&self) -> Option<Language> {
+        self.project
     }
 
     /// Returns the language that the learner wants for an exercise, which may have no such version.
@@ -39,12 +39,12 @@ impl Languages {
 
     /// Records a choice. A new language for the problems also applies to those that were switched
     /// individually.
-    pub fn choose(&mut self, problems: Language, project: &str) {
+    pub fn choose(&mut self, problems: Language, project: Language) {
         if problems != self.problems() {
             self.exercises.clear();
         }
         self.problems = Some(problems);
-        self.project = Some(project.into());
+        self.project = Some(project);
     }
 
     /// Switches one exercise.
@@ -65,7 +65,7 @@ impl Languages {
     /// Merges in a later version, which wins if both have a value.
     pub(super) fn merge(&mut self, later: Self) {
         self.problems = later.problems.or(self.problems);
-        self.project = later.project.or_else(|| self.project.take());
+        self.project = later.project.or(self.project);
         self.exercises.extend(later.exercises);
     }
 }

@@ -7,6 +7,7 @@ use std::time::Duration;
 use std::{io, mem};
 
 use backlings_base::attributes::Attributes;
+use backlings_course::VerdictName;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
@@ -182,7 +183,14 @@ impl Store {
         let mut loaded = self.load_to_write()?;
         let snapshot = self.save(passed.folder, contents, "passed", at, hash);
         let (compile, run) = (passed.compile, passed.run);
-        let entry = Entry::judged(at, exercise, "passed", compile, run, hash);
+        let entry = Entry::judged(
+            at,
+            exercise,
+            VerdictName::Passed.as_str(),
+            compile,
+            run,
+            hash,
+        );
         self.append_before(&mut loaded, &entry)?;
         loaded.progress.pass(exercise, at, hash);
         change(&mut loaded.progress);

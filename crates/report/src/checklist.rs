@@ -132,7 +132,7 @@ pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJ
             requires.push(RequiredJson {
                 exercise: &exercise.name,
                 title: &exercise.title,
-                stage: exercise.is_own_stage(),
+                stage: exercise.builds_on_own_code(),
                 done: context.status(exercise) == Status::Done,
             });
         }

@@ -6,7 +6,10 @@ use backlings_workspace::Context;
 
 /// Returns the number of exercises in which the learner writes Rust.
 pub(crate) fn count_rust<'c>(exercises: impl IntoIterator<Item = &'c Exercise>) -> usize {
-    exercises.into_iter().filter(|it| it.is_in_rust()).count()
+    exercises
+        .into_iter()
+        .filter(|it| it.needs().writes_rust())
+        .count()
 }
 
 /// Returns whether the course offers anything in Python instead of Rust.
@@ -25,8 +28,9 @@ pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
     exercises.retain(|exercise| !course.is_warm_up(exercise));
     let (rust, total) = (count_rust(exercises.iter().copied()), exercises.len());
     let mut note = format!("Rust is needed for {rust} of this roadmap's {total} exercises.");
-    if progress.languages.problems() == Language::Rust {
-        let in_python = |it: &&&Exercise| it.is_in_rust() && it.has_version(Language::Python);
+    if progress.languages.problems().is_rust() {
+        let in_python =
+            |it: &&&Exercise| it.needs().writes_rust() && it.has_version(Language::Python);
         note += &match exercises.iter().filter(in_python).count() {
             0 => " To write the coding problems for interviews in Python".into(),
             number => format!(" To write {number} of those in Python"),

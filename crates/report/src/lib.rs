@@ -3,6 +3,7 @@
 
 pub mod book;
 pub mod checklist;
+pub mod details;
 mod ics;
 pub mod language;
 pub mod plan;

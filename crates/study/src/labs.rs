@@ -1,9 +1,13 @@
-//! Leaves labs out of a selection when they can't run, and records why.
+//! Leaves labs and other exercises out of a selection when they can't run, and records why.
 
+use backlings_base::text::count;
 use backlings_course::Exercise;
 use backlings_judge::{EnvironmentError, unavailable};
 
-/// Labs that are skipped for the same reason.
+/// A note counts the skipped exercises if there are more than this.
+const MAX_NAMED: usize = 40;
+
+/// Exercises, usually labs, that are skipped for the same reason.
 #[derive(serde::Serialize)]
 pub struct SkippedLabs {
     pub exercises: Vec<String>,
@@ -14,9 +18,16 @@ pub struct SkippedLabs {
 impl SkippedLabs {
     /// Groups the labs that have no usable server by the reason.
     pub fn among(exercises: &[&Exercise]) -> Vec<Self> {
+        Self::grouped(exercises, unavailable)
+    }
+
+    fn grouped(
+        exercises: &[&Exercise],
+        reason: impl Fn(&Exercise) -> Option<EnvironmentError>,
+    ) -> Vec<Self> {
         let mut groups: Vec<Self> = Vec::new();
         for exercise in exercises {
-            let Some(EnvironmentError { what, help }) = unavailable(exercise) else {
+            let Some(EnvironmentError { what, help }) = reason(exercise) else {
                 continue;
             };
             let name = exercise.name.clone();
@@ -34,12 +45,24 @@ impl SkippedLabs {
 
     /// Removes the labs that have no usable server, unless the filters ask for them.
     pub fn remove(selected: &mut Vec<&Exercise>, filters: &[String]) -> Vec<Self> {
-        let is_missing = |exercise: &Exercise| unavailable(exercise).is_some();
-        Self::among(&remove_unless_requested(selected, filters, is_missing))
+        Self::remove_for(selected, filters, unavailable)
+    }
+
+    /// Like [`Self::remove`], but for any `reason` that an exercise can't run.
+    pub fn remove_for(
+        selected: &mut Vec<&Exercise>,
+        filters: &[String],
+        reason: impl Fn(&Exercise) -> Option<EnvironmentError>,
+    ) -> Vec<Self> {
+        let removed = remove_unless_requested(selected, filters, |it| reason(it).is_some());
+        Self::grouped(&removed, reason)
     }
 
     pub fn note(&self) -> String {
-        let names = self.exercises.join(", ");
+        let names = match self.exercises.len() {
+            ..=MAX_NAMED => self.exercises.join(", "),
+            number => count(number, "exercise"),
+        };
         format!("Skipped {names}: {}. {}", self.reason, self.help)
     }
 }
@@ -83,7 +106,7 @@ pub fn require_requested(
 /// Fails if `exercise` is a lab that has no usable server.
 pub fn require_server(exercise: &Exercise) -> Result<(), EnvironmentError> {
     unavailable(exercise).map_or(Ok(()), |EnvironmentError { what, help }| {
-        let kind = if exercise.is_stage() {
+        let kind = if exercise.edits_project() {
             exercise.kind.name()
         } else {
             "lab"

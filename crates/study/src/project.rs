@@ -11,9 +11,14 @@ use super::sequence::{
 /// is a pending stage, and otherwise the first one after those that they have done.
 pub fn open_stage<'c>(course: &'c Course, progress: &Progress) -> Option<&'c Exercise> {
     let is_open = |it: &&Exercise| {
-        it.is_own_stage() && !progress.is_done(&it.name) && is_included(progress, it)
+        it.builds_on_own_code() && !progress.is_done(&it.name) && is_included(progress, it)
     };
-    let mut stages = Vec::from_iter(course.exercises().iter().filter(|it| it.is_own_stage()));
+    let mut stages = Vec::from_iter(
+        course
+            .exercises()
+            .iter()
+            .filter(|it| it.builds_on_own_code()),
+    );
     let last_done = stages.iter().rposition(|it| progress.is_done(&it.name));
     stages.rotate_left(last_done.unwrap_or(0));
     let current = progress.current.iter().filter_map(|it| course.exercise(it));

@@ -24,7 +24,7 @@ impl<'a> Reviews<'a> {
             let exercise = course.exercise(due.exercise);
             progress.is_done(due.exercise)
                 && exercise.is_some_and(|it| {
-                    !it.is_stage()
+                    it.can_be_reviewed()
                         && unavailable(it).is_none()
                         && (!course.is_warm_up(it) || progress.in_review(&it.name))
                 })

@@ -1,10 +1,10 @@
 //! The learner's sequence: the exercises that watch mode steps through.
 
 use backlings_course::{
-    BlockExercises, Calendar, Course, DaysOff, Exercise, Hours, Language, ScheduledBlock,
+    BlockExercises, Calendar, Course, DaysOff, Exercise, ExerciseKind, Hours, ScheduledBlock,
     schedule_blocks,
 };
-use backlings_judge::labs::missing_server;
+use backlings_judge::needs::missing_server;
 use backlings_judge::unavailable;
 use backlings_progress::{Plan, Progress};
 use jiff::civil::Date;
@@ -31,7 +31,7 @@ pub(crate) fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
 
 /// Returns whether plans and mock interviews may use an exercise, given the learner's language.
 pub(crate) fn is_in_language(progress: &Progress, exercise: &Exercise) -> bool {
-    progress.languages.problems() == Language::Rust || !exercise.needs_rust()
+    progress.languages.problems().is_rust() || !exercise.is_only_in_rust()
 }
 
 /// The count that every screen shows as the learner's progress. It includes the warm-up if they
@@ -76,12 +76,10 @@ pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<String> {
     let all = course.exercises().iter();
     let next = all.skip_while(|it| it.name != passed.name).nth(1)?;
     let error = missing_server(next)?;
-    let kind = if next.is_ticket() {
-        "ticket"
-    } else if next.is_stage() {
-        "project's stage"
-    } else {
-        "optional lab"
+    let kind = match next.kind {
+        ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => "optional lab",
+        ExerciseKind::Stage(_) => "project's stage",
+        ExerciseKind::Ticket(_) => "ticket",
     };
     Some(format!(
         "The {kind} {} is skipped: {}. {}",
@@ -93,7 +91,8 @@ pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<String> {
 /// then the rest of their roadmap. Skipped exercises are included.
 pub fn roadmap_exercises<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
     let warm_up = course.warm_up_exercises().filter(|_| progress.warm_up);
-    let comes_first = |exercise: &&Exercise| progress.project_first && exercise.is_own_stage();
+    let comes_first =
+        |exercise: &&Exercise| progress.project_first && exercise.builds_on_own_code();
     let project = course.exercises().iter().filter(comes_first);
     let roadmap = course.exercises_in_order(&progress.roadmap).into_iter();
     let rest = project.chain(roadmap.filter(|exercise| !comes_first(exercise)));

@@ -1,16 +1,15 @@
 //! Creates and colors unified diffs.
 
-use backlings_course::{File, escape_controls};
+use backlings_course::{File, Language, escape_controls};
 use backlings_judge::Sources;
 
 use super::{Style, Tone};
 
 /// Says what the diff of a stage's reference compares.
-pub fn stage_caption(language: &str) -> String {
+pub fn stage_caption(language: Language) -> String {
     format!(
-        "This diff shows what the stage changes in the {} reference. It is not a comparison with \
-         your code.",
-        backlings_base::text::capitalized(language)
+        "This diff shows what the stage changes in the {language} reference. It is not a comparison with \
+         your code."
     )
 }
 

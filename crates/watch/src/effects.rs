@@ -76,8 +76,8 @@ impl EffectRunner {
                         .workspace
                         .version_to_recheck(course, exercise, progress);
                     !progress.in_review(&exercise.name)
-                        && !exercise.is_stage()
-                        && answered.language == exercise.language
+                        && !exercise.edits_project()
+                        && answered.language() == exercise.language()
                 });
                 self.worker.submit(Job::Check { id, items });
             }
@@ -322,8 +322,8 @@ impl EffectRunner {
         } = judged;
         // Only a summary is recorded, so don't clone the messages and output.
         let mut record = Verdict {
-            language: verdict.language,
-            is_stage: verdict.is_stage,
+            runner: verdict.runner,
+            of_project: verdict.of_project,
             exercise: verdict.exercise.clone(),
             hash: verdict.hash,
             updated_sources: verdict.updated_sources.clone(),
@@ -351,7 +351,7 @@ impl EffectRunner {
         if verdict.passed() {
             let (course, progress) = (self.exercise_list.course(), self.store.progress());
             let exercise = self.exercise_list.exercise(item);
-            let note = if exercise.is_own_stage() {
+            let note = if exercise.builds_on_own_code() {
                 backlings_study::skipped_lab_note(course, exercise)
             } else {
                 backlings_study::blocked_stage_note(course, progress, exercise)

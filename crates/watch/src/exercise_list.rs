@@ -5,11 +5,11 @@ use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use backlings_base::sync::lock;
-use backlings_course::{Course, Exercise, FULL_ROADMAP};
+use backlings_course::{Course, Exercise, ExerciseKind, FULL_ROADMAP};
 use backlings_progress::Progress;
 use backlings_study::interview::Mock;
 
-use super::session::{Chapter, Item, Stage};
+use super::session::{Chapter, Item, Kind, Stage};
 
 /// The exercises on the learner's roadmap, in order, followed by any others that they switched to.
 #[derive(Debug)]
@@ -145,20 +145,30 @@ impl ExerciseList {
         })
     }
 
-    fn stage(&self, exercise: &Exercise, progress: &Progress) -> Option<Stage> {
-        let project = exercise.project.clone().filter(|_| !exercise.is_ticket())?;
+    fn kind(&self, exercise: &Exercise, progress: &Progress) -> Kind {
+        match &exercise.kind {
+            ExerciseKind::Code(_) | ExerciseKind::Files => Kind::Stub,
+            ExerciseKind::Incident(_) => Kind::Incident,
+            ExerciseKind::Stage(it) => {
+                Kind::Stage(self.stage(exercise, &it.tests.project, progress))
+            }
+            ExerciseKind::Ticket(_) => Kind::Ticket,
+        }
+    }
+
+    fn stage(&self, exercise: &Exercise, project: &str, progress: &Progress) -> Stage {
         let earlier = self.course.earlier_stages(exercise);
         let previous = earlier.last();
         let previous =
             previous.filter(|it| backlings_study::is_in_roadmap(&self.course, progress, it));
-        Some(Stage {
-            number: (!exercise.side).then_some(earlier.len() + 1),
-            total: self.course.stages(&project).len(),
+        Stage {
+            number: (!exercise.is_side_stage()).then_some(earlier.len() + 1),
+            total: self.course.stages(project).len(),
             previous: previous.map(|stage| stage.name.clone()),
             is_skipped: backlings_study::is_skipped(progress, exercise),
             earlier: earlier.iter().map(|stage| stage.name.clone()).collect(),
-            project,
-        })
+            project: project.into(),
+        }
     }
 
     /// Returns the display data for every item.
@@ -200,9 +210,7 @@ impl ExerciseList {
             difficulty: exercise.difficulty,
             minutes: exercise.minutes,
             path: exercise.edit_path(),
-            is_incident: exercise.is_incident(),
-            is_ticket: exercise.is_ticket(),
-            stage: self.stage(exercise, progress),
+            kind: self.kind(exercise, progress),
             hints: exercise.hints.clone(),
             is_extra,
             done: self.is_done(progress, exercise),

@@ -47,13 +47,16 @@ impl EffectRunner {
             self.exercise_list.course(),
             self.exercise_list.exercise(item),
         );
-        if exercise.is_stage() {
+        if exercise.edits_project() {
             let language = self.workspace.reference_language(course, exercise);
-            return match course.changes(exercise, &language) {
+            return match course.changes(exercise, language) {
                 Ok(diff) => {
-                    let mut notes =
-                        Vec::from_iter(exercise.is_own_stage().then(|| stage_caption(&language)));
-                    notes.extend(self.workspace.framework_note(course, exercise, &language));
+                    let mut notes = Vec::from_iter(
+                        exercise
+                            .builds_on_own_code()
+                            .then(|| stage_caption(language)),
+                    );
+                    notes.extend(self.workspace.framework_note(course, exercise, language));
                     Event::Reference { item, notes, diff }
                 }
                 Err(error) => Event::Notice(Notice::warn(error.to_string())),

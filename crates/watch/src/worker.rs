@@ -273,12 +273,16 @@ impl WorkerThread {
             self.exercise_list.exercise(item),
         );
         // A learner who works in Python may never reach the Rust exercises further on.
-        let ahead = if current.is_python() { 1 } else { AHEAD };
+        let ahead = if current.runner().uses_cargo() {
+            AHEAD
+        } else {
+            1
+        };
         let next = (item + 1..self.exercise_list.len())
             .take(ahead)
             .filter_map(|next| {
                 let exercise = self.exercise_list.exercise(next);
-                (!exercise.is_stage() || next - item <= PROJECT_AHEAD).then_some(exercise)
+                (!exercise.edits_project() || next - item <= PROJECT_AHEAD).then_some(exercise)
             });
         // A learner may go straight from one stage to the next, however far apart the roadmap has them.
         let stages = iter::successors(course.next_stage(current), |it| course.next_stage(it));
@@ -377,7 +381,7 @@ impl WorkerThread {
 
 /// Says how to connect to the server that a lab's tests failed against.
 fn connection_notes(exercise: &Exercise, verdict: &Verdict) -> Vec<String> {
-    let Some(server) = exercise.server.filter(|_| !verdict.passed()) else {
+    let Some(server) = exercise.lab_server().filter(|_| !verdict.passed()) else {
         return Vec::new();
     };
     let client = client_command(server).map(|client| format!("{client} "));

@@ -75,8 +75,13 @@ impl Context {
     /// Returns the stage that the learner has reached in a project, or else its last one.
     fn stage_to_suggest(&self, project: &str) -> Option<&Exercise> {
         backlings_study::open_stage(&self.course, self.store.progress())
-            .filter(|stage| stage.project.as_deref() == Some(project))
+            .filter(|stage| stage.project() == Some(project))
             .or_else(|| self.course.stages(project).pop())
+    }
+
+    /// Returns whether `exercise` is the current one.
+    pub fn is_current(&self, exercise: &Exercise) -> bool {
+        self.current().is_some_and(|it| it.name == exercise.name)
     }
 
     /// Finds an exercise by name or path. A path may be relative to the working directory or, like

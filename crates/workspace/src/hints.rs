@@ -8,7 +8,7 @@ use std::iter;
 use std::ops::Range;
 
 use backlings_base::supervise::Cancel;
-use backlings_course::{Course, Exercise, ExerciseKind, hint_steps};
+use backlings_course::{Course, Exercise, Runner, hint_steps};
 use backlings_judge::{Failure, JudgeStep, Sources, TestPlan, Verdict, VerdictKind};
 use backlings_progress::{StateData, StateError, StateFile, Store};
 use jiff::Timestamp;
@@ -39,10 +39,9 @@ impl StateData for HintOrder {
 
 /// Returns the IDs of one version's hints.
 fn ids(version: &Exercise) -> Range<usize> {
-    let first = if version.is_python() {
-        FIRST_PYTHON_ID
-    } else {
-        0
+    let first = match version.runner() {
+        Runner::Rust => 0,
+        Runner::Python => FIRST_PYTHON_ID,
     };
     first..first + version.hints.len()
 }
@@ -51,7 +50,7 @@ fn ids(version: &Exercise) -> Range<usize> {
 fn first_shown(order: &HintOrder, exercise: &Exercise, count: u32) -> Vec<usize> {
     let mut names = iter::once(&exercise.name).chain(&exercise.aliases);
     let listed = names.find_map(|name| order.0.get(name));
-    let mut all: Vec<usize> = exercise.versions().flat_map(ids).collect();
+    let mut all: Vec<usize> = exercise.separate_versions().flat_map(ids).collect();
     all.sort_unstable();
     let mut seen = Vec::new();
     for id in listed.into_iter().flatten().chain(&all) {
@@ -78,8 +77,9 @@ pub fn implemented_hints(course: &Course, exercise: &Exercise, sources: &Sources
 /// Returns whether the implemented steps appear to be correct. If they don't, the learner may still
 /// need their hints.
 pub fn only_steps_are_missing(exercise: &Exercise, verdict: &Verdict) -> bool {
-    // In other kinds of files, a step is a comment, so its failures look like any others.
-    let missing = |failure: &Failure| failure.is_todo() || exercise.kind == ExerciseKind::Files;
+    // If a step is a comment, its failures look like any others.
+    let has_comments = exercise.has_steps() && !exercise.has_failing_steps();
+    let missing = |failure: &Failure| failure.is_todo() || has_comments;
     verdict.kind == VerdictKind::TestsFailed
         && verdict.filter.is_none()
         && verdict.failures.iter().all(missing)

@@ -4,7 +4,7 @@
 
 use anyhow::Context as _;
 use backlings_base::exit::{UsageError, bail_usage};
-use backlings_base::text::capitalized;
+
 use backlings_course::{Course, Exercise, Language, unknown};
 
 use super::Context;
@@ -15,7 +15,7 @@ pub struct LanguageChoice {
     /// The language of the coding problems.
     pub problems: Language,
     /// The language of the projects' starters.
-    pub project: String,
+    pub project: Language,
 }
 
 impl LanguageChoice {
@@ -25,25 +25,27 @@ impl LanguageChoice {
             let mut exercises = course.exercises().iter();
             *language == Language::default() || exercises.any(|it| it.has_version(*language))
         };
-        Language::ALL.into_iter().filter(has_problems).collect()
+        Language::FOR_EXERCISES
+            .into_iter()
+            .filter(has_problems)
+            .collect()
     }
 
-    /// Returns the names of the languages that a course has coding problems or starters in.
-    pub fn names(course: &Course) -> Vec<&str> {
-        let problems = Self::for_problems(course).into_iter();
-        let mut names: Vec<&str> = problems.map(|language| language.name()).collect();
-        for name in course.projects().iter().flat_map(|it| &it.languages) {
-            if !names.contains(&name.as_str()) {
-                names.push(name);
+    /// Returns the languages that a course has coding problems or starters in.
+    pub fn all(course: &Course) -> Vec<Language> {
+        let mut all = Self::for_problems(course);
+        for language in course.projects().iter().flat_map(|it| &it.languages) {
+            if !all.contains(language) {
+                all.push(*language);
             }
         }
-        names
+        all
     }
 }
 
 /// Finds the language that the user named among `known`, ignoring case.
 pub fn find_language(name: &str, known: &[Language]) -> Result<Language, UsageError> {
-    let found = Language::from_name(&name.to_lowercase()).filter(|it| known.contains(it));
+    let found = Language::find(name, known);
     found.ok_or_else(|| unknown("language", name, known.iter().map(|it| it.name())))
 }
 
@@ -61,26 +63,30 @@ impl Context {
     /// sentence about each project. The caller rebuilds the interview plan.
     pub fn choose_languages(&mut self, choice: &LanguageChoice) -> anyhow::Result<Vec<String>> {
         self.require_no_coding_mock()?;
-        let LanguageChoice { problems, project } = choice;
+        let LanguageChoice { problems, project } = *choice;
         self.store
-            .update(|progress| progress.languages.choose(*problems, project))?;
+            .update(|progress| progress.languages.choose(problems, project))?;
         self.apply_languages()?;
         let mut notes = Vec::new();
         for known in self.course.projects() {
             let stages = self.course.stages(&known.name);
-            let Some(first) = stages.first().filter(|_| known.languages.contains(project)) else {
+            let Some(first) = stages
+                .first()
+                .filter(|_| known.languages.contains(&project))
+            else {
                 continue;
             };
             let (workspace, dir) = (&self.workspace, first.code_dir());
-            let is_switched = workspace.project_language(first).as_ref() == Some(project)
+            let is_switched = workspace.project_language(first) == Some(project)
                 || workspace.switch_starter(&self.course, first, project, &mut self.store)?;
             notes.push(if is_switched {
-                format!("The project in {dir} is in {}.", capitalized(project))
+                format!("The project in {dir} is in {project}.")
             } else {
                 format!(
                     "The project in {dir} has your changes, so it was left as it is. To start it \
-                     over, run `backlings reset {} --language {project}`.",
-                    first.name
+                     over, run `backlings reset {} --language {}`.",
+                    first.name,
+                    project.name()
                 )
             });
         }

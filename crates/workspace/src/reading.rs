@@ -17,30 +17,21 @@ impl Workspace {
         // A chapter without exercises goes with the rest of its topic.
         let first = section.exercises().next().or(topic.exercises.first());
         let language = match first.and_then(|name| course.exercise(name)) {
-            Some(stage) if stage.is_stage() => self.language_of(stage),
-            _ => problems.name().into(),
+            Some(stage) if stage.edits_project() => self.language_of(stage),
+            _ => Some(problems),
         };
         let chapter = course.chapter(topic, section)?;
-        Ok(chapter.map(|text| in_language(&text, &language)))
+        Ok(chapter.map(|text| in_language(&text, language)))
     }
 
     /// Returns an exercise's problem statement as Markdown.
     pub fn problem(&self, course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
         let text = course.problem_markdown(exercise)?;
-        Ok(in_language(&text, &self.language_of(exercise)))
+        Ok(in_language(&text, self.language_of(exercise)))
     }
 
     /// Returns the explanation that follows a pass, as Markdown.
     pub fn after(&self, course: &Course, exercise: &Exercise) -> String {
-        in_language(&course.after(exercise), &self.language_of(exercise))
-    }
-
-    /// Returns an empty string for a project that names no language, so that nothing is hidden.
-    fn language_of(&self, exercise: &Exercise) -> String {
-        if exercise.is_stage() {
-            self.project_language(exercise).unwrap_or_default()
-        } else {
-            exercise.language.name().into()
-        }
+        in_language(&course.after(exercise), self.language_of(exercise))
     }
 }

@@ -1,12 +1,31 @@
 //! Judges many exercises in parallel, and records their verdicts.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use backlings_base::supervise::{Cancel, run_parallel};
 use backlings_course::Exercise;
 use backlings_judge::{Fingerprints, PassCache, Rechecked, disk_use};
+use backlings_study::labs::SkippedLabs;
 
 use super::Context;
 
 impl Context {
+    /// Removes the exercises whose toolchain isn't installed, unless the filters ask for them or it
+    /// is the toolchain of the language that the learner has chosen.
+    pub fn skip_other_toolchains(
+        &self,
+        selected: &mut Vec<&Exercise>,
+        filters: &[String],
+    ) -> anyhow::Result<Vec<SkippedLabs>> {
+        let (judge, own) = (self.judge()?, self.store.progress().languages.problems());
+        let runners = BTreeSet::from_iter(selected.iter().map(|it| it.runner()));
+        let others = runners.into_iter().filter(|it| it.language() != own);
+        let missing = others.filter_map(|it| Some((it, judge.compiler(it).err()?)));
+        let missing = BTreeMap::from_iter(missing);
+        let reason = |it: &Exercise| missing.get(&it.runner()).cloned();
+        Ok(SkippedLabs::remove_for(selected, filters, reason))
+    }
+
     /// Skips the exercises that haven't changed since they passed, unless `force` is set. Calls `on`
     /// after each exercise.
     pub fn recheck(
@@ -18,7 +37,7 @@ impl Context {
     ) -> anyhow::Result<Vec<Rechecked>> {
         let judge = self.judge()?;
         for exercise in selected {
-            judge.compiler(exercise.language)?;
+            judge.compiler(exercise.runner())?;
         }
         let mut pass_cache = PassCache::open(&self.workspace.state());
         let known = PassCache::open(&self.workspace.state());

@@ -74,8 +74,7 @@ impl Workspace {
         exercise: &Exercise,
         verdict: &Verdict,
     ) -> Vec<String> {
-        let has_no_package = exercise.is_stage() || exercise.is_python();
-        if matches!(verdict.kind, VerdictKind::Environment { .. }) || has_no_package {
+        if matches!(verdict.kind, VerdictKind::Environment { .. }) || !exercise.is_cargo_target() {
             return Vec::new();
         }
         // A failure only affects the editor, and the next verdict tries again.
@@ -92,7 +91,7 @@ impl Workspace {
         store: &mut Store,
     ) -> Result<(), StateError> {
         let project = exercise
-            .is_stage()
+            .edits_project()
             .then(|| self.tested_tree(exercise, sources));
         if let Some(project) = &project {
             self.begin_following_stages(course, exercise, project, store)?;
@@ -152,11 +151,11 @@ impl Workspace {
         if self.root().join(&dir).exists() && self.is_newer_than(course) {
             return Ok(Vec::new());
         }
-        let mut files = if exercise.is_stage() {
+        let mut files = if exercise.edits_project() {
             let language = self.reference_language(course, exercise);
             vec![File {
-                bytes: course.changes(exercise, &language)?.into_bytes(),
-                name: format!("{language}.diff"),
+                bytes: course.changes(exercise, language)?.into_bytes(),
+                name: format!("{}.diff", language.name()),
             }]
         } else {
             course.solution(exercise)?

@@ -126,7 +126,7 @@ impl Workspace {
     /// Returns a note about the files that the learner added to an exercise, because a reset leaves
     /// them in place.
     pub fn added_files_note(&self, exercise: &Exercise) -> Option<String> {
-        if exercise.is_stage() {
+        if exercise.edits_project() {
             return None;
         }
         match Sources::read(self.root(), exercise) {
@@ -162,7 +162,7 @@ impl Workspace {
         why: &str,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
-        if exercise.side {
+        if exercise.is_side_stage() {
             let mut saved = Saved::default();
             saved.remarks.push(
                 "Your project is unchanged, because it may contain work on other stages. To start \
@@ -171,11 +171,11 @@ impl Workspace {
             );
             return Ok(saved);
         }
-        if exercise.is_stage() {
+        if exercise.edits_project() {
             let (code, starts) = (self.stage_start(course, exercise)?, Vec::new());
             let start = Replacement { code, starts, why };
             let mut saved = self.replace_project(course, exercise, start, store)?;
-            if exercise.is_ticket() {
+            if exercise.has_repository() {
                 self.reset_repository(course, exercise, &mut saved)
                     .map_err(ResetError::Ticket)?;
             }
@@ -219,13 +219,14 @@ impl Context {
     pub fn reset_for_review(&mut self, exercise: &Exercise) -> anyhow::Result<Saved> {
         let progress = self.store.progress();
         let name = &exercise.name;
-        if exercise.is_ticket() {
-            bail_usage!(
-                "tickets aren't reviewed; to do this one again, run `backlings reset {name}`"
-            );
-        }
-        if exercise.is_stage() {
+        if exercise.builds_on_own_code() {
             bail_usage!("{name} can't be reviewed, because your project builds on it");
+        }
+        if !exercise.can_be_reviewed() {
+            let kind = exercise.kind.name();
+            bail_usage!(
+                "{kind}s aren't reviewed; to do this one again, run `backlings reset {name}`"
+            );
         }
         if !progress.is_done(name) {
             bail_usage!("you haven't passed {name} yet, so it can't be reviewed");

@@ -57,7 +57,7 @@ impl Workspace {
         let differs = |file: &File| !Contents::of(&dir.join(&file.name)).is(&file.bytes);
         // A project's snapshot is restored as a whole, so an additional file is a difference too.
         let project = exercise
-            .is_stage()
+            .edits_project()
             .then(|| Current::read(&self.project_dir(exercise)));
         let is_different = |snapshot: &Snapshot| match &project {
             Some(Ok(project)) => load_project(snapshot, store).is_ok_and(|it| !project.matches(it)),
@@ -91,7 +91,7 @@ impl Workspace {
         store: &Store,
     ) -> Result<Vec<Snapshot>, StateError> {
         let mut snapshots = Vec::new();
-        let of_project = exercise.is_own_stage().then(|| exercise.code_dir());
+        let of_project = exercise.builds_on_own_code().then(|| exercise.code_dir());
         for folder in self.snapshot_dirs(exercise).into_iter().chain(of_project) {
             snapshots.extend(store.snapshots(&folder)?);
         }
@@ -110,7 +110,7 @@ impl Workspace {
         exercise: &Exercise,
         store: &Store,
     ) -> Result<bool, StateError> {
-        let current = if exercise.is_stage() {
+        let current = if exercise.edits_project() {
             let sources = Sources::read(self.root(), exercise).ok();
             let edited = sources.filter(|it| !self.is_untouched(course, exercise, it));
             edited.map_or_else(Vec::new, |it| self.tested_tree(exercise, &it).files)
@@ -164,7 +164,7 @@ impl Workspace {
                 there: snapshots.len(),
             })?;
         let mut hashes = Vec::new();
-        let mut saved = if exercise.is_stage() {
+        let mut saved = if exercise.edits_project() {
             let code = load_project(snapshot, store)?;
             // The result may have another hash than the code that passed, because of ignored files.
             hashes.push(Sources::from_files(code.files.clone()).hash.to_string());
@@ -176,7 +176,7 @@ impl Workspace {
             let edited = self.edited_files(exercise, &self.base_files(exercise));
             self.write_exercise_files(exercise, &files, &edited, "restore", store)?
         };
-        if exercise.is_ticket() {
+        if exercise.has_repository() {
             self.restore_repository(exercise, &snapshot.path, &mut saved)
                 .map_err(ResetError::Ticket)?;
         }

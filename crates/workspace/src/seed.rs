@@ -50,5 +50,5 @@ impl Workspace {
 /// Returns whether a review has drawn a cause that the learner hasn't found yet. The exercise still
 /// counts as done, but its solution would be a spoiler.
 pub fn has_new_cause(exercise: &Exercise, progress: &Progress) -> bool {
-    !exercise.causes.is_empty() && progress.in_review(&exercise.name)
+    !exercise.causes().is_empty() && progress.in_review(&exercise.name)
 }

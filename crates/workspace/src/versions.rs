@@ -3,7 +3,7 @@
 //! The Rust version is always installed, so the cargo packages don't depend on the learner's
 //! language. A Python version is added when it is first selected, and is never removed.
 
-use backlings_course::{Course, Exercise, Language};
+use backlings_course::{Course, Exercise};
 use backlings_judge::Sources;
 use backlings_progress::Progress;
 
@@ -23,7 +23,10 @@ impl Workspace {
             !self.base_dir(&it.dir()).join(it.tests_file()).exists()
                 && self.base_dir(&it.shared_dir()).is_dir()
         };
-        let selected = course.exercises().iter().filter(|it| it.is_python());
+        let selected = course
+            .exercises()
+            .iter()
+            .filter(|it| it.runner().subdirectory().is_some());
         for exercise in selected.filter(is_missing) {
             for file in self.starting_files(course, exercise)?.files {
                 let path = self.dir(exercise).join(&file.name);
@@ -45,8 +48,8 @@ impl Workspace {
         exercise: &Exercise,
         progress: &Progress,
     ) -> Exercise {
-        let other = exercise.other_version.as_ref();
-        let other = other.and_then(|other| exercise.in_language(other.language));
+        let others = exercise.separate_versions().skip(1);
+        let mut others = others.filter_map(|other| exercise.in_language(other.language()));
         let done = progress.done.get(&exercise.name);
         let done = done.filter(|_| !progress.in_review(&exercise.name));
         let is_started = |version: &Exercise| {
@@ -59,27 +62,26 @@ impl Workspace {
                     || is_started(other) && !is_started(exercise)
             })
         };
-        other
-            .filter(holds_the_answer)
+        others
+            .find(holds_the_answer)
             .unwrap_or_else(|| exercise.clone())
     }
 
     /// Returns the versions of an exercise that belong in this workspace, if the exercise is or
     /// will be installed in `shared_dir`.
     pub(super) fn versions_in(&self, exercise: &Exercise, shared_dir: &str) -> Vec<Exercise> {
-        // A ticket's languages share its statement and its tests.
-        if exercise.is_ticket() {
-            return vec![exercise.clone()];
-        }
-        let has_python = || {
-            let dir = format!("{shared_dir}/{}", backlings_course::python::DIR);
-            exercise.is_python() || self.base_dir(&dir).is_dir()
+        let belongs = |version: &&Exercise| match version.runner().subdirectory() {
+            Some(name) if version.language() != exercise.language() => {
+                self.base_dir(&format!("{shared_dir}/{name}")).is_dir()
+            }
+            _ => true,
         };
-        let versions = Language::ALL.into_iter();
-        let versions = versions.filter_map(|language| exercise.in_language(language));
+        let versions = exercise.separate_versions().filter(belongs);
+        let mut versions: Vec<Exercise> = versions
+            .filter_map(|it| exercise.in_language(it.language()))
+            .collect();
+        versions.sort_by_key(Exercise::language);
         versions
-            .filter(|version| !version.is_python() || has_python())
-            .collect()
     }
 
     /// Returns all versions of all exercises that belong in this workspace.

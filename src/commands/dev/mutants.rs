@@ -36,7 +36,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let terms = &options.filters.filters;
     let mut selected = Filter::parse(terms, &course)?.select(&course);
     // cargo-mutants only knows Rust.
-    selected.retain(|exercise| !exercise.is_python());
+    selected.retain(|exercise| exercise.runner().uses_cargo());
     if selected.is_empty() && !terms.is_empty() {
         bail_usage!("no exercise matches {}", terms.join(" "));
     }

@@ -3,11 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use backlings_base::exit::Exit;
-use backlings_course::{Course, ExerciseKind, Language};
-use backlings_dev::scaffold::exercise::{self, NewExercise};
+use backlings_course::Course;
+use backlings_dev::scaffold::exercise::{self, NewExercise, Template};
 use backlings_dev::scaffold::{course, groups};
 use backlings_ui::output;
-use clap::ValueEnum;
 
 use super::course_dir;
 use crate::commands::shared::options::Global;
@@ -26,23 +25,10 @@ pub struct Options {
     course: Option<PathBuf>,
     /// What kind of file the learner edits
     #[arg(long, value_enum, default_value_t)]
-    kind: Kind,
+    kind: Template,
     /// Insert the new exercise after this one [default: at the end]
     #[arg(long, value_name = "EXERCISE")]
     after: Option<String>,
-}
-
-#[derive(Clone, Copy, Debug, Default, ValueEnum)]
-enum Kind {
-    /// A Rust source file
-    #[default]
-    Rust,
-    /// A Python source file
-    Python,
-    /// Other files, which the tests inspect
-    Files,
-    /// A running service with a fault to find
-    Incident,
 }
 
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
@@ -53,15 +39,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let new = NewExercise {
         topic: options.topic.as_deref().unwrap_or_default(),
         name: options.name.as_deref().unwrap_or_default(),
-        kind: match options.kind {
-            Kind::Rust | Kind::Python => ExerciseKind::Rust,
-            Kind::Files => ExerciseKind::Files,
-            Kind::Incident => ExerciseKind::Incident,
-        },
-        language: match options.kind {
-            Kind::Python => Language::Python,
-            _ => Language::Rust,
-        },
+        template: options.kind,
         after: options.after.as_deref(),
     };
     print(&exercise::make(&dir, &new)?)?;

@@ -34,8 +34,8 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let course = Course::from_dir(&dir)?;
     let ticket = course
         .exercise(&options.project)
-        .filter(|it| it.is_ticket());
-    let name = ticket.and_then(|it| it.project.as_ref());
+        .filter(|it| it.has_repository());
+    let name = ticket.and_then(|it| it.project());
     let (project, _) = project::named(&course, name.unwrap_or(&options.project))?;
     let language = match &options.language {
         Some(name) => project::language(project, name)?,

@@ -58,7 +58,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         let hint = names::hint(&options.exercise, names);
         UsageError(format!("unknown exercise \"{}\"{hint}", options.exercise))
     })?;
-    let language = options.language.unwrap_or(exercise.language);
+    let language = options.language.unwrap_or(exercise.language());
     let Some(exercise) = &exercise.in_language(language) else {
         bail_usage!("{} has no {language} version", exercise.name);
     };
@@ -131,7 +131,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 fn with_cause(exercise: &Exercise, cause: Option<&str>) -> Result<Exercise, UsageError> {
     let mut variants = exercise.variants().into_iter();
     variants.find(|it| it.cause_name() == cause).ok_or_else(|| {
-        UsageError(match exercise.causes.join(", ").as_str() {
+        UsageError(match exercise.causes().join(", ").as_str() {
             "" => format!("{} has no `causes`; omit `--cause`", exercise.name),
             causes => format!("choose one of the causes with `--cause`: {causes}"),
         })

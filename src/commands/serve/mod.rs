@@ -34,17 +34,19 @@ pub struct Options {
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let context = open::for_editing(global)?;
     let exercise = context.exercise(options.exercise.as_deref())?.clone();
-    if let Some(server) = exercise.server {
+    if let Some(server) = exercise.lab_server() {
         return lab::run(&context, &exercise, server);
     }
     labs::require_server(&exercise)?;
-    if !exercise.is_stage() && !context.course.is_server(&exercise)? {
+    if !context.course.can_serve(&exercise)? {
         let course = &context.course;
         let is_server = |it: &Exercise| course.is_server(it).unwrap_or(false);
         return Err(wrong_kind(course, &exercise, ["a server", "servers"], is_server).into());
     }
     open::ticket(&context, &exercise)?;
-    let port = options.port.or(own_port().filter(|_| exercise.is_stage()));
+    let port = options
+        .port
+        .or(own_port().filter(|_| exercise.edits_project()));
     let session = Session {
         port: free_port(port.unwrap_or(DEFAULT_PORT), &exercise)?,
         judge: context.judge()?.with_width(output::width()),

@@ -3,7 +3,7 @@
 
 use std::collections::HashMap;
 
-use backlings_course::{Exercise, LabServer};
+use backlings_course::{Exercise, LabServer, Language};
 use backlings_judge::{Failure, Verdict, VerdictKind};
 use backlings_workspace::Context;
 use serde::Serialize;
@@ -20,7 +20,7 @@ pub(crate) struct ExerciseJson<'a> {
     minutes: u32,
     kind: &'a str,
     /// The language of the selected version or, for a stage, the one that its project names.
-    language: Option<String>,
+    language: Option<Language>,
     status: &'a str,
     /// Whether the learner has marked the exercise as known, or it is a lab that has no server. Its
     /// status is still `pending`.
@@ -38,7 +38,12 @@ pub(crate) struct ExerciseJson<'a> {
 
 impl<'a> ExerciseJson<'a> {
     pub(crate) fn new(context: &'a Context, exercise: &'a Exercise, current: bool) -> Self {
-        Self::in_language(context, exercise, current, language(context, exercise))
+        Self::in_language(
+            context,
+            exercise,
+            current,
+            context.workspace.language_of(exercise),
+        )
     }
 
     /// Describes several exercises, and reads each project only once.
@@ -47,7 +52,7 @@ impl<'a> ExerciseJson<'a> {
         let mut languages = HashMap::new();
         let describe = |&exercise: &&'a Exercise| {
             let known = languages.entry(exercise.code_dir());
-            let language = known.or_insert_with(|| language(context, exercise));
+            let language = known.or_insert_with(|| context.workspace.language_of(exercise));
             let is_current = current.is_some_and(|it| it.name == exercise.name);
             Self::in_language(context, exercise, is_current, language.clone())
         };
@@ -58,7 +63,7 @@ impl<'a> ExerciseJson<'a> {
         context: &'a Context,
         exercise: &'a Exercise,
         current: bool,
-        language: Option<String>,
+        language: Option<Language>,
     ) -> Self {
         let course = &context.course;
         Self {
@@ -75,8 +80,8 @@ impl<'a> ExerciseJson<'a> {
             language,
             status: context.status(exercise).name(),
             skipped: context.is_skipped(exercise),
-            server: exercise.server.map(LabServer::name),
-            project: exercise.is_stage().then(|| exercise.code_dir()),
+            server: exercise.lab_server().map(LabServer::name),
+            project: exercise.edits_project().then(|| exercise.code_dir()),
             current,
             concepts: &exercise.concepts,
             companies: &exercise.companies,
@@ -86,14 +91,6 @@ impl<'a> ExerciseJson<'a> {
                 .map(|file| format!("{}/{file}", exercise.dir()))
                 .collect(),
         }
-    }
-}
-
-fn language(context: &Context, exercise: &Exercise) -> Option<String> {
-    if exercise.is_stage() {
-        context.workspace.project_language(exercise)
-    } else {
-        Some(exercise.language.name().into())
     }
 }
 

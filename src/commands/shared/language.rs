@@ -1,7 +1,6 @@
 //! The options and the questions with which a learner chooses a language.
 
-use backlings_base::text::capitalized;
-use backlings_course::{Course, Language, unknown};
+use backlings_course::{Course, Language};
 use backlings_ui::prompt;
 use backlings_workspace::{LanguageChoice, find_language};
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
@@ -10,15 +9,21 @@ use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 #[derive(Debug, Default, clap::Args)]
 pub struct LanguageOptions {
     /// Language of the coding problems, the mock interviews and the project: rust, python or go
-    #[arg(long, value_name = "NAME", add = candidates(&["rust", "python", "go"]))]
+    #[arg(long, value_name = "NAME", add = candidates(&Language::KNOWN))]
     language: Option<String>,
     /// With --language go, the language of the coding problems: rust or python
-    #[arg(long, value_name = "NAME", requires = "language", add = candidates(&["rust", "python"]))]
+    #[arg(long, value_name = "NAME", requires = "language", add = candidates(&Language::FOR_EXERCISES))]
     problem_language: Option<String>,
 }
 
-fn candidates(names: &'static [&str]) -> ArgValueCandidates {
-    ArgValueCandidates::new(move || Vec::from_iter(names.iter().map(CompletionCandidate::new)))
+fn candidates(languages: &'static [Language]) -> ArgValueCandidates {
+    ArgValueCandidates::new(move || {
+        Vec::from_iter(
+            languages
+                .iter()
+                .map(|it| CompletionCandidate::new(it.name())),
+        )
+    })
 }
 
 impl LanguageOptions {
@@ -33,36 +38,30 @@ impl LanguageOptions {
         course: &Course,
         current: Language,
     ) -> anyhow::Result<Option<LanguageChoice>> {
-        let (names, languages) = (
-            LanguageChoice::names(course),
+        let (all, languages) = (
+            LanguageChoice::all(course),
             LanguageChoice::for_problems(course),
         );
         let project = match &self.language {
-            Some(name) => match names.iter().find(|it| it.eq_ignore_ascii_case(name)) {
-                Some(known) => *known,
-                None => return Err(unknown("language", name, names).into()),
-            },
+            Some(name) => find_language(name, &all)?,
             None => {
-                let rows = names.iter().map(|name| describe(name, &languages));
+                let rows = all.iter().map(|it| describe(*it, &languages));
                 match pick("Which language?", &Vec::from_iter(rows))? {
-                    Some(index) => names[index],
+                    Some(index) => all[index],
                     None => return Ok(None),
                 }
             }
         };
-        let problems = match (&self.problem_language, find_language(project, &languages)) {
-            (Some(name), _) => Some(find_language(name, &languages)?),
-            (None, Ok(language)) => Some(language),
-            (None, Err(_)) if !prompt::possible() => Some(current),
-            (None, Err(_)) => {
+        let problems = match &self.problem_language {
+            Some(name) => Some(find_language(name, &languages)?),
+            None if languages.contains(&project) => Some(project),
+            None if !prompt::possible() => Some(current),
+            None => {
                 let rows = Vec::from_iter(languages.iter().map(Language::to_string));
                 pick("And for the coding problems?", &rows)?.map(|index| languages[index])
             }
         };
-        Ok(problems.map(|problems| LanguageChoice {
-            problems,
-            project: project.into(),
-        }))
+        Ok(problems.map(|problems| LanguageChoice { problems, project }))
     }
 }
 
@@ -75,11 +74,13 @@ fn pick(question: &str, rows: &[String]) -> std::io::Result<Option<usize>> {
 }
 
 /// Says what a language is available for.
-fn describe(name: &str, for_problems: &[Language]) -> String {
-    let scope = match find_language(name, for_problems) {
-        Ok(Language::Rust) => "all exercises",
-        Ok(Language::Python) => "coding problems, mock interviews and the project",
-        Err(_) => "the project",
+fn describe(language: Language, for_problems: &[Language]) -> String {
+    let scope = if language.is_rust() {
+        "all exercises"
+    } else if for_problems.contains(&language) {
+        "coding problems, mock interviews and the project"
+    } else {
+        "the project"
     };
-    format!("{:<6}  {scope}", capitalized(name))
+    format!("{language:<6}  {scope}")
 }

@@ -2,7 +2,7 @@
 
 use backlings_base::exit::UsageError;
 use backlings_course::project::Project;
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, Language};
 
 /// Finds a project and its numbered stages by the project's name.
 pub(crate) fn named<'c>(
@@ -33,15 +33,13 @@ pub(crate) fn required_for<'c>(
 }
 
 /// Finds the language that the user named among those of a project.
-pub(crate) fn language<'p>(project: &'p Project, name: &str) -> Result<&'p str, UsageError> {
-    let mut known = project.languages.iter().map(String::as_str);
-    known
-        .find(|it| it.eq_ignore_ascii_case(name))
-        .ok_or_else(|| {
-            UsageError(format!(
-                "{} has no starter in \"{name}\"; choose one of: {}",
-                project.name,
-                project.languages.join(", ")
-            ))
-        })
+pub(crate) fn language(project: &Project, name: &str) -> Result<Language, UsageError> {
+    Language::find(name, &project.languages).ok_or_else(|| {
+        let known = Vec::from_iter(project.languages.iter().map(|it| it.name()));
+        UsageError(format!(
+            "{} has no starter in \"{name}\"; choose one of: {}",
+            project.name,
+            known.join(", ")
+        ))
+    })
 }

@@ -65,7 +65,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         return Ok(Exit::Passed);
     }
     let language = exercise
-        .is_stage()
+        .edits_project()
         .then(|| stage::language(&context, &exercise, options));
     let language = language.transpose()?;
     if !done {
@@ -76,21 +76,21 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         ))?;
     }
     let notes = language
-        .iter()
+        .into_iter()
         .flat_map(|language| stage::notes(&context, &exercise, language, options));
     let notes = Vec::from_iter(notes);
     let mut text = match language {
         Some(language) if options.take => {
-            stage::take(&mut context, &exercise, &language)?;
+            stage::take(&mut context, &exercise, language)?;
             notes.iter().for_each(output::note);
             return Ok(Exit::Passed);
         }
-        Some(language) => stage::text(&context, &exercise, &language, options)?,
+        Some(language) => stage::text(&context, &exercise, language, options)?,
         None => text(&context, &exercise, options.diff)?,
     };
     let style = Style::stdout();
     // A ticket's fix says little without the explanation of how to find it.
-    if (done || exercise.is_ticket()) && !options.diff {
+    if (done || exercise.has_repository()) && !options.diff {
         text.push('\n');
         let after = context.workspace.after(&context.course, &exercise);
         for line in markdown::lines(&after, COLUMNS, &style) {

@@ -1,7 +1,7 @@
 //! `backlings solution STAGE`: shows the reference's changes for a stage, or takes its code.
 
 use backlings_base::exit::bail_usage;
-use backlings_course::Exercise;
+use backlings_course::{Exercise, Language};
 use backlings_ui::{Style, diff, output};
 use backlings_workspace::Context;
 
@@ -14,34 +14,35 @@ pub(super) fn language(
     context: &Context,
     stage: &Exercise,
     options: &Options,
-) -> anyhow::Result<String> {
+) -> anyhow::Result<Language> {
     let course = &context.course;
     let fallback = context.workspace.reference_language(course, stage);
     let wanted = match &options.language {
         Some(name) => {
             let project = project::required_for(course, stage, "--language")?;
-            project::language(project, name)?.to_string()
+            project::language(project, name)?
         }
         None => match context.workspace.project_language(stage) {
             Some(own) if own != fallback => own,
             _ => return Ok(fallback),
         },
     };
-    if stage.is_ticket() && wanted != fallback && (options.take || options.diff) {
+    let (wanted_name, fallback_name) = (wanted.name(), fallback.name());
+    if stage.has_repository() && wanted != fallback && (options.take || options.diff) {
         bail_usage!(
-            "{0} is in {fallback}; to switch, run `backlings reset {0} --language {wanted}`",
+            "{0} is in {fallback_name}; to switch, run `backlings reset {0} --language {wanted_name}`",
             stage.name
         );
     }
-    if options.language.is_some() && course.has_reference(stage, &wanted) {
+    if options.language.is_some() && course.has_reference(stage, wanted) {
         return Ok(wanted);
     }
-    let missing = format!("there is no {wanted} reference for {}", stage.name);
+    let missing = format!("there is no {wanted_name} reference for {}", stage.name);
     if options.take || options.language.is_some() {
-        let advice = format!("use `--language {fallback}` for the one in that language");
+        let advice = format!("use `--language {fallback_name}` for the one in that language");
         bail_usage!("{missing}; {advice}");
     }
-    output::note(format!("{missing}, so this is the {fallback} one"));
+    output::note(format!("{missing}, so this is the {fallback_name} one"));
     Ok(fallback)
 }
 
@@ -49,11 +50,11 @@ pub(super) fn language(
 pub(super) fn notes(
     context: &Context,
     stage: &Exercise,
-    language: &str,
+    language: Language,
     options: &Options,
 ) -> Vec<String> {
     let (workspace, course) = (&context.workspace, &context.course);
-    let caption = (!options.diff && !options.take && stage.is_own_stage())
+    let caption = (!options.diff && !options.take && stage.builds_on_own_code())
         .then(|| diff::stage_caption(language));
     let framework = workspace.framework_note(course, stage, language);
     caption.into_iter().chain(framework).collect()
@@ -63,7 +64,7 @@ pub(super) fn notes(
 pub(super) fn text(
     context: &Context,
     stage: &Exercise,
-    language: &str,
+    language: Language,
     options: &Options,
 ) -> anyhow::Result<String> {
     let style = Style::stdout();
@@ -81,10 +82,14 @@ pub(super) fn text(
     Ok(differences.collect())
 }
 
-pub(super) fn take(context: &mut Context, stage: &Exercise, language: &str) -> anyhow::Result<()> {
+pub(super) fn take(
+    context: &mut Context,
+    stage: &Exercise,
+    language: Language,
+) -> anyhow::Result<()> {
     let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
     let added = stage
-        .side
+        .is_side_stage()
         .then(|| workspace.add_reference_files(course, stage, language, store));
     let (saved, what) = match added.transpose()?.flatten() {
         Some(saved) => (
@@ -93,7 +98,7 @@ pub(super) fn take(context: &mut Context, stage: &Exercise, language: &str) -> a
         ),
         None => (
             workspace.take_reference(course, stage, language, store)?,
-            if stage.is_ticket() {
+            if stage.starts_with_fault() {
                 format!("fix for {}", stage.name)
             } else {
                 format!("code as of the end of {}", stage.name)
@@ -101,7 +106,10 @@ pub(super) fn take(context: &mut Context, stage: &Exercise, language: &str) -> a
         ),
     };
     let dir = stage.code_dir();
-    let mut lines = vec![format!("{dir} now has the {language} reference's {what}.")];
+    let mut lines = vec![format!(
+        "{dir} now has the {} reference's {what}.",
+        language.name()
+    )];
     lines.extend(saved.describe(workspace, stage));
     if !store.progress().is_done(&stage.name) {
         let name = &stage.name;

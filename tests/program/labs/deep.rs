@@ -90,7 +90,10 @@ fn deep_labs_pass_with_every_official_solution() {
             .status
             .success()
     );
-    let labs = course.exercises().iter().filter(|it| it.server.is_some());
+    let labs = course
+        .exercises()
+        .iter()
+        .filter(|it| it.lab_server().is_some());
     let labs: Vec<_> = labs.collect();
     assert!(!labs.is_empty());
     let decoy = Decoy::new();

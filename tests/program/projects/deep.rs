@@ -66,7 +66,7 @@ impl Learner {
 /// Returns the stages of the first part, which need no server.
 fn stages(course: &Course) -> Vec<&str> {
     let all = course.exercises().iter();
-    let stages = all.filter(|it| it.is_stage() && it.servers.is_empty());
+    let stages = all.filter(|it| it.edits_project() && it.needs().servers.is_empty());
     stages.map(|stage| stage.name.as_str()).collect()
 }
 
@@ -117,7 +117,11 @@ fn deep_projects_pass_in_go() {
 #[ignore = "deep tier"]
 fn deep_production_stages_pass_on_real_servers() {
     let course = Course::official().unwrap();
-    let last = course.exercises().iter().rfind(|it| it.is_stage()).unwrap();
+    let last = course
+        .exercises()
+        .iter()
+        .rfind(|it| it.edits_project())
+        .unwrap();
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git", "--roadmap=mid"]);
     project.succeed(&["solution", &last.name, "--spoil", "--take"]);

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use backlings::course::Course;
+use backlings::course::{Course, Language};
 
 use super::assert_has;
 use crate::labs::deep::command;
@@ -76,7 +76,9 @@ fn deep_flask_reference_passes_on_real_servers() {
     let course = Course::official().unwrap();
     let project = with_python_starter();
     let stages = course.stages("conduit").into_iter();
-    for stage in stages.filter(|it| !it.servers.is_empty() && course.has_reference(it, "python")) {
+    for stage in stages
+        .filter(|it| !it.needs().servers.is_empty() && course.has_reference(it, Language::Python))
+    {
         project.succeed(&["solution", &stage.name, "--spoil", "--take"]);
         let own_tests = ["run", &stage.name, "--test", ""];
         expect_exit(0, &mut command(&project, &own_tests));

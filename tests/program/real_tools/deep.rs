@@ -151,7 +151,7 @@ fn deep_real_tools_accept_every_solution() {
     let exercises = course
         .exercises()
         .iter()
-        .filter(|it| it.real.is_some() && !it.is_stage());
+        .filter(|it| it.real.is_some() && !it.edits_project());
     let names = exercises.map(|exercise| exercise.name.as_str());
     let names: Vec<&str> = names
         .filter(|name| !RUST_EXERCISES.contains(name))

@@ -4,7 +4,7 @@
 //! same one. It isn't stored in the course. Each cause has a solution directory of its own.
 
 use super::{Exercise, ExerciseKind};
-use crate::{Course, CourseError, File, names};
+use crate::{Course, CourseError, File, is_name};
 
 /// The name of the file that holds the seed.
 pub const SEED: &str = "seed.txt";
@@ -12,27 +12,35 @@ pub const SEED: &str = "seed.txt";
 /// can't contain a hyphen.
 pub const OTHER_FIX: &str = "fix-for-";
 
-/// Checks the `causes` key. `listed` contains the names in `files` and `given`.
-pub(super) fn error<'a>(
-    kind: ExerciseKind,
-    causes: &[String],
-    mut listed: impl Iterator<Item = &'a String>,
-) -> Option<String> {
-    let is_unique = |name| causes.iter().filter(|it| *it == name).count() == 1;
-    if causes.is_empty() {
-        None
-    } else if kind != ExerciseKind::Incident {
-        Some("only an incident can have `causes`".into())
-    } else if causes.len() < 2 || !causes.iter().all(|it| names::is_name(it) && is_unique(it)) {
-        Some(
-            "`causes` needs two or more different names, using lowercase letters, digits and \
-             underscores"
-                .into(),
-        )
-    } else {
-        listed.any(|name| name == SEED).then(|| {
-            format!("remove {SEED} from `files` and `given`, because backlings creates it")
-        })
+/// An incident's possible causes. The list is empty if it always has the same one.
+#[derive(Clone, Debug)]
+pub struct Causes {
+    names: Vec<String>,
+    /// An index into `names`, if the exercise is one of its [`Exercise::variants`].
+    selected: Option<usize>,
+}
+
+impl Causes {
+    /// Checks the `causes` key. `listed` contains the names in `files` and `given`.
+    pub(super) fn new<'a>(
+        names: Vec<String>,
+        mut listed: impl Iterator<Item = &'a String>,
+    ) -> Result<Self, String> {
+        let is_unique = |name| names.iter().filter(|it| *it == name).count() == 1;
+        if names.len() == 1 || !names.iter().all(|it| is_name(it) && is_unique(it)) {
+            return Err(
+                "`causes` needs two or more different names, using lowercase letters, digits and \
+                 underscores"
+                    .into(),
+            );
+        }
+        if !names.is_empty() && listed.any(|name| name == SEED) {
+            return Err(format!(
+                "remove {SEED} from `files` and `given`, because backlings creates it"
+            ));
+        }
+        let selected = None;
+        Ok(Self { names, selected })
     }
 }
 
@@ -57,27 +65,54 @@ fn parse_seed(bytes: &[u8]) -> Option<u64> {
 }
 
 impl Exercise {
-    /// Returns whether one of the exercise's files is its seed.
-    pub fn is_seed(&self, file: &str) -> bool {
-        !self.causes.is_empty() && file == SEED
+    /// Returns the possible causes, if the exercise is an incident.
+    pub(super) fn incident_causes(&self) -> Option<&Causes> {
+        match &self.kind {
+            ExerciseKind::Incident(causes) => Some(causes),
+            _ => None,
+        }
     }
 
-    /// Returns the name of the selected cause, which is the first one by default.
+    /// Returns the names of the causes that a seed selects from. Most exercises have none.
+    pub fn causes(&self) -> &[String] {
+        self.incident_causes().map_or(&[], |causes| &causes.names)
+    }
+
+    /// Returns the index of the selected cause, which is the first one by default.
+    pub fn cause(&self) -> usize {
+        self.selected_cause().unwrap_or(0)
+    }
+
+    fn selected_cause(&self) -> Option<usize> {
+        self.incident_causes()?.selected
+    }
+
+    /// Returns whether one of the exercise's files is its seed.
+    pub fn is_seed(&self, file: &str) -> bool {
+        !self.causes().is_empty() && file == SEED
+    }
+
+    /// Returns the name of the selected cause.
     pub fn cause_name(&self) -> Option<&str> {
-        self.causes.get(self.cause.unwrap_or(0)).map(String::as_str)
+        self.causes().get(self.cause()).map(String::as_str)
     }
 
     /// Returns a copy of the exercise for each cause, or only one if there is nothing to select.
     pub fn variants(&self) -> Vec<Self> {
-        if self.causes.is_empty() || self.cause.is_some() {
+        if self.causes().is_empty() || self.selected_cause().is_some() {
             return vec![self.clone()];
         }
-        (0..self.causes.len()).map(|it| self.variant(it)).collect()
+        (0..self.causes().len())
+            .map(|it| self.variant(it))
+            .collect()
     }
 
     fn variant(&self, cause: usize) -> Self {
         Self {
-            cause: Some(cause),
+            kind: ExerciseKind::Incident(Causes {
+                names: self.causes().into(),
+                selected: Some(cause),
+            }),
             ..self.clone()
         }
     }
@@ -85,7 +120,7 @@ impl Exercise {
     /// Returns the variant that the seed among `files` selects, or `None` if the seed is missing or
     /// invalid.
     pub fn variant_in(&self, files: &[File]) -> Option<Self> {
-        if self.causes.is_empty() {
+        if self.causes().is_empty() {
             return Some(self.clone());
         }
         let seed = files.iter().find(|file| file.name == SEED)?;
@@ -93,7 +128,7 @@ impl Exercise {
     }
 
     fn cause_of(&self, seed: u64) -> usize {
-        (seed % self.causes.len() as u64) as usize
+        (seed % self.causes().len() as u64) as usize
     }
 
     /// Returns a random seed whose cause differs from that of the `previous` seed.
@@ -118,7 +153,7 @@ impl Course {
         name: &str,
     ) -> Result<File, CourseError> {
         if exercise.is_seed(name) {
-            return Ok(seed_file(exercise.cause.unwrap_or(0) as u64));
+            return Ok(seed_file(exercise.cause() as u64));
         }
         self.bundle.file(dir, name)
     }
@@ -128,8 +163,8 @@ impl Course {
         &self,
         exercise: &Exercise,
     ) -> Result<Vec<(String, Vec<File>)>, CourseError> {
-        let own = exercise.cause.unwrap_or(0);
-        let others = exercise.causes.iter().enumerate();
+        let own = exercise.cause();
+        let others = exercise.causes().iter().enumerate();
         let fixes = others
             .filter(|(cause, _)| *cause != own)
             .map(|(cause, name)| {

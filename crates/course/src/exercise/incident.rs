@@ -3,8 +3,8 @@
 //! An incident has a runbook, and an ignored test in `tests.rs` that runs the service and writes
 //! the evidence to the directory in [`EVIDENCE_VARIABLE`].
 
+use super::Exercise;
 use super::server::attribute_lines;
-use super::{Exercise, ExerciseKind};
 use crate::{Course, CourseError};
 
 /// The name of the provided file that tells the learner how the service is operated.
@@ -23,7 +23,7 @@ pub const ACTIONS_VARIABLE: &str = "BACKLINGS_ACTIONS";
 impl Exercise {
     /// Returns whether the exercise is a production incident.
     pub fn is_incident(&self) -> bool {
-        self.kind == ExerciseKind::Incident
+        self.incident_causes().is_some()
     }
 
     /// Returns the path of an incident's runbook, relative to the workspace root.
@@ -37,7 +37,7 @@ impl Course {
     /// evidence test.
     pub fn can_inspect(&self, exercise: &Exercise) -> bool {
         exercise.is_incident()
-            || exercise.is_stage() && self.has_evidence_test(exercise).unwrap_or(false)
+            || exercise.edits_project() && self.has_evidence_test(exercise).unwrap_or(false)
     }
 
     /// Returns whether `tests.rs` defines the ignored test that writes the evidence.

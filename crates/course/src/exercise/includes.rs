@@ -4,20 +4,24 @@
 //! only `same_as!(NAME);` expands to that exercise's file of the same name.
 
 use super::{problem_text, python};
-use crate::{Course, CourseError, Exercise, File, names};
+use crate::{Course, CourseError, Exercise, File, Runner, names};
 
 impl Course {
     /// Reads one of an exercise's provided files and expands its includes.
     pub fn given(&self, exercise: &Exercise, name: &str) -> Result<File, CourseError> {
-        if exercise.is_python() {
-            return self.bundle.file(python::KIT, name);
+        match exercise.runner() {
+            Runner::Rust => self.with_includes(exercise, name),
+            Runner::Python => self.bundle.file(python::KIT, name),
         }
+    }
+
+    fn with_includes(&self, exercise: &Exercise, name: &str) -> Result<File, CourseError> {
         let find = |other: &str| {
             let versions = self
                 .exercise(other)
                 .into_iter()
                 .flat_map(Exercise::versions);
-            versions.min_by_key(|it| it.language).ok_or_else(|| {
+            versions.min_by_key(|it| it.language()).ok_or_else(|| {
                 let hint = names::hint(other, self.exercises.iter().map(|each| &*each.name));
                 let what = format!("there is no exercise \"{other}\"{hint}");
                 self.bundle

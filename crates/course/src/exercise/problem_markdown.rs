@@ -5,7 +5,7 @@ use crate::{Course, CourseError, Exercise, escape_controls, problem_text};
 impl Course {
     /// Returns a stage's statement, or else the stub's leading comment without its comment markers.
     pub fn problem_markdown(&self, exercise: &Exercise) -> Result<String, CourseError> {
-        if exercise.is_stage() {
+        if exercise.edits_project() {
             return self.statement(exercise);
         }
         Ok(exercise.problem_in(&self.bundle().text(&exercise.main_path())?))

@@ -2,7 +2,8 @@
 
 use serde::Deserialize;
 
-use super::{Exercise, ExerciseKind, ExerciseLimits, Language};
+use super::spec::{hint_steps_error, limits_error};
+use super::{Exercise, ExerciseKind, ExerciseLimits, Runner};
 use crate::{Bundle, Complexity, CourseError};
 
 /// The subdirectory of an exercise, and of its solution, that holds the Python version.
@@ -34,22 +35,24 @@ struct Spec {
     complexity: Option<Complexity>,
 }
 
-/// Adds the Python version to `exercise`, if it has one. Without a Rust stub and tests, that is its
-/// only version.
-pub(super) fn add_version(bundle: &Bundle, exercise: Exercise) -> Result<Exercise, CourseError> {
+/// Returns the Python version of `exercise`, if it has one.
+pub(super) fn version(
+    bundle: &Bundle,
+    exercise: &Exercise,
+) -> Result<Option<Exercise>, CourseError> {
     let dir = exercise.dir();
     let path = format!("{dir}/{DIR}/exercise.toml");
-    if exercise.kind != ExerciseKind::Rust || !bundle.contains(&path) {
-        return Ok(exercise);
+    if !bundle.contains(&path) {
+        return Ok(None);
     }
     let spec: Spec = bundle.toml(&path)?;
-    if let Some(what) = super::limits_error(exercise.minutes, spec.limits)
-        .or_else(|| super::hint_steps_error(&spec.hints, &spec.hint_steps))
+    if let Some(what) = limits_error(exercise.minutes, spec.limits)
+        .or_else(|| hint_steps_error(&spec.hints, &spec.hint_steps))
     {
         return Err(bundle.wrong(&path, what));
     }
     let mut python = Exercise {
-        language: Language::Python,
+        kind: ExerciseKind::Code(Runner::Python),
         title: spec.title.unwrap_or_else(|| exercise.title.clone()),
         files: vec![format!("{}.py", exercise.name)],
         given: Vec::new(),
@@ -64,21 +67,14 @@ pub(super) fn add_version(bundle: &Bundle, exercise: Exercise) -> Result<Exercis
         equivalent_mutants: Vec::new(),
         complexity: spec.complexity.or_else(|| exercise.complexity.clone()),
         real: None,
-        server: None,
+
         servers: Vec::new(),
         ..exercise.clone()
     };
     if imports_helper(&bundle.text(&format!("{dir}/{DIR}/{}", python.tests_file()))?) {
         python.given.push(HELPER.into());
     }
-    let rust_files = [exercise.main_path(), format!("{dir}/tests.rs")];
-    if !rust_files.iter().any(|path| bundle.contains(path)) {
-        return Ok(python);
-    }
-    Ok(Exercise {
-        other_version: Some(Box::new(python)),
-        ..exercise
-    })
+    Ok(Some(python))
 }
 
 /// Returns the names of the test methods in a test file, without `test_`, for display only.

@@ -93,8 +93,8 @@ impl RealCheck {
 
     /// Checks that the settings refer only to the exercise's `files` and to directories inside the
     /// configuration.
-    pub(super) fn validate(&self, files: &[&String], is_stage: bool) -> Result<(), String> {
-        if self.project_file().is_some() != is_stage {
+    pub(super) fn validate(&self, files: &[&String], edits_project: bool) -> Result<(), String> {
+        if self.project_file().is_some() != edits_project {
             return Err(
                 "a stage needs `real.file` or the \"container\" check, and other \
                         exercises can't have either"

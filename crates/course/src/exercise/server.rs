@@ -55,6 +55,9 @@ impl Course {
         exercise: &Exercise,
         learner: &[File],
     ) -> Result<Option<ServerTest>, CourseError> {
+        if !exercise.runner().uses_cargo() {
+            return Ok(None);
+        }
         let provided = exercise
             .given
             .iter()
@@ -76,6 +79,11 @@ impl Course {
                 file: file.name.clone(),
             })
         }))
+    }
+
+    /// Returns whether `serve` works for an exercise: it is a server, a lab or part of a project.
+    pub fn can_serve(&self, exercise: &Exercise) -> Result<bool, CourseError> {
+        Ok(!exercise.is_self_contained() || self.is_server(exercise)?)
     }
 
     /// Returns whether the exercise, as the course ships it, is a server.

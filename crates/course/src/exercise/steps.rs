@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::Exercise;
+use super::{Exercise, Runner};
 
 /// A step in a stub, with its 1-based line number.
 #[derive(Debug, PartialEq, Eq)]
@@ -14,12 +14,10 @@ pub struct Step {
 
 /// Returns the steps in one of an exercise's files.
 pub fn in_file(exercise: &Exercise, name: &str, source: &str) -> Vec<Step> {
-    if exercise.is_python() {
-        not_implemented(source)
-    } else if name.ends_with(".rs") {
-        todos(source)
-    } else {
-        todo_lines(source)
+    match exercise.runner() {
+        Runner::Python => not_implemented(source),
+        Runner::Rust if name.ends_with(".rs") => todos(source),
+        Runner::Rust => todo_lines(source),
     }
 }
 

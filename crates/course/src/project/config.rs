@@ -1,8 +1,8 @@
 //! `backlings.toml`, the file in a project that says how to build and start it.
 
-use serde::Deserialize;
+use serde::{Deserialize, Deserializer};
 
-use crate::{File, LabServer};
+use crate::{File, LabServer, Language};
 
 /// The file's name.
 pub const CONFIG: &str = "backlings.toml";
@@ -12,8 +12,8 @@ pub const CONFIG: &str = "backlings.toml";
 #[serde(deny_unknown_fields)]
 pub struct ProjectConfig {
     /// Selects the reference that `solution` shows. It can be any name.
-    #[serde(default)]
-    pub language: String,
+    #[serde(default, deserialize_with = "unless_empty")]
+    pub language: Option<Language>,
     /// The build command, or an empty list if there is nothing to build.
     #[serde(default)]
     pub build: Vec<String>,
@@ -25,6 +25,11 @@ pub struct ProjectConfig {
     /// The servers that the service can't run without, even in a stage that doesn't need them.
     #[serde(default)]
     pub servers: Vec<LabServer>,
+}
+
+fn unless_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Language>, D::Error> {
+    let language = Language::deserialize(deserializer)?;
+    Ok((!language.name().is_empty()).then_some(language))
 }
 
 /// Why a project's `backlings.toml` can't be used.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::{ContentHash, Course, CourseError, Exercise, File};
+use crate::{ContentHash, Course, CourseError, Exercise, File, Language};
 
 /// The name of a project's README.
 pub const README: &str = "README.md";
@@ -19,8 +19,7 @@ pub fn text_hash(text: &str) -> String {
 impl Course {
     /// Returns the path of [`README_TEMPLATE`] or [`FORMER_HASHES`] for the project of `stage`.
     pub fn export_path(&self, stage: &Exercise, name: &str) -> String {
-        let first = self.earlier_stages(stage).first().copied();
-        format!("{}/{name}", first.unwrap_or(stage).dir())
+        format!("{}/{name}", self.first_stage(stage).dir())
     }
 
     /// Reads the file at [`Self::export_path`], if there is one.
@@ -34,11 +33,15 @@ impl Course {
     pub fn project_versions(
         &self,
         stage: &Exercise,
-        language: &str,
+        language: Language,
     ) -> Result<Vec<Vec<File>>, CourseError> {
         let mut files = self.starter(stage, language)?;
         let mut versions = vec![files.clone()];
-        for stage in stage.project.iter().flat_map(|name| self.all_stages(name)) {
+        for stage in stage
+            .project()
+            .into_iter()
+            .flat_map(|name| self.all_stages(name))
+        {
             if self.has_reference(stage, language) {
                 self.apply(&Self::changes_path(stage, language), &mut files)?;
                 versions.push(files.clone());

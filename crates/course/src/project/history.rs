@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::patch;
-use crate::{Course, CourseError, Exercise, File};
+use crate::{Course, CourseError, Exercise, File, Language};
 
 /// How the first line of a commit starts. No line of a diff can start like this.
 const AUTHOR: &str = "Author: ";
@@ -39,7 +39,7 @@ pub struct Commit {
 }
 
 impl History {
-    pub(super) fn parse(text: &str) -> Self {
+    fn parse(text: &str) -> Self {
         let mut history = Self::default();
         for line in text.split_inclusive('\n') {
             if let Some(author) = line.strip_prefix(AUTHOR) {
@@ -94,33 +94,61 @@ impl Commit {
     }
 }
 
+/// One of the diffs in a [`History`].
+pub(super) enum Step<'h> {
+    Planted(&'h str),
+    Commit(&'h Change),
+}
+
 impl Course {
+    /// Returns the changes that lead from the reference to a ticket's code.
+    pub fn history(&self, ticket: &Exercise, language: Language) -> Result<History, CourseError> {
+        let text = self.bundle.text(&ticket.history_path(language))?;
+        Ok(History::parse(&text))
+    }
+
+    /// Applies a ticket's history to `files`, and calls `each` with the files after every step.
+    pub(super) fn replay_history(
+        &self,
+        ticket: &Exercise,
+        language: Language,
+        mut files: Vec<File>,
+        mut each: impl FnMut(Step<'_>, &[File]),
+    ) -> Result<Vec<File>, CourseError> {
+        let history = self.history(ticket, language)?;
+        let planted = history
+            .planted
+            .iter()
+            .map(|diff| (diff, Step::Planted(diff)));
+        let commits = history
+            .commits
+            .iter()
+            .map(|it| (&it.diff, Step::Commit(it)));
+        for (diff, step) in planted.chain(commits) {
+            patch::apply(diff, &mut files).map_err(|error| {
+                self.bundle
+                    .wrong(&ticket.history_path(language), error.to_string())
+            })?;
+            each(step, &files);
+        }
+        Ok(files)
+    }
+
     /// Returns all commits of a ticket's repository, oldest first.
     pub fn commits(&self, ticket: &Exercise) -> Result<Vec<Commit>, CourseError> {
-        let language = ticket.selected_language().name();
-        let stages = self.base_stages(ticket)?;
-        let mut files = self.starter(ticket, language)?;
-        let mut commits = vec![Commit::new(TEAM, "Start the project", &files)];
-        for stage in stages {
-            if !stage.side || self.has_reference(stage, language) {
-                self.apply(&Self::changes_path(stage, language), &mut files)?;
-                commits.push(Commit::new(TEAM, &stage.title, &files));
-            }
-        }
+        let language = ticket.language();
+        let starter = self.starter(ticket, language)?;
+        let mut commits = vec![Commit::new(TEAM, "Start the project", &starter)];
+        let base = self.replay_stages(ticket, language, |stage, files| {
+            commits.push(Commit::new(TEAM, &stage.title, files));
+        })?;
         if let Some(last) = commits.last_mut() {
             last.tag = Some(BASE_TAG.into());
         }
-
-        let history = self.history(ticket, language)?;
-        let invalid = |error| self.bad_history(ticket, language, &error);
-        if let Some(planted) = &history.planted {
-            patch::apply(planted, &mut files).map_err(invalid)?;
-            plant(planted, &mut commits);
-        }
-        for change in &history.commits {
-            patch::apply(&change.diff, &mut files).map_err(invalid)?;
-            commits.push(Commit::new(&change.author, &change.message, &files));
-        }
+        self.replay_history(ticket, language, base, |step, files| match step {
+            Step::Planted(diff) => plant(diff, &mut commits),
+            Step::Commit(it) => commits.push(Commit::new(&it.author, &it.message, files)),
+        })?;
         Ok(commits)
     }
 }

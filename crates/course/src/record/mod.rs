@@ -96,7 +96,7 @@ impl Course {
                 .bundle
                 .list(&format!("{}/{variant}", exercise.solution_root()));
             let is_gone = files.is_ok_and(|files| files.is_empty());
-            !is_gone || (variant == DEFAULT_VARIANT && exercise.causes.is_empty())
+            !is_gone || (variant == DEFAULT_VARIANT && exercise.causes().is_empty())
         });
         records.insert(exercise.variant_key(), record);
         format::render(&records)

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::Command;
+
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
@@ -59,7 +59,10 @@ pub fn measure(
         Workspace::init(&temp_dir.path().join("workspace"), course, &options)?.workspace;
     let (mut store, _) = Store::open(&workspace.state())?;
     // Otherwise, watch mode would build the next exercises' dependencies during the measurement.
-    let others = course.exercises().iter().filter(|it| !it.is_own_stage());
+    let others = course
+        .exercises()
+        .iter()
+        .filter(|it| !it.builds_on_own_code());
     store.update(|progress| others.for_each(|it| progress.set_skipped(&it.name, true)))?;
 
     let mut measured = Vec::new();
@@ -70,7 +73,7 @@ pub fn measure(
         }
         on(&stage.name);
         let language = workspace.reference_language(course, stage);
-        workspace.take_reference(course, stage, &language, &mut store)?;
+        workspace.take_reference(course, stage, language, &mut store)?;
         let plain = temp_dir.path().join("plain");
         let _ = fs::remove_dir_all(plain.join("src"));
         for file in course.solution(stage)? {
@@ -81,7 +84,7 @@ pub fn measure(
     }
     let (alone, with_servers): (Vec<_>, Vec<_>) = measured
         .into_iter()
-        .partition(|(stage, _)| stage.servers.is_empty());
+        .partition(|(stage, _)| stage.needs().servers.is_empty());
     let mut rows = summary(&alone, "", MAX_DELAY_MS);
     rows.extend(summary(
         &with_servers,
@@ -128,10 +131,9 @@ fn time_saves(
     let source = fs::read_to_string(plain.join(MAIN))
         .with_context(|| format!("the reference for {} has no {MAIN}", stage.name))?;
     let toolchain = Toolchain::find(plain)?;
-    let mut cargo = Command::new(&toolchain.cargo);
+    let mut cargo = toolchain.cargo_command();
     cargo.arg("build").current_dir(plain);
-    // Otherwise, rustup's proxy would follow a `rust-toolchain` file in a dependency's source.
-    cargo.env("RUSTC", &toolchain.rustc);
+
     cargo.env("CARGO_TARGET_DIR", plain.join("target"));
     let own = workspace.root().join(stage.code_dir()).join(MAIN);
     let edit = |statement: &str| {
@@ -163,7 +165,7 @@ fn time_saves(
     for run in 0..runs {
         let edited = edit(&format!("let _edit = {run};"))?;
         // A stage's servers keep running, so they aren't background work that will end.
-        let patience = if stage.servers.is_empty() {
+        let patience = if stage.needs().servers.is_empty() {
             FIRST_BUILD
         } else {
             Duration::from_secs(2)

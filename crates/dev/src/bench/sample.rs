@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
-use backlings_course::{ContentHash, Course, Exercise, ExerciseKind, Language};
+use backlings_course::{ContentHash, Course, Exercise, Language};
 use backlings_workspace::needs_registry;
 use serde::Serialize;
 
@@ -134,7 +134,7 @@ fn choose<'c>(
 ) -> Vec<&'c Exercise> {
     let mut sample: Vec<&Exercise> = course.exercises().iter().collect();
     // `run` starts a lab's server every time, and stages have a benchmark of their own.
-    sample.retain(|exercise| exercise.is_self_contained() && exercise.language == plan.language);
+    sample.retain(|exercise| exercise.is_self_contained() && exercise.language() == plan.language);
     sample.retain(|exercise| !(plan.offline && needs_registry(course, exercise)));
     sample.retain(|exercise| contenders.iter().all(|each| each.has(&exercise.name)));
     let seed = plan.seed.to_le_bytes();
@@ -174,7 +174,7 @@ fn time(
 /// Returns a solution with an edit that is different for each `run`. In Rust, the edit is a
 /// statement in the first public function, so that rustc has to generate code again.
 fn edited(solution: &str, exercise: &Exercise, run: usize) -> String {
-    if exercise.kind == ExerciseKind::Files || exercise.is_python() {
+    if !exercise.declares_tests() {
         // Blank lines are the only edit that is harmless in every file format.
         return solution.to_string() + &"\n".repeat(run);
     }

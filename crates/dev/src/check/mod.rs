@@ -34,7 +34,9 @@ use verify::run::{Item, RunOutput};
 use backlings_base::supervise::{Supervisor, run_parallel};
 use backlings_course::causes::OTHER_FIX;
 use backlings_course::project::ticket::UNTESTED_FIX;
-use backlings_course::{BrokenExercise, Course, CourseError, Exercise, ExpectedFailure, Language};
+use backlings_course::{
+    BrokenExercise, Course, CourseError, Exercise, ExpectedFailure, Language, Runner,
+};
 use backlings_judge::{EnvironmentError, Judge, unavailable};
 
 use verify::cpu_load::Load;
@@ -298,10 +300,7 @@ impl Checker<'_> {
         let cause = exercise
             .cause_name()
             .map(|it| format!("with the cause {it}"));
-        let language = exercise
-            .ticket
-            .as_ref()
-            .map(|it| format!("in {}", it.language));
+        let language = exercise.ticket().map(|it| format!("in {}", it.language));
         if let Some(variant) = cause.or(language) {
             for finding in &mut result.findings {
                 finding.what = format!("{variant}, {}", finding.what);
@@ -332,7 +331,7 @@ impl Checker<'_> {
         let parity_jobs: Vec<ParityJob<'_>> = parity_jobs
             .filter(|job| !job.versions.is_empty() && can_run(job.exercise))
             // `cargo test` can't run a stage, because nothing would build the project.
-            .filter(|job| !job.exercise.is_stage())
+            .filter(|job| !job.exercise.edits_project())
             .collect();
         let (mut done, total) = (0, parity_jobs.iter().map(|it| it.versions.len()).sum());
         let mut apply = |command: &str, comparisons: Vec<ParityResult>| {
@@ -351,9 +350,13 @@ impl Checker<'_> {
             let name = command.into();
             on(Progress { done, total, name });
         };
-        let (python, rust): (Vec<_>, Vec<_>) = parity_jobs
-            .into_iter()
-            .partition(|job| job.exercise.is_python());
+        let (python, rust): (Vec<_>, Vec<_>) =
+            parity_jobs
+                .into_iter()
+                .partition(|job| match job.exercise.runner() {
+                    Runner::Python => true,
+                    Runner::Rust => false,
+                });
         let work = |_, job: &ParityJob<'_>| Some(unittest_parity::run(self, job));
         run_parallel(&python, options.jobs, &work, &mut |_, it| {
             apply("unittest", it)

@@ -198,7 +198,7 @@ impl<'a> ExerciseCheck<'a> {
         }
         let mut stub = self.results.get(&TargetKind::Stub)?.outcome.clone();
         // Only an incident or a ticket starts out like a wrong answer. Other stubs fail at a step.
-        if !self.exercise.is_incident() && !self.exercise.is_ticket() {
+        if !self.exercise.starts_with_fault() {
             stub.messages.clear();
         }
         let judged = |outcome: &ExpectedFailure| outcome.verdict != "environment";
@@ -243,11 +243,11 @@ fn targets(
     if let Some(files) = course.untested_fix(exercise)? {
         add(TargetKind::Wrong(UNTESTED_FIX.into()), files);
     }
-    if course.enforces(HouseRule::Style) && !exercise.is_python() {
+    if course.enforces(HouseRule::Style) && exercise.runner().uses_cargo() {
         add(TargetKind::Lints, sources);
     }
     if names
-        && !exercise.is_python()
+        && exercise.runner().uses_cargo()
         && let Some(files) = super::verify::shadowing::with_shadowed_prelude(exercise, solution)
     {
         add(TargetKind::Names, files);

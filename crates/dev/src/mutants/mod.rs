@@ -9,7 +9,7 @@ use std::fs;
 use std::path::Path;
 
 use backlings_base::supervise::{Cancel, Cancelled, Supervisor, run_parallel};
-use backlings_course::{Course, Exercise, ExerciseKind, File};
+use backlings_course::{Course, Exercise, File};
 use backlings_judge::{Fingerprints, Judge, JudgeStep, Sources, TestPlan, Toolchain, VerdictKind};
 use serde::{Deserialize, Serialize};
 
@@ -128,7 +128,7 @@ impl MutantRunner<'_> {
         let selected: Vec<&Exercise> = selected
             .iter()
             .copied()
-            .filter(|exercise| exercise.kind == ExerciseKind::Rust)
+            .filter(|exercise| exercise.has_steps() && exercise.declares_tests())
             .collect();
         let mut failed: BTreeMap<String, String> = BTreeMap::new();
         let mut pending = Vec::new();

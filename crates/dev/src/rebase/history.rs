@@ -46,7 +46,7 @@ impl<'a> History<'a> {
     /// Returns the solution at a commit with that commit's problem statement, so that line numbers
     /// match.
     fn solution(&self, exercise: &Exercise, commit: &str) -> anyhow::Result<Option<Vec<File>>> {
-        if exercise.is_stage() {
+        if exercise.edits_project() {
             // A stage's solution isn't stored as files, so there is no earlier version to read.
             return Ok(None);
         }

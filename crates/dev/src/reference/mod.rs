@@ -11,7 +11,7 @@ use backlings_base::fs_util::save;
 use backlings_base::supervise::git;
 use backlings_course::project::export::{FORMER_HASHES, readme_hashes};
 use backlings_course::project::patch;
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Course, Exercise, File, Language};
 
 /// The subject of the first commit.
 const STARTER: &str = "starter";
@@ -22,7 +22,7 @@ pub struct Reference<'a> {
     pub course: &'a Course,
     /// The project's stages, including the side stages. There must be at least one.
     pub stages: Vec<&'a Exercise>,
-    pub language: &'a str,
+    pub language: Language,
 }
 
 impl Reference<'_> {
@@ -53,7 +53,7 @@ impl Reference<'_> {
         let stages = self
             .stages
             .iter()
-            .filter(|it| !it.side || has_commit(&it.name));
+            .filter(|it| !it.is_side_stage() || has_commit(&it.name));
         let stages = stages.map(|it| (&*it.name, Course::changes_path(it, self.language)));
         let mut targets = [(STARTER, starter)].into_iter().chain(stages);
 

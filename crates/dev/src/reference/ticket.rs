@@ -8,7 +8,7 @@ use backlings_base::fs_util::save;
 use backlings_base::supervise::git;
 use backlings_course::project::history::{Change, History};
 use backlings_course::project::patch;
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, Language};
 
 use super::{AUTHOR, commit, files_of, init};
 
@@ -20,7 +20,7 @@ const FIX: &str = "fix";
 pub fn check_out(
     course: &Course,
     ticket: &Exercise,
-    language: &str,
+    language: Language,
     dir: &Path,
 ) -> anyhow::Result<()> {
     let mut files = course.ticket_base(ticket, language)?;
@@ -49,7 +49,7 @@ pub fn check_out(
 /// Writes the diffs of the repository in `dir` to the course in `course_dir`.
 pub fn write(
     ticket: &Exercise,
-    language: &str,
+    language: Language,
     dir: &Path,
     course_dir: &Path,
 ) -> anyhow::Result<()> {

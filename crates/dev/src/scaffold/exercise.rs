@@ -6,7 +6,21 @@ use anyhow::Context as _;
 use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::fs_util::save;
 use backlings_course::incident::RUNBOOK;
-use backlings_course::{Course, ExerciseKind, Language, Section, Topic, is_name, names, python};
+use backlings_course::{Course, Section, Topic, is_name, names, python};
+
+/// What a new exercise starts from.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+pub enum Template {
+    /// A Rust source file
+    #[default]
+    Rust,
+    /// A Python source file
+    Python,
+    /// Other files, which the tests inspect
+    Files,
+    /// A running service with a fault to find
+    Incident,
+}
 
 /// The exercise to create.
 #[derive(Clone, Debug)]
@@ -16,9 +30,7 @@ pub struct NewExercise<'a> {
     /// The exercise's name.
     pub name: &'a str,
     /// What kind of file the learner edits.
-    pub kind: ExerciseKind,
-    /// The language of the exercise's only version.
-    pub language: Language,
+    pub template: Template,
     /// The exercise to insert it after, or `None` to append it.
     pub after: Option<&'a str>,
 }
@@ -72,10 +84,7 @@ pub fn make(dir: &Path, new: &NewExercise<'_>) -> anyhow::Result<Vec<String>> {
     })?;
     let mut written = Vec::new();
     let readme = format!("exercises/{}/README.md", topic.dir());
-    let mut files = match new.language {
-        Language::Rust => files(&own, &solution, name, new.kind),
-        Language::Python => python_files(&own, &solution, name),
-    };
+    let mut files = files(&own, &solution, name, new.template);
     if !dir.join(&readme).exists() {
         files.push((readme, README.replace("TITLE", &topic.title)));
     }
@@ -232,18 +241,18 @@ fn list_contains(text: &str, list: &List<'_>, name: &str) -> bool {
     })
 }
 
-fn files(own: &str, solution: &str, name: &str, kind: ExerciseKind) -> Vec<(String, String)> {
+fn files(own: &str, solution: &str, name: &str, kind: Template) -> Vec<(String, String)> {
     let (file, keys, stub, solved, tests) = match kind {
-        ExerciseKind::Rust => ("NAME.rs", "", RUST_STUB, RUST_SOLUTION, RUST_TESTS),
-        // `dev new` doesn't offer stages.
-        ExerciseKind::Files | ExerciseKind::Stage | ExerciseKind::Ticket => (
+        Template::Rust => ("NAME.rs", "", RUST_STUB, RUST_SOLUTION, RUST_TESTS),
+        Template::Python => return python_files(own, solution, name),
+        Template::Files => (
             "NAME.txt",
             FILES_KEYS,
             FILES_STUB,
             FILES_SOLUTION,
             FILES_TESTS,
         ),
-        ExerciseKind::Incident => (
+        Template::Incident => (
             "checkout.rs",
             INCIDENT_KEYS,
             INCIDENT_SERVICE,
@@ -254,7 +263,7 @@ fn files(own: &str, solution: &str, name: &str, kind: ExerciseKind) -> Vec<(Stri
     let file = file.replace("NAME", name);
     let fill = |text: &str| text.replace("NAME", name).replace("FILE", &file);
     let hints = match kind {
-        ExerciseKind::Incident => INCIDENT_HINTS,
+        Template::Incident => INCIDENT_HINTS,
         _ => HINTS,
     };
     let spec = SPEC.replace("KIND\n", keys).replace("HINTS", hints);
@@ -265,7 +274,7 @@ fn files(own: &str, solution: &str, name: &str, kind: ExerciseKind) -> Vec<(Stri
         (format!("{solution}/{file}"), solved),
         (format!("{solution}/after.md"), AFTER),
     ];
-    if kind == ExerciseKind::Incident {
+    if kind == Template::Incident {
         files.insert(0, (format!("{own}/{name}.rs"), INCIDENT_ROOT));
         files.insert(1, (format!("{own}/{RUNBOOK}"), INCIDENT_RUNBOOK));
     }

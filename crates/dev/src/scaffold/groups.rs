@@ -3,7 +3,6 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 use anyhow::{Context as _, ensure};
 use backlings_base::fs_util::save;
@@ -58,13 +57,9 @@ pub fn make(course: &Course, dir: &Path) -> anyhow::Result<()> {
         )?;
     }
     let toolchain = Toolchain::find(dir)?;
-    let mut cargo = Command::new(&toolchain.cargo);
+    let mut cargo = toolchain.cargo_command();
     cargo.args(["tree", "--quiet", "--depth=0"]);
-    let locked = output(
-        cargo
-            .env("RUSTC", &toolchain.rustc)
-            .current_dir(&groups_dir),
-    )?;
+    let locked = output(cargo.current_dir(&groups_dir))?;
     ensure!(
         locked.status.success(),
         "cargo cannot resolve the dependencies in info.toml: fix them, or check your network \

@@ -80,7 +80,7 @@ impl<'a> Draft<'a> {
             };
             file.bytes = bytes;
         }
-        if !self.exercise.is_stage() {
+        if !self.exercise.edits_project() {
             problem_text::copy_header(&self.solution[0], &mut self.answer[0]);
         }
         Ok(())

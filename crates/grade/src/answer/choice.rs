@@ -299,7 +299,8 @@ impl<'f> Attempt<'f> {
         let is_provided = |file: &Found| {
             let mut provided = target.exercise.files.iter().chain(&target.exercise.given);
             provided.any(|name| file.path.ends_with(name))
-                || target.exercise.is_python() && file.path.ends_with(&target.exercise.tests_file())
+                || !target.exercise.runner().uses_cargo()
+                    && file.path.ends_with(&target.exercise.tests_file())
                 || stubs
                     .iter()
                     .take(MAX_CANDIDATES)

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use backlings_course::python;
 use backlings_workspace::STATE;
 
 use super::Answer;
@@ -44,11 +43,10 @@ impl<'f> Reviews<'f> {
 pub(super) fn last_pass(target: &Target<'_>, path: &str, all: &[Found]) -> Option<Answer> {
     let root = workspace(path)?;
     let short_dir = split(path).0[root.len()..].strip_prefix("exercises/")?;
-    let short_dir = match short_dir.strip_suffix(&format!("/{}/", python::DIR)) {
-        Some(shared) if target.exercise.is_python() => {
-            target.exercise.version_key_for(shared) + "/"
-        }
-        _ => short_dir.into(),
+    let own = target.exercise.runner().subdirectory();
+    let short_dir = match own.and_then(|it| short_dir.strip_suffix(&format!("/{it}/"))) {
+        Some(shared) => target.exercise.version_key_for(shared) + "/",
+        None => short_dir.into(),
     };
     let snapshots = under(all, &format!("{root}{STATE}/{SNAPSHOTS}/{short_dir}"));
     let dirs = snapshots.iter().filter_map(|found| {

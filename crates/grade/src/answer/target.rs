@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use backlings_course::{Course, CourseError, Exercise, File, Language, python};
+use backlings_course::{Course, CourseError, Exercise, File, Runner};
 use backlings_judge::Sources;
 
 use super::names::{canonical, directories, extension, is_portable, names, split};
@@ -43,27 +43,24 @@ impl<'a> Target<'a> {
     }
 
     fn source_extension(&self) -> &'static str {
-        match self.exercise.language {
-            Language::Rust => "rs",
-            Language::Python => "py",
-        }
+        self.exercise.runner().extension()
     }
 
     /// Returns whether a file in the exercise's directory belongs to the version that isn't graded.
     pub(super) fn is_in_other_language(&self, path: &str) -> bool {
         let mut pairs = directories(path).zip(directories(path).skip(1));
-        match self.exercise.language {
-            Language::Rust => {
+        match self.exercise.runner() {
+            Runner::Rust => {
                 pairs.any(|(dir, above)| self.exercise.is_foreign(dir) && self.is_named(above))
             }
-            Language::Python => extension(split(path).1) == "rs",
+            Runner::Python => extension(split(path).1) == "rs",
         }
     }
 
     /// Returns whether `path` is directly in the directory of the graded version.
     pub(super) fn is_in_own_dir(&self, path: &str) -> bool {
         let mut dirs = directories(path).peekable();
-        dirs.next_if(|dir| self.exercise.is_python() && *dir == python::DIR);
+        dirs.next_if(|dir| self.exercise.runner().subdirectory() == Some(dir));
         dirs.next().is_some_and(|dir| self.is_named(dir))
     }
 

@@ -1,7 +1,10 @@
 //! Finds and runs third-party programs, for labs and for `run --real`.
 
 pub(crate) mod daemon;
+mod limits;
 pub(crate) mod tool;
+
+pub(crate) use limits::{NO_TIME_LIMIT, server_limits};
 
 use std::ffi::OsString;
 use std::hash::{BuildHasher as _, RandomState};

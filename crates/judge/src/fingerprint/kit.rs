@@ -5,7 +5,8 @@ use std::path::Path;
 
 use backlings_course::{Bundle, ContentHash, CourseError, Group};
 
-use super::{hash, text, tokens};
+use super::{hash, text};
+use crate::rust_source::tokens;
 
 /// The parts of a crate that its dependents never see.
 const IGNORED: [&str; 5] = ["tests/", "benches/", "examples/", "Cargo.lock", "README.md"];

@@ -5,16 +5,16 @@
 //! invalidates nothing.
 
 mod kit;
-mod tokens;
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
 use backlings_base::sync::lock;
 use backlings_course::project::STATEMENT;
-use backlings_course::{ContentHash, Course, CourseError, Exercise, Group};
+use backlings_course::{ContentHash, Course, CourseError, Exercise, Group, Runner};
 
 use super::Sources;
+use crate::rust_source::tokens;
 
 /// The version of the judge's behavior. Increment it when a verdict in
 /// `tests/dev_check/verdicts.rs` changes, or when `dev check` becomes stricter about verdicts. That
@@ -52,21 +52,20 @@ impl<'a> Fingerprints<'a> {
 
     /// Like [`Fingerprints::exercise`], but leaves out a stage's regression tests.
     pub fn own_tests(&self, exercise: &Exercise) -> Result<ContentHash, CourseError> {
-        let settings = if exercise.is_python() {
-            let limits = exercise.limits;
-            serde_json::json!([
+        let limits = exercise.limits;
+        let settings = match exercise.runner() {
+            Runner::Rust => self.rust_settings(exercise)?,
+            Runner::Python => serde_json::json!([
                 PYTHON_JUDGE_VERSION,
                 exercise.name,
                 limits.seconds,
                 limits.memory_mb
-            ])
-        } else {
-            self.rust_settings(exercise)?
+            ]),
         };
         let given = self.course.original_files(exercise)?.into_iter();
         let given = given
             .filter(|file| !exercise.files.contains(&file.name))
-            .filter(|file| !(exercise.is_stage() && file.name == STATEMENT))
+            .filter(|file| !(exercise.edits_project() && file.name == STATEMENT))
             .map(|file| {
                 let content = if exercise.data.contains(&file.name) {
                     text(&file.bytes)
@@ -93,9 +92,17 @@ impl<'a> Fingerprints<'a> {
             self.group(self.course.group(exercise))?.to_string(),
         ]);
         if let Some(settings) = settings.as_array_mut() {
-            settings.extend(exercise.servers.iter().map(|server| server.name().into()));
-            settings.extend(exercise.previous_version.then(|| "previous_version".into()));
-            settings.extend(exercise.learner_tests.then(|| "learner_tests".into()));
+            settings.extend(
+                exercise
+                    .needs()
+                    .servers
+                    .iter()
+                    .map(|server| server.name().into()),
+            );
+            if let Some(tests) = exercise.project_tests() {
+                settings.extend(tests.previous_version.then(|| "previous_version".into()));
+                settings.extend(tests.learner_tests.then(|| "learner_tests".into()));
+            }
             let project = self.course.project_of(exercise);
             settings.extend(project.map(|project| serde_json::json!(project.env)));
         }

@@ -6,7 +6,7 @@ use std::sync::Mutex;
 
 use backlings_base::supervise::{self, User};
 use backlings_base::sync::lock;
-use backlings_course::{Exercise, LabServer};
+use backlings_course::LabServer;
 
 use super::{postgres, rabbitmq};
 use crate::EnvironmentError;
@@ -65,12 +65,6 @@ const RABBITMQ: Tool = Tool {
          `systemctl disable --now rabbitmq-server`.",
     )
 };
-
-/// Returns the reason that `exercise` can't run, if a server that it needs isn't usable.
-pub fn missing_server(exercise: &Exercise) -> Option<EnvironmentError> {
-    let mut servers = exercise.servers.iter();
-    servers.find_map(|server| find_server(*server).err())
-}
 
 /// Returns the first usable installation. A successful search is cached. A failed one is repeated,
 /// so that a server can be installed while watch mode is running.

@@ -5,8 +5,10 @@ use std::collections::VecDeque;
 use backlings_base::supervise::{Cancel, Supervisor};
 use backlings_course::LabServer;
 
+use super::installation::find_server;
+use super::recipe::Reset;
 use super::script::Script;
-use super::{find_server, postgres, rabbitmq, redis};
+use super::{postgres, rabbitmq, redis};
 use crate::external::daemon::Daemon;
 use crate::{EnvironmentError, JudgeError};
 
@@ -17,18 +19,6 @@ pub struct Endpoint {
     pub variable: &'static str,
     /// The URL, including the password.
     pub url: String,
-}
-
-/// Removes what a test run left on a server.
-pub(super) type Reset = Box<dyn Fn(&Supervisor, &Cancel) -> Result<(), JudgeError> + Send>;
-
-/// How to run a server.
-pub(super) struct Recipe {
-    /// Each script starts when the previous one is ready.
-    pub(super) scripts: Vec<Script>,
-    /// One URL for each of [`LabServer::url_variables`].
-    pub(super) urls: Vec<String>,
-    pub(super) reset: Option<Reset>,
 }
 
 /// A server that is starting or running. Dropping it stops the server and deletes its data.

@@ -8,13 +8,14 @@ mod instance;
 pub mod monitoring;
 mod postgres;
 mod rabbitmq;
+mod recipe;
 mod redis;
 mod script;
 
 use std::ffi::OsString;
 use std::sync::{Mutex, MutexGuard};
 
-pub use installation::{client_command, find_server, missing_server};
+pub use installation::{client_command, find_server};
 pub use instance::Endpoint;
 
 use backlings_base::supervise::{Cancel, Cancelled, Job, Supervisor};
@@ -89,7 +90,7 @@ impl Servers {
         exercise: &Exercise,
         job: &mut Job,
     ) -> Result<Vec<Lease<'_>>, EnvironmentError> {
-        match self.connect(&exercise.servers, job, &Cancel::new()) {
+        match self.connect(exercise.needs().servers, job, &Cancel::new()) {
             Ok(leases) => Ok(leases),
             Err(JudgeError::Environment(error)) => Err(error),
             Err(JudgeError::Cancelled) => Ok(Vec::new()),

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use backlings_base::supervise::{Cancel, ExitKind, Launch, Supervisor, Termination, User};
 
-use super::instance::Recipe;
+use super::recipe::Recipe;
 use super::script::{self, Script};
 use crate::external::free_ports;
 use crate::external::tool::Program;

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use backlings_base::supervise::Launch;
 
-use super::instance::Recipe;
+use super::recipe::Recipe;
 use super::script::Script;
 use crate::EnvironmentError;
 use crate::external::tool::{Program, Version};

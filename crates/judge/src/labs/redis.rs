@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use backlings_base::supervise::Launch;
 
-use super::instance::Recipe;
+use super::recipe::Recipe;
 use super::script::Script;
 use crate::EnvironmentError;
 use crate::external::free_ports;

@@ -10,8 +10,7 @@ use std::time::Duration;
 use backlings_base::supervise::{Job, Launch, Limits, Supervisor};
 
 use crate::external::daemon::Daemon;
-use crate::external::empty_env;
-use crate::server::NO_TIME_LIMIT;
+use crate::external::{NO_TIME_LIMIT, empty_env};
 use crate::{EnvironmentError, set_env};
 
 /// A script that ends by executing a server.

@@ -9,7 +9,7 @@ use backlings_base::supervise::{
 };
 use backlings_course::project::PROJECTS;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
-use backlings_course::{Exercise, File, is_name};
+use backlings_course::{Exercise, File, Language, is_name};
 
 use super::build_lock::BuildLock;
 use super::changes::{BUILDS_TO_CLASSIFY, Tracker, own_state};
@@ -101,7 +101,7 @@ impl Build {
         config: ProjectConfig,
     ) -> Result<Self, EnvironmentError> {
         // A course's tickets are built in the same directories as its stages.
-        let project = stage.project.as_deref().unwrap_or_default();
+        let project = stage.project().unwrap_or_default();
         let checkouts = judge
             .groups
             .cache
@@ -118,7 +118,10 @@ impl Build {
             let state = own_state(&judge.groups.cache, stage);
             (place, judge.dir.join(stage.code_dir()), state)
         } else {
-            let language = Some(&*config.language).filter(|name| is_name(name));
+            let language = config
+                .language
+                .map(Language::name)
+                .filter(|name| is_name(name));
             let dir = checkouts.join(language.unwrap_or("other"));
             (Place::Checkout, dir.clone(), dir)
         };

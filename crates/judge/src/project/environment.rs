@@ -4,8 +4,8 @@ use std::env;
 
 use backlings_course::{Course, Exercise};
 
-use super::Service;
 use super::previous::Version;
+use super::service::Service;
 use crate::set_env;
 use crate::toolchain::Overrides;
 

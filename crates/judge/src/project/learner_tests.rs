@@ -4,17 +4,18 @@ use std::time::Instant;
 
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, Language};
 
 use super::build::{self, Build};
 use super::command::{Command, allow_scripts};
-use super::{Service, previous};
+use super::previous;
+use super::service::Service;
 use crate::{Diagnostic, JudgeError, TestFilter, Verdict, VerdictKind};
 
 /// Returns whether one of the tests that `filter` selects runs the learner's tests.
 pub(super) fn are_needed(course: &Course, stage: &Exercise, filter: Option<&TestFilter>) -> bool {
-    if !stage.is_ticket() {
-        return stage.learner_tests;
+    if !stage.asks_for_regression_test() {
+        return stage.project_tests().is_some_and(|it| it.learner_tests);
     }
     // The same test needs a ticket's original code.
     previous::is_needed(
@@ -55,7 +56,7 @@ fn build_tests(
     let mistake = |text| vec![build::error(text, Some(&build.shown_dir))];
     let mut words = build.config.test.clone();
     match Vec::from_iter(build.config.test.iter().map(String::as_str))[..] {
-        [] => return Ok(Err(mistake(missing(course, stage, &build.config.language)))),
+        [] => return Ok(Err(mistake(missing(course, stage, build.config.language)))),
         // A first build can take minutes, so it must not run under the tests' limits.
         ["cargo", "test", ..] => {
             let mut args = words[1..].to_vec();
@@ -74,9 +75,9 @@ fn build_tests(
 }
 
 /// Suggests the test command of the starter in the learner's language.
-fn missing(course: &Course, stage: &Exercise, language: &str) -> String {
-    let starter = course.starter(stage, language).unwrap_or_default();
-    let example = match ProjectConfig::among(&starter) {
+fn missing(course: &Course, stage: &Exercise, language: Option<Language>) -> String {
+    let starter = language.and_then(|it| course.starter(stage, it).ok());
+    let example = match ProjectConfig::among(&starter.unwrap_or_default()) {
         Ok(config) if !config.test.is_empty() => config.test,
         _ => vec!["PROGRAM".into(), "ARGUMENT".into()],
     };

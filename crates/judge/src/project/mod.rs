@@ -6,6 +6,7 @@
 
 mod build;
 mod build_lock;
+mod cache;
 mod cargo;
 mod changes;
 mod checkout;
@@ -28,48 +29,23 @@ pub use changes::{Cause, cause_of_change, changed_data_file};
 pub use environment::overridden_variables;
 pub(super) use first_build::FirstBuilds;
 pub use lock_files::is_lock_file;
-pub(crate) use serve::build_system;
+pub(crate) use serve::{System, build_system};
 pub use serve::{
     build_project, invalid_port, own_data_dir, own_port, run_service, system_stage,
     temporary_data_dir,
 };
 pub use service::Service;
 
-use std::path::PathBuf;
-
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Course, Exercise, LabServer};
+use backlings_course::{Course, Exercise};
 
 use super::labs::with_servers;
-use super::{
-    Diagnostic, EnvironmentError, Judge, JudgeError, JudgeStep, Sources, Verdict, mistakes,
-};
+use super::{Diagnostic, Judge, JudgeError, JudgeStep, Sources, Verdict, mistakes, needed_servers};
 use build::Build;
 use build_lock::BuildLock;
 use regressions::test_earlier_stages;
 use stage_tests::test_service;
-
-/// Returns the servers that an exercise's tests get. A project that has come to depend on a server
-/// also gets it when the learner goes back to an earlier stage.
-pub fn needed_servers(exercise: &Exercise, sources: &Sources) -> Vec<LabServer> {
-    let config = ProjectConfig::among(&sources.files).ok();
-    let own = config.filter(|_| exercise.is_stage()).map(|it| it.servers);
-    LabServer::union(&exercise.servers, &own.unwrap_or_default())
-}
-
-/// Returns the reason that `exercise` can't run, if it is a stage and this platform has no support
-/// for stages, or if it is a ticket and Git is missing.
-pub fn unsupported(exercise: &Exercise) -> Option<EnvironmentError> {
-    (cfg!(windows) && exercise.is_stage())
-        .then(|| {
-            EnvironmentError::new(
-                "a project's tests send Unix signals, which Windows doesn't have",
-                "Run backlings in WSL to do the project.",
-            )
-        })
-        .or_else(|| ticket::missing_git(exercise))
-}
 
 /// Builds the project once and runs the stage's tests `times` times. The earlier stages' tests
 /// follow the first run, if it passes.
@@ -96,7 +72,7 @@ pub(crate) fn attempt(
     else {
         return Ok(vec![built]);
     };
-    let has_two_steps = stage.is_ticket() && stage.learner_tests && built.filter.is_none();
+    let has_two_steps = stage.asks_for_regression_test() && built.filter.is_none();
     if !has_two_steps && learner_tests::are_needed(course, stage, built.filter.as_ref()) {
         learner_tests::prepare(course, stage, &mut service, &mut built, cancel)?;
         if service.test.is_none() {
@@ -122,12 +98,6 @@ pub(crate) fn attempt(
         tested.map(|()| verdict)
     };
     (0..times).map(run).collect()
-}
-
-/// Returns the project's part of the cache. All workers share it, because each copy would need
-/// its own build of the dependencies.
-fn project_cache(judge: &Judge, stage: &Exercise) -> PathBuf {
-    judge.groups.cache.join(stage.code_dir())
 }
 
 /// Starts building the dependencies of the learner's project in the background. Returns whether

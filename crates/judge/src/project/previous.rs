@@ -6,11 +6,13 @@ use std::path::PathBuf;
 
 use backlings_base::supervise::Cancel;
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Course, CourseError, Exercise, File, apparent_tests};
+use backlings_course::{Course, CourseError, Exercise, File, Language, apparent_tests};
 
 use super::build::{Build, Place};
+use super::cache::project_cache;
 use super::command::{Command, allow_scripts};
-use super::{Service, packages, project_cache};
+use super::packages;
+use super::service::Service;
 use crate::{
     EnvironmentError, Judge, JudgeError, JudgeStep, ProjectTree, Sources, TestFilter, read_project,
 };
@@ -31,12 +33,15 @@ enum Origin {
 
 /// Returns whether one of the tests that `filter` selects starts the previous version.
 pub(super) fn is_needed(stage: &Exercise, files: &[File], filter: Option<&TestFilter>) -> bool {
-    let (Some(filter), Some(part)) = (filter, &stage.previous_version_tests) else {
-        return stage.previous_version;
+    let Some(settings) = stage.project_tests().filter(|it| it.previous_version) else {
+        return false;
+    };
+    let (Some(filter), Some(part)) = (filter, &settings.previous_version_tests) else {
+        return true;
     };
     let tests = files.iter().filter(|file| file.name == stage.tests_file());
     let mut tests = tests.flat_map(|file| apparent_tests(&String::from_utf8_lossy(&file.bytes)));
-    stage.previous_version && tests.any(|test| test.contains(part) && filter.matches(&test, ""))
+    tests.any(|test| test.contains(part) && filter.matches(&test, ""))
 }
 
 /// Returns the previous version for `stage`, which is built on first use.
@@ -73,7 +78,7 @@ pub(super) fn version(
             };
             tree.map_err(|error| broken(&error.to_string()))?
                 .write(&dir)?;
-            if is_learners || stage.is_ticket() {
+            if is_learners || !stage.builds_on_own_code() {
                 packages::copy_ignored(&current.build.dir, &dir)?;
             }
             allow_scripts(&config.build, &sources.files, &dir);
@@ -105,7 +110,7 @@ pub(super) fn version(
         is the reference's too.";
     Ok(Version {
         start: Command::find("start", &start, &dir)?.map_err(|why| broken(&why))?,
-        note: (is_learners && !stage.is_ticket() && matches!(origin, Origin::Reference))
+        note: (is_learners && stage.builds_on_own_code() && matches!(origin, Origin::Reference))
             .then(|| note.into()),
     })
 }
@@ -118,13 +123,19 @@ fn choose(
     stage: &Exercise,
     current: &Build,
 ) -> Result<(Origin, Vec<File>), JudgeError> {
-    let Some(starts) = judge.stage_starts.as_ref().filter(|_| !stage.is_ticket()) else {
+    let Some(starts) = judge
+        .stage_starts
+        .as_ref()
+        .filter(|_| stage.builds_on_own_code())
+    else {
         return Ok((Origin::Reference, course.stub(stage)?));
     };
     let dir = starts.join(&stage.name);
     let own = read_project(&dir).map_err(|error| EnvironmentError::new(error.to_string(), ""))?;
-    if follows_reference(course, stage, current, &own)? {
-        let files = course.reference_before(stage, &current.config.language)?;
+    if let Some(language) = current.config.language
+        && follows_reference(course, stage, current, language, &own)?
+    {
+        let files = course.reference_before(stage, language)?;
         return Ok((Origin::Reference, files));
     }
     if own.is_empty() {
@@ -139,12 +150,12 @@ fn follows_reference(
     course: &Course,
     stage: &Exercise,
     current: &Build,
+    language: Language,
     own: &[File],
 ) -> Result<bool, CourseError> {
-    let language = &current.config.language;
     let is_known = course
         .project_of(stage)
-        .is_some_and(|it| it.languages.contains(language));
+        .is_some_and(|it| it.languages.contains(&language));
     if !is_known || !course.has_reference(stage, language) {
         return Ok(false);
     }

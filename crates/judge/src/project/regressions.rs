@@ -6,8 +6,9 @@ use std::time::Instant;
 use backlings_base::supervise::{Cancel, Cancelled, cores, run_parallel};
 use backlings_course::{Course, Exercise};
 
+use super::cache::project_cache;
+use super::service::Service;
 use super::stage_tests::{qualify, test_stage};
-use super::{Service, project_cache};
 use crate::runner::plan::COMPLETE;
 use crate::{Judge, JudgeStep, Sources, TestPlan, Verdict, VerdictKind};
 
@@ -99,7 +100,7 @@ fn merge<'a>(
     if verdict.passed() || matches!(verdict.kind, VerdictKind::Environment { .. }) {
         return;
     }
-    let mut note = String::from(if own.is_ticket() {
+    let mut note = String::from(if own.starts_with_fault() {
         "The ticket's tests pass, but the rest of the service must keep working too."
     } else {
         "This stage's tests pass, but earlier stages must keep passing too."

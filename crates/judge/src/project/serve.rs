@@ -6,11 +6,14 @@ use std::{env, fs};
 use backlings_base::supervise::{Cancel, Cancelled, Job, Termination};
 use backlings_course::{Course, Exercise};
 
+use super::cache::project_cache;
+use super::service::Service;
 use super::stage_tests::stage_binary;
-use super::{Service, environment, needed_servers, previous, project_cache};
+use super::{environment, previous};
+use crate::external::server_limits;
 use crate::line_buffer::{Line, LineBuffer};
-use crate::server::{Lock, ServerBuild, limits};
-use crate::{Judge, JudgeError, JudgeStep, Sources, Verdict, set_env};
+use crate::toolchain::Overrides;
+use crate::{Judge, JudgeError, JudgeStep, Sources, Verdict, needed_servers, set_env};
 
 /// The environment variable that tells a service which port to listen on.
 const PORT_VARIABLE: &str = "PORT";
@@ -46,13 +49,22 @@ pub fn system_stage<'c>(
 ) -> Option<&'c Exercise> {
     let has_servers = !needed_servers(stage, sources).is_empty();
     let next = |it: &&'c Exercise| {
-        if it.side {
+        if it.is_side_stage() {
             course.previous_stage(it)
         } else {
             course.next_stage(it).filter(|_| has_servers)
         }
     };
     std::iter::successors(Some(stage), next).find(|it| course.is_server(it).unwrap_or(false))
+}
+
+/// A project and a stage's test binary, one of whose ignored tests starts the whole system.
+pub(crate) struct System {
+    pub(crate) binary: PathBuf,
+    pub(crate) env: Overrides,
+    /// The variables from the learner's shell that take precedence in `serve`.
+    pub(crate) shell_env: Overrides,
+    pub(crate) service: Service,
 }
 
 /// Builds a project and the stage's test binary, in order to run one of its ignored tests.
@@ -63,23 +75,22 @@ pub(crate) fn build_system(
     sources: &Sources,
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
-) -> Result<Result<ServerBuild, Verdict>, Cancelled> {
+) -> Result<Result<System, Verdict>, Cancelled> {
     let service = match build_project(judge, course, stage, sources, cancel, on)? {
         Ok(service) => service,
         Err(verdict) => return Ok(Err(verdict)),
     };
     let prepared = stage_binary(judge, course, stage, cancel, on).and_then(|binary| {
         let build = || previous::version(judge, course, stage, &service, cancel, on);
-        Ok((binary, stage.previous_version.then(build).transpose()?))
+        let is_needed = previous::is_needed(stage, &[], None);
+        Ok((binary, is_needed.then(build).transpose()?))
     });
     match prepared {
-        Ok((binary, previous)) => Ok(Ok(ServerBuild {
+        Ok((binary, previous)) => Ok(Ok(System {
             binary,
-            data: None,
             env: environment::for_tests(course, stage, &service, previous.as_ref()),
             shell_env: environment::from_shell(course, stage),
-            servers: needed_servers(stage, sources),
-            _lock: Lock::Project { _service: service },
+            service,
         })),
         Err(JudgeError::Cancelled) => Err(Cancelled),
         Err(JudgeError::Environment(error)) => {
@@ -144,7 +155,7 @@ pub fn run_service(
         dir: service.start.dir.clone(),
         env: overrides,
         scratch: Some(judge.cache_dir("tmp")?),
-        limits: limits(stage),
+        limits: server_limits(stage),
     };
     // Let watch mode build the project while this version runs.
     drop(service);

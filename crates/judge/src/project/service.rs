@@ -11,7 +11,7 @@ use super::build::{self, Build, Progress};
 use super::build_lock::BuildLock;
 use super::changes::Tracker;
 use super::command::Command;
-use super::unsupported;
+use crate::needs::unsupported;
 use crate::{EnvironmentError, Judge, JudgeError, JudgeStep, Sources, Verdict, VerdictKind};
 
 /// A project that has been built. Until it is dropped, nobody else can build the project.
@@ -83,7 +83,7 @@ impl Service {
             .ready(group, course.bundle(), toolchain, cancel, on)?;
 
         let build = Build::new(judge, stage, sources, config)?;
-        let project = stage.project.as_deref().unwrap_or_default();
+        let project = stage.project().unwrap_or_default();
         judge.first_builds.wait(&build, project, cancel, on)?;
         let lock = BuildLock::acquire(&build.state, cancel, &mut || on(JudgeStep::Waiting))?;
         on(JudgeStep::Compiling);
@@ -122,7 +122,7 @@ impl Service {
                 build: Box::new(build),
                 start,
                 test: None,
-                ticket: stage.is_ticket().then(|| stage.name.clone()),
+                ticket: stage.has_repository().then(|| stage.name.clone()),
                 tracker: tracker.map(Box::new),
                 _lock: lock,
             })),

@@ -7,11 +7,14 @@ use backlings_base::fs_util::entries;
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::{ContentHash, Course, Exercise};
 
-use super::{Service, environment, previous, project_cache};
-use crate::runner::binary;
+use super::cache::project_cache;
+use super::service::Service;
+use super::{environment, previous};
+use crate::compile::BuildError;
+use crate::runner::binary::{self, TestBinary};
 use crate::{
-    BuildError, EnvironmentError, Judge, JudgeError, JudgeStep, Sources, TestBinary, TestFilter,
-    TestPlan, Verdict, VerdictKind, compile, deps,
+    EnvironmentError, Judge, JudgeError, JudgeStep, Sources, TestFilter, TestPlan, Verdict,
+    VerdictKind, compile, deps,
 };
 
 /// Runs the stage's own tests. A filter such as `earlier_stage::test` selects from that stage's

@@ -1,24 +1,13 @@
 //! Judges what is specific to a ticket.
 
-use std::sync::LazyLock;
-
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::project::ticket::REGRESSION_TEST;
 use backlings_course::{Course, Exercise};
 
+use super::learner_tests;
+use super::service::Service;
 use super::stage_tests::test_stage;
-use super::{Service, learner_tests};
-use crate::{EnvironmentError, Judge, JudgeStep, Sources, TestFilter, TestPlan, Verdict};
-
-pub(super) fn missing_git(exercise: &Exercise) -> Option<EnvironmentError> {
-    static HAS_GIT: LazyLock<bool> = LazyLock::new(|| which::which("git").is_ok());
-    (exercise.is_ticket() && !*HAS_GIT).then(|| {
-        EnvironmentError::new(
-            "a ticket's code is a Git repository, but `git` was not found on your PATH",
-            "Install Git from https://git-scm.com/downloads, and try again.",
-        )
-    })
-}
+use crate::{Judge, JudgeStep, Sources, TestFilter, TestPlan, Verdict};
 
 /// Tests the fix and, if it works, the learner's regression test. That takes longer, because their
 /// tests and the original code have to be built.

@@ -47,7 +47,7 @@ pub(crate) fn test(
     cancel.with_child(|stop| {
         let tests = TestRunner {
             supervisor: &untrusted::test_supervisor(judge, data).with_launch(Launch {
-                free_startups: exercise.is_stage(),
+                free_startups: exercise.edits_project(),
                 ..Launch::default()
             }),
             binary: binary.path.into(),

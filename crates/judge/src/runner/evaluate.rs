@@ -100,16 +100,11 @@ impl Verdict {
                 },
                 _ => VerdictKind::Passed,
             },
-            // In these kinds of exercises, the learner can't leave the tests out.
-            None if expected.is_empty()
-                && (exercise.root_file() == "tests.rs" || exercise.is_python()) =>
-            {
-                VerdictKind::Environment {
-                    what: format!("{} contains no tests", exercise.tests_file()),
-                    help: "this is an error in the course; report it to the course's author".into(),
-                }
-            }
-            None if missing.len() == expected.len() && !exercise.is_python() => {
+            None if expected.is_empty() && !exercise.declares_tests() => VerdictKind::Environment {
+                what: format!("{} contains no tests", exercise.tests_file()),
+                help: "this is an error in the course; report it to the course's author".into(),
+            },
+            None if missing.len() == expected.len() && exercise.runner().uses_cargo() => {
                 VerdictKind::NoTests {
                     what: "the exercise file must end with `#[cfg(test)]` and `mod tests;`".into(),
                 }
@@ -133,7 +128,7 @@ pub(super) fn failure(
     exercise: &Exercise,
 ) -> Failure {
     let test = name.strip_prefix(exercise.test_prefix()).unwrap_or(name);
-    if !exercise.is_stage() {
+    if !exercise.edits_project() {
         return with_exercise_name(failure::failure(test.into(), output, reason), exercise);
     }
     // The details may quote a panic from the service's log, but only the test's own starts a line.

@@ -64,7 +64,7 @@ pub(crate) fn abnormal_exit(
                 return Some(AbnormalExit::OutOfMemory(limits.memory()));
             }
             let mut how = describe_crash(exit, &text);
-            if exercise.is_python() {
+            if !exercise.runner().uses_cargo() {
                 // The examples are about Rust.
                 how.truncate(how.find(", for example").unwrap_or(how.len()));
             }

@@ -212,7 +212,7 @@ impl TestRunner<'_> {
                     self.start(&args, budget, on)
                 }
                 // A stage's tests share a service, which a second process would have to start too.
-                None if self.plan.first.is_empty() || self.exercise.is_stage() => {
+                None if self.plan.first.is_empty() || self.exercise.edits_project() => {
                     self.start(&[], budget, on)
                 }
                 None => self.start_failed_first(budget, on),
@@ -281,7 +281,7 @@ impl TestRunner<'_> {
             .cloned()
             .collect();
         again.extend(rest);
-        if self.exercise.is_stage() && matches!(abnormal_exit, AbnormalExit::TimedOut(..)) {
+        if self.exercise.edits_project() && matches!(abnormal_exit, AbnormalExit::TimedOut(..)) {
             // The service is slow, and each rerun would have to start it again.
             results
                 .tests
@@ -444,7 +444,7 @@ impl TestRunner<'_> {
         set_env(&mut env, "RUSTC_BOOTSTRAP", "1");
         let backtrace = if self.backtrace { "1" } else { "0" };
         set_env(&mut env, "RUST_BACKTRACE", backtrace);
-        if self.exercise.is_stage() {
+        if self.exercise.edits_project() {
             let threads = cores().min(MAX_STAGE_THREADS);
             set_env(&mut env, "RUST_TEST_THREADS", threads.to_string());
         }

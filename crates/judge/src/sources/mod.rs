@@ -93,14 +93,14 @@ impl Sources {
     /// exceed a limit.
     pub fn read(workspace: &Path, exercise: &Exercise) -> Result<Self, Unreadable> {
         let dir = workspace.join(exercise.code_dir());
-        if exercise.is_ticket()
+        if exercise.has_repository()
             && !ticket::TicketDirs::of(workspace, exercise).is_open(&exercise.name)
         {
             return Err(Unreadable::NotOpen {
                 exercise: exercise.name.clone(),
             });
         }
-        if exercise.is_stage() {
+        if exercise.edits_project() {
             let files = project::read(&dir)?;
             if files.is_empty() {
                 return Err(Unreadable::Missing {

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use receipts::Receipts;
 
 use backlings_base::supervise::{Cancel, Sandbox, Supervisor, remove_dir};
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Course, Exercise, File, Runner};
 
 use super::sources::staging::Stage;
 use super::{EnvironmentError, Judge, Python, Sources, Verdict};
@@ -59,22 +59,19 @@ pub fn judge(
     worker: &str,
     sandboxed: bool,
 ) -> Result<(Verdict, Confirmed), EnvironmentError> {
-    judge.compiler(exercise.language)?;
+    judge.compiler(exercise.runner())?;
     let mut judge = judge.for_worker(worker);
     remove_dir(&judge.cache);
-    judge.trust = if exercise.is_python() {
-        Trust::UntrustedPython { sandboxed }
-    } else {
-        let tests = course.bundle().file(&exercise.dir(), "tests.rs")?;
-        let tests = String::from_utf8_lossy(&tests.bytes);
-        let receipts = Arc::new(Receipts::new(
-            judge.cache.join("receipts"),
-            exercise,
-            &tests,
-        )?);
-        Trust::Untrusted {
-            sandboxed,
-            receipts,
+    judge.trust = match exercise.runner() {
+        Runner::Python => Trust::UntrustedPython { sandboxed },
+        Runner::Rust => {
+            let tests = course.bundle().file(&exercise.dir(), "tests.rs")?;
+            let tests = String::from_utf8_lossy(&tests.bytes);
+            let receipts = Receipts::new(judge.cache.join("receipts"), exercise, &tests)?;
+            Trust::Untrusted {
+                sandboxed,
+                receipts: Arc::new(receipts),
+            }
         }
     };
     let verdict = judge.judge(course, exercise, sources, &Cancel::new(), &mut |_| {});

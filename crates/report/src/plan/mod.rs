@@ -137,8 +137,7 @@ impl<'a> Report<'a> {
             .projects()
             .iter()
             .flat_map(|it| course.stages(&it.name));
-        let mut stages =
-            stages.filter(|it| language != Language::Rust && !progress.is_done(&it.name));
+        let mut stages = stages.filter(|it| !language.is_rust() && !progress.is_done(&it.name));
         let left_out = left_out(course, progress, plan, &ranking);
         Ok(Self {
             start: plan.first_day(),

@@ -1,7 +1,7 @@
 //! Renders a plan as text.
 
 use backlings_base::text::{self, capitalized, count};
-use backlings_course::{Countdown, Course, Language};
+use backlings_course::{Countdown, Course};
 use backlings_progress::{Adjustment, TaskKind};
 use backlings_study::Completion;
 use backlings_study::plan::Reason;
@@ -204,7 +204,7 @@ impl<'r> Page<'r> {
     /// Says how much of the plan is in Rust, and what the alternative is.
     fn language(&mut self) {
         let report = self.report;
-        if report.language == Language::Rust {
+        if report.language.is_rust() {
             if has_python(report.course) {
                 self.paragraph(&format!(
                     "Rust is needed for {} of the {}. For a plan in Python instead, run \
@@ -216,13 +216,13 @@ impl<'r> Page<'r> {
             return;
         }
         let mut message = format!(
-            "The coding problems are in {}, and nothing that is left needs Rust.",
+            "The coding problems are in {}, and you write no Rust in what is left.",
             report.language
         );
         let stage = report
             .suggested_stage
             .and_then(|name| report.course.exercise(name));
-        if let Some((stage, project)) = stage.and_then(|it| Some((it, it.project.as_ref()?))) {
+        if let Some((stage, project)) = stage.and_then(|it| Some((it, it.project()?))) {
             message += &format!(
                 " If you have time to build a backend too, try the {} project: `backlings watch {}`.",
                 capitalized(project),
@@ -299,7 +299,7 @@ impl<'r> Page<'r> {
             TaskKind::Reading => return,
             TaskKind::WarmUp => "warm-up",
             TaskKind::Review => "review",
-            TaskKind::Coding if named.is_some_and(|it| it.is_ticket()) => "ticket",
+            TaskKind::Coding if named.is_some_and(|it| it.ticket().is_some()) => "ticket",
             TaskKind::Coding => "coding",
             TaskKind::Design | TaskKind::CapacitySheet => "design",
             TaskKind::Behavioral | TaskKind::Rehearsal => "stories",

@@ -72,7 +72,7 @@ pub fn rank<'c>(
     if let Some(emphasis) = guide.emphasis(company) {
         design.sections.extend(emphasis.sections.iter().cloned());
     }
-    if language != Language::Rust {
+    if !language.is_rust() {
         let more = plan.design_without_rust.clone();
         design.topics.extend(more.topics);
         design.sections.extend(more.sections);
@@ -136,7 +136,7 @@ pub fn rank<'c>(
     }
     let essential = design.sections.iter().filter_map(|id| course.section(id));
     let mut sections: Vec<&Section> = essential.map(|(_, section)| section).collect();
-    if language == Language::Rust {
+    if language.is_rust() {
         let is_ranked = |name: &String| ranking.design.iter().any(|it| it.name == *name);
         sections.retain(|section| !section.exercises().any(is_ranked));
     } else {
@@ -148,7 +148,7 @@ pub fn rank<'c>(
         ] {
             ranking
                 .in_rust
-                .extend(list.extract_if(.., |it| it.needs_rust()));
+                .extend(list.extract_if(.., |it| it.is_only_in_rust()));
         }
     }
     let mut seen = HashSet::new();
@@ -205,7 +205,7 @@ pub fn kind_of(course: &Course, guide: &Guide, exercise: &Exercise) -> Option<Ta
         return Some(TaskKind::WarmUp);
     }
     let plan = guide.plan.as_ref()?;
-    if exercise.is_ticket() {
+    if exercise.ticket().is_some() {
         return Some(TaskKind::Coding);
     }
     let kinds = [

@@ -5,7 +5,7 @@
 
 use std::collections::HashSet;
 
-use backlings_course::{Exercise, Language, Level};
+use backlings_course::{Exercise, Level};
 use backlings_progress::{InterviewPlan, Task, TaskKind};
 
 use super::order::teaching_order;
@@ -59,7 +59,7 @@ pub(super) fn select(
     let total = minutes + completed.iter().map(|task| task.minutes).sum::<u32>();
 
     let warm_up: Vec<&Exercise> = course.warm_up_exercises().collect();
-    if planner.progress.warm_up && language == Language::Rust {
+    if planner.progress.warm_up && language.is_rust() {
         selection.fill(TaskKind::WarmUp, &names(&warm_up), total);
     }
     let stories = total * MAX_BEHAVIORAL_PERCENT / 100;
@@ -71,7 +71,7 @@ pub(super) fn select(
     let (exercises, mut sheets) = (names(&ranking.design), Vec::new());
     let chapters = Vec::from_iter(ranking.reading.iter().map(|section| section.id.as_str()));
     let mut for_reading = design;
-    if language != Language::Rust {
+    if !language.is_rust() {
         sheets = sheet_order(planner, plan);
         selection.fill(
             TaskKind::CapacitySheet,
@@ -99,7 +99,7 @@ pub(super) fn select(
     placed.extend(selection.place(TaskKind::Coding, &ranking.coding, (0.0, 1.0)));
     placed.extend(selection.place(TaskKind::Design, &ranking.design, (0.0, 0.95)));
     // With Rust, the exercises teach the basics, so the few other chapters can wait.
-    let reading_from = if language == Language::Rust { 0.5 } else { 0.0 };
+    let reading_from = if language.is_rust() { 0.5 } else { 0.0 };
     placed.extend(selection.spread(TaskKind::Reading, &chapters, (reading_from, 0.9)));
     placed.extend(selection.spread(TaskKind::CapacitySheet, &sheets, (0.2, 0.9)));
     // Stories come early, which leaves time to rehearse them.

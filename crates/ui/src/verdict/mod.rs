@@ -12,7 +12,6 @@ use std::iter;
 use std::time::Duration;
 
 use backlings_base::text::{self, count};
-use backlings_course::Language;
 use backlings_judge::{Diagnostic, Failure, Level, TestOutput, TimeLimit, Verdict, VerdictKind};
 
 use super::style::{Mark, Style, Tone};
@@ -165,10 +164,10 @@ pub fn failure(failure: &Failure, width: usize, style: &Style) -> Vec<String> {
         .collect()
 }
 
-/// Renders the news that a stage's own tests have passed, while the earlier stages are still being
-/// tested.
-pub fn stage_passed(tests: usize, style: &Style) -> String {
-    let what = format!("This stage passes its {}", count(tests, "test"));
+/// Renders the news that the own tests of a stage or a ticket have passed, while the regression
+/// tests are still running.
+pub fn own_tests_passed(noun: &str, tests: usize, style: &Style) -> String {
+    let what = format!("This {noun} passes its {}", count(tests, "test"));
     format!(
         "{} {}",
         style.sign(Mark::Passed),
@@ -202,8 +201,9 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
                 format!("The run stopped at the first timeout, so {unfinished} didn't finish.")
             }),
         ),
-        VerdictKind::CompileFailed if verdict.language == Language::Python => {
-            (Mark::Failed, "Python can't load your code".into(), None)
+        VerdictKind::CompileFailed if !verdict.runner.uses_cargo() => {
+            let what = format!("{} can't load your code", verdict.runner.language());
+            (Mark::Failed, what, None)
         }
         VerdictKind::CompileFailed => {
             let errors = errors(verdict);
@@ -216,7 +216,7 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
         }
         VerdictKind::TimedOut { after, time, test } => {
             let (measured, advice) = match time {
-                TimeLimit::Cpu if verdict.is_stage => (
+                TimeLimit::Cpu if verdict.of_project => (
                     " of CPU time",
                     "Startup doesn't count, so your service used this time while it was running. \
                      Look for expensive work in each request, or a background loop that never waits.",

@@ -100,7 +100,7 @@ impl Session {
         let companions = &self.start_companions()?;
         let root = self.workspace.root();
         let mut saves = Saves::watch(root, Arc::clone(&self.course), &self.exercise);
-        if self.exercise.is_stage() {
+        if self.exercise.edits_project() {
             self.describe_environment();
         }
         thread::scope(|scope| {
@@ -156,7 +156,7 @@ impl Session {
     /// Announces and runs one version of the server, until it exits or `stop` is canceled.
     fn run(&self, server: Server, verb: &str, companions: &Companions<'_>, stop: &Cancel) {
         let announcement = self.announcement(verb, &server);
-        if !self.exercise.is_stage() {
+        if !self.exercise.edits_project() {
             self.status(Mark::Passed, &announcement);
             return self.supervise(server, stop);
         }
@@ -188,7 +188,7 @@ impl Session {
         let names = project::overridden_variables(&self.course, &self.exercise).join(", ");
         if !names.is_empty() {
             let mut message = format!("Using {names} from your shell, unlike the tests.");
-            if !self.exercise.servers.is_empty() {
+            if !self.exercise.needs().servers.is_empty() {
                 message += " backlings still sets the variables that connect the processes and \
                     servers that it starts.";
             }
@@ -225,7 +225,7 @@ impl Session {
 
     fn announcement(&self, verb: &str, server: &Server) -> String {
         let keys = "Save to restart it, or press Ctrl-C to stop.";
-        let Some(project) = &self.exercise.project else {
+        let Some(project) = self.exercise.project() else {
             return format!("{verb} {}. {keys}", self.exercise.name);
         };
         let url = format!("http://127.0.0.1:{}", self.port);
@@ -249,7 +249,7 @@ impl Session {
             .ok()?;
         let before = latest
             .replace(sources.clone())
-            .filter(|_| exercise.is_stage());
+            .filter(|_| exercise.edits_project());
         if let Some(name) = before.and_then(|it| project::changed_data_file(&it, &sources)) {
             let message = format!(
                 "{name} changed. If your service writes that file, add it to .gitignore, or else \
@@ -257,10 +257,10 @@ impl Session {
             );
             self.status(Mark::Attention, &message);
         }
-        let mut line = StepLog::stderr(exercise.is_stage());
+        let mut line = StepLog::stderr(exercise.edits_project());
         let (judge, on) = (&self.judge, &mut |step| line.show(&step));
         let system = exercise
-            .is_stage()
+            .edits_project()
             .then(|| system_stage(course, exercise, &sources));
         let built = if matches!(system, Some(None)) {
             let built = project::build_project(judge, course, exercise, &sources, &self.quit, on);
@@ -356,7 +356,7 @@ impl Session {
                 format!("exited with status {code}")
             }
             // This is the status of the test that runs the system, not that of the service.
-            Ok(Termination::Exited(ExitKind::Code(_))) if exercise.is_stage() => {
+            Ok(Termination::Exited(ExitKind::Code(_))) if exercise.edits_project() => {
                 "stopped for the reason above".into()
             }
             Ok(_) => "crashed".into(),

@@ -72,7 +72,7 @@ impl<'a> Monitor<'a> {
         let port = self.free_port(PROMETHEUS_OFFSET)?;
         let prometheus = Prometheus {
             port,
-            job: session.exercise.project.as_deref().unwrap_or_default(),
+            job: session.exercise.project().unwrap_or_default(),
             target_ports: server::scrape_ports(&session.judge, session.port)?,
             alertmanager_port,
             project_dir: &session.workspace.root().join(session.exercise.code_dir()),

@@ -43,12 +43,8 @@ pub struct Item {
     pub minutes: u32,
     /// The path of its main file or, for a stage, of its project, relative to the workspace.
     pub path: String,
-    /// Whether it is a production incident.
-    pub is_incident: bool,
-    /// Whether it is a ticket.
-    pub is_ticket: bool,
-    /// Its place in a project, if it is a stage.
-    pub stage: Option<super::Stage>,
+    /// How it is presented.
+    pub kind: Kind,
     /// Its hints.
     pub hints: Vec<String>,
     /// Whether it is outside the learner's sequence, and so doesn't count toward their progress.
@@ -57,7 +53,59 @@ pub struct Item {
     pub done: bool,
 }
 
+/// The kinds of exercises that watch mode presents differently.
+#[derive(Clone, Debug)]
+pub enum Kind {
+    /// Files with steps to fill in.
+    Stub,
+    Incident,
+    Stage(super::Stage),
+    Ticket,
+}
+
 impl Item {
+    /// Returns its place in the learner's project, if it is a stage.
+    pub fn stage(&self) -> Option<&super::Stage> {
+        match &self.kind {
+            Kind::Stage(stage) => Some(stage),
+            _ => None,
+        }
+    }
+
+    /// Returns whether it has a dashboard instead of a statement.
+    pub fn has_dashboard(&self) -> bool {
+        matches!(self.kind, Kind::Incident)
+    }
+
+    /// Returns what the `i` key shows, unless that is only the stub's statement.
+    pub fn briefing(&self) -> Option<&'static str> {
+        match self.kind {
+            Kind::Stub => None,
+            Kind::Incident => Some("inspect"),
+            Kind::Stage(_) => Some("instructions"),
+            Kind::Ticket => Some("report"),
+        }
+    }
+
+    /// Returns what to call it in a sentence.
+    pub fn noun(&self) -> &'static str {
+        match self.kind {
+            Kind::Stub | Kind::Incident => "exercise",
+            Kind::Stage(_) => "stage",
+            Kind::Ticket => "ticket",
+        }
+    }
+
+    /// Returns whether a test that fails at `place` points to the cause. Tests that only see the
+    /// symptoms don't.
+    pub fn is_cause(&self, place: &str) -> bool {
+        match self.kind {
+            Kind::Stub => true,
+            Kind::Incident => !place.contains("/tests.rs:"),
+            Kind::Stage(_) | Kind::Ticket => false,
+        }
+    }
+
     /// Whether the lowercase `word` appears in the name, titles, topic, chapter or concepts, or is
     /// a prefix of the difficulty.
     pub fn mentions(&self, word: &str) -> bool {
@@ -280,7 +328,7 @@ impl Effect {
     pub fn can_wait(&self) -> bool {
         match self {
             // Passing a stage decides what the next one starts from.
-            Self::Record(_, judged) => !(judged.verdict.is_stage && judged.verdict.passed()),
+            Self::Record(_, judged) => !(judged.verdict.of_project && judged.verdict.passed()),
             Self::SetCurrent(_)
             | Self::SetProjectFirst(_)
             | Self::SetPending(_)

@@ -68,7 +68,7 @@ impl Session {
             "The solution to {} unlocks when you pass, or after the last hint. Press h for a hint.",
             self.items[item].name
         );
-        if self.items[item].stage.is_some() {
+        if self.items[item].stage().is_some() {
             text += " To continue from its code, run `backlings solution --spoil --take`.";
         }
         self.notice = Some(Notice::info(text));
@@ -80,7 +80,7 @@ impl Session {
         let name = &self.item().name;
         let mut question =
             format!("Show the solution to {name}? Your progress will show that you used it.");
-        if self.item().stage.is_some() {
+        if self.item().stage().is_some() {
             question += &format!(
                 " To continue from its code, run `backlings solution {name} --spoil --take`."
             );

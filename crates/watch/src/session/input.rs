@@ -269,9 +269,7 @@ impl Session {
             .into_iter()
             .chain(&verdict.failures)
             .filter_map(|one| one.location.as_ref())
-            // Tests that only see the symptoms don't know where the cause is.
-            .filter(|_| self.item().stage.is_none() && !self.item().is_ticket)
-            .filter(|place| !(self.item().is_incident && place.contains("/tests.rs:")));
+            .filter(|place| self.item().is_cause(place));
         errors.chain(failures).next().cloned()
     }
 }

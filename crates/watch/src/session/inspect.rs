@@ -25,7 +25,7 @@ impl Session {
     /// Returns the item on screen if it is an incident.
     pub(crate) fn shown_incident(&self) -> Option<usize> {
         let item = self.shown_item();
-        self.items[item].is_incident.then_some(item)
+        self.items[item].has_dashboard().then_some(item)
     }
 
     /// Whether there is a problem statement to show. An incident has a dashboard instead.

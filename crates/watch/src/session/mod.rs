@@ -31,7 +31,7 @@ use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Size, Style, Tone, markdown, sanitize};
 
 pub use agenda::{AgendaPanel, Practice, Purpose};
-pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Signal};
+pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Kind, Signal};
 pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
 pub use list::{List, Picked, Show};

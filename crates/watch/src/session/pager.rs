@@ -72,7 +72,7 @@ impl Pager {
 /// Renders the solution's files one after another.
 pub(super) fn solution(
     files: &[(String, String)],
-    is_incident: bool,
+    always_name_files: bool,
     style: &Style,
 ) -> Vec<String> {
     let mut lines = Vec::new();
@@ -80,7 +80,7 @@ pub(super) fn solution(
         if !lines.is_empty() {
             lines.push(String::new());
         }
-        if files.len() > 1 || is_incident {
+        if files.len() > 1 || always_name_files {
             lines.push(style.paint(Tone::Strong, name));
         }
         lines.extend(sanitize::lines(source, &Style::plain()));

@@ -22,14 +22,14 @@ pub struct Stage {
 impl Session {
     /// Returns the name of the stage that `item` builds on, if that is still pending.
     pub(crate) fn pending_previous_stage(&self, item: usize) -> Option<&str> {
-        let previous = self.items[item].stage.as_ref()?.previous.as_deref()?;
+        let previous = self.items[item].stage()?.previous.as_deref()?;
         let is_done = |item: &super::Item| item.name == previous && item.done;
         (!self.items.iter().any(is_done)).then_some(previous)
     }
 
     /// Marks the stages that have passed as the regression tests of `item` as done.
     pub(super) fn credit_earlier_stages(&mut self, item: usize) {
-        let Some(stage) = self.items[item].stage.clone() else {
+        let Some(stage) = self.items[item].stage().cloned() else {
             return;
         };
         for other in self.items.iter_mut().chain(&mut self.unlisted) {
@@ -39,27 +39,26 @@ impl Session {
 
     /// Whether the learner has put the project first, and is working on it.
     pub(crate) fn is_following_project(&self) -> bool {
-        self.project_first && self.item().stage.is_some()
+        self.project_first && self.item().stage().is_some()
     }
 
     /// Whether a stage that the learner can work on is still pending.
     pub(crate) fn has_pending_stage(&self) -> bool {
         let mut all = self.items.iter().chain(&self.unlisted);
-        all.any(|item| !item.done && item.stage.as_ref().is_some_and(|it| !it.is_skipped))
+        all.any(|item| !item.done && item.stage().is_some_and(|it| !it.is_skipped))
     }
 
     /// Handles a save in a project while the current exercise isn't one of its stages.
     pub(super) fn saved_project(&mut self, project: &str) -> Vec<Effect> {
         let is_stage = |item: &usize| {
-            let stage = self.items[*item].stage.as_ref();
+            let stage = self.items[*item].stage();
             stage.is_some_and(|stage| stage.project == project)
         };
         let stages = || (0..self.items.len()).filter(is_stage);
         let just_passed = self.passed.as_ref().map(|pass| pass.item).filter(is_stage);
         let is_side = |item: &usize| {
             self.items[*item]
-                .stage
-                .as_ref()
+                .stage()
                 .is_some_and(|it| it.number.is_none())
         };
         let pending = || {

@@ -11,7 +11,7 @@ use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 use super::status::status;
 use super::{excerpt, pass};
 use crate::input::keybindings::Action;
-use crate::session::{AgendaPanel, Chapter, Notice, Overlay, Question, Session, Work};
+use crate::session::{AgendaPanel, Chapter, Kind, Notice, Overlay, Question, Session, Work};
 
 /// Returns the number of rows that show the first failure or a pass in full, along with whatever is
 /// below it.
@@ -47,7 +47,7 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
         None if session.finished => {
             markdown::lines(&session.farewell, session.size.width, &session.style)
         }
-        None if session.is_not_started() && session.item().is_incident => {
+        None if session.is_not_started() && session.item().has_dashboard() => {
             new_incident(session, rows)
         }
         None if session.is_not_started() => not_started(session, rows),
@@ -148,13 +148,13 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
     let (style, width, item) = (&session.style, session.size.width, session.item());
     let wrapped =
         |mark, message: &str| text::wrap(message, width, &format!("{} ", style.sign(mark)), "  ");
-    let introduction = match &item.stage {
-        None if item.is_ticket => format!(
+    let introduction = match &item.kind {
+        Kind::Ticket => format!(
             "Not started. This ticket's code is a Git repository in {}. Press i for the report. \
              The tests run every time you save.",
             item.path
         ),
-        Some(stage) => {
+        Kind::Stage(stage) => {
             let which = match stage.number {
                 Some(number) => format!("stage {number} of {}", stage.total),
                 None => "a side stage".into(),
@@ -165,12 +165,14 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
                 item.path
             )
         }
-        None if item.done => {
+        Kind::Stub | Kind::Incident if item.done => {
             "You have passed this before. Solve it again in the file below.".into()
         }
-        None => "Not started. Open the file below and fill in the missing code. The tests run \
+        Kind::Stub | Kind::Incident => {
+            "Not started. Open the file below and fill in the missing code. The tests run \
             every time you save."
-            .into(),
+                .into()
+        }
     };
     let mut parts = vec![wrapped(Mark::Current, &introduction)];
     parts.extend(previous_stage_warning(session));
@@ -186,15 +188,15 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
         let message = format!("{first} \"{title}\" ({minutes} min). Press t to read it.");
         parts.push(wrapped(Mark::Bullet, &message));
     }
-    let how_to_open = match item.stage {
-        None if item.is_ticket => Some("Open that directory in your editor and in a terminal."),
-        Some(_) if session.is_following_project() => {
+    let how_to_open = match item.kind {
+        Kind::Ticket => Some("Open that directory in your editor and in a terminal."),
+        Kind::Stage(_) if session.is_following_project() => {
             Some("Open the project's directory in your editor.")
         }
-        Some(_) => {
+        Kind::Stage(_) => {
             Some("Open the project's directory in your editor, or press n to come back later.")
         }
-        None => session
+        Kind::Stub | Kind::Incident => session
             .has_editor
             .then_some("Press o to open the file in your editor."),
     };
@@ -255,7 +257,10 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
         ..
     } = session.work
     {
-        lines.extend([verdict::stage_passed(passed, style), String::new()]);
+        lines.extend([
+            verdict::own_tests_passed(session.item().noun(), passed, style),
+            String::new(),
+        ]);
         lines.extend(status(session).map(|status| style.strong(Tone::Info, status)));
         if let Some(failure) = early_failure {
             lines.push(String::new());

@@ -173,9 +173,7 @@ fn key_line(session: &Session) -> String {
     let is_available = |action| match action {
         Action::Chapter if session.item().chapter.is_none() => false,
         Action::Inspect => {
-            session.shown_incident().is_some()
-                || session.item().stage.is_some()
-                || session.item().is_ticket
+            session.shown_incident().is_some() || session.item().briefing().is_some()
         }
         Action::Focus => session.focus.is_some() || session.failure_to_focus().is_some(),
         Action::Agenda => {
@@ -192,8 +190,7 @@ fn key_line(session: &Session) -> String {
         .map(|binding| {
             let short = match binding.action {
                 Action::Focus if session.focus.is_some() => "unfocus",
-                Action::Inspect if session.item().stage.is_some() => "instructions",
-                Action::Inspect if session.item().is_ticket => "report",
+                Action::Inspect => session.item().briefing().unwrap_or(binding.short),
                 Action::Project if session.is_following_project() => "roadmap",
                 _ => binding.short,
             };

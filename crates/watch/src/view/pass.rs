@@ -80,7 +80,7 @@ fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
     };
     let sign = format!("{} ", style.sign(Mark::Current));
     let mut lines = text::wrap(&message, width, &sign, "  ");
-    let is_stage = |item: usize| session.items[item].stage.is_some();
+    let is_stage = |item: usize| session.items[item].stage().is_some();
     let leaves_project = is_stage(pass.item) && !pass.next.is_some_and(is_stage);
     if leaves_project && session.has_pending_stage() && !session.is_following_project() {
         let offer = "Or press Tab to go on to the next stage, and keep the project first.";

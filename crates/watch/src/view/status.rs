@@ -3,13 +3,13 @@
 use backlings_judge::JudgeStep;
 use backlings_ui::{Mark, Style, sanitize};
 
-use crate::session::{Session, Work};
+use crate::session::{Item, Session, Work};
 
 /// Describes what the judge is doing, and adds the elapsed time after the first second.
 pub(super) fn status(session: &Session) -> Option<String> {
     let (message, since) = match &session.work {
         Work::Idle => return None,
-        Work::Judging { step, since, .. } => (describe_step(step.as_ref()), since),
+        Work::Judging { step, since, .. } => (describe_step(session.item(), step.as_ref()), since),
         Work::Checking {
             done, total, since, ..
         } => (
@@ -26,7 +26,7 @@ pub(super) fn status(session: &Session) -> Option<String> {
     Some(format!("{message}{clock}"))
 }
 
-fn describe_step(step: Option<&JudgeStep>) -> String {
+fn describe_step(item: &Item, step: Option<&JudgeStep>) -> String {
     match step {
         None => "Starting".into(),
         Some(JudgeStep::Waiting) => {
@@ -54,7 +54,11 @@ fn describe_step(step: Option<&JudgeStep>) -> String {
         Some(JudgeStep::Compiling) => "Compiling".into(),
         Some(JudgeStep::StartingServer(server)) => format!("Starting {}", server.product()),
         Some(JudgeStep::Regressions { done, total, .. }) => {
-            format!("Testing the earlier stages: {done} of {total}")
+            let what = match item.stage() {
+                Some(_) => "the earlier stages",
+                None => "the rest of the service",
+            };
+            format!("Testing {what}: {done} of {total}")
         }
         Some(JudgeStep::Testing { total: 0, .. } | JudgeStep::Failed(_)) => "Testing".into(),
         Some(JudgeStep::Testing { done, total }) => format!("Testing: {done} of {total}"),

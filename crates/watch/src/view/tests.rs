@@ -1,12 +1,12 @@
 //! Snapshot and layout tests at various terminal sizes.
 
-use backlings_judge::VerdictKind;
+use backlings_judge::{JudgeStep, VerdictKind};
 use backlings_ui::Size;
 
 use super::*;
 use crate::input::keybindings::Key;
 use crate::session::tests::{TestSession, broken, chapter, hash, verdict};
-use crate::session::{Event, Notice};
+use crate::session::{Event, Kind, Notice, Work};
 
 fn sized(play: &mut TestSession, width: usize, height: usize) -> String {
     play.event(Event::Resized(Size::new(width, height)));
@@ -38,6 +38,27 @@ fn an_exercise_that_is_not_started() {
     play.judged(VerdictKind::TestsFailed);
     insta::assert_snapshot!("not_started_at_80x24", sized(&mut play, 80, 24));
     insta::assert_snapshot!("not_started_at_30x8", sized(&mut play, 30, 8));
+}
+
+#[test]
+fn a_ticket_is_not_called_a_stage_while_its_regression_tests_run() {
+    let mut play = TestSession::new(&[false]);
+    play.session.items[0].kind = Kind::Ticket;
+    let Work::Judging { step, .. } = &mut play.session.work else {
+        panic!("a session starts by judging its current exercise");
+    };
+    let (passed, done, total) = (3, 1, 15);
+    *step = Some(JudgeStep::Regressions {
+        passed,
+        done,
+        total,
+    });
+    let screen = sized(&mut play, 80, 24);
+    assert!(
+        screen.contains("This ticket passes its 3 tests"),
+        "{screen}"
+    );
+    assert!(!screen.contains("stage"), "{screen}");
 }
 
 #[test]

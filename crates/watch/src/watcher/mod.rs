@@ -20,7 +20,7 @@ use projects::ProjectDirs;
 use stamps::{Identity, Stamps, identity};
 
 use backlings_course::project::PROJECTS;
-use backlings_course::{ContentHash, Exercise, Language, python};
+use backlings_course::{ContentHash, Exercise};
 use backlings_judge::project::{Cause, cause_of_change};
 use backlings_judge::{Sources, Unreadable};
 use backlings_workspace::STATE;
@@ -384,7 +384,7 @@ impl FileWatcher {
     /// Reads the current exercise and compares it with the last known content.
     fn check(&mut self, now: Instant) -> Option<Change> {
         self.due = None;
-        if self.exercise().is_stage() {
+        if self.exercise().edits_project() {
             // Do this before reading, so that no write falls between the two.
             self.follow_projects();
         }
@@ -438,7 +438,7 @@ impl FileWatcher {
 
     fn remember(&mut self, sources: &Sources) {
         self.known = Known::Version(sources.hash);
-        self.project = self.exercise().is_stage().then(|| sources.clone());
+        self.project = self.exercise().edits_project().then(|| sources.clone());
     }
 
     /// Explains why the current exercise now consists of `sources`.
@@ -487,7 +487,7 @@ impl FileWatcher {
 
     fn stamps_now(&self) -> Stamps {
         let dir = self.root.join(self.exercise().code_dir());
-        if self.exercise().is_stage() {
+        if self.exercise().edits_project() {
             stamps::of_project(&dir)
         } else {
             stamps::of(&dir)
@@ -498,9 +498,9 @@ impl FileWatcher {
 /// Returns the entry of the selected version's directory that `path` leads to, or an empty string.
 /// `path` starts in the directory that contains all versions.
 fn file_of<'p>(exercise: &Exercise, path: &'p [Cow<'_, str>]) -> &'p str {
-    match (exercise.language, path) {
-        (Language::Rust, [file, ..]) => file,
-        (Language::Python, [dir, file, ..]) if dir == python::DIR => file,
+    match (exercise.runner().subdirectory(), path) {
+        (None, [file, ..]) => file,
+        (Some(own), [dir, file, ..]) if dir == own => file,
         _ => "",
     }
 }

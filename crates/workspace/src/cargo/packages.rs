@@ -20,9 +20,9 @@ pub struct Package<'t> {
 /// Returns all packages of a course, starting with [`LOCAL`].
 pub fn packages(course: &Course) -> Vec<Package<'_>> {
     let mut by_name: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    // `cargo test` can't run a stage, because nothing would build the project.
+
     let versions = course.exercises().iter().flat_map(Exercise::versions);
-    for exercise in versions.filter(|it| !it.is_stage() && !it.is_python()) {
+    for exercise in versions.filter(|it| it.is_cargo_target()) {
         let name = package_of(course, exercise);
         by_name.entry(name).or_default().push(exercise);
     }

@@ -57,7 +57,7 @@ pub fn compiler_error_note(
     }
     let error = errors(verdict).next()?;
     let advice = exercise
-        .is_stage()
+        .edits_project()
         .then(|| service_advice(error, sources, verdict));
     let advice = advice
         .flatten()

@@ -15,11 +15,10 @@ use std::fmt::Write as _;
 use std::fs;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use backlings_base::fs_util;
 use backlings_course::python::KIT;
-use backlings_course::{Bundle, Course, Exercise, File};
+use backlings_course::{Bundle, Course, Exercise, File, Runner};
 use backlings_judge::{Sources, Toolchain};
 
 use super::Workspace;
@@ -82,17 +81,36 @@ impl Project {
         let mut code = course.original_files(exercise)?;
         code.retain(|file| !exercise.files.contains(&file.name));
         code.extend(sources.files.iter().cloned());
-        if exercise.is_python() {
-            let helper = exercise.given.iter().map(|name| File {
-                name: format!("{KIT}/{name}"),
-                bytes: Vec::new(),
-            });
-            let licenses = licenses::of(course, official, &Vec::from_iter(helper))?;
-            return Ok(Self {
-                files: python::files(course, exercise, code, licenses),
-                is_server: false,
-            });
+        match exercise.runner() {
+            Runner::Rust => Self::for_cargo(course, official, exercise, code, sources),
+            Runner::Python => Self::for_unittest(course, official, exercise, code),
         }
+    }
+
+    fn for_unittest(
+        course: &Course,
+        official: &Bundle,
+        exercise: &Exercise,
+        code: Vec<File>,
+    ) -> anyhow::Result<Self> {
+        let helper = exercise.given.iter().map(|name| File {
+            name: format!("{KIT}/{name}"),
+            bytes: Vec::new(),
+        });
+        let licenses = licenses::of(course, official, &Vec::from_iter(helper))?;
+        Ok(Self {
+            files: python::files(course, exercise, code, licenses),
+            is_server: false,
+        })
+    }
+
+    fn for_cargo(
+        course: &Course,
+        official: &Bundle,
+        exercise: &Exercise,
+        mut code: Vec<File>,
+        sources: &Sources,
+    ) -> anyhow::Result<Self> {
         let server = course.server_test(exercise, &sources.files)?;
         if let Some(test) = &server {
             main_function::add(&mut code, exercise.root_file(), test);
@@ -147,9 +165,9 @@ impl Project {
     /// Has cargo reduce the lock file in `dir` to the project's own dependencies, without using the
     /// network. Returns `false` if cargo can't, for example because it hasn't seen the crates yet.
     pub fn lock(dir: &Path, toolchain: &Toolchain) -> bool {
-        let mut cargo = Command::new(&toolchain.cargo);
+        let mut cargo = toolchain.cargo_command();
         cargo.args(["update", "--workspace", "--offline"]);
-        cargo.env("RUSTC", &toolchain.rustc).current_dir(dir);
+        cargo.current_dir(dir);
         backlings_base::supervise::output(&mut cargo).is_ok_and(|output| output.status.success())
     }
 }

@@ -23,7 +23,7 @@ pub(super) fn render(
         course.name(),
         env!("CARGO_PKG_RUST_VERSION"),
     );
-    if let Some(server) = exercise.server {
+    if let Some(server) = exercise.lab_server() {
         let _ = write!(
             text,
             "The tests need a {} server that holds no data you care about. They read its address \

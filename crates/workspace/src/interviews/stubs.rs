@@ -1,6 +1,6 @@
 //! Replaces an exercise's stub with a neutral one for the duration of a mock coding interview.
 
-use backlings_course::{Course, CourseError, Exercise, File};
+use backlings_course::{Course, CourseError, Exercise, File, Runner};
 use backlings_judge::Sources;
 use backlings_progress::Store;
 use backlings_study::interview::{neutral_python, neutral_stub};
@@ -91,9 +91,14 @@ const TESTS: &str = "tests.rs";
 /// Returns the neutral version of a Rust or Python file that the learner edits.
 fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option<Vec<u8>> {
     let (stub, tests) = (str::from_utf8(stub).ok()?, str::from_utf8(tests).ok()?);
-    if exercise.is_python() && name == exercise.main_file() {
-        return Some(neutral_python::neutral_stub(stub).into_bytes());
-    }
-    let applies = name.ends_with(".rs") && exercise.files.iter().any(|own| own == name);
-    (applies && stub.contains("todo!(")).then(|| neutral_stub(stub, tests).into_bytes())
+    let neutral = match exercise.runner() {
+        Runner::Python => {
+            (name == exercise.main_file()).then(|| neutral_python::neutral_stub(stub))
+        }
+        Runner::Rust => {
+            let applies = name.ends_with(".rs") && exercise.files.iter().any(|own| own == name);
+            (applies && stub.contains("todo!(")).then(|| neutral_stub(stub, tests))
+        }
+    };
+    neutral.map(String::into_bytes)
 }

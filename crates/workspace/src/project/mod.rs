@@ -13,7 +13,7 @@ mod starts;
 use std::path::{Path, PathBuf};
 
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Course, CourseError, Exercise, File};
+use backlings_course::{Course, CourseError, Exercise, File, Language};
 use backlings_judge::gitignore::GITIGNORE;
 use backlings_judge::project::is_lock_file;
 use backlings_judge::{ProjectTree, Sources, Unreadable, list_project, read_project};
@@ -46,23 +46,33 @@ impl Workspace {
         Ok(files)
     }
 
-    /// Returns the language that the learner's `backlings.toml` names, if it can be read.
-    pub fn project_language(&self, stage: &Exercise) -> Option<String> {
-        if let Some(language) = stage.ticket_language() {
-            return Some(language.into());
+    /// Returns a ticket's language, or else the one that the learner's `backlings.toml` names.
+    pub fn project_language(&self, stage: &Exercise) -> Option<Language> {
+        let named = || {
+            ProjectConfig::among(&self.project_files(stage).ok()?)
+                .ok()?
+                .language
+        };
+        stage.needs().writes.or_else(named)
+    }
+
+    /// Returns the language of the learner's code for an exercise. A project may not name one.
+    pub fn language_of(&self, exercise: &Exercise) -> Option<Language> {
+        if exercise.edits_project() {
+            self.project_language(exercise)
+        } else {
+            Some(exercise.language())
         }
-        let config = ProjectConfig::among(&self.project_files(stage).ok()?).ok()?;
-        Some(config.language).filter(|language| !language.is_empty())
     }
 
     /// Returns the language of the reference to show for a stage: the learner's own if there is
     /// such a reference, and otherwise the project's default.
-    pub fn reference_language(&self, course: &Course, stage: &Exercise) -> String {
+    pub fn reference_language(&self, course: &Course, stage: &Exercise) -> Language {
         let project = course.project_of(stage);
-        let is_known = |name: &String| project.is_some_and(|it| it.languages.contains(name));
+        let is_known = |name: &Language| project.is_some_and(|it| it.languages.contains(name));
         let own = self.project_language(stage).filter(is_known);
-        own.filter(|language| course.has_reference(stage, language))
-            .or_else(|| project.map(|it| it.default_language().into()))
+        own.filter(|language| course.has_reference(stage, *language))
+            .or_else(|| project.map(|it| it.default_language()))
             .unwrap_or_default()
     }
 
@@ -72,15 +82,15 @@ impl Workspace {
         &self,
         course: &Course,
         stage: &Exercise,
-        language: &str,
+        language: Language,
     ) -> Option<String> {
-        let framework = course.project_of(stage)?.frameworks.get(language)?;
+        let framework = course.project_of(stage)?.frameworks.get(&language)?;
         let files = self.project_files(stage).ok()?;
         let uses_it = files.iter().any(|file| {
             let text = String::from_utf8_lossy(&file.bytes).to_lowercase();
             !file.name.ends_with(".md") && text.contains(&framework.to_lowercase())
         });
-        (ProjectConfig::among(&files).ok()?.language == language && !uses_it).then(|| {
+        (ProjectConfig::among(&files).ok()?.language == Some(language) && !uses_it).then(|| {
             format!(
                 "The reference uses {framework}, unlike your code. You don't have to switch, \
                  because the tests accept any framework or none."
@@ -91,7 +101,9 @@ impl Workspace {
     /// Returns the file to open in the editor, relative to the workspace root. For a stage, that is
     /// the project's `main` file, or the statement if there is none.
     pub fn file_to_open(&self, exercise: &Exercise) -> String {
-        let files = exercise.is_stage().then(|| self.project_files(exercise));
+        let files = exercise
+            .edits_project()
+            .then(|| self.project_files(exercise));
         let files = files.and_then(Result::ok).unwrap_or_default();
         let is_main = |file: &&File| Path::new(&file.name).file_stem() == Some("main".as_ref());
         match files.iter().find(is_main) {
@@ -109,11 +121,13 @@ impl Workspace {
         &self,
         course: &Course,
         stage: &Exercise,
-        language: &str,
+        language: Language,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
         let code = ProjectTree::from(course.reference_after(stage, language)?);
-        let numbered = course.previous_stage(stage).filter(|_| stage.side);
+        let numbered = course
+            .previous_stage(stage)
+            .filter(|_| stage.is_side_stage());
         let following = course
             .following_stages(numbered.unwrap_or(stage))
             .into_iter();
@@ -146,7 +160,7 @@ impl Workspace {
         &self,
         course: &Course,
         stage: &Exercise,
-        language: &str,
+        language: Language,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
         let before = self.current_hash(stage);
@@ -159,7 +173,7 @@ impl Workspace {
         &self,
         course: &Course,
         stage: &Exercise,
-        language: &str,
+        language: Language,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
         let code = ProjectTree::from(course.reference_before(stage, language)?);
@@ -173,15 +187,15 @@ impl Workspace {
         &self,
         course: &Course,
         first: &Exercise,
-        language: &str,
+        language: Language,
         store: &mut Store,
     ) -> Result<bool, ResetError> {
         // A project that can't be read may well hold the learner's work.
         let Ok(current) = self.project_files(first) else {
             return Ok(false);
         };
-        let is_starter = |language: &String| {
-            let starter = course.starter(first, language);
+        let is_starter = |language: &Language| {
+            let starter = course.starter(first, *language);
             starter.is_ok_and(|starter| self.is_same_code(first, &starter.into(), &current))
         };
         let languages = course.project_of(first).into_iter();
@@ -202,7 +216,7 @@ impl Workspace {
         course: &Course,
         stage: &Exercise,
     ) -> Result<ProjectTree, ResetError> {
-        if stage.is_ticket() {
+        if !stage.builds_on_own_code() {
             return Ok(course.stub(stage)?.into());
         }
         let earlier = course.earlier_stages(stage).into_iter().rev();

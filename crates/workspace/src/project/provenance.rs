@@ -19,7 +19,7 @@ impl Provided {
             .unwrap_or_default();
         let mut hashes: BTreeSet<String> = former.lines().map(String::from).collect();
         for language in course.project_of(stage).iter().flat_map(|it| &it.languages) {
-            let versions = course.project_versions(stage, language)?;
+            let versions = course.project_versions(stage, *language)?;
             hashes.extend(readme_hashes(&versions));
             hashes.extend(versions[1..].iter().map(|files| code_hash(files)));
         }

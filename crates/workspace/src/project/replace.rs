@@ -46,10 +46,10 @@ impl Workspace {
         let changes = current.changes(new.code)?;
         if changes.names().next().is_some() && has_work(course, stage, &current.tree) {
             let (contents, now) = (snapshot::contents(&current.tree), Timestamp::now());
-            let folder = if stage.is_ticket() {
-                stage.snapshot_dir()
-            } else {
+            let folder = if stage.builds_on_own_code() {
                 stage.code_dir()
+            } else {
+                stage.snapshot_dir()
             };
             saved.path = Some(store.save_contents(&folder, &contents, new.why, now, "")?);
         }
@@ -69,8 +69,8 @@ impl Workspace {
     pub fn recover_projects(&self, course: &Course) -> Vec<String> {
         let projects = course.projects().iter();
         let stages = projects.filter_map(|it| course.stages(&it.name).into_iter().next());
-        let tickets = course.exercises().iter().filter(|it| it.is_ticket());
-        let tickets = Vec::from_iter(tickets.flat_map(|it| it.variants_in(&Language::ALL)));
+        let tickets = course.exercises().iter().filter(|it| it.has_repository());
+        let tickets = Vec::from_iter(tickets.flat_map(|it| it.variants_in(&Language::KNOWN)));
         stages
             .chain(&tickets)
             .filter(|stage| {
@@ -153,7 +153,7 @@ impl Workspace {
 
 /// Returns whether the project has anything that the course couldn't recreate.
 pub(super) fn has_work(course: &Course, stage: &Exercise, project: &ProjectTree) -> bool {
-    if stage.is_ticket() && course.stub(stage).is_ok_and(|it| it == project.files) {
+    if !stage.builds_on_own_code() && course.stub(stage).is_ok_and(|it| it == project.files) {
         return !project.attributes.links.is_empty();
     }
     let mut languages = course
@@ -162,7 +162,7 @@ pub(super) fn has_work(course: &Course, stage: &Exercise, project: &ProjectTree)
         .flat_map(|it| &it.languages);
     let is_starter = languages.any(|it| {
         course
-            .starter(stage, it)
+            .starter(stage, *it)
             .is_ok_and(|it| it == project.files)
     });
     !project.attributes.links.is_empty() || !(is_starter || project.files.is_empty())

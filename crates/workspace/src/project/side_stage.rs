@@ -1,7 +1,7 @@
 //! Handles side stages. A learner may do one long after the stages that follow it in the course, so
 //! nothing here takes the project back to an earlier state.
 
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, Language};
 use backlings_judge::ProjectTree;
 use backlings_progress::{StateError, Store};
 
@@ -20,7 +20,7 @@ impl Workspace {
         &self,
         course: &Course,
         stage: &Exercise,
-        language: &str,
+        language: Language,
         store: &mut Store,
     ) -> Result<Option<Saved>, ResetError> {
         let mut own = ProjectTree::read(&self.project_dir(stage))?;

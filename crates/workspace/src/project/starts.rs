@@ -48,7 +48,7 @@ impl Workspace {
     ) -> Result<(), StateError> {
         let is_first_pass = !store.progress().is_done(&stage.name);
         let mut following = course.following_stages(stage);
-        if stage.side {
+        if stage.is_side_stage() {
             following.extend(self.untried_stage_after(course, stage, store)?);
         }
         following.retain(|next| is_first_pass || !self.has_begun(next));
@@ -84,7 +84,10 @@ impl Workspace {
     ) -> Result<Starts<'c>, Unreadable> {
         let replaced_at = |dir: &Path| dir.file_name()?.to_str()?.parse::<i128>().ok();
         let mut starts = Starts::new();
-        let project = stage.project.iter().filter(|_| !stage.is_ticket());
+        let project = stage
+            .project()
+            .into_iter()
+            .filter(|_| stage.builds_on_own_code());
         for stage in project.flat_map(|name| course.all_stages(name)) {
             let mut dirs = entries(&self.starts_dir().join(REPLACED).join(&stage.name));
             dirs.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));

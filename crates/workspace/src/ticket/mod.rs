@@ -19,7 +19,7 @@ use crate::{Saved, Workspace};
 impl Workspace {
     /// Returns whether `exercise` is a ticket whose code isn't in its working directory.
     pub fn is_put_aside(&self, exercise: &Exercise) -> bool {
-        exercise.is_ticket() && !self.ticket_dirs(exercise).is_open(&exercise.name)
+        exercise.has_repository() && !self.ticket_dirs(exercise).is_open(&exercise.name)
     }
 
     /// Returns whether `exercise` is a ticket that has never been opened.

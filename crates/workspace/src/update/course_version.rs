@@ -150,7 +150,7 @@ impl Workspace {
 
     /// Returns whether `sources` is the stub, apart from line endings and formatting.
     pub fn is_untouched(&self, course: &Course, exercise: &Exercise, sources: &Sources) -> bool {
-        if exercise.is_stage() {
+        if exercise.edits_project() {
             return self.is_stage_untouched(course, exercise, sources);
         }
         let start = self

@@ -236,7 +236,7 @@ impl Workspace {
         let path = format!("{}/{}", exercise.dir(), new.name);
         let target = |bytes: Vec<u8>| Target {
             exercise: exercise.name.clone(),
-            language: exercise.language,
+            language: exercise.language(),
             path: path.clone(),
             bytes,
         };

@@ -3,9 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use backlings_course::{
-    ContentHash, Course, CourseError, Exercise, ExpectedFailure, File, Language,
-};
+use backlings_course::{ContentHash, Course, CourseError, Exercise, ExpectedFailure, File, Runner};
 use backlings_judge::fingerprint::{code, hash, text};
 use backlings_judge::{EnvironmentError, Fingerprints, Judge};
 
@@ -13,10 +11,10 @@ use crate::check::target::TargetKind;
 
 /// Computes the record keys for one course.
 pub struct Keys<'a> {
-    /// For each language that is being checked, the compiler's version and host triple, or the
+    /// For each runner that is being checked, the compiler's version and host triple, or the
     /// interpreter's version. A record stores it separately from its keys, so the keys can be
     /// checked with any compiler.
-    compilers: BTreeMap<Language, String>,
+    compilers: BTreeMap<Runner, String>,
     fingerprints: Fingerprints<'a>,
 }
 
@@ -29,15 +27,15 @@ impl<'a> Keys<'a> {
         variants: &[Exercise],
     ) -> Result<Self, EnvironmentError> {
         let mut compilers = BTreeMap::new();
-        for language in BTreeSet::from_iter(variants.iter().map(|it| it.language)) {
-            let compiler = match language {
-                Language::Rust => {
+        for runner in BTreeSet::from_iter(variants.iter().map(Exercise::runner)) {
+            let compiler = match runner {
+                Runner::Rust => {
                     let toolchain = judge.toolchain()?;
                     format!("{} {}", toolchain.version, toolchain.host)
                 }
-                Language::Python => judge.compiler(language).unwrap_or_default(),
+                Runner::Python => judge.compiler(runner).unwrap_or_default(),
             };
-            compilers.insert(language, compiler);
+            compilers.insert(runner, compiler);
         }
         Ok(Self {
             compilers,
@@ -48,7 +46,7 @@ impl<'a> Keys<'a> {
     /// Returns the compiler that judges `exercise`.
     pub fn compiler(&self, exercise: &Exercise) -> &str {
         self.compilers
-            .get(&exercise.language)
+            .get(&exercise.runner())
             .map_or("", String::as_str)
     }
 
@@ -67,7 +65,7 @@ impl<'a> Keys<'a> {
         let with_rules = |fingerprint| hash(&format!("{fingerprint} {rules}"), []);
         let own = with_rules(self.fingerprints.own_tests(exercise)?);
         let all = exercise
-            .is_stage()
+            .edits_project()
             .then(|| self.fingerprints.exercise(exercise));
         Ok(SharedInputs {
             own,

@@ -2,7 +2,7 @@
 
 use backlings_course::project::export::{FORMER_HASHES, README_TEMPLATE};
 use backlings_course::{
-    Course, Exercise, HouseRule, LEGACY_RECORD_FILES, Language, RECORD_FILE, Topic, python,
+    Course, Exercise, HouseRule, LEGACY_RECORD_FILES, Language, RECORD_FILE, Runner, Topic, python,
 };
 use backlings_study::interview::design::Material;
 
@@ -86,11 +86,15 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let own = exercise.files.iter().map(String::as_str);
     let own = own.filter(|name| !exercise.is_seed(name));
     // A Python version's helper comes from the kit.
-    let given = exercise.given.iter().filter(|_| !exercise.is_python());
+    let given = exercise
+        .given
+        .iter()
+        .filter(|_| exercise.runner().uses_cargo());
     let (given, tests) = (given.map(String::as_str), exercise.tests_file());
     let [starters, references] = super::stage::diffs(course, exercise);
     let for_export = [README_TEMPLATE, FORMER_HASHES].into_iter().filter(|name| {
-        let is_first_stage = exercise.is_own_stage() && course.previous_stage(exercise).is_none();
+        let is_first_stage =
+            exercise.builds_on_own_code() && course.previous_stage(exercise).is_none();
         is_first_stage
             && course
                 .bundle()
@@ -107,9 +111,9 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let solved = solved.chain(references.iter().map(String::as_str));
     let mut solution_files: Vec<&str> = solved.collect();
     let mut found = directory(course, exercise, &exercise.dir(), &exercise_files);
-    if exercise.is_python() {
+    if exercise.runner() == Runner::Python {
         found.extend(around_python(course, exercise));
-    } else if exercise.is_ticket() {
+    } else if exercise.afterword_dir() != exercise.solution_dir() {
         let path = format!("{}/after.md", exercise.afterword_dir());
         if !course.bundle().contains(&path) {
             found.push(Finding::new(Rule::Files, path, "file is missing").under(HouseRule::Texts));
@@ -158,12 +162,12 @@ fn around_python(course: &Course, exercise: &Exercise) -> Vec<Finding> {
 
 /// Reports the solution files of an incident with several causes that belong to none of them.
 fn outside_causes(course: &Course, exercise: &Exercise) -> Vec<Finding> {
-    if exercise.causes.is_empty() {
+    if exercise.causes().is_empty() {
         return Vec::new();
     }
     let root = exercise.solution_root();
     let is_known = |path: &String| {
-        let mut causes = exercise.causes.iter();
+        let mut causes = exercise.causes().iter();
         causes.any(|cause| path.starts_with(&format!("{root}/{cause}/")))
     };
     let what = "unexpected file: move it to the directory of one of the `causes`, or remove it";

@@ -96,7 +96,7 @@ fn by_house_rules(exercise: &Exercise, place: &str) -> Vec<Finding> {
             );
         }
     }
-    let longest = if exercise.is_stage() { 240 } else { 120 };
+    let longest = if exercise.edits_project() { 240 } else { 120 };
     if !(2..=longest).contains(&exercise.minutes) {
         add(
             Rule::Metadata,

@@ -1,7 +1,7 @@
 //! Checks an exercise's text: the problem statement, steps, `after.md` and wrong-answer diffs.
 
-use backlings_course::language_tabs::{LANGUAGES, in_language};
-use backlings_course::{Course, Exercise, ExerciseKind, HouseRule, problem_text, steps};
+use backlings_course::language_tabs::in_language;
+use backlings_course::{Course, Exercise, HouseRule, Language, Runner, problem_text, steps};
 
 use super::{imports, incident, layout, metadata, stage};
 use crate::check::finding::{Finding, Rule};
@@ -37,7 +37,7 @@ pub fn exercise(course: &Course, exercise: &Exercise, named: bool) -> Vec<Findin
 
 /// Reports a file that is more than 10% shorter than `minimum` words for a reader of any language.
 pub(crate) fn too_short(place: &str, text: &str, minimum: usize) -> Vec<Finding> {
-    let counts = LANGUAGES.map(|language| word_count(&in_language(text, language)));
+    let counts = Language::KNOWN.map(|language| word_count(&in_language(text, Some(language))));
     let count = counts.into_iter().min().unwrap_or_default();
     if count * 10 >= minimum * 9 {
         return Vec::new();
@@ -51,7 +51,7 @@ pub(crate) fn too_short(place: &str, text: &str, minimum: usize) -> Vec<Finding>
 fn test_imports(course: &Course, exercise: &Exercise, named: bool) -> Option<Finding> {
     let place = format!("{}/tests.rs", exercise.dir());
     let text = |path: &str| course.bundle().text(path).ok();
-    if exercise.root_file() == "tests.rs" || exercise.is_python() {
+    if !exercise.declares_tests() {
         return None;
     }
     let tests = text(&place)?;
@@ -74,7 +74,7 @@ fn test_imports(course: &Course, exercise: &Exercise, named: bool) -> Option<Fin
 /// Checks the problem statement and the stub's steps. If the solution repeats the statement, the
 /// two must be identical.
 fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
-    if exercise.is_stage() {
+    if exercise.edits_project() {
         return stage::exercise(course, exercise);
     }
     let main = &exercise.files[0];
@@ -125,12 +125,10 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         }
     }
     if steps == 0 {
-        let how = match exercise.kind {
-            _ if exercise.is_python() => "`raise NotImplementedError(\"step 1: …\")`",
-            ExerciseKind::Rust | ExerciseKind::Incident => "`todo!(\"step 1: …\")`",
-            ExerciseKind::Files | ExerciseKind::Stage | ExerciseKind::Ticket => {
-                "a `TODO step 1: …` comment"
-            }
+        let how = match exercise.runner() {
+            _ if !exercise.has_failing_steps() => "a `TODO step 1: …` comment",
+            Runner::Rust => "`todo!(\"step 1: …\")`",
+            Runner::Python => "`raise NotImplementedError(\"step 1: …\")`",
         };
         found.push(Finding::new(
             Rule::Steps,
@@ -138,8 +136,8 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
             format!("the stub has no steps: add {how}"),
         ));
     }
-    if exercise.kind == ExerciseKind::Rust {
-        found.extend(ending(&solved, &solution).filter(|_| !exercise.is_python()));
+    if exercise.has_failing_steps() {
+        found.extend(ending(&solved, &solution).filter(|_| exercise.declares_tests()));
         for step in steps::in_file(exercise, main, &solution) {
             let place = format!("{solved}:{}", step.line);
             found.push(Finding::new(
@@ -156,10 +154,10 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
 }
 
 fn statement_length(exercise: &Exercise, place: &str, lines: usize) -> Vec<Finding> {
-    let (mut fewest, most) = STATEMENT_LINES;
-    if exercise.is_python() {
-        fewest = MIN_PYTHON_STATEMENT_LINES;
-    }
+    let (fewest, most) = match exercise.runner() {
+        Runner::Rust => STATEMENT_LINES,
+        Runner::Python => (MIN_PYTHON_STATEMENT_LINES, STATEMENT_LINES.1),
+    };
     if (fewest..=most).contains(&lines) {
         return Vec::new();
     }
@@ -201,9 +199,9 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     else {
         return Vec::new();
     };
-    let minimum = if exercise.is_ticket() {
+    let minimum = if exercise.ticket().is_some() {
         MIN_WRONG_FIXES
-    } else if course.topic(exercise).id == DRILLS || exercise.is_python() {
+    } else if course.topic(exercise).id == DRILLS || !exercise.language().is_rust() {
         MIN_DRILL_WRONG_ANSWERS
     } else {
         MIN_WRONG_ANSWERS

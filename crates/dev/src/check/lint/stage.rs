@@ -23,24 +23,24 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
         }
     }
     let tests = course.apparent_tests(stage).unwrap_or_default();
-    if stage.is_ticket()
-        && stage.learner_tests != tests.iter().any(|it| it.contains(REGRESSION_TEST))
+    if stage.has_repository()
+        && stage.asks_for_regression_test() != tests.iter().any(|it| it.contains(REGRESSION_TEST))
     {
         let what = format!(
             "`learner_tests = true` and a test named `{REGRESSION_TEST}…` must be used together"
         );
         found.push(Finding::new(Rule::Tests, stage.root_path(), what));
     }
-    if stage.side && course.previous_stage(stage).is_none() {
+    if stage.is_side_stage() && course.previous_stage(stage).is_none() {
         let what = "a side stage must come after a numbered stage";
         found.push(Finding::new(Rule::Files, stage.dir(), what));
     }
     let languages = course.project_of(stage).into_iter();
-    let languages = languages.flat_map(|project| &project.languages);
-    for language in languages.filter(|it| stage.ticket_language().is_none_or(|own| own == *it)) {
+    let languages = languages.flat_map(|project| project.languages.iter().copied());
+    for language in languages.filter(|it| stage.needs().writes.is_none_or(|own| own == *it)) {
         let (place, files) = if course.has_reference(stage, language) {
             let mut files = course.reference_after(stage, language);
-            if stage.side {
+            if stage.is_side_stage() {
                 files = files.and_then(|files| course.added_files(stage, language).and(Ok(files)));
             }
             (Course::changes_path(stage, language), files)
@@ -51,8 +51,11 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
             continue;
         };
         let error = match files.map(|files| ProjectConfig::among(&files)) {
-            Ok(Ok(config)) if config.language == *language => continue,
-            Ok(Ok(_)) => format!("backlings.toml must have `language = \"{language}\"`"),
+            Ok(Ok(config)) if config.language == Some(language) => continue,
+            Ok(Ok(_)) => format!(
+                "backlings.toml must have `language = \"{}\"`",
+                language.name()
+            ),
             Ok(Err(error)) => error.to_string(),
             Err(error) => error.to_string(),
         };
@@ -71,24 +74,24 @@ pub(super) fn diffs(course: &Course, stage: &Exercise) -> [Vec<String>; 2] {
     let Some(project) = course.project_of(stage) else {
         return Default::default();
     };
-    if let Some(ticket) = &stage.ticket {
-        let histories = ticket
-            .languages
-            .iter()
+    if stage.has_repository() {
+        let histories = stage
+            .languages()
+            .into_iter()
             .map(|it| format!("history/{}.diff", it.name()));
         return [histories.collect(), vec![FIX.into()]];
     }
     let is_first = course.previous_stage(stage).is_none();
     let starters = project.languages.iter().filter(|_| is_first);
     let references = project.languages.iter().filter(|language| {
-        *language == project.default_language() || course.has_reference(stage, language)
+        **language == project.default_language() || course.has_reference(stage, **language)
     });
     let dir = format!("{}/", stage.dir());
     let former = course.former_starter_paths(stage).unwrap_or_default();
     let former = former.iter().filter_map(|it| it.strip_prefix(&dir));
-    let starters = starters.map(|it| format!("starter/{it}.diff"));
+    let starters = starters.map(|it| format!("starter/{}.diff", it.name()));
     [
         starters.chain(former.map(String::from)).collect(),
-        references.map(|it| format!("{it}.diff")).collect(),
+        references.map(|it| format!("{}.diff", it.name())).collect(),
     ]
 }

@@ -11,7 +11,7 @@ use std::time::Duration;
 use backlings_base::supervise::{
     Cancel, ExitKind, Job, Limits, Stream, Supervisor, Termination, run_parallel,
 };
-use backlings_course::{Course, Exercise, ExpectedFailure, File, Language};
+use backlings_course::{Course, Exercise, ExpectedFailure, File, VerdictName};
 use backlings_judge::labs::Servers;
 use backlings_judge::{Toolchain, group_env, set_env};
 use backlings_workspace::{InitOptions, Workspace, package_of};
@@ -81,11 +81,11 @@ impl CargoParity<'_> {
             Ok(workspace) => workspace,
             Err(what) => return on(environment_errors(&parity_jobs, &what)),
         };
-        let cause = |job: &ParityJob<'_>| job.exercise.cause.unwrap_or(0);
+        let cause = |job: &ParityJob<'_>| job.exercise.cause();
         let batch_key = |job: &ParityJob<'_>| {
             let group = (!self.unify_features).then_some(&self.course.group(job.exercise).name);
             // Each lab is a batch of its own, so that its tests get a clean server.
-            let lab = job.exercise.server.map(|_| job.index);
+            let lab = job.exercise.lab_server().map(|_| job.index);
             (cause(job), group, lab)
         };
         parity_jobs.sort_by_key(batch_key);
@@ -340,10 +340,7 @@ pub(super) fn compare(
     version: &Version<'_>,
     reported: Option<&Result<PlainOutcome, String>>,
 ) -> Option<Finding> {
-    let command = match exercise.language {
-        Language::Rust => "`cargo test`",
-        Language::Python => "`python -m unittest`",
-    };
+    let command = format!("`{}`", exercise.runner().test_command());
     let judged = version.outcome;
     let finding = |what: String| {
         let label = match version.kind {
@@ -366,7 +363,7 @@ pub(super) fn compare(
         .collect();
     failed.sort_unstable();
     let agrees = match judged.verdict.as_str() {
-        "passed" => reported.ok == Some(true),
+        name if VerdictName::Passed.is(name) => reported.ok == Some(true),
         "tests_failed" => {
             reported.ok == Some(false) && {
                 let failed = failed.iter().map(ToString::to_string).collect();

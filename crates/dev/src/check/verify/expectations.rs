@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use backlings_course::project::ticket::REGRESSION_TEST;
-use backlings_course::{Exercise, ExerciseKind, File, HouseRule, Language};
+use backlings_course::{Exercise, ExerciseKind, File, HouseRule, Runner};
 use backlings_judge::{Diagnostic, Failure, Level, Verdict, VerdictKind};
 
 use crate::check::finding::{Finding, Rule};
@@ -101,7 +101,8 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
         return vec![finding];
     }
     let finding = |what: String| Finding::new(Rule::Stub, &place, what);
-    let has_steps = !exercise.is_incident() && !exercise.is_stage();
+    let has_steps = exercise.has_steps();
+
     if verdict.kind == VerdictKind::CompileFailed {
         let finding = finding(describe(verdict));
         return vec![if has_steps {
@@ -121,22 +122,26 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
         .collect();
     if verdict.kind != VerdictKind::TestsFailed {
         let how = match exercise.kind {
-            ExerciseKind::Rust => &format!("the stub must fail the tests at {}", a_step(exercise)),
+            ExerciseKind::Code(_) => {
+                &format!("the stub must fail the tests at {}", a_step(exercise))
+            }
             ExerciseKind::Files => "the stub must fail the tests",
-            ExerciseKind::Incident => "an incident's starting code must fail at least one test",
-            ExerciseKind::Ticket => "a ticket's original code must fail at least one test",
-            ExerciseKind::Stage => "the code that a stage starts from must fail at least one test",
+            ExerciseKind::Incident(_) => "an incident's starting code must fail at least one test",
+            ExerciseKind::Ticket(_) => "a ticket's original code must fail at least one test",
+            ExerciseKind::Stage(_) => {
+                "the code that a stage starts from must fail at least one test"
+            }
         };
         found.push(finding(format!("{how}, but {}", describe(verdict))));
         return found;
     }
     let shows_symptom = |test: &str| !test.contains(REGRESSION_TEST) && !test.contains("::");
-    if exercise.is_ticket() && !verdict.failures.iter().any(|it| shows_symptom(&it.test)) {
+    if exercise.ticket().is_some() && !verdict.failures.iter().any(|it| shows_symptom(&it.test)) {
         found.push(finding(
             "none of the ticket's own tests shows the problem in its original code".into(),
         ));
     }
-    if exercise.kind == ExerciseKind::Rust {
+    if exercise.has_failing_steps() {
         found.extend(
             verdict
                 .failures
@@ -167,9 +172,9 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
 
 /// Names the statement that marks a step in a coding problem.
 pub(crate) fn a_step(exercise: &Exercise) -> &'static str {
-    match exercise.language {
-        Language::Rust => "a `todo!`",
-        Language::Python => "a `NotImplementedError`",
+    match exercise.runner() {
+        Runner::Rust => "a `todo!`",
+        Runner::Python => "a `NotImplementedError`",
     }
 }
 
@@ -218,7 +223,7 @@ pub fn solution(
     let fastest = verdicts.iter().map(|verdict| verdict.cpu).min();
     // Calibration takes time, so skip it unless the run would be too slow on a machine four times
     // slower than this one.
-    let limit = if exercise.is_stage() {
+    let limit = if exercise.edits_project() {
         MAX_STAGE_CPU_TIME.max(exercise.limits.cpu() / STAGE_HEADROOM)
     } else {
         MAX_CPU_TIME

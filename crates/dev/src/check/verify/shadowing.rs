@@ -61,7 +61,7 @@ pub(crate) fn with_shadowed_prelude(
     exercise: &Exercise,
     mut solution: Vec<File>,
 ) -> Option<Vec<File>> {
-    if exercise.root_file() == "tests.rs" {
+    if !exercise.declares_tests() {
         return None;
     }
     let texts: Vec<String> = solution

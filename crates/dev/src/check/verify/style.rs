@@ -48,7 +48,7 @@ fn formatting(course: &Course, exercise: &Exercise) -> Result<Vec<Finding>, Cour
     }
     let read = |path: String| Some((course.bundle().text(&path).ok()?.into_owned(), path));
     let mut sources: Vec<(String, String)> = paths.into_iter().filter_map(read).collect();
-    if exercise.is_stage() {
+    if exercise.edits_project() {
         let reference = course.solution(exercise)?.into_iter();
         for file in reference.filter(|file| file.name.ends_with(".rs")) {
             let path = format!("{} ({})", exercise.solution_dir(), file.name);

@@ -13,7 +13,7 @@ use std::collections::HashSet;
 use std::fmt::Write as _;
 use std::ops::Range;
 
-use backlings_base::text::{capitalized, count};
+use backlings_base::text::count;
 use backlings_course::language_tabs::{Passage, Tab, passages};
 use backlings_course::{Course, Exercise, Section, Topic, bare_term};
 use backlings_ui::html::escape;
@@ -154,10 +154,10 @@ impl<'p> Page<'p> {
         // A term's first mention may be in a tab that the reader never opens.
         let linked = self.linked.clone();
         for Tab { language, body, .. } in tabs {
-            let (name, body) = (capitalized(language), self.render(&parse(body), Links::Add));
+            let (id, body) = (language.name(), self.render(&parse(body), Links::Add));
             html += &format!(
-                "<div data-language=\"{language}\">\n\
-                 <p class=\"language-name\">{name}</p>\n{body}</div>\n"
+                "<div data-language=\"{id}\">\n\
+                 <p class=\"language-name\">{language}</p>\n{body}</div>\n"
             );
             self.linked.clone_from(&linked);
         }

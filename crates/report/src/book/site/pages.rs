@@ -3,7 +3,9 @@
 use std::collections::HashSet;
 
 use backlings_base::text::count;
-use backlings_course::{Course, CourseError, Exercise, Section, Topic, escape_controls};
+use backlings_course::{
+    Course, CourseError, Exercise, ExerciseKind, Section, Topic, escape_controls,
+};
 use backlings_ui::html::escape;
 use backlings_ui::markdown::without_title;
 
@@ -148,14 +150,15 @@ fn starting_points(course: &Course) -> Vec<String> {
 fn service_topics(course: &Course) -> impl Iterator<Item = String> {
     course.topics().iter().filter_map(|topic| {
         let first = course.exercise(topic.exercises.first()?)?;
-        let task = if first.is_ticket() {
-            "Work from a report, in a Git repository that someone else wrote."
-        } else if first.is_stage() {
-            "Build a service of your own, one stage at a time."
-        } else if first.is_incident() {
-            "Start from an alert, mitigate the outage and fix its cause."
-        } else {
-            return None;
+        let task = match first.kind {
+            ExerciseKind::Code(_) | ExerciseKind::Files => return None,
+            ExerciseKind::Incident(_) => {
+                "Start from an alert, mitigate the outage and fix its cause."
+            }
+            ExerciseKind::Stage(_) => "Build a service of your own, one stage at a time.",
+            ExerciseKind::Ticket(_) => {
+                "Work from a report, in a Git repository that someone else wrote."
+            }
         };
         let title = link(
             &format!("{}.html", topic_path(topic)),
@@ -254,7 +257,7 @@ pub(super) fn exercise(
              <pre><code>backlings inspect {name}\nbacklings run {name}</code></pre>\n",
             escape(&exercise.runbook_path())
         )
-    } else if exercise.is_ticket() {
+    } else if exercise.has_repository() {
         format!(
             "<p>To open this ticket's Git repository in your workspace, run:</p>\n\
              <pre><code>backlings watch {name}</code></pre>\n"
@@ -283,11 +286,7 @@ pub(super) fn exercise(
 /// Returns an exercise's title, with its number if it is a stage.
 fn exercise_title(course: &Course, exercise: &Exercise) -> String {
     let title = &exercise.title;
-    let Some(project) = exercise
-        .project
-        .as_ref()
-        .filter(|_| exercise.is_own_stage())
-    else {
+    let Some(project) = exercise.project().filter(|_| exercise.builds_on_own_code()) else {
         return title.clone();
     };
     let stages = course.stages(project);

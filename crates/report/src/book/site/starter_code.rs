@@ -10,7 +10,7 @@ use crate::book::html::{Layout, blocks};
 /// An incident shows no code, because finding the relevant file is part of the task, and a stage
 /// has none of its own.
 pub(super) fn html(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
-    if exercise.is_incident() || exercise.is_stage() {
+    if !exercise.has_steps() {
         return Ok(String::new());
     }
     // kit/book leaves sections whose ID starts with `code_` out of the search index.

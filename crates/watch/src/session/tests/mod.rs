@@ -30,9 +30,7 @@ pub fn item(name: &str, done: bool) -> Item {
         difficulty: Difficulty::Medium,
         minutes: 30,
         path: format!("exercises/01_data_structures/{name}/{name}.rs"),
-        is_incident: false,
-        is_ticket: false,
-        stage: None,
+        kind: Kind::Stub,
         hints: vec![
             "Look at `get`.".into(),
             "Think of **tombstones**: what stops a probe?".into(),

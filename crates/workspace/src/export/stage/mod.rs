@@ -36,9 +36,7 @@ impl Context {
         let mut tree = ProjectTree::new(sources.files, listing.attributes.clone());
         let archive = Archive {
             context: self,
-            stages: &self
-                .course
-                .all_stages(stage.project.as_deref().unwrap_or_default()),
+            stages: &self.course.all_stages(stage.project().unwrap_or_default()),
             provided: &Provided::load(&self.course, stage)?,
             listing: &listing,
             current: &tree.clone(),

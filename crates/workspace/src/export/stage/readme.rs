@@ -54,14 +54,14 @@ pub(super) fn replace(
     let holds = |condition: &str| match condition.split_once(':') {
         Some(("file", name)) => Some(tree.contents(name).is_some()),
         Some(("server", name)) => Some(config.servers.iter().any(|it| it.name().starts_with(name))),
-        Some(("language", name)) => Some(config.language == name),
+        Some(("language", name)) => Some(config.language.is_some_and(|it| it.name() == name)),
         Some(("code", text)) => Some(mentions(tree, text)),
         Some((name, text)) => Some(value(name)?.contains(text)),
         None if condition == "reference" => Some(!scope.taken.is_empty()),
         None => match archive
             .stages
             .iter()
-            .position(|it| it.name == condition && !it.side)
+            .position(|it| it.name == condition && !it.is_side_stage())
         {
             None => command(condition).map(|words| !words.is_empty()),
             stage => Some(stage <= scope.reached),

@@ -94,7 +94,7 @@ pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<
             }
             Kind::Reset => {
                 (replaced, started_over) = (Some(now.clone()), Some(stage));
-                if stages[stage].side {
+                if stages[stage].is_side_stage() {
                     now.taken.remove(&stage);
                 } else {
                     let known = passes.range(..stage).next_back().map(|(it, _)| *it);

@@ -1,13 +1,14 @@
 //! Compares Rust source files, ignoring the changes that rustfmt makes under different settings.
 
-use backlings_judge::fingerprint;
 use proc_macro2::{Delimiter, Group, Punct, Spacing, Span, TokenStream, TokenTree};
+
+use super::tokens::{canonical, is_punct};
 
 /// How many blocks a formatter may have added or removed.
 const MAX_EXTRA_BRACES: usize = 200;
 
 /// Returns whether two sources with LF line endings have the same code and comments.
-pub(super) fn is_equivalent(one: &str, other: &str) -> bool {
+pub fn is_equivalent(one: &str, other: &str) -> bool {
     // Almost every edit fails this cheap check, which also bounds the recursion below.
     let (letters, braces) = census(one);
     let (other_letters, other_braces) = census(other);
@@ -44,8 +45,7 @@ fn essence(source: &str) -> Option<(String, Vec<(usize, &str)>)> {
     };
     comments.visit(tokens.clone());
     comments.collect_until(source.len());
-    let code = normalize(tokens).to_string();
-    Some((fingerprint::code(".rs", code.as_bytes()), comments.lines))
+    Some((canonical(undo_style(tokens)), comments.lines))
 }
 
 /// Collects comments, which are the text between the tokens.
@@ -92,39 +92,39 @@ impl Comments<'_> {
 }
 
 /// Sorts imports, and removes the braces and punctuation that depend on where lines are broken.
-fn normalize(tokens: TokenStream) -> TokenStream {
+fn undo_style(tokens: TokenStream) -> TokenStream {
     let mut out: Vec<TokenTree> = Vec::new();
     let mut tokens = tokens.into_iter().peekable();
     while let Some(token) = tokens.next() {
         match token {
-            TokenTree::Ident(word) if word == "use" && !is_punct(tokens.peek(), '<') => {
+            TokenTree::Ident(word)
+                if word == "use" && !tokens.peek().is_some_and(|it| is_punct(it, '<')) =>
+            {
                 let mut imports = Vec::new();
                 while imports.is_empty() || tokens.next_if(|next| is_word(next, "use")).is_some() {
-                    let path = tokens
-                        .by_ref()
-                        .take_while(|next| !is_punct(Some(next), ';'));
+                    let path = tokens.by_ref().take_while(|next| !is_punct(next, ';'));
                     imports.push(sort_import(&path.collect::<Vec<_>>()));
                 }
                 out.extend([word.into(), sorted_list(imports)]);
             }
             TokenTree::Group(block) if block.delimiter() == Delimiter::Brace => {
                 let is_arm = ends_with(&out, "=>");
-                let inner = without_optional_semicolon(normalize(block.stream()));
-                let is_expression = !inner.iter().any(|token| is_punct(Some(token), ';'));
+                let inner = without_optional_semicolon(undo_style(block.stream()));
+                let is_expression = !inner.iter().any(|token| is_punct(token, ';'));
                 if is_expression && (is_arm || ends_with(&out, "|")) {
                     out.extend(inner);
                 } else {
                     out.push(Group::new(Delimiter::Brace, inner.into_iter().collect()).into());
                 }
-                if is_arm && !is_punct(tokens.peek(), ',') {
+                if is_arm && !tokens.peek().is_some_and(|it| is_punct(it, ',')) {
                     out.push(comma());
                 }
             }
             TokenTree::Group(group) => {
-                let mut inner: Vec<TokenTree> = normalize(group.stream()).into_iter().collect();
+                let mut inner: Vec<TokenTree> = undo_style(group.stream()).into_iter().collect();
                 // After generics, `(a,)` is a list of parameters or arguments rather than a tuple.
                 if ends_with(&out, ">") && !ends_with(&out, "->") && !ends_with(&out, "=>") {
-                    inner.pop_if(|last| is_punct(Some(last), ','));
+                    inner.pop_if(|last| is_punct(last, ','));
                 }
                 out.push(Group::new(group.delimiter(), inner.into_iter().collect()).into());
             }
@@ -139,7 +139,8 @@ fn normalize(tokens: TokenStream) -> TokenStream {
                     _ => out.push(fields.into()),
                 }
             }
-            token if is_punct(Some(&token), ',') && is_punct(tokens.peek(), '>') => {}
+            token if is_punct(&token, ',') && tokens.peek().is_some_and(|it| is_punct(it, '>')) => {
+            }
             token => out.push(token),
         }
     }
@@ -152,7 +153,7 @@ fn without_optional_semicolon(block: TokenStream) -> Vec<TokenTree> {
     let jumps = ["return", "break", "continue"];
     let is_jump = |first| jumps.iter().any(|jump| is_word(first, jump));
     if block.first().is_some_and(is_jump) {
-        block.pop_if(|last| is_punct(Some(last), ';'));
+        block.pop_if(|last| is_punct(last, ';'));
     }
     block
 }
@@ -162,7 +163,7 @@ fn sort_import(path: &[TokenTree]) -> TokenStream {
     let sort = |token: &TokenTree| match token {
         TokenTree::Group(list) => {
             let list: Vec<TokenTree> = list.stream().into_iter().collect();
-            let items = list.split(|token| is_punct(Some(token), ','));
+            let items = list.split(|token| is_punct(token, ','));
             sorted_list(items.filter(|it| !it.is_empty()).map(sort_import).collect())
         }
         token => token.clone(),
@@ -181,14 +182,10 @@ fn comma() -> TokenTree {
     Punct::new(',', Spacing::Alone).into()
 }
 
-fn is_punct(token: Option<&TokenTree>, wanted: char) -> bool {
-    matches!(token, Some(TokenTree::Punct(punct)) if punct.as_char() == wanted)
-}
-
 fn ends_with(tokens: &[TokenTree], punctuation: &str) -> bool {
     let mut tokens = tokens.iter().rev();
     let mut marks = punctuation.chars().rev();
-    marks.all(|wanted| is_punct(tokens.next(), wanted))
+    marks.all(|wanted| tokens.next().is_some_and(|it| is_punct(it, wanted)))
 }
 
 fn is_word(token: &TokenTree, wanted: &str) -> bool {

@@ -3,7 +3,7 @@
 //! When in doubt, they count as different, because `update` replaces a file that was only
 //! reformatted without saving it.
 
-mod rust;
+use backlings_judge::rust_source;
 
 /// Returns whether two versions of the file `name` have the same code and comments.
 pub(super) fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
@@ -15,7 +15,7 @@ pub(super) fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
     };
     one == other
         || match name.rsplit(['.', '/']).next().unwrap_or_default() {
-            "rs" => rust::is_equivalent(&one, &other),
+            "rs" => rust_source::is_equivalent(&one, &other),
             "yaml" | "yml" => outline(&one) == outline(&other),
             "sql" | "tf" | "tfvars" | "toml" | "json" | "proto" | "graphql" | "Dockerfile" => {
                 lines(&one).map(squeeze).eq(lines(&other).map(squeeze))

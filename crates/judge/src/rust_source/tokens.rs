@@ -18,23 +18,28 @@ const OPERATORS: [&str; 21] = [
 
 /// A library's source without its unit tests.
 #[derive(Default)]
-pub(super) struct Library {
+pub(crate) struct Library {
     /// The remaining tokens.
-    pub(super) code: String,
+    pub(crate) code: String,
     /// The names of the modules declared as `#[cfg(test)] mod name;`.
-    pub(super) test_modules: Vec<String>,
+    pub(crate) test_modules: Vec<String>,
 }
 
 /// Returns the tokens of `source` without comments, doc comments and trailing commas, or `None` if
 /// it cannot be tokenized.
-pub(super) fn normalize(source: &str) -> Option<String> {
+pub(crate) fn normalize(source: &str) -> Option<String> {
+    source.parse().ok().map(canonical)
+}
+
+/// Like [`normalize`], for source that has been tokenized.
+pub(super) fn canonical(tokens: TokenStream) -> String {
     let mut code = String::new();
-    write(&mut code, &trees(source.parse().ok()?));
-    Some(code)
+    write(&mut code, &trees(tokens));
+    code
 }
 
 /// Like [`normalize`], but also drops the top-level `#[cfg(test)]` modules.
-pub(super) fn without_tests(source: &str) -> Option<Library> {
+pub(crate) fn without_tests(source: &str) -> Option<Library> {
     let all = trees(source.parse().ok()?);
     let (mut rest, mut kept, mut library) = (all.as_slice(), Vec::new(), Library::default());
     while let [first, after @ ..] = rest {
@@ -121,7 +126,7 @@ fn write_group(code: &mut String, group: &Group, before: Option<&TokenTree>) {
     code.push(close);
 }
 
-fn is_punct(tree: &TokenTree, wanted: char) -> bool {
+pub(super) fn is_punct(tree: &TokenTree, wanted: char) -> bool {
     matches!(tree, TokenTree::Punct(punct) if punct.as_char() == wanted)
 }
 

@@ -1,0 +1,132 @@
+//! Loads a course's exercises.
+
+use std::collections::HashMap;
+
+use super::spec::Spec;
+use super::{Exercise, ExerciseKind, Runner, python};
+use crate::manifest::Manifest;
+use crate::project::ticket;
+use crate::{Bundle, CourseError};
+
+/// An exercise that is listed in the manifest but failed to load.
+#[derive(Debug, thiserror::Error)]
+#[error("{name} is skipped until the course author fixes it: {error}")]
+pub struct BrokenExercise {
+    /// The exercise's name.
+    pub name: String,
+    /// An index into [`crate::Course::topics`].
+    pub topic_index: usize,
+    /// Why it failed to load.
+    pub error: CourseError,
+}
+
+/// Loads every exercise in the manifest. An error in one doesn't affect the others.
+pub(crate) fn read_each(
+    bundle: &Bundle,
+    manifest: &Manifest,
+) -> Vec<Result<Exercise, BrokenExercise>> {
+    let mut wanted = Vec::new();
+    for (topic_index, topic) in manifest.topics.iter().enumerate() {
+        wanted.extend(
+            topic
+                .exercises
+                .iter()
+                .map(|name| (topic_index, name.as_str())),
+        );
+    }
+    in_parallel(&wanted, |&(topic_index, name)| {
+        read(bundle, manifest, topic_index, name).map_err(|error| BrokenExercise {
+            name: name.to_string(),
+            topic_index,
+            error,
+        })
+    })
+}
+
+/// Maps `items` on several threads. Loading a course mostly consists of opening and parsing many
+/// small files, which parallelizes well.
+fn in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
+    const MIN_ITEMS_PER_THREAD: usize = 64;
+    let cores = backlings_base::supervise::cores().min(8);
+    let part = items.len().div_ceil(cores).max(MIN_ITEMS_PER_THREAD);
+    let (first, rest) = items.split_at(part.min(items.len()));
+    std::thread::scope(|scope| {
+        let others: Vec<_> = rest
+            .chunks(part)
+            .map(|chunk| scope.spawn(|| chunk.iter().map(&work).collect::<Vec<_>>()))
+            .collect();
+        let mut results: Vec<R> = first.iter().map(&work).collect();
+        for other in others {
+            match other.join() {
+                Ok(part) => results.extend(part),
+                Err(panic) => std::panic::resume_unwind(panic),
+            }
+        }
+        results
+    })
+}
+
+/// Loads an exercise with all of its versions.
+fn read(
+    bundle: &Bundle,
+    manifest: &Manifest,
+    topic_index: usize,
+    name: &str,
+) -> Result<Exercise, CourseError> {
+    let dir = format!("exercises/{}/{name}", manifest.topics[topic_index].dir());
+    let path = format!("{dir}/exercise.toml");
+    let spec: Spec = bundle.toml(&path)?;
+    let exercise = spec
+        .into_exercise(bundle, manifest, topic_index, name, &dir)
+        .map_err(|what| bundle.wrong(&path, what))?;
+    let versions = match &exercise.kind {
+        ExerciseKind::Code(_) => code_versions(bundle, exercise)?,
+        ExerciseKind::Ticket(it) => ticket::versions(bundle, &exercise, it),
+        ExerciseKind::Files | ExerciseKind::Incident(_) | ExerciseKind::Stage(_) => vec![exercise],
+    };
+    Ok(Exercise::from_versions(versions))
+}
+
+/// Returns a coding exercise's versions. `base` is what `exercise.toml` describes, which is the
+/// Rust version. It is left out if another version exists and the Rust files don't.
+fn code_versions(bundle: &Bundle, base: Exercise) -> Result<Vec<Exercise>, CourseError> {
+    let mut versions = Vec::new();
+    for runner in Runner::ALL {
+        versions.extend(match runner {
+            Runner::Rust => None,
+            Runner::Python => python::version(bundle, &base)?,
+        });
+    }
+    let has_file = |name: &str| bundle.contains(&format!("{}/{name}", base.dir()));
+    if versions.is_empty() || has_file(base.main_file()) || has_file(&base.tests_file()) {
+        versions.insert(0, base);
+    }
+    Ok(versions)
+}
+
+/// Builds an index of the exercises by name and by alias.
+pub(crate) fn index(
+    manifest: &Manifest,
+    exercises: &[Exercise],
+) -> Result<HashMap<String, usize>, CourseError> {
+    let mut by_name = HashMap::new();
+    let duplicate = |name: &str| CourseError::Content {
+        place: manifest.place.clone(),
+        what: format!(
+            "the exercise name \"{name}\" is used twice (names and aliases must be unique)"
+        ),
+    };
+    for (index, exercise) in exercises.iter().enumerate() {
+        if by_name.insert(exercise.name.clone(), index).is_some() {
+            return Err(duplicate(&exercise.name));
+        }
+    }
+    for (index, exercise) in exercises.iter().enumerate() {
+        for alias in &exercise.aliases {
+            if by_name.insert(alias.clone(), index).is_some() {
+                return Err(duplicate(alias));
+            }
+        }
+    }
+    Ok(by_name)
+}

@@ -1,0 +1,82 @@
+//! Derives what an exercise needs from the learner and from their machine. `judge::needs` finds out
+//! whether the machine has it.
+
+use super::{Exercise, ExerciseKind, Runner};
+use crate::{LabServer, Language};
+
+/// What one version of an exercise needs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Needs<'e> {
+    /// The programming language that the learner has to write. There is none for SQL or
+    /// configuration, or for a stage, which can be in any language.
+    pub writes: Option<Language>,
+    /// The toolchain that runs the tests.
+    pub runner: Runner,
+    /// The servers that the tests connect to.
+    pub servers: &'e [LabServer],
+    /// Whether Git has to be installed.
+    pub git: bool,
+    /// Whether the tests send Unix signals.
+    pub signals: bool,
+}
+
+impl Needs<'_> {
+    /// Returns whether a toolchain has to be installed, for the tests or for the learner's code.
+    pub fn toolchain(&self, toolchain: Runner) -> bool {
+        self.runner == toolchain || self.writes == Some(toolchain.language())
+    }
+
+    /// Returns whether the learner has to write Rust.
+    pub fn writes_rust(&self) -> bool {
+        self.writes.is_some_and(Language::is_rust)
+    }
+}
+
+impl Exercise {
+    /// Returns what this version needs.
+    pub fn needs(&self) -> Needs<'_> {
+        let rust = Runner::Rust;
+        let is_rust = |name: &String| name.ends_with(".rs");
+        let (writes, runner) = match &self.kind {
+            ExerciseKind::Code(runner) => (Some(runner.language()), *runner),
+            ExerciseKind::Files => (
+                self.files.iter().any(is_rust).then_some(rust.language()),
+                rust,
+            ),
+            ExerciseKind::Incident(_) => (Some(rust.language()), rust),
+            ExerciseKind::Stage(_) => (None, rust),
+            ExerciseKind::Ticket(ticket) => (Some(ticket.language), rust),
+        };
+        Needs {
+            writes,
+            runner,
+            servers: &self.servers,
+            git: self.has_repository(),
+            signals: self.edits_project(),
+        }
+    }
+
+    /// Returns the toolchain that runs this version's tests.
+    pub fn runner(&self) -> Runner {
+        self.needs().runner
+    }
+
+    /// Returns whether the learner has to write Rust, whichever version they choose.
+    pub fn is_only_in_rust(&self) -> bool {
+        self.versions().all(|it| it.needs().writes_rust())
+    }
+
+    /// Returns the server that the tests need, if the exercise is a lab.
+    pub fn lab_server(&self) -> Option<LabServer> {
+        self.servers
+            .first()
+            .copied()
+            .filter(|_| !self.edits_project())
+    }
+
+    /// Returns whether the exercise can be done on its own, without a server or a project. Only
+    /// these exercises are used in interview plans and mock interviews.
+    pub fn is_self_contained(&self) -> bool {
+        self.servers.is_empty() && !self.edits_project()
+    }
+}

@@ -1,0 +1,105 @@
+//! The toolchains that can run an exercise's tests, and each one's conventions.
+
+use super::python;
+use crate::Language;
+
+/// The toolchain that runs an exercise's tests. That isn't always the language that the learner
+/// writes: the tests of SQL queries and of a project in Go are Rust programs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Runner {
+    /// rustc and libtest.
+    #[default]
+    Rust,
+    /// A Python interpreter and `unittest`.
+    Python,
+}
+
+struct Conventions {
+    language: Language,
+    subdirectory: Option<&'static str>,
+    extension: &'static str,
+    /// `NAME` stands for the exercise's name.
+    tests_file: &'static str,
+    test_prefix: &'static str,
+    test_command: &'static str,
+    uses_cargo: bool,
+}
+
+const RUST: Conventions = Conventions {
+    language: Language::Rust,
+    subdirectory: None,
+    extension: "rs",
+    tests_file: "tests.rs",
+    test_prefix: "tests::",
+    test_command: "cargo test",
+    uses_cargo: true,
+};
+
+const PYTHON: Conventions = Conventions {
+    language: Language::Python,
+    subdirectory: Some(python::DIR),
+    extension: "py",
+    tests_file: "test_NAME.py",
+    test_prefix: "test_",
+    test_command: if cfg!(windows) {
+        "py -m unittest"
+    } else {
+        "python3 -m unittest"
+    },
+    uses_cargo: false,
+};
+
+impl Runner {
+    /// All runners, starting with the default.
+    pub const ALL: [Self; 2] = [Self::Rust, Self::Python];
+
+    const fn conventions(self) -> &'static Conventions {
+        match self {
+            Self::Rust => &RUST,
+            Self::Python => &PYTHON,
+        }
+    }
+
+    /// Returns the runner for coding exercises in `language`, if there can be any.
+    pub fn of(language: Language) -> Option<Self> {
+        match language {
+            Language::Rust => Some(Self::Rust),
+            Language::Python => Some(Self::Python),
+            Language::Go | Language::Other(_) => None,
+        }
+    }
+
+    /// Returns the language of the tests.
+    pub const fn language(self) -> Language {
+        self.conventions().language
+    }
+
+    /// Returns the subdirectory of an exercise, and of its solution, that holds this runner's
+    /// version.
+    pub fn subdirectory(self) -> Option<&'static str> {
+        self.conventions().subdirectory
+    }
+
+    /// Returns the extension of source files.
+    pub fn extension(self) -> &'static str {
+        self.conventions().extension
+    }
+
+    /// Returns the command that runs the tests without backlings.
+    pub fn test_command(self) -> &'static str {
+        self.conventions().test_command
+    }
+
+    /// Returns whether the tests are a crate, which has a dependency group, lints and a seed.
+    pub fn uses_cargo(self) -> bool {
+        self.conventions().uses_cargo
+    }
+
+    pub(super) fn tests_file(self, exercise: &str) -> String {
+        self.conventions().tests_file.replace("NAME", exercise)
+    }
+
+    pub(super) fn test_prefix(self) -> &'static str {
+        self.conventions().test_prefix
+    }
+}

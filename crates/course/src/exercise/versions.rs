@@ -1,0 +1,113 @@
+//! An exercise's versions in different languages.
+//!
+//! Each version is an [`Exercise`] with the same name, so they share one place in the roadmap and
+//! one record of progress. The selected version holds the others.
+
+use std::mem;
+
+use super::Exercise;
+use crate::{Course, Language};
+
+impl Exercise {
+    /// Combines an exercise's versions, and selects the first one.
+    pub(super) fn from_versions(mut versions: Vec<Self>) -> Self {
+        let mut first = versions.remove(0);
+        let others = versions.into_iter().map(|it| (it.language(), it));
+        first.other_versions = others.collect();
+        first
+    }
+
+    /// Returns the language that this version is selected and listed by. If the learner
+    /// [writes](super::Needs::writes) none in particular, that is the language of the tests.
+    pub fn language(&self) -> Language {
+        let needs = self.needs();
+        needs.writes.unwrap_or(needs.runner.language())
+    }
+
+    /// Returns the languages of all versions, in order.
+    pub fn languages(&self) -> Vec<Language> {
+        let mut languages: Vec<Language> = self.versions().map(Self::language).collect();
+        languages.sort();
+        languages
+    }
+
+    /// Returns whether the exercise has a version in `language`, whichever one is selected.
+    pub fn has_version(&self, language: Language) -> bool {
+        self.language() == language || self.other_versions.contains_key(&language)
+    }
+
+    /// Returns this version, followed by the others.
+    pub fn versions(&self) -> impl Iterator<Item = &Self> {
+        std::iter::once(self).chain(self.other_versions.values())
+    }
+
+    /// Returns the versions that have their own directories and tests, starting with this one. A
+    /// ticket's languages share those.
+    pub fn separate_versions(&self) -> impl Iterator<Item = &Self> {
+        let others = self.other_versions.values();
+        std::iter::once(self).chain(others.filter(|it| it.runner() != self.runner()))
+    }
+
+    /// Applies a change to all versions.
+    pub(crate) fn change_versions(&mut self, change: impl Fn(&mut Self)) {
+        change(self);
+        self.other_versions.values_mut().for_each(change);
+    }
+
+    /// Returns a key for the state that each version keeps separately: the exercise's name, with a
+    /// suffix unless it is in the default language. It can't be another exercise's name.
+    pub fn version_key(&self) -> String {
+        self.version_key_for(&self.name)
+    }
+
+    /// Like [`Self::version_key`], but for any of the exercise's current and former names.
+    pub fn version_key_for(&self, name: &str) -> String {
+        match self.language() {
+            language if language == Language::default() => name.into(),
+            language => format!("{name}-{}", language.name()),
+        }
+    }
+
+    /// Returns whether an entry in [`Self::dir`] isn't part of this version: it holds another
+    /// version, or Python's bytecode.
+    pub fn is_foreign(&self, path: &str) -> bool {
+        if self.runner().subdirectory().is_some() {
+            return path.rsplit('/').next() == Some("__pycache__");
+        }
+        let mut others = self.other_versions.values();
+        others.any(|it| it.runner().subdirectory() == Some(path))
+    }
+
+    /// Returns the exercise's version in `language`, if it has one.
+    pub fn in_language(&self, language: Language) -> Option<Self> {
+        self.has_version(language).then(|| {
+            let mut version = self.clone();
+            version.select(language);
+            version
+        })
+    }
+
+    /// Returns the [variants](Self::variants) of the exercise's versions in `languages`.
+    pub fn variants_in(&self, languages: &[Language]) -> Vec<Self> {
+        let versions = languages.iter().filter_map(|it| self.in_language(*it));
+        versions.flat_map(|version| version.variants()).collect()
+    }
+
+    fn select(&mut self, language: Language) {
+        if let Some(mut selected) = self.other_versions.remove(&language) {
+            selected.other_versions = mem::take(&mut self.other_versions);
+            let previous = mem::replace(self, selected);
+            self.other_versions.insert(previous.language(), previous);
+        }
+    }
+}
+
+impl Course {
+    /// Replaces each exercise with its version in the language that `choose` returns. An exercise
+    /// that has no such version is left as it is. A course starts out with its Rust versions.
+    pub fn select_languages(&mut self, choose: impl Fn(&Exercise) -> Language) {
+        for exercise in &mut self.exercises {
+            exercise.select(choose(exercise));
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! The order of a project's stages, and which of them an exercise builds on.
+
+use std::collections::BTreeMap;
+
+use crate::{Course, CourseError, Exercise, LabServer};
+
+/// Adds the servers of each numbered stage to all later stages of its project, and to its tickets.
+pub(crate) fn inherit_servers(exercises: &mut [Exercise]) {
+    let mut by_project: BTreeMap<String, Vec<LabServer>> = BTreeMap::new();
+    let mut by_stage: BTreeMap<String, Vec<LabServer>> = BTreeMap::new();
+    for exercise in exercises {
+        let inherited = match (exercise.ticket(), exercise.project()) {
+            (Some(ticket), _) => by_stage.get(&ticket.after),
+            (None, Some(project)) => by_project.get(project),
+            (None, None) => continue,
+        };
+        let servers = LabServer::union(inherited.map_or(&[], Vec::as_slice), &exercise.servers);
+        exercise.change_versions(|it| it.servers.clone_from(&servers));
+        if let Some(stage) = exercise.stage() {
+            by_stage.insert(exercise.name.clone(), servers.clone());
+            if !stage.side {
+                by_project.insert(stage.tests.project.clone(), servers);
+            }
+        }
+    }
+}
+
+fn numbered(mut stages: Vec<&Exercise>) -> Vec<&Exercise> {
+    stages.retain(|it| !it.is_side_stage());
+    stages
+}
+
+impl Course {
+    /// Returns a project's stages in order, including the side stages.
+    pub fn all_stages(&self, project: &str) -> Vec<&Exercise> {
+        let all = self.exercises().iter();
+        all.filter(|it| it.builds_on_own_code() && it.project() == Some(project))
+            .collect()
+    }
+
+    /// Returns a project's numbered stages in order.
+    pub fn stages(&self, project: &str) -> Vec<&Exercise> {
+        numbered(self.all_stages(project))
+    }
+
+    /// Returns the stages whose work is in the code that `exercise` starts from: those before a
+    /// stage, or those up to a ticket's `after`. The other lists are derived from this one.
+    pub(super) fn base_stages(&self, exercise: &Exercise) -> Result<Vec<&Exercise>, CourseError> {
+        let project = exercise.project();
+        let mut stages = project.map_or_else(Vec::new, |it| self.all_stages(it));
+        let position = |name: &str| stages.iter().position(|it| it.name == name);
+        let count = match exercise.ticket().map(|it| &it.after) {
+            None => position(&exercise.name).unwrap_or(stages.len()),
+            Some(after) => position(after).map(|it| it + 1).ok_or_else(|| {
+                let what =
+                    format!("`after` must name a stage of the project, but \"{after}\" isn't one");
+                let path = format!("{}/exercise.toml", exercise.dir());
+                self.bundle.wrong(&path, what)
+            })?,
+        };
+        stages.truncate(count);
+        Ok(stages)
+    }
+
+    /// Returns the stages whose tests follow those of a stage or a ticket as regression tests.
+    pub fn regression_stages(&self, exercise: &Exercise) -> Vec<&Exercise> {
+        numbered(self.base_stages(exercise).unwrap_or_default())
+    }
+
+    /// Returns the stages that the learner does before `exercise`, and that a pass also completes.
+    /// Those are its regression stages, unless it starts from someone else's code.
+    pub fn earlier_stages(&self, exercise: &Exercise) -> Vec<&Exercise> {
+        if !exercise.builds_on_own_code() {
+            return Vec::new();
+        }
+        self.regression_stages(exercise)
+    }
+
+    /// Returns the first stage of the project of `exercise`, whose directory has the starters.
+    pub(super) fn first_stage<'a>(&'a self, exercise: &'a Exercise) -> &'a Exercise {
+        let first = self.regression_stages(exercise).first().copied();
+        first.unwrap_or(exercise)
+    }
+
+    /// Returns the stage that `exercise` builds on.
+    pub fn previous_stage(&self, exercise: &Exercise) -> Option<&Exercise> {
+        self.earlier_stages(exercise).pop()
+    }
+
+    /// Returns the numbered stage that builds on `exercise`.
+    pub fn next_stage(&self, exercise: &Exercise) -> Option<&Exercise> {
+        let stages = self.stages(exercise.project()?).into_iter();
+        stages.skip_while(|it| it.name != exercise.name).nth(1)
+    }
+
+    /// Returns the stages that build directly on `stage`: its side stages and the next stage.
+    pub fn following_stages(&self, stage: &Exercise) -> Vec<&Exercise> {
+        let stages = stage
+            .project()
+            .into_iter()
+            .flat_map(|it| self.all_stages(it));
+        let follows = |it: &&Exercise| {
+            self.previous_stage(it)
+                .is_some_and(|it| it.name == stage.name)
+        };
+        stages.filter(follows).collect()
+    }
+}

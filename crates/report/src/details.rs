@@ -1,0 +1,163 @@
+//! Describes one exercise, for `show`.
+
+use backlings_base::text::{self, count};
+use backlings_course::{CourseError, Exercise, Resource, Status};
+use backlings_judge::needs::missing_server;
+use backlings_ui::{Mark, Style, Tone, output};
+use backlings_workspace::Context;
+
+/// Renders a heading, a row for each detail that isn't a spoiler, and the names of the tests.
+pub fn lines(
+    context: &Context,
+    exercise: &Exercise,
+    style: &Style,
+) -> Result<Vec<String>, CourseError> {
+    let heading = format!(
+        "{} {}  {}",
+        style.sign(Mark::done_if(context.status(exercise) == Status::Done)),
+        style.strong(Tone::Strong, &exercise.name),
+        exercise.title
+    );
+    let lines = vec![heading, String::new()];
+    let mut page = Page {
+        context,
+        exercise,
+        style,
+        lines,
+    };
+    page.basics();
+    page.setup();
+    page.subject();
+    page.companies()?;
+    page.tests()?;
+    Ok(page.lines)
+}
+
+struct Page<'a> {
+    context: &'a Context,
+    exercise: &'a Exercise,
+    style: &'a Style,
+    lines: Vec<String>,
+}
+
+impl Page<'_> {
+    fn basics(&mut self) {
+        let (context, exercise) = (self.context, self.exercise);
+        self.row("topic", &context.course.topic(exercise).title);
+        let chapter = match context.course.section_of(exercise) {
+            _ if context.spoilers(exercise).chapter => "hidden during the mock interview".into(),
+            Some(section) => format!("{} (run `backlings read`)", section.title),
+            None => "none".into(),
+        };
+        self.row("chapter", &chapter);
+        let status = if context.is_skipped(exercise) {
+            "skipped"
+        } else {
+            context.status(exercise).name()
+        };
+        let current = if context.is_current(exercise) {
+            ", current"
+        } else {
+            ""
+        };
+        self.row("status", &format!("{status}{current}"));
+        let time = count(exercise.minutes as usize, "minute");
+        self.row(
+            "difficulty",
+            &format!("{}, about {time}", exercise.difficulty.name()),
+        );
+        self.row("file", &exercise.main_path());
+    }
+
+    /// Adds what the learner works with besides the exercise's own files.
+    fn setup(&mut self) {
+        let exercise = self.exercise;
+        if let Some(server) = exercise.lab_server() {
+            let mut value = format!("optional; runs against a real {} server.", server.product());
+            if let Some(error) = missing_server(exercise) {
+                value += &format!(" It can't run yet: {}. {}", error.what, error.help);
+            }
+            self.wrapped_row("lab", &value);
+        }
+        if exercise.edits_project() {
+            self.row("project", &exercise.code_dir());
+        }
+        if let Some(stage) = self.context.course.previous_stage(exercise) {
+            self.row("follows", &stage.name);
+        }
+        if exercise.is_incident() {
+            self.row("runbook", &exercise.runbook_path());
+            self.row(
+                "dashboard",
+                &format!("run `backlings inspect {}`", exercise.name),
+            );
+        }
+    }
+
+    fn subject(&mut self) {
+        let exercise = self.exercise;
+        let spoilers = self.context.spoilers(exercise);
+        for (name, values, is_hidden) in [
+            ("aliases", &exercise.other_titles, false),
+            ("concepts", &exercise.concepts, spoilers.concepts),
+            ("builds on", &exercise.prerequisites, spoilers.concepts),
+        ] {
+            if !values.is_empty() && !is_hidden {
+                self.row(name, &values.join(", "));
+            }
+        }
+        if let Some(table) = exercise
+            .complexity
+            .as_ref()
+            .filter(|_| !spoilers.complexity)
+        {
+            let [time, space] = Resource::ALL.map(|resource| table.reference(resource));
+            let value = format!("{time} time, {space} space, where {}", table.variables);
+            self.wrapped_row("complexity", &value);
+        }
+    }
+
+    fn companies(&mut self) -> Result<(), CourseError> {
+        let guide = self.context.course.guide()?;
+        for (index, name) in self.exercise.companies.iter().enumerate() {
+            let emphasis = guide.company(name).map_or_else(String::new, |company| {
+                let emphasis = company.emphasis.join(", ");
+                self.style.paint(Tone::Dim, format!(" ({emphasis})"))
+            });
+            let title = if index == 0 { "companies" } else { "" };
+            self.row(title, &format!("{name}{emphasis}"));
+        }
+        Ok(())
+    }
+
+    fn tests(&mut self) -> Result<(), CourseError> {
+        let (context, exercise) = (self.context, self.exercise);
+        if exercise.runner().uses_cargo() {
+            self.row("crates", &context.course.group(exercise).about);
+        }
+        let shown = context.workspace.seen_hints(exercise, &context.store).len();
+        self.row(
+            "hints",
+            &format!("{shown} of {} shown", exercise.hints.len()),
+        );
+        self.row("tests", "");
+        for test in context.course.apparent_tests(exercise)? {
+            self.lines.push(format!("    {}", test.replace('_', " ")));
+        }
+        Ok(())
+    }
+
+    fn label(&self, name: &str) -> String {
+        format!("  {}  ", self.style.paint(Tone::Dim, format!("{name:<11}")))
+    }
+
+    fn row(&mut self, name: &str, value: &str) {
+        self.lines.push(self.label(name) + value);
+    }
+
+    fn wrapped_row(&mut self, name: &str, value: &str) {
+        let (first, rest) = (self.label(name), self.label(""));
+        self.lines
+            .extend(text::wrap(value, output::page(), &first, &rest));
+    }
+}

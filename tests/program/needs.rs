@@ -1,0 +1,39 @@
+//! Tests what the official course's exercises need, in a Python developer's workspace.
+
+use crate::interview_prep::official;
+#[cfg(unix)]
+use crate::support::stdout;
+use crate::support::{TestProject, stderr};
+
+fn python_workspace() -> TestProject {
+    official(&["--language", "python"])
+}
+
+#[test]
+fn serving_a_python_problem_is_a_usage_error() {
+    let output = python_workspace().run(&["serve", "two_sum"]);
+    assert_eq!(output.status.code(), Some(2), "{}", stderr(&output));
+    assert!(stderr(&output).contains("a server"), "{}", stderr(&output));
+}
+
+#[cfg(unix)]
+#[test]
+#[ignore = "deep tier"]
+fn deep_python_check_skips_what_needs_rust_if_that_is_missing() {
+    let project = python_workspace();
+    let mut python = std::process::Command::new("python3");
+    let python = python.args(["-c", "import sys; print(sys.executable)"]);
+    let (python, bin) = (
+        stdout(&python.output().unwrap()),
+        project.path().join("bin"),
+    );
+    std::fs::create_dir(&bin).unwrap();
+    std::os::unix::fs::symlink(python.trim(), bin.join("python3")).unwrap();
+    // The filter also matches two_sum_sorted, which only exists in Rust.
+    let mut check = project.command(&["check", "two_sum"]);
+    let output = check.env("PATH", &bin).output().unwrap();
+    assert_eq!(output.status.code(), Some(1), "{}", stderr(&output));
+    for part in ["Skipped two_sum_sorted", "rustc", "0 of 1 exercise passed"] {
+        assert!(stdout(&output).contains(part), "{}", stdout(&output));
+    }
+}
