@@ -8,14 +8,16 @@ mod cache;
 mod lint;
 mod verify;
 
+mod exercise_check;
 mod finding;
 mod plan;
 mod report;
 mod select;
 mod target;
+mod write;
 
+pub use cache::full_run::last_full_run;
 pub use cache::local::LocalCache;
-pub use cache::write::last_full_run;
 pub use finding::{Finding, Rule};
 pub use plan::Scope;
 pub use report::{Checked, Report};
@@ -27,7 +29,8 @@ use std::path::Path;
 use verify::{calibration, expectations, run, unittest_parity};
 
 use cache::fingerprint::Keys;
-use target::{ExerciseCheck, Target, TargetKind, TargetResult, TargetResults};
+use exercise_check::ExerciseCheck;
+use target::{Target, TargetKind, TargetResult, TargetResults};
 use verify::cargo_parity::{CargoParity, ParityJob, ParityResult};
 use verify::run::{Item, RunOutput};
 

@@ -3,8 +3,9 @@
 use backlings_course::ContentHash;
 
 use super::Options;
+use super::exercise_check::ExerciseCheck;
 use super::finding::Rule;
-use super::target::{ExerciseCheck, Target, TargetKind};
+use super::target::{Target, TargetKind};
 use super::verify::cargo_parity::Version;
 
 /// The sampling interval: `--sample` reruns about 1 in N of the verified wrong answers.

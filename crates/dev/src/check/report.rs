@@ -5,9 +5,10 @@ use backlings_course::project::ticket::UNTESTED_FIX;
 use backlings_course::{BrokenExercise, Exercise, ExpectedFailures, HouseRule};
 
 use super::cache::fingerprint::Keys;
+use super::exercise_check::ExerciseCheck;
 use super::finding::{Finding, Rule};
 use super::lint::{figures, layout, metadata, prose, terms};
-use super::target::{ExerciseCheck, TargetKind};
+use super::target::TargetKind;
 use super::{Checker, Options, Scope, can_run};
 
 /// The result of `dev check`.

@@ -1,6 +1,6 @@
 //! Verification records and the local cache, which let `dev check` skip unchanged targets.
 
 pub(crate) mod fingerprint;
+pub(crate) mod full_run;
 pub(crate) mod local;
 pub(crate) mod record;
-pub mod write;

@@ -6,8 +6,8 @@ use backlings_course::{
 };
 use backlings_study::interview::design::Material;
 
-use super::prose::too_short;
-use crate::check::cache::write::FULL_RUN;
+use super::words::too_short;
+use crate::check::cache::full_run::FULL_RUN;
 use crate::check::finding::{Finding, Rule};
 
 /// The minimum length of a topic's README, in words.

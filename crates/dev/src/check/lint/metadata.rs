@@ -3,7 +3,7 @@
 use backlings_course::{COMPANIES, Course, Exercise, HouseRule, names};
 use backlings_study::interview::design::Material;
 
-use super::prose::word_count;
+use super::words::word_count;
 use crate::check::finding::{Finding, Rule};
 
 /// The minimum length of a hint, in words.

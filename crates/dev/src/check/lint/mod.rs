@@ -8,3 +8,4 @@ pub(crate) mod metadata;
 pub(crate) mod prose;
 mod stage;
 pub mod terms;
+mod words;

@@ -4,7 +4,7 @@ use backlings_course::project::config::ProjectConfig;
 use backlings_course::project::ticket::{FIX, REGRESSION_TEST};
 use backlings_course::{Course, Exercise, HouseRule};
 
-use super::prose::too_short;
+use super::words::too_short;
 use crate::check::finding::{Finding, Rule};
 
 /// The minimum length of a stage's statement, in words.

@@ -5,26 +5,17 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use backlings_base::fs_util;
-use backlings_course::{Bundle, Exercise, LEGACY_RECORD_FILES, Record};
+use backlings_course::{Exercise, LEGACY_RECORD_FILES, Record};
 
-use super::fingerprint::Keys;
-use super::record;
-use crate::check::target::ExerciseCheck;
-use crate::check::{CheckError, Checker, can_run};
-
-/// The file that records the last full run, relative to the course directory.
-pub(crate) const FULL_RUN: &str = "solutions/full_run.toml";
-
-/// Returns the date of the last full run, if there was one.
-pub fn last_full_run(bundle: &Bundle) -> Option<String> {
-    let text = bundle.text(FULL_RUN).ok()?;
-    let table: toml::Table = toml::from_str(&text).ok()?;
-    Some(table.get("date")?.as_str()?.to_string())
-}
+use super::cache::fingerprint::Keys;
+use super::cache::full_run::FULL_RUN;
+use super::cache::record;
+use super::exercise_check::ExerciseCheck;
+use super::{CheckError, Checker, can_run};
 
 impl Checker<'_> {
     /// Writes the records that have changed or are still in the old format.
-    pub(in crate::check) fn write(
+    pub(super) fn write(
         &self,
         checks: &[ExerciseCheck<'_>],
         keys: &Keys<'_>,
@@ -46,11 +37,7 @@ impl Checker<'_> {
     }
 
     /// Returns whether an exercise's record lists other targets as verified than this check does.
-    pub(in crate::check) fn is_unrecorded(
-        &self,
-        check: &ExerciseCheck<'_>,
-        compiler: &str,
-    ) -> bool {
+    pub(super) fn is_unrecorded(&self, check: &ExerciseCheck<'_>, compiler: &str) -> bool {
         let known = self.course.record(check.exercise).ok().flatten();
         known.is_some_and(|known| {
             known.verification != record::verification(&check.results, &known.failures, compiler)
@@ -58,7 +45,7 @@ impl Checker<'_> {
     }
 
     /// Records that a full run passed today.
-    pub(in crate::check) fn write_full_run(&self, compiler: &str) -> Result<(), CheckError> {
+    pub(super) fn write_full_run(&self, compiler: &str) -> Result<(), CheckError> {
         let today = jiff::Zoned::now().date();
         let text = format!(
             "# The last run of `backlings dev check --full --write` that found no problems.\ndate = \"{today}\"\ncompiler = \"{compiler}\"\n"
