@@ -1,27 +1,36 @@
 """Chooses the deep checks for a change from the paths that it touches, and runs them.
 
-`.ci/run` calls this script. The choice depends only on the paths and on the fixed estimates below.
+`.ci/run` calls this script. The choice depends only on the paths, on which verification records are
+stale, and on the fixed estimates below.
 """
 
 import argparse
+import json
 import math
 import os
+import shutil
 import subprocess
 import sys
 import tomllib
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from fnmatch import fnmatch
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
+DEV_CHECK = ("target/debug/backlings", "dev", "check", "--allow-stale")
 
 # All costs are wall-clock seconds on two idle cores. The rest of `.ci/run` takes about 12 minutes.
 BUDGET = 480
+# The part of the budget for exercises with stale records, and how many of each sort it may include.
+STALE_BUDGET = 180
+STALE_PER_SORT = 3
 EXERCISE_COST = {"rust": 2, "files": 3, "incident": 15}
 LAB_COST = 10
 PYTHON_COST = 4
-TICKET_COST = 150
+# For each of its languages.
+TICKET_COST = 75
 # A stage's cost by the part of the project, including the earlier stages' tests.
 STAGE_COST = {1: 20, 2: 90, 3: 150}
 # Builds are shared, so each one counts once. GROUP_COST is for the dependency groups not listed.
@@ -57,6 +66,10 @@ SHARED_CODE = (
 )
 
 
+# An exercise's directory, and the language of one of its versions.
+Version = tuple[Path, str]
+
+
 @dataclass(frozen=True)
 class Check:
     """An exercise, or the deep tests whose names start with `name`."""
@@ -65,6 +78,11 @@ class Check:
     cost: float
     builds: tuple[str, ...] = ()
     paths: tuple[str, ...] = ()
+    # The only version of the exercise to check.
+    language: str = ""
+
+    def __str__(self) -> str:
+        return f"{self.name}:{self.language}" if self.language else self.name
 
     @property
     def is_test(self) -> bool:
@@ -132,20 +150,30 @@ def kit_checks() -> list[Check]:
     ]
 
 
-def exercise_check(directory: Path) -> Check:
-    """Estimates what `dev check --sample` costs for the exercise in `directory`."""
+def settings_of(directory: Path) -> tuple[str, str, bool]:
+    """Returns an exercise's kind and dependency group, and whether it needs a server."""
     exercise = tomllib.loads((directory / "exercise.toml").read_text("utf-8"))
-    kind, group = exercise.get("kind", "rust"), exercise.get("group", "core")
+    return exercise.get("kind", "rust"), exercise.get("group", "core"), "server" in exercise
+
+
+def exercise_check(directory: Path, language: str = "") -> Check:
+    """Estimates what `dev check --sample` costs for the exercise in `directory`."""
+    kind, group, has_server = settings_of(directory)
+    builds = [group]
     if kind == "stage":
         part = {"project": 1, "deploy": 1, "testing": 1, "payments": 3}.get(group, 2)
-        builds = (f"{build} {it}" for it in range(1, part + 1) for build in ("part", "tests"))
-        return Check(directory.name, STAGE_COST[part], (group, *builds))
-    if kind == "ticket":
-        return Check(directory.name, TICKET_COST, (group, "project", "part 1", "tests 1"))
-    cost = LAB_COST if "server" in exercise else EXERCISE_COST[kind]
-    if (directory / "python").is_dir():
-        cost += PYTHON_COST
-    return Check(directory.name, cost, (group,))
+        builds += (f"{build} {it}" for it in range(1, part + 1) for build in ("part", "tests"))
+        cost = STAGE_COST[part]
+    elif kind == "ticket":
+        builds += ("project", "part 1", "tests 1")
+        cost = TICKET_COST * (1 if language else 2)
+    elif language == "python":
+        builds, cost = [], PYTHON_COST
+    else:
+        cost = LAB_COST if has_server else EXERCISE_COST[kind]
+        if not language and (directory / "python").is_dir():
+            cost += PYTHON_COST
+    return Check(directory.name, cost, tuple(builds), language=language)
 
 
 def changed_exercises(paths: Iterable[str]) -> list[Check]:
@@ -153,6 +181,34 @@ def changed_exercises(paths: Iterable[str]) -> list[Check]:
     split = (path.split("/") for path in paths if matches(path, ("exercises/*", "solutions/*")))
     directories = sorted({ROOT.joinpath("exercises", *parts[1:3]) for parts in split})
     return [exercise_check(it) for it in directories if (it / "exercise.toml").is_file()]
+
+
+def kit_paths(check: Check) -> list[str]:
+    """Returns patterns for the parts of the kit that an exercise uses directly."""
+    if not check.builds:
+        return ["kit/python/*"]
+    manifest = ROOT / "kit/groups" / check.builds[0] / "Cargo.toml"
+    dependencies = tomllib.loads(manifest.read_text("utf-8"))["dependencies"]
+    return [f"kit/{name}/*" for name in dependencies]
+
+
+def stale_candidates(stale: Iterable[Version], paths: list[str]) -> list[Check]:
+    """Returns the first few stale versions of each kind, group and language, in order of priority.
+
+    Records stay stale until a release, so those that the changed paths affect come first.
+    """
+    seen: Counter[tuple[str, str, str]] = Counter()
+    ranked = []
+    for directory, language in stale:
+        kind, group, _ = settings_of(directory)
+        sort = (kind, group, language)
+        seen[sort] += 1
+        if seen[sort] <= STALE_PER_SORT:
+            check = exercise_check(directory, language)
+            patterns = kit_paths(check)
+            is_affected = any(matches(path, patterns) for path in paths)
+            ranked.append(((not is_affected, seen[sort], total_cost([check])), check))
+    return [check for _, check in sorted(ranked, key=lambda it: it[0])]
 
 
 @dataclass
@@ -166,7 +222,7 @@ def total_cost(checks: list[Check]) -> float:
     return sum(it.cost for it in checks) + sum(BUILD_COST.get(it, GROUP_COST) for it in builds)
 
 
-def choose(changed: Iterable[str], is_complete: bool = True) -> Plan:
+def choose(changed: Iterable[str], is_complete: bool = True, stale: Iterable[Version] = ()) -> Plan:
     """Chooses the checks. If `changed` may be incomplete, it assumes that shared code changed."""
     paths = [path for path in changed if path in CHAPTERS or not matches(path, NOT_JUDGED)]
 
@@ -177,7 +233,14 @@ def choose(changed: Iterable[str], is_complete: bool = True) -> Plan:
     plan = Plan(chosen=affected(kit_checks()))
     if not is_complete or any(matches(path, SHARED_CODE) for path in paths):
         plan.chosen += SAMPLE
-    for check in changed_exercises(paths) + affected(OPTIONAL):
+    edited = changed_exercises(paths)
+    if plan.chosen or edited:
+        limit = min(total_cost(plan.chosen) + STALE_BUDGET, BUDGET)
+        names = {check.name for check in edited}
+        for check in stale_candidates(stale, paths):
+            if check.name not in names and total_cost([*plan.chosen, check]) <= limit:
+                plan.chosen.append(check)
+    for check in edited + affected(OPTIONAL):
         fits = total_cost([*plan.chosen, check]) <= BUDGET
         (plan.chosen if fits else plan.postponed).append(check)
     return plan
@@ -202,14 +265,45 @@ def find_changes(repository: Path, base: str) -> tuple[list[str], bool]:
     return [path for path in f"{changed}\0{untracked}".split("\0") if path], is_known
 
 
+def find_stale() -> list[Version]:
+    """Returns the versions whose records are stale because of shared code, in course order.
+
+    Exits if the course has any other problem.
+    """
+    command = [*DEV_CHECK, "--records"]
+    result = subprocess.run([*command, "--format=json"], cwd=ROOT, check=False, capture_output=True)
+    if result.returncode != 0:
+        # Run it again for a readable report.
+        subprocess.run(command, cwd=ROOT, check=False)
+        sys.exit(result.returncode)
+    directories = {it.name: it for it in ROOT.glob("exercises/*/*/")}
+    return [
+        (directories[exercise["name"]], language)
+        for exercise in json.loads(result.stdout)["exercises"]
+        for language in exercise.get("stale_versions", [])
+    ]
+
+
+def describe_stale(stale: list[Version]) -> str:
+    counts = Counter(f"{directory.parent.name}:{language}" for directory, language in stale)
+    return ", ".join(f"{topic} ({count})" for topic, count in counts.items())
+
+
 def run(checks: list[Check]) -> None:
-    exercises = [check.name for check in checks if not check.is_test]
+    exercises = [check for check in checks if not check.is_test]
     tests = [check.name for check in checks if check.is_test]
     servers = subprocess.check_output([ROOT / "tests/common/lab-servers.sh"], text=True).strip()
     env = {**os.environ, "BACKLINGS_SERVER_PATH": servers, "BACKLINGS_NO_SKIPS": "1"}
-    if exercises:
-        dev_check = ["target/debug/backlings", "dev", "check", "--sample=fixed", "--repeat=1"]
-        subprocess.check_call([*dev_check, *exercises], cwd=ROOT, env=env)
+    if {"deep_browser", "deep_web_client"} & set(tests) and not shutil.which("chromium"):
+        subprocess.check_call(["apt-get", "update", "-qq"])
+        subprocess.check_call(
+            ["apt-get", "install", "-y", "-qq", "chromium"], stdout=subprocess.DEVNULL
+        )
+    for language in sorted({check.language for check in exercises}):
+        filters = [check.name for check in exercises if check.language == language]
+        filters += [f"language={language}"] if language else []
+        command = [*DEV_CHECK, "--sample=fixed", "--repeat=1", *filters]
+        subprocess.check_call(command, cwd=ROOT, env=env)
     if tests:
         cargo_test = ["cargo", "test", "--workspace", "--no-fail-fast", "--", "--ignored"]
         subprocess.check_call([*cargo_test, *tests], cwd=ROOT, env=env)
@@ -224,11 +318,14 @@ def main() -> None:
     changed, is_complete = find_changes(ROOT, options.base)
     if not is_complete:
         print("The base is unknown, so the deep checks cover the last commit and the fixed sample.")
-    plan = choose(changed, is_complete)
-    chosen = " ".join(check.name for check in plan.chosen) or "none"
+    stale = find_stale()
+    if stale:
+        print(f"Stale records, left to .ci/release: {describe_stale(stale)}")
+    plan = choose(changed, is_complete, stale)
+    chosen = " ".join(map(str, plan.chosen)) or "none"
     print(f"Deep checks (about {total_cost(plan.chosen):.0f} s): {chosen}", flush=True)
     if plan.postponed:
-        print("Left to .ci/release:", *(check.name for check in plan.postponed), flush=True)
+        print("Left to .ci/release:", *plan.postponed, flush=True)
     if plan.chosen and not options.dry_run:
         try:
             run(plan.chosen)

@@ -61,6 +61,42 @@ class Choice(unittest.TestCase):
             self.assertTrue(any(test.startswith(prefix) for test in tests), prefix)
 
 
+def versions(pattern, language):
+    return [(file.parent, language) for file in sorted(deep.ROOT.glob(f"{pattern}/exercise.toml"))]
+
+
+class StaleRecords(unittest.TestCase):
+    python = tuple((it.parent, "python") for it, _ in versions("exercises/*/*/python", ""))
+    projects = tuple(versions("exercises/2[23]_*/*", "rust"))
+    everything = (*versions("exercises/*/*", "rust"), *python)
+
+    def sample(self, stale, *paths):
+        plan = deep.choose(paths, stale=stale)
+        self.assertLessEqual(deep.total_cost(plan.chosen), deep.BUDGET)
+        return [check for check in plan.chosen if check.language]
+
+    def test_prose_needs_no_sample(self):
+        self.assertEqual(self.sample(self.everything, "README.md"), [])
+
+    def test_a_change_to_the_python_kit_samples_python_versions(self):
+        sample = self.sample(self.python, "kit/python/practice.py")
+        self.assertEqual([it.language for it in sample], ["python"] * deep.STALE_PER_SORT)
+
+    def test_stages_and_python_versions_are_both_sampled_if_all_are_stale(self):
+        paths = ["kit/blackbox/src/lib.rs", "kit/python/practice.py"]
+        sample = self.sample([*self.projects, *self.python], *paths)
+        self.assertTrue(any(it.name.startswith("conduit_") for it in sample), sample)
+        self.assertTrue(any(it.language == "python" for it in sample), sample)
+
+    def test_what_the_change_affects_comes_before_what_was_already_stale(self):
+        first = self.sample(self.everything, "kit/prodsim/src/lib.rs")[0]
+        self.assertEqual(first.builds, ("incidents",))
+
+    def test_the_sample_leaves_time_for_other_checks(self):
+        plan = deep.choose(["crates/base/src/lib.rs"], stale=self.everything)
+        self.assertIn("deep_kernel", names(plan.chosen))
+
+
 class Base(unittest.TestCase):
     def setUp(self):
         self.repository = Path(self.enterContext(tempfile.TemporaryDirectory()))

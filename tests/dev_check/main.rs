@@ -7,6 +7,7 @@ mod cargo_parity;
 mod legacy_records;
 mod records;
 mod small_course;
+mod stale_records;
 mod verdicts;
 mod violations;
 

@@ -1,9 +1,11 @@
 //! `backlings dev check`: validates a course and prints the findings.
 
+use std::collections::BTreeSet;
+
 use backlings_base::exit::Exit;
 use backlings_base::supervise::Supervisor;
 use backlings_base::text::count;
-use backlings_course::{Course, escape_controls};
+use backlings_course::{Course, Language, escape_controls};
 use backlings_dev::check::{self, Checked, Checker, Finding, Report, Rule, Scope};
 use backlings_judge::Judge;
 use backlings_study::labs::{self, SkippedLabs};
@@ -41,11 +43,15 @@ pub struct Options {
     /// Test every stub, every solution, anything not yet verified, and a sample of the verified
     /// wrong answers, as CI does. The same SEED selects the same sample [default: the current
     /// commit]
-    #[arg(long, value_name = "SEED", num_args = 0..=1, require_equals = true, default_missing_value = "", conflicts_with_all = ["full", "force", "write"])]
+    #[arg(long, value_name = "SEED", num_args = 0..=1, require_equals = true, default_missing_value = "", conflicts_with_all = ["full", "force"])]
     sample: Option<String>,
     /// Run only the static checks and report stale verification records, without compiling
     #[arg(long, conflicts_with_all = ["full", "force", "write", "sample", "agree", "load"])]
     records: bool,
+    /// Accept and list the records that are stale only because something shared has changed, such
+    /// as the kit or an earlier stage
+    #[arg(long, conflicts_with_all = ["full", "force", "write"])]
+    allow_stale: bool,
     /// Check that the tests still pass if a learner shadows a prelude name such as `Option` or
     /// `Vec` [default: on for the official course]
     #[arg(long)]
@@ -60,7 +66,8 @@ pub struct Options {
     /// Write the verification records and each wrong answer's expected failures to the course
     #[arg(long)]
     write: bool,
-    /// List the wrong answers whose hints can never be shown
+    /// List the wrong answers whose hints can never be shown, and each record that
+    /// --allow-stale accepts
     #[arg(long, short)]
     verbose: bool,
 }
@@ -80,7 +87,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let supervisor = Supervisor::from_current_exe()?;
     let state = state_dir(&dir);
     let mut judge = Judge::new(supervisor.clone(), &dir, &state);
-    if options.sample.is_some() {
+    if options.sample.is_some() && !options.write {
         judge = judge.without_incremental();
     }
     let checker = Checker {
@@ -104,6 +111,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         repeat: options.repeat,
         load: options.load,
         scope: scope.clone(),
+        allow_stale: options.allow_stale,
         jobs: jobs(options.jobs),
         agree: options.agree || ((whole || options.full) && !options.no_agree && !options.records),
         names: options.names || check::checks_shadowing_by_default(&course),
@@ -119,6 +127,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             let style = Style::stdout();
             let mut lines = lines(&report, &scope, &skipped, &style);
             lines.extend(skipped.iter().map(SkippedLabs::note));
+            lines.extend(stale_notes(&report, options));
             let notes = notes(&report, &scope, options.verbose, &course);
             lines.extend(notes.iter().map(|note| style.paint(Tone::Dim, note)));
             output::lines(lines)?;
@@ -158,6 +167,8 @@ fn print_json(report: &Report, scope: &Scope, skipped: &[SkippedLabs]) -> anyhow
         run_ms: Option<u64>,
         unseen_hints: &'a [String],
         near_limit: &'a [String],
+        #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+        stale_versions: &'a BTreeSet<Language>,
     }
     let exercises = report.exercises.iter().map(|checked| ExerciseJson {
         name: &checked.name,
@@ -173,6 +184,7 @@ fn print_json(report: &Report, scope: &Scope, skipped: &[SkippedLabs]) -> anyhow
         run_ms: checked.run_ms,
         unseen_hints: &checked.unseen_hints,
         near_limit: &checked.near_limit,
+        stale_versions: &checked.stale,
     });
     output::json(&Json {
         findings: report.findings().count(),
@@ -186,6 +198,39 @@ fn print_json(report: &Report, scope: &Scope, skipped: &[SkippedLabs]) -> anyhow
     })
 }
 
+/// Lists the stale records that were allowed, with one line for each topic.
+fn stale_notes(report: &Report, options: &Options) -> Vec<String> {
+    if !options.allow_stale {
+        let note = "Add `--allow-stale` to accept the records that are stale only because \
+                    something shared has changed, such as the kit.";
+        let any = report.findings().any(|it| it.rule == Rule::Record);
+        return Vec::from_iter(any.then(|| note.into()));
+    }
+    let stale = Vec::from_iter(report.exercises.iter().filter(|it| !it.stale.is_empty()));
+    if stale.is_empty() {
+        return Vec::new();
+    }
+    let mut notes = vec![format!(
+        "The records of {} are stale because something shared has changed. Run `backlings dev \
+         check --write` to update them.",
+        count(stale.len(), "exercise")
+    )];
+    let shown = if options.verbose { usize::MAX } else { 3 };
+    for topic in stale.chunk_by(|one, two| one.topic == two.topic) {
+        let names = Vec::from_iter(topic.iter().take(shown).map(|it| it.name.as_str()));
+        let more = match topic.len() - names.len() {
+            0 => String::new(),
+            more => format!(" and {more} more"),
+        };
+        notes.push(format!(
+            "    {}: {}{more}",
+            topic[0].topic,
+            names.join(", ")
+        ));
+    }
+    notes
+}
+
 /// Returns informational notes, which don't affect the exit code.
 fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<String> {
     let mut notes = Vec::new();
@@ -197,7 +242,7 @@ fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<
         let unrecorded = report
             .exercises
             .iter()
-            .filter(|each| each.unrecorded)
+            .filter(|each| each.unrecorded && each.stale.is_empty())
             .count();
         if unrecorded > 0 {
             notes.push(format!(

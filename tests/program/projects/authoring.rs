@@ -58,6 +58,26 @@ fn dev_check_verifies_a_stage_and_learners_get_its_known_mistakes() {
     assert_has(&stale, "solution");
     // The earlier stages' tests never ran on the wrong answer.
     assert!(!stale.contains("typo"), "{stale}");
+
+    // What a stage builds on is shared, and so are the line numbers in its own diffs.
+    let allow_stale = [&records[..], &["--allow-stale"]].concat();
+    let edit = |path: &str, from: &str, to: &str| {
+        let path = project.course_dir().join(path);
+        let text = fs::read_to_string(&path).unwrap();
+        assert_has(&text, from);
+        write(&path, &text.replace(from, to));
+    };
+    let starter = first.join("starter/rust.diff");
+    let added = diff("notes.txt", "", "New\n");
+    write(&starter, &(added + &fs::read_to_string(&starter).unwrap()));
+    edit(
+        "solutions/01_basics/two/wrong/typo.diff",
+        "-8,7 +8,7",
+        "-9,7 +9,7",
+    );
+    assert_has(&project.succeed(&allow_stale), "basics: two");
+    edit("solutions/01_basics/two/rust.diff", "one two", "one  two");
+    assert_has(&project.fail(1, &allow_stale), "stale or missing for");
 }
 
 #[test]

@@ -47,5 +47,6 @@ fn verification(bundle: &Bundle, path: &str) -> Option<Verification> {
     Some(Verification {
         compiler: proof.compiler,
         targets: proof.proved,
+        ..Verification::default()
     })
 }

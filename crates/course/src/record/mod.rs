@@ -33,6 +33,12 @@ pub struct Record {
 pub struct Verification {
     /// The version and host triple of the compiler that verified them.
     pub compiler: String,
+    /// The fingerprint of the tests that printed the recorded messages, including the kit. Releases
+    /// up to 0.11 didn't record it.
+    pub tests: Option<String>,
+    /// A hash of the exercise's own files and its expected failures, which tells an edit to the
+    /// exercise from a change to something shared. Releases up to 0.11 didn't record it.
+    pub own_files: Option<String>,
     /// The targets by name, such as `solution` or `off_by_one.diff`.
     pub targets: BTreeMap<String, VerifiedTarget>,
 }

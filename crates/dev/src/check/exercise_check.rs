@@ -7,16 +7,26 @@ use backlings_course::{
     Course, CourseError, Exercise, ExpectedFailure, ExpectedFailures, File, HouseRule, Record,
 };
 
-use super::cache::fingerprint::{Keys, SharedInputs};
+use super::cache::fingerprint::{Inputs, Keys};
 use super::cache::{fingerprint, record};
 use super::target::{Target, TargetKind, TargetResults};
 
 /// The state of the check for one exercise.
 pub(super) struct ExerciseCheck<'a> {
     pub(super) exercise: &'a Exercise,
+    pub(super) inputs: Inputs,
     pub(super) targets: Vec<Target>,
     /// The results that are valid for the targets' current files.
     pub(super) results: TargetResults,
+    /// What [`Self::allow_stale`] found.
+    pub(super) staleness: Option<Staleness>,
+}
+
+/// Why a record is out of date.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Staleness {
+    OwnFiles,
+    SharedInputs,
 }
 
 impl<'a> ExerciseCheck<'a> {
@@ -31,6 +41,7 @@ impl<'a> ExerciseCheck<'a> {
     ) -> Self {
         // The static checks report unreadable files.
         let context = keys.exercise(course, exercise);
+        let inputs = context.as_ref().copied().unwrap_or_default();
         let targets = context.and_then(|context| targets(course, exercise, context, names));
         let targets = targets.unwrap_or_default();
         let results = targets.iter().filter_map(|target| {
@@ -52,8 +63,29 @@ impl<'a> ExerciseCheck<'a> {
         });
         Self {
             exercise,
+            inputs,
             results: results.collect(),
             targets,
+            staleness: None,
+        }
+    }
+
+    /// Takes the missing results from a stale record, unless the exercise's own files have changed.
+    pub(super) fn allow_stale(&mut self, recorded: &Record) {
+        let Some(own_files) = &recorded.verification.own_files else {
+            return;
+        };
+        if *own_files != record::own_files(self.inputs, &recorded.failures) {
+            self.staleness = Some(Staleness::OwnFiles);
+            return;
+        }
+        for target in &self.targets {
+            if record::result(recorded, target).is_none()
+                && let Some(result) = record::stale_result(recorded, &target.kind)
+            {
+                self.results.entry(target.kind.clone()).or_insert(result);
+                self.staleness = Some(Staleness::SharedInputs);
+            }
         }
     }
 
@@ -80,7 +112,7 @@ impl<'a> ExerciseCheck<'a> {
 fn targets(
     course: &Course,
     exercise: &Exercise,
-    context: SharedInputs,
+    context: Inputs,
     names: bool,
 ) -> Result<Vec<Target>, CourseError> {
     let solution = course.solution(exercise)?;

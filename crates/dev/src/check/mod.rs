@@ -55,6 +55,8 @@ pub struct Options {
     pub load: bool,
     /// Which previously verified targets to judge again.
     pub scope: Scope,
+    /// Whether a record counts as current if only shared inputs, such as the kit, have changed.
+    pub allow_stale: bool,
     /// The number of parallel jobs.
     pub jobs: usize,
     /// Whether to check cargo parity.
@@ -148,6 +150,9 @@ impl Checker<'_> {
                 record.as_ref(),
                 options.names,
             );
+            if let Some(record) = record.filter(|_| options.allow_stale) {
+                check.allow_stale(&record);
+            }
             if can_run(exercise) {
                 plan::schedule(&mut check, keys.compiler(exercise), options);
             }

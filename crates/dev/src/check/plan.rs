@@ -20,7 +20,7 @@ pub enum Scope {
     /// Judge only the targets that have changed.
     Changed,
     /// Judge stubs, solutions and the wrong answers that this seed selects. Records from other
-    /// compilers are accepted.
+    /// compilers are accepted, unless the records are being written.
     Sample(String),
     /// Judge every target.
     Force,
@@ -53,7 +53,7 @@ pub(super) fn schedule(check: &mut ExerciseCheck<'_>, compiler: &str, options: &
         return;
     }
     let name = &check.exercise.name;
-    if options.scope.is_full() {
+    if options.scope.is_full() || options.scope.is_sample() {
         check.results.retain(|_, result| result.findings.is_empty());
     }
     for target in &mut check.targets {
@@ -62,7 +62,9 @@ pub(super) fn schedule(check: &mut ExerciseCheck<'_>, compiler: &str, options: &
             Scope::Sample(seed) => Some(seed),
             _ => None,
         };
-        let known = result.filter(|result| sampled.is_some() || result.compiler == compiler);
+        // A record names one compiler, so it can't mix in another one's results.
+        let any_compiler = sampled.is_some() && !options.write;
+        let known = result.filter(|result| any_compiler || result.compiler == compiler);
         target.scheduled = options.scope.reruns_all()
             || known.is_none_or(|result| match &target.kind {
                 TargetKind::Solution => {

@@ -1,11 +1,13 @@
 //! Combines the results of the static checks and the judged targets into a report.
 
+use std::collections::BTreeSet;
+
 use backlings_course::causes::OTHER_FIX;
 use backlings_course::project::ticket::UNTESTED_FIX;
-use backlings_course::{BrokenExercise, Exercise, ExpectedFailures, HouseRule};
+use backlings_course::{BrokenExercise, Exercise, ExpectedFailures, HouseRule, Language};
 
 use super::cache::fingerprint::Keys;
-use super::exercise_check::ExerciseCheck;
+use super::exercise_check::{ExerciseCheck, Staleness};
 use super::finding::{Finding, Rule};
 use super::lint::{figures, layout, metadata, prose, terms};
 use super::target::TargetKind;
@@ -44,6 +46,8 @@ pub struct Checked {
     pub near_limit: Vec<String>,
     /// Whether the verification record in the course differs from these results.
     pub unrecorded: bool,
+    /// The languages of the versions whose stale records were allowed.
+    pub stale: BTreeSet<Language>,
 }
 
 impl Checked {
@@ -57,6 +61,7 @@ impl Checked {
         self.unseen_hints.extend(other.unseen_hints);
         self.near_limit.extend(other.near_limit);
         self.unrecorded |= other.unrecorded;
+        self.stale.extend(other.stale);
     }
 }
 
@@ -153,6 +158,7 @@ impl Checker<'_> {
                 TargetKind::Wrong(name) if result.near_limit => Some(name.clone()),
                 _ => None,
             });
+        let is_stale = check.staleness == Some(Staleness::SharedInputs);
         Checked {
             name: exercise.name.clone(),
             topic: self.course.topic(exercise).id.clone(),
@@ -179,6 +185,7 @@ impl Checker<'_> {
             near_limit: near_limit.collect(),
             expected_failures,
             unrecorded: can_run(exercise) && self.is_unrecorded(check, compiler),
+            stale: BTreeSet::from_iter(is_stale.then(|| exercise.language())),
         }
     }
 
@@ -211,12 +218,20 @@ fn unverified(check: &ExerciseCheck<'_>) -> Option<Finding> {
     let targets = check.targets.iter().map(|target| &target.kind);
     let stale = targets.filter(|kind| !check.results.contains_key(kind));
     let stale: Vec<String> = stale.cloned().map(String::from).collect();
-    (!stale.is_empty()).then(|| {
-        let what = format!(
-            "the verification record is stale or missing for {}: run `backlings dev check --write {}` and commit the result",
-            stale.join(", "),
-            check.exercise.name
-        );
-        Finding::new(Rule::Record, check.exercise.record_path(), what)
-    })
+    let problem = if !stale.is_empty() {
+        format!("is stale or missing for {}", stale.join(", "))
+    } else if check.staleness == Some(Staleness::OwnFiles) {
+        "is older than the exercise's own files".into()
+    } else {
+        return None;
+    };
+    let what = format!(
+        "the verification record {problem}: run `backlings dev check --write {}` and commit the result",
+        check.exercise.name
+    );
+    Some(Finding::new(
+        Rule::Record,
+        check.exercise.record_path(),
+        what,
+    ))
 }

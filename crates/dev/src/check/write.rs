@@ -40,7 +40,8 @@ impl Checker<'_> {
     pub(super) fn is_unrecorded(&self, check: &ExerciseCheck<'_>, compiler: &str) -> bool {
         let known = self.course.record(check.exercise).ok().flatten();
         known.is_some_and(|known| {
-            known.verification != record::verification(&check.results, &known.failures, compiler)
+            known.verification
+                != record::verification(check.inputs, &check.results, &known.failures, compiler)
         })
     }
 
@@ -86,7 +87,7 @@ fn updated(known: Option<Record>, check: &ExerciseCheck<'_>, compiler: &str) -> 
         _ => seen,
     };
     Some(Record {
-        verification: record::verification(&check.results, &failures, compiler),
+        verification: record::verification(check.inputs, &check.results, &failures, compiler),
         failures,
     })
 }

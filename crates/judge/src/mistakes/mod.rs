@@ -3,9 +3,9 @@
 mod context;
 pub(super) mod normalize;
 
-use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures};
+use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures, Verification};
 
-use super::{KnownMistake, Sources, TODO_PREFIX, Verdict};
+use super::{Fingerprints, KnownMistake, Sources, TODO_PREFIX, Verdict};
 
 /// Returns the known mistake that the sources clearly match, if any. A missing or unreadable record
 /// of wrong answers is not the learner's fault, so it yields no hint instead of an error.
@@ -19,7 +19,8 @@ pub(super) fn recognize_mistake(
         return None;
     }
     let exercise = &exercise.variant_in(&sources.files)?;
-    let mut signatures = course.expected_failures(exercise).ok()??;
+    let record = course.record(exercise).ok()??;
+    let mut signatures = record.failures;
     let name = recognize(&signatures, verdict).or_else(|| {
         context::align(&mut signatures, &verdict.failures);
         recognize(&signatures, verdict)
@@ -27,6 +28,10 @@ pub(super) fn recognize_mistake(
     let name = name.or_else(|| {
         let seen = exercise.varies.then(|| verdict.failure_summary())?;
         signatures.recognize_similar(&seen).map(str::to_string)
+    });
+    let name = name.or_else(|| {
+        let name = recognize_reworded(&signatures, verdict)?;
+        tests_changed(course, exercise, &record.verification).then(|| name.into())
     })?;
     let answer = course.wrong_answer(exercise, &name).ok()?.ok()?;
     Some(KnownMistake {
@@ -62,6 +67,42 @@ fn recognize_stopped<'a>(
         (Some((name, _)), None) => Some(name),
         _ => None,
     }
+}
+
+/// Like [`recognize`], but allows for messages that have been reworded. The failing tests must still
+/// match. If they match several answers, one of those must have more messages in common than the rest.
+fn recognize_reworded<'a>(signatures: &'a ExpectedFailures, verdict: &Verdict) -> Option<&'a str> {
+    let seen = verdict.failure_summary();
+    let fails_same_tests = |known: &ExpectedFailure| match verdict.unfinished {
+        0 => known.agrees(&seen, false),
+        _ => {
+            let fails = |test| known.tests.contains(test);
+            seen.tests.iter().all(fails) && !verdict.passed.iter().any(fails)
+        }
+    };
+    let in_common = |known: &ExpectedFailure| {
+        let same = |&(test, message): &(_, _)| seen.messages.get(test) == Some(message);
+        known.messages.iter().filter(same).count()
+    };
+    let wrong = signatures.wrong.iter();
+    let answers = wrong.map(|(name, known)| (Some(name.as_str()), known));
+    let mut candidates: Vec<_> = answers
+        .chain([(None, &signatures.stub)])
+        .filter(|(_, known)| !seen.tests.is_empty() && fails_same_tests(known))
+        .map(|(name, known)| (in_common(known), name))
+        .collect();
+    candidates.sort();
+    let (most, name) = candidates.pop()?;
+    name.filter(|_| candidates.iter().all(|(count, _)| *count < most))
+}
+
+/// Returns whether the tests or the kit have changed since the messages were recorded. It reads the
+/// kit's sources, so it is the last thing to check.
+fn tests_changed(course: &Course, exercise: &Exercise, recorded: &Verification) -> bool {
+    recorded.tests.as_ref().is_some_and(|then| {
+        let now = Fingerprints::new(course).exercise(exercise);
+        now.is_ok_and(|now| now.to_string() != *then)
+    })
 }
 
 /// Returns whether some steps are still unimplemented. Failures caused by missing steps say nothing

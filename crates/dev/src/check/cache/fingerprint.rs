@@ -7,6 +7,7 @@ use backlings_course::{ContentHash, Course, CourseError, Exercise, ExpectedFailu
 use backlings_judge::fingerprint::{code, hash, text};
 use backlings_judge::{EnvironmentError, Fingerprints, Judge};
 
+use super::own_files;
 use crate::check::target::TargetKind;
 
 /// Computes the record keys for one course.
@@ -56,30 +57,32 @@ impl<'a> Keys<'a> {
     }
 
     /// Hashes the inputs that all targets of an exercise share.
-    pub fn exercise(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-    ) -> Result<SharedInputs, CourseError> {
+    pub fn exercise(&self, course: &Course, exercise: &Exercise) -> Result<Inputs, CourseError> {
         let rules = serde_json::json!(course.house_rules());
         let with_rules = |fingerprint| hash(&format!("{fingerprint} {rules}"), []);
-        let own = with_rules(self.fingerprints.own_tests(exercise)?);
+        let own = self.fingerprints.own_tests(exercise)?;
         let all = exercise
             .edits_project()
             .then(|| self.fingerprints.exercise(exercise));
-        Ok(SharedInputs {
-            own,
-            with_regressions: all.transpose()?.map(with_rules),
+        let all = all.transpose()?;
+        Ok(Inputs {
+            own: with_rules(own),
+            with_regressions: all.map(with_rules),
+            tests: all.unwrap_or(own),
+            own_files: own_files::fingerprint(course, exercise)?,
         })
     }
 }
 
-/// The hash of the inputs that all targets of an exercise share.
-#[derive(Clone, Copy)]
-pub struct SharedInputs {
+/// The hashes of the inputs that all targets of an exercise have in common.
+#[derive(Clone, Copy, Default)]
+pub struct Inputs {
     pub(crate) own: ContentHash,
     /// For a stage, the same with the earlier stages' tests.
     pub(crate) with_regressions: Option<ContentHash>,
+    /// See [`backlings_course::Verification::tests`].
+    pub(crate) tests: ContentHash,
+    pub(crate) own_files: ContentHash,
 }
 
 /// Returns the key of a target that consists of these files.

@@ -3,4 +3,5 @@
 pub(crate) mod fingerprint;
 pub(crate) mod full_run;
 pub(crate) mod local;
+mod own_files;
 pub(crate) mod record;

@@ -3,20 +3,31 @@
 
 use backlings_course::{ExpectedFailures, Record, Verification, VerifiedTarget};
 
-use super::fingerprint::seal;
+use super::fingerprint::{Inputs, seal};
 use crate::check::target::{Target, TargetKind, TargetResult, TargetResults};
 
 /// Returns the recorded result of a target, if neither its files nor its expected outcome have
 /// changed.
 pub(in crate::check) fn result(record: &Record, target: &Target) -> Option<TargetResult> {
-    let Verification { compiler, targets } = &record.verification;
-    let verified = targets.get(&String::from(target.kind.clone()))?;
-    let outcome = target.kind.expected(&record.failures)?;
-    let key = target.key(&outcome);
-    (verified.key == seal(key, &outcome)).then(|| TargetResult {
+    let recorded = stale_result(record, &target.kind)?;
+    let key = target.key(&recorded.outcome);
+    (recorded.key == seal(key, &recorded.outcome)).then(|| TargetResult {
         key: key.into(),
-        compiler: compiler.clone(),
-        outcome,
+        ..recorded
+    })
+}
+
+/// Returns the recorded result of a target, whatever has changed since. Its key is sealed, so it
+/// never counts as current in the local cache.
+pub(in crate::check) fn stale_result(record: &Record, kind: &TargetKind) -> Option<TargetResult> {
+    let verified = record
+        .verification
+        .targets
+        .get(&String::from(kind.clone()))?;
+    Some(TargetResult {
+        key: verified.key.clone(),
+        compiler: record.verification.compiler.clone(),
+        outcome: kind.expected(&record.failures)?,
         findings: Vec::new(),
         cargo: verified.cargo,
         runs: verified.runs,
@@ -26,9 +37,16 @@ pub(in crate::check) fn result(record: &Record, target: &Target) -> Option<Targe
     })
 }
 
+/// Returns the value of [`Verification::own_files`].
+pub(in crate::check) fn own_files(inputs: Inputs, failures: &ExpectedFailures) -> String {
+    let outcomes = [&failures.stub].into_iter().chain(failures.wrong.values());
+    outcomes.fold(inputs.own_files.to_string(), |key, it| seal(&key, it))
+}
+
 /// Lists the targets that this compiler verified without findings and that have an expected outcome
 /// in `failures`.
 pub(in crate::check) fn verification(
+    inputs: Inputs,
     results: &TargetResults,
     failures: &ExpectedFailures,
     compiler: &str,
@@ -49,6 +67,8 @@ pub(in crate::check) fn verification(
     });
     Verification {
         compiler: compiler.into(),
+        tests: Some(inputs.tests.to_string()),
+        own_files: Some(own_files(inputs, failures)),
         targets: targets.collect(),
     }
 }

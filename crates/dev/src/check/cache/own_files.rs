@@ -1,0 +1,87 @@
+//! Hashes the inputs of a record that are in the exercise's own directories. If a record is stale
+//! but this hash is unchanged, only something shared has changed, such as the kit.
+
+use backlings_course::project::STATEMENT;
+use backlings_course::{ContentHash, Course, CourseError, Exercise};
+use backlings_judge::fingerprint::{hash, text};
+
+/// The keys of `exercise.toml` that can affect a verdict.
+const SETTINGS: [&str; 14] = [
+    "after",
+    "causes",
+    "data",
+    "features",
+    "files",
+    "given",
+    "group",
+    "isolate",
+    "kind",
+    "learner_tests",
+    "limits",
+    "previous_version",
+    "project",
+    "server",
+];
+
+/// Hashes one variant's settings, sources and diffs.
+pub(super) fn fingerprint(
+    course: &Course,
+    exercise: &Exercise,
+) -> Result<ContentHash, CourseError> {
+    let bundle = course.bundle();
+    let mut files = Vec::new();
+    for path in sources(course, exercise)? {
+        if bundle.contains(&path) {
+            files.push((file_name(&path), text(&bundle.read(&path)?)));
+        }
+    }
+    for path in diffs(course, exercise)? {
+        if bundle.contains(&path) {
+            files.push((file_name(&path), changes(&bundle.text(&path)?)));
+        }
+    }
+    let settings = bundle.text(&format!("{}/exercise.toml", exercise.dir()))?;
+    let settings: toml::Table = settings.parse().unwrap_or_default();
+    let mut settings = serde_json::json!(SETTINGS.map(|key| settings.get(key)));
+    settings.sort_all_objects();
+    Ok(hash(&settings.to_string(), files))
+}
+
+/// Returns the paths at which the stub, the tests, the provided files and the solution may be.
+fn sources(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
+    let mut dirs = vec![exercise.dir(), exercise.solution_dir()];
+    // The fixes for an incident's other causes are among its wrong answers.
+    let root = exercise.solution_root();
+    dirs.extend(exercise.causes().iter().map(|it| format!("{root}/{it}")));
+    let mut files = course.original_files(exercise)?;
+    files.retain(|file| !(exercise.edits_project() && file.name == STATEMENT));
+    let paths = files
+        .iter()
+        .flat_map(|file| dirs.iter().map(move |dir| format!("{dir}/{}", file.name)));
+    Ok(paths.collect())
+}
+
+/// Returns the paths at which the wrong answers, a stage's changes and a ticket's history may be.
+fn diffs(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
+    let wrong = format!("{}/wrong", exercise.solution_dir());
+    let mut paths = course.bundle().list(&wrong)?;
+    paths.retain(|path| path.ends_with(".diff"));
+    if let Some(project) = course.project_of(exercise) {
+        let language = project.language_of(exercise);
+        paths.push(exercise.history_path(language));
+        paths.push(Course::changes_path(exercise, language));
+    }
+    Ok(paths)
+}
+
+/// Returns a diff without its header, which has the hint, and without the line numbers, which
+/// depend on the earlier stages.
+fn changes(diff: &str) -> String {
+    let lines = diff.lines().skip_while(|line| !line.starts_with("--- "));
+    Vec::from_iter(lines.filter(|line| !line.starts_with("@@ "))).join("\n")
+}
+
+/// Leaves out the directories, so that moving an exercise to another topic changes nothing.
+fn file_name(path: &str) -> String {
+    path.rsplit('/').next().unwrap_or(path).into()
+}
