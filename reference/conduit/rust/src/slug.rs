@@ -30,3 +30,8 @@ fn slugify(title: &str) -> String {
     }
     words.join("-").to_ascii_lowercase()
 }
+
+/// A change of case or punctuation keeps the slug, and so the links to the article.
+pub fn differs(new_title: &str, old_title: &str) -> bool {
+    slugify(new_title) != slugify(old_title)
+}

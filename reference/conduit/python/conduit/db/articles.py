@@ -79,7 +79,9 @@ def insert(conn: Connection, author_id: str, draft: Draft) -> Article:
 
 def update(conn: Connection, old: Article, changes: dict[str, Any]) -> Article:
     new = replace(old, **changes)
-    slug = old.slug if new.title == old.title else unused_slug(conn, new.title)
+    # A change of case or punctuation keeps the slug, and so the links to the article.
+    keeps_slug = slugify(new.title) == slugify(old.title)
+    slug = old.slug if keeps_slug else unused_slug(conn, new.title)
     conn.execute(
         """
         UPDATE articles
@@ -100,12 +102,16 @@ def delete(conn: Connection, article_id: int) -> None:
 
 
 def unused_slug(conn: Connection, title: str) -> str:
-    base = "-".join(re.findall(r"[a-z0-9]+", title.lower())) or "article"
+    base = slugify(title)
     slug = base
     # "feed" is reserved for /api/articles/feed.
     while slug == "feed" or is_taken(conn, slug):
         slug = f"{base}-{secrets.token_hex(4)}"
     return slug
+
+
+def slugify(title: str) -> str:
+    return "-".join(re.findall(r"[a-z0-9]+", title.lower())) or "article"
 
 
 def is_taken(conn: Connection, slug: str) -> bool:

@@ -141,7 +141,7 @@ pub async fn update(
     let old = lock_owned(tx.client(), &slug, &user.id).await?;
     let changes = parse_changes(&body)?;
     let new_slug = match &changes.title {
-        Some(title) if *title != old.title => slug::unique(tx.client(), title).await?,
+        Some(title) if slug::differs(title, &old.title) => slug::unique(tx.client(), title).await?,
         _ => slug.clone(),
     };
     db::articles::update(tx.client(), old.id, &new_slug, &changes).await?;
