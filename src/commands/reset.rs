@@ -114,11 +114,10 @@ fn switch_language(
     let message = if exercise.language() == language {
         format!("{name} is already in {language}. To start over, run `backlings reset {name}`.")
     } else {
+        let kept = is_started(context, exercise)
+            .then(|| format!(" Your {} code is kept.", exercise.language()));
         context.switch_exercise(exercise, language)?;
-        format!(
-            "Switched {name} to {language}. Your {} code is kept.",
-            exercise.language()
-        )
+        format!("Switched {name} to {language}.{}", kept.unwrap_or_default())
     };
     let switched = context.exercise(Some(name))?;
     open::ticket(context, switched)?;
@@ -165,14 +164,14 @@ fn select_started(context: &Context, words: &[String]) -> anyhow::Result<Vec<Exe
     if selected.is_empty() {
         return Err(no_match(words).into());
     }
-    let (workspace, course, store) = (&context.workspace, &context.course, &context.store);
-    selected.retain(|exercise| {
-        let untouched = |sources| workspace.is_untouched(course, exercise, &sources);
-        store.progress().is_done(&exercise.name)
-            || !(workspace.is_new_ticket(exercise)
-                || context.sources(exercise).is_ok_and(untouched))
-    });
+    selected.retain(|it| context.store.progress().is_done(&it.name) || is_started(context, it));
     Ok(selected.into_iter().cloned().collect())
+}
+
+fn is_started(context: &Context, exercise: &Exercise) -> bool {
+    let (workspace, course) = (&context.workspace, &context.course);
+    let untouched = |sources| workspace.is_untouched(course, exercise, &sources);
+    !(workspace.is_new_ticket(exercise) || context.sources(exercise).is_ok_and(untouched))
 }
 
 fn confirm(exercises: &[Exercise]) -> anyhow::Result<bool> {

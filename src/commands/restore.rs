@@ -10,7 +10,7 @@ use super::shared::options::Global;
 pub(crate) fn list(global: &Global, word: &str) -> anyhow::Result<Exit> {
     let context = open::for_editing(global)?;
     let exercise = context.exercise(Some(word))?;
-    open::ticket(&context, exercise)?;
+
     let versions = context
         .workspace
         .restorable_snapshots(exercise, &context.store)?;
@@ -48,7 +48,7 @@ pub(crate) fn list(global: &Global, word: &str) -> anyhow::Result<Exit> {
 pub(crate) fn run(global: &Global, word: &str, version: u32) -> anyhow::Result<Exit> {
     let mut context = open::for_editing(global)?;
     let exercise = context.exercise(Some(word))?.clone();
-    open::ticket(&context, &exercise)?;
+
     let restored = context
         .workspace
         .restore(&context.course, &exercise, version, &mut context.store)

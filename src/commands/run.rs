@@ -53,7 +53,9 @@ impl Options {
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let format = options.format.format;
     let mut context = open::for_editing(global)?;
-    let exercise = context.exercise(options.exercise.as_deref())?.clone();
+    let exercise = context
+        .exercise_to_open(options.exercise.as_deref(), "run")?
+        .clone();
     if options.real && exercise.real.is_none() {
         return Err(no_real_check(&context, &exercise).into());
     }

@@ -63,6 +63,7 @@ pub(crate) fn start(
     }
     let mut session = backlings_watch::Options {
         start,
+        is_named: word.is_some(),
         ..options.session()
     };
     if let Some(mock) = context.workspace.live_coding_mock(&context.course) {

@@ -50,6 +50,9 @@ pub(super) struct EffectRunner {
     pub(super) following: Following,
     /// The progress that the exercises were last compared with.
     pub(super) last_progress: Progress,
+    /// Whether the learner has asked for the exercise to judge. They haven't if it is only the one
+    /// that the session starts at.
+    pub(super) may_switch_ticket: bool,
 }
 
 impl EffectRunner {
@@ -262,11 +265,19 @@ impl EffectRunner {
     }
 
     fn judge(&mut self, id: u64, item: usize, plan: TestPlan) -> Vec<Event> {
-        let list = &self.exercise_list;
-        let opened = match self
-            .workspace
-            .open_ticket(list.course(), list.exercise(item))
+        let (course, exercise) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        if !std::mem::replace(&mut self.may_switch_ticket, true)
+            && let Some(open) = self.workspace.ticket_in_the_way(exercise)
         {
+            let (name, dir) = (&exercise.name, exercise.code_dir());
+            return vec![Event::Unreadable(format!(
+                "{dir} still has {open}. Press r to put that aside, with your work, and open {name}."
+            ))];
+        }
+        let opened = match self.workspace.open_ticket(course, exercise) {
             Ok(note) => note.map(|note| Event::Notice(Notice::info(note))),
             Err(error) => return vec![Event::Unreadable(format!("{error:#}"))],
         };
@@ -277,10 +288,6 @@ impl EffectRunner {
             Ok(sources) => sources,
             Err(why) => return vec![Event::Unreadable(why)],
         };
-        let (course, exercise) = (
-            self.exercise_list.course(),
-            self.exercise_list.exercise(item),
-        );
         let untouched = self.workspace.is_untouched(course, exercise, &sources);
         let (workspace, progress) = (&self.workspace, self.store.progress());
         let mut events = vec![Event::InReview(progress.in_review(&exercise.name))];

@@ -184,6 +184,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         last_schedule_status: None,
         speed: LearnerSpeed::default(),
         following,
+        may_switch_ticket: options.is_named,
     };
     let mut watch = Watch {
         compiler_width,

@@ -31,6 +31,8 @@ pub struct WatchContext {
 pub struct Options {
     /// The name of the exercise to start at. Defaults to the current exercise.
     pub start: Option<String>,
+    /// Whether the learner named that exercise.
+    pub is_named: bool,
     /// Stay on an exercise after it passes instead of advancing automatically.
     pub no_advance: bool,
     /// Poll for saves instead of relying on file system events.

@@ -172,8 +172,10 @@ impl Workspace {
             return Ok(saved);
         }
         if exercise.edits_project() {
-            let (code, starts) = (self.stage_start(course, exercise)?, Vec::new());
-            let start = Replacement { code, starts, why };
+            let start = Replacement {
+                always_save: self.has_work_in_git(course, exercise),
+                ..Replacement::new(self.stage_start(course, exercise)?, Vec::new(), why)
+            };
             let mut saved = self.replace_project(course, exercise, start, store)?;
             if exercise.has_repository() {
                 self.reset_repository(course, exercise, &mut saved)

@@ -44,7 +44,8 @@ pub enum RestoreError {
 }
 
 impl Workspace {
-    /// Returns the snapshots that differ from the current files, newest first.
+    /// Returns the snapshots that differ from the current files or bring back a ticket's repository,
+    /// newest first.
     ///
     /// # Errors
     /// Fails if the snapshots are unreadable.
@@ -58,8 +59,9 @@ impl Workspace {
         // A project's snapshot is restored as a whole, so an additional file is a difference too.
         let project = exercise
             .edits_project()
-            .then(|| Current::read(&self.project_dir(exercise)));
+            .then(|| Current::read(&self.current_location(exercise)));
         let is_different = |snapshot: &Snapshot| match &project {
+            _ if self.has_kept_repository(exercise, &snapshot.path) => true,
             Some(Ok(project)) => load_project(snapshot, store).is_ok_and(|it| !project.matches(it)),
             Some(Err(_)) => true,
             None => files(exercise, snapshot, store).is_ok_and(|it| it.iter().any(differs)),
@@ -147,8 +149,6 @@ impl Workspace {
         number: u32,
         store: &mut Store,
     ) -> Result<Saved, RestoreError> {
-        self.open_ticket(course, exercise)
-            .map_err(ResetError::Ticket)?;
         let snapshots = self.restorable_snapshots(exercise, store)?;
         let name = || exercise.name.clone();
         if snapshots.is_empty() {
@@ -163,20 +163,24 @@ impl Workspace {
                 exercise: name(),
                 there: snapshots.len(),
             })?;
+        let has_repository = self.has_kept_repository(exercise, &snapshot.path);
         let mut hashes = Vec::new();
         let mut saved = if exercise.edits_project() {
             let code = load_project(snapshot, store)?;
             // The result may have another hash than the code that passed, because of ignored files.
             hashes.push(Sources::from_files(code.files.clone()).hash.to_string());
             let starts = self.starts_as_of(course, exercise, snapshot.at);
-            let (starts, why) = (starts.map_err(ResetError::from)?, "restore");
-            self.replace_project(course, exercise, Replacement { code, starts, why }, store)?
+            let new = Replacement {
+                always_save: has_repository && self.has_work_in_git(course, exercise),
+                ..Replacement::new(code, starts.map_err(ResetError::from)?, "restore")
+            };
+            self.replace_project(course, exercise, new, store)?
         } else {
             let files = files(exercise, snapshot, store)?;
             let edited = self.edited_files(exercise, &self.base_files(exercise));
             self.write_exercise_files(exercise, &files, &edited, "restore", store)?
         };
-        if exercise.has_repository() {
+        if has_repository {
             self.restore_repository(exercise, &snapshot.path, &mut saved)
                 .map_err(ResetError::Ticket)?;
         }

@@ -33,7 +33,9 @@ pub struct Options {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let context = open::for_editing(global)?;
-    let exercise = context.exercise(options.exercise.as_deref())?.clone();
+    let exercise = context
+        .exercise_to_open(options.exercise.as_deref(), "serve")?
+        .clone();
     if let Some(server) = exercise.lab_server() {
         return lab::run(&context, &exercise, server);
     }

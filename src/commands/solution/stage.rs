@@ -6,7 +6,7 @@ use backlings_ui::{Style, diff, output};
 use backlings_workspace::Context;
 
 use super::Options;
-use crate::commands::shared::{open, project};
+use crate::commands::shared::project;
 
 /// Returns the language of the reference to use. Showing another language than the learner's only
 /// needs a note, but their code is never replaced by one unless they ask for it.
@@ -72,8 +72,7 @@ pub(super) fn text(
         let changes = context.course.changes(stage, language)?;
         return Ok(diff::lines(&changes, &style).join("\n") + "\n");
     }
-    open::ticket(context, stage)?;
-    let yours = context.sources(stage)?;
+    let yours = context.sources_without_opening(stage)?;
     let mut reference = context.course.reference_after(stage, language)?;
     reference.retain(|file| !file.name.ends_with(".lock"));
     let differences = reference

@@ -130,6 +130,17 @@ fn the_web_client_serves_its_files_and_forwards_the_api() {
 }
 
 #[test]
+fn saving_a_test_does_not_restart_the_service() {
+    let project = project_with("");
+    let (terminal, _service) = serve(&project, "one");
+    write(&project.own("tests/test_api.py"), "");
+    let screen = terminal.wait_for_text("Only tests changed");
+    assert!(!screen.contains("Restarted"), "{screen}");
+    write(&project.own("testimonials.txt"), "");
+    terminal.wait_for_text("Restarted");
+}
+
+#[test]
 fn serve_explains_a_missing_prometheus_and_has_no_client_before_its_stage() {
     let project = project_with(
         "monitoring = { from = \"one\", rules = \"alerts.yml\" }\n\

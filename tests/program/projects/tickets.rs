@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use super::assert_has;
 use super::fixture::diff;
 use crate::pty::Terminal;
-use crate::support::{Exercise, TestProject, skip_without_git, stderr, write};
+use crate::support::{Exercise, TestProject, skip_without_git, stderr, stdout, write};
 
 const HELPERS: &str = r#"fn setting(name: &str) -> String {
     std::env::var(format!("BACKLINGS_{name}")).unwrap()
@@ -210,8 +210,8 @@ fn an_interrupted_switch_loses_nothing() {
     for next in ["proposal", "typo"] {
         fs::create_dir(&saved).unwrap();
         fs::rename(file(&project, "main.sh"), saved.join("main.sh")).unwrap();
-        project.succeed(&["restore", next, "--list"]);
-        project.succeed(&["restore", "proposal", "--list"]);
+        project.run(&["run", next, "--test", "says"]);
+        project.succeed(&["run", "proposal", "--test", "says"]);
         assert_eq!(git(&project, "status --porcelain"), "M main.sh");
     }
 }
@@ -253,12 +253,115 @@ fn watch_mode_opens_a_ticket_and_notices_when_another_takes_its_place() {
     write(&file(&project, "main.sh"), FIXED);
     terminal.wait_for_text("add a regression test");
 
-    project.succeed(&["restore", "proposal", "--list"]);
+    project.fail(1, &["run", "proposal"]);
     terminal.wait_for_text("no longer open");
     terminal.send("r");
     terminal.wait_for_text("Opened typo");
     write(&file(&project, "tests/check.sh"), CHECK);
     terminal.wait_for_text("Passed:");
+}
+
+#[test]
+fn restore_undoes_a_reset_whose_only_work_was_in_git() {
+    if skip_without_git() {
+        return;
+    }
+    let project = workspace();
+    project.fail(1, &["run", "typo"]);
+    // An older attempt, which must not be what comes back.
+    write(&file(&project, "main.sh"), "echo older\n");
+    project.succeed(&["reset", "typo"]);
+    for (commands, query, expected) in [
+        (
+            &["switch -c mine", "commit -am Mine", "switch main"][..],
+            "log -1 --format=%s mine",
+            "Mine",
+        ),
+        (
+            &["stash push -m Aside"],
+            "stash list --format=%s",
+            "On main: Aside",
+        ),
+    ] {
+        write(&file(&project, "main.sh"), FIXED);
+        commands
+            .iter()
+            .for_each(|command| drop(git(&project, command)));
+        assert_has(
+            &project.succeed(&["reset", "typo"]),
+            "backlings restore typo",
+        );
+        assert_eq!(git(&project, "branch"), "* main");
+        assert_eq!(git(&project, "stash list"), "");
+        // A second reset has nothing to save, so it doesn't hide the first one's snapshot.
+        project.succeed(&["reset", "typo"]);
+        project.succeed(&["restore", "typo"]);
+        assert_eq!(git(&project, query), expected);
+        assert_eq!(read(&project, "main.sh"), BUGGY);
+    }
+}
+
+#[test]
+fn a_repository_stays_until_the_learner_asks_for_another_ticket() {
+    if skip_without_git() {
+        return;
+    }
+    let project = workspace();
+    project.succeed(&["solution", "typo", "--spoil", "--take"]);
+    let is_kept = || git(&project, "branch") == "* main" && read(&project, "main.sh") == FIXED;
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "typo"]));
+    terminal.wait_for_text("Next: proposal");
+    terminal.wait_for_text("Press Enter to continue");
+    assert!(is_kept());
+    drop(terminal);
+
+    let state = project.workspace().join(".backlings");
+    let (mut store, _) = backlings::progress::Store::open(&state).unwrap();
+    store.update(|it| it.set_current("proposal")).unwrap();
+    assert_has(
+        &project.fail(2, &["run"]),
+        "`backlings run proposal` to switch",
+    );
+    project.succeed(&["restore", "proposal", "--list"]);
+    project.fail(2, &["restore", "proposal"]);
+    assert_has(
+        &project.succeed(&["solution", "proposal", "--spoil", "--diff"]),
+        "+echo hello world",
+    );
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch"]));
+    terminal.wait_for_text("still has typo");
+    assert!(is_kept());
+    terminal.send("r");
+    terminal.wait_for_text("Opened proposal");
+    assert_eq!(read(&project, "main.sh"), BUGGY);
+}
+
+#[test]
+fn a_run_says_when_head_is_not_on_a_branch() {
+    if skip_without_git() {
+        return;
+    }
+    let project = workspace();
+    assert!(!project.fail(1, &["run", "proposal"]).contains("HEAD"));
+    git(&project, "switch --detach");
+    assert_has(&project.fail(1, &["run", "proposal"]), "HEAD is detached");
+    git(&project, "bisect start HEAD v1.0.0");
+    assert_has(
+        &stdout(&project.run(&["run", "proposal"])),
+        "A bisect is in progress",
+    );
+}
+
+#[test]
+fn switching_the_language_only_mentions_code_that_exists() {
+    if skip_without_git() {
+        return;
+    }
+    let project = workspace();
+    let switch = |language| project.succeed(&["reset", "typo", "--language", language]);
+    assert!(!switch("python").contains("is kept"));
+    write(&file(&project, "../app-python/main.sh"), FIXED);
+    assert_has(&switch("rust"), "Your Python code is kept");
 }
 
 #[test]

@@ -270,6 +270,25 @@ pub fn changed_data_file(before: &Sources, now: &Sources) -> Option<String> {
     changed.pop_first().filter(|_| is_all_data)
 }
 
+/// Returns whether there are changes, and all of them are to the project's own tests.
+pub fn only_tests_changed(before: &Sources, now: &Sources) -> bool {
+    let changed = differing(&hashes(&before.files), &hashes(&now.files));
+    !changed.is_empty() && changed.iter().all(|name| is_test(name))
+}
+
+fn is_test(path: &str) -> bool {
+    let mut parts = path.rsplit('/');
+    let stem = parts.next().and_then(|name| name.rsplit_once('.'));
+    let is_test_file = stem.is_some_and(|(stem, _)| {
+        ["tests", "conftest"].contains(&stem)
+            || stem.starts_with("test_")
+            || ["_test", ".test", ".spec"]
+                .iter()
+                .any(|it| stem.ends_with(it))
+    });
+    is_test_file || parts.any(|dir| dir == "test" || dir == "tests")
+}
+
 fn is_data(name: &str) -> bool {
     const ENDINGS: [&str; 5] = [".csv", ".json", ".jsonl", ".out", ".txt"];
     const MANIFESTS: [&str; 3] = ["config.json", "package.json", "requirements.txt"];

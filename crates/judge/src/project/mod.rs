@@ -25,7 +25,7 @@ mod stage_tests;
 mod symptoms;
 mod ticket;
 
-pub use changes::{Cause, cause_of_change, changed_data_file};
+pub use changes::{Cause, cause_of_change, changed_data_file, only_tests_changed};
 pub use environment::overridden_variables;
 pub(super) use first_build::FirstBuilds;
 pub use lock_files::is_lock_file;
@@ -60,6 +60,7 @@ pub(crate) fn attempt(
 ) -> Result<Vec<Verdict>, Cancelled> {
     let mut built = Verdict::new(stage, sources);
     built.filter.clone_from(&judge.plan.filter);
+    built.notes.extend(ticket::repository_note(judge, stage));
     // The servers start while the project is being built.
     let mut leases = match judge.servers.lease_all(&needed_servers(stage, sources)) {
         Ok(leases) => leases,

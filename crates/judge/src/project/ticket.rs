@@ -1,5 +1,7 @@
 //! Judges what is specific to a ticket.
 
+use std::fs;
+
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::project::ticket::REGRESSION_TEST;
 use backlings_course::{Course, Exercise};
@@ -8,6 +10,32 @@ use super::learner_tests;
 use super::service::Service;
 use super::stage_tests::test_stage;
 use crate::{Judge, JudgeStep, Sources, TestFilter, TestPlan, Verdict};
+
+/// Returns a note if the learner's repository is in a state in which the files may not be the ones
+/// that they mean to test.
+pub(super) fn repository_note(judge: &Judge, exercise: &Exercise) -> Option<String> {
+    if !exercise.has_repository() || judge.stage_starts.is_none() {
+        return None;
+    }
+    let git = judge.dir.join(exercise.code_dir()).join(".git");
+    let has = |name: &str| git.join(name).exists();
+    let note = if has("BISECT_START") {
+        "A bisect is in progress, so this run tested the commit that Git has checked out. Run \
+         `git bisect reset` to return to your branch."
+    } else if has("rebase-merge") || has("rebase-apply") {
+        "A rebase is in progress, so this run may not include all of your commits. Finish it with \
+         `git rebase --continue`."
+    } else if !fs::read_to_string(git.join("HEAD"))
+        .ok()?
+        .starts_with("ref:")
+    {
+        "HEAD is detached, so this run tested a commit that may not be the tip of your branch. Run \
+         `git switch -` to go back, or `git switch -c NAME` to keep working here."
+    } else {
+        return None;
+    };
+    Some(note.into())
+}
 
 /// Tests the fix and, if it works, the learner's regression test. That takes longer, because their
 /// tests and the original code have to be built.

@@ -133,11 +133,29 @@ impl Session {
                         "Fix the error and save to start the server, or press Ctrl-C to stop.",
                     ),
                 }
-                while !self.quit.is_cancelled() && !saves.wait(QUIT_INTERVAL) {}
+                while !self.quit.is_cancelled() {
+                    if saves.wait(QUIT_INTERVAL) {
+                        let is_alive = running.as_ref().is_some_and(Running::is_alive);
+                        if !(is_alive && self.only_tests_changed(latest.as_ref())) {
+                            break;
+                        }
+                        self.status(
+                            Mark::Passed,
+                            "Only tests changed, so the service keeps running with its data.",
+                        );
+                    }
+                }
             }
         });
         self.print("\nStopped.");
         Ok(())
+    }
+
+    /// Returns whether a save can't affect the running service, whose data a restart would delete.
+    fn only_tests_changed(&self, built: Option<&Sources>) -> bool {
+        let now = Sources::read(self.workspace.root(), &self.exercise).ok();
+        let versions = built.zip(now).filter(|_| self.exercise.edits_project());
+        versions.is_some_and(|(built, now)| project::only_tests_changed(built, &now))
     }
 
     fn start_companions(&self) -> anyhow::Result<Companions<'_>> {

@@ -87,6 +87,12 @@ impl Item {
         }
     }
 
+    /// Returns whether watch mode may move on to it by itself. Opening a ticket replaces the
+    /// repository that the learner may be about to commit in.
+    pub fn opens_unasked(&self) -> bool {
+        !matches!(self.kind, Kind::Ticket)
+    }
+
     /// Returns what to call it in a sentence.
     pub fn noun(&self) -> &'static str {
         match self.kind {

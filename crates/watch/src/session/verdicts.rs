@@ -224,7 +224,7 @@ impl Session {
         match next {
             // Advance only on the first pass, because the learner may be experimenting with a
             // completed exercise.
-            Some(next) if first_time && self.advance => {
+            Some(next) if first_time && self.advance && self.items[next].opens_unasked() => {
                 effects.extend(self.go(next));
                 pass.moved = true;
             }

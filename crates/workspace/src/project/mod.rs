@@ -136,7 +136,7 @@ impl Workspace {
         let why = "reference";
         let hash = provenance::code_hash(&code.files);
         let saved =
-            self.replace_project(course, stage, Replacement { code, starts, why }, store)?;
+            self.replace_project(course, stage, Replacement::new(code, starts, why), store)?;
         provenance::record_take(stage, Some(hash), store)?;
         Ok(saved)
     }
@@ -178,7 +178,7 @@ impl Workspace {
     ) -> Result<Saved, ResetError> {
         let code = ProjectTree::from(course.reference_before(stage, language)?);
         let (starts, why) = (vec![(stage, code.clone())], "reset");
-        self.replace_project(course, stage, Replacement { code, starts, why }, store)
+        self.replace_project(course, stage, Replacement::new(code, starts, why), store)
     }
 
     /// Replaces the project with the starter in `language`, unless the learner has edited it.

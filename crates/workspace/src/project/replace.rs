@@ -22,6 +22,20 @@ pub(crate) struct Replacement<'a> {
     pub(crate) starts: Starts<'a>,
     /// The reason to store in the snapshot, such as "reset".
     pub(crate) why: &'a str,
+    /// Whether to save a snapshot even if no work in the files is lost. A ticket's repository is kept
+    /// under its snapshot's name.
+    pub(crate) always_save: bool,
+}
+
+impl<'a> Replacement<'a> {
+    pub(crate) fn new(code: ProjectTree, starts: Starts<'a>, why: &'a str) -> Self {
+        Self {
+            code,
+            starts,
+            why,
+            always_save: false,
+        }
+    }
 }
 
 impl Workspace {
@@ -44,7 +58,9 @@ impl Workspace {
             .extend(self.finish_replacement(stage, &self.state_dir().lock()?)?);
         let current = Current::read(&dir)?;
         let changes = current.changes(new.code)?;
-        if changes.names().next().is_some() && has_work(course, stage, &current.tree) {
+        if new.always_save
+            || changes.names().next().is_some() && has_work(course, stage, &current.tree)
+        {
             let (contents, now) = (snapshot::contents(&current.tree), Timestamp::now());
             let folder = if stage.builds_on_own_code() {
                 stage.code_dir()

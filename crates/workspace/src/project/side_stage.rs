@@ -29,11 +29,8 @@ impl Workspace {
         }
         let added = course.added_files(stage, language)?;
         own.retain(|name| added.iter().all(|file| file.name != name));
-        let new = Replacement {
-            code: ProjectTree::new([own.files, added].concat(), own.attributes),
-            starts: Vec::new(),
-            why: "reference",
-        };
+        let code = ProjectTree::new([own.files, added].concat(), own.attributes);
+        let new = Replacement::new(code, Vec::new(), "reference");
         let saved = self.replace_project(course, stage, new, store)?;
         record_take(stage, None, store)?;
         Ok(Some(saved))

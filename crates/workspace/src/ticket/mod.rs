@@ -7,14 +7,15 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
+use backlings_base::exit::bail_usage;
 use backlings_base::fs_util::{create_parent, save};
 use backlings_course::project::TICKETS;
 use backlings_course::{Course, Exercise};
-use backlings_judge::TicketDirs;
+use backlings_judge::{Sources, TicketDirs, read_project};
 use backlings_study::labs::require_server;
 use tempfile::TempDir;
 
-use crate::{Saved, Workspace};
+use crate::{Context, Saved, Workspace};
 
 impl Workspace {
     /// Returns whether `exercise` is a ticket whose code isn't in its working directory.
@@ -30,6 +31,23 @@ impl Workspace {
                 .saved
                 .join(&exercise.name)
                 .exists()
+    }
+
+    /// Returns the name of the ticket that opening `exercise` would put aside, if there is one.
+    pub fn ticket_in_the_way(&self, exercise: &Exercise) -> Option<String> {
+        let dirs = self
+            .is_put_aside(exercise)
+            .then(|| self.ticket_dirs(exercise))?;
+        dirs.owner().filter(|owner| dirs.is_open(owner))
+    }
+
+    /// Returns the directory that holds a project's code now, without opening a ticket.
+    pub(crate) fn current_location(&self, exercise: &Exercise) -> PathBuf {
+        if self.is_put_aside(exercise) {
+            self.ticket_dirs(exercise).saved.join(&exercise.name)
+        } else {
+            self.project_dir(exercise)
+        }
     }
 
     /// If `exercise` is a ticket that isn't open, opens it and returns a note for the learner.
@@ -74,6 +92,22 @@ impl Workspace {
         Ok(aside)
     }
 
+    /// Returns whether a ticket's repository has commits, branches, stashes or staged changes that a
+    /// new one doesn't. If that is unknown, it may have.
+    pub(crate) fn has_work_in_git(&self, course: &Course, exercise: &Exercise) -> bool {
+        let dir = self.current_location(exercise);
+        let is_new = || -> anyhow::Result<bool> {
+            let new = self.new_repository(course, exercise)?;
+            Ok(repository::state(new.path())? == repository::state(&dir)?)
+        };
+        exercise.has_repository() && dir.join(".git").exists() && !is_new().unwrap_or(false)
+    }
+
+    /// Returns whether a ticket's repository was replaced when the snapshot was saved.
+    pub(crate) fn has_kept_repository(&self, exercise: &Exercise, snapshot: &Path) -> bool {
+        exercise.has_repository() && self.kept_repository(exercise, Some(snapshot)).exists()
+    }
+
     /// Gives a ticket whose code was just reset its original history.
     pub(crate) fn reset_repository(
         &self,
@@ -85,7 +119,7 @@ impl Workspace {
         self.replace_repository(ticket, &new.path().join(".git"), saved)
     }
 
-    /// Brings back the repository that was replaced when the snapshot was saved, if there is one.
+    /// Brings back the repository that was replaced when the snapshot was saved.
     pub(crate) fn restore_repository(
         &self,
         ticket: &Exercise,
@@ -93,10 +127,7 @@ impl Workspace {
         saved: &mut Saved,
     ) -> anyhow::Result<()> {
         let kept = self.kept_repository(ticket, Some(snapshot));
-        if kept.exists() {
-            self.replace_repository(ticket, &kept, saved)?;
-        }
-        Ok(())
+        self.replace_repository(ticket, &kept, saved)
     }
 
     fn replace_repository(
@@ -144,5 +175,34 @@ impl Workspace {
 
     fn ticket_dirs(&self, ticket: &Exercise) -> TicketDirs {
         TicketDirs::of(self.root(), ticket)
+    }
+}
+
+impl Context {
+    /// Reads the learner's code like [`Self::sources`], but also finds a ticket that isn't open.
+    pub fn sources_without_opening(&self, exercise: &Exercise) -> anyhow::Result<Sources> {
+        let workspace = &self.workspace;
+        if !workspace.is_put_aside(exercise) {
+            return Ok(self.sources(exercise)?);
+        }
+        Ok(Sources::from_files(if workspace.is_new_ticket(exercise) {
+            self.course.stub(exercise)?
+        } else {
+            read_project(&workspace.current_location(exercise))?
+        }))
+    }
+
+    /// Like [`Self::exercise`], for a command that opens a ticket. Only a ticket that the learner
+    /// names may take the place of another.
+    pub fn exercise_to_open(&self, name: Option<&str>, command: &str) -> anyhow::Result<&Exercise> {
+        let exercise = self.exercise(name)?;
+        if let (None, Some(open)) = (name, self.workspace.ticket_in_the_way(exercise)) {
+            let (current, dir) = (&exercise.name, exercise.code_dir());
+            bail_usage!(
+                "the current exercise is {current}, but {dir} still has {open}; run `backlings \
+                 {command} {current}` to switch, or `backlings {command} {open}` to stay"
+            );
+        }
+        Ok(exercise)
     }
 }

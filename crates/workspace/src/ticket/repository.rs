@@ -1,4 +1,4 @@
-//! Creates a ticket's Git repository.
+//! Creates a ticket's Git repository, and compares it with a learner's.
 
 use std::io::Write as _;
 use std::path::Path;
@@ -63,4 +63,15 @@ pub(super) fn create(dir: &Path, commits: &[Commit]) -> anyhow::Result<()> {
     )?;
     git::run(dir, &["reset", "--quiet"])?;
     Ok(())
+}
+
+/// Describes what a repository holds besides its working files: the references, every commit that
+/// can still be found (which includes stashes), and the staged changes.
+pub(super) fn state(dir: &Path) -> anyhow::Result<Vec<Vec<u8>>> {
+    let queries: [&[&str]; 3] = [
+        &["for-each-ref"],
+        &["rev-list", "--all", "--reflog"],
+        &["ls-files", "--stage"],
+    ];
+    queries.iter().map(|args| git::run(dir, args)).collect()
 }
