@@ -99,8 +99,13 @@ SAMPLE = (
 OPTIONAL = (
     Check("deep_python", 60, paths=("kit/python/*", "crates/judge/*", "tests/*python*")),
     Check("deep_kernel", 10, paths=("crates/base/*", "crates/grade/*", "tests/program/grade*")),
+    Check("deep_no_proc", 50, paths=("kit/subprocess/*", "*/conduit_health/*", "*/no_proc.*")),
     Check("deep_samples", 200, paths=(*CHAPTERS, "*/starter/*", "tests/project/samples*")),
-    Check("deep_cross", 180, paths=("Cargo.*", "build.rs", "src/*", "crates/*", "tests/*")),
+    Check(
+        "deep_cross",
+        180,
+        paths=("Cargo.*", "build.rs", "src/*", "crates/*", "tests/*", "kit/subprocess/*"),
+    ),
     Check("deep_package", 250, paths=("Cargo.*", "crates/*/Cargo.toml", "build.rs", ".package/*")),
     Check("deep_labs", 300, paths=("crates/judge/src/labs/*", "tests/program/labs*")),
     Check(

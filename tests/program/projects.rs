@@ -12,6 +12,8 @@ mod flask;
 mod ignored_files;
 mod judging;
 mod limits;
+#[cfg(target_os = "linux")]
+mod no_proc;
 mod own_code;
 mod released;
 mod servers;

@@ -21,3 +21,20 @@ fn deep_cross_clippy_accepts_macos_and_windows_on_the_oldest_rust() {
     ];
     run(script.to_str().unwrap(), &clippy);
 }
+
+/// This kit crate has code for macOS. It isn't a member of the workspace, so clippy doesn't see it.
+#[test]
+#[ignore = "deep tier"]
+fn deep_cross_check_accepts_subprocess_for_macos_and_windows() {
+    let script = root().join("tests/cross/with-rust.sh");
+    let check = [
+        "cargo",
+        "check",
+        "--locked",
+        "--manifest-path=kit/groups/Cargo.toml",
+        "--package=subprocess",
+        "--target=aarch64-apple-darwin",
+        "--target=x86_64-pc-windows-msvc",
+    ];
+    run(script.to_str().unwrap(), &check);
+}

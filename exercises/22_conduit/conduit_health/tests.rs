@@ -1,7 +1,8 @@
 use std::io::{Read, Write};
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr, TcpStream};
+use std::time::Duration;
 
-use blackbox::{Launch, Request, Service};
+use blackbox::{Launch, PATIENCE, Request, Service, is_linux, poll};
 use conduit_api::{EnvDefault, ExpectError};
 
 #[track_caller]
@@ -12,7 +13,7 @@ fn expect_healthy(request: Request<'_>) {
         .expect_json("/status", "ok");
 }
 
-/// Checks that the service's port is only open on `host`. Only Linux lists a process's sockets.
+/// Checks that the service's port is only open on `host`.
 #[track_caller]
 fn expect_host(service: &Service, host: &str, about: &str) {
     let (host, port) = (host.parse::<IpAddr>().unwrap(), service.address().port());
@@ -101,14 +102,35 @@ fn an_unread_body_is_not_mistaken_for_the_next_request() {
     }
 }
 
+/// Checks that the service doesn't use 127.0.0.1 instead of `host`, which this machine may not have.
+/// A correct service then fails to bind, and exits or logs the address.
+#[track_caller]
+fn expect_no_fallback_from(host: &str) {
+    // A service that never starts would pass this check.
+    drop(Service::shared());
+    let service = Launch::new().env("HOST", host).spawn();
+    let connect = || TcpStream::connect((Ipv4Addr::LOCALHOST, service.address().port())).ok();
+    poll(PATIENCE, || {
+        let has_tried = service.wait_for_exit(Duration::ZERO).is_some()
+            || service.logs().iter().any(|line| line.contains(host));
+        (has_tried || connect().is_some()).then_some(())
+    });
+    // A service may log its settings just before it listens.
+    if poll(Duration::from_millis(250), connect).is_some() {
+        service.fail(
+            "the service listens on 127.0.0.1, but it has to listen on the address in the HOST \
+             environment variable",
+        );
+    }
+}
+
 #[test]
 fn the_service_listens_on_host() {
-    // On Linux, all of 127.x.x.x is loopback. Other systems only have 127.0.0.1.
-    let host = if cfg!(target_os = "linux") {
-        "127.0.0.2"
-    } else {
-        "127.0.0.1"
-    };
+    let host = "127.0.0.2";
+    // On Linux, all of 127.x.x.x is loopback. macOS only has 127.0.0.1.
+    if !is_linux() {
+        return expect_no_fallback_from(host);
+    }
     let service = Launch::new().env("HOST", host).start();
     expect_host(&service, host, "with HOST set");
     expect_healthy(service.get("/health"));

@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
-use crate::log::Log;
-use crate::process::Process;
-use crate::readiness::NotReady;
-use crate::{Database, project_dir, setting};
+use subprocess::{Log, Process, previous_start_command, start_command};
+
+use crate::readiness::{self, NotReady};
+use crate::{Database, project_dir};
 
 /// The part of a `Launch` that reports describe. It doesn't keep a database from other tests.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -33,17 +32,11 @@ impl Config {
         database: Option<&Database>,
         log: &Log,
     ) -> Result<Process, NotReady> {
-        let (dir, start) = if self.is_previous_version {
-            ("BACKLINGS_PREVIOUS_DIR", "BACKLINGS_PREVIOUS_START")
+        let mut command = if self.is_previous_version {
+            previous_start_command()
         } else {
-            ("BACKLINGS_PROJECT_DIR", "BACKLINGS_PROJECT_START")
+            start_command()
         };
-        let start = setting(start);
-        let mut arguments = start.lines();
-        let mut command = Command::new(arguments.next().unwrap_or_default());
-        command.args(arguments).current_dir(setting(dir));
-        // backlings sets this for libtest. It would make `cargo run` rebuild the project.
-        command.env_remove("RUSTC_BOOTSTRAP");
         command.env("DATA_DIR", data_dir);
         if let Some(database) = database {
             command.env("DATABASE_URL", database.url());
@@ -67,9 +60,9 @@ impl Config {
     /// because it's a matter of chance which of several replicas fails.
     pub(crate) fn explain(&self, reason: &NotReady, phase: &str) -> String {
         if self.is_previous_version {
-            reason.message(&format!("{phase} (the previous version)"))
+            readiness::message(reason, &format!("{phase} (the previous version)"))
         } else {
-            reason.message(phase)
+            readiness::message(reason, phase)
         }
     }
 }

@@ -5,12 +5,11 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::process::poll;
 use crate::report::History;
 use crate::server_url::ServerUrl;
 use crate::session::{Rows, Session};
 use crate::slot::{self, Slot};
-use crate::{pool, wire};
+use crate::{poll, pool, wire};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 

@@ -4,7 +4,7 @@ use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::{Duration, Instant};
 
-use crate::wire::http::{header, read_body};
+use crate::wire::http::{header, read_body, read_response_head};
 
 /// How long the service may take to respond.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(10);
@@ -165,6 +165,7 @@ impl Read for Timed<'_> {
         match self.stream.read(buffer) {
             // A service that closes a connection without reading the whole request resets it.
             Err(error) if error.kind() == ErrorKind::ConnectionReset => Ok(0),
+            Err(error) if error.kind() == ErrorKind::Interrupted => self.read(buffer),
             result => result,
         }
     }
@@ -181,9 +182,9 @@ fn read_response(source: impl Read, is_head: bool) -> Result<Incoming, Error> {
 }
 
 fn read_message(reader: &mut impl BufRead, is_head: bool) -> Result<Incoming, Error> {
-    let mut response = read_head(reader)?;
+    let mut response = read_without_body(reader)?;
     while (100..200).contains(&response.status) {
-        response = read_head(reader)?;
+        response = read_without_body(reader)?;
     }
     if is_head || [204, 304].contains(&response.status) {
         return Ok(response);
@@ -196,32 +197,16 @@ fn read_message(reader: &mut impl BufRead, is_head: bool) -> Result<Incoming, Er
     Ok(response)
 }
 
-fn read_head(reader: &mut impl BufRead) -> Result<Incoming, Error> {
-    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).trim().to_string();
-    let mut head = Vec::new();
-    loop {
-        if reader.read_until(b'\n', &mut head)? == 0 {
-            return Err(if head.is_empty() {
-                Error::Closed
-            } else {
-                Error::Truncated
-            });
-        }
-        let mut headers = [httparse::EMPTY_HEADER; 100];
-        let mut parsed = httparse::Response::new(&mut headers);
-        let progress = parsed.parse(&head);
-        if progress
-            .map_err(|_| Error::Malformed(text(&head)))?
-            .is_complete()
-        {
-            let headers = parsed.headers.iter();
-            return Ok(Incoming {
-                status: parsed.code.unwrap_or_default(),
-                headers: headers.map(|h| (h.name.into(), text(h.value))).collect(),
-                body: Vec::new(),
-            });
-        }
+fn read_without_body(reader: &mut impl BufRead) -> Result<Incoming, Error> {
+    if reader.fill_buf()?.is_empty() {
+        return Err(Error::Closed);
     }
+    let (status, headers) = read_response_head(reader)?;
+    Ok(Incoming {
+        status,
+        headers,
+        body: Vec::new(),
+    })
 }
 
 #[cfg(test)]

@@ -1,14 +1,14 @@
 //! Configures and starts the service.
 
 use std::ffi::OsStr;
-use std::panic::AssertUnwindSafe;
 use std::sync::{Arc, Mutex, OnceLock};
 
+use subprocess::{Listener, Log};
+
 use crate::config::Config;
-use crate::log::{Listener, Log};
 use crate::pool::{self, Lease, Started};
 use crate::printer::Printer;
-use crate::readiness::{NotReady, wait_until_ready};
+use crate::readiness::{self, NotReady, wait_until_ready};
 use crate::slot::Slot;
 use crate::{Database, Service, TempDir, lock, report};
 
@@ -70,9 +70,7 @@ impl Launch {
     /// Calls `listener` with each line of the service's output, as soon as it arrives.
     #[must_use]
     pub fn on_log(mut self, listener: impl Fn(&str) + Send + Sync + 'static) -> Self {
-        // The listener runs on the threads that read the output, so a test's panic can't affect it.
-        let listener = AssertUnwindSafe(listener);
-        self.listener = Some(Listener(Arc::new(move |line| (*listener)(line))));
+        self.listener = Some(Listener::new(listener));
         self
     }
 
@@ -118,7 +116,7 @@ impl Launch {
     pub fn spawn(self) -> Service {
         match self.run(&self.new_log()) {
             Ok(started) => Service::new(self, started),
-            Err(reason) => panic!("{}", reason.message("startup")),
+            Err(reason) => panic!("{}", readiness::message(&reason, "startup")),
         }
     }
 

@@ -13,16 +13,10 @@
 //!
 //! # The service
 //!
-//! backlings describes the service in three environment variables:
-//!
-//! - `BACKLINGS_PROJECT_DIR` is its working directory.
-//! - `BACKLINGS_PROJECT_START` is its start command, with one argument per line.
-//! - `BACKLINGS_STAGE` is the name of the stage, for the `backlings serve` command.
-//!
-//! [`Service::start`] returns a new process with its own `PORT` and an empty `DATA_DIR`. It inherits
-//! all other variables. It's ready once it sends any HTTP response to `GET /health`. If
-//! `BACKLINGS_STARTUP_LOG` names a file, each start appends its wall-clock time and its CPU time to it,
-//! in milliseconds.
+//! [`subprocess`] runs the service, and this crate talks to it. [`Service::start`] returns a new
+//! process with its own `PORT` and an empty `DATA_DIR`. It inherits all other variables. It's ready
+//! once it sends any HTTP response to `GET /health`. `BACKLINGS_STAGE` names the stage, for the
+//! `backlings serve` command in a failure report.
 //!
 //! A start takes seconds with some frameworks, so prefer [`Service::shared`], unless the test signals
 //! or restarts the service, injects a fault, or checks something global, such as an unfiltered list.
@@ -52,10 +46,8 @@
 //!
 //! # Limitations
 //!
-//! The client speaks HTTP/1.1 without TLS and opens one connection per request. The crate compiles on
-//! Windows, but there every signal kills the process. Only on Linux can it tell which port a
-//! misconfigured service listens on, whether a starting service is busy, and whether it handles a
-//! signal.
+//! The client speaks HTTP/1.1 without TLS and opens one connection per request. The limitations of
+//! [`subprocess`] apply too.
 
 mod config;
 mod curl;
@@ -64,12 +56,8 @@ mod dotenv;
 mod http;
 mod launch;
 mod layout;
-mod log;
 mod pool;
-mod port;
 mod printer;
-mod process;
-mod process_tree;
 mod readiness;
 mod report;
 mod reproduce;
@@ -78,46 +66,30 @@ mod response;
 mod server_url;
 mod service;
 mod session;
-mod shutdown;
-mod signal;
 mod slot;
-mod sockets;
 mod stack_trace;
-mod temp_dir;
 #[cfg(all(test, unix))]
 mod tests;
 mod transcript;
 pub mod wire;
 
 use std::panic::resume_unwind;
-use std::path::PathBuf;
-use std::sync::{Barrier, Mutex, MutexGuard, PoisonError};
-use std::time::Duration;
-use std::{env, thread};
+use std::sync::Barrier;
+use std::thread;
 
 pub use database::Database;
 pub use dotenv::dotenv_variables;
 pub use launch::Launch;
-pub use port::Port;
 pub use printer::{Advice, advise};
-pub use process::poll;
-pub use readiness::STARTUP_LIMIT;
 pub use request::{NoResponse, Pending, Request};
 pub use response::Response;
 pub use serde_json::{Value, json};
 pub use server_url::ServerUrl;
 pub use service::Service;
 pub use session::{Rows, Session};
-pub use signal::Signal;
-pub use temp_dir::TempDir;
-
-/// How long a test waits for something that a running service should do right away.
-pub const PATIENCE: Duration = Duration::from_secs(8);
-
-/// Returns the project's directory, which is also the service's working directory.
-pub fn project_dir() -> PathBuf {
-    setting("BACKLINGS_PROJECT_DIR").into()
-}
+pub use subprocess::{
+    PATIENCE, Port, STARTUP_LIMIT, Signal, TempDir, is_linux, lock, poll, project_dir,
+};
 
 /// Calls `work(0)` to `work(threads - 1)` at the same time, and returns the results in that order.
 ///
@@ -137,13 +109,4 @@ pub fn concurrently<T: Send>(threads: usize, work: impl Fn(usize) -> T + Sync) -
             .map(|result| result.unwrap_or_else(|panic| resume_unwind(panic)))
             .collect()
     })
-}
-
-fn setting(name: &str) -> String {
-    env::var(name).unwrap_or_else(|_| panic!("{name} is not set. Run these tests with backlings."))
-}
-
-/// Locks a mutex even if it's poisoned, because failures are reported during a panic.
-pub fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -8,12 +8,11 @@ use std::sync::{Arc, Condvar, Mutex, Once, PoisonError};
 use std::thread::{self, ThreadId};
 use std::time::Duration;
 
+use subprocess::{Log, Probe, Process};
+
 use crate::config::Config;
-use crate::http::Outgoing;
-use crate::log::Log;
-use crate::process::Process;
 use crate::reproduce::EarlierTest;
-use crate::{Database, Signal, TempDir, lock};
+use crate::{Database, Signal, TempDir, lock, readiness};
 
 /// A process and what it uses. The process comes first, so that it's killed first.
 #[derive(Clone)]
@@ -72,9 +71,9 @@ impl Lease {
     /// Returns the service that the previous holder left, if it still responds.
     pub(crate) fn take_service(&self) -> Option<Started> {
         let started = take(|config, it| *config == self.config && !it.earlier.is_empty())?;
-        Outgoing::new("GET", "/health")
-            .send(started.process.address)
-            .ok()?;
+        let Probe::Ready = readiness::probe(&started.process) else {
+            return None;
+        };
         started.log.clear();
         started
             .process

@@ -4,15 +4,16 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use std::{slice, thread};
 
+use subprocess::Log;
+
 use crate::config::Config;
 use crate::http::Incoming;
 use crate::layout::{field, labeled, log_rows, wrap};
-use crate::log::Log;
 use crate::printer::Printer;
 use crate::reproduce::{EarlierTest, Storage};
 use crate::server_url::ServerUrl;
 use crate::transcript::{Capture, Exchange, Source, Step, Transcript, join};
-use crate::{Value, dotenv_variables, http, lock, reproduce, setting, stack_trace};
+use crate::{Value, dotenv_variables, http, lock, project_dir, reproduce, stack_trace};
 
 /// The number of rows that backlings shows without scrolling.
 const ROWS: usize = 14;
@@ -202,7 +203,7 @@ fn excerpt(body: &str, mut pointer: &str) -> Option<String> {
 }
 
 fn detailed_log(log: &Log) -> String {
-    let lines = stack_trace::shorten(&log.lines(), &setting("BACKLINGS_PROJECT_DIR"));
+    let lines = stack_trace::shorten(&log.lines(), &project_dir().to_string_lossy());
     let mut rows = log_rows(&lines, CRASH_LOG_ROWS);
     if rows.is_empty() {
         rows.push("(the service printed nothing)".into());

@@ -6,10 +6,11 @@ use std::sync::{Arc, Condvar, Mutex};
 use std::time::Duration;
 use std::{fmt, thread};
 
+use subprocess::describe_exit;
+
 use crate::http::{self, Incoming, Outgoing};
-use crate::process::{describe_exit, poll};
 use crate::transcript::{Exchange, Step};
-use crate::{Response, Service, Value, concurrently, lock};
+use crate::{Response, Service, Value, concurrently, lock, poll};
 
 /// A request that hasn't been sent yet.
 #[derive(Clone)]

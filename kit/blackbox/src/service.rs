@@ -8,12 +8,13 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use std::{io, thread};
 
+use subprocess::{Process, describe_exit};
+
 use crate::pool::{Lease, Started};
-use crate::process::{Process, poll};
 use crate::readiness::wait_until_ready;
 use crate::report::Reporter;
 use crate::transcript::Step;
-use crate::{Database, Launch, Request, Signal, TempDir, http, lock, shutdown};
+use crate::{Database, Launch, Request, Signal, TempDir, http, lock, poll};
 
 /// The service under test. Threads can share it. Unless other tests do too, it's killed on drop.
 pub struct Service {
@@ -113,11 +114,10 @@ impl Service {
 
     /// Returns the address that requests go to. It changes with each restart.
     pub fn address(&self) -> SocketAddr {
-        self.process().address
+        self.process().address()
     }
 
     /// Returns the addresses that the service listens on, or `None` if the system doesn't list them.
-    /// Only Linux does.
     pub fn listeners(&self) -> Option<Vec<SocketAddr>> {
         self.process().listeners()
     }
@@ -141,6 +141,20 @@ impl Service {
     /// Returns the ID of the process. It changes with each restart.
     pub fn pid(&self) -> u32 {
         self.process().pid()
+    }
+
+    /// Returns the CPU time of the service and its descendants, in steps of 10 ms. Unlike wall-clock
+    /// time, it barely grows on a busy machine. Fails the test if the service has exited.
+    #[track_caller]
+    pub fn cpu_time(&self) -> Duration {
+        match (
+            self.process().cpu_time(),
+            self.wait_for_exit(Duration::ZERO),
+        ) {
+            (Some(time), _) => time,
+            (None, Some(status)) => self.fail(&format!("the service {}", describe_exit(status))),
+            (None, None) => panic!("the tests can't measure CPU time. Is `ps` installed?"),
+        }
     }
 
     /// Sends a signal to the service's main process: not to a wrapper such as `npm start`, and not to
@@ -168,8 +182,7 @@ impl Service {
     /// Some runtimes always install a handler, so check separately that requests were drained.
     #[track_caller]
     pub fn expect_clean_exit(&self, limit: Duration, about: &str) {
-        let status = self.wait_for_exit(limit);
-        if let Some(problem) = shutdown::problem(status, self.process().shutdown()) {
+        if let Err(problem) = self.process().wait_for_clean_exit(limit) {
             self.fail(&format!("{about}: {problem}"));
         }
     }

@@ -2,9 +2,10 @@
 
 use std::sync::{Arc, Mutex, OnceLock};
 
+use subprocess::Log;
+
 use crate::config::Config;
 use crate::http::{self, Incoming, Outgoing};
-use crate::log::Log;
 use crate::{Signal, Value};
 
 /// One of the services of a test.

@@ -1,18 +1,15 @@
 //! The HTTP/1.1 messages that pass through the proxy. Each one has a connection of its own.
 
-use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
+use std::io::{self, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
-use blackbox::wire::http::{header, read_body};
+use blackbox::wire::http::{Headers, header, read_body, read_request_head, read_response_head};
 use serde_json::Value;
 
-const MAX_HEADERS: usize = 100;
 /// How long a client may pause in a body before the proxy concludes that the rest won't come.
 const BODY_TIMEOUT: Duration = Duration::from_secs(3);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
-
-type Headers = Vec<(String, String)>;
 
 /// A request from the learner's tests.
 #[derive(Clone, Debug)]
@@ -43,7 +40,11 @@ struct Content {
 impl Request {
     pub(crate) fn read(mut client: &TcpStream, service: SocketAddr) -> io::Result<Self> {
         let mut reader = BufReader::new(client);
-        let ([method, target], mut content) = read_head(&mut reader)?;
+        let (method, target, headers) = read_request_head(&mut reader)?;
+        let mut content = Content {
+            headers,
+            body: None,
+        };
         if header(&content.headers, "Expect").is_some() {
             client.write_all(b"HTTP/1.1 100 Continue\r\n\r\n")?;
         }
@@ -98,8 +99,11 @@ impl Request {
         self.content.clone().write(&line, &stream).ok();
 
         let mut reader = BufReader::new(stream);
-        let ([_, status], mut content) = read_head(&mut reader)?;
-        let status = status.parse().map_err(io::Error::other)?;
+        let (status, headers) = read_response_head(&mut reader)?;
+        let mut content = Content {
+            headers,
+            body: None,
+        };
         if self.method != "HEAD" && ![204, 304].contains(&status) {
             content.body = read_body(&mut reader, &content.headers)?;
             if content.body.is_none() {
@@ -173,29 +177,4 @@ impl Content {
         stream.set_nodelay(true)?;
         stream.write_all(&[head.as_bytes(), b"\r\n", &self.body.unwrap_or_default()].concat())
     }
-}
-
-/// Returns the first two words of the start line, and the headers.
-fn read_head(reader: &mut impl BufRead) -> io::Result<([String; 2], Content)> {
-    let (mut line, mut bytes) = (String::new(), Vec::new());
-    reader.read_line(&mut line)?;
-    let mut words = line.split_whitespace();
-    let words = [(); 2].map(|()| words.next().unwrap_or_default().to_string());
-    while reader.read_until(b'\n', &mut bytes)? > 0 {
-        let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
-        let parsed = httparse::parse_headers(&bytes, &mut headers).map_err(io::Error::other)?;
-        if let httparse::Status::Complete((_, headers)) = parsed {
-            let pair =
-                |it: &httparse::Header| (it.name.into(), String::from_utf8_lossy(it.value).into());
-            let headers = headers.iter().map(pair).collect();
-            return Ok((
-                words,
-                Content {
-                    headers,
-                    body: None,
-                },
-            ));
-        }
-    }
-    Err(ErrorKind::UnexpectedEof.into())
 }

@@ -91,7 +91,6 @@ fn deep_projects_pass_in_python_and_explain_a_broken_service() {
             listen.replace("PORT", "int(os.environ['PORT'])"),
             "timed out after",
         ),
-        #[cfg(target_os = "linux")]
         (
             listen.replace("PORT", "0"),
             "but it has to listen on the port",

@@ -1,6 +1,63 @@
-//! The framing of HTTP/1.1 bodies.
+//! The framing of HTTP/1.1 messages.
 
 use std::io::{self, BufRead, ErrorKind, Read};
+
+const MAX_HEADERS: usize = 100;
+
+/// The names and values of a message's headers.
+pub type Headers = Vec<(String, String)>;
+
+/// Reads a request's method, target and headers. It accepts any request line, so that a proxy can
+/// leave it to the server to reject one.
+pub fn read_request_head(reader: &mut impl BufRead) -> io::Result<(String, String, Headers)> {
+    let mut line = String::new();
+    reader.read_line(&mut line)?;
+    let mut words = line.split_whitespace();
+    let [method, target] = [(); 2].map(|()| words.next().unwrap_or_default().to_string());
+    let headers = read_lines_until(reader, |bytes| {
+        let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
+        Ok(match httparse::parse_headers(bytes, &mut headers)? {
+            httparse::Status::Complete((_, headers)) => Some(owned(headers)),
+            httparse::Status::Partial => None,
+        })
+    })?;
+    Ok((method, target, headers))
+}
+
+/// Reads a response's status and headers.
+///
+/// An error of the kind [`ErrorKind::InvalidData`] contains the text that isn't valid HTTP.
+pub fn read_response_head(reader: &mut impl BufRead) -> io::Result<(u16, Headers)> {
+    read_lines_until(reader, |bytes| {
+        let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
+        let mut response = httparse::Response::new(&mut headers);
+        let is_complete = response.parse(bytes)?.is_complete();
+        Ok(is_complete.then(|| (response.code.unwrap_or_default(), owned(response.headers))))
+    })
+}
+
+/// Reads one line at a time, until `parse` returns a value for all of them.
+fn read_lines_until<T>(
+    reader: &mut impl BufRead,
+    parse: impl Fn(&[u8]) -> Result<Option<T>, httparse::Error>,
+) -> io::Result<T> {
+    let mut bytes = Vec::new();
+    while reader.read_until(b'\n', &mut bytes)? > 0 {
+        if let Some(parsed) = parse(&bytes).map_err(|_| invalid(&trimmed(&bytes)))? {
+            return Ok(parsed);
+        }
+    }
+    Err(ErrorKind::UnexpectedEof.into())
+}
+
+fn owned(headers: &[httparse::Header<'_>]) -> Headers {
+    let pair = |it: &httparse::Header<'_>| (it.name.into(), trimmed(it.value));
+    headers.iter().map(pair).collect()
+}
+
+fn trimmed(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).trim().into()
+}
 
 /// Returns the first header called `name`, which is case-insensitive.
 pub fn header<'a>(headers: &'a [(String, String)], name: &str) -> Option<&'a str> {

@@ -3,9 +3,14 @@
 use std::hash::{BuildHasher, RandomState};
 use std::net::{Ipv4Addr, TcpListener, UdpSocket};
 use std::ops::Range;
+use std::sync::Mutex;
 
 /// These ports are below the ephemeral range, so no outgoing connection can take one.
 const PORTS: Range<u16> = 20_000..32_000;
+
+/// Held while starting any process, because a fork would inherit the listener with which another
+/// thread is checking a port.
+pub(crate) static SPAWNING: Mutex<()> = Mutex::new(());
 
 /// A free TCP port. Holding the UDP port of the same number keeps other test processes from picking
 /// it.

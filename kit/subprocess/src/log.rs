@@ -1,9 +1,9 @@
-//! Collects a service's stdout and stderr.
+//! Collects a program's stdout and stderr.
 
 use std::collections::VecDeque;
 use std::fmt;
 use std::io::{BufRead, BufReader, Read};
-use std::panic::RefUnwindSafe;
+use std::panic::{AssertUnwindSafe, RefUnwindSafe};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 
@@ -15,15 +15,25 @@ const MAX_LINE_BYTES: u64 = 64 * 1024;
 /// The oldest lines are dropped to stay below this size.
 const MAX_BYTES: usize = 4 * 1024 * 1024;
 
+/// The last 4 MiB of a program's output, without color codes. Clones share their lines.
 #[derive(Clone, Default)]
-pub(crate) struct Log {
+pub struct Log {
     lines: Arc<Mutex<Lines>>,
     listener: Option<Listener>,
 }
 
 /// A function that is called with each new line.
 #[derive(Clone)]
-pub(crate) struct Listener(pub(crate) Arc<dyn Fn(&str) + Send + Sync + RefUnwindSafe>);
+pub struct Listener(Arc<dyn Fn(&str) + Send + Sync + RefUnwindSafe>);
+
+impl Listener {
+    /// Wraps `listener`, which will run on the threads that read the output.
+    pub fn new(listener: impl Fn(&str) + Send + Sync + 'static) -> Self {
+        // A test's panic can't affect those threads.
+        let listener = AssertUnwindSafe(listener);
+        Self(Arc::new(move |line| (*listener)(line)))
+    }
+}
 
 impl fmt::Debug for Listener {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -38,14 +48,15 @@ struct Lines {
 }
 
 impl Log {
-    pub(crate) fn new(listener: Option<Listener>) -> Self {
+    /// Returns an empty log.
+    pub fn new(listener: Option<Listener>) -> Self {
         Self {
             lines: Arc::default(),
             listener,
         }
     }
 
-    /// Reads `pipe` until it's closed, because a service blocks once an unread pipe is full.
+    /// Reads `pipe` until it's closed, because a program blocks once an unread pipe is full.
     pub(crate) fn drain(&self, pipe: impl Read + Send + 'static) -> JoinHandle<()> {
         let log = self.clone();
         thread::spawn(move || {
@@ -62,11 +73,13 @@ impl Log {
         })
     }
 
-    pub(crate) fn lines(&self) -> Vec<String> {
+    /// Returns the lines that have arrived.
+    pub fn lines(&self) -> Vec<String> {
         lock(&self.lines).lines.iter().cloned().collect()
     }
 
-    pub(crate) fn clear(&self) {
+    /// Discards the lines that have arrived.
+    pub fn clear(&self) {
         *lock(&self.lines) = Lines::default();
     }
 

@@ -1,6 +1,5 @@
 //! Signals.
 
-use std::fs;
 use std::process::{Command, ExitStatus};
 
 /// A request to shut down.
@@ -16,7 +15,8 @@ pub enum Signal {
 }
 
 impl Signal {
-    pub(crate) fn name(self) -> &'static str {
+    /// Returns the name, such as `SIGTERM`.
+    pub fn name(self) -> &'static str {
         match self {
             Self::Term => "SIGTERM",
             Self::Int => "SIGINT",
@@ -31,16 +31,6 @@ impl Signal {
             Self::Int => 2,
             Self::Kill => 9,
         }
-    }
-
-    /// Returns whether a process catches or blocks the signal, or `None` if the system doesn't say.
-    pub(crate) fn is_handled_by(self, pid: u32) -> Option<bool> {
-        let status = fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
-        let mask = |name| {
-            let mask = status.lines().find_map(|line| line.strip_prefix(name))?;
-            u128::from_str_radix(mask.trim(), 16).ok()
-        };
-        Some((mask("SigCgt:")? | mask("SigBlk:")?) & (1 << (self.number() - 1)) != 0)
     }
 
     #[cfg(unix)]

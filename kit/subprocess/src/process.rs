@@ -1,29 +1,27 @@
-//! One run of the service's process.
+//! One run of a program.
 
 use std::env;
 use std::fs::File;
 use std::io::Write;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Child, ChildStdin, ChildStdout, Command, ExitStatus, Stdio};
 use std::sync::Mutex;
-use std::thread::{self, JoinHandle};
+use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use crate::lock;
 use crate::log::Log;
-use crate::port::Port;
+use crate::port::{Port, SPAWNING};
 use crate::process_tree::ProcessTree;
-use crate::shutdown::Shutdown;
+use crate::shutdown::{self, Shutdown};
 use crate::signal::{self, Signal};
-use crate::sockets::{self, Socket};
+use crate::system::{self, Socket};
+use crate::{lock, poll};
 
-const MIN_POLL_INTERVAL: Duration = Duration::from_millis(2);
-const MAX_POLL_INTERVAL: Duration = Duration::from_millis(25);
-
-pub(crate) struct Process {
-    pub(crate) address: SocketAddr,
+/// A running program and its descendants, which are killed on drop. Threads can share it.
+pub struct Process {
+    address: SocketAddr,
     child: Mutex<Child>,
-    readers: [JoinHandle<()>; 2],
+    readers: Vec<JoinHandle<()>>,
     /// The processes that were last seen. They may outlive their parent, such as a wrapper script.
     known: Mutex<Vec<u32>>,
     /// When the process was spawned, or `None` once its startup has ended.
@@ -33,11 +31,30 @@ pub(crate) struct Process {
 }
 
 impl Process {
-    /// Runs `command` on a port of its own. The process stays in this process group, so that
-    /// backlings can kill it together with the tests.
-    pub(crate) fn spawn(mut command: Command, log: &Log) -> Result<Self, String> {
-        // A fork would inherit the listener with which another thread is checking its port.
-        static SPAWNING: Mutex<()> = Mutex::new(());
+    /// Runs `command` with a `PORT` of its own, unless it has one, and adds its output to `log`.
+    /// An error is a failure message.
+    pub fn spawn(mut command: Command, log: &Log) -> Result<Self, String> {
+        command.stdin(Stdio::null());
+        let mut process = Self::run(command, log)?;
+        let stdout = lock(&process.child).stdout.take().expect("stdout is piped");
+        process.readers.push(log.drain(stdout));
+        Ok(process)
+    }
+
+    /// Like [`Process::spawn`], but returns the program's stdin and stdout. Only stderr goes to `log`.
+    pub fn spawn_piped(
+        mut command: Command,
+        log: &Log,
+    ) -> Result<(Self, ChildStdin, ChildStdout), String> {
+        command.stdin(Stdio::piped());
+        let process = Self::run(command, log)?;
+        let stdin = lock(&process.child).stdin.take().expect("stdin is piped");
+        let stdout = lock(&process.child).stdout.take().expect("stdout is piped");
+        Ok((process, stdin, stdout))
+    }
+
+    /// The process stays in this process group, so that backlings can kill it together with the tests.
+    fn run(mut command: Command, log: &Log) -> Result<Self, String> {
         let _spawning = lock(&SPAWNING);
         let port = Port::reserve();
         let variable = |name: &str| command.get_envs().find(|(key, _)| *key == name);
@@ -47,16 +64,12 @@ impl Process {
             command.env("PORT", port.number().to_string());
         }
         signal::reset_sigint(&mut command);
-        command.stdin(Stdio::null());
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn().map_err(|error| {
             let program = command.get_program().display();
             format!("the start command can't be run: {program}: {error}")
         })?;
-        let readers = [
-            log.drain(child.stdout.take().expect("stdout is piped")),
-            log.drain(child.stderr.take().expect("stderr is piped")),
-        ];
+        let readers = vec![log.drain(child.stderr.take().expect("stderr is piped"))];
         Ok(Self {
             address: SocketAddr::new(host.unwrap_or(Ipv4Addr::LOCALHOST.into()), port.number()),
             child: Mutex::new(child),
@@ -68,8 +81,14 @@ impl Process {
         })
     }
 
-    /// Sends SIGKILL to every process, or another signal to the service's main process.
-    pub(crate) fn signal(&self, signal: Signal) {
+    /// Returns where a server has to listen: on `PORT`, and on `HOST` if that is a loopback address.
+    pub fn address(&self) -> SocketAddr {
+        self.address
+    }
+
+    /// Sends SIGKILL to every process. Another signal goes to the main process: not to a wrapper such
+    /// as `npm start`, and not to the workers of a pre-fork server.
+    pub fn signal(&self, signal: Signal) {
         self.end_startup();
         // The lock keeps other threads from reaping the child, which would free its ID for reuse.
         let mut child = lock(&self.child);
@@ -93,22 +112,24 @@ impl Process {
             // The service may have closed its listener since the first signal.
             Some(earlier) => earlier.pid,
             None if tree.pids() == [root] => root,
-            None => tree.main_process(&sockets::listening_processes(root, self.address.port())),
+            None => tree.main_process(&tree.listening_on(self.address.port())),
         };
         if tree.pids().contains(&pid) {
             *shutdown = Some(Shutdown {
                 signal,
                 pid,
-                has_handler: signal.is_handled_by(pid).unwrap_or(true),
+                has_handler: system::handles(pid, signal).unwrap_or(true),
                 is_wrapped: pid != root,
             });
             signal.send(pid);
         }
     }
 
-    /// Returns the last request to shut down.
-    pub(crate) fn shutdown(&self) -> Option<Shutdown> {
-        *lock(&self.shutdown)
+    /// Checks that the process exits within `limit`, either with status 0 or by raising the signal
+    /// again after handling it. An error says what happened instead.
+    pub fn wait_for_clean_exit(&self, limit: Duration) -> Result<(), String> {
+        let status = self.wait(limit);
+        shutdown::problem(status, *lock(&self.shutdown)).map_or(Ok(()), Err)
     }
 
     /// Tells backlings how long the startup took, so that it doesn't count against the time limits.
@@ -128,8 +149,9 @@ impl Process {
         }
     }
 
-    /// Returns the CPU time of a running process and its descendants, if the system reports it.
-    pub(crate) fn cpu_time(&self) -> Option<Duration> {
+    /// Returns the CPU time of a running process and its descendants, in steps of 10 ms, if the
+    /// system reports it.
+    pub fn cpu_time(&self) -> Option<Duration> {
         self.tree(&mut lock(&self.child))?.cpu_time()
     }
 
@@ -146,8 +168,9 @@ impl Process {
         Some(tree)
     }
 
-    /// Waits for the process to exit, and then for the rest of its output.
-    pub(crate) fn wait(&self, limit: Duration) -> Option<ExitStatus> {
+    /// Waits for the process to exit, and then for the rest of its output. Returns `None` if it's still
+    /// running after `limit`.
+    pub fn wait(&self, limit: Duration) -> Option<ExitStatus> {
         let status = poll(limit, || lock(&self.child).try_wait().ok().flatten())?;
         self.end_startup();
         // A descendant may keep the pipes open.
@@ -157,15 +180,18 @@ impl Process {
         Some(status)
     }
 
-    pub(crate) fn pid(&self) -> u32 {
+    /// Returns the ID of the process that the command started.
+    pub fn pid(&self) -> u32 {
         lock(&self.child).id()
     }
 
-    pub(crate) fn sockets(&self) -> Option<Vec<Socket>> {
-        sockets::sockets(self.pid())
+    /// Returns the program's TCP sockets, or `None` if the system doesn't list them.
+    pub fn sockets(&self) -> Option<Vec<Socket>> {
+        system::sockets(&ProcessTree::of(self.pid()).pids())
     }
 
-    pub(crate) fn listeners(&self) -> Option<Vec<SocketAddr>> {
+    /// Returns the addresses that the program listens on, or `None` if the system doesn't list them.
+    pub fn listeners(&self) -> Option<Vec<SocketAddr>> {
         let sockets = self.sockets()?.into_iter();
         let listeners = sockets.filter(|socket| socket.is_listening);
         Some(listeners.map(|socket| socket.local).collect())
@@ -182,22 +208,8 @@ impl Drop for Process {
     }
 }
 
-/// Calls `check` until it returns a value or `limit` has passed. The calls become less frequent.
-pub fn poll<T>(limit: Duration, mut check: impl FnMut() -> Option<T>) -> Option<T> {
-    let start = Instant::now();
-    loop {
-        // Read the clock first, so that the last check happens after the deadline.
-        let is_last = start.elapsed() >= limit;
-        let value = check();
-        if value.is_some() || is_last {
-            return value;
-        }
-        thread::sleep((start.elapsed() / 25).clamp(MIN_POLL_INTERVAL, MAX_POLL_INTERVAL));
-    }
-}
-
 /// Describes an exit, for example as "exited with status 1".
-pub(crate) fn describe_exit(status: ExitStatus) -> String {
+pub fn describe_exit(status: ExitStatus) -> String {
     match status.code() {
         Some(code) => format!("exited with status {code}"),
         None => format!("was killed by {status}")

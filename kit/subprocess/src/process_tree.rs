@@ -1,31 +1,16 @@
 //! The processes that a start command has created, and which of them is the service.
 
-use std::process::Command;
+use std::iter;
 use std::time::Duration;
-use std::{fs, iter};
 
-/// The unit of the CPU times in `/proc`.
-const CLOCK_TICK: Duration = Duration::from_millis(10);
-
-#[derive(Clone, Copy, Default)]
-struct Entry {
-    pid: u32,
-    parent: u32,
-    is_runnable: bool,
-    /// Includes the children that the process has waited for.
-    cpu_time: Option<Duration>,
-}
+use crate::system::{self, Entry};
 
 /// A snapshot of a process and its descendants, parents first.
 pub(crate) struct ProcessTree(Vec<Entry>);
 
 impl ProcessTree {
     pub(crate) fn of(root: u32) -> Self {
-        let all = if cfg!(target_os = "linux") {
-            entries_from_proc()
-        } else {
-            entries_from_ps()
-        };
+        let all = system::processes();
         let found = all.iter().find(|it| it.pid == root).copied();
         let mut tree = vec![Entry {
             pid: root,
@@ -53,10 +38,20 @@ impl ProcessTree {
         self.0.iter().any(|it| it.is_runnable)
     }
 
+    /// Returns the processes that are known to listen on `port`.
+    pub(crate) fn listening_on(&self, port: u16) -> Vec<u32> {
+        let sockets = system::sockets(&self.pids()).into_iter().flatten();
+        let listeners = sockets.filter(|it| it.is_listening && it.local.port() == port);
+        let mut pids: Vec<u32> = listeners.flat_map(|it| it.owners).collect();
+        pids.dedup();
+        pids
+    }
+
     /// Returns the service's main process, given the processes that listen on its port.
     ///
     /// This is their lowest common ancestor: it's below a wrapper such as `npm start`, and above the
-    /// workers of a pre-fork server. Without listeners, a parent with one child counts as a wrapper.
+    /// workers of a pre-fork server. Without listeners, a parent with one child counts as a wrapper,
+    /// unless that child looks like its worker.
     pub(crate) fn main_process(&self, listeners: &[u32]) -> u32 {
         let mut current = self.0[0].pid;
         loop {
@@ -69,8 +64,12 @@ impl ProcessTree {
                 .map(|it| it.pid)
                 .filter(has_all_listeners)
                 .collect();
+            let serves_alone = |child: u32| match listeners {
+                [] => self.0.iter().all(|it| it.parent != child),
+                _ => listeners == [child],
+            };
             match candidates[..] {
-                [child] if listeners == [child] && is_worker_of(child, current) => return current,
+                [child] if serves_alone(child) && is_worker_of(child, current) => return current,
                 [child] => current = child,
                 _ => return current,
             }
@@ -84,50 +83,11 @@ impl ProcessTree {
     }
 }
 
-/// Recognizes the only worker of a pre-fork server whose workers open their own sockets.
+/// Recognizes the worker of a pre-fork server by its command line.
 fn is_worker_of(child: u32, parent: u32) -> bool {
-    let command = |pid| fs::read_to_string(format!("/proc/{pid}/cmdline")).ok();
-    command(child)
-        .is_some_and(|it| it.contains("--multiprocessing-fork") || Some(it) == command(parent))
-}
-
-fn entries_from_proc() -> Vec<Entry> {
-    let entries = fs::read_dir("/proc").into_iter().flatten().flatten();
-    let parse = |entry: fs::DirEntry| {
-        let pid = entry.file_name().to_str()?.parse().ok()?;
-        let stat = fs::read_to_string(entry.path().join("stat")).ok()?;
-        // The command name before these fields may contain spaces and parentheses.
-        let mut fields = stat.rsplit_once(')')?.1.split_whitespace();
-        let is_runnable = matches!(fields.next()?, "R" | "D");
-        let parent = fields.next()?.parse().ok()?;
-        // These are `utime`, `stime`, `cutime` and `cstime`.
-        let times = fields.skip(9).take(4);
-        let cpu_time = times.map(|it| Some(CLOCK_TICK * it.parse().ok()?)).sum();
-        Some(Entry {
-            pid,
-            parent,
-            is_runnable,
-            cpu_time,
-        })
-    };
-    entries.filter_map(parse).collect()
-}
-
-fn entries_from_ps() -> Vec<Entry> {
-    let ps = Command::new("ps")
-        .args(["-A", "-o", "pid=", "-o", "ppid="])
-        .output();
-    let table = ps.map(|output| output.stdout).unwrap_or_default();
-    let parse = |line: &str| {
-        let mut fields = line.split_whitespace();
-        Some(Entry {
-            pid: fields.next()?.parse().ok()?,
-            parent: fields.next()?.parse().ok()?,
-            ..Entry::default()
-        })
-    };
-    let table = String::from_utf8_lossy(&table);
-    table.lines().filter_map(parse).collect()
+    system::command_line(child).is_some_and(|it| {
+        it.contains("--multiprocessing-fork") || Some(it) == system::command_line(parent)
+    })
 }
 
 #[cfg(test)]
@@ -135,9 +95,9 @@ mod tests {
     use super::*;
 
     #[test]
-    #[cfg(target_os = "linux")]
+    #[cfg(unix)]
     fn a_process_is_only_runnable_while_it_has_work() {
-        use std::process::Stdio;
+        use std::process::{Command, Stdio};
 
         let mut shell = Command::new("sh");
         shell.args(["-c", "read line; while :; do :; done"]);
@@ -145,7 +105,7 @@ mod tests {
         let pid = child.id();
         let becomes = |expected| {
             let check = || (ProcessTree::of(pid).is_runnable() == expected).then_some(());
-            crate::process::poll(crate::PATIENCE, check).is_some()
+            crate::poll(crate::PATIENCE, check).is_some()
         };
         let waits = becomes(false);
         child.stdin = None;
@@ -153,6 +113,21 @@ mod tests {
         child.kill().unwrap();
         child.wait().unwrap();
         assert!(waits && works);
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn an_only_worker_is_recognized_without_a_list_of_sockets() {
+        use std::process::{Command, Stdio};
+
+        // The subshell is a fork with the same command line.
+        let mut shell = Command::new("sh");
+        shell.args(["-c", "(read line); exit"]);
+        let mut server = shell.stdin(Stdio::piped()).spawn().unwrap();
+        let with_worker = || Some(ProcessTree::of(server.id())).filter(|it| it.0.len() == 2);
+        let main = crate::poll(crate::PATIENCE, with_worker).map(|tree| tree.main_process(&[]));
+        server.wait().unwrap();
+        assert_eq!(main, Some(server.id()));
     }
 
     #[test]

@@ -1,0 +1,34 @@
+//! The learner's project, as backlings describes it in environment variables.
+
+use std::env;
+use std::path::PathBuf;
+use std::process::Command;
+
+/// Returns the project's directory, which is also the program's working directory.
+pub fn project_dir() -> PathBuf {
+    setting("BACKLINGS_PROJECT_DIR").into()
+}
+
+/// Returns the command that starts the project.
+pub fn start_command() -> Command {
+    command("BACKLINGS_PROJECT_DIR", "BACKLINGS_PROJECT_START")
+}
+
+/// Returns the command that starts the project as it was when the stage began.
+pub fn previous_start_command() -> Command {
+    command("BACKLINGS_PREVIOUS_DIR", "BACKLINGS_PREVIOUS_START")
+}
+
+fn command(dir: &str, start: &str) -> Command {
+    let start = setting(start);
+    let mut arguments = start.lines();
+    let mut command = Command::new(arguments.next().unwrap_or_default());
+    command.args(arguments).current_dir(setting(dir));
+    // backlings sets this for libtest. It would make `cargo run` rebuild the project.
+    command.env_remove("RUSTC_BOOTSTRAP");
+    command
+}
+
+fn setting(name: &str) -> String {
+    env::var(name).unwrap_or_else(|_| panic!("{name} is not set. Run these tests with backlings."))
+}

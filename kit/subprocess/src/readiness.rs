@@ -1,0 +1,212 @@
+//! Waits until a process is ready, or finds out why it isn't.
+
+use std::net::SocketAddr;
+use std::process::ExitStatus;
+use std::time::{Duration, Instant};
+
+use crate::poll;
+use crate::process::{Process, describe_exit};
+
+/// The longest that a service may take to start. A busy machine can make a start many times slower.
+pub const STARTUP_LIMIT: Duration = Duration::from_secs(60);
+
+/// The most CPU time that a service may use to start.
+const CPU_LIMIT: Duration = Duration::from_secs(30);
+
+/// How long the service may be idle before it listens.
+const IDLE_LIMIT: Duration = Duration::from_secs(15);
+
+/// How long the service may be idle while it listens only on other addresses.
+const WRONG_ADDRESS_LIMIT: Duration = Duration::from_millis(750);
+
+/// The service counts as idle until it has used this much more CPU time.
+const PROGRESS: Duration = Duration::from_millis(50);
+
+/// Reading the process and socket tables is slow, so it happens less often than polling the service.
+const LOOKUP_INTERVAL: Duration = Duration::from_millis(400);
+
+/// The outcome of one attempt to talk to a service that is starting. `E` is the protocol's error.
+#[derive(Debug)]
+pub enum Probe<E> {
+    /// The service is ready.
+    Ready,
+    /// There is nothing to talk to yet, for example because the connection was refused.
+    NotYet,
+    /// No response began in time. The service gets another attempt if it has been busy.
+    TimedOut(E),
+    /// The response didn't end in time. The service gets another attempt if it's still busy.
+    Stalled(E),
+    /// The service broke the protocol.
+    Failed(E),
+}
+
+/// The reason why a service didn't become ready.
+#[derive(Debug)]
+#[non_exhaustive]
+pub enum NotReady<E> {
+    /// The message with which [`Process::spawn`] failed.
+    CannotRun(String),
+    /// The process exited.
+    Exited(ExitStatus),
+    /// The service listens on this port instead of `PORT`.
+    WrongPort(u16),
+    /// The service listens on this address instead of `HOST`.
+    WrongHost(SocketAddr),
+    /// The probe failed.
+    NoResponse(E),
+    /// The service is waiting for something.
+    Idle,
+    /// The service is still busy.
+    TooSlow,
+    /// The service wasn't ready after this long, and the system doesn't say where it listens.
+    Unreachable(Duration),
+}
+
+impl Process {
+    /// Calls `probe` until the service is ready, or until it's clear that it won't be. The time until
+    /// then doesn't count against the stage's limits. A probe must not block for more than seconds.
+    pub fn wait_until_ready<E>(
+        &self,
+        mut probe: impl FnMut() -> Probe<E>,
+    ) -> Result<(), NotReady<E>> {
+        let now = Instant::now();
+        let mut startup = Startup {
+            process: self,
+            last_lookup: now,
+            idle_since: now,
+            cpu_time: Duration::ZERO,
+            wrong_since: None,
+        };
+        let outcome = poll(STARTUP_LIMIT, || startup.check(&mut probe));
+        self.end_startup();
+        outcome.unwrap_or_else(|| Err(wrong_address(self).unwrap_or(NotReady::TooSlow)))
+    }
+}
+
+/// What has been observed of a process that isn't ready yet.
+struct Startup<'a> {
+    process: &'a Process,
+    last_lookup: Instant,
+    idle_since: Instant,
+    /// The CPU time at `idle_since`.
+    cpu_time: Duration,
+    wrong_since: Option<Instant>,
+}
+
+impl Startup<'_> {
+    /// Returns the outcome, once there is one.
+    fn check<E>(&mut self, probe: impl FnOnce() -> Probe<E>) -> Option<Result<(), NotReady<E>>> {
+        if let Some(status) = self.process.wait(Duration::ZERO) {
+            return Some(Err(NotReady::Exited(status)));
+        }
+        match probe() {
+            Probe::Ready => return Some(Ok(())),
+            Probe::NotYet => {}
+            // A pre-fork server listens before its workers have loaded the application.
+            Probe::TimedOut(_) if self.has_been_busy() || self.process.is_runnable() => {}
+            // If the worker became ready just before the timeout, it had no time to finish.
+            Probe::Stalled(_) if self.process.is_runnable() => {}
+            // A process closes its sockets shortly before it can be seen to have exited.
+            Probe::TimedOut(error) | Probe::Stalled(error) | Probe::Failed(error) => {
+                let exit = self.process.wait(Duration::from_secs(1));
+                return Some(Err(
+                    exit.map_or(NotReady::NoResponse(error), NotReady::Exited)
+                ));
+            }
+        }
+        if self.last_lookup.elapsed() < LOOKUP_INTERVAL {
+            return None;
+        }
+        let reason = self.reason_to_give_up();
+        self.last_lookup = Instant::now();
+        reason.map(Err)
+    }
+
+    /// Returns whether the service has made progress since `idle_since`.
+    fn has_been_busy(&self) -> bool {
+        self.process
+            .cpu_time()
+            .is_some_and(|it| it >= self.cpu_time + PROGRESS)
+    }
+
+    fn reason_to_give_up<E>(&mut self) -> Option<NotReady<E>> {
+        let Some(cpu_time) = self.process.cpu_time() else {
+            let is_overdue = self.idle_since.elapsed() >= CPU_LIMIT;
+            return is_overdue.then_some(NotReady::Unreachable(CPU_LIMIT));
+        };
+        if cpu_time >= CPU_LIMIT {
+            return Some(wrong_address(self.process).unwrap_or(NotReady::TooSlow));
+        }
+        if cpu_time >= self.cpu_time + PROGRESS {
+            (self.cpu_time, self.idle_since) = (cpu_time, Instant::now());
+            self.wrong_since = None;
+            return None;
+        }
+        let Some(wrong) = wrong_address(self.process) else {
+            // On an overloaded machine, a busy service may get almost no CPU time.
+            if self.process.is_runnable() {
+                self.idle_since = Instant::now();
+            }
+            let reason = || match self.process.listeners() {
+                Some(_) => NotReady::Idle,
+                None => NotReady::Unreachable(IDLE_LIMIT),
+            };
+            return (self.idle_since.elapsed() >= IDLE_LIMIT).then(reason);
+        };
+        let since = self.wrong_since.get_or_insert_with(Instant::now);
+        (since.elapsed() >= WRONG_ADDRESS_LIMIT).then_some(wrong)
+    }
+}
+
+fn wrong_address<E>(process: &Process) -> Option<NotReady<E>> {
+    let (listeners, expected) = (process.listeners()?, process.address());
+    match listeners.iter().find(|it| it.port() == expected.port()) {
+        Some(found) if found.ip() == expected.ip() || found.ip().is_unspecified() => None,
+        Some(found) => Some(NotReady::WrongHost(*found)),
+        None => Some(NotReady::WrongPort(listeners.first()?.port())),
+    }
+}
+
+impl<E> NotReady<E> {
+    /// Returns the failure message. `phase` is "startup" or "a restart", and `describe` returns the
+    /// message for a probe's error.
+    pub fn message(&self, phase: &str, describe: impl FnOnce(&E) -> String) -> String {
+        match self {
+            Self::CannotRun(message) => message.clone(),
+            Self::Exited(status) if status.success() => format!(
+                "the service exited with status 0 during {phase}. A server has to keep running and \
+                 listen on the port in the PORT environment variable."
+            ),
+            Self::Exited(status) => {
+                format!("the service {} during {phase}", describe_exit(*status))
+            }
+            Self::WrongPort(port) => format!(
+                "the service listens on port {port}, but it has to listen on the port in the PORT \
+                 environment variable"
+            ),
+            Self::WrongHost(address) => format!(
+                "the service listens on {}, but it has to listen on the address in the HOST \
+                 environment variable",
+                address.ip()
+            ),
+            Self::NoResponse(error) => describe(error),
+            Self::Idle => format!(
+                "timed out after {} s in which the service was idle and didn't accept connections. \
+                 Is it waiting for something before it starts its server? While testing: {phase}",
+                IDLE_LIMIT.as_secs()
+            ),
+            Self::TooSlow => format!(
+                "timed out after {} s, or {} s of CPU time, with the service still busy starting. \
+                 Is the machine overloaded, or does the service do too much before it's ready? \
+                 While testing: {phase}",
+                STARTUP_LIMIT.as_secs(),
+                CPU_LIMIT.as_secs()
+            ),
+            Self::Unreachable(limit) => format!(
+                "timed out after {} s without a connection. Is the service still starting, or \
+                 does it listen on a port other than PORT? While testing: {phase}",
+                limit.as_secs()
+            ),
+        }
+    }
+}

@@ -1,0 +1,94 @@
+//! Reads Linux's `/proc`.
+
+use std::fs;
+use std::net::{IpAddr, SocketAddr};
+use std::time::Duration;
+
+use super::{Entry, Socket};
+
+/// The unit of the CPU times.
+const CLOCK_TICK: Duration = Duration::from_millis(10);
+
+pub(super) fn processes() -> Vec<Entry> {
+    let entries = fs::read_dir("/proc").into_iter().flatten().flatten();
+    let parse = |entry: fs::DirEntry| {
+        let pid = entry.file_name().to_str()?.parse().ok()?;
+        let stat = fs::read_to_string(entry.path().join("stat")).ok()?;
+        // The command name before these fields may contain spaces and parentheses.
+        let mut fields = stat.rsplit_once(')')?.1.split_whitespace();
+        let is_runnable = matches!(fields.next()?, "R" | "D");
+        let parent = fields.next()?.parse().ok()?;
+        // These are `utime`, `stime`, `cutime` and `cstime`.
+        let times = fields.skip(9).take(4);
+        let cpu_time = times.map(|it| Some(CLOCK_TICK * it.parse().ok()?)).sum();
+        Some(Entry {
+            pid,
+            parent,
+            is_runnable,
+            cpu_time,
+        })
+    };
+    entries.filter_map(parse).collect()
+}
+
+pub(super) fn command_line(pid: u32) -> Option<String> {
+    fs::read_to_string(format!("/proc/{pid}/cmdline")).ok()
+}
+
+pub(super) fn handled_signals(pid: u32) -> Option<u128> {
+    let status = fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
+    let mask = |name| {
+        let mask = status.lines().find_map(|line| line.strip_prefix(name))?;
+        u128::from_str_radix(mask.trim(), 16).ok()
+    };
+    Some(mask("SigCgt:")? | mask("SigBlk:")?)
+}
+
+pub(super) fn sockets(pids: &[u32]) -> Option<Vec<Socket>> {
+    fs::read_dir(format!("/proc/{}/fd", pids.first()?)).ok()?;
+    let mut open = Vec::new();
+    for &pid in pids {
+        let files = fs::read_dir(format!("/proc/{pid}/fd"))
+            .into_iter()
+            .flatten()
+            .flatten();
+        open.extend(files.filter_map(|file| Some((pid, fs::read_link(file.path()).ok()?))));
+    }
+    let ipv4 = fs::read_to_string("/proc/net/tcp").ok()?;
+    let ipv6 = fs::read_to_string("/proc/net/tcp6").unwrap_or_default();
+    let parse = |row: &str| {
+        let fields: Vec<&str> = row.split_whitespace().collect();
+        let name = format!("socket:[{}]", fields.get(9)?);
+        let files = open
+            .iter()
+            .filter(|(_, file)| file.as_os_str() == name.as_str());
+        let owners: Vec<u32> = files.map(|(pid, _)| *pid).collect();
+        if owners.is_empty() {
+            return None;
+        }
+        Some(Socket {
+            owners,
+            local: address(fields[1])?,
+            remote: address(fields[2])?,
+            is_listening: fields[3] == "0A",
+            unread: u64::from_str_radix(fields[4].split_once(':')?.1, 16).ok()?,
+        })
+    };
+    Some(ipv4.lines().chain(ipv6.lines()).filter_map(parse).collect())
+}
+
+/// Parses an address such as `0100007F:1F90`, which consists of 32-bit words in native byte order.
+fn address(text: &str) -> Option<SocketAddr> {
+    let (words, port) = text.split_once(':')?;
+    let mut bytes = Vec::new();
+    for start in (0..words.len()).step_by(8) {
+        let word = u32::from_str_radix(words.get(start..start + 8)?, 16).ok()?;
+        bytes.extend(word.to_ne_bytes());
+    }
+    let ip = match <[u8; 4]>::try_from(bytes) {
+        Ok(ipv4) => IpAddr::from(ipv4),
+        Err(bytes) => IpAddr::from(<[u8; 16]>::try_from(bytes).ok()?),
+    };
+    let port = u16::from_str_radix(port, 16).ok()?;
+    Some(SocketAddr::new(ip.to_canonical(), port))
+}

@@ -1,0 +1,82 @@
+//! Runs programs that don't speak HTTP.
+
+use std::io::{BufRead, BufReader, Write};
+use std::net::{TcpListener, TcpStream};
+use std::process::Command;
+use std::sync::mpsc;
+use std::{env, io, thread};
+
+use crate::{Log, PATIENCE, Probe, Process, Signal, poll};
+
+/// A server that runs as a test of this binary, so that no other program is needed.
+#[test]
+#[ignore = "started by the other tests"]
+fn greeter() {
+    let address = format!("127.0.0.1:{}", env::var("PORT").unwrap());
+    for stream in TcpListener::bind(address).unwrap().incoming() {
+        println!("a client connected");
+        writeln!(stream.unwrap(), "{}", env::var("GREETING").unwrap()).ok();
+    }
+}
+
+fn start_greeter(variables: &[(&str, &str)], log: &Log) -> Result<Process, String> {
+    let mut command = Command::new(env::current_exe().unwrap());
+    command.args(["--ignored", "--nocapture", "--exact", "tests::greeter"]);
+    command.envs(variables.iter().copied());
+    let server = Process::spawn(command, log)?;
+    let probe = || match TcpStream::connect(server.address()).and_then(io::read_to_string) {
+        Ok(greeting) if greeting == "READY\n" => Probe::Ready,
+        Ok(greeting) => Probe::Failed(greeting),
+        Err(_) => Probe::NotYet,
+    };
+    let describe = |greeting: &String| format!("expected READY, got {}", greeting.trim());
+    let outcome = server.wait_until_ready(probe);
+    outcome.map_err(|reason| reason.message("startup", describe))?;
+    Ok(server)
+}
+
+#[test]
+fn a_tcp_server_is_started_observed_and_signaled() {
+    let log = Log::default();
+    let server = start_greeter(&[("GREETING", "READY")], &log).unwrap();
+    assert_eq!(server.listeners(), Some(vec![server.address()]));
+    assert!(server.cpu_time().is_some());
+    server.signal(Signal::Term);
+    let problem = server.wait_for_clean_exit(PATIENCE).unwrap_err();
+    assert!(problem.ends_with("the signal killed it"), "{problem}");
+    assert!(log.lines().concat().contains("a client connected"));
+}
+
+#[test]
+fn the_caller_decides_what_ready_means() {
+    let message = start_greeter(&[("GREETING", "BUSY")], &Log::default()).err();
+    assert_eq!(message.unwrap(), "expected READY, got BUSY");
+}
+
+#[test]
+fn a_server_on_the_wrong_port_is_told_so() {
+    let message = start_greeter(&[("PORT", "0")], &Log::default()).err();
+    assert!(message.unwrap().starts_with("the service listens on port"));
+}
+
+#[test]
+fn a_program_can_talk_on_stdin_and_stdout() {
+    let script = r#"while read line; do echo "got $line" >&2; echo "<$line>"; done"#;
+    let (mut command, log) = (Command::new("sh"), Log::default());
+    command.args(["-c", script]);
+    let (node, mut stdin, stdout) = Process::spawn_piped(command, &log).unwrap();
+    let (sender, replies) = mpsc::channel();
+    let mut lines = BufReader::new(stdout).lines().map_while(Result::ok);
+    thread::spawn(move || lines.try_for_each(|line| sender.send(line)));
+
+    writeln!(stdin, "init").unwrap();
+    let probe = || replies.try_recv().map_or(Probe::NotYet, |_| Probe::Ready);
+    node.wait_until_ready::<()>(probe).unwrap();
+    writeln!(stdin, "tick").unwrap();
+    assert_eq!(replies.recv_timeout(PATIENCE).unwrap(), "<tick>");
+
+    drop(stdin);
+    node.wait_for_clean_exit(PATIENCE).unwrap();
+    poll(PATIENCE, || (log.lines().len() == 2).then_some(()));
+    assert_eq!(log.lines(), ["got init", "got tick"]);
+}
