@@ -1,8 +1,9 @@
 use std::io::{Read, Write};
 use std::net::{IpAddr, Ipv4Addr, TcpStream};
+use std::sync::Mutex;
 use std::time::Duration;
 
-use blackbox::{Launch, PATIENCE, Request, Service, is_linux, poll};
+use blackbox::{Launch, PATIENCE, Request, Service, is_linux, lock, poll};
 use conduit_api::{EnvDefault, ExpectError};
 
 #[track_caller]
@@ -143,9 +144,12 @@ fn host_defaults_to_127_0_0_1() {
     expect_healthy(service.get("/health"));
 }
 
-#[test]
-fn a_port_that_is_not_a_number_is_a_configuration_error() {
-    for port in ["http", "20080x", "20080.5"] {
+#[track_caller]
+fn expect_invalid_ports(ports: &[&str]) {
+    // If two services fell back to the default port at once, one would exit as if it were correct.
+    static TURN: Mutex<()> = Mutex::new(());
+    let _turn = lock(&TURN);
+    for port in ports {
         Launch::new()
             .env("PORT", port)
             .expect_config_error("PORT", &format!("with PORT={port}"));
@@ -153,12 +157,13 @@ fn a_port_that_is_not_a_number_is_a_configuration_error() {
 }
 
 #[test]
+fn a_port_that_is_not_a_number_is_a_configuration_error() {
+    expect_invalid_ports(&["http", "20080x", "20080.5"]);
+}
+
+#[test]
 fn a_port_that_is_out_of_range_is_a_configuration_error() {
-    for port in ["0", "65536", "85616", "-1"] {
-        Launch::new()
-            .env("PORT", port)
-            .expect_config_error("PORT", &format!("with PORT={port}"));
-    }
+    expect_invalid_ports(&["0", "65536", "85616", "-1"]);
 }
 
 #[test]
