@@ -379,7 +379,7 @@ impl Checker<'_> {
                 servers: self.judge.servers(),
                 state: self.state,
                 linker: self.judge.linker(),
-                unify_features: options.scope.is_sample(),
+                unify_features: options.scope.is_sample() && !options.write,
                 jobs: options.jobs,
             };
             parity.run(rust, &mut |it| apply("cargo test", it));
