@@ -7,6 +7,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      linux-only:
+        description: Skip the quick tier on macOS and Windows
+        type: boolean
+        default: false
   schedule:
     - cron: "17 4 * * 1"
   workflow_dispatch:
@@ -62,7 +67,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest, windows-latest]
+        os: >-
+          ${{ fromJSON(inputs.linux-only && '["ubuntu-24.04", "ubuntu-24.04-arm"]'
+          || '["ubuntu-24.04", "ubuntu-24.04-arm", "macos-latest", "windows-latest"]') }}
         rust: ["1.93", stable]
     env:
       RUSTUP_TOOLCHAIN: ${{ matrix.rust }}
@@ -81,12 +88,17 @@ jobs:
         shell: bash
         run: .ci/smoke target/debug/backlings${{ runner.os == 'Windows' && '.exe' || '' }}
 
-  # This job relies on the runner image for Chromium and a kernel with Landlock (Linux 6.12 or newer).
+  # One job couldn't finish within GitHub's limit of six hours. The shards rely on the runner image for Chromium and
+  # a kernel with Landlock (Linux 6.12 or newer).
   release:
-    name: Release checks
+    name: Release checks (shard ${{ matrix.shard }})
     if: github.event_name == 'schedule' || inputs.deep
     runs-on: ubuntu-24.04
     timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [0, 1, 2, 3, 4, 5, 6, 7]
     env:
       RUSTUP_TOOLCHAIN: stable
     steps:
@@ -99,17 +111,38 @@ jobs:
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - name: Install Wine
+      - name: Install Wine and SQLite's headers
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends wine wine64 gcc-mingw-w64-x86-64-win32
+          sudo apt-get install -y --no-install-recommends wine wine64 gcc-mingw-w64-x86-64-win32 libsqlite3-dev
       - name: Allow unprivileged user namespaces
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the checks
-        run: .ci/release
+        run: .ci/release --shard ${{ strategy.job-index }}/${{ strategy.job-total }}
       - name: Upload the logs
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:
-          name: release-checks
+          name: release-checks-${{ matrix.shard }}
           path: target/release-checks
+
+  # The test installs Debian's Podman and runs it as root. A container keeps that apart from the runner's own Docker
+  # and Podman.
+  podman:
+    name: Release checks (Podman)
+    if: github.event_name == 'schedule' || inputs.deep
+    runs-on: ubuntu-24.04
+    container:
+      image: rust:bookworm
+      options: --privileged --init
+    timeout-minutes: 45
+    env:
+      RUSTUP_TOOLCHAIN: stable
+    steps:
+      - uses: actions/checkout@v5
+      - name: Install Rust
+        run: rustup toolchain install stable --profile minimal
+      - name: Update the package lists
+        run: apt-get update
+      - name: Run the test
+        run: cargo test --locked --test program -- --ignored deep_podman

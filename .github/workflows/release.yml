@@ -1,5 +1,6 @@
 # Pushing a tag such as v1.2.3 runs the tests, builds a binary for each system and attaches them to a draft
-# release. Starting the workflow by hand on a branch stops after the builds.
+# release. Starting the workflow by hand on a branch stops after the builds. Only Linux has to pass: a macOS or Windows
+# binary that fails its smoke test is left out.
 name: Release
 
 on:
@@ -22,6 +23,20 @@ jobs:
   test:
     name: Test
     uses: ./.github/workflows/ci.yml
+    with:
+      linux-only: true
+
+  records:
+    name: Require up-to-date verification records
+    if: github.ref_type == 'tag'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - name: Install Rust
+        run: rustup toolchain install stable --profile minimal
+      - name: Check the records
+        run: cargo run --locked -- dev check --records
 
   notices:
     name: Collect the dependencies' licenses
@@ -47,7 +62,9 @@ jobs:
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
     timeout-minutes: 45
+    continue-on-error: ${{ !contains(matrix.target, 'linux') }}
     strategy:
+      fail-fast: false
       matrix:
         include:
           # A binary needs at least the glibc version it was built with, so Linux builds run on Debian 12.
@@ -98,7 +115,7 @@ jobs:
   release:
     name: Create a draft release
     if: github.ref_type == 'tag'
-    needs: build
+    needs: [build, records]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
