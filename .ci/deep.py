@@ -64,6 +64,11 @@ SHARED_CODE = (
     *("src/*", "crates/*", "kit/*", "build.rs", "Cargo.*", "info.toml", ".ci/*"),
     *("tests/common/*", "tests/project/stages.rs"),
 )
+# A change to these can make another exercise's record stale.
+SHARED_INPUTS = ("kit/*", "info.toml", "exercises/*", "solutions/*", "crates/*/fingerprint/*")
+LABS = ("crates/judge/src/labs/*", "tests/program/labs*")
+PROJECTS = ("crates/judge/src/project/*", "tests/program/projects*")
+PYTHON_REFERENCE = "solutions/*/python.diff"
 
 
 # An exercise's directory, and the language of one of its versions.
@@ -78,6 +83,8 @@ class Check:
     cost: float
     builds: tuple[str, ...] = ()
     paths: tuple[str, ...] = ()
+    # Paths that are less likely to affect it, so it waits for the checks that `paths` selects.
+    nearby: tuple[str, ...] = ()
     # The only version of the exercise to check.
     language: str = ""
 
@@ -97,29 +104,36 @@ SAMPLE = (
 
 # In order of priority. Each one is chosen if one of its paths changed and there is time left.
 OPTIONAL = (
-    Check("deep_python", 60, paths=("kit/python/*", "crates/judge/*", "tests/*python*")),
+    Check(
+        "deep_python",
+        60,
+        paths=("kit/python/*", "crates/judge/src/python/*", "tests/*python*"),
+        nearby=("crates/judge/*",),
+    ),
     Check("deep_kernel", 10, paths=("crates/base/*", "crates/grade/*", "tests/program/grade*")),
     Check("deep_no_proc", 50, paths=("kit/subprocess/*", "*/conduit_health/*", "*/no_proc.*")),
     Check("deep_samples", 200, paths=(*CHAPTERS, "*/starter/*", "tests/project/samples*")),
     Check(
         "deep_cross",
         180,
-        paths=("Cargo.*", "build.rs", "src/*", "crates/*", "tests/*", "kit/subprocess/*"),
+        paths=("Cargo.*", "build.rs", "crates/base/*", "kit/subprocess/*", "tests/cross/*"),
+        nearby=("src/*", "crates/*", "tests/*"),
     ),
     Check("deep_package", 250, paths=("Cargo.*", "crates/*/Cargo.toml", "build.rs", ".package/*")),
-    Check("deep_labs", 300, paths=("crates/judge/src/labs/*", "tests/program/labs*")),
+    Check("deep_labs_start", 10, paths=LABS),
+    Check("deep_labs_are_private", 10, paths=LABS),
+    Check("deep_labs_leak", 10, paths=LABS),
+    Check("deep_labs_pass", 250, paths=LABS),
+    Check("deep_flask_sample", 90, ("production",), paths=(PYTHON_REFERENCE,)),
+    Check("deep_projects_pass_in_python", 150, paths=(*PROJECTS, PYTHON_REFERENCE)),
     Check(
-        "deep_projects",
-        300,
-        paths=(
-            *("crates/judge/src/project/*", "tests/program/projects*"),
-            *("solutions/*/python.diff", "solutions/*/go.diff", "tests/common/go_env.py"),
-        ),
+        "deep_projects_pass_in_go",
+        150,
+        paths=(*PROJECTS, "solutions/*/go.diff", "tests/common/go_env.py"),
     ),
     Check("deep_advice", 120, paths=("*/compiler_errors/*", "*/symptoms.rs", "*/projects/advice*")),
     Check("deep_flask_build", 60, paths=("exercises/*/python.diff", "tests/*/flask.rs")),
-    Check("deep_flask_reference", 900, paths=("solutions/*/python.diff", "tests/*/flask.rs")),
-    Check("deep_production", 400, paths=("crates/judge/src/project/*", "tests/program/projects*")),
+    Check("deep_production", 400, paths=PROJECTS),
     Check("deep_variant", 400, paths=("tests/project/variants/*", "exercises/22_conduit/*/*")),
     Check(
         "deep_browser",
@@ -130,9 +144,10 @@ OPTIONAL = (
     Check("deep_monitoring", 250, paths=("*/monitoring.rs", "*/pager.rs", "kit/conduit-system/*")),
     Check(
         "deep_incidents",
-        500,
+        RELEASE_ONLY,
         paths=("kit/prodsim/*", "crates/judge/src/evidence*", "tests/program/incidents*"),
     ),
+    Check("deep_flask_reference", RELEASE_ONLY, paths=(PYTHON_REFERENCE, "tests/*/flask.rs")),
     Check("deep_real_tools", RELEASE_ONLY, paths=("*/real_tools*",)),
     Check("deep_podman", RELEASE_ONLY, paths=("*/real_tools*",)),
     Check("deep_promtool", RELEASE_ONLY, paths=("*/real_tools*", "kit/promsim/*")),
@@ -188,13 +203,14 @@ def changed_exercises(paths: Iterable[str]) -> list[Check]:
     return [exercise_check(it) for it in directories if (it / "exercise.toml").is_file()]
 
 
-def kit_paths(check: Check) -> list[str]:
-    """Returns patterns for the parts of the kit that an exercise uses directly."""
-    if not check.builds:
-        return ["kit/python/*"]
-    manifest = ROOT / "kit/groups" / check.builds[0] / "Cargo.toml"
-    dependencies = tomllib.loads(manifest.read_text("utf-8"))["dependencies"]
-    return [f"kit/{name}/*" for name in dependencies]
+def kit_paths(crate: Path) -> list[str]:
+    """Returns patterns for a crate's directory and those of its transitive path dependencies."""
+    dependencies = tomllib.loads((crate / "Cargo.toml").read_text("utf-8")).get("dependencies", {})
+    patterns = [f"{crate.relative_to(ROOT).as_posix()}/*"]
+    for dependency in dependencies.values():
+        if isinstance(dependency, dict) and "path" in dependency:
+            patterns += kit_paths((crate / dependency["path"]).resolve())
+    return patterns
 
 
 def stale_candidates(stale: Iterable[Version], paths: list[str]) -> list[Check]:
@@ -210,7 +226,7 @@ def stale_candidates(stale: Iterable[Version], paths: list[str]) -> list[Check]:
         seen[sort] += 1
         if seen[sort] <= STALE_PER_SORT:
             check = exercise_check(directory, language)
-            patterns = kit_paths(check)
+            patterns = kit_paths(ROOT / "kit/groups" / group) if check.builds else ["kit/python/*"]
             is_affected = any(matches(path, patterns) for path in paths)
             ranked.append(((not is_affected, seen[sort], total_cost([check])), check))
     return [check for _, check in sorted(ranked, key=lambda it: it[0])]
@@ -231,21 +247,23 @@ def choose(changed: Iterable[str], is_complete: bool = True, stale: Iterable[Ver
     """Chooses the checks. If `changed` may be incomplete, it assumes that shared code changed."""
     paths = [path for path in changed if path in CHAPTERS or not matches(path, NOT_JUDGED)]
 
-    def affected(checks: Iterable[Check]) -> list[Check]:
-        return [check for check in checks if any(matches(path, check.paths) for path in paths)]
+    def touches(patterns: Iterable[str]) -> bool:
+        return any(matches(path, patterns) for path in paths)
 
     # These are reserved first, so that no number of changed exercises can crowd them out.
-    plan = Plan(chosen=affected(kit_checks()))
-    if not is_complete or any(matches(path, SHARED_CODE) for path in paths):
+    plan = Plan(chosen=[check for check in kit_checks() if touches(check.paths)])
+    if not is_complete or touches(SHARED_CODE):
         plan.chosen += SAMPLE
     edited = changed_exercises(paths)
-    if plan.chosen or edited:
+    if not is_complete or touches(SHARED_INPUTS):
         limit = min(total_cost(plan.chosen) + STALE_BUDGET, BUDGET)
         names = {check.name for check in edited}
         for check in stale_candidates(stale, paths):
             if check.name not in names and total_cost([*plan.chosen, check]) <= limit:
                 plan.chosen.append(check)
-    for check in edited + affected(OPTIONAL):
+    direct = [check for check in OPTIONAL if touches(check.paths)]
+    nearby = [check for check in OPTIONAL if touches(check.nearby) and check not in direct]
+    for check in edited + direct + nearby:
         fits = total_cost([*plan.chosen, check]) <= BUDGET
         (plan.chosen if fits else plan.postponed).append(check)
     return plan

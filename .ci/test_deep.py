@@ -1,5 +1,6 @@
 """Tests how deep.py chooses its checks."""
 
+import fnmatch
 import re
 import subprocess
 import tempfile
@@ -52,12 +53,34 @@ class Choice(unittest.TestCase):
         self.assertCountEqual(listed, [file.parent.name for file in files])
         self.assertEqual(deep.choose(reversed(paths)), plan)
 
+    def test_the_tests_of_the_changed_code_come_before_those_nearby(self):
+        plan = deep.choose(["crates/judge/src/labs/redis.rs"])
+        self.assertIn("deep_labs_pass", names(plan.chosen))
+        self.assertEqual(names(plan.postponed), ["deep_python", "deep_cross"])
+
+    def test_the_python_reference_is_tested_on_real_servers(self):
+        path = "solutions/22_conduit/conduit_cache/python.diff"
+        self.assertIn("deep_flask_sample", chosen(path))
+
+    def test_a_check_fits_in_the_budget_unless_it_is_only_for_releases(self):
+        for check in deep.OPTIONAL:
+            if check.cost != deep.RELEASE_ONLY:
+                self.assertLessEqual(deep.total_cost([check]), deep.BUDGET, check.name)
+
+    def test_every_pattern_matches_a_file(self):
+        files = deep.git(deep.ROOT, "ls-files", "--cached", "--others", "--exclude-standard")
+        patterns = {*deep.NOT_JUDGED, *deep.SHARED_CODE, *deep.SHARED_INPUTS}
+        for check in [*deep.OPTIONAL, *deep.kit_checks()]:
+            patterns.update(check.paths, check.nearby)
+        files = files.splitlines()
+        self.assertEqual([it for it in patterns if not fnmatch.filter(files, it)], [])
+
     def test_every_deep_test_can_be_chosen(self):
         prefixes = tuple(names([*deep.SAMPLE, *deep.OPTIONAL, *deep.kit_checks()]))
         source = "".join(file.read_text("utf-8") for file in deep.ROOT.glob("tests/**/*.rs"))
         tests = re.findall(r"fn (deep_\w+)", source)
         self.assertEqual([test for test in tests if not test.startswith(prefixes)], [])
-        for prefix in SAMPLE:
+        for prefix in prefixes:
             self.assertTrue(any(test.startswith(prefix) for test in tests), prefix)
 
 
@@ -75,8 +98,12 @@ class StaleRecords(unittest.TestCase):
         self.assertLessEqual(deep.total_cost(plan.chosen), deep.BUDGET)
         return [check for check in plan.chosen if check.language]
 
-    def test_prose_needs_no_sample(self):
-        self.assertEqual(self.sample(self.everything, "README.md"), [])
+    def test_a_change_that_makes_no_record_stale_needs_no_sample(self):
+        self.assertEqual(self.sample(self.everything, "README.md", "src/main.rs"), [])
+
+    def test_an_unknown_base_gets_a_sample(self):
+        plan = deep.choose(["README.md"], is_complete=False, stale=self.python)
+        self.assertIn("python", [check.language for check in plan.chosen])
 
     def test_a_change_to_the_python_kit_samples_python_versions(self):
         sample = self.sample(self.python, "kit/python/practice.py")
@@ -93,7 +120,7 @@ class StaleRecords(unittest.TestCase):
         self.assertEqual(first.builds, ("incidents",))
 
     def test_the_sample_leaves_time_for_other_checks(self):
-        plan = deep.choose(["crates/base/src/lib.rs"], stale=self.everything)
+        plan = deep.choose(["crates/base/src/lib.rs", "info.toml"], stale=self.everything)
         self.assertIn("deep_kernel", names(plan.chosen))
 
 

@@ -9,7 +9,7 @@ use std::fs;
 
 use backlings_base::supervise::{Cancel, Supervisor};
 use backlings_course::project::patch;
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Course, Exercise, File, Language};
 use backlings_judge::{Judge, Sources, TestFilter, TestPlan, unavailable};
 
 use super::skip::skip;
@@ -96,6 +96,20 @@ fn deep_stage_of_part_2_passes() {
 #[ignore = "deep tier"]
 fn deep_stage_of_part_3_passes() {
     assert_solution_passes("conduit_payments");
+}
+
+/// The short form of `deep_flask_reference`: the first stage on PostgreSQL, the first on Redis, and a
+/// late one, which runs the code of the stages in between.
+#[test]
+#[ignore = "deep tier"]
+fn deep_flask_sample_passes_on_real_servers() {
+    let course = Course::from_dir(root()).unwrap();
+    for name in ["conduit_postgres", "conduit_cache", "conduit_tracing"] {
+        let stage = course.exercise(name).unwrap();
+        let reference = course.reference_after(stage, Language::Python).unwrap();
+        let own_tests = Some(TestFilter::Contains(String::new()));
+        assert_passes(&course, stage, reference, own_tests);
+    }
 }
 
 #[test]
