@@ -260,11 +260,10 @@ fn print(
     let mut lines = verdict::lines(verdict, viewport, &style);
     let (workspace, course) = (&context.workspace, &context.course);
     let failed = verdict.kind == VerdictKind::TestsFailed;
-    if failed && exercise.is_incident() {
+    if failed && let Some(runbook) = exercise.runbook_path() {
         let advice = format!(
-            "{} Read {}, and run `backlings inspect {}` to see the dashboard.",
+            "{} Read {runbook}, and run `backlings inspect {}` to see the dashboard.",
             style.sign(Mark::Current),
-            exercise.runbook_path(),
             exercise.name
         );
         lines.push(String::new());

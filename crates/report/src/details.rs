@@ -85,8 +85,8 @@ impl Page<'_> {
         if let Some(stage) = self.context.course.previous_stage(exercise) {
             self.row("follows", &stage.name);
         }
-        if exercise.is_incident() {
-            self.row("runbook", &exercise.runbook_path());
+        if let Some(runbook) = exercise.runbook_path() {
+            self.row("runbook", &runbook);
             self.row(
                 "dashboard",
                 &format!("run `backlings inspect {}`", exercise.name),

@@ -54,7 +54,7 @@ impl<'a> ExerciseJson<'a> {
             let known = languages.entry(exercise.code_dir());
             let language = known.or_insert_with(|| context.workspace.language_of(exercise));
             let is_current = current.is_some_and(|it| it.name == exercise.name);
-            Self::in_language(context, exercise, is_current, language.clone())
+            Self::in_language(context, exercise, is_current, *language)
         };
         exercises.iter().map(describe).collect()
     }

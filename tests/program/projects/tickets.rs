@@ -310,8 +310,8 @@ fn a_repository_stays_until_the_learner_asks_for_another_ticket() {
     project.succeed(&["solution", "typo", "--spoil", "--take"]);
     let is_kept = || git(&project, "branch") == "* main" && read(&project, "main.sh") == FIXED;
     let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "typo"]));
-    terminal.wait_for_text("Next: proposal");
-    terminal.wait_for_text("Press Enter to continue");
+    let screen = terminal.wait_for_text("Next: proposal");
+    assert!(!screen.contains("open it"), "{screen}");
     assert!(is_kept());
     drop(terminal);
 

@@ -26,9 +26,10 @@ impl Exercise {
         self.incident_causes().is_some()
     }
 
-    /// Returns the path of an incident's runbook, relative to the workspace root.
-    pub fn runbook_path(&self) -> String {
-        format!("{}/{RUNBOOK}", self.dir())
+    /// Returns the path of the runbook, relative to the workspace root. Only an incident has one.
+    pub fn runbook_path(&self) -> Option<String> {
+        self.is_incident()
+            .then(|| format!("{}/{RUNBOOK}", self.dir()))
     }
 }
 

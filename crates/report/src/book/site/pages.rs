@@ -250,12 +250,12 @@ pub(super) fn exercise(
         );
     }
     let (name, main) = (&exercise.name, escape(&exercise.edit_path()));
-    let how = if exercise.is_incident() {
+    let how = if let Some(runbook) = exercise.runbook_path() {
         format!(
             "<p>To investigate this incident, read <code>{}</code> in your workspace, then look at \
              the dashboard and run the tests:</p>\n\
              <pre><code>backlings inspect {name}\nbacklings run {name}</code></pre>\n",
-            escape(&exercise.runbook_path())
+            escape(&runbook)
         )
     } else if exercise.has_repository() {
         format!(
