@@ -68,23 +68,18 @@ impl Python {
     /// Finds the first usable Python on the `PATH`, as a version manager would select it in `dir`.
     ///
     /// # Errors
-    /// Fails with the install command if there is none.
+    /// Fails if there is none, and says what is wrong with the first one that was found.
     pub fn find(dir: &Path) -> Result<Self, EnvironmentError> {
-        let mut too_old = None;
-        for python in candidates().filter_map(|program| Self::probe(&program, dir)) {
-            if Version::find(&python.version).is_some_and(|version| version >= MINIMUM) {
-                return Ok(python);
+        let mut first_error = None;
+        for program in candidates() {
+            match Self::probe(&program, dir) {
+                Ok(python) => return Ok(python),
+                Err(error) => first_error = first_error.or(error),
             }
-            too_old.get_or_insert(python);
         }
-        let what = too_old.map_or(
-            "Python is not installed, or not on the PATH".into(),
-            |old| {
-                let (path, version) = (old.path.display(), old.version);
-                format!("{path} is Python {version}, but 3.9 or later is required")
-            },
-        );
-        Err(EnvironmentError::new(what, INSTALL))
+        Err(first_error.unwrap_or_else(|| {
+            EnvironmentError::new("Python is not installed, or not on the PATH", INSTALL)
+        }))
     }
 
     /// Like [`Self::find`], but reuses the result saved in `cache`, because a shim can take longer
@@ -106,9 +101,9 @@ impl Python {
         Ok(cached.python)
     }
 
-    /// Returns `None` for a program that isn't a working Python, such as the placeholder that
-    /// Windows installs for the Microsoft Store.
-    fn probe(program: &Path, dir: &Path) -> Option<Self> {
+    /// Runs `program` to see whether it is usable. There is no error to show if it is only the
+    /// placeholder that Windows installs for the Microsoft Store.
+    fn probe(program: &Path, dir: &Path) -> Result<Self, Option<EnvironmentError>> {
         let mut command = Command::new(program);
         command.args(["-S", "-c", PROBE]);
         command.current_dir(dir).stdin(Stdio::null());
@@ -118,16 +113,34 @@ impl Python {
                 None => command.env_remove(name),
             };
         }
-        let output = supervise::output(&mut command).ok()?;
-        let text = String::from_utf8(output.stdout).ok()?;
-        let [.., version, prefix, path] = Vec::from_iter(text.lines())[..] else {
-            return None;
+        let broken = |cause: &str| {
+            let what = format!("{} doesn't work: {cause}", program.display());
+            let fix = format!("repair it, select another version in its manager, or {INSTALL}");
+            EnvironmentError::new(what, fix)
         };
-        (output.status.success() && Path::new(path).is_absolute()).then(|| Self {
-            path: path.into(),
-            version: version.into(),
-            prefix: prefix.into(),
-        })
+        let output = supervise::output(&mut command).map_err(|it| broken(&it.to_string()))?;
+        let text = String::from_utf8_lossy(&output.stdout);
+        match Vec::from_iter(text.lines())[..] {
+            [.., version, prefix, path]
+                if output.status.success() && Path::new(path).is_absolute() =>
+            {
+                if Version::find(version).is_none_or(|version| version < MINIMUM) {
+                    let what = format!("{path} is Python {version}, but 3.9 or later is required");
+                    return Err(Some(EnvironmentError::new(what, INSTALL)));
+                }
+                Ok(Self {
+                    path: path.into(),
+                    version: version.into(),
+                    prefix: prefix.into(),
+                })
+            }
+            _ => {
+                let errors = String::from_utf8_lossy(&output.stderr) + "\n" + text.as_ref();
+                let status = output.status.to_string();
+                let cause = errors.trim().lines().next().unwrap_or(&status);
+                Err((!cause.starts_with("Python was not found")).then(|| broken(cause)))
+            }
+        }
     }
 
     /// The options that every run gets: no site packages or customizations, and no bytecode files.
