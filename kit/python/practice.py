@@ -1,8 +1,9 @@
-"""Node classes and test helpers for the coding problems. Needs only the standard library."""
+"""Test helpers for the coding problems. Needs only the standard library."""
 
 from __future__ import annotations
 
-import builtins
+import ast
+import io
 import math
 import os
 import random
@@ -13,43 +14,33 @@ import time
 import unittest
 from collections import deque
 from collections.abc import Callable, Iterator, MappingView, Sequence
+from contextlib import redirect_stderr, redirect_stdout, suppress
 from functools import cached_property, partial, wraps
-from types import FrameType, ModuleType
+from types import BuiltinFunctionType, FrameType, ModuleType
 from typing import Any
+
+import prelude
+from prelude import ListNode as ListNode
+from prelude import TreeNode as TreeNode
 
 __unittest = __tracebackhide__ = True  # unittest and pytest omit this file from tracebacks.
 
-_PRELUDE = "typing string re collections heapq bisect copy math random itertools functools operator"
 _SCALARS = {int, float, str, bool, type(None)}
 _TOO_SLOW = "exceeded the CPU time limit (an infinite loop, or too slow)"
+_STALE_STATE = (
+    "This input passes on its own, so an earlier call has left state behind.\n"
+    "Look for a mutable default argument, a class attribute, a global variable or a cache."
+)
+_SMALL_STACK = "Recursion is limited more than usual on this machine, so your code may be correct."
+_OUTPUT_FUNCTIONS = r"print|(pprint\.)?pp(rint)?|(sys\.)?std(out|err)\.write|log\w*\.(debug|info)"
 
 
 class Rejected(BaseException):
     """Fails a call with this message. `except Exception` doesn't catch it."""
 
 
-class ListNode:
-    def __init__(self, val: int = 0, next: ListNode | None = None) -> None:
-        self.val, self.next = val, next
-
-    def __repr__(self) -> str:
-        try:
-            return f"ListNode({show(list_values(self))})"
-        except Rejected:
-            return f"ListNode({self.val!r}, next=<a cycle or an invalid node>)"
-
-
-class TreeNode:
-    def __init__(
-        self, val: int = 0, left: TreeNode | None = None, right: TreeNode | None = None
-    ) -> None:
-        self.val, self.left, self.right = val, left, right
-
-    def __repr__(self) -> str:
-        try:
-            return f"TreeNode({show(tree_values(self))})"
-        except Rejected:
-            return f"TreeNode({self.val!r}, children=<a cycle or an invalid node>)"
+class OverBudget(Rejected):
+    """Fails a call that used too much memory or too many operations, not counting its output."""
 
 
 def make_list(values: Sequence[int]) -> ListNode | None:
@@ -126,7 +117,7 @@ def counted(values: list[Any], limit: int) -> Argument:
             else:
                 reads += len(self)
             if reads > limit:
-                raise Rejected(f"read more than {limit} elements of the list")
+                raise OverBudget(f"read more than {limit} elements of the list")
             return result
 
         def method(name: str) -> Callable[..., Any]:
@@ -245,25 +236,102 @@ def _debugging() -> bool:
 
 
 _running: tuple[float, FrameType] | None = None  # The deadline and frame of the current call.
+_stack_size = 8 << 20  # The stack of the current test. This is typical for a main thread.
+_has_full_stack = False
+
+_SHALLOW, _DEEP = 5_000, 500_000  # Recursion limits.
 
 
-def _limited(function: Callable[[], Any], seconds: float) -> Any:
-    """Calls `function` with a CPU time limit, which the watchdog in `_supervised` enforces."""
+def _limited(function: Callable[[], Any], seconds: float, depth: int = 0) -> Any:
+    """Calls `function` with a CPU time limit, and lets it recurse to at least `depth`."""
     global _running
     # A low limit for small inputs reports infinite recursion well before the time is up.
-    depth = sys.getrecursionlimit()
-    deep = seconds >= 1 and (sys.version_info >= (3, 11) or not _debugging())
-    sys.setrecursionlimit(120_000 if deep else 5_000)
+    depth = min(_DEEP, max(depth, _DEEP if seconds >= 1 else _SHALLOW))
+    if sys.version_info < (3, 11):  # In these versions, every Python call uses the C stack.
+        depth = min(depth, _stack_size // 1024)
+    previous = sys.getrecursionlimit()
+    sys.setrecursionlimit(depth)
     deadline = time.process_time() + seconds
     try:
         _running = deadline, sys._getframe()
         result = function()
     finally:
         _running = None
-        sys.setrecursionlimit(depth)
+        sys.setrecursionlimit(previous)
     if time.process_time() > deadline and not _debugging():
         raise Rejected
     return result
+
+
+def _raise_c_recursion_limit() -> bool:
+    """Lets this thread recurse through `@cache` or `map` as deeply as its stack allows.
+
+    Python 3.12 and 3.13 have a separate, fixed limit for calls through C code. Its counter is in
+    the thread state, and it is the only field there that `Py_LeaveRecursiveCall` increments.
+    Returns whether the limit is out of the way.
+    """
+    if sys.version_info[:2] not in ((3, 12), (3, 13)):
+        return True
+    with suppress(ImportError, AttributeError):  # Python can be built without ctypes.
+        import ctypes
+
+        state = ctypes.PYFUNCTYPE(ctypes.c_void_p)(("PyThreadState_Get", ctypes.pythonapi))()
+        fields = (ctypes.c_int * 24).from_address(state)
+        before = fields[:]
+        ctypes.pythonapi.Py_LeaveRecursiveCall()
+        after = fields[:]
+        counters = [i for i in range(len(fields)) if after[i] == before[i] + 1]
+        if len(counters) == 1:
+            fields[counters[0]] = max(after[counters[0]], _stack_size // 512)
+            return True
+    return False
+
+
+def _stack_sizes() -> list[int]:
+    """Returns the stack sizes to try, largest first. Windows allows less than 256 MiB."""
+    sizes = [mib << 20 for mib in (1024, 255, 64, 16)]
+    if sys.platform != "win32":
+        import resource
+
+        for kind in (resource.RLIMIT_AS, resource.RLIMIT_DATA):
+            limit = resource.getrlimit(kind)[0]
+            if limit != resource.RLIM_INFINITY:  # Leave most of the memory for the heap.
+                sizes = [size for size in sizes if size <= limit // 4]
+    return sizes
+
+
+def _start_with_a_large_stack(work: Callable[[], None]) -> threading.Thread | None:
+    """Starts `work` on a new thread. Returns None if this machine doesn't allow that."""
+
+    def run(size: int) -> None:
+        global _stack_size, _has_full_stack
+        _stack_size = size
+        threading.stack_size(0)  # The answer's own threads get the default.
+        _has_full_stack = _raise_c_recursion_limit() and size >= 64 << 20
+        work()
+
+    for size in _stack_sizes():
+        with suppress(RuntimeError, ValueError, OverflowError, MemoryError):
+            threading.stack_size(size)
+            worker = threading.Thread(target=run, args=[size], daemon=True)
+            worker.start()
+            return worker
+    return None
+
+
+def _watch(worker: threading.Thread) -> None:
+    """Waits for `worker`, and interrupts each call that runs out of time."""
+    while worker.is_alive():
+        call = _running
+        if call and time.process_time() > call[0] and not call[1].f_trace:
+            # Without ctypes, a slow call only fails once it returns.
+            with suppress(ImportError, AttributeError):
+                import ctypes  # Slow to import, and rarely needed.
+
+                if call is _running:
+                    interrupt = ctypes.pythonapi.PyThreadState_SetAsyncExc
+                    interrupt(ctypes.c_ulong(worker.ident or 0), ctypes.py_object(Rejected))
+        worker.join(0.05)
 
 
 def _supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
@@ -283,19 +351,10 @@ def _supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
             except BaseException as error:
                 errors.append(error)
 
-        previous = threading.stack_size(255 << 20)  # Windows allows less than 256 MiB.
-        worker = threading.Thread(target=work, daemon=True)
-        worker.start()
-        threading.stack_size(previous)
-        while worker.is_alive():
-            call = _running
-            if call and time.process_time() > call[0] and not call[1].f_trace:
-                import ctypes  # Slow to import, and rarely needed.
-
-                if call is _running:
-                    interrupt = ctypes.pythonapi.PyThreadState_SetAsyncExc
-                    interrupt(ctypes.c_ulong(worker.ident or 0), ctypes.py_object(Rejected))
-            worker.join(0.05)
+        if worker := _start_with_a_large_stack(work):
+            _watch(worker)
+        else:
+            work()
         if errors:
             raise errors.pop()
 
@@ -331,7 +390,23 @@ def _attempt(function: Callable[[], Any], describe: Callable[[bool], str]) -> An
             entry = entry.tb_next
         # The error's own text differs between Python versions, so only the cause includes it.
         cause = error.with_traceback(frames[0] if frames else None)
-        raise AssertionError(f"{describe(False)}\nraised {type(error).__name__}") from cause
+        message = f"{describe(False)}\nraised {type(error).__name__}"
+        if isinstance(error, RecursionError) and not _has_full_stack:
+            message += f"\n{_SMALL_STACK}"
+        raise AssertionError(message) from cause
+
+
+def _discard() -> io.TextIOWrapper:
+    return io.TextIOWrapper(io.BytesIO(), "utf-8")
+
+
+class _RemoveOutput(ast.NodeTransformer):
+    """Removes the statements that print something, along with the work in their arguments."""
+
+    def visit_Expr(self, node: ast.Expr) -> ast.AST:
+        function = ast.unparse(node.value.func) if isinstance(node.value, ast.Call) else ""
+        prints = re.fullmatch(_OUTPUT_FUNCTIONS, function)
+        return ast.copy_location(ast.Pass(), node) if prints else node
 
 
 class _Answer:
@@ -339,26 +414,70 @@ class _Answer:
         directory, test_name = os.path.split(os.path.abspath(test_file))
         self.file = test_name.removeprefix("test_")
         self.path = os.path.join(directory, self.file)
-        self.names = {"ListNode": ListNode, "TreeNode": TreeNode, **(names or {})}
+        self.names = names or {}
+        self.recursion_limit = 0  # What the module sets when it is loaded.
+        self.was_called = False
 
     @cached_property
     def module(self) -> Any:
-        """The learner's module, in which the usual imports are already available."""
+        """The learner's module. It has the prelude's names even if it doesn't import them."""
+        return self._load(with_output=True)
+
+    def _load(self, with_output: bool) -> ModuleType:
         module = ModuleType(self.file.removesuffix(".py"))
-        libraries = {name: __import__(name) for name in _PRELUDE.split()}
-        for library in libraries.values():
-            for name in getattr(library, "__all__", dir(library)):
-                if not name.startswith("_") and not hasattr(builtins, name):
-                    setattr(module, name, getattr(library, name))
-        vars(module).update(libraries, sys=sys, maxsize=sys.maxsize, __file__=self.path)
-        vars(module).update(self.names, setrecursionlimit=sys.setrecursionlimit)
+        names = vars(module)
+        names.update({name: value for name, value in vars(prelude).items() if name[0] != "_"})
+        names.update(self.names, __file__=self.path)
         sys.modules[module.__name__] = module
-        with open(self.path, "rb") as source:
-            # This inherits lazy annotations, so `int | None` works on Python 3.9 too.
-            code = compile(source.read(), self.path, "exec")
-        load = partial(_limited, partial(exec, code, vars(module)), 2)
-        _attempt(load, lambda _: f"loading {self.file}")
+        with open(self.path, "rb") as file:
+            source: Any = file.read()
+        if not with_output:
+            source = _RemoveOutput().visit(ast.parse(source))
+        # This inherits lazy annotations, so `int | None` works on Python 3.9 too.
+        code = compile(source, self.path, "exec")
+
+        def load() -> None:
+            default = sys.getrecursionlimit()
+            exec(code, names)
+            if sys.getrecursionlimit() != default:
+                self.recursion_limit = sys.getrecursionlimit()
+
+        _attempt(partial(_limited, load, 2), lambda _: f"loading {self.file}")
+        for name, value in self.names.items():
+            # An import doesn't bring back a library function that the tests have replaced.
+            if isinstance(names.get(name), BuiltinFunctionType):
+                names[name] = value
         return module
+
+    def _judge(self, check: Callable[[], Any]) -> Any:
+        """Runs `check`, and repeats it if the cause of a failure may be outside the algorithm."""
+        is_first, self.was_called = not self.was_called, True
+        random_state = random.getstate()
+
+        def passes_alone(with_output: bool) -> list[Any]:
+            """Returns a list with the result from a fresh copy of the module, or an empty one."""
+            original = self.module
+            with redirect_stdout(_discard()), redirect_stderr(_discard()):
+                try:
+                    vars(self)["module"] = self._load(with_output)
+                    random.setstate(random_state)
+                    return [check()]
+                except Exception:
+                    return []
+                finally:
+                    vars(self)["module"] = sys.modules[original.__name__] = original
+
+        try:
+            return check()
+        except AssertionError as error:
+            if "module" not in vars(self) or str(error).endswith(_TOO_SLOW):
+                raise
+            if not is_first and passes_alone(with_output=True):
+                error.args = (f"{error}\n{_STALE_STATE}",)
+            elif isinstance(error.__context__, OverBudget):
+                if results := passes_alone(with_output=False):
+                    return results[0]
+            raise
 
     def find(self, class_name: str, *methods: str) -> Any:
         """Returns one of the learner's classes, after checking that it has these methods."""
@@ -395,6 +514,9 @@ class Problem(_Answer):
 
     def check(self, *args: Any, expected: Any, seconds: float = 0.25) -> Any:
         """Calls the method on copies of `args`, checks the result and returns it."""
+        return self._judge(partial(self._check, args, expected, seconds))
+
+    def _check(self, args: Sequence[Any], expected: Any, seconds: float) -> Any:
         solution = self.find(self.class_name, self.method)
         copies = [_copy(arg) for arg in args]
 
@@ -403,7 +525,7 @@ class Problem(_Answer):
             return list(result) if isinstance(result, Iterator) else result
 
         def run() -> Any:
-            result = _limited(call, seconds)
+            result = _limited(call, seconds, self.recursion_limit)
             return _copy(self.view(copies[0] if self.in_place else result))
 
         actual = _attempt(run, lambda _: _show_call(self.method, args))
@@ -425,6 +547,9 @@ class Design(_Answer):
 
     def check(self, args: Sequence[Any], steps: Sequence[Any], seconds: float = 0.25) -> None:
         """Constructs the class from `args`, then runs steps such as `("put", 1, 2)`."""
+        self._judge(partial(self._check, args, steps, seconds))
+
+    def _check(self, args: Sequence[Any], steps: Sequence[Any], seconds: float) -> None:
         design = self.find(self.class_name, *dict.fromkeys(step[0] for step in steps))
         model = self.model(*map(_copy, args))
         flat = {type(arg) for step in steps for arg in step} <= _SCALARS
@@ -449,4 +574,4 @@ class Design(_Answer):
             shown += [_show_call(step[0], step[1:]) for step in steps[start:end]]
             return ", ".join([_show_call(self.class_name, args), *shown])
 
-        _attempt(partial(_limited, run, seconds), describe)
+        _attempt(partial(_limited, run, seconds, self.recursion_limit), describe)

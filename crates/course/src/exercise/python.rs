@@ -10,15 +10,18 @@ use crate::{Bundle, Complexity, CourseError};
 pub const DIR: &str = "python";
 /// The name of the test helper. An exercise gets a copy if its tests import it.
 pub const HELPER: &str = "practice.py";
-/// The course directory that contains the helper.
+/// The name of the module with the usual imports. An exercise gets a copy along with the helper, or
+/// if its stub imports it.
+pub const PRELUDE: &str = "prelude.py";
+/// The course directory that contains the helper and the prelude.
 pub const KIT: &str = "kit/python";
 
-/// Returns whether a course file is the helper or its configuration, which cargo has no use for.
+/// Returns whether a course file belongs to the Python kit, which cargo has no use for.
 pub fn is_in_kit(path: &str) -> bool {
     let name = path
         .strip_prefix(KIT)
         .and_then(|rest| rest.strip_prefix('/'));
-    name.is_some_and(|name| [HELPER, "ruff.toml"].contains(&name))
+    name.is_some_and(|name| [HELPER, PRELUDE, "ruff.toml"].contains(&name))
 }
 
 /// The contents of `python/exercise.toml`. Everything else is shared with the Rust version.
@@ -71,8 +74,19 @@ pub(super) fn version(
         servers: Vec::new(),
         ..exercise.clone()
     };
-    if imports_helper(&bundle.text(&format!("{dir}/{DIR}/{}", python.tests_file()))?) {
+    let file_imports = |file: &str, module: &str| {
+        let source = bundle.text(&format!("{dir}/{DIR}/{file}"));
+        source.map(|source| imports(&source, module))
+    };
+    let has_helper = file_imports(&python.tests_file(), HELPER)?;
+    // A course with an older copy of the helper has no prelude.
+    let has_prelude = bundle.contains(&format!("{KIT}/{PRELUDE}"))
+        && (has_helper || file_imports(&python.files[0], PRELUDE).unwrap_or_default());
+    if has_helper {
         python.given.push(HELPER.into());
+    }
+    if has_prelude {
+        python.given.push(PRELUDE.into());
     }
     Ok(Some(python))
 }
@@ -90,8 +104,9 @@ pub(crate) fn apparent_tests(source: &str) -> Vec<String> {
     names.collect()
 }
 
-fn imports_helper(tests: &str) -> bool {
-    let imports = ["from practice import ", "import practice"];
-    let mut lines = tests.lines();
+fn imports(source: &str, file: &str) -> bool {
+    let module = file.trim_end_matches(".py");
+    let imports = [format!("from {module} import "), format!("import {module}")];
+    let mut lines = source.lines();
     lines.any(|line| imports.iter().any(|import| line.starts_with(import)))
 }

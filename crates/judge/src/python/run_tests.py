@@ -6,16 +6,20 @@ or `exact` followed by a filter. `events.rs` reads the events.
 
 from __future__ import annotations
 
+import codecs
 import importlib
 import io
 import json
 import linecache
 import os
+import site
 import sys
 import traceback
 import unittest
 import warnings
 from collections.abc import Callable, Iterator
+from contextlib import suppress
+from importlib.machinery import PathFinder
 from typing import Any
 
 DIRECTORY, ANSWER, TESTS, *FILTER = sys.argv[1:]
@@ -34,41 +38,66 @@ def send(event: str, **fields: object) -> None:
     EVENTS.flush()
 
 
-class Output(io.TextIOBase):
+class Output(io.BufferedIOBase):
     """Sends what the code prints. The first writes aren't buffered, so a crash can't lose them."""
 
+    name = "<stdout>"
+
     def __init__(self) -> None:
-        self.chunks: list[str] = []
-        self.size = self.writes = 0
+        self.pending = bytearray()
+        self.decoder = codecs.getincrementaldecoder("utf-8")("replace")
+        self.writes = 0
         self.has_printed = False
 
-    def write(self, text: str) -> int:
-        if not isinstance(text, str):
-            raise TypeError(f"write() argument must be str, not {type(text).__name__}")
-        self.chunks.append(text)
-        self.size += len(text)
+    def writable(self) -> bool:
+        return True
+
+    def fileno(self) -> int:
+        return 1
+
+    def close(self) -> None:
+        """Stays open, because a discarded wrapper around `sys.stdout.buffer` would close it."""
+
+    def write(self, data: Any) -> int:
+        self.pending += data
         self.writes += 1
         self.has_printed = True
-        if self.writes < 200 or self.size > 8192:
+        if self.writes < 200 or len(self.pending) > 8192:
             self.flush()
-        return len(text)
+        return len(data)
 
     def flush(self) -> None:
-        chunks, self.chunks, self.size = self.chunks, [], 0
-        if chunks:
-            send("output", text="".join(chunks)[-MAX_TEXT:])
+        data, self.pending = self.pending, bytearray()
+        if data:
+            send("output", text=self.decoder.decode(data)[-MAX_TEXT:])
 
 
 OUTPUT = Output()
 
 
-def announce_inputs() -> None:
-    """Reports each new input of the helper, so that a failure shows only its own output."""
+def text_output() -> io.TextIOWrapper:
+    stream: Any = OUTPUT
+    return io.TextIOWrapper(stream, "utf-8", "backslashreplace", "\n", write_through=True)
+
+
+def flush_output() -> None:
+    """Sends everything that has been printed, even if the code has replaced `sys.stdout`."""
+    with suppress(Exception):
+        sys.stdout.flush()
+    OUTPUT.flush()
+
+
+def load_helper() -> None:
+    """Imports the helper, and reports each new input, so that a failure shows only its own output.
+
+    The learner's directory isn't searched first yet, so none of their files can replace a module
+    of the standard library that the helper uses.
+    """
 
     def announced(check: Callable[..., Any]) -> Callable[..., Any]:
         def call(*args: Any, **options: Any) -> Any:
+            flush_output()
             if OUTPUT.has_printed:
-                OUTPUT.flush()
                 OUTPUT.has_printed = False
                 send("next_input")
             return check(*args, **options)
@@ -76,9 +105,35 @@ def announce_inputs() -> None:
         return call
 
     if os.path.exists(os.path.join(DIRECTORY, HELPER)):
+        sys.path.append(DIRECTORY)
         for value in vars(importlib.import_module("practice")).values():
             if isinstance(value, type) and "check" in vars(value):
                 setattr(value, "check", announced(vars(value)["check"]))  # noqa: B010
+        sys.path.remove(DIRECTORY)
+
+
+def copy_data_files() -> None:
+    """Copies data files to the working directory, where `unittest` would also find them."""
+    for directory, _, names in os.walk(DIRECTORY):
+        for name in names:
+            if not name.endswith(".py"):
+                import shutil  # Slow to import, and rarely needed.
+
+                target = os.path.relpath(directory, DIRECTORY)
+                os.makedirs(target, exist_ok=True)
+                shutil.copy(os.path.join(directory, name), target)
+
+
+def shadowing_notes() -> list[str]:
+    """Names the learner's modules that were imported instead of the standard library's."""
+    library = [path for path in sys.path if path != DIRECTORY]
+    notes = []
+    for entry in sorted(os.listdir(DIRECTORY)):
+        name = entry.removesuffix(".py")
+        file = getattr(sys.modules.get(name), "__file__", None) or ""
+        if file.startswith(DIRECTORY) and entry != ANSWER and PathFinder.find_spec(name, library):
+            notes.append(f"Your {entry} shadows the standard library's {name}; try renaming it.")
+    return notes
 
 
 def frames(error: BaseException) -> list[tuple[str, int, str]]:
@@ -121,6 +176,7 @@ def describe(error: BaseException) -> dict[str, object]:
     if is_todo or isinstance(error, AssertionError) and not own_frames(error):
         message, raised = str(error), error.__cause__
     details = [*format_traceback(raised), summarize(raised)] if raised else []
+    details += shadowing_notes()
     # After a timeout, the context shows where the learner's code was interrupted.
     places = own_frames(raised or error) or own_frames(error.__context__) or frames(error)
     return {
@@ -140,6 +196,7 @@ def report_load_error(error: BaseException) -> None:
     else:
         title, code = summarize(error), format_traceback(error)
         location = "{}:{}".format(*own_frames(error)[-1]) if code else ANSWER
+    code += shadowing_notes()
     send("load_error", title=title, location=location, code="\n".join(code)[:MAX_TEXT])
 
 
@@ -195,7 +252,7 @@ class Reporter(unittest.TestResult):
         name = self.names.get(id(test)) or test.id()
         if name not in self.ended:
             self.ended.add(name)
-            OUTPUT.flush()
+            flush_output()
             send(event, name=name, **fields)
 
     def startTest(self, test: unittest.TestCase) -> None:
@@ -226,14 +283,19 @@ class Reporter(unittest.TestResult):
 
 
 def main() -> None:
-    sys.stdout = sys.stderr = OUTPUT
-    sys.path[:] = [DIRECTORY, *filter(None, sys.path)]
+    sys.path[:] = filter(None, sys.path)
     del sys.argv[1:]
     warnings.simplefilter("ignore")
+    site.setquit()  # `-S` leaves out `exit` and `quit`.
+    copy_data_files()
+    sys.stdout, sys.stderr = text_output(), text_output()
+    sys.excepthook = lambda *error: traceback.print_exception(*error, file=sys.__stderr__)
+    load_helper()
+    sys.path.insert(0, DIRECTORY)
+    # The judge blames the environment for anything that goes wrong before this event.
     send("ready")
     try:
         check_syntax()
-        announce_inputs()
         tests = load_tests()
     except BaseException as error:
         report_load_error(error)

@@ -40,7 +40,8 @@ pub(crate) fn merge_exercise(
     };
     if problem_text::docstring(name, &base.lf).is_some() {
         let [old_text, new_text] = [&base, &new].map(|it| problem_text::header(name, &it.lf));
-        let skipped_code = base.lf[old_text.len()..] != new.lf[new_text.len()..];
+        let skipped_code =
+            python_code(&base.lf[old_text.len()..]).ne(python_code(&new.lf[new_text.len()..]));
         // The learner may have pasted an answer over the statement, or edited it.
         return result(&learner.lf.replacen(old_text, new_text, 1), skipped_code);
     }
@@ -61,6 +62,17 @@ pub(crate) fn merge_exercise(
         reword_todos(&body, old_body, new_body)
     });
     result(&(header + &body), skipped_code)
+}
+
+/// Returns the lines of a Python stub that an answer has to match, which excludes the imports.
+fn python_code(stub: &str) -> impl Iterator<Item = &str> {
+    let is_header = |line: &&str| {
+        line.is_empty()
+            || ["#", "import ", "from "]
+                .iter()
+                .any(|it| line.starts_with(it))
+    };
+    stub.lines().skip_while(is_header)
 }
 
 /// Merges a configuration file, applying each change whose lines the learner hasn't edited.

@@ -19,6 +19,9 @@ How it's tested: examples and random graphs are compared with simple models. A p
 and a node with 20,000 neighbors must each take less than half a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def bfs_order(self, graph: list[list[int]], start: int) -> list[int]:

@@ -15,6 +15,9 @@ How it's tested: sequences of operations are compared with a model. Adding 6,561
 as many searches must take less than two seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class WordDictionary:
     def __init__(self) -> None:

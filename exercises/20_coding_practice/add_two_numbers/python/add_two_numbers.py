@@ -15,9 +15,8 @@ How it's tested: examples and random numbers are checked against integer additio
 20,000 digits must take less than a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import ListNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

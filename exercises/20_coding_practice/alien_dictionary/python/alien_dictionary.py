@@ -18,6 +18,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 16,000 words must take less than three seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def alienOrder(self, words: list[str]) -> str:

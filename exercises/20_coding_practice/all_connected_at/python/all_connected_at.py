@@ -18,6 +18,9 @@ How it's tested: examples and random logs are checked against a brute-force solu
 connects 20,000 people must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def earliestAcq(self, logs: list[list[int]], n: int) -> int:

@@ -13,6 +13,9 @@ How it's tested: examples and random strings are checked by sorting. Two strings
 must take less than 1.5 seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def isAnagram(self, s: str, t: str) -> bool:

@@ -17,6 +17,9 @@ How it's tested: the tests cover examples and randomly generated expressions. A 
 one with 10,000 nested parentheses must each take less than a second of CPU time. Recursion is fine.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def calculate(self, s: str) -> int:

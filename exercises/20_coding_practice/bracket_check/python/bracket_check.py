@@ -15,6 +15,9 @@ that deletes adjacent pairs. A string of 200,000 characters must take less than 
 time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def isValid(self, s: str) -> bool:

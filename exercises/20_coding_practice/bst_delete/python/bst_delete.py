@@ -15,9 +15,8 @@ How it's tested: the tests check the keys of the result in order, for examples a
 a balanced tree of 4,095 nodes, you may read 500 node attributes.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -15,9 +15,8 @@ How it's tested: the order and the balance are checked for lists of up to 40 val
 20,000 values must take less than a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

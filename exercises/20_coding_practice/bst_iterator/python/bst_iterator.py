@@ -17,9 +17,8 @@ balanced tree of 4,095 nodes, you may read 1,000 node attributes. Iterating over
 10,000 levels deep must take less than a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class BSTIterator:

@@ -16,9 +16,8 @@ How it's tested: examples and random trees are checked by filtering all values. 
 a balanced tree of 2,047 nodes, you may read the values of at most 100 nodes.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -15,6 +15,9 @@ How it's tested: examples and random rows are checked against a brute-force solu
 balloons must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def maxCoins(self, nums: list[int]) -> int:

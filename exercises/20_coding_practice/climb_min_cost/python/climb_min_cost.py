@@ -15,6 +15,9 @@ How it's tested: examples and random staircases are checked by trying every path
 take less than a quarter of a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def minCostClimbingStairs(self, cost: list[int]) -> int:

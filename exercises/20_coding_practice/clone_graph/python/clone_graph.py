@@ -17,7 +17,8 @@ How it's tested: the tests check your copies of examples and random graphs. A gr
 must take less than a second of CPU time.
 """
 
-from typing import Optional
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Node:

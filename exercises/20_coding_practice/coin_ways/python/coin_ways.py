@@ -12,8 +12,12 @@ the coins come out doesn't matter, so you are counting combinations.
 Example: `change(4, [1, 2])` returns 3. The combinations use zero, one or two 2s.
 
 How it's tested: examples and random inputs are checked against a brute-force solution. An amount of
-5,000 with 72 denominations must take less than two seconds of CPU time.
+5,000 with 72 denominations must take less than two seconds of CPU time, and with four small ones
+less than a second.
 """
+
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

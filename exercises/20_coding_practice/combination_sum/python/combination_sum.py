@@ -16,6 +16,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 60 with small boxes must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def combinationSum(self, candidates: list[int], target: int) -> list[list[int]]:

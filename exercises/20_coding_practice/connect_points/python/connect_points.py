@@ -15,6 +15,9 @@ points, you may subtract coordinates 100,000 times. An input with 350 points mus
 three seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def minCostConnectPoints(self, points: list[list[int]]) -> int:

@@ -16,6 +16,9 @@ How it's tested: examples and random inputs are checked by trying every assignme
 input must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def findContentChildren(self, g: list[int], s: list[int]) -> int:

@@ -15,6 +15,9 @@ How it's tested: examples and random bookings are checked against a brute-force 
 with 20,000 long bookings must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def corpFlightBookings(self, bookings: list[list[int]], n: int) -> list[int]:

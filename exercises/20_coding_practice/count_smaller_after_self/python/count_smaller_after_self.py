@@ -14,6 +14,9 @@ How it's tested: examples and random lists are checked against a brute-force sol
 20,000 values must take less than two seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def countSmaller(self, nums: list[int]) -> list[int]:

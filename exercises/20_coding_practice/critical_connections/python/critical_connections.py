@@ -16,6 +16,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 12,000 servers must take less than a second of CPU time. Recursion is fine.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def criticalConnections(self, n: int, connections: list[list[int]]) -> list[list[int]]:

@@ -14,6 +14,9 @@ How it's tested: the tests cover examples and randomly generated encodings. A st
 groups must take less than a second of CPU time. Recursion is fine.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def decodeString(self, s: str) -> str:

@@ -14,6 +14,9 @@ How it's tested: examples and random messages are checked against a brute-force 
 of 100 digits must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def numDecodings(self, s: str) -> int:

@@ -19,6 +19,9 @@ How it's tested: sequences of operations are compared with a model. Publishing 2
 reading 5,000 feeds must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Twitter:
     def __init__(self) -> None:

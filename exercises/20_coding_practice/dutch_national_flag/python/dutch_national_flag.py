@@ -14,6 +14,9 @@ How it's tested: every list of up to five values is checked, and so are longer r
 of 200,000 values must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def sortColors(self, nums: list[int]) -> None:

@@ -18,6 +18,9 @@ How it's tested: lists are encoded, and then decoded by a separate copy of your 
 strings, each direction must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Codec:
     def encode(self, strs: list[str]) -> str:

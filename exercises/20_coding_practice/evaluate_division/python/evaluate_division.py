@@ -17,6 +17,9 @@ How it's tested: results for examples and random equations must be within 10^-5 
 An input with an equation for every pair of 14 units must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def calcEquation(

@@ -18,6 +18,9 @@ How it's tested: examples and random logs are checked against a simulation of ev
 with 15,000 nested calls must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def exclusiveTime(self, n: int, logs: list[str]) -> list[int]:

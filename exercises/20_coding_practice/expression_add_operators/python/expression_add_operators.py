@@ -16,6 +16,9 @@ How it's tested: examples and random digits are checked against a brute-force so
 must take less than two seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def addOperators(self, num: str, target: int) -> list[str]:

@@ -13,6 +13,9 @@ How it's tested: examples and random words are checked against a brute-force sol
 180 letters must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def minDistance(self, word1: str, word2: str) -> int:

@@ -14,6 +14,9 @@ How it's tested: examples and random strings are checked against a brute-force s
 39,000 letters with a word of 26,000 must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def findAnagrams(self, s: str, p: str) -> list[int]:

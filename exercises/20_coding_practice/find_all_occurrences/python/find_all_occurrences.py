@@ -15,6 +15,9 @@ How it's tested: examples and random lists are checked against a brute-force sol
 text of 100,000 bytes with a pattern of 50,000 must take less than two seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def findAll(self, text: list[int], pattern: list[int]) -> list[int]:

@@ -14,6 +14,9 @@ How it's tested: any peak is accepted, on examples and random lists. On 10,000 v
 150 elements. A slice counts as reading every element in it.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def findPeakElement(self, nums: list[int]) -> int:

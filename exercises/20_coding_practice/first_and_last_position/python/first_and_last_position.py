@@ -13,6 +13,9 @@ How it's tested: examples and random lists are checked against a linear scan. On
 may read 200 elements. A slice counts as reading every element in it.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def searchRange(self, nums: list[int], target: int) -> list[int]:

@@ -13,6 +13,9 @@ How it's tested: the tests cover every case with up to 20 versions, and several 
 `n`. Calls to `isBadVersion` are counted. A failure shows `n`, followed by the first bad version.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 def isBadVersion(version: int) -> bool:
     """The tests replace this function."""

@@ -16,6 +16,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 50,000 stations must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def canCompleteCircuit(self, gas: list[int], cost: list[int]) -> int:

@@ -13,6 +13,9 @@ How it's tested: small sizes are checked against a brute-force solution. The 58,
 pairs must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def generateParenthesis(self, n: int) -> list[str]:

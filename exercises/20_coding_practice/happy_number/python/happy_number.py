@@ -13,6 +13,9 @@ to itself: 4, 16, 37, 58, 89, 145, 42, 20, 4.
 How it's tested: the numbers up to 300 and random large ones are checked against a simulation.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def isHappy(self, n: int) -> bool:

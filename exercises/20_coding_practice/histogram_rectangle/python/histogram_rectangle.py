@@ -14,6 +14,9 @@ How it's tested: examples and random charts are checked against a brute-force so
 40,000 bars must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def largestRectangleArea(self, heights: list[int]) -> int:

@@ -15,6 +15,9 @@ How it's tested: operations are compared with a model, and 3,000 random picks mu
 evenly. On a set of 40,000 values, 80,000 operations must take less than two seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class RandomizedSet:
     def __init__(self) -> None:

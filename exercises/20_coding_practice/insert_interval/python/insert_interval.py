@@ -16,6 +16,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 40,000 intervals must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def insert(self, intervals: list[list[int]], newInterval: list[int]) -> list[list[int]]:

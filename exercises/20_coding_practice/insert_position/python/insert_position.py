@@ -14,6 +14,9 @@ How it's tested: examples and random lists are checked against a linear scan. On
 may read 100 elements. A slice counts as reading every element in it.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def searchInsert(self, nums: list[int], target: int) -> int:

@@ -14,6 +14,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 about 20,000 cells must take less than a second of CPU time. Recursion is fine.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def numIslands(self, grid: list[list[str]]) -> int:

@@ -15,6 +15,9 @@ How it's tested: examples and random points are checked against a brute-force so
 half of 20,000 points must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def kClosest(self, points: list[list[int]], k: int) -> list[list[int]]:

@@ -16,6 +16,9 @@ and calls are counted. A failure shows a matrix in which row `a` has a 1 in colu
 `b`.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 def knows(a: int, b: int) -> bool:
     """The tests replace this function."""

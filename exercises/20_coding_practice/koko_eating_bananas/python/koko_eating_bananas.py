@@ -15,6 +15,9 @@ How it's tested: examples and random piles are checked by trying every speed. An
 piles of up to 10^9 bananas must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def minEatingSpeed(self, piles: list[int], h: int) -> int:

@@ -15,6 +15,9 @@ How it's tested: sequences of calls are compared with a model. With a `k` of 30,
 must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class KthLargest:
     def __init__(self, k: int, nums: list[int]) -> None:

@@ -15,6 +15,9 @@ How it's tested: examples and random lists are checked by sorting. Sorted, shuff
 lists of 20,000 to 30,000 values must each take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def findKthLargest(self, nums: list[int], k: int) -> int:

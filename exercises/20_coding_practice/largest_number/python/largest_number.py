@@ -14,6 +14,9 @@ How it's tested: examples and random lists are checked by trying every order. A 
 numbers must take less than a quarter of a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def largestNumber(self, nums: list[int]) -> str:

@@ -15,9 +15,8 @@ How it's tested: examples and random inputs are checked against a brute-force so
 is 10,000 levels deep must take less than a second of CPU time. Recursion is fine.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -14,9 +14,8 @@ How it's tested: the tests cover every shape of up to 12 nodes. A list of 40,000
 less than a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import ListNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -13,9 +13,8 @@ How it's tested: examples and random lists are checked by sorting. Two lists of 
 take less than a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import ListNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

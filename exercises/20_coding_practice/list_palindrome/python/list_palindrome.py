@@ -12,9 +12,8 @@ How it's tested: all short lists are checked against their reverse. A list of 50
 less than a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import ListNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

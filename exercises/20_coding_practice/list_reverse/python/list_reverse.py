@@ -13,9 +13,8 @@ How it's tested: the tests cover examples and random lists. A list of 20,000 nod
 than a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import ListNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -15,6 +15,9 @@ characters, you may read 4 n^2 characters, and a slice counts as reading every c
 string of 1,000 characters must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def longestPalindrome(self, s: str) -> str:

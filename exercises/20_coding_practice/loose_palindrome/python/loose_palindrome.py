@@ -13,6 +13,9 @@ How it's tested: examples and random strings are checked by reversing a cleaned-
 200,000 characters must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def isPalindrome(self, s: str) -> bool:

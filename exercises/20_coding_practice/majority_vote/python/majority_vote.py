@@ -13,6 +13,9 @@ How it's tested: the tests cover examples and random lists. A list of 16,001 val
 than a quarter of a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def majorityElement(self, nums: list[int]) -> int:

@@ -16,6 +16,9 @@ How it's tested: sequences of operations are compared with a model. 6,561 insert
 two sums, must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class MapSum:
     def __init__(self) -> None:

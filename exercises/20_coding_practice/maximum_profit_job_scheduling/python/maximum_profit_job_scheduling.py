@@ -13,6 +13,9 @@ How it's tested: examples and random jobs are checked against a brute-force solu
 must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def jobScheduling(self, startTime: list[int], endTime: list[int], profit: list[int]) -> int:

@@ -10,8 +10,11 @@ In some peer-to-peer networks, the distance between two nodes is the XOR of thei
 Example: `findMaximumXOR([12, 9, 2, 6])` returns 15, because 1001 XOR 0110 is 1111.
 
 How it's tested: examples and random lists are checked against a brute-force solution. A list of
-16,000 IDs must take less than three seconds of CPU time.
+24,000 IDs must take less than three seconds of CPU time.
 """
+
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

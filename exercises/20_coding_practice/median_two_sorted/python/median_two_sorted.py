@@ -14,6 +14,9 @@ How it's tested: examples and random lists are checked by sorting. On large list
 elements of each. A slice counts as reading every element in it.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def findMedianSortedArrays(self, nums1: list[int], nums2: list[int]) -> float:

@@ -17,6 +17,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 20,000 accounts must take less than a second of CPU time. Recursion is fine.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def accountsMerge(self, accounts: list[list[str]]) -> list[list[str]]:

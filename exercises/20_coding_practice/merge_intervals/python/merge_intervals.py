@@ -14,6 +14,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 30,000 intervals must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def merge(self, intervals: list[list[int]]) -> list[list[int]]:

@@ -14,6 +14,9 @@ How it's tested: examples and random runs are checked by sorting. Two runs of 10
 take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def merge(self, nums1: list[int], m: int, nums2: list[int], n: int) -> None:

@@ -17,9 +17,8 @@ How it's tested: examples and random lists are checked by sorting. Merging 10,00
 take less than two seconds of CPU time.
 """
 
-from typing import Optional
-
-from practice import ListNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

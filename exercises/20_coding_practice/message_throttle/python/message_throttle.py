@@ -15,6 +15,9 @@ How it's tested: sequences of calls are compared with a model. A burst of 30,000
 must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Logger:
     def __init__(self) -> None:

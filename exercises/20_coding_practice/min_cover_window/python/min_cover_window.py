@@ -15,6 +15,9 @@ How it's tested: examples and random strings are checked against a brute-force s
 50,000 and 20,000 letters must take less than three seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def minWindow(self, s: str, t: str) -> str:

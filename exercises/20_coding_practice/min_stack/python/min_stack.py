@@ -14,6 +14,9 @@ How it's tested: sequences of operations are compared with a model. On a stack o
 75,000 operations must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class MinStack:
     def __init__(self) -> None:

@@ -14,6 +14,9 @@ How it's tested: examples and random lists are checked by trying every pair. A l
 values must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def containsNearbyDuplicate(self, nums: list[int], k: int) -> bool:

@@ -13,6 +13,9 @@ How it's tested: examples and random lists are checked against a brute-force sol
 10,000 values must take less than a quarter of a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def nextGreaterElement(self, nums1: list[int], nums2: list[int]) -> list[int]:

@@ -15,6 +15,9 @@ How it's tested: all small lists are checked against a brute-force solution. 10 
 less than 0.1 seconds of CPU time, and 30,000 values less than a second.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def nextPermutation(self, nums: list[int]) -> None:

@@ -15,6 +15,9 @@ How it's tested: examples and random lists are checked against a brute-force sol
 5,000 words must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def palindromePairs(self, words: list[str]) -> list[list[int]]:

@@ -14,6 +14,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 `rindex` 1,000 times and read 150,000 letters. A slice counts as reading every letter in it.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def partitionLabels(self, s: str) -> list[int]:

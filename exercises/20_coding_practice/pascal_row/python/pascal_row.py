@@ -14,6 +14,9 @@ How it's tested: every row is checked against `math.comb`, and must take less th
 second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def getRow(self, rowIndex: int) -> list[int]:

@@ -16,6 +16,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 about 4,000 cells must take less than three seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def minimumEffortPath(self, heights: list[list[int]]) -> int:

@@ -13,6 +13,9 @@ How it's tested: examples and random lists are checked against a brute-force sol
 values with only 90 distinct permutations must take less than 0.1 seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def permuteUnique(self, nums: list[int]) -> list[list[int]]:

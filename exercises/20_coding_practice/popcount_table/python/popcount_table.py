@@ -14,6 +14,9 @@ How it's tested: the tables are checked against binary strings. The largest one 
 two seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def countBits(self, n: int) -> list[int]:

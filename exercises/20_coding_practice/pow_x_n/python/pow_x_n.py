@@ -14,6 +14,9 @@ How it's tested: examples and random inputs must be within 0.00001 of `x**n`. An
 1 must take less than 0.25 seconds of CPU time, and your source code is checked for rule 4.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def myPow(self, x: float, n: int) -> float:

@@ -15,6 +15,9 @@ How it's tested: sequences of operations are compared with a model. Pushing 120,
 popping 80,000, with other calls in between, must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class MyQueue:
     def __init__(self) -> None:

@@ -16,6 +16,9 @@ be roughly proportional to the weights. With 20,000 large weights, 15,000 picks 
 a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def __init__(self, w: list[int]) -> None:

@@ -14,6 +14,9 @@ How it's tested: all ranges of random lists are checked by summing a slice. Buil
 values and answering 20,000 queries must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class NumArray:
     def __init__(self, nums: list[int]) -> None:

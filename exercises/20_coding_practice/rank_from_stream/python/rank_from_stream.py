@@ -17,6 +17,9 @@ How it's tested: sequences of calls are compared with a model. 30,000 calls with
 take less than two seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class StreamRank:
     def __init__(self) -> None:

@@ -17,9 +17,8 @@ may hash values or compare them for equality 90,000 times in total, within a sec
 Recursion is fine.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

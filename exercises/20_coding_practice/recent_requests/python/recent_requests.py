@@ -14,6 +14,9 @@ How it's tested: sequences of calls are compared with a model. A sequence of 40,
 less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class RecentCounter:
     def __init__(self) -> None:

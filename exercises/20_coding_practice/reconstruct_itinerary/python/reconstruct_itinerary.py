@@ -16,6 +16,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 with 16,001 tickets must take less than a second of CPU time. Recursion is fine.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def findItinerary(self, tickets: list[list[str]]) -> list[str]:

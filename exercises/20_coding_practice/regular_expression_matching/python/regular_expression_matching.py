@@ -15,6 +15,9 @@ How it's tested: examples and random patterns are checked against `re.fullmatch`
 stars must take less than 0.25 seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def isMatch(self, s: str, p: str) -> bool:

@@ -16,6 +16,9 @@ How it's tested: examples and random numbers are checked against a brute-force s
 with 100,000 digits must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def removeKdigits(self, num: str, k: int) -> str:

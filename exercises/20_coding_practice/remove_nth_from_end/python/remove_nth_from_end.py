@@ -15,9 +15,8 @@ How it's tested: the tests try every `n` on short lists. A list of 20,000 nodes 
 a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import ListNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

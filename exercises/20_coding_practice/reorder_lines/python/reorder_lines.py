@@ -17,6 +17,9 @@ How it's tested: examples and random lists are compared with a model. A list of 
 take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def reorderLogFiles(self, logs: list[str]) -> list[str]:

@@ -16,9 +16,8 @@ How it's tested: the tests read the list from `head` after the call, for example
 A list of 20,000 nodes must take less than a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import ListNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -16,9 +16,8 @@ How it's tested: the tests try every `k` on short lists. A list of 30,000 nodes 
 a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import ListNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -14,6 +14,9 @@ How it's tested: single bits, all zeros, all ones and random numbers are checked
 binary string.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def reverseBits(self, n: int) -> int:

@@ -14,6 +14,9 @@ How it's tested: both methods are checked on examples and on every number from 1
 Interviewers usually ask for one direction, so if you delete one method, only the other is tested.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def romanToInt(self, s: str) -> int:

@@ -17,6 +17,9 @@ How it's tested: examples and random matrices are checked against a rotated copy
 matrix, which takes about 80 KiB, you may use 20 KiB of extra memory.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def rotate(self, matrix: list[list[int]]) -> None:

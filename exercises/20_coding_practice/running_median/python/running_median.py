@@ -15,6 +15,9 @@ How it's tested: sequences of operations are checked by sorting. Adding 40,000 v
 the median after each one must take less than two seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class MedianFinder:
     def __init__(self) -> None:

@@ -14,6 +14,9 @@ How it's tested: examples and random strings are checked by comparing every pair
 of 50,000 characters must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def isIsomorphic(self, s: str, t: str) -> bool:

@@ -14,6 +14,9 @@ How it's tested: every rotation of some small lists is checked against a linear 
 values, you may read 200 elements. A slice counts as reading every element in it.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def search(self, nums: list[int], target: int) -> int:

@@ -16,6 +16,9 @@ How it's tested: examples and random catalogs are checked against a linear scan.
 a catalog of 38,417 products must take less than three seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def suggestedProducts(self, products: list[str], searchWord: str) -> list[list[str]]:

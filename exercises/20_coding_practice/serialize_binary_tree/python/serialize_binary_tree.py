@@ -17,9 +17,8 @@ levels deep, and for a wide one with 36,000 nodes, the round trip must take less
 CPU time. Recursion is fine.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Codec:

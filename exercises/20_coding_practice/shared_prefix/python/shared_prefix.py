@@ -13,6 +13,9 @@ How it's tested: examples and random lists are checked by trying every prefix of
 test uses the largest input.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def longestCommonPrefix(self, strs: list[str]) -> str:

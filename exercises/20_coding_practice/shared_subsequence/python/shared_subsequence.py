@@ -13,6 +13,9 @@ How it's tested: examples and random texts are checked against a brute-force sol
 200 letters must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def longestCommonSubsequence(self, text1: str, text2: str) -> int:

@@ -15,6 +15,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 10,000 hosts must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def networkDelayTime(self, times: list[list[int]], n: int, k: int) -> int:

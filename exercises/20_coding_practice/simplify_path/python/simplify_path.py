@@ -17,6 +17,9 @@ How it's tested: examples and random paths are checked against `posixpath.normpa
 60,000 directories deep must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def simplifyPath(self, path: str) -> str:

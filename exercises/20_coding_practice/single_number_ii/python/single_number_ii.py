@@ -9,9 +9,12 @@ replica. Given `nums`, which has one block ID per replica, return that block's I
 
 Example: `singleNumber([6, -2, 6, 6])` returns -2.
 
-How it's tested: examples and random lists have a known answer. On 3,001 values, you may allocate 16
+How it's tested: examples and random lists have a known answer. On 9,001 values, you may allocate 16
 KiB of memory. Almost 30,000 values must take less than two seconds of CPU time.
 """
+
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

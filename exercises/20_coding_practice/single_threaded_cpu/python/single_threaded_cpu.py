@@ -15,6 +15,9 @@ How it's tested: examples and random jobs are checked against a brute-force simu
 20,000 jobs must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def getOrder(self, tasks: list[list[int]]) -> list[int]:

@@ -9,13 +9,12 @@ order, and return its new head.
 
 Example: `3 -> 1 -> 2` becomes `1 -> 2 -> 3`. The tests show these as `[3, 1, 2]` and `[1, 2, 3]`.
 
-How it's tested: examples and random lists are checked against `sorted`. A shuffled and a sorted
-list of 20,000 nodes must each take less than two seconds of CPU time.
+How it's tested: examples and random lists are checked against `sorted`. Shuffled, sorted, reversed
+and repetitive lists of 20,000 nodes must each take less than two seconds of CPU time.
 """
 
-from typing import Optional
-
-from practice import ListNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

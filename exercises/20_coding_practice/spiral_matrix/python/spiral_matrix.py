@@ -18,6 +18,9 @@ Example:
 How it's tested: examples and a random matrix of every shape are checked against a simple model.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def spiralOrder(self, matrix: list[list[int]]) -> list[int]:

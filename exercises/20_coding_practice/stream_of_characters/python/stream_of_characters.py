@@ -17,6 +17,9 @@ How it's tested: streams are compared with a model. With 6,561 words, 30,000 que
 than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class StreamChecker:
     def __init__(self, words: list[str]) -> None:

@@ -14,6 +14,9 @@ How it's tested: examples and random lists are checked against a brute-force sol
 values with few distinct subsets must take less than 0.25 seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def subsetsWithDup(self, nums: list[int]) -> list[list[int]]:

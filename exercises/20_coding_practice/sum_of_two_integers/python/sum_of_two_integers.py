@@ -16,6 +16,9 @@ How it's tested: examples and random pairs are checked against `+`, and your sou
 for rule 2.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def getSum(self, a: int, b: int) -> int:

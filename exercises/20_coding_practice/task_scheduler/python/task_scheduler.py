@@ -16,6 +16,9 @@ How it's tested: examples and random tasks are checked by searching all schedule
 tasks must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def leastInterval(self, tasks: list[str], n: int) -> int:

@@ -22,6 +22,9 @@ Example, for a width of 13:
 How it's tested: examples and random paragraphs are checked against a simple model.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def fullJustify(self, words: list[str], maxWidth: int) -> list[str]:

@@ -16,6 +16,9 @@ about 1,000 values must take less than two seconds of CPU time, and one with 14,
 than a second.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def threeSum(self, nums: list[int]) -> list[list[int]]:

@@ -16,6 +16,9 @@ How it's tested: sequences of operations are compared with a model. Storing 25,0
 and reading as many must take less than two seconds of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class TimeMap:
     def __init__(self) -> None:

@@ -15,6 +15,9 @@ How it's tested: examples and random prices are checked against a brute-force so
 you may read 8,000 prices and use a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def maxProfit(self, prices: list[int]) -> int:

@@ -16,9 +16,8 @@ How it's tested: examples and random trees are checked against a list of all sub
 are 200 and 100 levels deep must take less than a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -14,9 +14,8 @@ How it's tested: examples and random inputs are checked against a brute-force so
 150 levels and almost 10,000 nodes must take less than a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -13,9 +13,8 @@ How it's tested: examples, random trees and a tree that is 100 levels deep are c
 mirrored copy.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -13,9 +13,8 @@ How it's tested: examples and random trees are compared with their mirror images
 levels deep must take less than a quarter of a second of CPU time.
 """
 
-from typing import Optional
-
-from practice import TreeNode
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
 
 
 class Solution:

@@ -14,6 +14,9 @@ How it's tested: examples and random inputs are checked against a brute-force so
 with 20,000 services must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def possibleBipartition(self, n: int, dislikes: list[list[int]]) -> bool:

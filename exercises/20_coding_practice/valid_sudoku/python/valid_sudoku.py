@@ -14,6 +14,9 @@ How it's tested: examples and random boards are checked by comparing every pair 
 shows each row as one string, but your method receives a list of lists.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def isValidSudoku(self, board: list[list[str]]) -> bool:

@@ -14,6 +14,9 @@ How it's tested: examples and random versions are compared with a model, in both
 with 30,000 components must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def compareVersion(self, version1: str, version2: str) -> int:

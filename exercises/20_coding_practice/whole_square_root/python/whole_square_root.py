@@ -13,6 +13,9 @@ How it's tested: the tests cover small numbers, and large perfect squares and th
 batch of 3,000 calls with large numbers must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def mySqrt(self, x: int) -> int:

@@ -15,6 +15,9 @@ How it's tested: examples and random texts are checked against a regular express
 letters in which the words match almost everywhere must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def wordBreak(self, s: str, wordDict: list[str]) -> bool:

@@ -19,6 +19,9 @@ How it's tested: examples and random boards are checked against a brute-force so
 letters on a 6 by 6 board must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def exist(self, board: list[list[str]], word: str) -> bool:

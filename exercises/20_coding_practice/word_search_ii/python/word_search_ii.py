@@ -17,6 +17,9 @@ How it's tested: examples and random boards are checked against a brute-force so
 on an 8 by 8 board must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def findWords(self, board: list[list[str]], words: list[str]) -> list[str]:

@@ -14,6 +14,9 @@ How it's tested: examples and random lists are compared with a filtered copy. A 
 values must take less than a second of CPU time.
 """
 
+# ruff: noqa: F403, F405, RUF100
+from prelude import *  # LeetCode's usual imports.  # pyright: ignore
+
 
 class Solution:
     def moveZeroes(self, nums: list[int]) -> None:

@@ -1,0 +1,1 @@
+../../../kit/python/prelude.py
