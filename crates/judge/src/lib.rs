@@ -36,7 +36,7 @@ pub use needs::{needed_servers, unavailable};
 pub use pass_cache::PassCache;
 pub use pass_cache::recheck::{Rechecked, recheck};
 pub use project::{Service, own_port, system_stage};
-pub use python::Python;
+pub use python::{Python, used_files};
 pub(crate) use runner::failure::BACKTRACE_NOTE;
 pub use runner::plan::{TestFilter, TestPlan};
 pub use server::ServerBuild;

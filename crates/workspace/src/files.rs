@@ -3,12 +3,13 @@
 //! A file's *base version* is the course's copy as backlings last installed it. Base versions are
 //! stored in `.backlings/laid` and let us distinguish the learner's changes from the course's.
 
+use std::convert::Infallible;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use backlings_base::fs_util::write;
-use backlings_course::{Exercise, File};
-use backlings_judge::{Sources, all_files};
+use backlings_course::{Exercise, File, Runner};
+use backlings_judge::{Sources, all_files, used_files};
 use backlings_progress::{Snapshot, StateError, Store, locks_work};
 
 use super::formatting::is_equivalent;
@@ -97,7 +98,20 @@ impl Workspace {
 
     /// Returns the learner's files that differ from `stub`, excluding the tests and provided files.
     pub(super) fn edited_files(&self, exercise: &Exercise, stub: &[File]) -> Vec<File> {
-        let mut files = all_files(&self.dir(exercise), &|path| exercise.is_foreign(path));
+        let dir = self.dir(exercise);
+        let read = |skip: &dyn Fn(&str) -> bool| {
+            all_files(&dir, &|path| exercise.is_foreign(path) || skip(path))
+        };
+        let mut files = if exercise.runner() == Runner::Python {
+            let is_own = |path: &str| exercise.files.iter().any(|own| own == path);
+            let own = read(&|path| !is_own(path));
+            let Ok(added) = used_files(exercise, &own, |is_unused| {
+                Ok::<_, Infallible>(read(&|path| is_own(path) || is_unused(path)))
+            });
+            [own, added].concat()
+        } else {
+            read(&|_| false)
+        };
         files.retain(|file| !stub.contains(file));
         let tests = exercise.tests_file();
         files.retain(|file| file.name != tests && !exercise.given.contains(&file.name));

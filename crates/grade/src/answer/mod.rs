@@ -194,9 +194,13 @@ impl<'a> Finder<'a> {
             let is_state = directories(&path).any(|dir| dir == STATE)
                 && (split(&path).1 == PROGRESS
                     || directories(&path).any(|dir| self.has_snapshots_in(dir)));
-            if !self.owners(&path).is_empty() {
+            let owners = self.owners(&path);
+            if owners
+                .iter()
+                .any(|&it| !self.targets[it].may_be_stray(&path))
+            {
                 Need::Required
-            } else if is_state || self.is_unclaimed_source(&path) {
+            } else if !owners.is_empty() || is_state || self.is_unclaimed_source(&path) {
                 Need::Optional
             } else {
                 Need::No

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use backlings_course::{Course, CourseError, Exercise, File, Runner};
-use backlings_judge::Sources;
+use backlings_judge::{Sources, used_files};
 
 use super::names::{canonical, directories, extension, is_portable, names, split};
 use super::text::{Signature, modules, normalize};
@@ -84,6 +84,11 @@ impl<'a> Target<'a> {
         directories(path).any(|dir| self.is_named(dir))
     }
 
+    /// Returns whether a file in the exercise's directory may be unrelated to the answer.
+    pub(super) fn may_be_stray(&self, path: &str) -> bool {
+        self.exercise.runner() == Runner::Python && extension(split(path).1) != "py"
+    }
+
     pub(super) fn is_stub(&self, sources: &Sources) -> bool {
         self.stub.iter().all(|file| sources.files.contains(file))
     }
@@ -96,7 +101,7 @@ impl<'a> Target<'a> {
         let text = String::from_utf8_lossy(&code).into_owned();
         let modules: HashSet<&str> = modules(&text).filter(|name| *name != "tests").collect();
         let mut files = BTreeMap::from([(self.main().to_string(), code)]);
-        let mut renamed = Vec::new();
+        let (mut renamed, mut added) = (Vec::new(), Vec::new());
         for found in under(all, dir) {
             let name = &found.path[dir.len()..];
             let same = |other: &&String| other.eq_ignore_ascii_case(name);
@@ -115,16 +120,34 @@ impl<'a> Target<'a> {
                 files.insert(own.clone(), normalize(contents(found)?));
             } else if let Some(own) = others.iter().find(|own| canonical(own) == canonical(name)) {
                 renamed.push((own, found));
-            } else if self.encloses(&found.path) || modules.contains(module) {
+            } else if exercise.runner() == Runner::Python
+                || self.encloses(&found.path)
+                || modules.contains(module)
+            {
+                added.push((name, found));
+            }
+        }
+        let read = |skip: &dyn Fn(&str) -> bool| {
+            let wanted = added.iter().filter(|(name, _)| !skip(name));
+            let files = wanted.map(|&(name, found)| {
                 let bytes = contents(found)?;
                 let bytes = if extension(name) == self.source_extension() {
                     normalize(bytes)
                 } else {
                     bytes.into()
                 };
-                files.insert(name.into(), bytes);
-            }
-        }
+                let name = name.into();
+                Ok(File { name, bytes })
+            });
+            files.collect::<Result<Vec<_>, String>>()
+        };
+        let added = if exercise.runner() == Runner::Python {
+            let (name, bytes) = (self.main().into(), text.clone().into());
+            used_files(exercise, &[File { name, bytes }], read)?
+        } else {
+            read(&|_| false)?
+        };
+        files.extend(added.into_iter().map(|file| (file.name, file.bytes)));
         for (own, found) in renamed {
             let is_stub = |bytes: &Vec<u8>| {
                 self.stub

@@ -37,8 +37,10 @@ pub(super) fn check(path: &str) -> Option<Ignored<'_>> {
 }
 
 fn is_routine(parent: &str, name: &str) -> bool {
-    const NAMES: [&str; 10] = [
+    const NAMES: [&str; 12] = [
         "target",
+        "venv",
+        "site-packages",
         "__pycache__",
         ".pytest_cache",
         "__MACOSX",

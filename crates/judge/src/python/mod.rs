@@ -5,8 +5,10 @@
 
 mod events;
 mod interpreter;
+mod used_files;
 
 pub use interpreter::Python;
+pub use used_files::used_files;
 
 use std::ffi::OsString;
 use std::path::Path;

@@ -9,13 +9,14 @@ pub(super) mod walk;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use backlings_course::{ContentHash, Exercise, File};
+use backlings_course::{ContentHash, Exercise, File, Runner};
 
 /// The learner's code for one exercise.
 #[derive(Clone, Debug)]
 pub struct Sources {
-    /// The exercise's editable files, plus any that the learner added to its directory. Names are
-    /// relative paths with `/` separators. Files provided by the course are not included.
+    /// The exercise's editable files, plus any that the learner added to its directory. In Python,
+    /// only those that the answer uses count. Names are relative paths with `/` separators. Files
+    /// provided by the course are not included.
     pub files: Vec<File>,
     /// A hash of the files' names and contents.
     pub hash: ContentHash,
@@ -124,7 +125,14 @@ impl Sources {
                 || exercise.files.iter().any(|own| own == name)
                 || exercise.given.iter().any(|given| given == name)
         };
-        files.extend(walk::sources(&dir, &known)?);
+        let added = if exercise.runner() == Runner::Python {
+            crate::used_files(exercise, &files, |is_unused| {
+                walk::sources(&dir, &|name| known(name) || is_unused(name))
+            })
+        } else {
+            walk::sources(&dir, &known)
+        };
+        files.extend(added?);
         Ok(Self::from_files(files))
     }
 

@@ -1,7 +1,8 @@
 //! Collects the files in an exercise's directory, which `mod` and `include_str!` may refer to.
 //!
-//! Symlinks are followed, except in cycles. Hidden directories and those named `target` are
-//! skipped. So are names that aren't valid UTF-8, because source code can't refer to them.
+//! Symlinks are followed, except in cycles. Hidden directories, those named `target` and Python's
+//! virtual environments are skipped. So are names that aren't valid UTF-8, because source code can't
+//! refer to them.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -105,7 +106,7 @@ impl Walk {
         let hidden = name.starts_with('.');
         let full = format!("{prefix}{name}");
         if found.is_dir() {
-            if hidden || name == "target" {
+            if hidden || name == "target" || path.join("pyvenv.cfg").exists() {
                 return Ok(());
             }
             self.count(path, 0)?;

@@ -30,13 +30,16 @@ pub(super) fn of_project(dir: &Path) -> Stamps {
         .collect()
 }
 
-/// The maximum number of entries to scan, which is more than a valid exercise can have. The limit
+/// The maximum number of entries to scan, which is more than a valid answer can have. The limit
 /// also guards against symlink cycles.
 const MAX_ENTRIES: usize = 512;
 
 fn collect(dir: &Path, stamps: &mut Stamps) {
-    let entries = fs::read_dir(dir).into_iter().flatten();
-    for path in entries.filter_map(Result::ok).map(|entry| entry.path()) {
+    let entries = fs::read_dir(dir).into_iter().flatten().flatten();
+    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
+    // Files come first, so that a virtual environment next to the answer can't use up the limit.
+    paths.sort_by_cached_key(|path| path.is_dir());
+    for path in paths {
         let Ok(found) = fs::metadata(&path) else {
             continue;
         };
