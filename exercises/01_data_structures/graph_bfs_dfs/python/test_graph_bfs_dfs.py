@@ -1,6 +1,7 @@
+import sys
 from itertools import product
 
-from practice import Problem, TestCase, cases
+from practice import Argument, Problem, Rejected, TestCase, cases
 
 check_bfs = Problem(__file__, "bfs_order").check
 check_dfs = Problem(__file__, "dfs_order").check
@@ -18,6 +19,15 @@ def dfs(graph, order):
     return order
 
 
+class ShallowGraph(list):
+    def __getitem__(self, node):
+        try:
+            sys._getframe(500)
+        except ValueError:  # The call stack isn't that deep.
+            return super().__getitem__(node)
+        raise Rejected("used recursion")
+
+
 class Tests(TestCase):
     def test_bfs_goes_level_by_level(self):
         check_bfs([[1, 2], [2, 3], [4], [0], []], 0, expected=[0, 1, 2, 3, 4])
@@ -31,6 +41,11 @@ class Tests(TestCase):
             start = rng.randrange(size)
             check_bfs(graph, start, expected=bfs(graph, [start]))
             check_dfs(graph, start, expected=dfs(graph, [start]))
+
+    def test_does_not_use_recursion(self):
+        path = Argument([[node] for node in range(1, 900)] + [[]], ShallowGraph)
+        check_bfs(path, 0, expected=list(range(900)))
+        check_dfs(path, 0, expected=list(range(900)))
 
     def test_large_graphs_are_fast_enough(self):
         nodes = list(range(20_001))

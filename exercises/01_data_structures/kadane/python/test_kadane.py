@@ -19,5 +19,9 @@ class Tests(TestCase):
             nums = rng.choices(range(-9, 10), k=size)
             check(nums, expected=max(sum(nums[i:j]) for i, j in combinations(range(size + 1), 2)))
 
+    def test_largest_and_smallest_sums(self):
+        check([10_000] * 16_000, expected=160_000_000, seconds=1)
+        check([-10_000] * 16_000, expected=-10_000, seconds=1)
+
     def test_long_list_is_fast_enough(self):
         check([10_000, -1] * 8_000, expected=79_992_001, seconds=1)

@@ -33,13 +33,19 @@ class Tests(TestCase):
     def test_update_marks_a_key_as_used(self):
         check([2], [("put", 1, 10), ("put", 2, 20), ("put", 1, 11), ("put", 3, 30), ("get", 1)])
 
+    def test_update_with_the_same_value_is_a_use(self):
+        check([2], [("put", 1, 10), ("put", 2, 20), ("put", 1, 10), ("put", 3, 30), ("get", 1)])
+
     def test_matches_the_model_on_random_operations(self):
         for rng, size in cases(200, 30):
             keys = rng.choices(range(6), k=size)
-            steps = [rng.choice([("get", key), ("put", key, i)]) for i, key in enumerate(keys)]
-            check([rng.randint(1, 4)], steps)
+            steps = [rng.choice([("get", key), ("put", key, rng.randrange(3))]) for key in keys]
+            check([rng.randint(1, 4)], steps + [("get", key) for key in range(6)])
 
     def test_large_cache_is_fast_enough(self):
         steps = [("put", key, key) for key in range(22_000)]
         steps += [("get", key) for key in Random(1).choices(range(22_000), k=18_000)]
         check([20_000], steps, seconds=1)
+        steps = [("put", key, key) for key in range(28_000)]
+        steps += [("put", key, 0) for key in range(27_999, 16_999, -1)]
+        check([20_000], steps + [("get", key) for key in range(0, 28_000, 28)], seconds=1)

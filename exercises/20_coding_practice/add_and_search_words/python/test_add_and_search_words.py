@@ -38,6 +38,11 @@ class Tests(TestCase):
                     steps.append(("search", pattern))
             check([], steps)
 
+    def test_longest_words(self):
+        word = "abcdefghijklmnopqrstuvwxy"
+        patterns = [word, f".{word[1:-1]}.", word[:-1], word[:-1] + "z"]
+        check([], [("addWord", word)] + [("search", pattern) for pattern in patterns])
+
     def test_many_words_are_fast_enough(self):
         words = ["".join(letters) for letters in product("abcdefghi", repeat=4)]
         patterns = [w[: i % 4] + "." + w[i % 4 + 1 :] for i, w in enumerate(words)]

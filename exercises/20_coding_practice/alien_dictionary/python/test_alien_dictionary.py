@@ -44,6 +44,11 @@ class Tests(TestCase):
             orders = permutations(sorted(set("".join(words))))
             check(words, any(is_valid(words, order) for order in orders))
 
+    def test_long_words_and_long_cycles(self):
+        check(["a" * 99 + "c", "a" * 99 + "b", "b", "c"], possible=False)
+        check(["a" * 100, "a" * 99], possible=False)
+        check([*ascii_lowercase, "a"], possible=False)
+
     def test_many_words_are_fast_enough(self):
         alphabet = ascii_lowercase[::-1]
         prefixes = map("".join, islice(product(alphabet, repeat=3), 8_000))

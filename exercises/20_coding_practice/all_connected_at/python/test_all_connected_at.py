@@ -35,3 +35,5 @@ class Tests(TestCase):
         n = 20_000
         check([[i, 0, i] for i in range(1, n)], n, expected=n - 1, seconds=1)
         check([[i, i, 0] for i in range(1, n)], n, expected=n - 1, seconds=1)
+        logs = [[10**9 - i, n - 1, i] for i in range(n - 1)]
+        check(logs, n, expected=10**9, seconds=1)

@@ -26,3 +26,5 @@ class Tests(TestCase):
 
     def test_many_meetings_are_fast_enough(self):
         check([[t - 30, t] for t in range(900_000, 0, -30)], expected=True, seconds=1)
+        meetings = [[t, t + 30] for t in range(100_030, 1_000_000, 30)]
+        check([[999_999, 1_000_000], *meetings[::2], *meetings[1::2]], expected=False, seconds=1)

@@ -38,3 +38,6 @@ class Tests(TestCase):
 
     def test_deep_nesting_is_fast_enough(self):
         check("(" * 99_999 + "[]" + ")" * 99_999, expected=True, seconds=1)
+        opening, closing = "([{" * 33_000, "}])" * 33_000
+        check("[" + opening + closing + "]", expected=True, seconds=1)
+        check("[" + opening + closing + ")", expected=False, seconds=1)

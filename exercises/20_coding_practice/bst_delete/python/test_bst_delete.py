@@ -1,7 +1,7 @@
 from practice import (
     Argument,
+    OverBudget,
     Problem,
-    Rejected,
     TestCase,
     TreeNode,
     Valid,
@@ -31,7 +31,7 @@ def call(method, root, key):
     CountedNode.reads = 0
     result = method(root, key)
     if CountedNode.reads > 500:
-        raise Rejected("read more than 500 node attributes")
+        raise OverBudget("read more than 500 node attributes")
     return result
 
 

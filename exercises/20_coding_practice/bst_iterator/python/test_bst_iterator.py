@@ -3,7 +3,7 @@ from itertools import count
 from practice import (
     Argument,
     Design,
-    Rejected,
+    OverBudget,
     TestCase,
     TreeNode,
     Valid,
@@ -48,7 +48,7 @@ def counted_tree(levels):
     class CountedNode(TreeNode):
         def __getattribute__(self, name):
             if next(reads) > 1_000:
-                raise Rejected("read more than 1,000 node attributes")
+                raise OverBudget("read more than 1,000 node attributes")
             return super().__getattribute__(name)
 
     root = make_tree(levels)

@@ -1,7 +1,7 @@
 from practice import (
     Argument,
+    OverBudget,
     Problem,
-    Rejected,
     TestCase,
     TreeNode,
     cases,
@@ -29,7 +29,7 @@ def counted_tree(values):
         def val(self):
             read.add(self)
             if len(read) > 100:
-                raise Rejected("read the values of more than 100 nodes")
+                raise OverBudget("read the values of more than 100 nodes")
             return vars(self)["val"]
 
     for node in tree_nodes(root):
@@ -50,6 +50,11 @@ class Tests(TestCase):
             low, high = sorted(rng.choices(range(1, 21), k=2))
             root = tree(tree_values(random_bst(rng, values)))
             check(root, low, high, expected=sum(value for value in values if low <= value <= high))
+
+    def test_largest_values(self):
+        values = [(2 * i + 1) << (10 - level) for level in range(11) for i in range(2**level)]
+        values = [value + 97_953 for value in values]
+        check(tree(values), 1, 100_000, expected=sum(values))
 
     def test_skips_subtrees_that_are_out_of_range(self):
         values = [(2 * i + 1) << (10 - level) for level in range(11) for i in range(2**level)]

@@ -36,3 +36,6 @@ class Tests(TestCase):
         # The path alternates between the smallest and the largest remaining key.
         levels = [0] + [key for i in range(1, 10_000) for key in (None, 20_000 - i, i, None)]
         check(tree(levels), expected=True, seconds=1)
+        # The last key is valid for every ancestor but the root.
+        levels = [0, None, 20_000] + [item for key in range(19_999, 1, -1) for item in (key, None)]
+        check(tree(levels[:-2] + [-1]), expected=False, seconds=1)

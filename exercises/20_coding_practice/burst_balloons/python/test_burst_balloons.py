@@ -32,3 +32,4 @@ class Tests(TestCase):
 
     def test_long_row_is_fast_enough(self):
         check([i * 37 % 101 for i in range(80)], expected=29_701_462, seconds=1)
+        check([100] * 80, expected=78 * 100**3 + 100**2 + 100, seconds=1)

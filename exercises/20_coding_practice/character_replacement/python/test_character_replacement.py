@@ -26,3 +26,5 @@ class Tests(TestCase):
 
     def test_long_string_is_fast_enough(self):
         check("ABCD" * 7_500, 12_000, expected=16_001, seconds=1)
+        check("A" * 14_000 + "B" * 16_000, 0, expected=16_000, seconds=1)
+        check("ABCDEFGHIJKLMNOPQRSTUVWXY" * 1_200, 30_000, expected=30_000, seconds=1)

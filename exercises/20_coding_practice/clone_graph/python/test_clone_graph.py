@@ -59,3 +59,4 @@ class Tests(TestCase):
 
     def test_large_graph_is_fast_enough(self):
         check([list(range(3, 10_001))] * 2 + [[1, 2]] * 9_998, seconds=1)
+        check([[2], *([i - 1, i + 1] for i in range(2, 10_000)), [9_999]], seconds=1)

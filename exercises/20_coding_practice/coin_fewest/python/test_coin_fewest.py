@@ -30,6 +30,12 @@ class Tests(TestCase):
             coins = rng.sample(range(1, 14), rng.randint(1, 4))
             check(coins, amount, expected=brute_force(coins, amount))
 
+    def test_largest_result(self):
+        check([1], 10_000, expected=10_000, seconds=1)
+        check([2, 10_001, 2], 10_000, expected=5_000, seconds=1)
+
     def test_large_amounts_are_fast_enough(self):
         check(list(range(60, 84, 2)), 10_000, expected=122, seconds=1)
         check(list(range(60, 84, 2)), 9_999, expected=-1, seconds=1)
+        # The best solution has none of the largest coin.
+        check([1, 200, 201], 8_000, expected=40, seconds=1)

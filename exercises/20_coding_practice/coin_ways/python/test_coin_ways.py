@@ -24,3 +24,4 @@ class Tests(TestCase):
     def test_many_combinations_are_fast_enough(self):
         check(120, list(range(1, 121)), expected=1_844_349_560, seconds=2)
         check(5000, list(range(500, 1000, 7)), expected=1, seconds=2)
+        check(5000, [5, 1, 3, 2], expected=696_738_362, seconds=1)

@@ -1,4 +1,4 @@
-from itertools import product
+from itertools import combinations_with_replacement, product
 
 from practice import Problem, TestCase, any_order, cases
 
@@ -28,3 +28,7 @@ class Tests(TestCase):
 
     def test_many_orderings_are_fast_enough(self):
         check([5, 2, 3], 60, expected=any_order(brute_force([5, 2, 3], 60), nested=True), seconds=1)
+        sizes = range(11, 41)
+        choices = (c for n in (2, 3) for c in combinations_with_replacement(sizes, n))
+        found = [list(choice) for choice in choices if sum(choice) == 43]
+        check(sizes[::-1], 43, expected=any_order(found, nested=True), seconds=1)

@@ -1,7 +1,7 @@
 from itertools import combinations, count, product
 from random import Random
 
-from practice import Argument, Problem, Rejected, TestCase, cases
+from practice import Argument, OverBudget, Problem, TestCase, cases
 
 check = Problem(__file__, "minCostConnectPoints").check
 
@@ -22,7 +22,7 @@ def counted_points(points):
     class Coordinate(int):
         def __sub__(self, other):
             if next(subtractions) > 100_000:
-                raise Rejected("subtracted coordinates more than 100,000 times")
+                raise OverBudget("subtracted coordinates more than 100,000 times")
             return super().__sub__(other)
 
     return [list(map(Coordinate, point)) for point in points]
@@ -38,6 +38,8 @@ class Tests(TestCase):
 
     def test_connects_distant_clusters(self):
         check([[0, 0], [10, 0], [1, 0], [11, 0]], expected=11)
+        clusters = [[x + i, x] for x in (-(10**6), 10**6 - 29) for i in range(30)]
+        check(clusters, expected=4_000_000 - 29)
 
     def test_network_may_branch(self):
         check([[0, 1], [0, 0], [1, 0], [-1, 0]], expected=3)

@@ -24,3 +24,4 @@ class Tests(TestCase):
     def test_large_list_is_fast_enough(self):
         slope = [i // 2 for i in range(20_000)]
         check(slope + slope[::-1], expected=5_000 * 19_999, seconds=1)
+        check([10_000] * 40_000, expected=10_000 * 39_999, seconds=1)

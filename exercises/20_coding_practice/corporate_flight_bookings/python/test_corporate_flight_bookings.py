@@ -27,3 +27,4 @@ class Tests(TestCase):
     def test_long_bookings_are_fast_enough(self):
         bookings = [[first, 20_000, 1] for first in range(1, 20_001)]
         check(bookings, 20_000, expected=list(range(1, 20_001)), seconds=1)
+        check([[1, 20_000, 10_000]] * 20_000, 20_000, expected=[2 * 10**8] * 20_000, seconds=1)

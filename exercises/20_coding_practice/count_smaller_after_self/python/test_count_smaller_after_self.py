@@ -20,3 +20,5 @@ class Tests(TestCase):
     def test_large_list_is_fast_enough(self):
         nums = list(range(10_000, -10_000, -1))
         check(nums, expected=list(range(19_999, -1, -1)), seconds=2)
+        check(nums[::-1], expected=[0] * 20_000, seconds=2)
+        check([10_000] * 19_999 + [-10_000], expected=[1] * 19_999 + [0], seconds=2)

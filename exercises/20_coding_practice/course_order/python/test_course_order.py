@@ -35,3 +35,9 @@ class Tests(TestCase):
 
     def test_many_courses_are_fast_enough(self):
         check(15_000, [[a, a + gap] for a in range(14_920) for gap in (79, 80)], seconds=1)
+
+    def test_long_chains_are_fast_enough(self):
+        chain = [[a, a + 1] for a in range(14_999)]
+        check(15_000, chain, seconds=1)
+        check(15_000, [pair[::-1] for pair in chain], seconds=1)
+        check(15_000, chain + [[14_999, 0]], possible=False, seconds=1)

@@ -36,3 +36,5 @@ class Tests(TestCase):
         links = [[i, i + 1] for i in range(11_999)] + [[0, 5_999]]
         links += [[i, i + 2] for i in range(6_000, 12_000, 3)]
         check(12_000, links, expected=[[i - 1, i] for i in range(6_000, 12_000, 3)], seconds=1)
+        path = [[i, i + 1] for i in range(11_999)]
+        check(12_000, path, expected=path, seconds=1)

@@ -36,3 +36,4 @@ class Tests(TestCase):
 
     def test_many_groups_are_fast_enough(self):
         check("2[ab]" * 20_000, expected="ab" * 40_000, seconds=1)
+        check("1[" * 19_999 + "3[ab]" + "]" * 19_999, expected="ababab", seconds=1)

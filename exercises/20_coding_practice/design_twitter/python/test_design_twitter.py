@@ -50,6 +50,12 @@ class Tests(TestCase):
                 steps.append(("postTweet", a, tweet) if rng.random() < 0.5 else rng.choice(others))
             check([], steps + [("getNewsFeed", 1)])
 
+    def test_follows_many_users(self):
+        steps = [("postTweet", user, user * 7 % 500) for user in range(500, 0, -1)]
+        steps += [("follow", 500, user) for user in range(1, 500)]
+        unfollows = [("unfollow", 500, user) for user in range(1, 495)]
+        check([], [*steps, ("getNewsFeed", 500), *unfollows, ("getNewsFeed", 500)])
+
     def test_many_posts_are_fast_enough(self):
         steps = [("follow", 1, 2), ("postTweet", 3, 0)]
         steps += [("postTweet", i % 2 + 1, i) for i in range(1, 20_000)]

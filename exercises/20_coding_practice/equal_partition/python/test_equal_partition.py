@@ -28,3 +28,6 @@ class Tests(TestCase):
         check([*range(2, 101, 2), *range(2, 99, 2), 2], expected=False, seconds=1)
         check([100] * 58 + [99, 97], expected=False, seconds=1)
         check(list(range(1, 101)), expected=True, seconds=1)
+
+    def test_largest_total(self):
+        check([100] * 198 + [99, 99], expected=True, seconds=4)

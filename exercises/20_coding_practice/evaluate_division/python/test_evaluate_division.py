@@ -32,6 +32,12 @@ class Tests(TestCase):
             rates = [size[a] / size[b] if b in group.get(a, ()) else -1 for a, b in queries]
             check(equations, [size[a] / size[b] for a, b in equations], queries, expected=rates)
 
+    def test_long_chain_of_equations(self):
+        equations = [[f"u{i}", f"u{i + 1}"] for i in range(100)]
+        queries = [["u0", "u100"], ["u100", "u0"], ["u50", "u0"], ["u0", "u50"]]
+        values = [0.5] * 50 + [2.0] * 50
+        check(equations, values, queries, expected=[1, 1, 2**50, 2**-50], seconds=1)
+
     def test_redundant_equations_are_fast_enough(self):
         equations = [*combinations("abcdefghijklmn", 2), ("x", "y")]
         check(equations, [1.0] * 92, [["a", "x"], ["a", "n"]], expected=[-1, 1], seconds=1)

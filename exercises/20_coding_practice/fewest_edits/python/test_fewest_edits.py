@@ -30,5 +30,11 @@ class Tests(TestCase):
             a, b = ("".join(rng.choices("abc", k=k)) for k in (size, rng.randint(1, 7)))
             check(a, b, expected=brute_force(a, b))
 
+    def test_largest_distances(self):
+        check("a" * 500, "", expected=500, seconds=1)
+        check("b" * 20, "a" * 500, expected=500, seconds=1)
+
     def test_long_words_are_fast_enough(self):
         check("abcde" * 36, "edxbay" * 30, expected=139, seconds=1)
+        text = "abcdefghijklmnopqrstuvw" * 5
+        check("x" * 55 + text, text + "y" * 55, expected=110, seconds=1)

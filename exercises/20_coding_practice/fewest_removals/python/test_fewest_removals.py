@@ -13,6 +13,7 @@ class Tests(TestCase):
     def test_bookings_may_touch(self):
         check([[1, 2], [2, 3]], expected=0)
         check([[-50_000, 50_000]], expected=0)
+        check([[-50_000, -49_999], [-49_999, 49_999], [49_999, 50_000]], expected=0)
 
     def test_identical_bookings_overlap(self):
         check([[1, 2]] * 3, expected=2)
@@ -28,3 +29,4 @@ class Tests(TestCase):
     def test_many_bookings_are_fast_enough(self):
         starts = [i * 7_919 % 30_000 for i in range(30_000)]
         check([[start, start + 2] for start in starts], expected=15_000, seconds=1)
+        check([[start - 40_000, start + 1] for start in starts], expected=29_999, seconds=1)

@@ -1,3 +1,5 @@
+from random import Random
+
 from practice import Problem, TestCase, cases
 
 check = Problem(__file__, "findAll").check
@@ -10,6 +12,8 @@ class Tests(TestCase):
     def test_no_occurrence(self):
         check([1, 2], [2, 1], expected=[])
         check([1], [1, 1], expected=[])
+        check([11, 12, 1, 23], [1, 1], expected=[])
+        check([1, 23], [12, 3], expected=[])
 
     def test_occurrences_may_overlap(self):
         check([9, 1, 2, 1, 2, 1], [1, 2, 1], expected=[1, 3])
@@ -22,6 +26,11 @@ class Tests(TestCase):
                 text += pattern[: rng.randint(1, size)] + rng.choice([[], [], [0], [1]])
             starts = [i for i in range(len(text)) if text[i : i + size] == pattern]
             check(text, pattern, expected=starts)
+
+    def test_matches_brute_force_on_random_bytes(self):
+        text = Random(1).choices(range(256), k=100_000)
+        pattern = text[-40:]
+        check(text, pattern, expected=[99_960], seconds=2)
 
     def test_repetitive_text_is_fast_enough(self):
         check([7] * 100_000, [7] * 50_000, expected=list(range(50_001)), seconds=2)

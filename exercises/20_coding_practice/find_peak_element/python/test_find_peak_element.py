@@ -1,3 +1,5 @@
+from itertools import groupby
+
 from practice import Problem, TestCase, Valid, cases, counted
 
 check = Problem(__file__, "findPeakElement").check
@@ -23,6 +25,11 @@ class Tests(TestCase):
     def test_finds_a_peak_in_random_lists(self):
         for rng, size in cases(300, 12):
             nums = rng.sample(range(-9, 10), size)
+            check(nums, expected=any_peak(nums))
+
+    def test_values_may_repeat(self):
+        for rng, size in cases(200, 12):
+            nums = [value for value, _ in groupby(rng.choices(range(3), k=size))]
             check(nums, expected=any_peak(nums))
 
     def test_reads_few_elements(self):

@@ -1,4 +1,4 @@
-from practice import Problem, Rejected, TestCase
+from practice import OverBudget, Problem, TestCase
 
 
 def search(method, n, first_bad):
@@ -8,7 +8,7 @@ def search(method, n, first_bad):
         nonlocal calls
         calls += 1
         if calls > 100:
-            raise Rejected("called isBadVersion more than 100 times")
+            raise OverBudget("called isBadVersion more than 100 times")
         return version >= first_bad
 
     problem.module.isBadVersion = is_bad

@@ -26,3 +26,7 @@ class Tests(TestCase):
 
     def test_large_list_is_fast_enough(self):
         check(list(range(2, 50_001)) + [1], expected=50_001, seconds=1)
+        check(list(range(25_000, 0, -1)) * 2, expected=25_001, seconds=1)
+
+    def test_largest_result(self):
+        check(list(range(100_000, 0, -1)), expected=100_001, seconds=2)

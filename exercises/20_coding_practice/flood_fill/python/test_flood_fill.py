@@ -32,6 +32,10 @@ class Tests(TestCase):
             args = image, rng.randrange(len(image)), rng.randrange(width), rng.randint(1, 3)
             check(*args, expected=brute_force(*args))
 
+    def test_smallest_and_largest_colors(self):
+        check([[65_535, 65_535, 1]], 0, 0, 0, expected=[[0, 0, 1]])
+        check([[0, 65_535, 0]], 0, 0, 65_535, expected=[[65_535, 65_535, 0]])
+
     def test_large_regions_are_fast_enough(self):
         check([[0] * 150] * 150, 0, 0, 2, expected=[[2] * 150] * 150, seconds=1)
         maze = [[0] * 150, [1] * 149 + [0], [0] * 150, [0] + [1] * 149] * 37

@@ -33,6 +33,10 @@ class Tests(TestCase):
             groups = {tuple(b for b in words if sorted(a) == sorted(b)) for a in words}
             check_groups(words, sorted(map(list, groups)))
 
+    def test_letters_may_repeat_many_times(self):
+        words = ["a" * n for n in range(101)] + ["b", "ab", "z" * 99 + "a", "z" * 99 + "b"]
+        check_groups(words, [[word] for word in words])
+
     def test_large_list_is_fast_enough(self):
         words = ["".join(letters) for letters in islice(combinations(ascii_lowercase, 5), 30_000)]
         check_groups(words, [[word] for word in words], seconds=2)

@@ -27,3 +27,4 @@ class Tests(TestCase):
     def test_large_chart_is_fast_enough(self):
         slope = list(range(10_000))
         check(slope + [10_000] * 20_000 + slope[::-1], expected=10_000 * 20_000, seconds=1)
+        check([10_000] * 40_000, expected=10_000 * 40_000, seconds=1)

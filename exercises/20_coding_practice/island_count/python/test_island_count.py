@@ -36,6 +36,13 @@ class Tests(TestCase):
             cells = [rng.choices("00111", k=size) for _ in range(rng.randint(1, 7))]
             check(cells, expected=brute_force(cells))
 
+    def test_longest_rows_and_columns(self):
+        rows = "0" * 256 + "10" * 22, "10" * 128 + "0" * 44
+        check(grid(*rows), expected=150)
+        check(grid(*zip(*rows)), expected=150)
+
     def test_large_grids_are_fast_enough(self):
         check(grid(*["1" * 140] * 140), expected=1, seconds=1)
         check(grid(*["10" * 70, "01" * 70] * 70), expected=9_800, seconds=1)
+        winding = ["1" * 140, "0" * 139 + "1", "1" * 140, "1" + "0" * 139] * 35
+        check(grid(*zip(*winding)), expected=1, seconds=1)

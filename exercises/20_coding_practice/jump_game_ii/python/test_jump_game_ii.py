@@ -32,3 +32,6 @@ class Tests(TestCase):
     def test_long_lists_are_fast_enough(self):
         check([1] * 30_000, expected=29_999, seconds=1)
         check([1_000] * 100_000, expected=100, seconds=1)
+
+    def test_largest_result(self):
+        check([1] * 100_000, expected=99_999, seconds=3)

@@ -13,6 +13,7 @@ class Tests(TestCase):
     def test_uses_euclidean_distance(self):
         check([[3, 3], [0, 5]], 1, expected=[[3, 3]])
         check([[10_000, 1], [10_000, 0]], 1, expected=[[10_000, 0]])
+        check([[10_000, 10_000], [-10_000, -9_999]], 1, expected=[[-10_000, -9_999]])
 
     def test_equal_distances_count_separately(self):
         check([[0, 1], [9, 9], [1, 0], [0, 1]], 3, expected=any_order([[0, 1], [0, 1], [1, 0]]))

@@ -34,6 +34,12 @@ class Tests(TestCase):
             trip = *rng.sample(range(n), 2), rng.randrange(4)
             check(n, flights, *trip, expected=min(trips(flights, *trip), default=-1))
 
+    def test_most_expensive_trip(self):
+        flights = [[a, a + 1, 10_000] for a in range(99)]
+        for k, price in (97, -1), (98, 990_000), (99, 990_000):
+            check(100, flights, 0, 99, k, expected=price)
+
     def test_many_flights_are_fast_enough(self):
         flights = [[a, b, (a - b) ** 2] for a, b in permutations(range(39), 2)] + [[38, 39, 10_000]]
         check(40, flights, 0, 39, 19, expected=10_076, seconds=1)
+        check(40, flights[:-1], 0, 39, 39, expected=-1, seconds=1)

@@ -1,6 +1,6 @@
 from itertools import permutations
 
-from practice import Problem, Rejected, TestCase, cases
+from practice import OverBudget, Problem, TestCase, cases
 
 
 def search(method, matrix):
@@ -10,7 +10,7 @@ def search(method, matrix):
         nonlocal calls
         calls += 1
         if calls > 5 * n:
-            raise Rejected(f"called knows more than {5 * n} times")
+            raise OverBudget(f"called knows more than {5 * n} times")
         return matrix[a][b] == 1
 
     problem.module.knows = knows

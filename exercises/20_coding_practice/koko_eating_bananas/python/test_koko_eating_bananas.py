@@ -9,6 +9,7 @@ class Tests(TestCase):
 
     def test_one_hour_per_pile(self):
         check([4, 9, 5], 3, expected=9)
+        check([10**9, 1, 10**9], 3, expected=10**9)
 
     def test_speed_is_at_least_one(self):
         check([4, 9, 5], 10**9, expected=1)

@@ -33,4 +33,5 @@ class Tests(TestCase):
 
     def test_large_matrices_are_fast_enough(self):
         check([counted(["1"] * 80, limit=20 * 80)] * 80, expected=80**2, seconds=1)
-        check([["1"] * 190] * 189 + [["1"] * 189 + ["0"]], expected=189**2, seconds=1)
+        check([["1"] * 300] * 299 + [["1"] * 299 + ["0"]], expected=299**2, seconds=1.5)
+        check(([["1"] * 300] * 9 + [["0"] * 300]) * 30, expected=81, seconds=1.5)

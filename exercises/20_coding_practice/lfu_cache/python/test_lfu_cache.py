@@ -38,10 +38,17 @@ class Tests(TestCase):
         steps = [("put", 1, 10), ("put", 2, 20), ("get", 2), ("get", 1), ("put", 3, 30)]
         check([2], steps + [("get", 1), ("get", 2)])
 
+    def test_update_with_the_same_value_is_a_use(self):
+        check([2], [("put", 1, 10), ("put", 1, 10), ("put", 2, 20), ("put", 3, 30), ("get", 1)])
+
+    def test_high_counts_stay_exact(self):
+        steps = [("put", 1, 10), *[("get", 1)] * 1_100, ("put", 2, 20), *[("get", 2)] * 1_099]
+        check([2], steps + [("put", 3, 30), ("get", 1), ("get", 2)])
+
     def test_matches_the_model_on_random_operations(self):
         for rng, size in cases(300, 34):
             keys = rng.choices(range(5), k=size)
-            steps = [rng.choice([("get", key), ("put", key, i)]) for i, key in enumerate(keys)]
+            steps = [rng.choice([("get", key), ("put", key, rng.randrange(3))]) for key in keys]
             check([rng.randint(1, 4)], steps + [("get", key) for key in range(5)])
 
     def test_large_cache_is_fast_enough(self):

@@ -27,3 +27,4 @@ class Tests(TestCase):
         nums = list(range(40_000)) + [0, 39_999] * 10_000
         Random(1).shuffle(nums)
         check(nums, expected=40_000, seconds=1)
+        check([10**9 - 3 * i for i in range(60_000)], expected=1, seconds=1)

@@ -33,3 +33,8 @@ class Tests(TestCase):
 
     def test_large_slope_is_fast_enough(self):
         check([[r + c for c in range(100)] for r in range(90)], expected=189, seconds=1)
+
+    def test_winding_path_is_fast_enough(self):
+        rows = [list(range(100 * r, 100 * r + 100))[:: (-1) ** r] for r in range(90)]
+        check(rows, expected=9_000, seconds=1)
+        check([[2**31 - 1 - height for height in row] for row in rows], expected=9_000, seconds=1)

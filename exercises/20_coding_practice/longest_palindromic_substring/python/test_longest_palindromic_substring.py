@@ -1,6 +1,6 @@
 from itertools import combinations
 
-from practice import Argument, Problem, Rejected, TestCase, Valid, cases
+from practice import Argument, OverBudget, Problem, TestCase, Valid, cases
 
 check = Problem(__file__, "longestPalindrome").check
 
@@ -12,7 +12,7 @@ class CountedString(str):
         result = super().__getitem__(index)
         self.reads += len(result)
         if self.reads > 360_000:
-            raise Rejected("read more than 360,000 characters")
+            raise OverBudget("read more than 360,000 characters")
         return result
 
 
@@ -44,3 +44,4 @@ class Tests(TestCase):
 
     def test_long_string_is_fast_enough(self):
         check("a" * 498 + "bc" + "a" * 500, expected="a" * 500, seconds=1)
+        check("ab" * 250 + "ba" * 250, expected="ab" * 250 + "ba" * 250, seconds=1)

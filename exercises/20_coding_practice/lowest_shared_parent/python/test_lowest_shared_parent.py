@@ -48,3 +48,6 @@ class Tests(TestCase):
     def test_deep_tree_is_fast_enough(self):
         levels = [0] + [item for value in range(1, 19_998) for item in (value, None)] + [-1, -2]
         check(levels, -1, -2, expected=19_997, seconds=1)
+        # Two branches of 9,999 nodes each start at the root.
+        levels = [0, 1, -1] + [item for v in range(2, 10_000) for item in (v, None, None, -v)]
+        check(levels, 9_999, -9_999, expected=0, seconds=1)

@@ -24,9 +24,8 @@ class Tests(TestCase):
         order = [i * 7919 % 20_000 for i in range(20_000)]
         starts = [1 + 2000 * i for i in order]
         ends = [start + 10_000_000 for start in starts]
-        try:
-            check(starts, ends, [1 + i % 1000 for i in order], expected=4000, seconds=1)
-        except AssertionError as error:
-            # Some versions of Python can't recurse this deep through `@cache`.
-            if not isinstance(error.__cause__, RecursionError):
-                raise
+        check(starts, ends, [1 + i % 1000 for i in order], expected=4000, seconds=1)
+
+    def test_largest_profit(self):
+        ends = list(range(10**9, 10**9 - 20_000, -1))
+        check([end - 1 for end in ends], ends, [10_000] * 20_000, expected=2 * 10**8, seconds=1)

@@ -21,4 +21,6 @@ class Tests(TestCase):
             check(nums, expected=max(a ^ b for a in nums for b in nums))
 
     def test_large_list_is_fast_enough(self):
-        check(list(range(16_000)), expected=16_383, seconds=3)
+        # The IDs are even, so a search can't stop early at a result whose bits are all set.
+        ids = [high + low for high in (0, 2**15) for low in range(0, 24_000, 2)]
+        check(ids, expected=2**16 - 2, seconds=3)

@@ -12,6 +12,8 @@ class Tests(TestCase):
     def test_even_number_of_values(self):
         check([1, 3, 9], [6], expected=4.5)
         check([-(10**6)], [10**6], expected=0)
+        check([10**6], [10**6], expected=10**6)
+        check([-(10**6)], [-(10**6)], expected=-(10**6))
 
     def test_either_list_may_be_empty(self):
         check([], [-2, 1], expected=-0.5)
@@ -29,3 +31,4 @@ class Tests(TestCase):
             expected = median([*evens, *other])
             check(a, b, expected=expected)
             check(b, a, expected=expected)
+        check(counted([7] * 20_000, limit=300), counted([7] * 9_999, limit=300), expected=7)

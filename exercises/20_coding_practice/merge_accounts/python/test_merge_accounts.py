@@ -44,3 +44,7 @@ class Tests(TestCase):
         expected = [["Ann", *emails, A]]
         check([["Ann", email, A] for email in emails], expected=expected, seconds=1)
         check([["Ann", A, email] for email in emails], expected=expected, seconds=1)
+
+    def test_many_people_are_fast_enough(self):
+        accounts = [["Ann", f"{i:05}@x.io"] for i in range(20_000)]
+        check(accounts, expected=any_order(accounts), seconds=1)

@@ -20,6 +20,11 @@ class Tests(TestCase):
             a, b = (sorted(rng.choices(range(-4, 5), k=k)) for k in (m, n))
             check(a + [0] * n, m, b, n, expected=sorted(a + b))
 
+    def test_extreme_values(self):
+        low, high = -(10**9), 10**9
+        check([low, high, 0, 0], 2, [low, high], 2, expected=[low, low, high, high])
+        check([high, 0], 1, [low], 1, expected=[low, high])
+
     def test_long_runs_are_fast_enough(self):
         n = 100_000
         a, b = list(range(n, 2 * n)), list(range(n))

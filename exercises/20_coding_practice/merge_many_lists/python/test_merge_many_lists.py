@@ -16,6 +16,7 @@ class Tests(TestCase):
 
     def test_values_may_repeat(self):
         check([linked([1, 1]), linked([1, 2])], expected=[1, 1, 1, 2])
+        check([linked([10_000]), linked([-10_000, 10_000])], expected=[-10_000, 10_000, 10_000])
 
     def test_matches_sorting_on_random_lists(self):
         for rng, size in cases(200, 7):

@@ -34,3 +34,4 @@ class Tests(TestCase):
     def test_many_messages_are_fast_enough(self):
         times = [i // 2_500 for i in range(30_000)]
         check([], calls(times, [f"error {i}" for i in range(30_000)]), seconds=1)
+        check([], calls(times, [f"error {i % 20_000}" for i in range(30_000)]), seconds=1)

@@ -27,3 +27,9 @@ class Tests(TestCase):
 
     def test_long_path_is_fast_enough(self):
         check(19_999, [[i, i + 1] for i in range(19_998)], expected=[9_999], seconds=1)
+        check(
+            20_000,
+            [[i, i + 1] for i in range(19_999)],
+            expected=any_order([9_999, 10_000]),
+            seconds=1,
+        )

@@ -25,3 +25,6 @@ class Tests(TestCase):
 
     def test_large_list_is_fast_enough(self):
         check(300_000_000, [9_999, 10_000] * 30_000, expected=30_002, seconds=1)
+
+    def test_longest_subarray(self):
+        check(10**9, [10_000] * 100_000, expected=100_000, seconds=3)

@@ -27,3 +27,4 @@ class Tests(TestCase):
     def test_long_lists_are_fast_enough(self):
         check(list(range(50_000)) * 2, 49_999, expected=False, seconds=1)
         check([1, 2, 3] * 20_000 + [3], 2, expected=True, seconds=1)
+        check([*range(99_999), 0], 99_999, expected=True, seconds=1)

@@ -34,6 +34,16 @@ class Tests(TestCase):
             both = [list(cell) for cell in cells if reaches_both(heights, cell)]
             check(heights, expected=any_order(both))
 
+    def test_water_follows_a_winding_valley(self):
+        heights = [[10**5, 1_000] + [10**5] * 9]
+        for r in range(5):
+            valley = [10**5] + [1_000 - 20 * r - c for c in range(9)][:: (-1) ** r] + [10**5]
+            gap = [10**5] * 11
+            gap[1 if r % 2 else 9] = 990 - 20 * r
+            heights += [valley, gap]
+        both = [list(cell) for cell in product(range(11), repeat=2) if reaches_both(heights, cell)]
+        check(heights, expected=any_order(both))
+
     def test_large_map_is_fast_enough(self):
         heights = [[0] * 99 + [1]] * 99 + [[1] * 100]
         coast = [[r, 99] for r in range(99)] + [[99, c] for c in range(100)]

@@ -28,8 +28,12 @@ class Tests(TestCase):
             words = rng.sample(dictionary, size)
             check(words, expected=any_order(brute_force(words)))
 
+    def test_longest_words(self):
+        words = ["a" * 299 + "b", "b", "b" + "a" * 299, "a" * 300, ""]
+        check(words, expected=any_order(brute_force(words)))
+
     def test_many_words_are_fast_enough(self):
-        words = ["".join(w) for w in product("abcdefghi", repeat=4)][:5000]
+        words = [f"z{''.join(w)}z" for w in product("abcdefghi", repeat=4)][:5000]
         index = {word: i for i, word in enumerate(words)}
         pairs = [[index[w], index[w[::-1]]] for w in words if w[::-1] in index and w != w[::-1]]
         check(words, expected=any_order(pairs), seconds=1)

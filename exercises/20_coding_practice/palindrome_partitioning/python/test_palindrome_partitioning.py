@@ -25,6 +25,12 @@ class Tests(TestCase):
             s = "".join(rng.choices("aabc", k=size))
             check(s, expected=any_order(brute_force(s)))
 
+    def test_long_palindromes_and_many_partitions(self):
+        s = "abcdefghijklmnoonmlkjihgfedcba"
+        partitions = [[*s[:i], s[i : 30 - i], *s[30 - i :]] for i in range(15)]
+        check(s, expected=any_order([list(s), *partitions]), seconds=1)
+        check("a" * 12, expected=any_order(brute_force("a" * 12)), seconds=1)
+
     def test_few_partitions_are_fast_enough(self):
         start = list("abc" * 9)
         check(

@@ -1,7 +1,7 @@
 from itertools import count
 from string import ascii_lowercase
 
-from practice import Argument, Problem, Rejected, TestCase, cases
+from practice import Argument, OverBudget, Problem, TestCase, cases
 
 check = Problem(__file__, "partitionLabels").check
 
@@ -12,7 +12,7 @@ def counted_string(s):
     class CountedString(str):
         def rfind(self, *args):
             if next(searches) > 1_000:
-                raise Rejected("searched the string more than 1,000 times")
+                raise OverBudget("searched the string more than 1,000 times")
             return super().rfind(*args)
 
         def __getitem__(self, index):
@@ -20,7 +20,7 @@ def counted_string(s):
             part = super().__getitem__(index)
             copied += len(part)
             if copied > 50 * len(s):
-                raise Rejected("read or copied the string more than 50 times")
+                raise OverBudget("read or copied the string more than 50 times")
             return part
 
         rindex = rfind

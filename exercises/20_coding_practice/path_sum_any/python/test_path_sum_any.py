@@ -31,3 +31,4 @@ class Tests(TestCase):
 
     def test_deep_tree_is_fast_enough(self):
         check(tree([1] + [1, None] * 14_999), 1_000, expected=14_001, seconds=1)
+        check(tree([0] + [None, 0] * 14_999), 0, expected=15_000 * 15_001 // 2, seconds=1)

@@ -39,6 +39,10 @@ class Tests(TestCase):
             for n in (2**31 - 1, -(2**31)):
                 check(x, n, expected=close_to(x**n))
 
+    def test_tiny_results_round_to_zero(self):
+        check(2.0, -(2**31), expected=close_to(0))
+        check(0.5, 2**31 - 1, expected=close_to(0))
+
     def test_does_not_use_the_built_in_power(self):
         check(3.0, 2, expected=close_to(9))
         for node in ast.walk(ast.parse(Path(problem.path).read_bytes())):

@@ -1,8 +1,26 @@
+import itertools
 from itertools import permutations
 
-from practice import Problem, TestCase, Valid, any_order
+from practice import Problem, Rejected, TestCase, Valid, any_order
 
-check = Problem(__file__, "solveNQueens").check
+
+def few_permutations(*args):
+    for count, permutation in enumerate(permutations(*args)):
+        if count > 500_000:
+            raise Rejected("generated more than 500,000 permutations")
+        yield permutation
+
+
+def call(method, n):
+    itertools.permutations = problem.module.permutations = few_permutations
+    try:
+        return method(n)
+    finally:
+        itertools.permutations = permutations
+
+
+problem = Problem(__file__, "solveNQueens", call=call)
+check = problem.check
 
 
 def draw(columns):
@@ -33,4 +51,4 @@ class Tests(TestCase):
             found = {tuple(row.index("Q") for row in board) for board in boards}
             return len(found) == len(boards) == 724 and all(map(is_safe, found))
 
-        check(10, expected=Valid("724 different valid placements", is_complete), seconds=2)
+        check(10, expected=Valid("724 different valid placements", is_complete), seconds=3)

@@ -25,3 +25,4 @@ class Tests(TestCase):
         slope = list(range(0, 90_000, 6))
         check(slope[::-1] + slope, expected=30_000 * slope[-1] - 2 * sum(slope), seconds=1)
         check(list(range(30_000, 0, -1)), expected=0, seconds=1)
+        check([100_000] + [0] * 29_998 + [100_000], expected=29_998 * 100_000, seconds=1)

@@ -39,6 +39,11 @@ class Tests(TestCase):
             w = rng.choices(range(1, 6), k=size)
             check(w, 3_000, expected=[about(3_000 * weight / sum(w)) for weight in w], seconds=1)
 
+    def test_small_weight_keeps_its_share(self):
+        check([1, 249], 50_000, expected=[about(200), about(49_800)], seconds=2)
+
     def test_large_weights_are_fast_enough(self):
         expected = Valid("about 5,000 in the first half", lambda c: about(5_000) == sum(c[:10_000]))
         check([50_000] * 10_000 + [100_000] * 10_000, 15_000, expected=expected, seconds=1)
+        expected = Valid("about 12,500 for the last index", lambda c: about(12_500) == c[-1])
+        check([1] * 19_999 + [100_000], 15_000, expected=expected, seconds=1)

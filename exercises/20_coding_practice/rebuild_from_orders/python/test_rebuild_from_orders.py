@@ -2,8 +2,8 @@ from itertools import count
 
 from practice import (
     Argument,
+    OverBudget,
     Problem,
-    Rejected,
     TestCase,
     cases,
     make_tree,
@@ -26,7 +26,7 @@ def counted_values(values, uses):
     def counted(method):
         def call(*args):
             if next(uses) > 90_000:
-                raise Rejected("hashed or compared values more than 90,000 times")
+                raise OverBudget("hashed or compared values more than 90,000 times")
             return method(*args)
 
         return call
@@ -60,4 +60,9 @@ class Tests(TestCase):
             counted_values(values[::-1], uses),
             expected=levels,
             seconds=1,
+        )
+        uses = count(1)
+        levels = [0] + [item for value in values[1:] for item in (None, value)]
+        check(
+            counted_values(values, uses), counted_values(values, uses), expected=levels, seconds=1
         )

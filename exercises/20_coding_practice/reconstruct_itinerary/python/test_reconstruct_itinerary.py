@@ -41,6 +41,12 @@ class Tests(TestCase):
             tickets = rng.sample(tickets_for(route), size)
             check(tickets, expected=min(routes(tickets, "JFK")))
 
+    def test_dead_end_with_many_round_trips_is_fast_enough(self):
+        # No ticket leads back from AAA, and its 30 round trips can be taken in any order.
+        trips = [stop for x, y in product("BCDEF", "UVWXYZ") for stop in (f"{x}{y}A", "AAA")]
+        route = ["JFK", "SEA", "JFK", "AAA", *trips]
+        check(tickets_for(route)[::-1], expected=route, seconds=1)
+
     def test_many_tickets_are_fast_enough(self):
         codes = map("".join, product("BCDEFGHILMNOPQRSTUVW", repeat=3))
         route = [airport for code in codes for airport in ("JFK", code)] + ["JFK", "AAA"]

@@ -26,3 +26,5 @@ class Tests(TestCase):
     def test_many_stars_are_fast_enough(self):
         check("a" * 21, "a*.*" * 5 + "ba*", expected=False)
         check("a" * 21, "a*b" + ".*a*" * 5, expected=False)
+        check("b" + "a" * 20, "b" + ".*a*" * 5 + "ba", expected=False)
+        check("a" * 20 + "b", "b" + "a*.*" * 5 + "b", expected=False)

@@ -35,7 +35,7 @@ class Tests(TestCase):
             check(grid, expected=simulate(grid))
 
     def test_large_grids_are_fast_enough(self):
-        corridor = [[1] * 120, [0] * 119 + [1], [1] * 120, [1] + [0] * 119] * 30
-        corridor[0] = [2] + [1] * 119
-        check(corridor, expected=7_259, seconds=1)
+        corridor = ([[1] * 150, [0] * 149 + [1], [1] * 150, [1] + [0] * 149] * 38)[:150]
+        corridor[0] = [2] + [1] * 149
+        check(corridor, expected=11_324, seconds=1)
         check([[2] * 120] * 30 + [[1] * 120] * 90, expected=90, seconds=1)

@@ -1,6 +1,6 @@
 import tracemalloc
 
-from practice import Problem, Rejected, TestCase, cases
+from practice import OverBudget, Problem, TestCase, cases
 
 
 def with_memory_limit(method, matrix):
@@ -10,7 +10,7 @@ def with_memory_limit(method, matrix):
         before = tracemalloc.get_traced_memory()[0]
         method(matrix)
         if tracemalloc.get_traced_memory()[1] - before > 20 * 1024:
-            raise Rejected("used more than 20 KiB of extra memory")
+            raise OverBudget("used more than 20 KiB of extra memory")
     finally:
         tracemalloc.stop()
 

@@ -36,6 +36,12 @@ class Tests(TestCase):
                 steps += [("addNum", num)] + [("findMedian",)] * rng.randint(0, 1)
             check([], steps + [("findMedian",)])
 
+    def test_extreme_values(self):
+        steps = [("addNum", 100_000), ("findMedian",), ("addNum", -100_000), ("findMedian",)]
+        check([], steps + [("addNum", -100_000), ("findMedian",)])
+
     def test_long_stream_is_fast_enough(self):
         medians = [20_000 - i / 2 for i in range(40_000)]
         check_stream(list(range(20_000, -20_000, -1)), expected=medians, seconds=2)
+        medians = [i / 2 for i in range(40_000)]
+        check_stream(list(range(40_000)), expected=medians, seconds=2)

@@ -24,6 +24,12 @@ class Tests(TestCase):
             pairs = combinations(range(size), 2)
             check(s, t, expected=all((s[i] == s[j]) == (t[i] == t[j]) for i, j in pairs))
 
+    def test_any_ascii_character(self):
+        s = "".join(map(chr, range(128)))
+        check(s * 2, s[::-1] * 2, expected=True)
+        check("\0a", "bb", expected=False)
+        check("aa", "\0b", expected=False)
+
     def test_long_strings_are_fast_enough(self):
         s = "".join(map(chr, range(25, 125))) * 500
         check(s, s[::-1], expected=True, seconds=1)

@@ -25,3 +25,4 @@ class Tests(TestCase):
 
     def test_largest_input(self):
         check(["a" * 200] * 199 + ["a" * 199 + "b"], expected="a" * 199)
+        check(["a" * 200] * 200, expected="a" * 200)

@@ -26,6 +26,11 @@ class Tests(TestCase):
             a, b = ("".join(rng.choices("abc", k=k)) for k in (size, rng.randint(1, 8)))
             check(a, b, expected=max(map(len, subsequences(a) & subsequences(b))))
 
+    def test_matches_may_be_far_apart(self):
+        long, short = "x" * 970 + "abc" * 10, "abc" * 10 + "yyy"
+        check(long, short, expected=30, seconds=1)
+        check(short, long, expected=30, seconds=1)
+
     def test_long_texts_are_fast_enough(self):
         check("abcde" * 40, "edxba" * 40, expected=79, seconds=1)
         check("ab" * 100, "cd" * 100, expected=0, seconds=1)

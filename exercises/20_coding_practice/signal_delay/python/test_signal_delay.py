@@ -39,3 +39,7 @@ class Tests(TestCase):
         times = [[host, host + 2, 100] for host in range(9_998, 0, -1)]
         times += [[host, host + 1, 1] for host in range(9_999, 0, -1)]
         check(times, 10_000, 1, expected=9_999, seconds=1)
+
+    def test_longest_delay(self):
+        times = [[host, host - 1, 100] for host in range(2, 10_001)]
+        check(times, 10_000, 10_000, expected=999_900, seconds=1)

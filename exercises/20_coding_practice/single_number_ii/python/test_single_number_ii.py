@@ -1,6 +1,6 @@
 import tracemalloc
 
-from practice import Problem, Rejected, TestCase, cases
+from practice import OverBudget, Problem, TestCase, cases
 
 
 def with_memory_limit(method, nums):
@@ -8,7 +8,7 @@ def with_memory_limit(method, nums):
     try:
         result = method(nums)
         if tracemalloc.get_traced_memory()[1] > 16 * 1024:
-            raise Rejected("allocated more than 16 KiB")
+            raise OverBudget("allocated more than 16 KiB")
         return result
     finally:
         tracemalloc.stop()
@@ -35,7 +35,7 @@ class Tests(TestCase):
             check(nums, expected=single)
 
     def test_uses_constant_space(self):
-        check_memory(list(range(1000)) * 3 + [1000], expected=1000, seconds=2)
+        check_memory(list(range(3000)) * 3 + [3000], expected=3000, seconds=2)
 
     def test_large_list_is_fast_enough(self):
         ids = list(range(9999))

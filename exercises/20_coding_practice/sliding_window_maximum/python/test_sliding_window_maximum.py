@@ -10,6 +10,7 @@ class Tests(TestCase):
     def test_smallest_and_largest_windows(self):
         check([-1, -3, -2], 1, expected=[-1, -3, -2])
         check([-1, -3, -2], 3, expected=[-1])
+        check([-10_000, -10_000, 10_000], 2, expected=[-10_000, 10_000])
 
     def test_maximum_may_repeat(self):
         check([5, 5, 1, 1], 2, expected=[5, 5, 1])
@@ -22,3 +23,4 @@ class Tests(TestCase):
     def test_large_window_is_fast_enough(self):
         nums = [10_000 - i // 3 for i in range(60_000)]
         check(nums, 30_000, expected=nums[:30_001], seconds=1)
+        check(nums[::-1], 30_000, expected=nums[30_000::-1], seconds=1)

@@ -23,3 +23,6 @@ class Tests(TestCase):
         values = list(range(20_000))
         check(linked(Random(1).sample(values, 20_000)), expected=values, seconds=2)
         check(linked(values), expected=values, seconds=2)
+        check(linked(values[::-1]), expected=values, seconds=2)
+        extremes = [100_000, -100_000] * 10_000
+        check(linked(extremes), expected=sorted(extremes), seconds=2)

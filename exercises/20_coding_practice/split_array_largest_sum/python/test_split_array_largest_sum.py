@@ -25,3 +25,6 @@ class Tests(TestCase):
 
     def test_large_list_is_fast_enough(self):
         check([10**6] * 5_025, 50, expected=101 * 10**6, seconds=1)
+
+    def test_largest_sum(self):
+        check([10**6] * 6_000, 1, expected=6 * 10**9, seconds=1)

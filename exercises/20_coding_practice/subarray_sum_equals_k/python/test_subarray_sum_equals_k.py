@@ -25,3 +25,5 @@ class Tests(TestCase):
 
     def test_large_list_is_fast_enough(self):
         check([1, -1] * 25_000, 0, expected=25_000**2, seconds=1)
+        check([0] * 50_000, 0, expected=50_000 * 50_001 // 2, seconds=1)
+        check([-1_000] * 50_000, -(10**7), expected=40_001, seconds=1)

@@ -23,6 +23,9 @@ class Tests(TestCase):
             nums = rng.choices([-10, -1, 0, 1, 2, 10], k=size)
             check(nums, expected=any_order(brute_force(nums), nested=True))
 
+    def test_most_subsets(self):
+        check(range(-5, 5), expected=any_order(brute_force(range(-5, 5)), nested=True), seconds=1)
+
     def test_many_duplicates_are_fast_enough(self):
         subsets = [[1] * ones + [2] * twos for ones in range(13) for twos in range(13)]
         check([2, 1] * 12, expected=any_order(subsets, nested=True))

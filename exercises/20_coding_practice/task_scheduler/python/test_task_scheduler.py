@@ -37,3 +37,6 @@ class Tests(TestCase):
 
     def test_many_tasks_are_fast_enough(self):
         check(sorted(ascii_uppercase * 1_000), 27, expected=999 * 28 + 26, seconds=1)
+
+    def test_long_schedule(self):
+        check(["A"] * 1_200 + ["Z"] * 1_200, 100, expected=1_199 * 101 + 2, seconds=3)

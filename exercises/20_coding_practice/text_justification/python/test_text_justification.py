@@ -28,6 +28,11 @@ class Tests(TestCase):
     def test_leftmost_gaps_get_the_extra_spaces(self):
         check(["a", "b", "c", "d", "next"], 9, expected=["a  b  c d", "next     "])
 
+    def test_longest_words_and_lines(self):
+        words = ["x" * (i * 7 % 20 + 1) for i in range(300)]
+        check(words, 100, expected=model(words, 100))
+        check(["re-run", "on-call"], 10, expected=["re-run    ", "on-call   "])
+
     def test_matches_the_model_on_random_paragraphs(self):
         for rng, size in cases(300, 40):
             words = [rng.choice("abZ!") * rng.randint(1, 6) for _ in range(size)]

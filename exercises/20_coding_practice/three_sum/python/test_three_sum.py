@@ -33,3 +33,4 @@ class Tests(TestCase):
         nums = list(range(-170, 171))
         triplets = [[a, b, -a - b] for a, b in combinations(nums, 2) if b < -a - b <= 170]
         check_triplets(nums, triplets, seconds=1)
+        check_triplets([-100_000, 0, 100_000] * 330, [[-100_000, 0, 100_000], [0, 0, 0]], seconds=2)

@@ -41,3 +41,7 @@ class Tests(TestCase):
         for i in range(1, 25_001):
             steps += [("set", "a", str(i), i * 10), ("get", "a", i * 5 if i % 100 else 10**7 - i)]
         check([], steps, seconds=2)
+
+    def test_many_keys_are_fast_enough(self):
+        steps = [("set", f"k{i}", "on", i) for i in range(1, 25_001)]
+        check([], steps + [("get", f"k{i}", 10**7) for i in range(1, 25_001)], seconds=2)

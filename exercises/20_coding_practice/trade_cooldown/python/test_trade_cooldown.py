@@ -27,3 +27,6 @@ class Tests(TestCase):
     def test_reads_each_price_only_a_few_times(self):
         prices = [day * day * 37 % 1001 for day in range(400)]
         check(counted(prices, limit=8000), expected=50_665, seconds=1)
+
+    def test_longest_history(self):
+        check([0, 1000, 0] * 1_666 + [0, 1000], expected=1_667_000, seconds=1)

@@ -27,3 +27,6 @@ class Tests(TestCase):
     def test_large_trees_are_fast_enough(self):
         check(tree([0] * 4_095), expected=12)
         check(tree([0] + [1, None] * 399), expected=400)
+
+    def test_deepest_tree(self):
+        check(tree([0] + [None, 1] * 4_999), expected=5_000, seconds=1)

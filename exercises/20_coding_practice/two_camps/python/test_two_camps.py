@@ -30,3 +30,9 @@ class Tests(TestCase):
         check(20_000, pairs, expected=True, seconds=1)
         triangle = list(combinations([19_998, 19_999, 20_000], 2))
         check(20_000, pairs + triangle, expected=False, seconds=1)
+
+    def test_long_cycles_are_fast_enough(self):
+        for n in (19_999, 20_000):
+            ring = [[a, a + 1] for a in range(1, n)] + [[1, n]]
+            check(n, ring, expected=n % 2 == 0, seconds=1)
+        check(20_000, [[1, b] for b in range(2, 20_001)], expected=True, seconds=1)

@@ -33,3 +33,4 @@ class Tests(TestCase):
 
     def test_many_columns_are_fast_enough(self):
         check(tree([0] + [1, None] * 19_999), expected=[[1]] * 19_999 + [[0]], seconds=1)
+        check(tree([0] + [None, 1] * 19_999), expected=[[0]] + [[1]] * 19_999, seconds=1)

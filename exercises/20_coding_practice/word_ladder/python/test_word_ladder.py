@@ -1,4 +1,5 @@
 from itertools import product
+from string import ascii_lowercase
 
 from practice import Problem, TestCase, cases
 
@@ -37,8 +38,18 @@ class Tests(TestCase):
             words = words[rng.randrange(2) :]
             check(begin, end, words, expected=brute_force(begin, end, words))
 
+    def test_long_sequence(self):
+        steps = zip(ascii_lowercase, ascii_lowercase[1:])
+        words = [new * i + old * (10 - i) for old, new in steps for i in range(1, 11)]
+        check("a" * 10, "z" * 10, words, expected=251, seconds=1)
+
     def test_long_list_is_fast_enough(self):
         words = (
             all_words("efghijk", 5)[:10_000] + all_words("abcd", 5) + ["ddddz", "dddzz", "ddzzz"]
         )
         check("aaaaa", "ddzzz", words, expected=8, seconds=1)
+
+    def test_many_shortest_sequences_are_fast_enough(self):
+        check(
+            "a" * 10, "c" + "b" * 9, all_words("ab", 10) + ["c" + "b" * 9], expected=11, seconds=1
+        )

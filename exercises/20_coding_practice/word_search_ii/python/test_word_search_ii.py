@@ -44,3 +44,7 @@ class Tests(TestCase):
         words = ["aaaaa" + "".join(end) for end in product("bcdefghi", repeat=4)]
         found = [word for word in words if word[5:] in "bcdefghi ihgfedcb"]
         check(grid("aaaaaaaa " * 7 + "bcdefghi"), words, expected=any_order(found), seconds=1)
+        # Searching from the other end doesn't help with these words.
+        words = [f"aaa{word[5:]}aaa" for word in words]
+        found = [word for word in words if word[3:7] in "bcdefghi ihgfedcb"]
+        check(grid("aaaaaaaa " * 7 + "bcdefghi"), words, expected=any_order(found), seconds=1)
