@@ -106,10 +106,11 @@ SAMPLE = (
 OPTIONAL = (
     Check(
         "deep_python",
-        60,
+        100,
         paths=("kit/python/*", "crates/judge/src/python/*", "tests/*python*"),
         nearby=("crates/judge/*",),
     ),
+    Check("deep_interpreters", 90, paths=("kit/python/*", "crates/judge/src/python/*")),
     Check("deep_kernel", 10, paths=("crates/base/*", "crates/grade/*", "tests/program/grade*")),
     Check("deep_no_proc", 50, paths=("kit/subprocess/*", "*/conduit_health/*", "*/no_proc.*")),
     Check("deep_samples", 200, paths=(*CHAPTERS, "*/starter/*", "tests/project/samples*")),

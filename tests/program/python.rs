@@ -1,5 +1,9 @@
 //! Tests the Python versions of exercises, in a course where `double` has both versions.
 
+#[cfg(unix)]
+mod runner;
+mod stray_files;
+
 use std::fs;
 use std::path::PathBuf;
 
@@ -60,6 +64,10 @@ fn course() -> TestProject {
         (
             "kit/python/practice.py".into(),
             include_str!("../../kit/python/practice.py"),
+        ),
+        (
+            "kit/python/prelude.py".into(),
+            include_str!("../../kit/python/prelude.py"),
         ),
     ] {
         write(&project.course_dir().join(path), text);
@@ -179,7 +187,7 @@ fn each_language_has_its_own_seen_hints() {
 
 #[cfg(unix)]
 #[test]
-fn a_missing_or_old_python_is_an_environment_error() {
+fn a_missing_old_or_broken_python_is_an_environment_error() {
     use std::os::unix::fs::PermissionsExt as _;
 
     let project = workspace();
@@ -192,6 +200,10 @@ fn a_missing_or_old_python_is_an_environment_error() {
         (
             "echo 3.8.18; echo /usr; echo /usr/bin/old",
             "/usr/bin/old is Python 3.8.18",
+        ),
+        (
+            "echo 'manager: 3.11.99 is missing' >&2; exit 127",
+            "3.11.99",
         ),
     ] {
         write(&bin.join("python3"), &format!("#!/bin/sh\n{script}\n"));
