@@ -94,7 +94,7 @@ func (q *Queries) CreateArticle(ctx context.Context, authorID string, draft Draf
 // UpdateArticle must run in the transaction that read old.
 func (q *Queries) UpdateArticle(ctx context.Context, old Article, changes ArticleChanges) (Article, error) {
 	slug := old.Slug
-	if changes.Title != nil && *changes.Title != old.Title {
+	if changes.Title != nil && !hasSameWords(*changes.Title, old.Title) {
 		slug = newSlug(*changes.Title)
 	}
 	// A nil pointer is bound as NULL, so COALESCE keeps the old value.

@@ -27,10 +27,14 @@ func (app *App) createArticle(w http.ResponseWriter, r *http.Request, user User)
 	if err := v.Err(); err != nil {
 		return err
 	}
+	key := r.Header.Get("Idempotency-Key")
+	if len(key) > maxIdempotencyKeyLength {
+		return newAPIError(http.StatusUnprocessableEntity, "idempotency_key", "is too long")
+	}
 	ctx := r.Context()
 	var article Article
 	err := app.store.Transact(ctx, func(tx *Queries) (err error) {
-		if key := r.Header.Get("Idempotency-Key"); key != "" {
+		if key != "" {
 			article, err = tx.CreateArticleOnce(ctx, user.ID, key, draft)
 		} else {
 			article, err = tx.CreateArticle(ctx, user.ID, draft)

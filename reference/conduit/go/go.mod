@@ -1,5 +1,5 @@
 module conduit
 
-go 1.24
+go 1.24.0
 
 require github.com/mattn/go-sqlite3 v1.14.27

@@ -10,6 +10,8 @@ import (
 	"net/http"
 )
 
+const maxIdempotencyKeyLength = 255
+
 var errKeyReused = newAPIError(http.StatusUnprocessableEntity, "idempotency_key", "was used for another article")
 
 // CreateArticleOnce creates an article, or returns the one that an earlier request with this key

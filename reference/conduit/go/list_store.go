@@ -41,10 +41,10 @@ func (o ListOptions) where() (clause string, args []any) {
 	return clause, args
 }
 
-// ListArticles uses a transaction, so that the total and the page come from the same data.
+// ListArticles reads a snapshot, so that the total and the page come from the same data.
 func (s *Store) ListArticles(ctx context.Context, options ListOptions, viewerID string) (ArticlePage, error) {
 	var page ArticlePage
-	err := s.Transact(ctx, func(tx *Queries) error {
+	err := s.Read(ctx, func(tx *Queries) error {
 		where, args := options.where()
 		err := tx.db.QueryRowContext(ctx, `SELECT COUNT(*) FROM articles`+where, args...).Scan(&page.Total)
 		if err != nil {

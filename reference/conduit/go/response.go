@@ -1,11 +1,14 @@
 package main
 
 import (
+	"context"
+	"database/sql"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net/http"
+	"runtime/debug"
 	"strconv"
 )
 
@@ -19,7 +22,7 @@ type envelope map[string]any
 type handler func(http.ResponseWriter, *http.Request) error
 
 func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	err := h(w, r)
+	err := h.call(w, r)
 	if err == nil {
 		return
 	}
@@ -27,7 +30,7 @@ func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case errors.As(err, &apiError):
 	// This error is meant for the client. The details of any other error are private.
-	case r.Context().Err() != nil:
+	case r.Context().Err() != nil && isCancellation(err):
 		apiError = newAPIError(statusClientClosedRequest, "request", "was canceled")
 	default:
 		slog.Error("request failed", "request_id", w.Header().Get("X-Request-Id"), "error", err)
@@ -35,6 +38,23 @@ func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	// Encoding an APIError can't fail.
 	_ = writeJSON(w, apiError.Status, apiError)
+}
+
+// isCancellation tells the effects of a client's disconnect from a failure that has to be logged.
+// database/sql rolls a transaction back when its context is canceled.
+func isCancellation(err error) bool {
+	return errors.Is(err, context.Canceled) || errors.Is(err, sql.ErrTxDone)
+}
+
+// call turns a panic into an error. Otherwise, net/http would close the connection without a
+// response, and the middleware around the handler would never finish.
+func (h handler) call(w http.ResponseWriter, r *http.Request) (err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("panic: %v\n%s", cause, debug.Stack())
+		}
+	}()
+	return h(w, r)
 }
 
 // writeJSON sends a response. If it returns an error, it has sent nothing.

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"net/url"
 	"os"
@@ -27,7 +28,8 @@ type Queries struct {
 // Store is the SQLite database. It is safe for concurrent use.
 type Store struct {
 	Queries
-	pool *sql.DB
+	pool    *sql.DB
+	readers *sql.DB
 }
 
 // openStore creates the database in dir if necessary, and brings its schema up to date.
@@ -48,25 +50,44 @@ func openStore(ctx context.Context, dir string) (*Store, error) {
 		return nil, err
 	}
 	// SQLite allows one writer at a time. With a single connection, requests wait for their turn
-	// instead of failing with "database is locked". A busier service would add a pool for reads.
+	// instead of failing with "database is locked".
 	pool.SetMaxOpenConns(1)
 
-	store := &Store{Queries: Queries{db: pool}, pool: pool}
-	if err := store.migrate(ctx); err != nil {
+	// Lists are the slowest queries, so they get connections of their own. With a write-ahead log
+	// (WAL), readers and the writer don't wait for each other.
+	readers, err := sql.Open("sqlite3", "file:"+url.PathEscape(path)+"?_query_only=on")
+	if err != nil {
 		pool.Close()
+		return nil, err
+	}
+	readers.SetMaxOpenConns(4)
+	readers.SetMaxIdleConns(4)
+
+	store := &Store{Queries: Queries{db: pool}, pool: pool, readers: readers}
+	if err := store.migrate(ctx); err != nil {
+		store.Close()
 		return nil, err
 	}
 	return store, nil
 }
 
 func (s *Store) Close() error {
-	return s.pool.Close()
+	return errors.Join(s.readers.Close(), s.pool.Close())
 }
 
 // Transact runs fn in a transaction, and commits it unless fn returns an error. The transaction
-// holds the only connection, so fn must use tx instead of the store, and never wait for a client.
+// holds the writer's connection, so fn must use tx instead of the store, and never wait for a client.
 func (s *Store) Transact(ctx context.Context, fn func(tx *Queries) error) error {
-	tx, err := s.pool.BeginTx(ctx, nil)
+	return transact(ctx, s.pool, fn)
+}
+
+// Read runs fn on a consistent snapshot of the data, without taking the write lock.
+func (s *Store) Read(ctx context.Context, fn func(tx *Queries) error) error {
+	return transact(ctx, s.readers, fn)
+}
+
+func transact(ctx context.Context, pool *sql.DB, fn func(tx *Queries) error) error {
+	tx, err := pool.BeginTx(ctx, nil)
 	if err != nil {
 		return fmt.Errorf("begin transaction: %w", err)
 	}

@@ -21,6 +21,8 @@ class HttpClient:
         self._url = url
         self._timeout = timeout
         # One client reuses its connections. It doesn't follow redirects.
+        # With trust_env, it would look up the system's proxies, which can crash a
+        # forked worker on macOS.
         self._client = httpx.Client(timeout=timeout, trust_env=False)
         self._threads = ThreadPoolExecutor(MAX_CONCURRENT_CALLS)
 
