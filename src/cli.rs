@@ -96,6 +96,9 @@ enum Command {
         /// Show what would change without changing anything
         #[arg(long)]
         dry_run: bool,
+        /// Replace a project's outdated build script without asking, unless you have edited it
+        #[arg(long, short)]
+        yes: bool,
     },
     /// Show your progress, time spent, streak and interview readiness
     Progress(commands::progress::Options),
@@ -223,7 +226,7 @@ fn run(cli: Cli) -> anyhow::Result<Exit> {
         Some(Command::Restore {
             exercise, version, ..
         }) => commands::restore::run(global, &exercise, version),
-        Some(Command::Update { dry_run }) => commands::update::run(global, dry_run),
+        Some(Command::Update { dry_run, yes }) => commands::update::run(global, dry_run, yes),
         Some(Command::Progress(options)) => commands::progress::run(global, &options),
         Some(Command::Roadmap(options)) => commands::roadmap::run(global, &options),
         Some(Command::Plan(options)) => commands::plan::run(global, &options),

@@ -3,13 +3,13 @@
 use backlings_base::exit::Exit;
 use backlings_base::text::count;
 use backlings_course::escape_controls;
-use backlings_ui::{Style, Tone, output};
-use backlings_workspace::Change;
+use backlings_ui::{Style, Tone, output, prompt};
+use backlings_workspace::{Change, OutdatedScript, Workspace};
 
 use super::shared::open;
 use super::shared::options::Global;
 
-pub(crate) fn run(global: &Global, dry_run: bool) -> anyhow::Result<Exit> {
+pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<Exit> {
     let mut context = open::context(global)?;
     context.course = super::shared::load_course::without_broken(context.course);
     let plan = context.workspace.plan_update(&context.course)?;
@@ -26,8 +26,11 @@ pub(crate) fn run(global: &Global, dry_run: bool) -> anyhow::Result<Exit> {
         .map(|change| escape_controls(&format!("  {change}")).into_owned())
         .collect();
     let changes = count(lines.len(), "change");
-    if lines.is_empty() {
+    let scripts = context.workspace.outdated_scripts(&context.course);
+    if lines.is_empty() && scripts.is_empty() {
         lines.push("The workspace is up to date.".into());
+    } else if lines.is_empty() {
+        lines.push("The exercises are up to date.".into());
     } else if dry_run {
         lines.insert(0, "Pending changes:".into());
         lines.push(style.paint(
@@ -52,5 +55,33 @@ pub(crate) fn run(global: &Global, dry_run: bool) -> anyhow::Result<Exit> {
         }
     }
     output::lines(lines)?;
+    for script in &scripts {
+        offer(&context.workspace, script, dry_run, yes)?;
+    }
     Ok(Exit::Passed)
+}
+
+/// Says that there is a new build script, and installs it if the learner agrees.
+fn offer(
+    workspace: &Workspace,
+    script: &OutdatedScript,
+    dry_run: bool,
+    yes: bool,
+) -> anyhow::Result<()> {
+    let path = escape_controls(&workspace.display_path(&script.path)).into_owned();
+    output::lines([format!("There is a new version of {path}.")])?;
+    let agrees = || {
+        let question = "You haven't edited yours. Replace it?";
+        anyhow::Ok(yes || prompt::possible() && prompt::confirm(question)?)
+    };
+    let outcome = if script.is_in_ticket {
+        "A ticket keeps the version in its Git history. Tickets that you open for the first time \
+         get the new one."
+    } else if !dry_run && agrees()? {
+        script.replace()?;
+        "It has replaced your copy, which you hadn't edited."
+    } else {
+        "Your copy was left as it is. Run `backlings update --yes` to replace it."
+    };
+    Ok(output::lines([outcome])?)
 }

@@ -44,6 +44,8 @@ pub use init::{Created, InitError, InitOptions};
 pub use language_choice::{LanguageChoice, find_language};
 pub use learner_speed::LearnerSpeed;
 pub use overwrite::Saved;
+pub use project::build_script::OutdatedScript;
+pub use project::provenance::code_hash;
 pub use restore::RestoreError;
 pub use seed::has_new_cause;
 pub use spoilers::Spoilers;

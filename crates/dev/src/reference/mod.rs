@@ -12,6 +12,7 @@ use backlings_base::supervise::git;
 use backlings_course::project::export::{FORMER_HASHES, readme_hashes};
 use backlings_course::project::patch;
 use backlings_course::{Course, Exercise, File, Language};
+use backlings_workspace::code_hash;
 
 /// The subject of the first commit.
 const STARTER: &str = "starter";
@@ -73,15 +74,16 @@ impl Reference<'_> {
             diffs.push((path, diff));
             versions.push(after);
         }
-        self.retire_readmes(&versions, course_dir)?;
+        self.retire(&versions, course_dir)?;
         for (path, diff) in diffs {
             save(&course_dir.join(path), diff.as_bytes())?;
         }
         Ok(commits.len() - 1)
     }
 
-    /// Records the READMEs that the `new` versions replace, because learners may still have them.
-    fn retire_readmes(&self, new: &[Vec<File>], course_dir: &Path) -> anyhow::Result<()> {
+    /// Records the READMEs and the code that the `new` versions replace, because learners may still
+    /// have them.
+    fn retire(&self, new: &[Vec<File>], course_dir: &Path) -> anyhow::Result<()> {
         let (course, first) = (self.course, self.stages[0]);
         let Some(mut list) = course.export_file(first, FORMER_HASHES)? else {
             return Ok(());
@@ -90,7 +92,12 @@ impl Reference<'_> {
         let old = course
             .project_versions(first, self.language)
             .unwrap_or_default();
-        for hash in readme_hashes(&old).difference(&readme_hashes(new)) {
+        let hashes = |versions: &[Vec<File>]| {
+            let mut hashes = readme_hashes(versions);
+            hashes.extend(versions.iter().skip(1).map(|files| code_hash(files)));
+            hashes
+        };
+        for hash in hashes(&old).difference(&hashes(new)) {
             if !list.contains(hash) {
                 list += &format!("{hash}\n");
             }

@@ -1,5 +1,6 @@
 //! Chooses the code that a learner's project starts from, is reset to or takes from the reference.
 
+pub(crate) mod build_script;
 pub(crate) mod changes;
 pub(crate) mod error;
 mod ignored;
@@ -238,8 +239,14 @@ impl Workspace {
         sources: &Sources,
     ) -> bool {
         let start = self.stage_start(course, stage);
-        start.is_ok_and(|start| self.is_same_code(stage, &start, &sources.files))
-            || self.is_former_starter(course, stage, &sources.files)
+        let is_start = |mut start: ProjectTree| {
+            // `update` may have replaced the build script since the stage began.
+            let mut files = sources.files.clone();
+            build_script::update(course, stage, &mut start.files);
+            build_script::update(course, stage, &mut files);
+            self.is_same_code(stage, &start, &files)
+        };
+        start.is_ok_and(is_start) || self.is_former_starter(course, stage, &sources.files)
     }
 
     fn is_former_starter(&self, course: &Course, stage: &Exercise, files: &[File]) -> bool {
@@ -273,6 +280,16 @@ impl Workspace {
     pub(super) fn tested_tree(&self, stage: &Exercise, sources: &Sources) -> ProjectTree {
         let listing = list_project(&self.project_dir(stage)).unwrap_or_default();
         ProjectTree::new(sources.files.clone(), listing.attributes)
+    }
+
+    /// Returns the first stage of each project, and the tickets that are open.
+    fn working_copies(&self, course: &Course) -> Vec<Exercise> {
+        let projects = course.projects().iter();
+        let stages = projects.filter_map(|it| course.stages(&it.name).into_iter().next());
+        let tickets = course.exercises().iter().filter(|it| it.has_repository());
+        let tickets = tickets.flat_map(|it| it.variants_in(&Language::KNOWN));
+        let open = tickets.filter(|it| !self.is_put_aside(it));
+        stages.cloned().chain(open).collect()
     }
 
     /// Reads the project's files. A missing project has none.

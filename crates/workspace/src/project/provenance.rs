@@ -38,7 +38,7 @@ impl Provided {
 
 /// Identifies a project's code, without the files that tools and editors change. Courses and
 /// histories store these hashes, so the result must never change.
-pub(crate) fn code_hash(files: &[File]) -> String {
+pub fn code_hash(files: &[File]) -> String {
     let is_hidden = |name: &str| name.starts_with('.') && !name.starts_with(".github/");
     let code = files
         .iter()

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use backlings_course::{Course, Exercise, Language};
+use backlings_course::{Course, Exercise};
 use backlings_judge::{PROJECT_JOURNAL, PROJECT_STAGING, ProjectTree};
 use backlings_progress::{Lock, Store};
 use jiff::Timestamp;
@@ -83,15 +83,9 @@ impl Workspace {
 
     /// Finishes the replacements that a crash interrupted, and returns notes for the learner.
     pub fn recover_projects(&self, course: &Course) -> Vec<String> {
-        let projects = course.projects().iter();
-        let stages = projects.filter_map(|it| course.stages(&it.name).into_iter().next());
-        let tickets = course.exercises().iter().filter(|it| it.has_repository());
-        let tickets = Vec::from_iter(tickets.flat_map(|it| it.variants_in(&Language::KNOWN)));
-        stages
-            .chain(&tickets)
-            .filter(|stage| {
-                self.project_dir(stage).join(PROJECT_STAGING).exists() && !self.is_put_aside(stage)
-            })
+        self.working_copies(course)
+            .iter()
+            .filter(|stage| self.project_dir(stage).join(PROJECT_STAGING).exists())
             .flat_map(|stage| {
                 self.recover(stage)
                     .unwrap_or_else(|error| vec![error.to_string()])

@@ -1,0 +1,102 @@
+//! Brings fixes to a starter's build script, such as `build.py`, to projects that already exist.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::ensure;
+use backlings_course::{Course, Exercise, File};
+use backlings_progress::write_atomically;
+
+use crate::Workspace;
+use crate::formatting::is_equivalent;
+
+/// An unedited copy of a build script from an earlier release.
+pub struct OutdatedScript {
+    pub path: PathBuf,
+    /// Whether it is in a ticket's Git repository, where it must stay as it was committed.
+    pub is_in_ticket: bool,
+    old: Vec<u8>,
+    new: Vec<u8>,
+}
+
+impl OutdatedScript {
+    /// Replaces the script with the course's current one.
+    ///
+    /// # Errors
+    /// Fails if the file can't be written, or has been edited since it was found.
+    pub fn replace(&self) -> anyhow::Result<()> {
+        ensure!(
+            fs::read(&self.path).is_ok_and(|current| current == self.old),
+            "{} has changed in the meantime, so it was not replaced",
+            self.path.display()
+        );
+        Ok(write_atomically(&self.path, &self.new)?)
+    }
+}
+
+impl Workspace {
+    /// Returns the outdated build scripts of the learner's projects and of the open tickets.
+    pub fn outdated_scripts(&self, course: &Course) -> Vec<OutdatedScript> {
+        let mut outdated = Vec::new();
+        for stage in &self.working_copies(course) {
+            for revision in revisions(course, stage) {
+                let path = self.project_dir(stage).join(&revision.current.name);
+                if path.is_file()
+                    && let Ok(old) = fs::read(&path)
+                    && revision.replaces(&old)
+                {
+                    outdated.push(OutdatedScript {
+                        path,
+                        is_in_ticket: stage.has_repository(),
+                        old,
+                        new: revision.current.bytes,
+                    });
+                }
+            }
+        }
+        outdated
+    }
+}
+
+/// Replaces the outdated build scripts among `files`.
+pub(super) fn update(course: &Course, stage: &Exercise, files: &mut [File]) {
+    for revision in revisions(course, stage) {
+        let script = files.iter_mut().find(|it| it.name == revision.current.name);
+        if let Some(script) = script.filter(|it| revision.replaces(&it.bytes)) {
+            *script = revision.current;
+        }
+    }
+}
+
+/// A starter's build script, and its versions in earlier releases.
+struct Revision {
+    current: File,
+    former: Vec<File>,
+}
+
+impl Revision {
+    fn replaces(&self, contents: &[u8]) -> bool {
+        let is = |file: &File| is_equivalent(&file.name, &file.bytes, contents);
+        self.former.iter().any(is) && !is(&self.current)
+    }
+}
+
+fn revisions(course: &Course, stage: &Exercise) -> Vec<Revision> {
+    let Some(project) = course.project_of(stage) else {
+        return Vec::new();
+    };
+    let first = course
+        .stages(&project.name)
+        .first()
+        .copied()
+        .unwrap_or(stage);
+    let former = course.former_starters(first).unwrap_or_default().concat();
+    let files =
+        (project.languages.iter()).flat_map(|it| course.starter(first, *it).unwrap_or_default());
+    let scripts = files.filter(|it| Path::new(&it.name).with_extension("") == Path::new("build"));
+    let revision = |current: File| Revision {
+        former: Vec::from_iter(former.iter().filter(|it| it.name == current.name).cloned()),
+        current,
+    };
+    scripts.map(revision).collect()
+}
