@@ -3,11 +3,15 @@
 #[cfg(target_os = "linux")]
 mod deep;
 
-use std::fs;
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpListener;
+use std::path::PathBuf;
 use std::process::Command;
+use std::{fs, thread};
 
 use super::{Decoy, install, real};
 use crate::projects::assert_has;
+use crate::pty::workspace::eventually;
 use crate::support::{TestProject, write};
 
 const CHECK: &str = r#"
@@ -179,6 +183,79 @@ fn the_learner_is_only_blamed_for_their_own_files() {
         "failed",
         "Create projects/counter/Dockerfile",
     );
+}
+
+#[test]
+fn a_failed_build_is_classified_by_its_phase() {
+    let project = project();
+    let metadata = "------\n > [internal] load metadata for docker.io/library/rust:1:\n------";
+    let layer = " > [build 1/4] FROM docker.io/library/rust:1@sha256:0a:";
+    let from = "[1/2] STEP 1/2: RUN true\n[2/2] STEP 1/3: FROM debian";
+    let run = "#2 [internal] load metadata for rust\n > [build 3/4] RUN make:";
+    for (step, error, verdict) in [
+        (metadata, "unexpected status: 429", "environment"),
+        (metadata, "helper: executable file not found", "environment"),
+        (metadata, "rust:1: not found", "failed"),
+        (layer, "connection reset by peer", "environment"),
+        (from, "unexpected EOF", "environment"),
+        (from, "manifest unknown", "failed"),
+        ("Step 1/9 : FROM rust", "proxy error", "environment"),
+        (" > exporting to image:", "read-only", "environment"),
+        ("", "error getting credentials", "environment"),
+        ("", "dockerfile parse error on line 1", "failed"),
+        (run, "test of connection reset and credentials", "failed"),
+        (run, "dial tcp 127.0.0.1:5432: connection refused", "failed"),
+        (run, "Could not resolve host", "environment"),
+        ("STEP 2/3: COPY a b", "no such file", "failed"),
+    ] {
+        let build = format!("build*) echo '{step}\nERROR: {error}' >&2; exit 1;;");
+        install_engine(&project, "docker", &build);
+        assert_verdict(&mut check(&project), verdict, error);
+    }
+}
+
+/// Plays the container's service, on the port that the engine writes to `home/port`. Once
+/// `home/signal` exists, it only finishes the request in flight.
+fn serve_as_container(home: PathBuf) {
+    let port = || fs::read_to_string(home.join("port")).unwrap_or_default();
+    eventually("the container to start", || port().ends_with('\n'));
+    let listener = TcpListener::bind(format!("127.0.0.1:{}", port().trim())).unwrap();
+    for mut stream in listener.incoming().flatten() {
+        if home.join("signal").exists() {
+            return;
+        }
+        thread::spawn(move || {
+            let (mut reader, mut head) = (BufReader::new(&stream), String::new());
+            while reader.read_line(&mut head)? > 2 {}
+            if head.starts_with("POST") {
+                reader.read_exact(&mut [0; 2])?;
+            }
+            stream.write_all(b"HTTP/1.0 200 OK\r\n\r\n{\"id\": \"seven\", \"path\": \"/seven\"}")
+        });
+    }
+}
+
+#[test]
+fn the_container_is_stopped_with_the_images_stop_signal() {
+    for (configured, sent, status, verdict) in [
+        ("", "TERM", 143, "passed"),
+        ("SIGQUIT", "QUIT", 0, "passed"),
+        ("2", "INT", 130, "passed"),
+        ("SIGINT", "INT", 143, "failed"),
+    ] {
+        let project = project();
+        let cases = format!(
+            r#"'image inspect'*) echo '{{"StopSignal": "{configured}"}}';;
+run*) port=${{6#*:}}; echo ${{port%:*}} >~/port;;
+kill*) echo $2 >~/signal;;
+'container inspect'*) [ -e ~/signal ] && echo false {status} || echo true 0;;"#
+        );
+        install_engine(&project, "docker", &cases);
+        let home = project.path().to_path_buf();
+        thread::spawn(|| serve_as_container(home));
+        assert_verdict(&mut check(&project), verdict, &format!("SIG{sent} during"));
+        assert_has(&calls(&project), &format!("kill --signal={sent} "));
+    }
 }
 
 #[test]

@@ -4,25 +4,15 @@ use std::path::Path;
 
 use backlings_course::{ContainerCheck, ContentHash};
 
+use super::build_failure::machine_problem;
 use super::client::Client;
+use super::stop_signal::StopSignal;
 use crate::EnvironmentError;
 use crate::external::free_ports;
 use crate::real_tools::session::{Session, Stop};
 
 /// How many lines to show from the end of a failed build or of the container's log.
 const SHOWN_LINES: usize = 30;
-
-/// Lowercase messages that mean that a build failed because of the machine or its network.
-const MACHINE_PROBLEMS: [&str; 8] = [
-    "certificate signed by unknown authority",
-    "could not resolve host",
-    "dial tcp",
-    "no space left on device",
-    "short-name",
-    "temporary failure",
-    "tls handshake timeout",
-    "toomanyrequests",
-];
 
 /// A project's image and container, which may not exist yet.
 pub(super) struct Container<'a> {
@@ -66,12 +56,12 @@ impl<'a> Container<'a> {
         }
         let lines: Vec<&str> = step.output.lines().collect();
         let end = lines[lines.len().saturating_sub(SHOWN_LINES)..].join("\n");
-        let lowercase = end.to_lowercase();
+        let problem = machine_problem(&step.output, &end);
         step.summary = (lines.len() > SHOWN_LINES).then_some(end);
         let rejected = session.record(step);
-        if MACHINE_PROBLEMS.iter().any(|it| lowercase.contains(it)) {
+        if let Some(problem) = problem {
             return Err(Stop::Environment(EnvironmentError::new(
-                "the build couldn't download or store something that it needs",
+                problem,
                 "check your network, your registry settings and the free disk space",
             )));
         }
@@ -113,11 +103,20 @@ impl<'a> Container<'a> {
 
     /// Returns the port in the image's `EXPOSE`, if there is exactly one.
     fn exposed_port(&self) -> Result<Option<u16>, Stop> {
-        let config = self.inspect("image", "{{json .Config}}")?;
-        let config: serde_json::Value = serde_json::from_str(&config).unwrap_or_default();
+        let config = self.image_config()?;
         let ports = config["ExposedPorts"].as_object();
         let only = ports.filter(|it| it.len() == 1);
         Ok(only.and_then(|it| it.keys().next()?.strip_suffix("/tcp")?.parse().ok()))
+    }
+
+    pub(super) fn stop_signal(&self) -> Result<StopSignal, Stop> {
+        let config = self.image_config()?;
+        Ok(StopSignal::new(config["StopSignal"].as_str().unwrap_or("")))
+    }
+
+    fn image_config(&self) -> Result<serde_json::Value, Stop> {
+        let config = self.inspect("image", "{{json .Config}}")?;
+        Ok(serde_json::from_str(&config).unwrap_or_default())
     }
 
     /// Returns the container's exit status, or `None` while it is running.
@@ -131,9 +130,9 @@ impl<'a> Container<'a> {
         self.client.query(&args)
     }
 
-    /// Sends SIGTERM to the container's first process.
-    pub(super) fn terminate(&self) -> Result<(), Stop> {
-        self.client.query(&["kill", "--signal=TERM", &self.name])?;
+    /// Sends a signal to the container's first process.
+    pub(super) fn send(&self, signal: &StopSignal) -> Result<(), Stop> {
+        self.client.query(&["kill", &signal.option(), &self.name])?;
         Ok(())
     }
 

@@ -1,9 +1,11 @@
 //! Builds a project's image, and checks the service's health, API and shutdown in a container.
 
+mod build_failure;
 mod client;
 pub(super) mod engine;
 mod lifecycle;
 mod requests;
+mod stop_signal;
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -15,12 +17,11 @@ use super::report::Step;
 use super::session::{Session, Stop};
 use lifecycle::Container;
 use requests::Api;
+use stop_signal::StopSignal;
 
 const STARTUP_TIMEOUT: Duration = Duration::from_secs(60);
 /// The limit for each phase of the shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(20);
-/// Some servers finish a graceful shutdown with 128 plus the signal's number.
-const CLEAN_EXITS: [i32; 2] = [0, 143];
 
 /// Checks the project in `dir`, whose service needs `servers`.
 pub(super) fn check(
@@ -98,8 +99,9 @@ fn check_service(
         record(api.describe(request), result.map_err(Failure::Service))?;
     }
     on_step("stopping the container");
-    let command = format!("SIGTERM during {}", api.describe(&check.in_flight));
-    record(command, shut_down(container, &api, check, cancel))
+    let signal = container.stop_signal()?;
+    let command = format!("{signal} during {}", api.describe(&check.in_flight));
+    record(command, shut_down(container, &signal, &api, check, cancel))
 }
 
 fn wait_until_up(
@@ -129,6 +131,7 @@ fn wait_until_up(
 
 fn shut_down(
     container: &Container<'_>,
+    signal: &StopSignal,
     api: &Api,
     check: &ContainerCheck,
     cancel: &Cancel,
@@ -138,7 +141,7 @@ fn shut_down(
     let (Ok(in_flight), true) = (api.begin(&check.in_flight), api.responds(&check.health)) else {
         return fail("The service stopped responding before the signal was sent.");
     };
-    container.terminate()?;
+    container.send(signal)?;
     let has_closed = || Ok((!api.responds(&check.health)).then_some(()));
     if poll(SHUTDOWN_TIMEOUT, cancel, has_closed)?.is_none() {
         return fail(
@@ -153,7 +156,7 @@ fn shut_down(
         None => return fail("The request in flight got no response."),
     }
     match poll(SHUTDOWN_TIMEOUT, cancel, || container.exit_status())? {
-        Some(status) if CLEAN_EXITS.contains(&status) => Ok(format!(
+        Some(status) if signal.is_clean_exit(status) => Ok(format!(
             "{expected}, and then the container exited with status {status}"
         )),
         Some(status) => fail(&format!(
