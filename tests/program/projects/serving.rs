@@ -25,7 +25,8 @@ fn project_with(setting: &str) -> TestProject {
 
 /// Runs `serve` until it has announced the service. Returns the listener on the service's port.
 fn serve(project: &TestProject, stage: &str) -> (Terminal, TcpListener) {
-    let command = labs::command(project, &["serve", stage, "--port=0"]);
+    let mut command = labs::command(project, &["serve", stage, "--port=0"]);
+    command.env("BACKLINGS_ALLOWED_HOSTS", "a.invalid, https://B.invalid/,");
     let terminal = Terminal::run(&project.workspace(), command);
     let service = TcpListener::bind(address_after(&terminal, "bind")).unwrap();
     terminal.wait_for_text("Serving counter");
@@ -94,6 +95,18 @@ fn the_web_client_serves_its_files_and_forwards_the_api() {
         ("Host: localhost.example", "403 Forbidden"),
         ("Accept: */*", "403 Forbidden"),
         ("Host: localhost\r\nOrigin: null", "403 Forbidden"),
+        (
+            "Host: localhost:1\r\nOrigin: http://localhost:2",
+            "403 Forbidden",
+        ),
+        ("Host: a.invalid:8090", "200 OK"),
+        ("Host: b.invalid\r\nOrigin: https://b.invalid", "200 OK"),
+        ("Host: localhost\r\nOrigin: https://a.invalid", "200 OK"),
+        (
+            "Host: a.invalid\r\nOrigin: https://c.invalid",
+            "403 Forbidden",
+        ),
+        ("Host: x.a.invalid", "BACKLINGS_ALLOWED_HOSTS=x.a.invalid"),
         ("Host: localhost\r\nContent-Length: -1", "400 Bad Request"),
     ] {
         assert_has(

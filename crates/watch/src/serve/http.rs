@@ -12,6 +12,8 @@ pub(super) const MAX_HEADERS: usize = 100;
 const MAX_HEAD_BYTES: u64 = 64 << 10;
 const MAX_BODY_BYTES: usize = 32 << 20;
 pub(super) const PLAIN_TEXT: &str = "Content-Type: text/plain; charset=utf-8\r\n";
+/// The variable that lists the host names under which an online editor forwards a port.
+const ALLOWED_HOSTS: &str = "BACKLINGS_ALLOWED_HOSTS";
 
 pub(super) struct Request<'a> {
     pub(super) method: &'a str,
@@ -28,19 +30,40 @@ impl Request<'_> {
         Some(str::from_utf8(header.value).unwrap_or_default())
     }
 
-    /// Returns whether another website sent the request, either directly or through DNS rebinding.
-    /// The port isn't checked, because an SSH tunnel or a container may change it.
-    fn is_cross_site(&self) -> bool {
+    /// Returns the foreign host name if another website may have sent the request, either directly
+    /// or through DNS rebinding. The port isn't checked, because an SSH tunnel or a container may
+    /// change it.
+    fn foreign_host(&self) -> Option<&str> {
         let host = self.header("Host").unwrap_or_default();
-        let name = host.rsplit_once(':').map_or(host, |(name, _)| name);
-        let is_other = |origin: &str| origin.strip_prefix("http://") != Some(host);
-        !["127.0.0.1", "localhost"].contains(&name) || self.header("Origin").is_some_and(is_other)
+        let name = host_name(host);
+        if !["127.0.0.1", "localhost"].contains(&name) && !is_allowed(name) {
+            return Some(name);
+        }
+        // A proxy may change the scheme, and may replace the host but not the origin.
+        let origin = self.header("Origin")?;
+        let is_same = origin.strip_prefix("http://") == Some(host);
+        Some(host_name(origin)).filter(|name| !is_same && !is_allowed(name))
     }
 
     fn body_length(&self) -> Option<usize> {
         let length = self.header("Content-Length").unwrap_or("0").parse().ok()?;
         (length <= MAX_BODY_BYTES && self.header("Transfer-Encoding").is_none()).then_some(length)
     }
+}
+
+/// Returns the host name in a URL or in a `Host` header.
+fn host_name(address: &str) -> &str {
+    let authority = address.split_once("://").map_or(address, |(_, rest)| rest);
+    let authority = authority.trim().trim_end_matches('/');
+    authority
+        .rsplit_once(':')
+        .map_or(authority, |(name, _)| name)
+}
+
+fn is_allowed(name: &str) -> bool {
+    let allowed = std::env::var(ALLOWED_HOSTS).unwrap_or_default();
+    let mut names = allowed.split(',').map(host_name);
+    !name.is_empty() && names.any(|it| it.eq_ignore_ascii_case(name))
 }
 
 /// Listens on the `preferred` port if it is free, and otherwise on any port.
@@ -84,8 +107,12 @@ fn receive(
         headers: parsed.headers,
         body: Vec::new(),
     };
-    if request.is_cross_site() {
-        return reject("403 Forbidden", "Open this at 127.0.0.1 or localhost.\n");
+    if let Some(name) = request.foreign_host() {
+        let why = format!(
+            "Open this at 127.0.0.1 or localhost. If your editor or a proxy forwards this port \
+             as \"{name}\", restart `backlings serve` with {ALLOWED_HOSTS}={name}.\n"
+        );
+        return reject("403 Forbidden", &why);
     }
     let Some(length) = request.body_length() else {
         let limit = MAX_BODY_BYTES >> 20;
