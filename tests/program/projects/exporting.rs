@@ -203,6 +203,54 @@ fn nothing_is_written_without_git_an_identity_or_an_empty_repository() {
 }
 
 #[test]
+fn files_that_a_global_gitignore_keeps_out_of_the_commits_are_named() {
+    if skip_without_git() {
+        return;
+    }
+    let project = TestProject::with_script_project();
+    for name in [".a~", ".b~", ".c~", "db/schema.sql"] {
+        write(&project.own(name), "text");
+    }
+    assert!(!export(&project).1.contains("global gitignore"));
+    let ignore = project.path().join("ignore");
+    write(&ignore, "*.sql\n*~\n");
+    let settings = format!("{IDENTITY}[core]\nexcludesFile = {ignore:?}\n");
+    let expect_note = || {
+        let (mut command, dir) = export_command(&project, &settings);
+        assert_has(&exit_with(0, &mut command), "gitignore: db/schema.sql");
+        assert!(dir.join("db/schema.sql").exists());
+    };
+    expect_note();
+    for args in ["init", "add main.sh", "commit -m mine"] {
+        git(&project.own(""), args);
+    }
+    expect_note();
+}
+
+#[test]
+fn the_identity_for_the_new_directory_applies_unless_the_workspace_has_its_own() {
+    if skip_without_git() {
+        return;
+    }
+    let project = TestProject::with_script_project();
+    let public = "[user]\nname = Ada\nemail = public@example.com\n";
+    write(&project.path().join("public"), public);
+    let conditional = "[includeIf \"gitdir:out/\"]\npath = public\n";
+    let author = |settings: &str| {
+        let (mut command, dir) = export_command(&project, settings);
+        exit_with(0, &mut command);
+        git(&dir, "log --format=%ae")
+    };
+    for settings in [conditional, &format!("{IDENTITY}{conditional}")] {
+        assert_eq!(author(settings), "public@example.com");
+    }
+    for args in ["init", "config user.email local@example.com"] {
+        git(&project.workspace(), args);
+    }
+    assert_eq!(author(IDENTITY), "local@example.com");
+}
+
+#[test]
 fn the_projects_own_repository_is_copied() {
     if skip_without_git() {
         return;
@@ -300,6 +348,26 @@ fn conduits_readme_follows_the_code_unless_it_is_the_learners_own() {
     assert_has(&readme(), "/api/users/login");
 
     let own = project.workspace().join("projects/conduit");
+    assert_has(&readme(), "written in Rust with axum.");
+    fs::remove_file(own.join("Cargo.toml")).unwrap();
+    for (manifest, text, framework) in [
+        ("requirements.txt", "flask==3\n# not django\n", "Flask"),
+        ("requirements.txt", "flask==3\r\nDjango>=5\r\n", "Django"),
+        (
+            "pyproject.toml",
+            "dependencies = [\"fastapi[all]\"]",
+            "FastAPI",
+        ),
+        ("go.mod", "require github.com/gin-gonic/gin v1.10.0", "Gin"),
+        ("package.json", "{\"express\": \"5\"}", "Express"),
+    ] {
+        write(&own.join(manifest), text);
+        let text = readme();
+        assert_has(&text, &format!("with {framework}."));
+        assert_eq!(text.matches("It is written").count(), 1, "{text}");
+        fs::remove_file(own.join(manifest)).unwrap();
+    }
+
     write(
         &own.join("backlings.toml"),
         r#"start = ["./run", "it's {{test}}"]"#,

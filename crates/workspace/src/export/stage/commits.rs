@@ -1,5 +1,7 @@
 //! Creates a repository with a commit for each version of a project.
 
+use std::fs;
+
 use anyhow::Context as _;
 use backlings_base::text::{count, first_few};
 use backlings_judge::ProjectTree;
@@ -17,15 +19,7 @@ pub(super) fn create(
     timeline: &Timeline<'_>,
     current: &ProjectTree,
 ) -> anyhow::Result<Vec<String>> {
-    let mut places = [export]
-        .into_iter()
-        .filter(|it| it.is_top_level())
-        .chain([project]);
-    let (name, email) = places.find_map(identity).context(
-        "Git doesn't know who you are; run `git config --global user.name \"Your Name\"` and `git \
-         config --global user.email you@example.com`, then export again",
-    )?;
-    export.init(&[])?;
+    let (name, email) = init_with_identity(project, export)?;
     let mut branch = Branch {
         git: export,
         name,
@@ -64,6 +58,31 @@ pub(super) fn create(
         ));
     }
     Ok(notes)
+}
+
+/// Creates the repository, and returns who its commits are by. Without an identity, it leaves
+/// nothing behind.
+fn init_with_identity(project: Git<'_>, export: Git<'_>) -> anyhow::Result<(String, String)> {
+    let (had_dir, had_repository) = (export.0.exists(), export.is_top_level());
+    // Settings such as `includeIf "gitdir:..."` only apply once the repository exists.
+    export.init(&[])?;
+    let is_chosen = project.run(&["config", "--local", "user.email"]).is_ok();
+    let places = if is_chosen && !had_repository {
+        [project, export]
+    } else {
+        [export, project]
+    };
+    let found = places.into_iter().find_map(identity);
+    if found.is_none() && !had_repository {
+        let _ = fs::remove_dir_all(export.0.join(".git"));
+        if !had_dir {
+            let _ = fs::remove_dir(export.0);
+        }
+    }
+    found.context(
+        "Git doesn't know who you are; run `git config --global user.name \"Your Name\"` and `git \
+         config --global user.email you@example.com`, then export again",
+    )
 }
 
 /// Returns the name and the email address that a commit in this directory would get.
@@ -114,7 +133,8 @@ struct Branch<'a> {
 
 impl Branch<'_> {
     /// Replaces the index with `files`, and returns the ID of the tree. `git add` also applies the
-    /// version's own `.gitignore` and the learner's global one.
+    /// version's own `.gitignore` and the learner's global one, which may be all that keeps a secret
+    /// out of the commit.
     fn add(&self, files: &ProjectTree) -> anyhow::Result<String> {
         let dir = tempfile::tempdir().and_then(|dir| files.write(dir.path()).map(|()| dir));
         let dir = dir.context("cannot write to the temporary directory; check the free space")?;

@@ -49,6 +49,9 @@ impl Context {
         }
         tree.write(dir)
             .map_err(|error| super::cannot_create(dir, &error))?;
+        if with_history {
+            notes.extend(hidden_from_git(Git(dir))?);
+        }
         if has_new_readme {
             notes.push("Its README.md is new, and describes the stages so far.".into());
         } else if let Err(error) = config {
@@ -80,6 +83,28 @@ fn write_history(
         readme::replace(archive, &version.scope, &mut version.tree)?;
     }
     commits::create(project, export, &timeline, current)
+}
+
+/// Returns a sentence about the copied files that are in no commit and not in `git status` either.
+fn hidden_from_git(export: Git<'_>) -> anyhow::Result<Option<String>> {
+    let args = [
+        "ls-files",
+        "-z",
+        "--others",
+        "--ignored",
+        "--exclude-standard",
+    ];
+    let listed = export.run(&args)?;
+    let mut names = Vec::from_iter(listed.split_terminator('\0').map(String::from));
+    // Only a few are shown, and files such as .DS_Store matter least.
+    names.sort_by_key(|name| name.starts_with('.') || name.contains("/."));
+    Ok((!names.is_empty()).then(|| {
+        format!(
+            "Copied but not committed, because of your global gitignore: {}. `git status \
+             --ignored` lists them, and `git add --force` adds those that the project needs.",
+            first_few(&names)
+        )
+    }))
 }
 
 /// Returns sentences about what the copy in `dir` lacks.

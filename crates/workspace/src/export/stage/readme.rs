@@ -9,11 +9,13 @@
 //! | `COMMAND`, `COMMAND:TEXT` | the command is set, or contains the text |
 //! | `language:NAME`, `server:NAME` | `backlings.toml` names it |
 //! | `file:PATH`, `code:IDENTIFIER` | the project has that file, or uses that identifier |
+//! | `dependency:NAME` | a manifest, such as `requirements.txt`, has that lowercase name |
 
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::project::export::{README, README_TEMPLATE};
 use backlings_course::{CourseError, File};
 use backlings_judge::ProjectTree;
+use backlings_judge::gitignore::decode;
 
 use super::replay::Scope;
 use super::template;
@@ -56,6 +58,7 @@ pub(super) fn replace(
         Some(("server", name)) => Some(config.servers.iter().any(|it| it.name().starts_with(name))),
         Some(("language", name)) => Some(config.language.is_some_and(|it| it.name() == name)),
         Some(("code", text)) => Some(mentions(tree, text)),
+        Some(("dependency", name)) => Some(depends_on(tree, name)),
         Some((name, text)) => Some(value(name)?.contains(text)),
         None if condition == "reference" => Some(!scope.taken.is_empty()),
         None => match archive
@@ -91,6 +94,31 @@ fn mentions(tree: &ProjectTree, name: &str) -> bool {
         let mut words = text.split(|it: char| !it.is_alphanumeric() && it != '_');
         text.contains(name) && words.any(|word| word == name)
     })
+}
+
+/// Returns whether one of the project's manifests names a package, outside of its comments.
+fn depends_on(tree: &ProjectTree, package: &str) -> bool {
+    const MANIFESTS: [&str; 9] = [
+        "Cargo.toml",
+        "Gemfile",
+        "Pipfile",
+        "build.gradle",
+        "build.gradle.kts",
+        "go.mod",
+        "package.json",
+        "pom.xml",
+        "pyproject.toml",
+    ];
+    let mut manifests = tree.files.iter().filter(|File { name, .. }| {
+        MANIFESTS.iter().any(|it| name.ends_with(it))
+            || name.contains("requirements") && name.ends_with(".txt")
+    });
+    let names_it = |line: &str| {
+        let code = line.split('#').next().unwrap_or_default();
+        let mut words = code.split(|it: char| !it.is_alphanumeric() && !"-_".contains(it));
+        !line.ends_with("// indirect") && words.any(|word| word.eq_ignore_ascii_case(package))
+    };
+    manifests.any(|it| decode(&it.bytes).lines().any(names_it))
 }
 
 /// Quotes an argument for a POSIX shell.
