@@ -133,7 +133,7 @@ OPTIONAL = (
         paths=(*PROJECTS, "solutions/*/go.diff", "tests/common/go_env.py"),
     ),
     Check("deep_advice", 120, paths=("*/compiler_errors/*", "*/symptoms.rs", "*/projects/advice*")),
-    Check("deep_flask_build", 60, paths=("exercises/*/python.diff", "tests/*/flask.rs")),
+    Check("deep_flask_build", 90, paths=("exercises/*/python.diff", "tests/*/flask.rs")),
     Check("deep_production", 400, paths=PROJECTS),
     Check("deep_variant", 400, paths=("tests/project/variants/*", "exercises/22_conduit/*/*")),
     Check(

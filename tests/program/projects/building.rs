@@ -142,6 +142,10 @@ fn a_build_that_lacks_the_network_is_not_the_learners_mistake() {
             "echo go: dial tcp: no such host; exit 1",
             "connect to the network",
         ),
+        (
+            "echo go: download go1.24: toolchain not available; exit 1",
+            "go 1.24.0",
+        ),
     ] {
         set_build(&project, build);
         assert_has(&project.fail(3, &["run", "one"]), message);

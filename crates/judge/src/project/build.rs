@@ -270,8 +270,19 @@ impl Build {
     }
 }
 
-/// Recognizes the output of a Go build that couldn't reach its module proxy.
+/// Recognizes the output of a Go build that couldn't get its toolchain or reach its module proxy.
 fn go_download_error(output: &str) -> Option<EnvironmentError> {
+    let is_too_old = |it: &&str| {
+        it.starts_with("go: ")
+            && (it.ends_with("toolchain not available") || it.contains("requires go >="))
+    };
+    if let Some(line) = output.lines().find(is_too_old) {
+        return Some(EnvironmentError::new(
+            format!("the project needs a newer Go than the one that is installed: {line}"),
+            "install it from https://go.dev/dl or, to let Go download it, name a full version in \
+             go.mod, such as `go 1.24.0`",
+        ));
+    }
     let line = output.lines().find(|it| it.contains("dial tcp"))?;
     output.contains("go: ").then(|| {
         EnvironmentError::new(

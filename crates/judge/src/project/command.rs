@@ -6,7 +6,7 @@ use backlings_base::attributes::{mode, set_mode};
 use backlings_course::File;
 use backlings_course::project::config::CONFIG;
 
-use crate::EnvironmentError;
+use crate::{EnvironmentError, Python};
 
 /// A program that exists, with its arguments and working directory.
 pub(super) struct Command {
@@ -27,7 +27,14 @@ impl Command {
         dir: &Path,
     ) -> Result<Result<Self, String>, EnvironmentError> {
         let name = &words[0];
-        if let Ok(program) = which::which_in(name, std::env::var_os("PATH"), dir) {
+        let found = which::which_in(name, std::env::var_os("PATH"), dir).ok();
+        // Some installations only have a name such as `python3.13`.
+        let python = || {
+            (name == "python3")
+                .then(|| Python::find(dir).ok())
+                .flatten()
+        };
+        if let Some(program) = found.or_else(|| Some(python()?.path)) {
             let (dir, args) = (dir.into(), words[1..].to_vec());
             return Ok(Ok(Self { dir, program, args }));
         }

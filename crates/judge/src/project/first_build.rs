@@ -156,7 +156,9 @@ impl Build {
                     || name.starts_with("rust-toolchain")
                     || file.name.starts_with(".cargo/")
             } else {
-                ["go.mod", "requirements.txt", "requirements-dev.txt"].contains(&name)
+                let is_for_pip =
+                    |it: &str| it.contains("requirements") || it.contains("constraints");
+                name == "go.mod" || name.ends_with(".txt") && is_for_pip(&file.name)
             }
         })
     }
