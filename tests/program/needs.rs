@@ -1,9 +1,8 @@
 //! Tests what the official course's exercises need, in a Python developer's workspace.
 
 use crate::interview_prep::official;
-#[cfg(unix)]
-use crate::support::stdout;
-use crate::support::{TestProject, stderr};
+
+use crate::support::{TestProject, stderr, stdout, write};
 
 fn python_workspace() -> TestProject {
     official(&["--language", "python"])
@@ -14,6 +13,25 @@ fn serving_a_python_problem_is_a_usage_error() {
     let output = python_workspace().run(&["serve", "two_sum"]);
     assert_eq!(output.status.code(), Some(2), "{}", stderr(&output));
     assert!(stderr(&output).contains("a server"), "{}", stderr(&output));
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_python_stub_from_before_the_prelude_is_graded_as_not_begun() {
+    let project = TestProject::course(&[]);
+    let stub = include_str!("../../exercises/01_data_structures/two_sum/python/two_sum.py");
+    let (statement, rest) = stub.split_once("# ruff").unwrap();
+    let released = format!("{statement}\n{}", rest.split_once("\n\n\n").unwrap().1);
+    write(&project.path().join("class/ada/two_sum.py"), &released);
+    let mut grade = project.command(&[
+        "grade",
+        "class",
+        "two_sum",
+        "--language=python",
+        "--format=csv",
+    ]);
+    let output = grade.current_dir(project.path()).output().unwrap();
+    assert!(stdout(&output).contains("not_begun"), "{}", stderr(&output));
 }
 
 #[cfg(unix)]

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use backlings_base::fs_util::write;
-use backlings_course::{Exercise, File, Runner};
+use backlings_course::{Exercise, File};
 use backlings_judge::{Sources, all_files, used_files};
 use backlings_progress::{Snapshot, StateError, Store, locks_work};
 
@@ -102,7 +102,7 @@ impl Workspace {
         let read = |skip: &dyn Fn(&str) -> bool| {
             all_files(&dir, &|path| exercise.is_foreign(path) || skip(path))
         };
-        let mut files = if exercise.runner() == Runner::Python {
+        let mut files = if exercise.runner().ignores_unused_files() {
             let is_own = |path: &str| exercise.files.iter().any(|own| own == path);
             let own = read(&|path| !is_own(path));
             let Ok(added) = used_files(exercise, &own, |is_unused| {

@@ -23,6 +23,7 @@ struct Conventions {
     test_prefix: &'static str,
     test_command: &'static str,
     uses_cargo: bool,
+    ignores_unused_files: bool,
 }
 
 const RUST: Conventions = Conventions {
@@ -33,6 +34,7 @@ const RUST: Conventions = Conventions {
     test_prefix: "tests::",
     test_command: "cargo test",
     uses_cargo: true,
+    ignores_unused_files: false,
 };
 
 const PYTHON: Conventions = Conventions {
@@ -47,6 +49,7 @@ const PYTHON: Conventions = Conventions {
         "python3 -m unittest"
     },
     uses_cargo: false,
+    ignores_unused_files: true,
 };
 
 impl Runner {
@@ -93,6 +96,11 @@ impl Runner {
     /// Returns whether the tests are a crate, which has a dependency group, lints and a seed.
     pub fn uses_cargo(self) -> bool {
         self.conventions().uses_cargo
+    }
+
+    /// Returns whether a file next to an answer is only part of it if the answer uses it.
+    pub fn ignores_unused_files(self) -> bool {
+        self.conventions().ignores_unused_files
     }
 
     pub(super) fn tests_file(self, exercise: &str) -> String {

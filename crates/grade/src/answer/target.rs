@@ -86,11 +86,16 @@ impl<'a> Target<'a> {
 
     /// Returns whether a file in the exercise's directory may be unrelated to the answer.
     pub(super) fn may_be_stray(&self, path: &str) -> bool {
-        self.exercise.runner() == Runner::Python && extension(split(path).1) != "py"
+        self.exercise.runner().ignores_unused_files()
+            && extension(split(path).1) != self.source_extension()
     }
 
     pub(super) fn is_stub(&self, sources: &Sources) -> bool {
-        self.stub.iter().all(|file| sources.files.contains(file))
+        let is_unedited = |stub: &File| {
+            let mut files = sources.files.iter();
+            files.any(|it| it.name == stub.name && (it == stub || lacks_only_the_prelude(it, stub)))
+        };
+        self.stub.iter().all(is_unedited)
     }
 
     /// Collects the answer whose main file is `main` from all the files of a submission.
@@ -120,7 +125,7 @@ impl<'a> Target<'a> {
                 files.insert(own.clone(), normalize(contents(found)?));
             } else if let Some(own) = others.iter().find(|own| canonical(own) == canonical(name)) {
                 renamed.push((own, found));
-            } else if exercise.runner() == Runner::Python
+            } else if exercise.runner().ignores_unused_files()
                 || self.encloses(&found.path)
                 || modules.contains(module)
             {
@@ -141,7 +146,7 @@ impl<'a> Target<'a> {
             });
             files.collect::<Result<Vec<_>, String>>()
         };
-        let added = if exercise.runner() == Runner::Python {
+        let added = if exercise.runner().ignores_unused_files() {
             let (name, bytes) = (self.main().into(), text.clone().into());
             used_files(exercise, &[File { name, bytes }], read)?
         } else {
@@ -209,4 +214,18 @@ fn contents(found: &Found) -> Result<&[u8], String> {
         )
     };
     found.bytes.as_deref().ok_or_else(link)
+}
+
+/// Returns whether `file` is a Python stub from before the stubs imported the prelude.
+fn lacks_only_the_prelude(file: &File, stub: &File) -> bool {
+    let [file, stub] = [file, stub].map(|it| String::from_utf8_lossy(&it.bytes));
+    let is_header = |line: &&str| {
+        ["# ruff: ", "from prelude "]
+            .iter()
+            .any(|it| line.starts_with(it))
+    };
+    let has_text = |line: &&str| !line.is_empty();
+    let original = stub.lines().filter(|line| !is_header(line));
+    stub.lines().any(|line| is_header(&line))
+        && original.filter(has_text).eq(file.lines().filter(has_text))
 }

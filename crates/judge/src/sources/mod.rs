@@ -9,7 +9,7 @@ pub(super) mod walk;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use backlings_course::{ContentHash, Exercise, File, Runner};
+use backlings_course::{ContentHash, Exercise, File};
 
 /// The learner's code for one exercise.
 #[derive(Clone, Debug)]
@@ -125,7 +125,7 @@ impl Sources {
                 || exercise.files.iter().any(|own| own == name)
                 || exercise.given.iter().any(|given| given == name)
         };
-        let added = if exercise.runner() == Runner::Python {
+        let added = if exercise.runner().ignores_unused_files() {
             crate::used_files(exercise, &files, |is_unused| {
                 walk::sources(&dir, &|name| known(name) || is_unused(name))
             })
