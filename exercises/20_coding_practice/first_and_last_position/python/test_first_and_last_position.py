@@ -25,3 +25,8 @@ class Tests(TestCase):
         check(nums, 3, expected=[10_000, 19_999])
         check(nums, 4, expected=[-1, -1])
         check(counted([7] * 30_000, limit=200), 7, expected=[0, 29_999])
+
+    def test_finds_the_smallest_and_the_largest_value(self):
+        nums = [-(10**9), -(10**9), 1, 10**9, 10**9]
+        check(nums, -(10**9), expected=[0, 1])
+        check(nums, 10**9, expected=[3, 4])

@@ -56,3 +56,8 @@ class Tests(TestCase):
         for val in range(39_000, 19_000, -1):
             steps += [("remove", val), ("getRandom",)]
         check([], steps, seconds=2)
+
+    def test_set_that_has_shrunk_is_fast_enough(self):
+        steps = [("insert", val) for val in range(5_000)]
+        steps += [("remove", val) for val in range(4_999, 0, -1)]
+        check([], steps + [("getRandom",)] * 5_000, seconds=1)

@@ -1,5 +1,6 @@
 from itertools import permutations
 from math import inf
+from random import Random
 
 from practice import Problem, TestCase, cases
 
@@ -43,3 +44,9 @@ class Tests(TestCase):
     def test_longest_delay(self):
         times = [[host, host - 1, 100] for host in range(2, 10_001)]
         check(times, 10_000, 10_000, expected=999_900, seconds=1)
+
+    def test_hosts_in_any_order_are_fast_enough(self):
+        rng = Random(1)
+        hosts = rng.sample(range(1, 10_001), 10_000)
+        times = [[hosts[i], hosts[i + 1], 1] for i in rng.sample(range(9_999), 9_999)]
+        check(times, 10_000, hosts[0], expected=9_999, seconds=1)

@@ -48,3 +48,8 @@ class Tests(TestCase):
         words = [f"aaa{word[5:]}aaa" for word in words]
         found = [word for word in words if word[3:7] in "bcdefghi ihgfedcb"]
         check(grid("aaaaaaaa " * 7 + "bcdefghi"), words, expected=any_order(found), seconds=1)
+
+    def test_words_whose_letter_pairs_all_occur_are_fast_enough(self):
+        words = ["aaaa" + "".join(end) for end in product("bcde", repeat=6)]
+        board = grid("aaaaaaaa " * 5 + "xxxxxxxx bbccddee daeabeab")
+        check(board, [*words[1:], "aaaa"], expected=["aaaa"], seconds=1)
