@@ -83,5 +83,5 @@ fn offer(
     } else {
         "Your copy was left as it is. Run `backlings update --yes` to replace it."
     };
-    Ok(output::lines([outcome])?)
+    output::lines([outcome])
 }
