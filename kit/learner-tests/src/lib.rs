@@ -15,24 +15,15 @@
 //! With `learner_tests = true` in `exercise.toml`, backlings puts the project's `test` command in
 //! `BACKLINGS_PROJECT_TEST`. Each run gets a new service with no data, so the learner's tests may use
 //! fixed names. `BASE_URL` always points to a proxy, so a run with a bug looks like any other.
+//!
+//! [`expect_regression_test`] and the [`ticket`] module are for tickets.
 
 mod http;
 mod proxy;
+mod regression;
 mod run;
+pub mod ticket;
 
 pub use http::{Request, Response};
+pub use regression::expect_regression_test;
 pub use run::{Run, run, run_with};
-
-use blackbox::Launch;
-
-/// Checks that the learner's tests pass against their service and fail against its previous version.
-#[track_caller]
-pub fn expect_regression_test() {
-    run(Launch::new()).expect_pass();
-    let original = run(Launch::new().previous_version());
-    assert!(
-        !original.passed(),
-        "your tests also pass against the original code. Add a regression test that reproduces the \
-         problem by sending requests to BASE_URL."
-    );
-}

@@ -20,7 +20,7 @@ const SHOWN_LINES: usize = 40;
 #[derive(Debug)]
 pub struct Run {
     passed: bool,
-    sent_requests: bool,
+    pub(crate) sent_requests: bool,
     output: String,
 }
 
@@ -36,6 +36,35 @@ pub fn run_with(
     service: Launch,
     handler: impl Fn(&Request) -> io::Result<Response> + Send + Sync + 'static,
 ) -> Run {
+    run_command(command(&test_words()), service, handler)
+}
+
+/// Returns the program and the arguments of the project's `test` command.
+pub(crate) fn test_words() -> Vec<String> {
+    let lines = env::var("BACKLINGS_PROJECT_TEST")
+        .expect("BACKLINGS_PROJECT_TEST is not set. Run these tests with backlings.");
+    lines.lines().map(String::from).collect()
+}
+
+/// Returns a command that runs in the project's directory.
+pub(crate) fn command(words: &[String]) -> Command {
+    let mut command = Command::new(&words[0]);
+    command
+        .args(&words[1..])
+        .current_dir(project_dir())
+        .env("NO_COLOR", "1")
+        // These are meant for the course's tests. The first would make cargo rebuild dependencies.
+        .env_remove("RUSTC_BOOTSTRAP")
+        .env_remove("RUST_TEST_THREADS");
+    command
+}
+
+#[track_caller]
+pub(crate) fn run_command(
+    command: Command,
+    service: Launch,
+    handler: impl Fn(&Request) -> io::Result<Response> + Send + Sync + 'static,
+) -> Run {
     // `cargo test` may replace the executable that another run is about to start.
     static CARGO: Mutex<()> = Mutex::new(());
     let _turn = project_dir()
@@ -47,7 +76,7 @@ pub fn run_with(
     let proxy = Proxy::start(service.address(), handler).expect("the proxy can't listen");
     let dir = TempDir::create();
     let log = dir.path().join("output");
-    let status = execute(&format!("http://{}", proxy.address), &log);
+    let status = execute(command, &format!("http://{}", proxy.address), &log);
     drop(service);
     let status = status.unwrap_or_else(|error| panic!("your `test` command can't be run: {error}"));
     let run = Run {
@@ -65,19 +94,10 @@ pub fn run_with(
 }
 
 /// Returns `None` if the command had to be killed.
-fn execute(base_url: &str, log: &Path) -> io::Result<Option<ExitStatus>> {
-    let lines = env::var("BACKLINGS_PROJECT_TEST")
-        .expect("BACKLINGS_PROJECT_TEST is not set. Run these tests with backlings.");
-    let mut words = lines.lines();
+fn execute(mut command: Command, base_url: &str, log: &Path) -> io::Result<Option<ExitStatus>> {
     let log = File::create(log)?;
-    let mut child = Command::new(words.next().unwrap_or_default())
-        .args(words)
-        .current_dir(project_dir())
+    let mut child = command
         .env("BASE_URL", base_url)
-        .env("NO_COLOR", "1")
-        // These are meant for the course's tests. The first would make cargo rebuild dependencies.
-        .env_remove("RUSTC_BOOTSTRAP")
-        .env_remove("RUST_TEST_THREADS")
         .stdin(Stdio::null())
         .stdout(log.try_clone()?)
         .stderr(log)

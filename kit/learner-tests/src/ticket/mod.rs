@@ -1,0 +1,31 @@
+//! The checks that Conduit's tickets share.
+
+mod sqlite;
+mod upgrade;
+
+use std::sync::OnceLock;
+
+pub use sqlite::{SchemaObject, schema};
+pub use upgrade::{start_released, upgrade};
+
+/// Fails with only the `symptom` until the reported case `works`, which is checked once. Tests of
+/// variants start with this, so that their steps don't give the cause away.
+#[track_caller]
+pub fn expect_reported_case_fixed(works: fn() -> bool, symptom: &str) {
+    static WORKS: OnceLock<bool> = OnceLock::new();
+    // The service has stopped by the time of the assertion, so a failure doesn't list its requests.
+    assert!(
+        *WORKS.get_or_init(works),
+        "{symptom}. Finding the steps that reproduce this is part of the ticket."
+    );
+}
+
+/// Fails unless each function reports that its blocker is fixed, without saying how many there are.
+#[track_caller]
+pub fn expect_blockers_fixed(blockers: &[fn() -> bool]) {
+    let fixed = blockers.iter().filter(|is_fixed| is_fixed()).count();
+    assert!(
+        fixed == blockers.len(),
+        "the pull request still has at least one blocker. You have fixed {fixed} so far."
+    );
+}
