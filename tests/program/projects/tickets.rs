@@ -35,6 +35,12 @@ fn your_regression_test_fails_on_the_original_code() {
     assert!(passes("PROJECT") && !passes("PREVIOUS"), "add a regression test");
 }
 "#;
+const UPGRADE_TEST: &str = r#"
+#[test]
+fn an_upgrade_starts_from_main() {
+    assert_eq!(reply("PREVIOUS"), "hello world\n");
+}
+"#;
 const FIXED: &str = "echo hello world\n";
 const BUGGY: &str = "echo hello wrld\n";
 const CHECK: &str = "echo $REPLY | grep -q world\n";
@@ -157,6 +163,34 @@ fn a_ticket_needs_a_fix_and_a_regression_test_and_must_break_nothing() {
         "Skipped 1 ticket",
     );
     assert_has(&project.fail(2, &["export", "typo", "../out"]), "ticket");
+}
+
+#[test]
+fn a_pull_request_is_upgraded_from_main_and_its_regression_test_gets_the_branch() {
+    if skip_without_git() {
+        return;
+    }
+    let project = course();
+    let dir = project.course_dir().join("exercises/01_basics/proposal");
+    let append = |name, text: &str| {
+        let path = dir.join(name);
+        write(&path, &(fs::read_to_string(&path).unwrap() + text));
+    };
+    append(
+        "exercise.toml",
+        "\nlearner_tests = true\nprevious_version = true\n",
+    );
+    append("tests.rs", &format!("{UPGRADE_TEST}{REGRESSION_TEST}"));
+    assert!(project.init(&[]).status.success());
+    project.fail(1, &["run", "proposal"]);
+    write(&file(&project, "main.sh"), FIXED);
+    project.succeed(&["run", "proposal", "--test", "upgrade"]);
+    assert_has(
+        &project.fail(1, &["run", "proposal", "--test", "_"]),
+        "add a regression test",
+    );
+    write(&file(&project, "tests/check.sh"), CHECK);
+    project.succeed(&["run", "proposal"]);
 }
 
 #[test]

@@ -11,7 +11,6 @@ use super::{
 };
 use crate::manifest::Manifest;
 use crate::project::STATEMENT;
-use crate::project::ticket::REGRESSION_TEST;
 use crate::{Bundle, Complexity, LabServer, Language, RealCheck, names};
 
 const PROJECT: &str = "`kind = \"stage\"` and `project` must be used together";
@@ -175,12 +174,7 @@ impl Spec {
             return Err("a ticket needs `project`, and can't have `side`".into());
         }
         Ok(Ticket {
-            tests: ProjectTests {
-                // The learner's regression test has to fail on the original code.
-                previous_version: self.learner_tests,
-                previous_version_tests: Some(REGRESSION_TEST.into()),
-                ..self.project_tests(manifest)?
-            },
+            tests: self.project_tests(manifest)?,
             after: after.into(),
             language: Language::default(),
         })

@@ -60,6 +60,13 @@ impl Course {
         self.replay_history(ticket, language, base, |_, _| {})
     }
 
+    /// Returns the code on the main branch, if the ticket is a pull request.
+    pub fn merge_target(&self, ticket: &Exercise) -> Result<Option<Vec<File>>, CourseError> {
+        let mut commits = self.commits(ticket)?;
+        let branch = commits.iter().position(|it| it.branch.is_some());
+        Ok(branch.map(|index| commits.swap_remove(index - 1).files))
+    }
+
     /// Returns the fix with the original tests, if the ticket asks for a regression test. If that
     /// passes, the original tests already fail on the original code.
     pub fn untested_fix(&self, exercise: &Exercise) -> Result<Option<Vec<File>>, CourseError> {

@@ -8,22 +8,8 @@ use backlings_course::{Course, Exercise, Language};
 
 use super::build::{self, Build};
 use super::command::{Command, allow_scripts};
-use super::previous;
 use super::service::Service;
-use crate::{Diagnostic, JudgeError, TestFilter, Verdict, VerdictKind};
-
-/// Returns whether one of the tests that `filter` selects runs the learner's tests.
-pub(super) fn are_needed(course: &Course, stage: &Exercise, filter: Option<&TestFilter>) -> bool {
-    if !stage.asks_for_regression_test() {
-        return stage.project_tests().is_some_and(|it| it.learner_tests);
-    }
-    // The same test needs a ticket's original code.
-    previous::is_needed(
-        stage,
-        &course.original_files(stage).unwrap_or_default(),
-        filter,
-    )
-}
+use crate::{Diagnostic, JudgeError, Verdict, VerdictKind};
 
 /// Sets the service's test command. If that isn't possible, the verdict says why.
 pub(super) fn prepare(

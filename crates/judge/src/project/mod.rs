@@ -19,6 +19,7 @@ mod lock_files;
 mod packages;
 mod previous;
 mod regressions;
+mod selection;
 mod serve;
 mod service;
 mod stage_tests;
@@ -45,6 +46,7 @@ use super::{Diagnostic, Judge, JudgeError, JudgeStep, Sources, Verdict, mistakes
 use build::Build;
 use build_lock::BuildLock;
 use regressions::test_earlier_stages;
+use selection::Selection;
 use stage_tests::test_service;
 
 /// Builds the project once and runs the stage's tests `times` times. The earlier stages' tests
@@ -73,8 +75,9 @@ pub(crate) fn attempt(
     else {
         return Ok(vec![built]);
     };
-    let has_two_steps = stage.asks_for_regression_test() && built.filter.is_none();
-    if !has_two_steps && learner_tests::are_needed(course, stage, built.filter.as_ref()) {
+    let selection = Selection::new(course, stage, built.filter.as_ref());
+    let has_two_steps = selection.has_regression_test && selection.has_other_tests;
+    if !has_two_steps && selection.needs_learner_tests {
         learner_tests::prepare(course, stage, &mut service, &mut built, cancel)?;
         if service.test.is_none() {
             return Ok(vec![built]);

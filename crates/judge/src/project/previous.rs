@@ -1,21 +1,23 @@
 //! Builds the version of a project that a stage began from, for tests that run it next to the
-//! current one, as a rolling deploy does. A ticket's previous version is its original code.
+//! current one, as a rolling deploy does.
+//!
+//! A ticket's previous version is its original code. A pull request hasn't been released, so only
+//! the learner's regression test gets its original code, and the other tests get the main branch.
 
 use std::fs;
 use std::path::PathBuf;
 
 use backlings_base::supervise::Cancel;
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Course, CourseError, Exercise, File, Language, apparent_tests};
+use backlings_course::{Course, CourseError, Exercise, File, Language};
 
 use super::build::{Build, Place};
 use super::cache::project_cache;
 use super::command::{Command, allow_scripts};
 use super::packages;
+use super::selection::Selection;
 use super::service::Service;
-use crate::{
-    EnvironmentError, Judge, JudgeError, JudgeStep, ProjectTree, Sources, TestFilter, read_project,
-};
+use crate::{EnvironmentError, Judge, JudgeError, JudgeStep, ProjectTree, Sources, read_project};
 
 /// A previous version that is ready to start.
 pub(super) struct Version {
@@ -29,19 +31,8 @@ enum Origin {
     /// The learner's own code, in this directory.
     Own(PathBuf),
     Reference,
-}
-
-/// Returns whether one of the tests that `filter` selects starts the previous version.
-pub(super) fn is_needed(stage: &Exercise, files: &[File], filter: Option<&TestFilter>) -> bool {
-    let Some(settings) = stage.project_tests().filter(|it| it.previous_version) else {
-        return false;
-    };
-    let (Some(filter), Some(part)) = (filter, &settings.previous_version_tests) else {
-        return true;
-    };
-    let tests = files.iter().filter(|file| file.name == stage.tests_file());
-    let mut tests = tests.flat_map(|file| apparent_tests(&String::from_utf8_lossy(&file.bytes)));
-    tests.any(|test| test.contains(part) && filter.matches(&test, ""))
+    /// The branch that a ticket's pull request would be merged into.
+    MainBranch,
 }
 
 /// Returns the previous version for `stage`, which is built on first use.
@@ -50,16 +41,27 @@ pub(super) fn version(
     course: &Course,
     stage: &Exercise,
     current: &Service,
+    selection: &Selection,
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Version, JudgeError> {
-    let (origin, files) = choose(judge, course, stage, &current.build)?;
+    let main_branch = match stage.ticket() {
+        Some(_) if !selection.has_regression_test => course.merge_target(stage)?,
+        _ => None,
+    };
+    let (origin, files) = match main_branch {
+        Some(files) => (Origin::MainBranch, files),
+        None => choose(judge, course, stage, &current.build)?,
+    };
     let broken = |why: &str| broken(judge, stage, &origin, why);
     let config = ProjectConfig::among(&files).map_err(|error| broken(&error.to_string()))?;
     let sources = Sources::from_files(files);
     let kept = project_cache(judge, stage)
         .join("previous")
-        .join(&stage.name);
+        .join(match origin {
+            Origin::MainBranch => format!("{}.main", stage.name),
+            _ => stage.name.clone(),
+        });
     let dir = kept.join(sources.hash.to_string());
     let is_learners = judge.stage_starts.is_some();
 
@@ -74,7 +76,7 @@ pub(super) fn version(
             let _ = fs::remove_dir_all(&kept);
             let tree = match &origin {
                 Origin::Own(start) => ProjectTree::read(start),
-                Origin::Reference => Ok(sources.files.clone().into()),
+                Origin::Reference | Origin::MainBranch => Ok(sources.files.clone().into()),
             };
             tree.map_err(|error| broken(&error.to_string()))?
                 .write(&dir)?;
@@ -202,7 +204,7 @@ fn broken(judge: &Judge, stage: &Exercise, origin: &Origin, why: &str) -> Enviro
             let dir = dir.strip_prefix(&judge.dir).unwrap_or(dir).display();
             format!("that code is in {dir}; fix it there, then run the tests again")
         }
-        Origin::Reference => {
+        Origin::Reference | Origin::MainBranch => {
             "that code is the reference; report this to the course's author".into()
         }
     };

@@ -7,6 +7,7 @@ use backlings_base::supervise::{Cancel, Cancelled, Job, Termination};
 use backlings_course::{Course, Exercise};
 
 use super::cache::project_cache;
+use super::selection::Selection;
 use super::service::Service;
 use super::stage_tests::stage_binary;
 use super::{environment, previous};
@@ -81,9 +82,12 @@ pub(crate) fn build_system(
         Err(verdict) => return Ok(Err(verdict)),
     };
     let prepared = stage_binary(judge, course, stage, cancel, on).and_then(|binary| {
-        let build = || previous::version(judge, course, stage, &service, cancel, on);
-        let is_needed = previous::is_needed(stage, &[], None);
-        Ok((binary, is_needed.then(build).transpose()?))
+        let selection = Selection::new(course, stage, None);
+        let build = || previous::version(judge, course, stage, &service, &selection, cancel, on);
+        Ok((
+            binary,
+            selection.needs_previous_version.then(build).transpose()?,
+        ))
     });
     match prepared {
         Ok((binary, previous)) => Ok(Ok(System {

@@ -8,6 +8,7 @@ use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::{ContentHash, Course, Exercise};
 
 use super::cache::project_cache;
+use super::selection::Selection;
 use super::service::Service;
 use super::{environment, previous};
 use crate::compile::BuildError;
@@ -55,8 +56,10 @@ pub(super) fn test_stage(
 ) -> Result<(), Cancelled> {
     let prepared = stage_binary(judge, course, stage, cancel, on).and_then(|path| {
         let files = course.original_files(stage)?;
-        let previous = previous::is_needed(stage, &files, judge.plan.filter.as_ref())
-            .then(|| previous::version(judge, course, stage, service, cancel, on));
+        let selection = Selection::new(course, stage, judge.plan.filter.as_ref());
+        let previous = selection
+            .needs_previous_version
+            .then(|| previous::version(judge, course, stage, service, &selection, cancel, on));
         Ok((path, files, previous.transpose()?))
     });
     let (path, original_files, previous) = match prepared {

@@ -38,7 +38,7 @@ pub(super) fn repository_note(judge: &Judge, exercise: &Exercise) -> Option<Stri
 }
 
 /// Tests the fix and, if it works, the learner's regression test. That takes longer, because their
-/// tests and the original code have to be built.
+/// tests have to be built, and it may need another previous version.
 pub(super) fn test(
     judge: &Judge,
     course: &Course,
@@ -54,7 +54,10 @@ pub(super) fn test(
             ..judge.plan.clone()
         })
     };
-    let fix = only(TestFilter::Lacks(REGRESSION_TEST.into()));
+    let fix = only(TestFilter::Lacks {
+        part: REGRESSION_TEST.into(),
+        among: judge.plan.filter.clone().map(Box::new),
+    });
     test_stage(&fix, course, ticket, service, verdict, cancel, on)?;
     if verdict.passed() {
         learner_tests::prepare(course, ticket, service, verdict, cancel)?;

@@ -119,7 +119,7 @@ fn job(
     match &judge.plan.filter {
         Some(TestFilter::Contains(part)) => args.extend(["contains".into(), part.into()]),
         Some(TestFilter::Exact(name)) => args.extend(["exact".into(), name.into()]),
-        Some(TestFilter::Lacks(_)) | None => {}
+        Some(TestFilter::Lacks { .. }) | None => {}
     }
     let (scratch, limits) = (judge.cache_dir("tmp")?, exercise.limits);
     Ok(Job {

@@ -17,8 +17,11 @@ pub enum TestFilter {
     Contains(String),
     /// The test with this name, as it appears in a verdict.
     Exact(String),
-    /// The Rust tests whose names don't contain this string.
-    Lacks(String),
+    /// The Rust tests whose names don't contain `part`, among those that another filter selects.
+    Lacks {
+        part: String,
+        among: Option<Box<Self>>,
+    },
 }
 
 impl TestFilter {
@@ -26,7 +29,9 @@ impl TestFilter {
     pub(crate) fn matches(&self, name: &str, prefix: &str) -> bool {
         match self {
             Self::Contains(part) => name.contains(part),
-            Self::Lacks(part) => !name.contains(part),
+            Self::Lacks { part, among } => {
+                !name.contains(part) && among.as_ref().is_none_or(|it| it.matches(name, prefix))
+            }
             Self::Exact(test) => libtest_names(test, prefix).iter().any(|full| full == name),
         }
     }
@@ -36,7 +41,7 @@ impl TestFilter {
         Some(match self {
             Self::Contains(part) => Self::Contains(part.strip_prefix(prefix)?.into()),
             Self::Exact(test) => Self::Exact(test.strip_prefix(prefix)?.into()),
-            Self::Lacks(_) => return None,
+            Self::Lacks { .. } => return None,
         })
     }
 
@@ -45,7 +50,11 @@ impl TestFilter {
         match self {
             // Without `--`, libtest would parse a filter that starts with a dash as an option.
             Self::Contains(part) => vec!["--".into(), part.clone()],
-            Self::Lacks(part) => vec!["--skip".into(), part.clone()],
+            Self::Lacks { part, among } => {
+                let mut arguments = vec!["--skip".into(), part.clone()];
+                arguments.extend(among.iter().flat_map(|it| it.arguments(prefix)));
+                arguments
+            }
             Self::Exact(test) => {
                 let mut arguments = vec!["--exact".into()];
                 arguments.extend(libtest_names(test, prefix));

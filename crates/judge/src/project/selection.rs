@@ -1,0 +1,40 @@
+//! Works out what the tests that a filter selects need, so that nothing else has to be built.
+
+use backlings_course::project::ticket::REGRESSION_TEST;
+use backlings_course::{Course, Exercise, apparent_tests};
+
+use crate::TestFilter;
+
+/// The selected tests of a stage or a ticket.
+pub(super) struct Selection {
+    /// Whether they include the check of the learner's regression test for a ticket.
+    pub(super) has_regression_test: bool,
+    pub(super) has_other_tests: bool,
+    pub(super) needs_learner_tests: bool,
+    pub(super) needs_previous_version: bool,
+}
+
+impl Selection {
+    pub(super) fn new(course: &Course, stage: &Exercise, filter: Option<&TestFilter>) -> Self {
+        let files = course.original_files(stage).unwrap_or_default();
+        let files = files.iter().filter(|file| file.name == stage.tests_file());
+        let tests: Vec<String> = files
+            .flat_map(|file| apparent_tests(&String::from_utf8_lossy(&file.bytes)))
+            .filter(|test| filter.is_none_or(|it| it.matches(test, "")))
+            .collect();
+        let selects = |part: &str| filter.is_none() || tests.iter().any(|it| it.contains(part));
+        let has_regression_test = stage.asks_for_regression_test() && selects(REGRESSION_TEST);
+        let settings = stage.project_tests();
+        let starts_previous = settings.is_some_and(|it| {
+            it.previous_version && it.previous_version_tests.as_deref().is_none_or(selects)
+        });
+        let always_runs_learner_tests =
+            settings.is_some_and(|it| it.learner_tests) && !stage.asks_for_regression_test();
+        Self {
+            has_regression_test,
+            has_other_tests: tests.iter().any(|it| !it.contains(REGRESSION_TEST)),
+            needs_learner_tests: always_runs_learner_tests || has_regression_test,
+            needs_previous_version: starts_previous || has_regression_test,
+        }
+    }
+}
