@@ -5,6 +5,7 @@ use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, current_user, register,
     registration, unique_user, with,
 };
+use learner_tests::ticket;
 
 fn service() -> Service {
     Launch::new()
@@ -29,15 +30,24 @@ fn closing_an_account_requires_its_password() {
         .about("without a token")
         .send()
         .expect_error(401, "token");
-    close(&service, &ada, "")
-        .about("with a blank password")
-        .send()
-        .expect_error(422, "password");
+    let slug = create_article(&service, &ada, "Looms", &[]);
+    for fields in [json!({}), json!({"password": ""}), json!({"password": " "})] {
+        let request = service.post("/api/user/close").by(&ada);
+        request
+            .json(json!({"user": fields}))
+            .about("with a missing or blank password")
+            .send()
+            .expect_error(422, "password");
+    }
     close(&service, &ada, "wrong")
         .about("with a wrong password")
         .send()
         .expect_error(401, "credentials");
     current_user(&service, &ada).send().expect_status(200);
+    service
+        .get(&format!("/api/articles/{slug}"))
+        .send()
+        .expect_status(200);
 }
 
 #[test]
@@ -70,38 +80,30 @@ fn an_account_can_be_closed() {
         .expect_json("/comments", json!([]));
     let reuse =
         |field, value| registration(&service, with(unique_user(&service, "new"), field, value));
-    reuse("username", ada.username)
-        .about("with the old username")
-        .send()
-        .expect_error(409, "username");
-    reuse("email", ada.email)
+    for name in [ada.username.clone(), ada.username.to_uppercase()] {
+        reuse("username", name)
+            .about("with the old username")
+            .send()
+            .expect_error(409, "username");
+    }
+    reuse("email", ada.email.clone())
         .about("with the old email")
         .send()
         .expect_status(201);
+    current_user(&service, &ada)
+        .about("after someone else has taken the email")
+        .send()
+        .expect_error(401, "token");
 }
 
 #[test]
-fn blocker_1_is_fixed() {
-    assert!(
-        spoilers::blocker_1(),
-        "blocker 1 is still in the pull request"
-    );
+fn an_existing_account_can_be_closed_after_an_upgrade() {
+    spoilers::close_after_an_upgrade();
 }
 
 #[test]
-fn blocker_2_is_fixed() {
-    assert!(
-        spoilers::blocker_2(),
-        "blocker 2 is still in the pull request"
-    );
-}
-
-#[test]
-fn blocker_3_is_fixed() {
-    assert!(
-        spoilers::blocker_3(),
-        "blocker 3 is still in the pull request"
-    );
+fn every_blocker_is_fixed() {
+    ticket::expect_blockers_fixed(spoilers::BLOCKERS);
 }
 
 #[test]
