@@ -1,14 +1,14 @@
-mod cpu;
-
 use std::io::{ErrorKind, Write};
 use std::time::{Duration, Instant};
 
 use blackbox::{Request, Service, Value, json};
-use conduit_api::{ExpectError, register};
+use conduit_api::{ExpectError, register, user_update};
+use learner_tests::ticket;
 
 /// The number of sections in each kind of draft. A section has four lines.
 const SHORT: u32 = 5;
 const LONG: u32 = 600;
+const BOOK: u32 = 2600;
 const MARGIN: u32 = 5;
 
 fn check<'a>(service: &'a Service, text: &str) -> Request<'a> {
@@ -21,14 +21,29 @@ fn suggestion(line: u32, word: &str, rule: &str, replacement: Option<&str>) -> V
     json!({"line": line, "word": word, "rule": rule, "replacement": replacement})
 }
 
-/// Like a real author's drafts, no two revisions are the same.
+/// Like a real author's drafts, no two sections or revisions are the same.
 fn draft(sections: u32, revision: u32) -> String {
     let section = |number| {
         format!(
-            "# Part {number}\nWe utilize numerous looms.\nSee the the list.\nAsk @u{revision}\n"
+            "# Part {number}\nWe utilize utilize numerous looms.\n    utilize the code\n\
+             Ask @ada or @u{revision}-{number}\n"
         )
     };
     (0..sections).map(section).collect()
+}
+
+/// Returns the suggestions for a first revision. `line` maps its line numbers to the expected ones.
+fn suggestions(sections: u32, line: fn(u32) -> u32) -> Vec<Value> {
+    let of_section = |number| {
+        let (prose, mentions) = (line(number * 4 + 2), line(number * 4 + 4));
+        [
+            suggestion(prose, "utilize", "wordy", Some("use")),
+            suggestion(prose, "utilize", "repeated", Some("")),
+            suggestion(prose, "numerous", "wordy", Some("many")),
+            suggestion(mentions, &format!("@u0-{number}"), "unknown-user", None),
+        ]
+    };
+    (0..sections).flat_map(of_section).collect()
 }
 
 /// Returns the CPU time that checking `text` takes, but stops waiting once it exceeds `limit`.
@@ -39,7 +54,7 @@ fn cost_of_checking(service: &Service, text: &str, limit: Duration) -> Duration 
          Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}",
         body.len()
     );
-    let before = cpu::time(service.pid());
+    let before = service.cpu_time();
     let mut stream = service.connect().expect("can't connect to the service");
     stream
         .set_read_timeout(Some(Duration::from_secs(1)))
@@ -54,7 +69,7 @@ fn cost_of_checking(service: &Service, text: &str, limit: Duration) -> Duration 
         let is_waiting = result.is_err_and(|error| {
             matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut)
         });
-        let cost = cpu::time(service.pid()).saturating_sub(before);
+        let cost = service.cpu_time().saturating_sub(before);
         if !is_waiting || cost > limit {
             return cost;
         }
@@ -96,12 +111,47 @@ fn a_short_draft_gets_the_same_response_as_before() {
 }
 
 #[test]
-fn a_long_draft_is_checked_in_full_at_a_similar_cost_per_line() {
+fn a_mention_is_checked_against_the_current_users() {
+    let service = Service::shared();
+    let [name, new_name] = ["grace", "hopper"].map(|name| service.unique(name));
+    let [old, new] = [&name, &new_name].map(|name| format!("@{}!", name.to_uppercase()));
+    let expect_unknown = |words: &[&str]| {
+        let expected = words
+            .iter()
+            .map(|word| suggestion(1, word, "unknown-user", None));
+        let response = check(&service, &format!("{old} {new}"))
+            .send()
+            .expect_status(200);
+        response.expect_json("/suggestions", Value::from_iter(expected));
+    };
+    expect_unknown(&[&old, &new]);
+    let user = register(&service, "grace");
+    expect_unknown(&[&new]);
+    user_update(&service, &user, json!({"username": new_name}))
+        .send()
+        .expect_status(200);
+    expect_unknown(&[&old]);
+}
+
+#[test]
+fn a_draft_gets_the_same_response_after_an_upgrade() {
+    let service = ticket::start_released();
+    register(&service, "Ada");
+    let text = "Additional approximately commence, demonstrate! endeavor? facilitate.\n\n\
+        ## A  numerous heading\n#hashtag leverage purchase; subsequently sufficient...\r\n\
+        The the THE end. end\nend\n    utilize utilize\n\tutilize @ada @ADA, @eve @eve @\n#\n\
+        Naïve naïve\nutilize\nutilize";
+    ticket::upgrade(&service, [check(&service, text)]);
+}
+
+#[test]
+fn a_long_draft_is_checked_in_full_at_a_similar_cost_per_word() {
     let service = Service::start();
+    register(&service, "ada");
     check(&service, &draft(SHORT, 0)).send().expect_status(200);
 
     // The clock is coarse, so a faster machine needs more requests for a precise average.
-    let before = cpu::time(service.pid());
+    let before = service.cpu_time();
     let (mut requests, mut spent) = (0, Duration::ZERO);
     while spent < Duration::from_millis(100) {
         for _ in 0..10 {
@@ -110,41 +160,46 @@ fn a_long_draft_is_checked_in_full_at_a_similar_cost_per_line() {
                 .send()
                 .expect_status(200);
         }
-        spent = cpu::time(service.pid()).saturating_sub(before);
+        spent = service.cpu_time().saturating_sub(before);
     }
     service.checkpoint();
     service.note("Send a long draft, as the report describes.");
 
-    let expected = spent * LONG / (requests * SHORT);
-    let text = draft(LONG, 0);
-    let cost = cost_of_checking(&service, &text, expected * MARGIN);
-    println!(
-        "The same lines took {expected:.0?} of CPU time in short drafts, and {cost:.0?} in one draft.\n\
-         The test stops measuring at {MARGIN} times the first figure."
-    );
-    if cost > expected * MARGIN {
-        service.fail("a long draft takes over 5 times as much CPU time per line as a short one");
+    let check_in_full = |text: &str, sections, about| {
+        let expected = spent * sections / (requests * SHORT);
+        let cost = cost_of_checking(&service, text, expected * MARGIN);
+        if cost > expected * MARGIN {
+            println!(
+                "The same text took {expected:.0?} of CPU time in short drafts, and {cost:.0?} in one draft.\n\
+                 The test stops measuring at {MARGIN} times the first figure."
+            );
+            service.fail(&format!(
+                "{about} takes over 5 times as much CPU time per word as a short one"
+            ));
+        }
+        let request = check(&service, text).about(&format!("with {about}"));
+        request.send().expect_status(200)
+    };
+    // The shorter draft comes first, so that slow code fails sooner.
+    for (sections, about) in [(LONG, "a long draft"), (BOOK, "a whole book")] {
+        let response = check_in_full(&draft(sections, 0), sections, about);
+        let section = |number| json!({"title": format!("Part {number}"), "words": 12});
+        response.expect(
+            response.array("/suggestions") == suggestions(sections, |line| line),
+            "expected four suggestions for every section",
+        );
+        response.expect(
+            response.array("/outline") == Vec::from_iter((0..sections).map(section)),
+            "expected every section in the outline",
+        );
     }
 
-    let response = check(&service, &text)
-        .about("with a long draft")
-        .send()
-        .expect_status(200);
-    let suggestions = (0..LONG).flat_map(|section| {
-        [
-            suggestion(section * 4 + 2, "utilize", "wordy", Some("use")),
-            suggestion(section * 4 + 2, "numerous", "wordy", Some("many")),
-            suggestion(section * 4 + 3, "the", "repeated", Some("")),
-            suggestion(section * 4 + 4, "@u0", "unknown-user", None),
-        ]
-    });
-    let outline = (0..LONG).map(|number| json!({"title": format!("Part {number}"), "words": 10}));
+    let paragraph = draft(LONG, 0)
+        .replace("    utilize", "")
+        .replace(['#', '\n'], " ");
+    let response = check_in_full(&paragraph, LONG, "a long draft without line breaks");
     response.expect(
-        response.array("/suggestions") == Vec::from_iter(suggestions),
-        "expected the same four suggestions for every section",
-    );
-    response.expect(
-        response.array("/outline") == Vec::from_iter(outline),
-        "expected every section in the outline",
+        response.array("/suggestions") == suggestions(LONG, |_| 1),
+        "expected the same suggestions as with line breaks",
     );
 }
