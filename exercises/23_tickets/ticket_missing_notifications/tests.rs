@@ -1,7 +1,6 @@
-use std::sync::OnceLock;
-
 use blackbox::{Response, Service, Value, json};
 use conduit_api::{Authenticate, User, create_article, create_comment, register};
+use learner_tests::ticket;
 
 /// Returns three users, and the slug of an article by the first.
 fn set_up(service: &Service) -> ([User; 3], String) {
@@ -56,16 +55,9 @@ fn reported_case_works() -> bool {
     notifications(&service, &alice).json()["notifications"][0]["unread"] == true
 }
 
-/// Tests of variants start with this, so they only show their steps once the reported case is fixed.
 fn expect_reported_case_fixed() {
-    static WORKS: OnceLock<bool> = OnceLock::new();
-    // The service has stopped by the time of the assertion, so a failure doesn't list its requests.
-    let works = WORKS.get_or_init(reported_case_works);
-    assert!(
-        *works,
-        "an author got no unread notification for a new comment. \
-         Finding the steps that reproduce this is part of the ticket."
-    );
+    let symptom = "an author got no unread notification for a new comment";
+    ticket::expect_reported_case_fixed(reported_case_works, symptom);
 }
 
 #[test]
@@ -92,13 +84,112 @@ fn everyone_in_a_discussion_hears_about_each_new_comment() {
 fn an_author_hears_about_comments_on_each_article() {
     expect_reported_case_fixed();
     let service = Service::shared();
-    let ([alice, bob, _], slug) = set_up(&service);
+    let ([alice, bob, carol], slug) = set_up(&service);
     let other = create_article(&service, &alice, "Rye", &[]);
+    create_comment(&service, &carol, &slug, "First");
+    create_comment(&service, &carol, &other, "Old");
     create_comment(&service, &bob, &other, "Old");
     mark_read(&service, &alice);
+    mark_read(&service, &carol);
     delete(&service, &alice, &other);
     create_comment(&service, &bob, &slug, "New");
-    expect_list(&service, &alice, &[("New", true)]);
+    expect_list(&service, &alice, &[("New", true), ("First", false)]);
+    expect_list(&service, &carol, &[("New", true)]);
+    notifications(&service, &alice).expect_json("/notifications/0/slug", slug);
+}
+
+#[test]
+fn only_marking_changes_whether_a_notification_is_read() {
+    expect_reported_case_fixed();
+    let service = Service::shared();
+    let ([alice, bob, _], slug) = set_up(&service);
+    let add = |body| create_comment(&service, &bob, &slug, body);
+    let remove = |id| delete(&service, &bob, &format!("{slug}/comments/{id}"));
+    let [a, _, c] = ["A", "B", "C"].map(add);
+    mark_read(&service, &alice);
+    let [d, _] = ["D", "E"].map(add);
+    remove(d);
+    expect_list(
+        &service,
+        &alice,
+        &[("E", true), ("C", false), ("B", false), ("A", false)],
+    );
+    remove(a);
+    remove(c);
+    expect_list(&service, &alice, &[("E", true), ("B", false)]);
+    let f = add("F");
+    mark_read(&service, &alice);
+    remove(f);
+    mark_read(&service, &alice);
+    remove(add("G"));
+    add("H");
+    expect_list(&service, &alice, &[("H", true), ("E", false), ("B", false)]);
+}
+
+#[test]
+fn a_busy_discussion_follows_the_same_rules() {
+    expect_reported_case_fixed();
+    let service = Service::shared();
+    let ([alice, bob, _], slug) = set_up(&service);
+    let other = create_article(&service, &alice, "Rye", &[]);
+    create_comment(&service, &bob, &slug, "First");
+    for number in 0..110 {
+        create_comment(&service, &bob, &other, &number.to_string());
+    }
+    let response = notifications(&service, &alice).expect_json("/notifications/0/body", "109");
+    response.expect(
+        response.array("/notifications").len() == 100,
+        "expected the latest 100 notifications",
+    );
+    mark_read(&service, &alice);
+    delete(&service, &alice, &other);
+    for body in ["Second", "Third"] {
+        create_comment(&service, &bob, &slug, body);
+    }
+    expect_list(
+        &service,
+        &alice,
+        &[("Third", true), ("Second", true), ("First", false)],
+    );
+}
+
+#[test]
+fn existing_users_get_the_fix_after_an_upgrade() {
+    expect_reported_case_fixed();
+    let service = ticket::start_released();
+    let ([alice, bob, carol], slug) = set_up(&service);
+    let add = |user, body| create_comment(&service, user, &slug, body);
+    let remove = |id| delete(&service, &bob, &format!("{slug}/comments/{id}"));
+    add(&bob, "A");
+    add(&carol, "B");
+    mark_read(&service, &alice);
+    let ids = ["C", "D"].map(|body| add(&bob, body));
+    mark_read(&service, &carol);
+    ids.into_iter().for_each(remove);
+    let other = create_article(&service, &alice, "Rye", &[]);
+    create_comment(&service, &bob, &other, "E");
+    ticket::upgrade(
+        &service,
+        [&alice, &bob].map(|user| service.get("/api/notifications").by(user)),
+    );
+
+    let id = add(&bob, "F");
+    expect_list(&service, &carol, &[("F", true)]);
+    expect_list(
+        &service,
+        &alice,
+        &[("F", true), ("E", true), ("B", false), ("A", false)],
+    );
+    mark_read(&service, &alice);
+    remove(id);
+    add(&bob, "G");
+    service.restart();
+    expect_list(
+        &service,
+        &alice,
+        &[("G", true), ("E", false), ("B", false), ("A", false)],
+    );
+    expect_list(&service, &bob, &[("B", true)]);
 }
 
 #[test]
@@ -113,6 +204,14 @@ fn notifications_that_worked_before_still_work() {
     expect_list(&service, &alice, &[("Third", true), ("Second", false)]);
     expect_list(&service, &bob, &[("Second", true)]);
     expect_list(&service, &carol, &[("Third", true)]);
+
+    let dave = register(&service, "dave");
+    let id = create_comment(&service, &dave, &slug, "Never mind");
+    delete(&service, &dave, &format!("{slug}/comments/{id}"));
+    create_comment(&service, &alice, &slug, "Fourth");
+    expect_list(&service, &alice, &[("Third", true), ("Second", false)]);
+    expect_list(&service, &bob, &[("Fourth", true), ("Second", true)]);
+    expect_list(&service, &dave, &[]);
 }
 
 #[test]
