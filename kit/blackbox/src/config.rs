@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
+use std::net::{IpAddr, Ipv4Addr};
 use std::path::{Path, PathBuf};
 
 use subprocess::{Log, Process, previous_start_command, start_command};
@@ -24,6 +25,14 @@ impl Config {
             Some(Some(path)) => project_dir().join(path),
             _ => default.into(),
         }
+    }
+
+    /// Returns the address that requests go to.
+    pub(crate) fn host(&self) -> IpAddr {
+        let host = self.variables.get("HOST");
+        let host = host.and_then(|host| host.as_ref()?.to_str()?.parse().ok());
+        let host = host.filter(IpAddr::is_loopback);
+        host.unwrap_or(Ipv4Addr::LOCALHOST.into())
     }
 
     pub(crate) fn run(

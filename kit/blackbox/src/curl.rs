@@ -11,16 +11,16 @@ const WIDTH: usize = 72;
 /// A longer string is assembled in a variable, because it can't be broken across lines.
 const MAX_STRING: usize = 64;
 
-/// A larger body is described instead of shown.
+/// A larger body stays on one line, which only a script has room for.
 const MAX_BODY_BYTES: usize = 1000;
 
 /// Returns the command for the request at index `step`. It stores `captures` in shell variables.
-/// `base_url` is the variable with the service's URL, if there are several services.
+/// `base_url` is the service's URL, or a variable if there are several services.
 pub(crate) fn command(
     transcript: &Transcript,
     step: usize,
     exchange: &Exchange,
-    base_url: Option<&Capture>,
+    base_url: Part<'_>,
     captures: &[&Capture],
     shows_headers: bool,
 ) -> String {
@@ -43,7 +43,7 @@ pub(crate) fn command(
     if request.path.contains(['[', '{']) {
         command.word("-g");
     }
-    let mut url = vec![base_url.map_or(Part::Literal("http://127.0.0.1:8080"), Part::Captured)];
+    let mut url = vec![base_url];
     url.extend(transcript.path_parts(step, &request.path));
     command.argument("", &url);
     for (name, value) in &request.headers {
@@ -157,10 +157,9 @@ impl Command {
         match str::from_utf8(body) {
             Ok("") => {}
             _ if body.len() > MAX_BODY_BYTES => {
-                let size = body.len();
-                self.preamble +=
-                    &format!("Save the body in body.txt: {size} bytes, see tests.rs.\n");
-                self.word("--data-binary @body.txt");
+                // The system limits the length of a program's argument, but not of a builtin's.
+                let text = body.escape_ascii();
+                self.word(&format!("--data-binary @<(printf %s $'{text}')"));
             }
             Ok(text) if is_compact_json(text) => self.json(text),
             Ok(text) => self.argument("--data-raw ", &[Part::Literal(text)]),

@@ -40,15 +40,20 @@
 //! A failed check panics with a short message, such as `GET /notes/ID after a restart: expected
 //! status 200, got 404`. backlings recognizes known mistakes by that message, so it must be the same
 //! in every run: keep ports, tokens, IDs and times out of your own messages, and use
-//! [`Response::capture`] for values that the service generates. The request, the response, the log
-//! and `curl` commands that reproduce the failure are printed to stdout, also when an ordinary
-//! assertion fails.
+//! [`Response::capture`] for values that the service generates. The details are printed to stdout, also
+//! when an ordinary assertion fails: the request, the response, that request's log lines, and `curl`
+//! commands that reproduce the failure. If the commands don't fit on the screen, they go into a script
+//! in the directory `BACKLINGS_REPLAY_DIR`.
+//!
+//! The details also show the last two fields that the test read since its previous check. So read both
+//! sides of a comparison in the check itself, as in `new.expect(new.at(p) == old.at(p), message)`.
 //!
 //! # Limitations
 //!
 //! The client speaks HTTP/1.1 without TLS and opens one connection per request. The limitations of
 //! [`subprocess`] apply too.
 
+mod compared;
 mod config;
 mod curl;
 mod database;
@@ -62,6 +67,7 @@ mod readiness;
 mod report;
 mod reproduce;
 mod request;
+mod request_log;
 mod response;
 mod server_url;
 mod service;

@@ -35,7 +35,6 @@ static RELEASED: Condvar = Condvar::new();
 /// The exclusive right to the shared service of one configuration.
 pub(crate) struct Lease {
     config: Config,
-    pub(crate) test: String,
     /// What makes this test's names unique.
     pub(crate) suffix: String,
 }
@@ -57,7 +56,6 @@ impl Lease {
         LEASES.set(LEASES.get() + 1);
         Self {
             config: config.clone(),
-            test: test.into(),
             suffix: suffix(&format!("{} {test}", LEASES.get())),
         }
     }

@@ -8,15 +8,23 @@ use subprocess::Log;
 
 use crate::config::Config;
 use crate::http::Incoming;
-use crate::layout::{field, labeled, log_rows, wrap};
+use crate::layout::{labeled, log_rows, wrap};
 use crate::printer::Printer;
-use crate::reproduce::{EarlierTest, Storage};
+use crate::reproduce::{EarlierTest, Replay, Storage};
 use crate::server_url::ServerUrl;
 use crate::transcript::{Capture, Exchange, Source, Step, Transcript, join};
-use crate::{Value, dotenv_variables, http, lock, project_dir, reproduce, stack_trace};
+use crate::{
+    compared, dotenv_variables, http, lock, poll, project_dir, reproduce, request_log, stack_trace,
+};
 
 /// The number of rows that backlings shows without scrolling.
 const ROWS: usize = 14;
+
+/// The most rows for the log of a request that got a response.
+const LOG_ROWS: usize = 3;
+
+/// The rows that a request, its response and a stack trace share.
+const CRASH_ROWS: usize = 16;
 
 /// Enough room for a short stack trace.
 const CRASH_LOG_ROWS: usize = 12;
@@ -34,6 +42,7 @@ pub(crate) struct Reporter {
     pub(crate) source: Source,
     history: Arc<History>,
     printer: Arc<Printer>,
+    test: String,
     earlier: Vec<EarlierTest>,
 }
 
@@ -49,6 +58,8 @@ impl Reporter {
             source: Source { name, log },
             history,
             printer: Printer::for_this_test(),
+            // libtest names each test's thread after the test.
+            test: thread::current().name().unwrap_or("a test").into(),
             earlier,
         };
         if reporter.transcript().steps.is_empty() {
@@ -64,10 +75,10 @@ impl Reporter {
         lock(&self.history.transcript)
     }
 
-    /// Returns the tests that have used the service, including this one, which is called `test`.
-    pub(crate) fn tests_so_far(&self, test: &str) -> Vec<EarlierTest> {
+    /// Returns the tests that have used the service, including this one.
+    pub(crate) fn tests_so_far(&self, config: &Config) -> Vec<EarlierTest> {
         let mut tests = self.earlier.clone();
-        tests.push(EarlierTest::new(test, &self.transcript()));
+        tests.push(EarlierTest::new(&self.test, config, &self.transcript()));
         tests
     }
 
@@ -116,8 +127,7 @@ impl Reporter {
     }
 
     fn details(&self, exchange: Option<&Arc<Exchange>>, has_crashed: bool) -> String {
-        // A service often logs a request just after it has responded.
-        thread::sleep(Duration::from_millis(20));
+        wait_for_log(exchange.map(Arc::as_ref));
         let transcript = self.transcript();
         let step = exchange.map(|exchange| transcript.position(exchange));
         let source = exchange.map_or(&self.source, |exchange| &exchange.service);
@@ -125,38 +135,65 @@ impl Reporter {
         if let Some(name) = exchange.map_or(source.name.as_deref(), |it| it.recipient()) {
             details += &labeled("Process:", &[name.into()]);
         }
-        if let Some(exchange) = exchange {
+        let mut own_lines = None;
+        if let Some((exchange, step)) = exchange.zip(step) {
+            let response = response_rows(exchange);
+            let is_whole = !response.last().is_some_and(|row| row.ends_with('…'));
             details += &labeled("Request:", &request_rows(&transcript, exchange));
-            details += &labeled("Response:", &response_rows(exchange));
+            details += &labeled("Response:", &response);
+            details += &compared::describe(exchange, is_whole);
+            own_lines = Some(request_log::lines(&transcript, step, exchange));
         }
-        let instructions = instructions(&lock(&self.history.configs), &transcript, step);
-        let is_broken = |it: &Arc<Exchange>| it.status().is_none_or(|status| status >= 500);
-        let log = if has_crashed || exchange.is_some_and(is_broken) {
-            detailed_log(&source.log)
-        } else {
-            let used = details.lines().count() + instructions.lines().count();
-            labeled(
-                "Log:",
-                &log_rows(&source.log.lines(), ROWS.saturating_sub(used).clamp(1, 3)),
-            )
+        let room = CRASH_ROWS.saturating_sub(details.lines().count());
+        let detailed =
+            |label, lines: &[String]| detailed_log(label, lines, room.clamp(6, CRASH_LOG_ROWS));
+        details += &match own_lines {
+            // The service may have died before this request.
+            Some(lines) if lines.is_empty() && exchange.is_some_and(|it| it.status().is_none()) => {
+                detailed("Log tail:", &source.log.lines())
+            }
+            Some(lines) if exchange.is_some_and(|it| it.is_broken()) => detailed("Log:", &lines),
+            Some(lines) => labeled("Log:", &log_rows(&lines, LOG_ROWS)),
+            None if has_crashed => detailed("Log:", &source.log.lines()),
+            None => labeled("Log tail:", &log_rows(&source.log.lines(), LOG_ROWS)),
         };
-        details + &log + &instructions + &reproduce::earlier_data(&self.earlier)
+        details += &dotenv_rows();
+        let replay = instructions(&lock(&self.history.configs), &transcript, step);
+        // A script takes three rows to explain, so that many always count as fitting.
+        let rows = ROWS.saturating_sub(details.lines().count()).max(3);
+        details + &replay.show(rows, &self.test, &self.earlier)
+    }
+}
+
+/// Gives the service time to log a request, which it often does just after it has responded.
+fn wait_for_log(exchange: Option<&Exchange>) {
+    thread::sleep(Duration::from_millis(20));
+    if let Some((exchange, id)) = exchange.zip(exchange.and_then(request_log::request_id)) {
+        let since = || exchange.service.log.range(exchange.log_start..usize::MAX);
+        let find = || since().into_iter().find(|line| line.contains(id));
+        poll(Duration::from_millis(300), find);
     }
 }
 
 /// Returns the details for a service that didn't start as expected.
 pub(crate) fn startup(config: &Config, log: &Log) -> String {
-    detailed_log(log) + &instructions(slice::from_ref(config), &Transcript::default(), None)
+    let replay = instructions(slice::from_ref(config), &Transcript::default(), None);
+    detailed_log("Log:", &log.lines(), CRASH_LOG_ROWS)
+        + &dotenv_rows()
+        + &replay.show(ROWS, "", &[])
 }
 
-fn instructions(configs: &[Config], transcript: &Transcript, failed: Option<usize>) -> String {
+fn dotenv_rows() -> String {
+    labeled("In .env:", &wrap(&dotenv_variables().join(", "), 2))
+}
+
+fn instructions(configs: &[Config], transcript: &Transcript, failed: Option<usize>) -> Replay {
     let storage = match (ServerUrl::postgres(), ServerUrl::redis()) {
         (None, _) => Storage::Directory,
         (Some(_), None) => Storage::Database,
         (Some(_), Some(_)) => Storage::CachedDatabase,
     };
-    labeled("In .env:", &wrap(&dotenv_variables().join(", "), 2))
-        + &reproduce::instructions(configs, storage, transcript, failed)
+    reproduce::instructions(configs, storage, transcript, failed)
 }
 
 fn request_rows(transcript: &Transcript, exchange: &Arc<Exchange>) -> Vec<String> {
@@ -178,63 +215,18 @@ fn response_rows(exchange: &Exchange) -> Vec<String> {
         Some(Ok(response)) => {
             let body = String::from_utf8_lossy(&response.body);
             let lines: Vec<&str> = body.lines().map(str::trim).collect();
-            let mut rows = wrap(&format!("{} {}", response.status, lines.join(" ")), 3);
-            if rows.last().is_some_and(|row| row.ends_with('…')) {
-                let excerpt = excerpt(&body, &lock(&exchange.last_field));
-                rows.extend(wrap(&excerpt.unwrap_or_default(), 4));
-            }
-            rows
+            wrap(&format!("{} {}", response.status, lines.join(" ")), 3)
         }
         Some(Err(http::Error::Malformed(bytes))) => wrap(bytes, 3),
         _ => vec!["(none)".into()],
     }
 }
 
-/// Shows the field at `pointer`, or its closest parent if it's missing.
-fn excerpt(body: &str, mut pointer: &str) -> Option<String> {
-    let json: Value = body.parse().ok()?;
-    while !pointer.is_empty() {
-        if let Some(value) = json.pointer(pointer) {
-            return Some(format!("{} is {value}", field(pointer)));
-        }
-        pointer = pointer.rsplit_once('/')?.0;
-    }
-    None
-}
-
-fn detailed_log(log: &Log) -> String {
-    let lines = stack_trace::shorten(&log.lines(), &project_dir().to_string_lossy());
-    let mut rows = log_rows(&lines, CRASH_LOG_ROWS);
+fn detailed_log(label: &str, lines: &[String], max_rows: usize) -> String {
+    let lines = stack_trace::shorten(lines, &project_dir().to_string_lossy());
+    let mut rows = log_rows(&lines, max_rows);
     if rows.is_empty() {
         rows.push("(the service printed nothing)".into());
     }
-    labeled("Log:", &rows)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::json;
-
-    #[test]
-    fn a_long_response_still_shows_the_field_that_was_checked() {
-        let body = json!({"a": "x".repeat(500), "b": [{"count": 7}]})
-            .to_string()
-            .into();
-        let exchange = Exchange {
-            outcome: Ok(Incoming {
-                status: 200,
-                headers: Vec::new(),
-                body,
-            })
-            .into(),
-            ..Exchange::default()
-        };
-        let last_row = |pointer: &str| {
-            *lock(&exchange.last_field) = pointer.into();
-            response_rows(&exchange).pop().unwrap()
-        };
-        assert_eq!(last_row("/b/0/count"), "b[0].count is 7");
-        assert_eq!(last_row("/b/0/missing"), r#"b[0] is {"count":7}"#);
-    }
+    labeled(label, &rows)
 }

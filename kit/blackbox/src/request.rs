@@ -10,7 +10,7 @@ use subprocess::describe_exit;
 
 use crate::http::{self, Incoming, Outgoing};
 use crate::transcript::{Exchange, Step};
-use crate::{Response, Service, Value, concurrently, lock, poll};
+use crate::{Response, Service, Value, compared, concurrently, lock, poll};
 
 /// A request that hasn't been sent yet.
 #[derive(Clone)]
@@ -197,8 +197,10 @@ impl<'a> Request<'a> {
             service: self.service.reporter.source.clone(),
             is_indirect: self.via.is_some(),
             is_held,
+            log_start: self.service.reporter.source.log.position(),
             ..Exchange::default()
         });
+        compared::forget();
         let step = Step::Request(exchange.clone());
         self.service.reporter.record(step);
         (self.service, exchange)

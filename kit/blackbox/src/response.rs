@@ -2,12 +2,13 @@
 
 use std::sync::{Arc, OnceLock};
 
+use crate::Value;
+use crate::compared::{self, Operand};
 use crate::http::Incoming;
 use crate::layout::field;
 use crate::report::Reporter;
 use crate::transcript::Exchange;
 use crate::wire::http;
-use crate::{Value, lock};
 
 /// A response. The `expect_` methods fail the test or return the response, so calls can be chained.
 ///
@@ -101,22 +102,24 @@ impl Response {
     #[track_caller]
     pub fn expect_status(&self, expected: u16) -> Self {
         self.exchange.expected_status.get_or_init(|| expected);
+        compared::forget();
         let status = self.status();
         if status != expected {
             self.fail(&format!("expected status {expected}, got {status}"));
         }
-        self.clone()
+        self.passed()
     }
 
     /// Checks the media type in `Content-Type`, ignoring parameters such as `charset`.
     #[track_caller]
     pub fn expect_content_type(&self, expected: &str) -> Self {
+        compared::forget();
         let header = self.header("Content-Type").unwrap_or("none");
         let actual = header.split(';').next().unwrap_or_default().trim();
         if !actual.eq_ignore_ascii_case(expected) {
             self.fail(&format!("expected Content-Type {expected}, got {actual}"));
         }
-        self.clone()
+        self.passed()
     }
 
     /// Checks the value at `pointer`. `expected` appears in the failure message unless it was
@@ -124,14 +127,21 @@ impl Response {
     #[track_caller]
     pub fn expect_json(&self, pointer: &str, expected: impl Into<Value>) -> Self {
         let expected = expected.into();
+        compared::forget();
         if self.look_up(pointer) != Some(&expected) {
             let variable = self
                 .reporter
                 .transcript()
                 .variable_for(key(pointer), &expected);
-            self.mismatch(pointer, &variable.unwrap_or_else(|| expected.to_string()));
+            let text = expected.to_string();
+            // The message doesn't quote a generated value, and a long one hides the difference.
+            let is_hidden = variable.is_some() || expected.is_object() || text.len() > 40;
+            if is_hidden && self.json().pointer(pointer).is_some() {
+                compared::remember(Operand::Expected(expected));
+            }
+            self.mismatch(pointer, &variable.unwrap_or(text));
         }
-        self.clone()
+        self.passed()
     }
 
     /// Calls [`Response::fail`] unless `condition` holds.
@@ -140,7 +150,7 @@ impl Response {
         if !condition {
             self.fail(message);
         }
-        self.clone()
+        self.passed()
     }
 
     /// Fails the test. `message` follows the description of the request, and should say what was
@@ -154,7 +164,7 @@ impl Response {
 
     #[track_caller]
     fn mismatch(&self, pointer: &str, expected: &str) -> ! {
-        let actual = match self.look_up(pointer) {
+        let actual = match self.json().pointer(pointer) {
             Some(value) => {
                 let transcript = self.reporter.transcript();
                 format!("got {}", transcript.describe(key(pointer), value))
@@ -167,8 +177,13 @@ impl Response {
 
     #[track_caller]
     fn look_up(&self, pointer: &str) -> Option<&Value> {
-        *lock(&self.exchange.last_field) = pointer.into();
+        compared::remember(Operand::Field(self.exchange.clone(), pointer.into()));
         self.json().pointer(pointer)
+    }
+
+    fn passed(&self) -> Self {
+        compared::forget();
+        self.clone()
     }
 
     fn incoming(&self) -> &Incoming {

@@ -282,7 +282,7 @@ impl Drop for Service {
                 log: self.reporter.source.log.clone(),
                 temp_dir: self.temp_dir.clone(),
                 database: self.database.clone(),
-                earlier: self.reporter.tests_so_far(&lease.test),
+                earlier: self.reporter.tests_so_far(&lock(&self.launch).config),
             });
         }
     }

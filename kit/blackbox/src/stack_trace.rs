@@ -23,6 +23,8 @@ pub(crate) fn shorten(log: &[String], project_dir: &str) -> Vec<String> {
                 frames += 1;
                 kept.push(line.replace(&prefix, ""));
             }
+        } else if is_underline(&line) {
+            continue;
         } else if !line.starts_with("  File \"/") {
             frames = 0;
             kept.push(line);
@@ -34,6 +36,11 @@ pub(crate) fn shorten(log: &[String], project_dir: &str) -> Vec<String> {
         }
     }
     kept
+}
+
+/// Recognizes the marks that Python puts below a line of code. Wrapping would misalign them.
+fn is_underline(line: &str) -> bool {
+    line.contains('^') && line.trim_matches([' ', '^', '~']).is_empty()
 }
 
 fn is_go_location(line: &str) -> bool {
@@ -82,6 +89,7 @@ mod tests {
         let traceback = [
             "  File \"/app/db.py\", line 3, in find",
             "    query()",
+            "    ~~~~~^^",
             "  File \"/app/.venv/lib/site-packages/orm.py\", line 9, in query",
             "    execute()",
             "    ^^^^^^^^^",

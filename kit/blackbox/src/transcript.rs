@@ -1,6 +1,6 @@
 //! Records what a test did, and which values the service generated.
 
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, OnceLock};
 
 use subprocess::Log;
 
@@ -33,8 +33,8 @@ pub(crate) struct Exchange {
     pub(crate) is_held: bool,
     pub(crate) outcome: OnceLock<Result<Incoming, http::Error>>,
     pub(crate) expected_status: OnceLock<u16>,
-    /// The JSON Pointer of the field that the test looked at last.
-    pub(crate) last_field: Mutex<String>,
+    /// The position of the service's log when the request was sent.
+    pub(crate) log_start: usize,
     /// The number of steps that had been recorded when the outcome was known.
     pub(crate) ended_at: OnceLock<usize>,
 }
@@ -51,6 +51,11 @@ impl Exchange {
 
     pub(crate) fn is_read(&self) -> bool {
         ["GET", "HEAD"].contains(&self.request.method.as_str())
+    }
+
+    /// Returns whether there was a server error, or no response at all.
+    pub(crate) fn is_broken(&self) -> bool {
+        self.status().is_none_or(|status| status >= 500)
     }
 
     pub(crate) fn status(&self) -> Option<u16> {

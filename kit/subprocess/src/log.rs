@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::fmt;
 use std::io::{BufRead, BufReader, Read};
+use std::ops::Range;
 use std::panic::{AssertUnwindSafe, RefUnwindSafe};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
@@ -45,6 +46,8 @@ impl fmt::Debug for Listener {
 struct Lines {
     lines: VecDeque<String>,
     bytes: usize,
+    /// The number of lines that have ever arrived.
+    count: usize,
 }
 
 impl Log {
@@ -78,9 +81,24 @@ impl Log {
         lock(&self.lines).lines.iter().cloned().collect()
     }
 
+    /// Returns the number that the next line will get. Discarding lines doesn't renumber the others.
+    pub fn position(&self) -> usize {
+        lock(&self.lines).count
+    }
+
+    /// Returns the lines with these numbers, unless they have been discarded.
+    pub fn range(&self, numbers: Range<usize>) -> Vec<String> {
+        let log = lock(&self.lines);
+        let numbered = (log.count - log.lines.len()..).zip(&log.lines);
+        let selected = numbered.filter(|(number, _)| numbers.contains(number));
+        selected.map(|(_, line)| line.clone()).collect()
+    }
+
     /// Discards the lines that have arrived.
     pub fn clear(&self) {
-        *lock(&self.lines) = Lines::default();
+        let mut log = lock(&self.lines);
+        log.lines.clear();
+        log.bytes = 0;
     }
 
     fn push(&self, line: String) {
@@ -91,6 +109,7 @@ impl Log {
         let mut log = lock(&self.lines);
         log.bytes += size(&line);
         log.lines.push_back(line);
+        log.count += 1;
         while log.bytes > MAX_BYTES {
             log.bytes -= log.lines.pop_front().as_ref().map_or(0, size);
         }
@@ -117,6 +136,16 @@ mod tests {
         let output = b"\x1b[1;32mINFO\x1b[0m ready\r\nlast";
         log.drain(&output[..]).join().unwrap();
         assert_eq!(log.lines(), ["INFO ready", "last"]);
+    }
+
+    #[test]
+    fn lines_keep_their_numbers_when_others_are_discarded() {
+        let log = Log::default();
+        log.drain(&b"0\n1\n"[..]).join().unwrap();
+        log.clear();
+        log.drain(&b"2\n3\n4\n"[..]).join().unwrap();
+        assert_eq!(log.position(), 5);
+        assert_eq!(log.range(1..4), ["2", "3"]);
     }
 
     #[test]

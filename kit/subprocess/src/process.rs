@@ -1,6 +1,7 @@
 //! One run of a program.
 
 use std::env;
+use std::ffi::OsStr;
 use std::fs::File;
 use std::io::Write;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -58,7 +59,9 @@ impl Process {
         let _spawning = lock(&SPAWNING);
         let port = Port::reserve();
         let variable = |name: &str| command.get_envs().find(|(key, _)| *key == name);
-        let host = variable("HOST").and_then(|(_, host)| host?.to_str()?.parse().ok());
+        let host = variable("HOST").map(|(_, host)| host.map(OsStr::to_owned));
+        let host = host.unwrap_or_else(|| env::var_os("HOST"));
+        let host = host.and_then(|host| host.to_str()?.parse().ok());
         let host = host.filter(IpAddr::is_loopback);
         if variable("PORT").is_none() {
             command.env("PORT", port.number().to_string());

@@ -15,8 +15,11 @@ use crate::compile::BuildError;
 use crate::runner::binary::{self, TestBinary};
 use crate::{
     EnvironmentError, Judge, JudgeError, JudgeStep, Sources, TestFilter, TestPlan, Verdict,
-    VerdictKind, compile, deps,
+    VerdictKind, compile, deps, set_env,
 };
+
+/// The environment variable with the directory for the scripts that reproduce failures.
+const REPLAY_VARIABLE: &str = "BACKLINGS_REPLAY_DIR";
 
 /// Runs the stage's own tests. A filter such as `earlier_stage::test` selects from that stage's
 /// tests instead.
@@ -70,7 +73,8 @@ pub(super) fn test_stage(
             return Ok(());
         }
     };
-    let env = environment::for_tests(course, stage, service, previous.as_ref());
+    let mut env = environment::for_tests(course, stage, service, previous.as_ref());
+    set_env(&mut env, REPLAY_VARIABLE, judge.cache.join("replay"));
     verdict.notes.extend(previous.and_then(|it| it.note));
     let binary = TestBinary {
         path: &path,

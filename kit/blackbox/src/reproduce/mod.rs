@@ -1,22 +1,25 @@
 //! Turns a transcript into instructions for reproducing a failure by hand.
 
+mod script;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::env;
 use std::ffi::OsStr;
 use std::hash::{BuildHasher, RandomState};
+use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
 
 use crate::config::Config;
 use crate::layout::{paragraph, prose};
-use crate::transcript::{Capture, Exchange, Step, Transcript};
+use crate::transcript::{Capture, Exchange, Part, Step, Transcript};
 use crate::{Signal, curl};
 
 /// If more requests than this precede the failure, as in a load test, those in the middle are left out.
-const MAX_SETUP: usize = 150;
+const MAX_SETUP: usize = 1000;
 
-/// If the commands of earlier tests are longer than this, only the tests' names are shown.
-const MAX_EARLIER_BYTES: usize = 32 * 1024;
+/// The port that `backlings serve` uses by default.
+const SERVE_PORT: u16 = 8080;
 
 /// A test that has used a shared service.
 #[derive(Clone)]
@@ -27,7 +30,8 @@ pub(crate) struct EarlierTest {
 }
 
 impl EarlierTest {
-    pub(crate) fn new(name: &str, transcript: &Transcript) -> Self {
+    pub(crate) fn new(name: &str, config: &Config, transcript: &Transcript) -> Self {
+        let url = serve_url(config);
         let exchange = |index: &usize| transcript.steps[*index].exchange();
         let is_write =
             |it: &Arc<Exchange>| !it.is_read() && !matches!(it.status(), Some(400..=499 | 501));
@@ -45,7 +49,7 @@ impl EarlierTest {
                 transcript,
                 *index,
                 exchange(index)?,
-                None,
+                Part::Literal(&url),
                 &captures,
                 false,
             ))
@@ -57,22 +61,70 @@ impl EarlierTest {
     }
 }
 
-/// Returns the instructions for recreating the data that `tests` left on a shared service.
-pub(crate) fn earlier_data(tests: &[EarlierTest]) -> String {
-    let tests = tests.iter().filter(|test| !test.commands.is_empty());
-    let commands: String = tests.clone().map(|test| test.commands.as_str()).collect();
-    let cause = "If that doesn't reproduce the failure, it depends on data from earlier tests.";
-    match commands.len() {
-        0 => String::new(),
-        1..=MAX_EARLIER_BYTES => {
-            paragraph(&format!(
-                "{cause} Start over, and run these commands first:"
-            )) + &commands
+/// The instructions for reproducing a failure.
+pub(crate) struct Replay {
+    /// What to know before starting.
+    preface: String,
+    /// The command that starts the service.
+    serve: String,
+    blocks: Vec<Block>,
+}
+
+/// A part of the instructions. Its text ends with a line break.
+#[derive(Clone, PartialEq)]
+enum Block {
+    Command(String),
+    /// Something that the learner has to do before the next command.
+    Action(String),
+    Note(String),
+}
+
+impl Replay {
+    /// Returns the instructions if they fit in `max_rows`, and otherwise saves them in a script for
+    /// `test` and says how to run it. The data of `earlier` tests is only ever in the script.
+    pub(crate) fn show(&self, max_rows: usize, test: &str, earlier: &[EarlierTest]) -> String {
+        let has_earlier = earlier.iter().any(|test| !test.commands.is_empty());
+        let whole = self.inline();
+        let rows: usize = whole.lines().map(|line| line.len().div_ceil(80)).sum();
+        let fits = rows + 2 * usize::from(has_earlier) <= max_rows || !self.has_commands();
+        if fits && !has_earlier {
+            return whole;
         }
-        _ => {
-            let names: Vec<&str> = tests.map(|test| test.name.as_str()).collect();
-            paragraph(&format!("{cause} See {} in tests.rs.", names.join(", ")))
+        match (script::save(test, &script::text(self, earlier)), fits) {
+            (Some(command), true) => format!(
+                "{whole}If the failure depends on earlier tests' data, start over and run:\n\
+                 {command} --all\n"
+            ),
+            (Some(command), false) if has_earlier => format!(
+                "{}{command}\nIf the failure depends on earlier tests' data, start over and add --all.\n",
+                self.introduction()
+            ),
+            (Some(command), false) => format!("{}{command}\n", self.introduction()),
+            (None, true) => whole + "The failure may also depend on earlier tests' data.\n",
+            (None, false) => format!("{}follow the steps in tests.rs.\n", self.introduction()),
         }
+    }
+
+    fn has_commands(&self) -> bool {
+        let is_command = |block| matches!(block, &Block::Command(_));
+        self.blocks.iter().any(is_command)
+    }
+
+    fn introduction(&self) -> String {
+        let serve = format!("`{}`", self.serve);
+        self.preface.clone() + &prose(&["To reproduce, run", &serve, "and then:"])
+    }
+
+    fn inline(&self) -> String {
+        if self.blocks.is_empty() {
+            let serve = format!("`{}`.", self.serve);
+            return self.preface.clone() + &prose(&["To reproduce, run", &serve]);
+        }
+        let mut text = self.introduction();
+        for Block::Command(block) | Block::Action(block) | Block::Note(block) in &self.blocks {
+            text += block;
+        }
+        text
     }
 }
 
@@ -92,7 +144,9 @@ pub(crate) fn instructions(
     storage: Storage,
     transcript: &Transcript,
     failed: Option<usize>,
-) -> String {
+) -> Replay {
+    let launch = &common(configs);
+    let mut url = serve_url(launch);
     let steps = &transcript.steps[..shown_steps(transcript, failed)];
     let first = first_step(steps, failed);
     let needs_data =
@@ -108,21 +162,22 @@ pub(crate) fn instructions(
             Step::Request(exchange) if kept.contains(&index) => {
                 let captures = used.iter().filter(|capture| capture.step == index);
                 let captures: Vec<&Capture> = captures.copied().collect();
-                curl::command(
+                let recipient = exchange.recipient().and_then(|name| recipients.get(name));
+                Block::Command(curl::command(
                     transcript,
                     index,
                     exchange,
-                    exchange.recipient().and_then(|name| recipients.get(name)),
+                    recipient.map_or(Part::Literal(&url), Part::Captured),
                     &captures,
                     failed == Some(index),
-                )
+                ))
             }
             Step::Request(_) | Step::Checkpoint => continue,
             _ if index < first => continue,
             Step::Signal(service, signal) => {
                 let name = signal.name();
                 let option = name.trim_start_matches("SIG");
-                format!("Send {name} to {service}: `kill -{option} PID`.\n")
+                Block::Action(format!("Send {name} to {service}: `kill -{option} PID`.\n"))
             }
             Step::Restart(service, launch) if storage != Storage::Directory => {
                 let variables = assignments(launch, &data_dir);
@@ -133,49 +188,48 @@ pub(crate) fn instructions(
                     format!("It then had `{variables}`.")
                 };
                 let restarted = format!("The test killed {service} and started it again.");
-                prose(&[&restarted, &with, &unset(launch)])
+                Block::Action(prose(&[&restarted, &with, &unset(launch)]))
             }
             Step::Restart(_, launch) => {
                 let command = serve_command(launch, &data_dir, true);
-                prose(&[
+                url = serve_url(launch);
+                Block::Action(prose(&[
                     "Kill the service, and run",
                     &format!("`{command}`."),
                     &unset(launch),
-                ])
+                ]))
             }
-            Step::Note(sentence) => paragraph(sentence),
+            Step::Note(sentence) => Block::Note(paragraph(sentence)),
         });
     }
     let keeps_data = storage == Storage::Directory && steps.iter().any(needs_data);
-    let launch = &common(configs);
-    let command = format!("`{}`", serve_command(launch, &data_dir, keeps_data));
-    let mut text = if blocks.is_empty() {
-        prose(&["To reproduce, run", &format!("{command}."), &unset(launch)])
-    } else {
-        prose(&[&unset(launch)]) + &prose(&["To reproduce, run", &command, "and then:"])
-    };
+    let mut preface = prose(&[&unset(launch)]);
     let omitted = omitted.difference(&kept).count();
     if omitted > 0 {
-        text.insert_str(
-            0,
-            &paragraph(&format!(
-                "The commands below leave out {omitted} of the test's requests, so they may not \
-             reproduce the failure. See tests.rs for the rest."
-            )),
-        );
+        preface += &paragraph(&format!(
+            "The commands leave out {omitted} of the test's requests, so they may not reproduce the \
+             failure. See tests.rs for the rest."
+        ));
     }
     for (name, url) in &recipients {
-        text += &format!("Set ${} to the URL of {name}.\n", url.variable);
+        preface += &format!("Export {} as the URL of {name}.\n", url.variable);
     }
-    for run in blocks.chunk_by(|a, b| a == b) {
-        text += &match run {
-            [block, _, ..] if block.starts_with("curl") => {
-                format!("for i in $(seq {}); do\n{block}done\n", run.len())
-            }
-            _ => run[0].clone(),
-        };
+    let merge = |run: &[Block]| match run {
+        [Block::Command(command), _, ..] if command.starts_with("curl") => Block::Command(format!(
+            "for i in $(seq {}); do\n{command}done\n",
+            run.len()
+        )),
+        _ => run[0].clone(),
+    };
+    Replay {
+        preface,
+        serve: serve_command(launch, &data_dir, keeps_data),
+        blocks: blocks.chunk_by(|a, b| a == b).map(merge).collect(),
     }
-    text
+}
+
+fn serve_url(config: &Config) -> String {
+    format!("http://{}", SocketAddr::new(config.host(), SERVE_PORT))
 }
 
 /// Returns the variables that all processes have in common, which `backlings serve` can give them.
@@ -289,13 +343,16 @@ fn add_sources<'a>(transcript: &'a Transcript, kept: &mut BTreeSet<usize>) -> Ve
 /// Returns the `backlings serve` command. With `keeps_data`, it names `data_dir`, so that the
 /// data is still there when the command runs again.
 fn serve_command(launch: &Config, data_dir: &str, keeps_data: bool) -> String {
-    let stage = env::var("BACKLINGS_STAGE").unwrap_or_else(|_| "STAGE".into());
     let mut command = String::new();
     if keeps_data && !launch.variables.contains_key("DATA_DIR") {
         command += &format!("DATA_DIR={data_dir} ");
     }
     command += &assignments(launch, data_dir);
-    format!("{command}backlings serve {stage}")
+    format!("{command}backlings serve {}", stage())
+}
+
+fn stage() -> String {
+    env::var("BACKLINGS_STAGE").unwrap_or_else(|_| "STAGE".into())
 }
 
 /// Returns the variables as a shell would set them, each followed by a space.

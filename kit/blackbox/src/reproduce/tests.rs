@@ -22,7 +22,7 @@ fn add(transcript: &mut Transcript, request: Outgoing, status: u16, body: &str) 
 /// Returns the commands that reproduce the last request.
 fn commands(transcript: &Transcript) -> String {
     let last = Some(transcript.steps.len() - 1);
-    let text = instructions(&[], Storage::Directory, transcript, last);
+    let text = instructions(&[], Storage::Directory, transcript, last).inline();
     text.split_once("and then:\n").unwrap().1.into()
 }
 
@@ -110,14 +110,14 @@ fn replicas_get_variables_and_their_database_url_stays_secret() {
             ..Exchange::default()
         })));
     }
-    let text = instructions(&configs, Storage::Database, &transcript, Some(1));
+    let text = instructions(&configs, Storage::Database, &transcript, Some(1)).inline();
     assert!(
         text.starts_with("The test set its own DATABASE_URL.\n"),
         "{text}"
     );
     assert!(text.contains("`LIMIT=2 backlings serve"), "{text}");
     assert!(
-        text.contains("Set $REPLICA_B to the URL of replica B.\n"),
+        text.contains("Export REPLICA_B as the URL of replica B.\n"),
         "{text}"
     );
     assert!(
@@ -140,7 +140,7 @@ fn a_round_is_shown_with_what_overlapped_it_and_without_earlier_rounds() {
     add(&mut transcript, Outgoing::new("POST", "/overlap"), 201, "");
     paused.ended_at.set(transcript.steps.len()).unwrap();
     add(&mut transcript, Outgoing::new("POST", "/later"), 201, "");
-    let text = instructions(&[], Storage::Database, &transcript, Some(3));
+    let text = instructions(&[], Storage::Database, &transcript, Some(3)).inline();
     assert_eq!(
         text.split_once("and then:\n").unwrap().1,
         "curl -i -X POST http://127.0.0.1:8080/paused\n\
@@ -156,6 +156,7 @@ fn a_read_that_may_have_filled_the_cache_is_shown() {
     }
     let count = |storage| {
         instructions(&[], storage, &transcript, Some(3))
+            .inline()
             .matches("curl")
             .count()
     };
@@ -181,4 +182,49 @@ fn repeated_setup_is_a_loop_and_bulk_setup_is_complete() {
         );
     }
     assert_eq!(commands(&transcript).matches("curl").count(), 21);
+}
+
+#[test]
+fn the_commands_call_the_host_that_the_service_is_given() {
+    let mut transcript = Transcript::default();
+    add(&mut transcript, Outgoing::new("GET", "/"), 404, "");
+    let configs = [Launch::new().env("HOST", "127.0.0.2").config];
+    let text = instructions(&configs, Storage::Directory, &transcript, Some(0)).inline();
+    assert!(text.contains("`HOST=127.0.0.2 backlings serve"), "{text}");
+    assert!(text.ends_with("curl -i http://127.0.0.2:8080/\n"), "{text}");
+}
+
+#[cfg(unix)]
+#[test]
+fn a_script_sends_large_bodies_pauses_and_replays_earlier_tests_on_request() {
+    let mut transcript = Transcript::default();
+    add(&mut transcript, Outgoing::new("POST", "/earlier"), 201, "");
+    let earlier = [EarlierTest::new("earlier", &Config::default(), &transcript)];
+    let body = "it's é\n\\".repeat(20_000);
+    let mut transcript = Transcript::default();
+    transcript.steps.push(Step::Note("It's a `note`.".into()));
+    transcript
+        .steps
+        .push(Step::Signal("it".into(), Signal::Term));
+    let request = Outgoing {
+        body: body.clone().into(),
+        ..Outgoing::new("PUT", "/")
+    };
+    add(&mut transcript, request, 500, "");
+    let replay = instructions(&[], Storage::Directory, &transcript, Some(2));
+
+    let dir = crate::TempDir::create();
+    let fake =
+        r#"command() { last=${*: -1}; [[ $last = @* ]] && cat "${last#@}" || echo "$last" >&2; }"#;
+    let script = format!("{fake}\n{}", script::text(&replay, &earlier));
+    std::fs::write(dir.path().join("replay.sh"), script).unwrap();
+    let run = |argument: &str| {
+        let mut bash = std::process::Command::new("bash");
+        bash.args(["replay.sh", argument]).current_dir(dir.path());
+        let output = bash.output().unwrap();
+        [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap())
+    };
+    let printed = format!("It's a `note`.\n{body}\n");
+    assert!(run("") == [printed.as_str(), ""]);
+    assert!(run("--all") == [printed.as_str(), "http://127.0.0.1:8080/earlier\n"]);
 }

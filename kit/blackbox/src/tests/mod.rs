@@ -22,6 +22,7 @@ fn run_behind(script: &str, starts: usize, scenario: fn()) -> String {
         TempDir::create(),
         TempDir::create(),
     );
+    let replays = TempDir::create();
     let log = scratch.path().join("starts");
     let service = [
         program.to_str().unwrap(),
@@ -38,6 +39,7 @@ fn run_behind(script: &str, starts: usize, scenario: fn()) -> String {
             "BACKLINGS_PROJECT_START",
             [["sh", "-c", script, "sh"], service].concat().join("\n"),
         )
+        .env("BACKLINGS_REPLAY_DIR", replays.path().join(".backlings"))
         .env("BACKLINGS_STARTUP_LOG", &log)
         .output()
         .unwrap();
@@ -120,17 +122,49 @@ fn a_service_that_does_not_start_is_tried_once() {
     });
 }
 
+/// Returns the only script that this scenario has saved.
+fn saved_script() -> String {
+    let mut files = fs::read_dir(env::var("BACKLINGS_REPLAY_DIR").unwrap()).unwrap();
+    fs::read_to_string(files.next().unwrap().unwrap().path()).unwrap()
+}
+
 #[test]
-fn an_ordinary_failure_keeps_the_process_and_shows_earlier_data() {
+fn an_ordinary_failure_keeps_the_process_and_saves_earlier_data_in_a_script() {
     let output = run(1, || {
         Service::shared().post("/earlier").send();
         failure(|| drop(Service::shared().get("/").send().expect_status(404)));
         Service::shared();
+        assert!(saved_script().contains("curl -X POST http://127.0.0.1:8080/earlier"));
     });
     assert!(
-        output.contains("first:\ncurl -X POST http://127.0.0.1:8080/earlier"),
+        output.contains("curl -i http://127.0.0.1:8080/\n"),
         "{output}"
     );
+    assert!(output.contains(".sh --all\n"), "{output}");
+    assert!(!output.contains("8080/earlier"), "{output}");
+}
+
+#[test]
+fn a_long_test_fails_on_one_screen_with_its_own_log_line() {
+    let output = run(1, || {
+        failure(|| {
+            let service = Service::start();
+            for number in 0..50 {
+                service.post(&format!("/{number}")).send();
+            }
+            let response = service.get("/checked").send();
+            service.wait_for_log(|line| line.contains("/checked"));
+            service.get("/later").send();
+            response.expect_status(404);
+        });
+        assert_eq!(saved_script().matches("8080/").count(), 51);
+    });
+    let (_, report) = output.split_once("Request:").unwrap();
+    let (report, _) = report.split_once("thread '").unwrap();
+    assert!(report.lines().count() <= 14, "{report}");
+    assert!(report.contains("Log:      GET /checked"), "{report}");
+    assert!(!report.contains("/later"), "{report}");
+    assert!(report.contains("\nbash .backlings/STAGE-"), "{report}");
 }
 
 #[test]
