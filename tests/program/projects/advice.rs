@@ -45,6 +45,42 @@ fn a_missing_python_module_gets_advice_that_fits_the_project() {
 }
 
 #[test]
+fn a_script_that_reproduces_a_failure_outlasts_the_run() {
+    let project = reporting_project();
+    let tests = r#"#[test]
+fn fails() {
+    let dir = std::env::var("BACKLINGS_REPLAY_DIR").unwrap();
+    std::fs::create_dir_all(&dir).unwrap();
+    std::fs::write(dir + "/one.sh", "").unwrap();
+    panic!();
+}
+"#;
+    write(
+        &project
+            .course_dir()
+            .join("exercises/01_basics/one/tests.rs"),
+        tests,
+    );
+    failure(&project, "one");
+    assert!(
+        project
+            .workspace()
+            .join(".backlings/cache/replay/one.sh")
+            .exists()
+    );
+}
+
+#[test]
+fn a_django_error_without_a_traceback_names_the_setting() {
+    let project = reporting_project();
+    let response = "Response: 500 <h1>Server Error (500)</h1>\n";
+    write(&project.own("report.txt"), response);
+    assert_has(&failure(&project, "one"), "set LOGGING");
+    write(&project.own("settings.py"), "LOGGING = {}\n");
+    assert!(!failure(&project, "one").contains("LOGGING"));
+}
+
+#[test]
 fn to_string_is_only_blamed_for_the_field_that_it_converts() {
     let project = reporting_project();
     let report = r#"Request:  POST /users {"name":"ada","age":36}

@@ -38,6 +38,22 @@ fn a_timeout_says_what_was_slow_and_is_not_listed_as_a_failure() {
     assert!(!output.contains("Failing"), "{output}");
 }
 
+#[test]
+fn a_timeout_names_the_setting_for_slow_password_hashes() {
+    let project = with_one_second(&format!("[ $BACKLINGS_STAGE = two ] || {BUSY}"));
+    let info = project.course_dir().join("info.toml");
+    let toml = fs::read_to_string(&info).unwrap();
+    write(
+        &info,
+        &toml.replace("GREETING =", "PASSWORD_HASHING = 'fast', GREETING ="),
+    );
+    let views = "from django.contrib.auth.hashers import make_password\n";
+    write(&project.own("views.py"), views);
+    assert_has(&project.fail(1, &["run", "two"]), "set PASSWORD_HASHERS");
+    write(&project.own("settings.py"), "environ['PASSWORD_HASHING']\n");
+    assert!(!project.fail(1, &["run", "one"]).contains("Likely cause"));
+}
+
 /// On one core, the earlier stages are tested one at a time.
 #[cfg(target_os = "linux")]
 #[test]

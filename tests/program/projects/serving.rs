@@ -74,6 +74,18 @@ fn respond_once(service: &TcpListener, response: &str) -> String {
 }
 
 #[test]
+#[cfg(target_os = "linux")]
+fn serve_looks_for_the_service_on_host() {
+    let project = project_with("");
+    let mut command = labs::command(&project, &["serve", "one", "--port=0"]);
+    command.env("HOST", "127.0.0.2");
+    let terminal = Terminal::run(&project.workspace(), command);
+    let address = address_after(&terminal, "bind").replace("127.0.0.1", "127.0.0.2");
+    let _service = TcpListener::bind(&address).unwrap();
+    terminal.wait_for_text(&format!("Serving counter at http://{address}"));
+}
+
+#[test]
 fn the_web_client_serves_its_files_and_forwards_the_api() {
     let project = project_with("web_client = { from = \"two\", dir = \"web\" }\n");
     assert_has(

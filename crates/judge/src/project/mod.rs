@@ -32,7 +32,7 @@ pub(super) use first_build::FirstBuilds;
 pub use lock_files::is_lock_file;
 pub(crate) use serve::{System, build_system};
 pub use serve::{
-    build_project, invalid_port, own_data_dir, own_port, run_service, system_stage,
+    build_project, invalid_port, own_data_dir, own_host, own_port, run_service, system_stage,
     temporary_data_dir,
 };
 pub use service::Service;
@@ -91,10 +91,11 @@ pub(crate) fn attempt(
             } else {
                 test_service(judge, course, stage, &service, verdict, cancel, on)?;
             }
-            verdict.known_mistake = symptoms::recognize(&service.build, verdict)
+            verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict)
                 .or_else(|| mistakes::recognize_mistake(course, stage, sources, verdict));
             if run == 0 && verdict.passed() && verdict.filter.is_none() {
                 test_earlier_stages(judge, course, stage, &service, verdict, cancel, on)?;
+                verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict);
             }
             Ok(())
         });

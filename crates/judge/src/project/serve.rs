@@ -1,5 +1,6 @@
 //! Runs a learner's project for `backlings serve`.
 
+use std::net::IpAddr;
 use std::path::PathBuf;
 use std::{env, fs};
 
@@ -16,10 +17,19 @@ use crate::line_buffer::{Line, LineBuffer};
 use crate::toolchain::Overrides;
 use crate::{Judge, JudgeError, JudgeStep, Sources, Verdict, needed_servers, set_env};
 
+/// The environment variable that tells a service which address to listen on.
+const HOST_VARIABLE: &str = "HOST";
 /// The environment variable that tells a service which port to listen on.
 const PORT_VARIABLE: &str = "PORT";
 /// The environment variable that tells a service where to store its data.
 const DATA_VARIABLE: &str = "DATA_DIR";
+
+/// Returns the address that the learner's own environment tells the service to listen on, unless that
+/// is every address.
+pub fn own_host() -> Option<IpAddr> {
+    let host: IpAddr = env::var(HOST_VARIABLE).ok()?.parse().ok()?;
+    (!host.is_unspecified()).then_some(host)
+}
 
 /// Returns the port that the learner's own environment asks for.
 pub fn own_port() -> Option<u16> {

@@ -1,18 +1,92 @@
-//! Recognizes mistakes that can happen in any stage, from the report of the first failure.
+//! Recognizes mistakes that can happen in any stage, from a timeout or the first failure.
 
 use std::path::Path;
 
+use backlings_course::{Course, Exercise};
+
 use super::build::Build;
-use crate::{KnownMistake, Verdict};
+use crate::{KnownMistake, Verdict, VerdictKind};
 
 /// Programs that use whichever Python comes first in `PATH`, unlike `uv run` or a script.
 const PYTHON_PROGRAMS: [&str; 5] = ["python", "fastapi", "flask", "gunicorn", "uvicorn"];
 
-pub(super) fn recognize(build: &Build, verdict: &Verdict) -> Option<KnownMistake> {
+/// Calls that hash a password with a framework's default parameters, and names of algorithms.
+const HASHERS: [&str; 8] = [
+    "make_password",
+    "set_password",
+    "create_user(",
+    "generate_password_hash",
+    "argon2",
+    "bcrypt",
+    "pbkdf2",
+    "scrypt",
+];
+
+pub(super) fn recognize(
+    course: &Course,
+    stage: &Exercise,
+    build: &Build,
+    verdict: &Verdict,
+) -> Option<KnownMistake> {
+    let project = course.project_of(stage);
+    if matches!(verdict.kind, VerdictKind::TimedOut { .. })
+        && project.is_some_and(|it| it.env.contains_key("PASSWORD_HASHING"))
+        && let Some(mistake) = slow_hashing(build)
+    {
+        return Some(mistake);
+    }
     let failure = verdict.first_failure()?;
     // The report wraps long lines at spaces, which can split a phrase.
     let report = Vec::from_iter(failure.details.split_whitespace()).join(" ");
-    missing_module(build, &report).or_else(|| quoted_json_string(build, &failure.message, &report))
+    missing_module(build, &report)
+        .or_else(|| quoted_json_string(build, &failure.message, &report))
+        .or_else(|| hidden_traceback(build, &report))
+}
+
+/// Returns the text of the project's source files.
+fn code(build: &Build) -> String {
+    let extensions = [".py", ".rs", ".go", ".js", ".ts"];
+    let files = build.files.iter();
+    files
+        .filter(|file| extensions.iter().any(|it| file.name.ends_with(it)))
+        .map(|file| String::from_utf8_lossy(&file.bytes))
+        .collect()
+}
+
+/// Recognizes a service that hashes passwords at full cost in the tests.
+fn slow_hashing(build: &Build) -> Option<KnownMistake> {
+    let code = code(build).to_lowercase();
+    if code.contains("password_hashing") || !HASHERS.iter().any(|it| code.contains(it)) {
+        return None;
+    }
+    let advice = if code.contains("from django") {
+        "set PASSWORD_HASHERS to a hasher with one iteration. `backlings read conduit_frameworks` \
+         has the code."
+    } else {
+        "use your algorithm's cheapest parameters."
+    };
+    Some(KnownMistake {
+        name: "slow_password_hashing".into(),
+        why: "the service hashes passwords at full cost in the tests.".into(),
+        hint: format!(
+            "The tests hash dozens of passwords, and your code doesn't read PASSWORD_HASHING. When \
+             that variable is `fast`, as it is in the tests, {advice}"
+        ),
+    })
+}
+
+/// Recognizes Django's error page. By default, Django only prints a traceback with `DEBUG = True`.
+fn hidden_traceback(build: &Build, report: &str) -> Option<KnownMistake> {
+    let is_logged = ["File \"", "Error: "].iter().any(|it| report.contains(it));
+    let is_hidden =
+        report.contains("Server Error (500)") && !is_logged && !code(build).contains("LOGGING");
+    is_hidden.then(|| KnownMistake {
+        name: "hidden_django_traceback".into(),
+        why: "a Django view raises an exception, and nothing logs it.".into(),
+        hint: "A view raised an exception. To see its traceback with `DEBUG = False`, set LOGGING \
+               so that the root logger has a `logging.StreamHandler`."
+            .into(),
+    })
 }
 
 fn missing_module(build: &Build, report: &str) -> Option<KnownMistake> {

@@ -229,6 +229,11 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
                     " of inactivity",
                     "Look for a deadlock, or a wait for a message or connection that never arrives.",
                 ),
+                TimeLimit::Wall if verdict.of_project => (
+                    " of wall-clock time",
+                    "Your service responds too slowly for the tests to finish. Look for expensive \
+                     work or waiting in each request. The machine may also be overloaded.",
+                ),
                 TimeLimit::Wall => (
                     " of wall-clock time",
                     "Look for a retry or polling loop that never ends. The machine may also be \

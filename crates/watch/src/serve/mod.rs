@@ -5,7 +5,7 @@ mod monitoring;
 mod pager;
 mod web_client;
 
-use std::net::{Ipv4Addr, TcpStream};
+use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::sync::Arc;
 use std::thread::{self, ScopedJoinHandle};
 use std::time::{Duration, Instant};
@@ -174,6 +174,7 @@ impl Session {
     /// Announces and runs one version of the server, until it exits or `stop` is canceled.
     fn run(&self, server: Server, verb: &str, companions: &Companions<'_>, stop: &Cancel) {
         let announcement = self.announcement(verb, &server);
+        let address = self.address(&server);
         if !self.exercise.edits_project() {
             self.status(Mark::Passed, &announcement);
             return self.supervise(server, stop);
@@ -185,11 +186,13 @@ impl Session {
                 self.supervise(server, stop);
                 stop.cancel();
             });
-            if !self.wait_until_listening(patience, stop) {
+            if !self.wait_until_listening(address, patience, stop) {
                 return;
             }
             self.status(Mark::Passed, &announcement);
-            if let Some(port) = companions.web_client_port {
+            // The web client only forwards requests to 127.0.0.1.
+            let is_reachable = address.ip() == Ipv4Addr::LOCALHOST;
+            if let Some(port) = companions.web_client_port.filter(|_| is_reachable) {
                 let message =
                     format!("The web client is at http://127.0.0.1:{port}. Open it in a browser.");
                 self.status(Mark::Passed, &message);
@@ -221,9 +224,19 @@ impl Session {
         }
     }
 
+    /// Returns where a stage's server listens. A whole system's entrance doesn't depend on `HOST`.
+    fn address(&self, server: &Server) -> SocketAddr {
+        let host = project::own_host().filter(|_| matches!(server, Server::Project(_)));
+        SocketAddr::new(host.unwrap_or(Ipv4Addr::LOCALHOST.into()), self.port)
+    }
+
     /// Returns `false` if the server stops first. Prints a warning once `patience` has run out.
-    fn wait_until_listening(&self, patience: Option<Duration>, stop: &Cancel) -> bool {
-        let address = (Ipv4Addr::LOCALHOST, self.port).into();
+    fn wait_until_listening(
+        &self,
+        address: SocketAddr,
+        patience: Option<Duration>,
+        stop: &Cancel,
+    ) -> bool {
         let mut warn_at = patience.map(|it| Instant::now() + it);
         while !stop.is_cancelled() {
             if TcpStream::connect_timeout(&address, QUIT_INTERVAL).is_ok() {
@@ -246,7 +259,7 @@ impl Session {
         let Some(project) = self.exercise.project() else {
             return format!("{verb} {}. {keys}", self.exercise.name);
         };
-        let url = format!("http://127.0.0.1:{}", self.port);
+        let url = format!("http://{}", self.address(server));
         let data = project::temporary_data_dir(&self.judge, &self.exercise, self.port);
         let data = data.filter(|_| matches!(server, Server::Project(_)));
         let data = data.map_or_else(String::new, |dir| {
