@@ -3,8 +3,8 @@ use std::time::SystemTime;
 use blackbox::{Launch, Response, Service, Value, json};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, earlier_tags,
-    expect_current_time, expect_new_tags, expect_tags, new_article, next_millisecond, register,
-    timestamp, user_update, with, without,
+    expect_current_time, expect_never_updated, expect_new_tags, expect_tags, new_article,
+    next_millisecond, register, timestamp, user_update, with, without,
 };
 
 fn read(service: &Service, slug: &str) -> Response {
@@ -416,14 +416,13 @@ fn timestamps_are_the_time_of_creation_in_utc() {
         .expect_status(201);
         let timestamp = created.string("/article/createdAt");
         expect_current_time(&created, "/article/createdAt", before);
-        for response in [
-            &created,
-            &read(&service, &created.capture("/article/slug", "SLUG")),
-        ] {
-            let is_same = |pointer| response.string(pointer) == timestamp;
-            response.expect(
-                is_same("/article/createdAt") && is_same("/article/updatedAt"),
-                "expected createdAt and updatedAt to both be the time of creation",
+        expect_never_updated(&created, "/article");
+        let stored = read(&service, &created.capture("/article/slug", "SLUG"));
+        for name in ["createdAt", "updatedAt"] {
+            let pointer = format!("/article/{name}");
+            stored.expect(
+                stored.at(&pointer) == created.at(&pointer),
+                &format!("expected the same {name} as when the article was created"),
             );
         }
         let fraction = timestamp.split(['.', 'Z', '+']).nth(1).unwrap_or_default();

@@ -3,8 +3,8 @@ use std::time::SystemTime;
 use blackbox::{Launch, Request, Response, Service, Value, json};
 use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, earlier_tags,
-    expect_current_time, expect_new_tags, expect_tags, next_millisecond, register, register_with,
-    timestamp, unique_user, user_update, with,
+    expect_current_time, expect_never_updated, expect_new_tags, expect_tags, next_millisecond,
+    register, register_with, timestamp, unique_user, user_update, with,
 };
 
 /// Adds Alice, Bob and an article by Alice, and returns the article's slug too.
@@ -58,15 +58,15 @@ fn expect_comments(service: &Service, slug: &str, about: &str, expected: &[&str]
     )
 }
 
-/// Checks that the article from `set_up` is as it was published.
+/// Checks that the article from `set_up` is as it was published, and as `original` shows it.
 #[track_caller]
-fn expect_unchanged(service: &Service, slug: &str, about: &str) {
+fn expect_unchanged(service: &Service, slug: &str, original: &Response, about: &str) {
     let response = read(service, &url(slug), about)
         .expect_json("/article/title", title(service))
         .expect_json("/article/description", "Summary")
         .expect_json("/article/body", "Text");
     expect_tags(&response, "/article/tagList", &["sql", "databases"]);
-    let is_unedited = response.at("/article/updatedAt") == response.at("/article/createdAt");
+    let is_unedited = response.at("/article/updatedAt") == original.at("/article/updatedAt");
     response.expect(is_unedited, "expected updatedAt to be unchanged");
 }
 
@@ -75,7 +75,7 @@ fn an_edit_changes_only_the_fields_that_were_sent() {
     let (service, alice, _, slug) = set_up(Service::shared());
     let other = create_article(&service, &alice, &service.unique("Other"), &[]);
     let original = read(&service, &url(&slug), "");
-    let mut previous = timestamp(&original, "/article/updatedAt");
+    let mut previous = original.clone();
     let steps = [
         (json!({"body": "New text"}), "Summary", "New text"),
         (
@@ -110,18 +110,19 @@ fn an_edit_changes_only_the_fields_that_were_sent() {
                 .expect_json("/article/body", body)
                 .expect_json("/article/author/username", alice.username.as_str());
             expect_tags(&response, "/article/tagList", &["sql", "databases"]);
-            let created_at = timestamp(&original, "/article/createdAt");
             response
                 .expect(
-                    timestamp(&response, "/article/createdAt") == created_at,
+                    timestamp(&response, "/article/createdAt")
+                        == timestamp(&original, "/article/createdAt"),
                     "expected createdAt to be unchanged",
                 )
                 .expect(
-                    timestamp(&response, "/article/updatedAt") > previous,
+                    timestamp(&response, "/article/updatedAt")
+                        > timestamp(&previous, "/article/updatedAt"),
                     "expected updatedAt to be later than before the edit",
                 );
         }
-        previous = timestamp(&edited, "/article/updatedAt");
+        previous = edited;
     }
     read(&service, &url(&other), "after another article was edited")
         .expect_json("/article/body", "Text");
@@ -154,6 +155,7 @@ fn an_edit_cannot_set_the_other_fields() {
 #[test]
 fn an_edit_of_only_the_tags_sets_updated_at() {
     let (service, alice, _, slug) = set_up(Service::shared());
+    let original = read(&service, &url(&slug), "");
     next_millisecond();
     let edited = edit(&service, &slug, json!({"tagList": [service.unique("go")]}))
         .by(&alice)
@@ -165,8 +167,8 @@ fn an_edit_of_only_the_tags_sets_updated_at() {
         read(&service, &url(&slug), "after an edit of only the tags"),
     ] {
         response.expect(
-            timestamp(&response, "/article/updatedAt") > timestamp(&response, "/article/createdAt"),
-            "expected updatedAt to be later than createdAt",
+            timestamp(&response, "/article/updatedAt") > timestamp(&original, "/article/updatedAt"),
+            "expected updatedAt to be later than before the edit",
         );
     }
 }
@@ -203,6 +205,7 @@ fn an_edit_replaces_the_tags() {
 #[test]
 fn an_invalid_edit_changes_nothing() {
     let (service, alice, _, slug) = set_up(Service::shared());
+    let original = read(&service, &url(&slug), "");
     let put = |fields, about: &str| edit(&service, &slug, fields).by(&alice).about(about).send();
     let valid = json!({"title": "New", "description": "New", "body": "New", "tagList": ["new"]});
     for name in ["title", "description", "body", "tagList"] {
@@ -217,7 +220,7 @@ fn an_invalid_edit_changes_nothing() {
     )
     .expect_errors(422, &["title", "tagList"]);
     put(Value::Null, "without an article object").expect_error(422, "body");
-    expect_unchanged(&service, &slug, "after rejected edits");
+    expect_unchanged(&service, &slug, &original, "after rejected edits");
 }
 
 #[test]
@@ -235,20 +238,16 @@ fn comments_are_listed_oldest_first() {
         .expect_json("/comment/author/bio", Value::Null)
         .expect_json("/comment/author/image", Value::Null)
         .expect_json("/comment/author/following", false);
-    let created_at = created.string("/comment/createdAt");
-    let published = timestamp(&read(&service, &url(&other), ""), "/article/createdAt");
+    expect_never_updated(&created, "/comment");
+    let earlier = read(&service, &url(&other), "");
     created
         .expect(
             created.at("/comment/id").is_i64(),
             "expected comment.id to be an integer",
         )
         .expect(
-            timestamp(&created, "/comment/createdAt") > published,
+            timestamp(&created, "/comment/createdAt") > timestamp(&earlier, "/article/createdAt"),
             "expected createdAt to be the time of the comment, with milliseconds",
-        )
-        .expect(
-            created.string("/comment/updatedAt") == created_at,
-            "expected updatedAt to equal createdAt",
         )
         .expect(
             !created.text().contains(&bob.email),
@@ -454,6 +453,7 @@ fn only_the_author_may_edit_or_delete() {
     create_article(&service, &bob, &service.unique("Other"), &[]);
     let ids = ["One", "Two", "Three"].map(|body| create_comment(&service, &bob, &slug, body));
     let own = create_comment(&service, &carol, &slug, "Four");
+    let original = read(&service, &url(&slug), "");
     let fields = json!({"title": "Mine", "body": "Mine", "tagList": []});
     for request in [
         edit(&service, &slug, fields),
@@ -478,7 +478,7 @@ fn only_the_author_may_edit_or_delete() {
         .about("as the article's author")
         .send()
         .expect_error(403, "comment");
-    expect_unchanged(&service, &slug, "after forbidden requests");
+    expect_unchanged(&service, &slug, &original, "after forbidden requests");
     expect_comments(
         &service,
         &slug,

@@ -10,6 +10,10 @@ use learner_tests::{Run, run, run_with};
 /// The run without a bug, or `None` if the service didn't start or the tests didn't finish.
 static BASELINE: LazyLock<Option<Run>> = LazyLock::new(|| catch_unwind(|| run(Launch::new())).ok());
 
+/// A second run without a bug, after the tests have failed with one. If it fails too, the failure may
+/// have had nothing to do with the bug.
+static CONTROL: LazyLock<Option<Run>> = LazyLock::new(|| catch_unwind(|| run(Launch::new())).ok());
+
 const FLAKY: &str = "your tests are flaky: they passed once, and then failed although the service \
     behaved correctly. Look for tests that depend on each other's data, on their order or on timing.";
 
@@ -23,7 +27,11 @@ fn expect_noticed(bug: Bug, description: &str) {
     let proxy = injector.clone();
     let run = run_with(Launch::new(), move |request| proxy.handle(bug, request));
     let reason = match (run.passed(), injector.was_triggered()) {
-        (false, true) => return,
+        (false, true) => match &*CONTROL {
+            Some(control) if control.passed() => return,
+            Some(control) => control.fail(FLAKY),
+            None => panic!("{FLAKY}"),
+        },
         (false, false) => run.fail(FLAKY),
         (true, true) => "They triggered it, but no assertion failed.",
         (true, false) => "None of their requests triggered it.",
@@ -33,13 +41,13 @@ fn expect_noticed(bug: Bug, description: &str) {
 
 #[test]
 fn a_correct_service_passes_your_tests() {
-    if let Some(baseline) = &*BASELINE {
-        baseline.expect_pass();
-    }
-    // Without a baseline, this run reports what went wrong.
-    let again = run(Launch::new());
-    if !again.passed() {
-        again.fail(FLAKY);
+    match &*BASELINE {
+        Some(baseline) => baseline.expect_pass(),
+        None => {
+            // Another run reports what went wrong.
+            run(Launch::new()).expect_pass();
+            panic!("{FLAKY}");
+        }
     }
 }
 

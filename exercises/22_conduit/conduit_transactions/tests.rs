@@ -9,7 +9,7 @@ use articles::{
     created, expect_count, expect_retry, is_complete, publish, publish_with_exact_key,
     versioned_article,
 };
-use blackbox::{Request, Service, json};
+use blackbox::{Service, json};
 use conduit_api::{
     Authenticate, ExpectError, article_fields, create_article, new_article, register, registration,
     unique_user, user_update, with,
@@ -476,49 +476,53 @@ fn concurrent_edits_to_one_title_get_different_slugs() {
 #[test]
 fn concurrent_updates_of_different_fields_are_all_kept() {
     let service = Service::shared();
-    let alice = register(&service, "alice");
-    let slug = create_article(&service, &alice, "Contested", &[]);
-    let article = format!("/api/articles/{slug}");
-    for (path, object, fields) in [
-        ("/api/user", "user", ["bio", "image"]),
-        (&article, "article", ["description", "body"]),
+    // Each user is another chance in every round, and keeps the others waiting for the write lock.
+    let users: [_; CLIENTS / 2] = array::from_fn(|pair| register(&service, &format!("user{pair}")));
+    let articles = users.each_ref().map(|user| {
+        let slug = create_article(&service, user, "Contested", &[]);
+        format!("/api/articles/{slug}")
+    });
+    for (paths, object, fields) in [
+        (
+            users.each_ref().map(|_| "/api/user"),
+            "user",
+            ["bio", "image"],
+        ),
+        (
+            articles.each_ref().map(String::as_str),
+            "article",
+            ["description", "body"],
+        ),
     ] {
-        let updates = |value: &str| {
-            fields.map(|field| {
-                service
-                    .put(path)
-                    .by(&alice)
-                    .json(json!({object: {field: value}}))
-                    .about("during an update of another field")
-            })
+        let about = "during an update of another field";
+        let update = |client: usize, value: &str| {
+            let request = service.put(paths[client / 2]).by(&users[client / 2]);
+            let body = json!({object: {fields[client % 2]: value}});
+            request.json(body).about(about)
         };
-        let expect_both = |value: &str| {
+        let expect_both = |pair: usize, value: &str| {
             let response = service
-                .get(path)
-                .by(&alice)
+                .get(paths[pair])
+                .by(&users[pair])
                 .about("after concurrent updates of two fields")
                 .send()
                 .expect_status(200);
-            let has_both = fields
-                .iter()
-                .all(|field| response.json()[object][field] == value);
+            let kept = fields.map(|field| response.at(&format!("/{object}/{field}")) == value);
             response.expect(
-                has_both,
+                kept == [true; 2],
                 "expected both changes, but one update undid the other",
             );
         };
         // A service that loads the row before it reads the body now has a stale copy.
-        let [slow, quick] = updates("held");
-        let pending = slow.send_partly(1);
-        expect_all(&[quick.send(), pending.finish()], 200);
-        expect_both("held");
-        for round in 0..4 * ROUNDS {
-            service.checkpoint();
-            expect_all(
-                &Request::send_together(updates(&round.to_string()).to_vec()),
-                200,
-            );
-            expect_both(&round.to_string());
+        let pending = update(0, "held").send_partly(1);
+        expect_all(&[update(1, "held").send(), pending.finish()], 200);
+        expect_both(0, "held");
+        for round in many_rounds() {
+            let value = format!("round {round}");
+            expect_all(&race(&service, about, |client| update(client, &value)), 200);
+            for pair in 0..users.len() {
+                expect_both(pair, &value);
+            }
         }
     }
 }

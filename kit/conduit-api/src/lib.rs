@@ -14,4 +14,4 @@ pub use requests::{
     user_fields, user_update, with, without,
 };
 pub use shutdown::has_stopped_accepting;
-pub use timestamps::{expect_current_time, next_millisecond, timestamp};
+pub use timestamps::{expect_current_time, expect_never_updated, next_millisecond, timestamp};

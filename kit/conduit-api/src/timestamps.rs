@@ -26,6 +26,19 @@ pub fn expect_current_time(response: &Response, pointer: &str, before: SystemTim
     response.expect(range.contains(&timestamp(response, pointer)), &message);
 }
 
+/// Checks that the `updatedAt` of a new `object`, such as `/article`, is its `createdAt`. They may come
+/// from two readings of the clock, as they do with Django's `auto_now_add` and `auto_now`.
+#[track_caller]
+pub fn expect_never_updated(response: &Response, object: &str) {
+    let [created, updated] =
+        ["createdAt", "updatedAt"].map(|name| timestamp(response, &format!("{object}/{name}")));
+    let gap = updated.duration_since(created);
+    response.expect(
+        gap.unwrap_or_else(|error| error.duration()) < Duration::from_secs(1),
+        "expected createdAt and updatedAt to both be the time of creation",
+    );
+}
+
 /// Lets the clock advance, so that the next timestamp is later even if it's rounded to milliseconds.
 pub fn next_millisecond() {
     thread::sleep(Duration::from_millis(2));
