@@ -4,6 +4,7 @@ use blackbox::{Response, Service, Value};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, new_article, register, with,
 };
+use learner_tests::ticket;
 
 fn list(service: &Service, query: &str) -> Response {
     service.get(&format!("/api/articles?{query}")).send()
@@ -37,6 +38,32 @@ fn articles_can_be_searched() {
     publish(&service, &ada, "Wind", "A Turbine's blades");
     expect_titles(&service, "q=TURBINE", &["Wind", "Steam turbines"]);
     expect_titles(&service, "q=turbine&limit=1", &["Wind"]).expect_json("/articlesCount", 2);
+    expect_titles(&service, "q=turbine&offset=1", &["Steam turbines"]);
+
+    publish(&service, &ada, "Émile's mill wheel", "About mills");
+    for term in ["mill", "ILL+WH", "%C3%89mile", "+mills"] {
+        let response = expect_titles(&service, &format!("q={term}"), &["Émile's mill wheel"]);
+        response.expect_json("/articlesCount", 1);
+    }
+    // No single title or description contains these. The last one is every article's body.
+    for term in ["wheel+mill", "wheel+about", "wheelabout", "mills+", "text"] {
+        expect_titles(&service, &format!("q={term}"), &[]);
+    }
+}
+
+#[test]
+fn existing_articles_can_be_searched_after_an_upgrade() {
+    let service = ticket::start_released();
+    let ada = register(&service, "ada");
+    publish(&service, &ada, "Steam turbines", "Power");
+    publish(&service, &ada, "looms", "Without a turbine");
+    ticket::upgrade(&service, [service.get("/api/articles")]);
+    expect_titles(
+        &service,
+        "q=turbine&sortBy=title",
+        &["Steam turbines", "looms"],
+    );
+    expect_titles(&service, "sortBy=favorites&limit=1", &["Archive"]);
 }
 
 #[test]
@@ -54,6 +81,8 @@ fn articles_can_be_sorted() {
         ("sortBy=created", ["Cams", "axles", "Belts"]),
         ("order=asc", ["Belts", "axles", "Cams"]),
         ("sortBy=title&order=asc", ["axles", "Belts", "Cams"]),
+        ("sortBy=title", ["Cams", "Belts", "axles"]),
+        ("sortBy=created&order=asc", ["Belts", "axles", "Cams"]),
         ("sortBy=favorites&order=desc", ["Belts", "Cams", "axles"]),
         ("sortBy=favorites&order=asc", ["Cams", "axles", "Belts"]),
     ] {
@@ -63,31 +92,22 @@ fn articles_can_be_sorted() {
             &titles,
         );
     }
-    list(&service, "sortBy=size").expect_error(422, "sortBy");
+    create_article(&service, &ada, "BELTS", &[]);
+    for (order, titles) in [
+        ("asc", ["axles", "BELTS", "Belts", "Cams"]),
+        ("desc", ["Cams", "BELTS", "Belts", "axles"]),
+    ] {
+        let query = format!("author={}&sortBy=title&order={order}", ada.username);
+        expect_titles(&service, &query, &titles);
+    }
+    for key in ["size", "Title", "title,email", "titles", ""] {
+        list(&service, &format!("sortBy={key}")).expect_error(422, "sortBy");
+    }
 }
 
 #[test]
-fn blocker_1_is_fixed() {
-    assert!(
-        spoilers::blocker_1(),
-        "blocker 1 is still in the pull request"
-    );
-}
-
-#[test]
-fn blocker_2_is_fixed() {
-    assert!(
-        spoilers::blocker_2(),
-        "blocker 2 is still in the pull request"
-    );
-}
-
-#[test]
-fn blocker_3_is_fixed() {
-    assert!(
-        spoilers::blocker_3(),
-        "blocker 3 is still in the pull request"
-    );
+fn every_blocker_is_fixed() {
+    ticket::expect_blockers_fixed(spoilers::BLOCKERS);
 }
 
 #[test]
