@@ -1,8 +1,8 @@
 use std::collections::HashMap;
-use std::sync::OnceLock;
 
 use blackbox::{Response, Service, Value, json};
 use conduit_api::{Authenticate, ExpectError, User, create_article, register};
+use learner_tests::ticket;
 
 /// The mobile app, with one of its user's articles open.
 struct App<'a> {
@@ -41,7 +41,7 @@ impl<'a> App<'a> {
             && let Some(target) = self.cache.get(&path)
         {
             self.service
-                .note("The app then used a permanent redirect from its cache.");
+                .note("The app then used a redirect from its cache.");
             path = target.clone();
         }
         for _ in 0..5 {
@@ -75,6 +75,16 @@ impl<'a> App<'a> {
         )
     }
 
+    /// Changes the title, and with it the article's usual path.
+    fn rename(&mut self, title: &str) {
+        let body = json!({"article": {"title": title}});
+        let response = self.send("PUT", "", Some(body)).expect_status(200);
+        self.article = format!(
+            "/api/articles/{}",
+            response.capture("/article/slug", "NEW_SLUG")
+        );
+    }
+
     /// Reads what another visitor sees.
     fn stored(&self, suffix: &str) -> Response {
         self.service
@@ -86,7 +96,8 @@ impl<'a> App<'a> {
 fn is_cacheable(response: &Response) -> bool {
     let control = response.header("Cache-Control").unwrap_or_default();
     let forbidden = ["no-store", "no-cache", "max-age=0"];
-    matches!(response.status(), 301 | 308) && !forbidden.iter().any(|it| control.contains(it))
+    let is_allowed = control.contains("max-age=") || matches!(response.status(), 301 | 308);
+    is_allowed && !forbidden.iter().any(|it| control.contains(it))
 }
 
 fn reported_case_works() -> bool {
@@ -96,16 +107,9 @@ fn reported_case_works() -> bool {
     app.stored("/comments").json()["comments"][0]["body"] == "Thanks"
 }
 
-/// Tests of variants start with this, so they only show their steps once the reported case is fixed.
 fn expect_reported_case_fixed() {
-    static WORKS: OnceLock<bool> = OnceLock::new();
-    // The service has stopped by the time of the assertion, so a failure doesn't list its requests.
-    let works = WORKS.get_or_init(reported_case_works);
-    assert!(
-        *works,
-        "a comment that was sent from the app isn't on the article. \
-         Finding the steps that reproduce this is part of the ticket."
-    );
+    let symptom = "a comment that was sent from the app isn't on the article";
+    ticket::expect_reported_case_fixed(reported_case_works, symptom);
 }
 
 #[test]
@@ -117,6 +121,17 @@ fn a_comment_from_the_app_is_saved_once() {
     app.comment("Thanks").expect_status(201);
     let list = app.send("GET", "/comments", None).expect_status(200);
     list.expect(list.array("/comments").len() == 1, "expected one comment");
+
+    let text = "Très bien & 100% true.\n".repeat(3000) + "The end";
+    app.user = register(&service, "bob");
+    app.comment(&text).expect_status(201);
+    let list = app
+        .stored("/comments")
+        .expect_json("/comments/1/author/username", &*app.user.username);
+    list.expect(
+        list.string("/comments/1/body") == text,
+        "expected the whole comment",
+    );
 }
 
 #[test]
@@ -134,11 +149,57 @@ fn nothing_else_from_the_app_is_lost() {
     let id = app.comment("Thanks").capture("/comment/id", "ID");
     app.send("DELETE", &format!("/comments/{id}"), None)
         .expect_status(204);
-    let author = std::mem::replace(&mut app.user, register(&service, "bob"));
-    app.send("DELETE", "", None).expect_error(403, "article");
-    app.user = author;
+    app.stored("/comments").expect_json("/comments", json!([]));
     app.send("DELETE", "", None).expect_status(204);
     app.stored("").expect_error(404, "article");
+    app.comment("Too late").expect_error(404, "article");
+}
+
+#[test]
+fn the_app_gets_an_error_for_what_is_not_allowed() {
+    expect_reported_case_fixed();
+    let service = Service::shared();
+    let mut app = App::open(&service);
+    let id = app.comment("Thanks").capture("/comment/id", "ID");
+    let comment = format!("/comments/{id}");
+    let body = json!({"article": {"body": "Edited"}, "comment": {"body": "Hi"}});
+    app.user = register(&service, "bob");
+    app.send("PUT", "", Some(body.clone()))
+        .expect_error(403, "article");
+    app.send("DELETE", "", None).expect_error(403, "article");
+    app.send("DELETE", &comment, None)
+        .expect_error(403, "comment");
+    app.user.token = "invalid".into();
+    for (method, suffix) in [("POST", "/comments"), ("POST", "/favorite"), ("PUT", "")] {
+        app.send(method, suffix, Some(body.clone()))
+            .expect_error(401, "token");
+    }
+}
+
+#[test]
+fn the_app_keeps_working_after_a_title_changes() {
+    expect_reported_case_fixed();
+    let service = Service::shared();
+    let mut app = App::open(&service);
+    app.comment("Before").expect_status(201);
+    app.rename("Spelt");
+    app.comment("After").expect_status(201);
+    app.stored("/comments")
+        .expect_json("/comments/1/body", "After");
+    let response = app.send("GET", "/permalink", None).expect_status(200);
+    let link = format!("/api{}", response.string("/permalink"));
+    response.expect(link == app.link, "expected the same permalink as before");
+}
+
+#[test]
+fn links_that_were_sent_out_work_after_an_upgrade() {
+    expect_reported_case_fixed();
+    let service = ticket::start_released();
+    let mut app = App::open(&service);
+    ticket::upgrade(&service, []);
+    app.comment("Thanks").expect_status(201);
+    app.stored("/comments")
+        .expect_json("/comments/0/body", "Thanks");
 }
 
 #[test]
