@@ -157,6 +157,10 @@ fn a_busy_discussion_follows_the_same_rules() {
 fn existing_users_get_the_fix_after_an_upgrade() {
     expect_reported_case_fixed();
     let service = ticket::start_released();
+    // As in production, nobody has been notified of every comment.
+    let dave = register(&service, "dave");
+    let unrelated = create_article(&service, &dave, "Bagels", &[]);
+    create_comment(&service, &dave, &unrelated, "Unrelated");
     let ([alice, bob, carol], slug) = set_up(&service);
     let add = |user, body| create_comment(&service, user, &slug, body);
     let remove = |id| delete(&service, &bob, &format!("{slug}/comments/{id}"));
