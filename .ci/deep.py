@@ -52,6 +52,8 @@ BUILD_COST = {
     "tests 3": 30,
 }
 RELEASE_ONLY = math.inf
+# The programs that deep tests need, each from the Debian package of the same name.
+PROGRAMS = {"deep_browser": "chromium", "deep_web_client": "chromium", "deep_no_proc": "lsof"}
 
 # Patterns match whole paths, and `*` also matches a slash.
 # The other tiers cover prose and generated files.
@@ -318,11 +320,11 @@ def run(checks: list[Check]) -> None:
     tests = [check.name for check in checks if check.is_test]
     servers = subprocess.check_output([ROOT / "tests/common/lab-servers.sh"], text=True).strip()
     env = {**os.environ, "BACKLINGS_SERVER_PATH": servers, "BACKLINGS_NO_SKIPS": "1"}
-    if {"deep_browser", "deep_web_client"} & set(tests) and not shutil.which("chromium"):
+    programs = {PROGRAMS[test] for test in tests if test in PROGRAMS}
+    if missing := sorted(it for it in programs if not shutil.which(it)):
         subprocess.check_call(["apt-get", "update", "-qq"])
-        subprocess.check_call(
-            ["apt-get", "install", "-y", "-qq", "chromium"], stdout=subprocess.DEVNULL
-        )
+        install = ["apt-get", "install", "-y", "-qq", *missing]
+        subprocess.check_call(install, stdout=subprocess.DEVNULL)
     for language in sorted({check.language for check in exercises}):
         filters = [check.name for check in exercises if check.language == language]
         filters += [f"language={language}"] if language else []

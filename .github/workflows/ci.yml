@@ -111,10 +111,10 @@ jobs:
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - name: Install Wine and SQLite's headers
+      - name: Install Wine, SQLite's headers and lsof
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends wine wine64 gcc-mingw-w64-x86-64-win32 libsqlite3-dev
+          sudo apt-get install -y --no-install-recommends wine wine64 gcc-mingw-w64-x86-64-win32 libsqlite3-dev lsof
       - name: Allow unprivileged user namespaces
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the checks
