@@ -100,6 +100,8 @@ impl Process {
             let mut known = lock(&self.known);
             if tree.is_none() {
                 known.retain(|pid| *pid != child.id() && !self.output_has_ended());
+            } else {
+                freeze(child.id(), &mut known);
             }
             known.drain(..).for_each(|pid| signal.send(pid));
             child.kill().ok();
@@ -208,6 +210,22 @@ impl Process {
 impl Drop for Process {
     fn drop(&mut self) {
         self.signal(Signal::Kill);
+    }
+}
+
+/// Suspends the `known` processes, and adds those that they have started since they were listed. A
+/// pre-fork server could otherwise start a worker just before it's killed, and leave an orphan.
+fn freeze(root: u32, known: &mut Vec<u32>) {
+    let mut new = known.clone();
+    // Another user's process can't be suspended, and may keep forking.
+    for _ in 0..10 {
+        new.iter().copied().for_each(signal::suspend);
+        new = ProcessTree::of(root).pids();
+        new.retain(|pid| !known.contains(pid));
+        if new.is_empty() {
+            return;
+        }
+        known.extend(&new);
     }
 }
 

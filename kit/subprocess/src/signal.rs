@@ -53,6 +53,15 @@ impl Signal {
     pub(crate) fn send(self, _pid: u32) {}
 }
 
+#[cfg(unix)]
+pub(crate) fn suspend(pid: u32) {
+    // SAFETY: `kill` takes no pointers.
+    unsafe { libc::kill(pid.cast_signed(), libc::SIGSTOP) };
+}
+
+#[cfg(not(unix))]
+pub(crate) fn suspend(_pid: u32) {}
+
 /// Restores the default action for SIGINT, which a shell's background jobs inherit as ignored.
 #[cfg(unix)]
 pub(crate) fn reset_sigint(command: &mut Command) {

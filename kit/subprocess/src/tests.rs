@@ -80,3 +80,20 @@ fn a_program_can_talk_on_stdin_and_stdout() {
     poll(PATIENCE, || (log.lines().len() == 2).then_some(()));
     assert_eq!(log.lines(), ["got init", "got tick"]);
 }
+
+#[test]
+fn killing_a_server_that_is_forking_leaves_no_worker() {
+    let mut command = Command::new("sh");
+    command.args([
+        "-c",
+        "for n in $(seq 300); do sleep 30 & echo $n; done; wait",
+    ]);
+    let (server, _stdin, stdout) = Process::spawn_piped(command, &Log::default()).unwrap();
+    let mut lines = BufReader::new(stdout).lines();
+    lines.nth(20).unwrap().unwrap();
+    server.signal(Signal::Kill);
+    // Every worker keeps the pipe open.
+    let (sender, has_ended) = mpsc::channel();
+    thread::spawn(move || sender.send(lines.count()));
+    assert!(has_ended.recv_timeout(PATIENCE).is_ok());
+}
