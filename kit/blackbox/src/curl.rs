@@ -3,6 +3,8 @@
 //! The commands still work if they are displayed with indentation, and they contain no comments,
 //! which an interactive zsh would try to run.
 
+use subprocess::replay::{escape, quote};
+
 use crate::Value;
 use crate::transcript::{Capture, Exchange, Part, Transcript, join};
 
@@ -227,21 +229,4 @@ fn shell_word(parts: &[Part<'_>]) -> String {
         Part::Captured(capture) => format!("\"${}\"", capture.variable),
     };
     parts.iter().map(word).collect()
-}
-
-/// Quotes `text` for the shell, if necessary.
-pub(crate) fn quote(text: &str) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_./:%@".contains(c);
-    if !text.is_empty() && text.chars().all(is_plain) {
-        text.into()
-    } else if text.contains(char::is_control) {
-        format!("$'{}'", text.as_bytes().escape_ascii())
-    } else {
-        format!("'{}'", escape(text))
-    }
-}
-
-/// Escapes `text` for use between single quotes.
-fn escape(text: &str) -> String {
-    text.replace('\'', r"'\''")
 }

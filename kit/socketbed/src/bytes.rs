@@ -45,16 +45,6 @@ pub(crate) fn printf_format(bytes: &[u8]) -> String {
     bytes.iter().enumerate().map(escape).collect()
 }
 
-/// Quotes a word for the shell, if it needs that.
-pub(crate) fn shell_word(word: &str) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || "_-./:,=".contains(c);
-    if word.chars().all(is_plain) {
-        word.into()
-    } else {
-        format!("'{}'", word.replace('\'', r"'\''"))
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

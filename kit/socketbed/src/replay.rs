@@ -3,12 +3,12 @@
 //! The script is in Python, because a shell can't half-close or reset a connection.
 
 use std::collections::HashSet;
-use std::hash::{DefaultHasher, Hasher};
-use std::path::{Path, PathBuf};
+use std::fs;
 use std::time::{Duration, Instant};
-use std::{env, fs};
 
-use crate::bytes::{escape, printf_format, shell_word};
+use subprocess::replay::{self, in_workspace, quote, stage};
+
+use crate::bytes::{escape, printf_format};
 use crate::launch::Setting;
 use crate::transcript::{Action, Event, Extent, Transcript};
 
@@ -56,10 +56,6 @@ pub(crate) fn instructions(
     format!("{heading}\n{}", lines.collect::<String>())
 }
 
-fn stage() -> String {
-    env::var("BACKLINGS_STAGE").unwrap_or_else(|_| "STAGE".into())
-}
-
 /// Returns each server's port in the test, and in the commands that reproduce the failure.
 pub(crate) fn ports(transcript: &Transcript) -> impl Iterator<Item = (u16, usize)> {
     transcript
@@ -103,7 +99,7 @@ fn serve(transcript: &Transcript, index: usize, settings: &[Setting]) -> String 
     words.extend(lasting_data_dir(transcript, index).map(|dir| format!("DATA_DIR={dir}")));
     for setting in settings.iter().filter(|it| !it.shown.is_empty()) {
         let value = replace_ports(transcript, &setting.shown);
-        words.push(format!("{}={}", setting.name, shell_word(&value)));
+        words.push(format!("{}={}", setting.name, quote(&value)));
     }
     words.push(format!("backlings serve {}", stage()));
     let line = words.join(" ");
@@ -155,11 +151,8 @@ fn save_script(
     details: &[(&str, String)],
     commands: &[String],
 ) -> Option<String> {
-    let dir = env::var_os("BACKLINGS_REPLAY_DIR").filter(|_| !transcript.events.is_empty())?;
-    // The test's name would make the command too long for one line.
-    let mut hasher = DefaultHasher::new();
-    hasher.write(test.as_bytes());
-    let path = PathBuf::from(&dir).join(format!("{}-{:06x}.py", stage(), hasher.finish() >> 40));
+    let dir = replay::dir().filter(|_| !transcript.events.is_empty())?;
+    let path = dir.join(format!("{}.py", replay::file_stem(test)));
     let mut data = Vec::new();
     let mut script = format!("# Replays {test}. Before each replay, start afresh with:\n");
     script.extend(
@@ -180,7 +173,7 @@ fn save_script(
     }
     Some(format!(
         "python3 {}",
-        shell_word(&in_workspace(&path).to_string_lossy())
+        quote(&in_workspace(&path).to_string_lossy())
     ))
 }
 
@@ -319,11 +312,4 @@ pub(crate) fn fragments<'a>(
     lengths
         .iter()
         .filter_map(move |length| bytes.split_off(..*length))
-}
-
-/// Makes a path relative to the learner's workspace, like the other paths in a verdict.
-fn in_workspace(path: &Path) -> &Path {
-    let state = path.ancestors().find(|it| it.ends_with(".backlings"));
-    let relative = state.and_then(|state| path.strip_prefix(state.parent()?).ok());
-    relative.unwrap_or(path)
 }

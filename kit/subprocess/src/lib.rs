@@ -28,6 +28,7 @@
 //! - `BACKLINGS_PROJECT_START` is its start command, with one argument per line.
 //! - If `BACKLINGS_STARTUP_LOG` names a file, each start appends its wall-clock time and its CPU time
 //!   to it, in milliseconds.
+//! - `BACKLINGS_STAGE` and `BACKLINGS_REPLAY_DIR` are for failure reports; see [`replay`].
 //!
 //! # Limitations
 //!
@@ -41,6 +42,7 @@ mod process;
 mod process_tree;
 mod project;
 mod readiness;
+pub mod replay;
 mod shutdown;
 mod signal;
 mod system;

@@ -10,6 +10,8 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
 
+use subprocess::replay::{quote, stage};
+
 use crate::config::Config;
 use crate::layout::{paragraph, prose};
 use crate::transcript::{Capture, Exchange, Part, Step, Transcript};
@@ -351,10 +353,6 @@ fn serve_command(launch: &Config, data_dir: &str, keeps_data: bool) -> String {
     format!("{command}backlings serve {}", stage())
 }
 
-fn stage() -> String {
-    env::var("BACKLINGS_STAGE").unwrap_or_else(|_| "STAGE".into())
-}
-
 /// Returns the variables as a shell would set them, each followed by a space.
 fn assignments(launch: &Config, data_dir: &str) -> String {
     let mut command = String::new();
@@ -370,7 +368,7 @@ fn assignments(launch: &Config, data_dir: &str) -> String {
             }
             Err(_) => value.to_string_lossy().into(),
         };
-        command += &format!("{name}={} ", curl::quote(&value));
+        command += &format!("{name}={} ", quote(&value));
     }
     command
 }

@@ -1,11 +1,10 @@
 //! Saves the instructions for reproducing a failure as a bash script.
 
-use std::hash::{DefaultHasher, Hasher};
-use std::path::{Path, PathBuf};
-use std::{env, fs};
+use std::fs;
 
-use super::{Block, EarlierTest, Replay, stage};
-use crate::curl::quote;
+use subprocess::replay::{self, in_workspace, quote};
+
+use super::{Block, EarlierTest, Replay};
 
 const HELPERS: &str = r#"
 curl() { command curl -sS "$@"; echo; }
@@ -42,22 +41,12 @@ fn comment(text: &str) -> String {
 
 /// Replaces the script of `test`, and returns the command that runs it.
 pub(super) fn save(test: &str, script: &str) -> Option<String> {
-    let dir = PathBuf::from(env::var_os("BACKLINGS_REPLAY_DIR")?);
-    // The test's name would make the command too long for one line.
-    let mut hasher = DefaultHasher::new();
-    hasher.write(test.as_bytes());
-    let path = dir.join(format!("{}-{:06x}.sh", stage(), hasher.finish() >> 40));
+    let dir = replay::dir()?;
+    let path = dir.join(format!("{}.sh", replay::file_stem(test)));
     fs::create_dir_all(&dir).ok()?;
     fs::write(&path, format!("# Replays {test}.\n{script}")).ok()?;
     Some(format!(
         "bash {}",
         quote(&in_workspace(&path).to_string_lossy())
     ))
-}
-
-/// Makes a path relative to the learner's workspace, like the other paths in a verdict.
-fn in_workspace(path: &Path) -> &Path {
-    let state = path.ancestors().find(|it| it.ends_with(".backlings"));
-    let relative = state.and_then(|state| path.strip_prefix(state.parent()?).ok());
-    relative.unwrap_or(path)
 }

@@ -13,7 +13,7 @@ use self::routes::Gateway;
 use crate::Stage;
 
 fn current_stage() -> Stage {
-    match env::var("BACKLINGS_STAGE").unwrap_or_default().as_str() {
+    match subprocess::replay::stage().as_str() {
         "raftkv_single_node" => Stage::SingleNode,
         "raftkv_election" => Stage::Election,
         "raftkv_replication" => Stage::Replication,

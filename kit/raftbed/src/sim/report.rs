@@ -1,9 +1,11 @@
 //! Failure reports, and the files that go with them.
 
+use std::fs;
 use std::io::{self, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Once;
-use std::{env, fs};
+
+use subprocess::replay::{self, in_workspace};
 
 use super::Simulation;
 use super::timeline::shorten;
@@ -174,8 +176,8 @@ impl Simulation {
         }
         text = format!("{}\n{text}", failure.evidence.join("\n"));
         print!("{text}");
-        if let Some(root) = env::var_os("BACKLINGS_REPLAY_DIR") {
-            let dir = PathBuf::from(root).join(&self.label);
+        if let Some(root) = replay::dir() {
+            let dir = root.join(&self.label);
             match self.save(&dir, &format!("{}\n{text}", failure.guarantee)) {
                 Ok(()) => println!(
                     "Timeline and debugger input: {}",
@@ -232,11 +234,4 @@ impl Simulation {
             NOTE.call_once(|| drop(io::stderr().write_all(note.as_bytes())));
         }
     }
-}
-
-/// Makes a path relative to the learner's workspace, like the other paths in a verdict.
-fn in_workspace(path: &Path) -> &Path {
-    let state = path.ancestors().find(|it| it.ends_with(".backlings"));
-    let relative = state.and_then(|state| path.strip_prefix(state.parent()?).ok());
-    relative.unwrap_or(path)
 }

@@ -1,7 +1,6 @@
 //! Runs a scenario for each seed.
 
 use std::cell::Cell;
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -9,6 +8,7 @@ use std::{env, fs, thread};
 
 use netsim::Faults;
 use seeded::Rng;
+use subprocess::replay;
 
 use super::network::LATENCY;
 use super::{Simulation, random};
@@ -79,11 +79,7 @@ impl Stage {
     }
 
     fn start(self, nodes: usize, rng: &Rng, faults: &Faults) -> Simulation {
-        // The test's name would make the path too long for one line.
-        let mut hasher = DefaultHasher::new();
-        test_name().hash(&mut hasher);
-        let stage = env::var("BACKLINGS_STAGE").unwrap_or_else(|_| "raftkv".into());
-        let label = format!("{stage}-{:06x}", hasher.finish() >> 40);
+        let label = replay::file_stem(&test_name());
         Simulation::start(self, label, nodes, rng.clone(), faults)
     }
 }
