@@ -126,8 +126,12 @@ impl Page<'_> {
             TagEnd::CodeBlock => {
                 let code = self.code.take().unwrap_or_default();
                 for line in sanitize::lines(&code, &Style::plain()) {
-                    let line = invocation::command(&line);
-                    self.unwrapped(&format!("{CODE_INDENT}{line}"), Tone::Info);
+                    let line = format!("{CODE_INDENT}{}", invocation::command(&line));
+                    if self.caption.is_some() {
+                        self.unwrapped(&line, Tone::Info);
+                    } else {
+                        self.code_line(&line);
+                    }
                 }
                 if let Some(caption) = self.caption.take().filter(|text| !text.is_empty()) {
                     self.lines.push(String::new());
@@ -202,6 +206,16 @@ impl Page<'_> {
     fn wrap(&mut self, paragraph: &str) -> Vec<String> {
         let (first, rest) = (self.indent(), self.indent());
         text::wrap(paragraph, self.columns, &first, &rest)
+    }
+
+    /// Adds a line of code, which continues on further rows if it is too long.
+    fn code_line(&mut self, line: &str) {
+        let line = self.indent() + line;
+        for row in text::fold_hanging(line.trim_end(), self.columns) {
+            // A wide character doesn't fit in a single column.
+            let row = self.style.cut(&row, self.columns);
+            self.lines.push(self.style.paint(Tone::Info, row));
+        }
     }
 
     /// Adds a line that is truncated instead of wrapped.

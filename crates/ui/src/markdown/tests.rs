@@ -60,6 +60,19 @@ fn code_is_preserved() {
 }
 
 #[test]
+fn long_code_is_wrapped_but_a_figure_is_truncated() {
+    let code = "curl -d name=ada localhost/users";
+    assert_eq!(
+        plain(&format!("```sh\n{code}\n```"), 24),
+        ["    curl -d name=ada", "    localhost/users"]
+    );
+    assert_eq!(
+        plain(&format!("```figure\n{code}\n```"), 24),
+        ["    curl -d name=ada lo…"]
+    );
+}
+
+#[test]
 fn tables_are_aligned_and_their_cells_wrap() {
     let source =
         "| what | `n` |\n| --- | ---: |\n| one look | 1 |\n| all of them | 1,000 |\n\nNext.";
