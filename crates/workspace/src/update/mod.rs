@@ -23,6 +23,8 @@ use renames::exercise_name;
 pub struct Plan {
     /// The changes, in the order in which they are applied.
     pub changes: Vec<Change>,
+    /// The name of the first stage and the starter of each project that the changes add.
+    starters: Vec<(String, Vec<File>)>,
 }
 
 /// One step of an update.
@@ -159,6 +161,8 @@ impl Workspace {
                     bytes: bytes.to_vec(),
                 })
             }));
+            plan.starters
+                .push((starter.stage.name.clone(), starter.files));
         }
         plan.changes.extend(
             self.retired(course)
@@ -181,9 +185,9 @@ impl Workspace {
         notes: &mut Vec<String>,
     ) -> anyhow::Result<()> {
         // `reset` has to return to the same language.
-        for starter in self.missing_starters(course, store.progress().languages.project())? {
-            if !self.has_begun(starter.stage) {
-                self.begin_stage(starter.stage, &starter.files.into())?;
+        for (name, files) in &plan.starters {
+            if let Some(stage) = course.exercise(name).filter(|it| !self.has_begun(it)) {
+                self.begin_stage(stage, &files.clone().into())?;
             }
         }
         let same_exercise = |one: &Change, other: &Change| {
