@@ -69,5 +69,5 @@ pub fn rust_mark(progress: &Progress, exercise: &Exercise) -> Option<&'static st
     if backlings_study::is_optional(progress, exercise) {
         return Some("optional, in Rust");
     }
-    backlings_study::needs_other_language(progress, exercise).then_some("in Rust")
+    backlings_study::requires_switch_to_rust(progress, exercise).then_some("in Rust")
 }

@@ -20,7 +20,7 @@ pub use project::{
 use sequence::is_in_language;
 pub use sequence::{
     Completion, blocks, comes_first, first_project, follow_sequence, is_in_roadmap, is_optional,
-    is_skipped, main_project, needs_other_language, next_pending, offered_exercises, reschedule,
+    is_skipped, main_project, next_pending, offered_exercises, requires_switch_to_rust, reschedule,
     restart_sequence, roadmap_exercises, roadmap_order, schedule, sequence, set_rust_exercises,
     set_skipped, set_warm_up, skipped_lab_note,
 };

@@ -8,7 +8,7 @@ use super::sequence::{
     restart_sequence, sequence,
 };
 
-/// Returns the stage at which the learner would go on with a project: the current exercise if it
+/// Returns the stage at which the learner would continue a project: the current exercise if it
 /// is one of its pending stages, and otherwise the first one after those that they have done.
 pub fn open_stage<'c>(
     course: &'c Course,
@@ -24,7 +24,7 @@ pub fn open_stage<'c>(
     current.or(stages.first().copied())
 }
 
-/// Returns the project that a learner who is at `exercise` would go on with: its own, the one that
+/// Returns the project that a learner who is at `exercise` would continue: its own, the one that
 /// comes first already, the one with their latest pass, or else the earliest in the course. It has
 /// an [`open_stage`].
 pub fn current_project<'c>(
@@ -89,7 +89,7 @@ pub fn joining_note(course: &Course, progress: &Progress, stage: &Exercise) -> O
     })
 }
 
-/// Returns the note that follows a pass if the learner could go on with a project, but the sequence
+/// Returns the note that follows a pass if the learner could continue a project, but the sequence
 /// doesn't take them there.
 pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<String> {
     let Some(stage) = course.next_stage(passed) else {
@@ -101,10 +101,10 @@ pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> 
         let always = if stage.project() == main_project(course) {
             "run `backlings roadmap --project-first`"
         } else {
-            "press Tab there"
+            "press Tab in watch mode"
         };
         format!(
-            "To go on with the project right away, run `backlings watch {name}`. To always do \
+            "To continue the project right away, run `backlings watch {name}`. To always do \
              that, {always}."
         )
     })

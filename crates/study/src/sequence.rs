@@ -40,7 +40,7 @@ pub fn is_optional(progress: &Progress, exercise: &Exercise) -> bool {
 }
 
 /// Returns whether a learner whose language isn't Rust would write Rust in an exercise.
-pub fn needs_other_language(progress: &Progress, exercise: &Exercise) -> bool {
+pub fn requires_switch_to_rust(progress: &Progress, exercise: &Exercise) -> bool {
     exercise.needs().writes_rust() && !progress.languages.problems().is_rust()
 }
 
@@ -124,9 +124,15 @@ pub fn first_project<'c>(course: &'c Course, progress: &Progress) -> Option<&'c 
     names.find(|name| progress.other_project_first.as_deref() == Some(name))
 }
 
-/// Returns whether an exercise is a stage of the [`first_project`].
+/// Returns whether an exercise is a stage of the [`first_project`]. Projects without a description
+/// come first along with the main one, because that is what courses from before release 0.12 expect.
 pub fn comes_first(course: &Course, progress: &Progress, exercise: &Exercise) -> bool {
-    exercise.builds_on_own_code() && exercise.project() == first_project(course, progress)
+    let Some(project) = course.project_of(exercise) else {
+        return false;
+    };
+    let is_first = first_project(course, progress) == Some(&project.name)
+        || (progress.project_first && project.about.is_empty());
+    is_first && exercise.builds_on_own_code()
 }
 
 /// Returns the warm-up if the learner has accepted it, the project that they have put first, and

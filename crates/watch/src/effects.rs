@@ -256,7 +256,7 @@ impl EffectRunner {
         match project.map(String::from) {
             Some(project) => self.set_first_project(Some(&project)),
             None => Event::Notice(Notice::info(
-                "There is no stage to go on with. `backlings list kind=stage` shows which ones are \
+                "No project has an open stage. `backlings list kind=stage` shows which ones are \
                  done or skipped, and `backlings doctor` shows whether a server is missing.",
             )),
         }

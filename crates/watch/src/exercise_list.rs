@@ -215,7 +215,7 @@ impl ExerciseList {
                 .filter(|_| !is_extra)
                 .cloned()
                 .unwrap_or_default(),
-            is_in_rust: backlings_study::needs_other_language(progress, exercise),
+            is_in_rust: backlings_study::requires_switch_to_rust(progress, exercise),
             difficulty: exercise.difficulty,
             minutes: exercise.minutes,
             path: exercise.edit_path(),

@@ -165,6 +165,23 @@ fn tab_puts_the_current_project_first_and_the_flag_still_means_the_main_one() {
 }
 
 #[test]
+fn project_first_covers_all_projects_of_a_course_that_describes_none() {
+    let project = earlier_course();
+    add_echo(&project);
+    let path = project.course_dir().join("info.toml");
+    let info = fs::read_to_string(&path).unwrap();
+    write(&path, &info.replace("about =", "# about ="));
+    init(&project, &[]);
+    project.succeed(&["roadmap", "--project-first"]);
+    let order = ["one", "two", "three", "ping", "pong", "plain"];
+    assert_eq!(listed(&project, "status=pending"), order);
+
+    write(&path, &info);
+    let order = ["one", "two", "three", "plain", "ping", "pong"];
+    assert_eq!(listed(&project, "status=pending"), order);
+}
+
+#[test]
 fn a_new_learner_can_start_with_any_project() {
     let project = earlier_course();
     add_echo(&project);

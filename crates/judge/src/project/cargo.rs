@@ -191,7 +191,7 @@ impl Build {
             return Err(EnvironmentError::new(
                 format!("the project's crates could not be downloaded: {last}"),
                 "connect to the network once, then save again; the other exercises don't depend \
-                 on the project, so you can go on with them in the meantime",
+                 on the project, so you can work on them in the meantime",
             ));
         }
         self.command_failed(outcome, &text)

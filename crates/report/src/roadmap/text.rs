@@ -139,7 +139,7 @@ pub fn lines(
     lines
 }
 
-/// Says what a project is about and how to go on with it, unless it has no open stage.
+/// Says what a project is about and how to continue it, unless it has no open stage.
 fn project_offer(context: &Context, name: &str) -> Option<String> {
     let course = &context.course;
     let stage = backlings_study::open_stage(course, context.store.progress(), name)?;

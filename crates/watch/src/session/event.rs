@@ -307,7 +307,7 @@ pub enum Effect {
     Inspect(usize),
     /// Save this item as the current exercise.
     SetCurrent(usize),
-    /// Put first the project that a learner at this item would go on with.
+    /// Move the project that the learner is working on at this item ahead of the roadmap.
     PutProjectFirst(usize),
     /// Return to the roadmap's order.
     FollowRoadmap,

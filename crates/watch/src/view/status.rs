@@ -33,15 +33,12 @@ fn describe_step(item: &Item, step: Option<&JudgeStep>) -> String {
             "Waiting for another backlings process that is judging this exercise".into()
         }
         Some(JudgeStep::Dependencies {
-            group,
-            done,
-            total,
-            name,
+            done, total, name, ..
         }) => {
             let name = sanitize::one_line(name, &Style::plain());
-            let message = format!("Building the `{group}` dependencies (first time only)");
+            let message = "Building the tests' dependencies (first time only)";
             match total {
-                0 => message,
+                0 => message.into(),
                 total => format!("{message}: {done} of {total} {name}"),
             }
         }
