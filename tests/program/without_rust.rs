@@ -361,3 +361,16 @@ fn without_the_toolchain_watch_mode_still_shows_the_statement() {
     });
     assert!(!screen.contains("Not started"), "{screen}");
 }
+
+#[cfg(unix)]
+#[test]
+fn an_optional_exercise_leads_back_to_the_first_pending_one() {
+    let project = workspace("python");
+    project.mark_done("both");
+    let mut watch = project.command(&["watch", "rust_only"]);
+    watch.env("PATH", project.path());
+    let terminal = Terminal::run(&project.workspace(), watch);
+    terminal.wait_for_text("optional. Press n to return to your roadmap");
+    terminal.send("n");
+    terminal.wait_for_text("exercise 2/2");
+}

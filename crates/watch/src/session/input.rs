@@ -219,6 +219,12 @@ impl Session {
         if self.passed.is_some() {
             return self.go_on();
         }
+        // An extra has no place in the order, so it leads back to where the learner left off.
+        if self.item().is_extra
+            && let Some(pending) = self.items.iter().position(|it| !it.done && !it.is_extra)
+        {
+            return self.go(pending);
+        }
         if self.current + 1 < self.items.len() {
             return self.go(self.current + 1);
         }

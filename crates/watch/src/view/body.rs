@@ -46,6 +46,10 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
         None if session.untouched && session.has_statement() => {
             // The tests can't run, but the learner can already read the statement.
             let mut lines = verdict_body(session, rows);
+            if session.item().is_extra {
+                let way_back = "This exercise is optional. Press n to return to your roadmap.";
+                lines.extend(Notice::info(way_back).lines(session.size.width, &session.style));
+            }
             lines.push(String::new());
             lines.extend(statement(session, rows.saturating_sub(lines.len())));
             lines
