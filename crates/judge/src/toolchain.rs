@@ -57,7 +57,7 @@ impl Toolchain {
         let proxy = which::which("rustc").map_err(|_| {
             EnvironmentError::new(
                 "the Rust compiler (rustc) was not found on your PATH",
-                "install Rust from https://rustup.rs, then try again",
+                "install Rust from https://rustup.rs",
             )
         })?;
         Self::query(&proxy, dir).or_else(|here| {

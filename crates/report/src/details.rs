@@ -141,7 +141,7 @@ impl Page<'_> {
     fn tests(&mut self, parts: usize) -> Result<(), CourseError> {
         let (context, exercise) = (self.context, self.exercise);
         if exercise.runner().uses_cargo() {
-            self.row("crates", &context.course.group(exercise).about);
+            self.row("uses", &context.course.group(exercise).about);
         }
         let shown = context.workspace.seen_hints(exercise, &context.store).len();
         self.row(

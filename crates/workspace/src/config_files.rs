@@ -39,7 +39,7 @@ const SETTINGS: &str = r#"{
 "#;
 
 const EXTENSIONS: &str = r#"{
-    "recommendations": ["rust-lang.rust-analyzer", "vadimcn.vscode-lldb", "redhat.vscode-yaml"]
+    "recommendations": ["rust-lang.rust-analyzer", "vadimcn.vscode-lldb", "redhat.vscode-yaml", "ms-python.python"]
 }
 "#;
 

@@ -58,10 +58,11 @@ pub fn lines(
         lines.push(format!("  {skipped} skipped in this roadmap"));
     }
     if roadmap.skipped > skipped {
-        lines.push(format!(
-            "  {} waiting for a server",
+        let note = format!(
+            "{} skipped until you install a server; see `backlings doctor`",
             roadmap.skipped - skipped
-        ));
+        );
+        lines.extend(text::wrap(&invocation::message(&note), page, "  ", "  "));
     }
     if let Some(note) = roadmap_note(context, roadmap.name) {
         lines.extend(text::wrap(&invocation::message(&note), page, "  ", "  "));
