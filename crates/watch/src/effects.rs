@@ -123,7 +123,13 @@ impl EffectRunner {
                     self.record_open(item);
                 }
                 let name = self.exercise_list.exercise(item).name.clone();
-                let changed = self.store.update(|progress| progress.set_current(&name));
+                // If the learner hasn't moved, keep what another terminal may have just chosen.
+                let has_moved = self.store.progress().current.as_ref() != Some(&name);
+                let changed = self.store.update(|progress| {
+                    if has_moved {
+                        progress.set_current(&name);
+                    }
+                });
                 return error_notice(changed);
             }
             Effect::PutProjectFirst(item) => return vec![self.put_project_first(item)],
