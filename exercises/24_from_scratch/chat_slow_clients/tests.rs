@@ -203,6 +203,8 @@ fn a_client_that_has_finished_sending_still_gets_its_outbox() {
         let server = start_with_limit(16 * MIB);
         let [mut ann, mut slow, mut bob] = join(&server, ["ann", "slow", "bob"]);
         let backlog = talk(&mut ann, &mut bob, 6 * MIB);
+        // Bob can get the last message before it's in the other outbox, where an error could overtake it.
+        request(&mut ann, "/who", "* online: ann bob slow");
         slow.send(last_line);
         slow.half_close();
         bob.expect("* slow left\n");
