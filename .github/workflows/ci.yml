@@ -114,7 +114,7 @@ jobs:
       - name: Install Wine, SQLite's headers and lsof
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends wine wine64 gcc-mingw-w64-x86-64-win32 libsqlite3-dev lsof
+          sudo apt-get install -y --no-install-recommends wine wine64 wine64-preloader gcc-mingw-w64-x86-64-win32 libsqlite3-dev lsof
       - name: Allow unprivileged user namespaces
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the checks

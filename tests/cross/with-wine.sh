@@ -15,7 +15,7 @@ if [ "${1:-}" != --inner ]; then
     for tool in wine wineserver x86_64-w64-mingw32-gcc dpkg; do
         if ! command -v "$tool" >/dev/null; then
             echo "$tool was not found. This check needs Debian or Ubuntu with the following packages:" >&2
-            echo "    apt-get install --no-install-recommends wine wine64 gcc-mingw-w64-x86-64-win32" >&2
+            echo "    apt-get install --no-install-recommends wine wine64 wine64-preloader gcc-mingw-w64-x86-64-win32" >&2
             exit 1
         fi
     done
