@@ -1,6 +1,9 @@
 //! Tests for rendering verdicts.
 
+use std::time::Duration;
+
 use backlings_course::ContentHash;
+use backlings_judge::{Failure, TimeLimit};
 
 use super::*;
 
