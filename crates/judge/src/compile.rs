@@ -77,7 +77,15 @@ fn try_build(
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Built, TryBuildError> {
-    if let Some(binary) = judge.prebuilt_binary(course, exercise) {
+    let prebuilt = judge.prebuilt_binary(course, exercise);
+    if prebuilt.is_some() || prebuilt::reads_answer_at_run_time(course, exercise) {
+        let errors = prebuilt::encoding_errors(exercise, &sources.files);
+        if !errors.is_empty() {
+            let error = BuildError::Compile(errors, Duration::ZERO);
+            return Err(TryBuildError::Failed(error));
+        }
+    }
+    if let Some(binary) = prebuilt {
         return stage_for_prebuilt(judge, course, exercise, sources, binary, cancel, on);
     }
     let toolchain = judge.toolchain()?;
@@ -128,10 +136,10 @@ fn try_build(
     judge.trust.remove_secrets(&stage, exercise)?;
     match compiled {
         Compiled::Done(warnings) => Ok(Built {
+            binary: Executable::compiled(binary).with_answer(&stage.root.join(exercise.dir())),
             stage,
             artifacts: Some(artifacts),
             original_files,
-            binary: Executable::compiled(binary),
             warnings,
             compile,
         }),
@@ -154,11 +162,6 @@ fn stage_for_prebuilt(
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Built, TryBuildError> {
-    let errors = prebuilt::encoding_errors(exercise, &sources.files);
-    if !errors.is_empty() {
-        let error = BuildError::Compile(errors, Duration::ZERO);
-        return Err(TryBuildError::Failed(error));
-    }
     let original_files = course.original_files(exercise)?;
     let stage = Stage::create(
         &judge.cache,

@@ -4,7 +4,6 @@
 use rusqlite::{Connection, StatementStatus};
 
 const ORDERS: &str = include_str!("orders.sql");
-const INDEXES: &str = include_str!("indexes.sql");
 
 /// The maximum number of SQLite virtual machine steps per query. With the right index, a query
 /// takes 30 to 90.
@@ -155,12 +154,12 @@ fn orders() -> Connection {
 fn indexed() -> Connection {
     let todo = |line: &str| line.trim().starts_with("-- TODO");
     assert!(
-        !INDEXES.lines().any(todo),
+        !learner_files::read("indexes.sql").lines().any(todo),
         "not yet implemented: the indexes (indexes.sql; delete the TODO line once you have \
          written them)"
     );
     let database = orders();
-    if let Err(e) = database.execute_batch(INDEXES) {
+    if let Err(e) = database.execute_batch(learner_files::read("indexes.sql")) {
         panic!("SQLite could not run indexes.sql: {e}");
     }
     database

@@ -2,8 +2,6 @@
 
 use rusqlite::{Connection, ErrorCode};
 
-const SCHEMA: &str = include_str!("schema.sql");
-
 const BOOKS: [&str; 2] = [
     "INSERT INTO books (id, title, shelf_mark) VALUES (1, 'Dracula', 'A 1')",
     "INSERT INTO books (id, title, shelf_mark) VALUES (2, 'Solaris', 'B 12')",
@@ -164,14 +162,14 @@ fn refused(Rule(step, rule): Rule, sql: &str) {
 /// still in the schema.
 fn library(step: usize, statement: &str) -> Connection {
     let todo = |line: &&str| line.trim().starts_with(&format!("-- TODO step {step}"));
-    if let Some(line) = SCHEMA.lines().find(todo) {
+    if let Some(line) = learner_files::read("schema.sql").lines().find(todo) {
         panic!(
             "not yet implemented: {}\n(schema.sql; delete the TODO line when the step is done)",
             line.trim().trim_start_matches("-- TODO ")
         );
     }
     let library = Connection::open_in_memory().expect("SQLite should open an in-memory database");
-    if let Err(e) = library.execute_batch(SCHEMA) {
+    if let Err(e) = library.execute_batch(learner_files::read("schema.sql")) {
         panic!("SQLite could not create the tables in schema.sql: {e}");
     }
     library

@@ -4,8 +4,6 @@ use rusqlite::{Connection, Error, ErrorCode, StatementStatus, params};
 use seeded::Rng;
 use std::collections::BTreeMap;
 
-const SCHEMA: &str = include_str!("schema.sql");
-
 /// Doctors 1 and 2, patients 1 and 2, and three appointments: appointment 1 with doctor 1 from 1000
 /// to 2000 with an invoice, a booked one at 5000 with no invoice, and a canceled one at 8000.
 const CLINIC: &str = "
@@ -645,7 +643,7 @@ fn is_refusal(e: &Error) -> bool {
 /// Fails while the step's TODO line is still in the schema.
 #[track_caller]
 fn ready(step: usize) {
-    let todo = SCHEMA
+    let todo = learner_files::read("schema.sql")
         .lines()
         .filter_map(|line| line.trim().strip_prefix("-- TODO "));
     if let Some(todo) = todo
@@ -662,7 +660,7 @@ fn ready(step: usize) {
 fn schema() -> Connection {
     let clinic = Connection::open_in_memory().expect("SQLite should open an in-memory database");
     clinic
-        .execute_batch(SCHEMA)
+        .execute_batch(learner_files::read("schema.sql"))
         .unwrap_or_else(|e| panic!("schema.sql is not valid SQL: {e}"));
     clinic
         .pragma_update(None, "foreign_keys", true)

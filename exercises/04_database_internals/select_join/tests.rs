@@ -7,7 +7,6 @@ use rusqlite::{Connection, Error, ErrorCode, ffi};
 use seeded::Rng;
 
 const LIBRARY: &str = include_str!("library.sql");
-const QUERIES: &str = include_str!("queries.sql");
 
 /// The maximum number of SQLite virtual machine steps per query. A correct query needs a few
 /// hundred.
@@ -389,7 +388,7 @@ fn query(name: &str) -> (String, usize) {
         let name = comment.trim().strip_prefix("name:")?;
         Some(name.trim().to_string())
     };
-    let mut lines = QUERIES.lines().enumerate();
+    let mut lines = learner_files::read("queries.sql").lines().enumerate();
     let Some((at, _)) = lines.find(|(_, line)| name_of(line).as_deref() == Some(name)) else {
         panic!("queries.sql has no `-- name: {name}` line, which the tests need to find the query");
     };

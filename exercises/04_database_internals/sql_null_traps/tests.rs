@@ -8,7 +8,6 @@ use rusqlite::{Connection, Error, ffi};
 use seeded::Rng;
 
 const SCHEMA: &str = include_str!("schema.sql");
-const QUERIES: &str = include_str!("queries.sql");
 
 /// The maximum number of SQLite virtual machine steps per query. The random databases need a few
 /// thousand.
@@ -567,7 +566,7 @@ fn query(name: &str) -> (String, usize) {
             .strip_prefix("name:")?;
         Some(name.trim().to_string())
     };
-    let mut lines = QUERIES.lines().enumerate();
+    let mut lines = learner_files::read("queries.sql").lines().enumerate();
     let Some((at, _)) = lines.find(|(_, line)| is_name(line).as_deref() == Some(name)) else {
         panic!("queries.sql has no `-- name: {name}` line, which the tests need to find the query");
     };

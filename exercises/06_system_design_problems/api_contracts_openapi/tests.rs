@@ -11,8 +11,6 @@ use webcall::Api;
 
 mod serve;
 
-const CONTRACT: &str = include_str!("openapi.yaml");
-
 #[test]
 fn twitter_posts_tweets_and_paginates_timeline() {
     list("homeTimeline", "/timeline");
@@ -132,7 +130,7 @@ fn operation(id: &str, method: &str, path: &str, success: u16) -> Operation {
     let mut found = operations();
     found.retain(|op| op.id == id);
     assert!(
-        !found.is_empty() || !CONTRACT.contains("TODO step"),
+        !found.is_empty() || !learner_files::read("openapi.yaml").contains("TODO step"),
         "not yet implemented: the operation {id}"
     );
     assert!(
@@ -483,8 +481,9 @@ fn operations() -> Vec<Operation> {
 fn contract() -> &'static Value {
     static READ: OnceLock<Value> = OnceLock::new();
     READ.get_or_init(|| {
-        let yaml =
-            yaml_serde::from_str::<yaml_serde::Value>(CONTRACT.trim_start_matches('\u{feff}'));
+        let yaml = yaml_serde::from_str::<yaml_serde::Value>(
+            learner_files::read("openapi.yaml").trim_start_matches('\u{feff}'),
+        );
         let yaml = yaml.unwrap_or_else(|error| panic!("openapi.yaml is not valid YAML: {error}"));
         let root = serde_json::to_value(yaml).expect("OpenAPI keys are strings");
         resolved(&root, &root, &[])

@@ -2,9 +2,6 @@
 
 use rusqlite::{Connection, StatementStatus};
 
-const SCHEMA: &str = include_str!("schema.sql");
-const QUERIES: &str = include_str!("queries.sql");
-
 const STATES: [&str; 6] = [
     "requested",
     "accepted",
@@ -336,7 +333,7 @@ fn trip_in(state: usize) -> String {
 
 /// Creates an in-memory database with the given tables and the learner's schema.
 fn empty() -> Connection {
-    let todo = SCHEMA
+    let todo = learner_files::read("schema.sql")
         .lines()
         .find_map(|line| line.trim().strip_prefix("-- TODO "));
     if let Some(step) = todo {
@@ -353,7 +350,7 @@ fn empty() -> Connection {
         }),
     )
     .unwrap();
-    if let Err(error) = db.execute_batch(SCHEMA) {
+    if let Err(error) = db.execute_batch(learner_files::read("schema.sql")) {
         panic!("SQLite could not run schema.sql: {error}");
     }
     run(&db, "PRAGMA foreign_keys = ON");
@@ -415,7 +412,7 @@ fn values(db: &Connection, sql: &str, arguments: &[i64]) -> (Vec<i64>, i32) {
 /// Runs one of the learner's queries and checks its result and its cost.
 #[track_caller]
 fn ask(db: &Connection, name: &str, arguments: &[i64], expected: &[i64]) {
-    let mut parts = QUERIES
+    let mut parts = learner_files::read("queries.sql")
         .split("-- name:")
         .filter_map(|part| part.split_once('\n'));
     let Some((_, sql)) = parts.find(|(head, _)| head.trim() == name) else {

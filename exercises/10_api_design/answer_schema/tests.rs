@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 fn schema() -> Value {
-    let text = include_str!("order.yaml").trim_start_matches('\u{feff}');
+    let text = learner_files::read("order.yaml").trim_start_matches('\u{feff}');
     let mut yaml: yaml_serde::Value = yaml_serde::from_str(text)
         .unwrap_or_else(|error| panic!("order.yaml is not valid YAML: {error}"));
     yaml.apply_merge()

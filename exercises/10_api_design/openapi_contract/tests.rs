@@ -18,7 +18,7 @@ type Node = &'static Value;
 fn document() -> Node {
     static DOCUMENT: OnceLock<Value> = OnceLock::new();
     DOCUMENT.get_or_init(|| {
-        let text = include_str!("openapi.yaml").trim_start_matches('\u{feff}');
+        let text = learner_files::read("openapi.yaml").trim_start_matches('\u{feff}');
         let mut yaml: yaml_serde::Value = yaml_serde::from_str(text)
             .unwrap_or_else(|error| panic!("openapi.yaml is not valid YAML: {error}"));
         yaml.apply_merge()

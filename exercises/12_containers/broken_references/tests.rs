@@ -81,7 +81,7 @@ fn service_excludes_unready_pods() {
 fn applied() -> Manifests {
     must(
         "applying the manifests",
-        Manifests::apply(include_str!("manifests.yaml")),
+        Manifests::apply(learner_files::read("manifests.yaml")),
     )
 }
 

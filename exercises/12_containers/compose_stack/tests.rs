@@ -3,7 +3,6 @@
 use buildsim::Error;
 use buildsim::compose::{Phase, Postgres, Project, Service, Storage};
 
-const FILE: &str = include_str!("compose.yaml");
 const PASSWORD: &str = "from-the-shell";
 
 #[test]
@@ -76,8 +75,8 @@ fn the_password_comes_from_the_shell_and_nowhere_else() {
         got.as_deref() == Some(PASSWORD),
         "with DB_PASSWORD={PASSWORD}: expected db to require this password, got {got:?}"
     );
-    if let Ok(got) =
-        Project::read(FILE, &[]).and_then(|project| Postgres(project.service("db")?).start())
+    if let Ok(got) = Project::read(learner_files::read("compose.yaml"), &[])
+        .and_then(|project| Postgres(project.service("db")?).start())
     {
         panic!(
             "without DB_PASSWORD: expected db not to start, but it started with the password {got:?}"
@@ -148,14 +147,20 @@ fn done<T>(doing: &str, result: Result<T, Error>) -> T {
 }
 
 fn project() -> Project {
-    let mut lines = FILE.trim_start_matches('\u{feff}').lines().map(str::trim);
+    let mut lines = learner_files::read("compose.yaml")
+        .trim_start_matches('\u{feff}')
+        .lines()
+        .map(str::trim);
     assert!(
         lines.any(|line| !line.is_empty() && !line.starts_with('#')),
         "not yet implemented: compose.yaml"
     );
     done(
         "reading compose.yaml",
-        Project::read(FILE, &[("DB_PASSWORD", PASSWORD)]),
+        Project::read(
+            learner_files::read("compose.yaml"),
+            &[("DB_PASSWORD", PASSWORD)],
+        ),
     )
 }
 

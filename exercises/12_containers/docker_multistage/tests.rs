@@ -4,7 +4,7 @@ mod project;
 
 use buildsim::{Build, Builder, Content, Context, Error, Image, MB, Started};
 
-use project::{DOCKERFILE, ENV, FILES, LOCK, MAIN};
+use project::{ENV, LOCK, MAIN};
 
 #[test]
 fn a_container_starts_the_shop() {
@@ -155,7 +155,7 @@ fn health_check_reports_whether_the_shop_responds() {
 }
 
 fn context() -> Context {
-    let mut lines = DOCKERFILE
+    let mut lines = learner_files::read("Dockerfile")
         .trim_start_matches('\u{feff}')
         .lines()
         .map(str::trim);
@@ -164,7 +164,7 @@ fn context() -> Context {
         "not yet implemented: the Dockerfile"
     );
     let mut context = Context::default();
-    for (path, text) in FILES {
+    for (path, text) in project::files() {
         context.write(path, text, 0);
     }
     for (path, size) in [
@@ -189,7 +189,10 @@ fn done<T>(doing: &str, result: Result<T, Error>) -> T {
 }
 
 fn build(builder: &mut Builder, context: &Context) -> Build {
-    done("building the image", builder.build(DOCKERFILE, context))
+    done(
+        "building the image",
+        builder.build(learner_files::read("Dockerfile"), context),
+    )
 }
 
 fn image() -> Image {

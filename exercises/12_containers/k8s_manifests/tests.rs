@@ -319,7 +319,7 @@ fn pod() -> Value {
 fn applied() -> Manifests {
     must(
         "applying the manifests",
-        Manifests::apply(include_str!("manifests.yaml")),
+        Manifests::apply(learner_files::read("manifests.yaml")),
     )
 }
 

@@ -5,7 +5,6 @@ use std::ops::Range;
 
 use promsim::{Rules, Store, labels};
 
-const RULES: &str = include_str!("rules.yml");
 const MINUTE: u64 = 60_000;
 const END: u64 = 22;
 const ALWAYS: Range<u64> = 0..END;
@@ -17,7 +16,8 @@ const ALERTS: [(&str, &str); 4] = [
 ];
 
 fn rules() -> Rules {
-    let rules = Rules::parse(RULES).unwrap_or_else(|error| panic!("rules.yml: {error}"));
+    let rules = Rules::parse(learner_files::read("rules.yml"))
+        .unwrap_or_else(|error| panic!("rules.yml: {error}"));
     if rules.rules().is_empty() {
         todo!("step 1: write the four rules")
     }

@@ -22,7 +22,7 @@ enum Twist {
 }
 
 fn rules() -> Rules {
-    let rules = Rules::parse(include_str!("rules.yml"))
+    let rules = Rules::parse(learner_files::read("rules.yml"))
         .unwrap_or_else(|error| panic!("rules.yml: {error}"));
     if rules.rules().is_empty() {
         todo!("step 1: write the rules")

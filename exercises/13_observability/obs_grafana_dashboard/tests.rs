@@ -8,7 +8,7 @@ const START: u64 = 40 * 1440;
 const SHARE: &[(&str, f64)] = &[("percentunit", 1.0), ("percent", 100.0)];
 
 fn source() -> Value {
-    let text = include_str!("datasource.yml").trim_start_matches('\u{feff}');
+    let text = learner_files::read("datasource.yml").trim_start_matches('\u{feff}');
     let file: Value =
         yaml_serde::from_str(text).unwrap_or_else(|error| panic!("datasource.yml: {error}"));
     let source = file["datasources"][0].clone();
@@ -20,7 +20,7 @@ fn source() -> Value {
 
 fn dashboard() -> Value {
     source();
-    let text = include_str!("dashboard.json").trim_start_matches('\u{feff}');
+    let text = learner_files::read("dashboard.json").trim_start_matches('\u{feff}');
     serde_json::from_str(text).unwrap_or_else(|error| panic!("dashboard.json: {error}"))
 }
 

@@ -335,7 +335,7 @@ fn rollback_is_only_triggered_manually() {
     // The simulator reports syntax errors, but it doesn't simulate schedules or releases, so parse
     // `on` here.
     rollback(Event::Manual("digest", OLD));
-    let text = include_str!("rollback.yml").trim_start_matches('\u{feff}');
+    let text = learner_files::read("rollback.yml").trim_start_matches('\u{feff}');
     let file: yaml_serde::Value = yaml_serde::from_str(text).unwrap_or_default();
     let events = file["on"].as_mapping().into_iter().flatten();
     let got: Vec<_> = events.filter_map(|(name, _)| name.as_str()).collect();
@@ -416,7 +416,7 @@ fn cancels(newer: &Run, held: &[Group]) -> bool {
 fn rollback(event: Event) -> Run {
     cisim::github::run(
         "rollback.yml",
-        include_str!("rollback.yml"),
+        learner_files::read("rollback.yml"),
         &Scenario::new(event),
     )
     .unwrap_or_else(|error| panic!("rollback.yml: {error}"))
@@ -451,7 +451,7 @@ fn take_turns(first: &Run, second: &Run, command: &str) {
 }
 
 fn play(scenario: Scenario) -> Run {
-    cisim::github::run("ci.yml", include_str!("ci.yml"), &scenario)
+    cisim::github::run("ci.yml", learner_files::read("ci.yml"), &scenario)
         .unwrap_or_else(|error| panic!("{error}"))
 }
 

@@ -92,7 +92,7 @@ fn cache_key_depends_on_the_lock_file() {
 fn some_job_saves_the_cache() {
     // The simulator lists the caches that are restored. Swapping the policies makes it list the
     // ones that are saved.
-    let swapped: Vec<_> = include_str!("gitlab-ci.yml")
+    let swapped: Vec<_> = learner_files::read("gitlab-ci.yml")
         .lines()
         .map(|line| match line.split('#').next().unwrap_or(line).trim() {
             "policy: pull" => line.replace("pull", "push"),
@@ -297,7 +297,7 @@ fn take_turns(first: &Run, second: &Run, command: &str) {
 }
 
 fn play(scenario: Scenario) -> Run {
-    cisim::gitlab::run(include_str!("gitlab-ci.yml"), &scenario)
+    cisim::gitlab::run(learner_files::read("gitlab-ci.yml"), &scenario)
         .unwrap_or_else(|error| panic!("{error}"))
 }
 

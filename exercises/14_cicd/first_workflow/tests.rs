@@ -104,7 +104,7 @@ fn tested(event: Event) {
 }
 
 fn play(scenario: Scenario) -> Run {
-    cisim::github::run("check.yml", include_str!("check.yml"), &scenario)
+    cisim::github::run("check.yml", learner_files::read("check.yml"), &scenario)
         .unwrap_or_else(|error| panic!("{error}"))
 }
 

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 static CONFIG: LazyLock<Config> = LazyLock::new(|| {
     Config::new(&[
-        ("main.tf", include_str!("main.tf")),
+        ("main.tf", learner_files::read("main.tf")),
         ("variables.tf", include_str!("variables.tf")),
     ])
 });

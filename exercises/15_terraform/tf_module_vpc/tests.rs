@@ -3,7 +3,7 @@ use plansim::{Config, Error, Kind, Plan, Resource, Run};
 use std::sync::LazyLock;
 
 static CONFIG: LazyLock<Config> =
-    LazyLock::new(|| Config::new(&[("main.tf", include_str!("main.tf"))]));
+    LazyLock::new(|| Config::new(&[("main.tf", learner_files::read("main.tf"))]));
 
 struct Case {
     cidr: &'static str,

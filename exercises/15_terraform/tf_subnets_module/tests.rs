@@ -2,7 +2,7 @@ use plansim::{Cidr, Config, Plan, Run, Value};
 use std::sync::LazyLock;
 
 static CONFIG: LazyLock<Config> =
-    LazyLock::new(|| Config::new(&[("main.tf", include_str!("main.tf"))]));
+    LazyLock::new(|| Config::new(&[("main.tf", learner_files::read("main.tf"))]));
 
 const SITES: [(&str, &str); 2] = [
     ("eu-west-1", "10.0.0.0/16"),

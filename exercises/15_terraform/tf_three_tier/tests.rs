@@ -5,10 +5,10 @@ use std::sync::LazyLock;
 
 static CONFIG: LazyLock<Config> = LazyLock::new(|| {
     Config::new(&[
-        ("main.tf", include_str!("main.tf")),
+        ("main.tf", learner_files::read("main.tf")),
         ("modules/vpc/vpc.tf", include_str!("vpc.tf")),
         ("modules/tier/tier.tf", include_str!("tier.tf")),
-        ("modules/data/data.tf", include_str!("data.tf")),
+        ("modules/data/data.tf", learner_files::read("data.tf")),
     ])
 });
 

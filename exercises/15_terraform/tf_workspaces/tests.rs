@@ -3,15 +3,15 @@ use serde_json::json;
 use std::sync::LazyLock;
 
 static CONFIG: LazyLock<Config> =
-    LazyLock::new(|| Config::new(&[("main.tf", include_str!("main.tf"))]));
+    LazyLock::new(|| Config::new(&[("main.tf", learner_files::read("main.tf"))]));
 
-const FILES: [(&str, &str); 3] = [
-    ("dev", include_str!("dev.tfvars")),
-    ("staging", include_str!("staging.tfvars")),
-    ("prod", include_str!("prod.tfvars")),
-];
 const DATABASE: &str = "aws_db_instance";
 const OTHER_SIZES: &str = "instance_class = \"db.t4g.medium\"\nbackup_days = 14";
+
+/// Returns each workspace's name and the text of its `.tfvars` file.
+fn var_files() -> [(&'static str, &'static str); 3] {
+    ["dev", "staging", "prod"].map(|name| (name, learner_files::read(&format!("{name}.tfvars"))))
+}
 
 fn run(workspace: &str, file: &str, overrides: &str) -> Run {
     let mut run = Run::new(file).in_workspace(workspace);
@@ -20,7 +20,7 @@ fn run(workspace: &str, file: &str, overrides: &str) -> Run {
 }
 
 fn plans(overrides: &str) -> [(&'static str, Plan); 3] {
-    FILES.map(|(name, file)| {
+    var_files().map(|(name, file)| {
         (
             name,
             CONFIG
@@ -118,7 +118,7 @@ fn plan_fails_in_the_wrong_workspace() {
         ),
         Err(error) => assert!(error.kind != Kind::Limit, "{error}"),
     };
-    for (name, file) in FILES {
+    for (name, file) in var_files() {
         for workspace in [
             "prod", "staging", "dev", "default", "prod2", "preprod", "Prod",
         ] {
@@ -129,11 +129,11 @@ fn plan_fails_in_the_wrong_workspace() {
     }
     for workspace in ["prdo", "default", "prod2", "Prod", "preprod", "dev2", "pro"] {
         let line = format!("environment = {workspace:?}");
-        refused(run(workspace, FILES[0].1, &line), line);
+        refused(run(workspace, var_files()[0].1, &line), line);
     }
     for environment in ["Prod", "prod2", "pro", "prod ", ""] {
         let line = format!("environment = {environment:?}");
-        refused(run("prod", FILES[2].1, &line), line);
+        refused(run("prod", var_files()[2].1, &line), line);
     }
 }
 

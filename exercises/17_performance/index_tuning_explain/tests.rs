@@ -53,7 +53,8 @@ fn load() -> rusqlite::Result<Tuned> {
     )?;
     let before = db.total_changes();
     let (mut queries, mut sql) = (Vec::new(), String::new());
-    for piece in concat!(include_str!("tuning.sql"), "\n;").split_inclusive(';') {
+    let script = format!("{}\n;", learner_files::read("tuning.sql"));
+    for piece in script.split_inclusive(';') {
         sql += piece;
         let text = CString::new(sql.as_str())?;
         // SAFETY: `text` is NUL-terminated and outlives the call.

@@ -47,7 +47,7 @@ fn find(path: &str, file: &Value) -> Value {
 }
 
 fn file() -> Value {
-    let file = read(include_str!("estimates.toml"));
+    let file = read(learner_files::read("estimates.toml"));
     if find("how", &file)
         .as_table()
         .is_some_and(|how| how.is_empty())

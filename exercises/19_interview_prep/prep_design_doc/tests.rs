@@ -125,7 +125,7 @@ impl Field {
 }
 
 fn get(key: &str) -> Field {
-    let file = Field::top(read(include_str!("design.toml")));
+    let file = Field::top(read(learner_files::read("design.toml")));
     if file.get("system").value == Some("".into()) {
         todo!("step 1: name your system and fill in the template")
     }

@@ -202,7 +202,7 @@ fn judge(answer: &str, wanted: &str, exact: f64, text: &str, y: f64) -> Result<(
 }
 
 fn ask_five(first: usize) {
-    let file = read(include_str!("drills.toml"));
+    let file = read(learner_files::read("drills.toml"));
     let Some(answers) = file.get("answers") else {
         todo!("step 1: remove the # before [answers], and save to see the first questions")
     };

@@ -5,7 +5,7 @@ use form::{Finding, Story, advise, read, require};
 const FILE: &str = "story.toml";
 
 fn started() -> Vec<Story> {
-    let story = read(FILE, include_str!("story.toml"), false);
+    let story = read(FILE, learner_files::read("story.toml"), false);
     if !story[0].is_started() {
         Finding::new(FILE, story[0].line, "step 1: write your story".into()).todo();
     }

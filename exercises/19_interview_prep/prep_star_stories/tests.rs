@@ -60,7 +60,7 @@ const OTHER_PRINCIPLES: &[Tag] = &[
 
 /// Returns every entry, including those that only have a title and tags so far.
 fn entries() -> Vec<Story> {
-    let entries = read(FILE, include_str!("stories.toml"), true);
+    let entries = read(FILE, learner_files::read("stories.toml"), true);
     if !entries.iter().any(Story::is_started) {
         let step = "step 1: fill in this template, and copy it for each additional story";
         let line = entries.first().map_or(1, |entry| entry.line);

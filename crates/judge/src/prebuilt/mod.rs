@@ -15,7 +15,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use backlings_base::supervise::output;
-use backlings_course::{Course, Exercise, File, Runner};
+use backlings_course::{Course, Exercise, ExerciseKind, File, Runner};
 
 use crate::toolchain::Overrides;
 use crate::{Diagnostic, Level, Verdict, fingerprint, set_env};
@@ -103,7 +103,7 @@ impl Executable {
         Self { path, env }
     }
 
-    /// Makes prebuilt tests read the learner's files from `dir`.
+    /// Makes the tests read the learner's files from `dir`.
     pub(crate) fn with_answer(mut self, dir: &Path) -> Self {
         set_env(&mut self.env, ANSWER_VARIABLE, dir);
         self
@@ -121,6 +121,13 @@ fn can_be_prebuilt(exercise: &Exercise) -> bool {
 
 fn program_in(dir: &Path) -> PathBuf {
     dir.join(PROGRAM).with_extension(env::consts::EXE_EXTENSION)
+}
+
+/// Returns whether the tests read the answer through `kit/learner-files`, so the compiler never
+/// sees it.
+pub(crate) fn reads_answer_at_run_time(course: &Course, exercise: &Exercise) -> bool {
+    let crates = &course.group(exercise).crates;
+    matches!(exercise.kind, ExerciseKind::Files) && crates.iter().any(|it| it == "learner_files")
 }
 
 /// Reports the answer's files that aren't UTF-8, which `include_str!` rejects at compile time.
