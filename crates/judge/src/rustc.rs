@@ -1,11 +1,12 @@
 //! Invokes rustc and parses its diagnostics.
 
 use std::ffi::OsString;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use backlings_base::supervise::{
-    Cancel, ExitKind, Job, LimitExceeded, Limits, Stream, SuperviseError, Supervisor, Termination,
+    Cancel, ExitKind, Job, LimitExceeded, Limits, Stream, Supervisor, Termination,
 };
 use serde::Deserialize;
 
@@ -90,7 +91,7 @@ pub(super) fn compile(
     supervisor: &Supervisor,
     compilation: &Compilation<'_>,
     cancel: &Cancel,
-) -> Result<(Compiled, Duration), SuperviseError> {
+) -> Result<(Compiled, Duration), EnvironmentError> {
     let mut env = clean_env();
     set_env(&mut env, "CARGO_PKG_NAME", compilation.name);
     set_env(&mut env, "CARGO_MANIFEST_DIR", &compilation.package);
@@ -98,7 +99,7 @@ pub(super) fn compile(
     set_env(&mut env, "CARGO_PKG_VERSION", "0.0.0");
     let mut job = Job {
         program: compilation.program.to_path_buf(),
-        args: arguments(compilation),
+        args: arguments(compilation)?,
         dir: compilation.root.to_path_buf(),
         env,
         limits: Limits {
@@ -125,7 +126,7 @@ pub(super) fn compile(
     Ok((compiled, outcome.wall))
 }
 
-fn arguments(compilation: &Compilation<'_>) -> Vec<OsString> {
+fn arguments(compilation: &Compilation<'_>) -> io::Result<Vec<OsString>> {
     let mut args: Vec<OsString> = Vec::new();
     let mut add = |words: &[&str]| args.extend(words.iter().map(OsString::from));
     add(&[
@@ -189,13 +190,10 @@ fn arguments(compilation: &Compilation<'_>) -> Vec<OsString> {
             args.extend(["--out-dir".into(), dir.into()]);
         }
     }
-    for (name, path) in &compilation.artifacts.crates {
-        args.extend(["--extern".into(), join(&format!("{name}="), path)]);
-    }
-    for path in &compilation.artifacts.search {
-        args.extend(["-L".into(), path.into()]);
-    }
-    args
+    let artifacts = compilation.artifacts;
+    let dependencies = artifacts.rustc_arguments(compilation.root, compilation.name)?;
+    args.extend(dependencies.into_iter().map(OsString::from));
+    Ok(args)
 }
 
 #[derive(Deserialize)]
@@ -213,6 +211,13 @@ pub(super) struct Message {
 impl Message {
     pub(super) fn is_error(&self) -> bool {
         self.level.starts_with("error")
+    }
+
+    /// Returns whether this is the lint on `todo!` (RFC 3928), which every stub would trigger. It
+    /// can't be turned off with `-A`, because older compilers warn about the unknown name.
+    fn is_todo_lint(&self) -> bool {
+        let code = self.code.as_ref();
+        code.is_some_and(|it| it.code.starts_with("todo_macro"))
     }
 }
 
@@ -354,7 +359,7 @@ fn diagnostics(messages: Vec<Message>) -> Vec<Diagnostic> {
         .filter_map(|message| {
             let level = match message.level.as_str() {
                 "error" => Level::Error,
-                "warning" => Level::Warning,
+                "warning" if !message.is_todo_lint() => Level::Warning,
                 _ => return None,
             };
             if message.spans.is_empty() && is_summary(&message.message) {
@@ -420,6 +425,12 @@ mod tests {
             (found[0].level, found[1].level),
             (Level::Error, Level::Warning)
         );
+    }
+
+    #[test]
+    fn a_warning_about_todo_is_dropped() {
+        let todo = WARNING.replace("null", r#"{"code":"todo_macro_uses"}"#);
+        assert_eq!(diagnostics(text(&format!("{todo}\n{WARNING}"))).len(), 1);
     }
 
     #[test]

@@ -116,6 +116,9 @@ fn module_path(file: &str, name: &str) -> String {
 fn manifest(text: &str) -> Option<String> {
     let mut manifest: toml::Table = text.parse().ok()?;
     manifest.remove("dev-dependencies");
+    if manifest.get("lints") == Some(&toml::Table::new().into()) {
+        manifest.remove("lints");
+    }
     let package = manifest.get_mut("package")?.as_table_mut()?;
     package.retain(|key, _| !["description", "rust-version"].contains(&key));
     // Use JSON with sorted keys, so that the result doesn't depend on how the toml crate formats
