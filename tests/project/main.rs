@@ -8,6 +8,7 @@ mod architecture;
 mod course;
 #[cfg(target_os = "linux")]
 mod cross;
+mod estimates;
 mod install;
 mod kit;
 mod package;
