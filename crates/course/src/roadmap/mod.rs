@@ -74,6 +74,8 @@ pub struct Block {
     pub sections: Vec<String>,
     /// Exercises to include even though their section lists them under `deeper`.
     pub also: Vec<String>,
+    /// Exercises to leave out. They are optional, unless a later block selects them.
+    pub except: Vec<String>,
     /// The subjects to focus on.
     pub focus: Vec<String>,
     /// The practice goals.
@@ -273,6 +275,7 @@ impl Course {
                     let matches = |filter: &Filter| filter.matches(exercise, Status::Pending);
                     self.topic(exercise).id == *topic
                         && (filters.is_empty() || filters.iter().any(matches))
+                        && !block.except.contains(&exercise.name)
                         && seen.insert(exercise.name.as_str())
                 }));
             }
@@ -312,7 +315,9 @@ impl Course {
         let names: Vec<&String> = names.collect();
         let earlier = block.also.iter().filter(|name| !names.contains(name));
         let all = earlier.chain(names.iter().copied());
-        all.filter_map(|name| self.exercise(name)).collect()
+        all.filter(|name| !block.except.contains(name))
+            .filter_map(|name| self.exercise(name))
+            .collect()
     }
 
     /// Returns a roadmap's exercises in order, or all exercises if the roadmap is unknown.
@@ -352,6 +357,11 @@ impl Course {
                     if let Err(error) = Filter::from_course_file(filter, self) {
                         errors.push(format!("{place}: {error}"));
                     }
+                }
+                for name in block.except.iter().filter(|it| self.exercise(it).is_none()) {
+                    errors.push(format!(
+                        "{place}, `except`: there is no exercise \"{name}\""
+                    ));
                 }
                 for practice in &block.practice {
                     errors.extend(

@@ -29,8 +29,9 @@ pub fn order(course: &Course) -> Vec<Finding> {
                 Finding::new(Rule::Terms, place, what)
             };
             let path = section.chapter_path(topic);
-            // A chapter that has no exercises at all is optional reading.
-            if exercises.is_empty() && section.exercises().next().is_some() {
+            // A chapter that has no exercises at all is optional reading, and one whose core
+            // exercises are left out stays on the roadmap.
+            if exercises.is_empty() && section.core.is_empty() && !section.deeper.is_empty() {
                 let what = format!(
                     "no exercise on the \"{}\" roadmap leads to this chapter",
                     roadmap.name
