@@ -37,7 +37,7 @@ fn print_json(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
     }
     let parts = revealed_parts(&context.course, exercise, &context.store)?;
     output::json(&Show {
-        parts: exercise.has_parts().then_some(parts),
+        parts: exercise.is_practical().then_some(parts),
         exercise: ExerciseJson::new(context, exercise, context.is_current(exercise)),
         tests: &context.course.apparent_tests(exercise)?,
         covers: &exercise.covers,

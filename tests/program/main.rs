@@ -23,6 +23,7 @@ mod languages;
 mod mock_coding;
 mod mock_design;
 mod needs;
+mod parts;
 mod pass_cache;
 mod practical;
 mod progress_html;

@@ -65,7 +65,7 @@ fn only_a_practical_interview_draws_one_and_it_reports_how_far_you_got() {
     assert!(run(&project, &["mock", "coding", "--practical"]).contains("sums.rs"));
     judge(&project, ["1", "2", TODO]);
     let summary = run(&project, &["mock", "end"]);
-    assert!(summary.contains("2 parts passed"), "{summary}");
+    assert!(summary.contains("2 of 3 parts passed"), "{summary}");
     assert_eq!(
         project.json(&["mock"]).1["mocks"][1]["problems"][0]["parts"],
         2
@@ -80,5 +80,8 @@ fn watch_mode_shows_the_next_part_when_one_passes() {
     terminal.wait_for_text("Not started");
     project.save("sums", &code(["1", TODO, TODO]));
     let screen = terminal.wait_for_text("Double it.");
-    assert!(!screen.contains("Halve it."), "{screen}");
+    assert!(
+        screen.contains("Part 1 passed") && !screen.contains("Halve it."),
+        "{screen}"
+    );
 }

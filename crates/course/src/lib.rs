@@ -40,15 +40,14 @@ pub use exercise::container_check::{ContainerCheck, HttpCheck};
 pub use exercise::expected_failures::{ExpectedFailure, ExpectedFailures};
 pub use exercise::lab::LabServer;
 pub use exercise::load::BrokenExercise;
-pub use exercise::parts;
 pub use exercise::real_check::{RealCheck, TerraformPlan};
 pub use exercise::server::{PORT_VARIABLE, ServerTest};
 pub use exercise::test_names::apparent_tests;
 pub(crate) use exercise::wrong_answer::NamedWrongAnswer;
 pub use exercise::wrong_answer::{WrongAnswer, WrongAnswerError};
 pub use exercise::{
-    Difficulty, Exercise, ExerciseKind, ExerciseLimits, Needs, ProjectTests, Runner, Stage, Ticket,
-    causes, hint_steps, incident, problem_text, python, steps,
+    Difficulty, Exercise, ExerciseKind, ExerciseLimits, Needs, Part, Parts, ProjectTests, Runner,
+    Stage, Ticket, causes, hint_steps, incident, problem_text, python, steps,
 };
 pub use figure::Figure;
 pub use filter::{COMPANIES, Filter, FilterError, Status, no_match};

@@ -13,6 +13,7 @@ pub mod labs;
 mod line_buffer;
 mod mistakes;
 pub mod needs;
+mod parts;
 mod pass_cache;
 pub mod prebuilt;
 pub mod project;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use backlings_course::{ContentHash, Exercise, ExpectedFailure, Runner, VerdictName};
+use backlings_course::{ContentHash, Exercise, ExpectedFailure, Parts, Runner, VerdictName};
 
 use super::labs::Endpoint;
 use super::mistakes::normalize;
@@ -20,6 +20,8 @@ pub struct Verdict {
     pub runner: Runner,
     /// Whether the tests ran the service in a project.
     pub of_project: bool,
+    /// The exercise's parts.
+    pub parts: Parts,
     /// The hash of the sources that were judged.
     pub hash: ContentHash,
     /// The sources that were judged, if they aren't the ones that were submitted. For example, a
@@ -162,6 +164,7 @@ impl Verdict {
         Self {
             runner: exercise.runner(),
             of_project: exercise.edits_project(),
+            parts: exercise.parts.clone(),
             ..Self::empty(&exercise.name, sources.hash)
         }
     }
@@ -172,6 +175,7 @@ impl Verdict {
             exercise: exercise.into(),
             runner: Runner::default(),
             of_project: false,
+            parts: Parts::default(),
             hash,
             updated_sources: None,
             kind: VerdictKind::NoTests {
@@ -224,7 +228,8 @@ impl Verdict {
 
     /// Returns the failure to fix first. A bug in existing code takes priority over a `todo!`.
     pub fn first_failure(&self) -> Option<&Failure> {
-        self.failures.iter().min_by_key(|failure| failure.is_todo())
+        self.current_failures()
+            .min_by_key(|failure| failure.is_todo())
     }
 
     /// Returns whether the exercise passed or, with a filter, whether the selected tests did.

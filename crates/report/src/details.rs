@@ -1,7 +1,7 @@
 //! Describes one exercise, for `show`.
 
 use backlings_base::text::{self, count};
-use backlings_course::{CourseError, Exercise, Resource, Status, parts};
+use backlings_course::{CourseError, Exercise, Resource, Status};
 use backlings_judge::needs::missing_server;
 use backlings_ui::{Mark, Style, Tone, markdown, output};
 use backlings_workspace::{Context, revealed_parts};
@@ -137,8 +137,8 @@ impl Page<'_> {
         Ok(())
     }
 
-    /// Adds the hints, and the tests of the first `parts` parts.
-    fn tests(&mut self, parts: usize) -> Result<(), CourseError> {
+    /// Adds the hints, and the tests by part. A practical problem only has `revealed` parts so far.
+    fn tests(&mut self, revealed: usize) -> Result<(), CourseError> {
         let (context, exercise) = (self.context, self.exercise);
         if exercise.runner().uses_cargo() {
             self.row("uses", &context.course.group(exercise).about);
@@ -149,9 +149,19 @@ impl Page<'_> {
             &format!("{shown} of {} shown", exercise.hints.len()),
         );
         self.row("tests", "");
-        for test in context.course.apparent_tests(exercise)? {
-            if !exercise.has_parts() || parts::of_test(&test) <= parts {
-                self.lines.push(format!("    {}", test.replace('_', " ")));
+        let tests = context.course.apparent_tests(exercise)?;
+        let names = |part, indent: &'static str| {
+            let tests = tests
+                .iter()
+                .filter(move |it| exercise.parts.of_test(it) == part);
+            tests.map(move |test| format!("{indent}{}", test.replace('_', " ")))
+        };
+        self.lines.extend(names(None, "    "));
+        for (part, number) in exercise.parts.iter().zip(1..) {
+            if !exercise.is_practical() || number <= revealed {
+                self.lines
+                    .push(format!("    Part {number}: {}", part.title));
+                self.lines.extend(names(Some(number), "      "));
             }
         }
         Ok(())
@@ -160,7 +170,7 @@ impl Page<'_> {
     /// Adds a practical problem's statement, up to the part that the learner has reached.
     fn parts(&mut self, revealed: &[String]) -> Result<(), CourseError> {
         let (context, exercise) = (self.context, self.exercise);
-        if !exercise.has_parts() {
+        if !exercise.is_practical() {
             return Ok(());
         }
         let mut text = vec![context.workspace.problem(&context.course, exercise)?];

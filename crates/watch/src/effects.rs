@@ -353,6 +353,7 @@ impl EffectRunner {
         let mut record = Verdict {
             runner: verdict.runner,
             of_project: verdict.of_project,
+            parts: verdict.parts.clone(),
             exercise: verdict.exercise.clone(),
             hash: verdict.hash,
             updated_sources: verdict.updated_sources.clone(),

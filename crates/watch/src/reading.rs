@@ -43,6 +43,10 @@ impl EffectRunner {
             _ => self.workspace.problem(course, exercise),
         };
         let mut text = text.unwrap_or_else(|it| it.to_string());
+        if !exercise.parts.is_empty() && !exercise.is_practical() {
+            let before_rules = text.find("\n## ").unwrap_or(text.len());
+            text.insert_str(before_rules, &exercise.parts.outline());
+        }
         for part in self.parts(item) {
             text += &format!("\n\n{part}");
         }

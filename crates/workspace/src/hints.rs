@@ -82,7 +82,7 @@ pub fn only_steps_are_missing(exercise: &Exercise, verdict: &Verdict) -> bool {
     let missing = |failure: &Failure| failure.is_todo() || has_comments;
     verdict.kind == VerdictKind::TestsFailed
         && verdict.filter.is_none()
-        && verdict.failures.iter().all(missing)
+        && verdict.current_failures().all(missing)
 }
 
 impl Workspace {

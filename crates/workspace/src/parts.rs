@@ -1,18 +1,7 @@
 //! Tracks how many parts of a practical problem the learner has reached.
 
-use backlings_course::{Course, CourseError, Exercise, parts};
-use backlings_judge::Verdict;
+use backlings_course::{Course, CourseError, Exercise};
 use backlings_progress::{Event, Store};
-
-/// Returns the number of leading parts that pass in a failed run of a practical problem.
-pub(super) fn passed_in(exercise: &Exercise, verdict: &Verdict) -> Option<usize> {
-    let open = verdict
-        .expected
-        .iter()
-        .filter(|it| !verdict.passed.contains(it));
-    let first_open = open.map(|test| parts::of_test(test)).min()?;
-    (exercise.has_parts() && verdict.filter.is_none()).then(|| first_open.saturating_sub(1))
-}
 
 /// Returns the text of each part after the first that the learner may read. A part stays revealed
 /// until the exercise is reset.

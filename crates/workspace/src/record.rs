@@ -44,7 +44,7 @@ impl Workspace {
                 verdict.run,
                 &hash,
             );
-            let parts = super::parts::passed_in(exercise, verdict);
+            let parts = verdict.current_part().map(|number| number - 1);
             store.record(&Entry { parts, ..entry })
         };
         let recorded = result.is_ok();

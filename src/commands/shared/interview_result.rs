@@ -1,25 +1,26 @@
 //! Ends a mock coding interview and formats its result.
 
 use backlings_base::text::{self, count};
-use backlings_course::Resource;
+use backlings_course::{Course, Resource};
 use backlings_study::interview::{Mock, Problem};
 use backlings_ui::{Mark, Style, Tone, complexity, output};
 use backlings_workspace::Context;
 
 /// Ends the interview, unless it has already ended, and returns its summary.
 pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>> {
-    Ok(summary(&context.end_coding(mock, output::note)?))
+    Ok(summary(
+        &context.course,
+        &context.end_coding(mock, output::note)?,
+    ))
 }
 
-fn summary(mock: &Mock) -> Vec<String> {
+fn summary(course: &Course, mock: &Mock) -> Vec<String> {
     let style = Style::stdout();
-    let solved = mock.problems.iter().filter(|one| !one.is_unsolved());
     let took = mock.used().min(mock.limit()).as_secs().unsigned_abs();
     let mut lines = vec![
         format!(
-            "{} of {} solved in {} of {}",
-            solved.count(),
-            mock.problems.len(),
+            "{} in {} of {}",
+            outcome(course, mock),
             took.div_ceil(60).max(1),
             count(mock.minutes as usize, "minute")
         ),
@@ -28,6 +29,7 @@ fn summary(mock: &Mock) -> Vec<String> {
     for problem in &mock.problems {
         let (mark, state) = match problem.passed {
             Some(_) => (Mark::Passed, "solved"),
+            None if problem.parts > Some(0) => (Mark::Current, "partly solved"),
             None => (Mark::Failed, "not solved"),
         };
         let state = style.paint(Tone::Dim, state);
@@ -53,6 +55,17 @@ fn summary(mock: &Mock) -> Vec<String> {
         },
     ));
     lines
+}
+
+/// Says how many problems were solved or, in a practical round, how many parts.
+fn outcome(course: &Course, mock: &Mock) -> String {
+    if let [problem] = &mock.problems[..]
+        && let Some((passed, exercise)) = problem.parts.zip(course.exercise(&problem.name))
+    {
+        return format!("{passed} of {} parts passed", exercise.parts.len());
+    }
+    let solved = mock.problems.iter().filter(|one| !one.is_unsolved());
+    format!("{} of {} solved", solved.count(), mock.problems.len())
 }
 
 /// Formats a problem's time, attempts, help and complexity answers, as far as they were recorded.

@@ -106,6 +106,9 @@ pub(crate) struct VerdictJson {
     passed: usize,
     failed: usize,
     failures: Vec<FailureJson>,
+    /// The number of the first part that doesn't pass, if the exercise has parts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    part: Option<usize>,
     compile_ms: u128,
     run_ms: u128,
     /// The hint for the known mistake that the failures match, if any.
@@ -149,6 +152,7 @@ impl VerdictJson {
             passed: 0,
             failed: 0,
             failures: Vec::new(),
+            part: None,
             compile_ms: 0,
             run_ms: 0,
             misconception: None,
@@ -185,6 +189,7 @@ impl VerdictJson {
             passed: verdict.passed.len(),
             failed: verdict.failures.len(),
             failures: verdict.failures.iter().map(failure).collect(),
+            part: verdict.current_part(),
             compile_ms: verdict.compile.as_millis(),
             run_ms: verdict.run.as_millis(),
             misconception: verdict

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::spec::Spec;
-use super::{Exercise, ExerciseKind, Runner, python};
+use super::{Exercise, ExerciseKind, Runner, practical, python};
 use crate::manifest::Manifest;
 use crate::project::ticket;
 use crate::{Bundle, CourseError};
@@ -79,11 +79,16 @@ fn read(
     let exercise = spec
         .into_exercise(bundle, manifest, topic_index, name, &dir)
         .map_err(|what| bundle.wrong(&path, what))?;
-    let versions = match &exercise.kind {
+    let mut versions = match &exercise.kind {
         ExerciseKind::Code(_) => code_versions(bundle, exercise)?,
         ExerciseKind::Ticket(it) => ticket::versions(bundle, &exercise, it),
         ExerciseKind::Files | ExerciseKind::Incident(_) | ExerciseKind::Stage(_) => vec![exercise],
     };
+    for version in &mut versions {
+        if version.is_practical() && version.parts.is_empty() {
+            version.parts = practical::parts(bundle, version)?;
+        }
+    }
     Ok(Exercise::from_versions(versions))
 }
 

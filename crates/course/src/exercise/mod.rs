@@ -12,8 +12,9 @@ pub(super) mod lab;
 mod limits;
 pub(super) mod load;
 mod needs;
-pub mod parts;
+mod parts;
 mod paths;
+mod practical;
 mod problem_markdown;
 pub mod problem_text;
 pub mod python;
@@ -34,6 +35,7 @@ pub use difficulty::Difficulty;
 pub use kind::{ExerciseKind, ProjectTests, Stage, Ticket};
 pub use limits::ExerciseLimits;
 pub use needs::Needs;
+pub use parts::{Part, Parts};
 pub use runner::Runner;
 
 use super::{Complexity, LabServer, Language, RealCheck};
@@ -88,6 +90,8 @@ pub struct Exercise {
     pub hints: Vec<String>,
     /// For each hint, the steps that it is about. If empty, they are inferred from the hints' text.
     pub hint_steps: Vec<Vec<u32>>,
+    /// The parts that the learner works through in order, if it is long.
+    pub parts: Parts,
     /// The compiler errors that it teaches, as codes such as `E0382`.
     pub teaches_errors: Vec<String>,
     /// The resource limits for a test run.

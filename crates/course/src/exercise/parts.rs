@@ -1,41 +1,96 @@
-//! Practical problems, whose requirements grow in parts.
-//!
-//! The statement has the first part, and the provided file `parts.md` has the others. The names of a
-//! part's tests start with its number, as in `part_2_splits_an_order`.
+//! The ordered parts of a long exercise, each of which has its own tests.
 
-use crate::{Course, CourseError, Exercise, escape_controls};
+use std::ops::Deref;
 
-const FILE: &str = "parts.md";
-const HEADING: &str = "\n## Part ";
+use serde::Deserialize;
 
-impl Exercise {
-    /// Returns whether this is a practical problem.
-    pub fn has_parts(&self) -> bool {
-        self.given.iter().any(|name| name == FILE)
+use crate::names;
+
+/// A `[[part]]` table in `exercise.toml`.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Part {
+    /// What the learner builds in this part.
+    pub title: String,
+    /// The names of its tests, where a final `*` matches any ending. A stage's last part may have
+    /// none, and then consists of the earlier stages' tests.
+    #[serde(default)]
+    pub tests: Vec<String>,
+}
+
+/// An exercise's parts, which are numbered from 1. Most exercises have none.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(transparent)]
+pub struct Parts(pub(super) Vec<Part>);
+
+impl Deref for Parts {
+    type Target = [Part];
+
+    fn deref(&self) -> &[Part] {
+        &self.0
     }
 }
 
-impl Course {
-    /// Returns the Markdown of each part after the first.
-    pub fn later_parts(&self, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
-        if !exercise.has_parts() {
-            return Ok(Vec::new());
+impl Parts {
+    /// Returns the number of the part that has one of the exercise's own tests.
+    pub fn of_test(&self, test: &str) -> Option<usize> {
+        self.best_match(test).map(|(number, _)| number)
+    }
+
+    /// Returns the number of the part that consists of the earlier stages' tests.
+    pub fn of_regression_tests(&self) -> Option<usize> {
+        self.last()?.tests.is_empty().then_some(self.len())
+    }
+
+    /// Lists the parts as Markdown, for the problem statement.
+    pub fn outline(&self) -> String {
+        let mut text = String::from("\n\nThe tests take you through these parts, in order:\n\n");
+        for (part, number) in self.iter().zip(1..) {
+            text += &format!("{number}. {}\n", part.title);
         }
-        let text = self.bundle().text(&format!("{}/{FILE}", exercise.dir()))?;
-        let text = format!("\n{}", escape_controls(&text));
-        let parts = text.split(HEADING).skip(1);
-        Ok(parts
-            .map(|part| format!("{}{part}\n", HEADING.trim_start()))
-            .collect())
+        text
     }
-}
 
-/// Returns the number of the part that a test belongs to, which is the first unless its name says
-/// otherwise.
-pub fn of_test(name: &str) -> usize {
-    let name = name.rsplit("::").next().unwrap_or(name);
-    let number = name
-        .strip_prefix("part_")
-        .and_then(|rest| rest.split('_').next());
-    number.and_then(|it| it.parse().ok()).unwrap_or(1)
+    /// Returns each pattern with the number of its part.
+    fn patterns(&self) -> impl Iterator<Item = (usize, &str)> {
+        let numbered = self.iter().zip(1..);
+        numbered.flat_map(|(part, number)| part.tests.iter().map(move |it| (number, it.as_str())))
+    }
+
+    /// Returns the most specific pattern that matches a test.
+    fn best_match(&self, test: &str) -> Option<(usize, &str)> {
+        let name = test.rsplit("::").next().unwrap_or(test);
+        let matches = |pattern: &str| match pattern.strip_suffix('*') {
+            Some(prefix) => name.starts_with(prefix),
+            None => name == pattern,
+        };
+        let matching = self.patterns().filter(|(_, pattern)| matches(pattern));
+        matching.max_by_key(|(_, pattern)| (*pattern == name, pattern.len()))
+    }
+
+    /// Says what keeps the parts from dividing `tests` among them.
+    pub fn errors(&self, tests: &[String], has_regression_tests: bool) -> Vec<String> {
+        let mut errors = Vec::new();
+        for (part, number) in self.iter().zip(1..) {
+            if part.title.trim().is_empty() {
+                errors.push(format!("part {number} needs a `title`"));
+            }
+            if part.tests.is_empty() && !(has_regression_tests && number == self.len()) {
+                errors.push(format!("part {number} needs `tests`"));
+            }
+        }
+        let used = Vec::from_iter(tests.iter().filter_map(|test| self.best_match(test)));
+        for (number, pattern) in self.patterns().filter(|it| !used.contains(it)) {
+            let others = tests.iter().map(String::as_str).filter(|it| *it != pattern);
+            errors.push(format!(
+                "\"{pattern}\" in part {number} matches no test, or only those listed elsewhere{}",
+                names::hint(pattern, others)
+            ));
+        }
+        if !self.is_empty() {
+            let unlisted = tests.iter().filter(|test| self.of_test(test).is_none());
+            errors.extend(unlisted.map(|test| format!("add the test \"{test}\" to a part")));
+        }
+        errors
+    }
 }

@@ -3,7 +3,7 @@
 use serde::Deserialize;
 
 use super::spec::{hint_steps_error, limits_error};
-use super::{Exercise, ExerciseKind, ExerciseLimits, Runner};
+use super::{Exercise, ExerciseKind, ExerciseLimits, Parts, Runner};
 use crate::{Bundle, Complexity, CourseError, names};
 
 /// The subdirectory of an exercise, and of its solution, that holds the Python version.
@@ -49,6 +49,7 @@ struct Spec {
     hints: Vec<String>,
     #[serde(default)]
     hint_steps: Vec<Vec<u32>>,
+    part: Option<Parts>,
     #[serde(default)]
     limits: ExerciseLimits,
     complexity: Option<Complexity>,
@@ -80,6 +81,7 @@ pub(super) fn version(
         features: Vec::new(),
         hints: spec.hints,
         hint_steps: spec.hint_steps,
+        parts: spec.part.unwrap_or_else(|| exercise.parts.clone()),
         teaches_errors: Vec::new(),
         limits: spec.limits,
         isolate: false,

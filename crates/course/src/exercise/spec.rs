@@ -6,8 +6,8 @@ use serde::Deserialize;
 
 use super::causes::{self, Causes};
 use super::{
-    Difficulty, EquivalentMutant, Exercise, ExerciseKind, ExerciseLimits, ProjectTests, Runner,
-    Stage, Ticket, is_error_code,
+    Difficulty, EquivalentMutant, Exercise, ExerciseKind, ExerciseLimits, Parts, ProjectTests,
+    Runner, Stage, Ticket, is_error_code,
 };
 use crate::manifest::Manifest;
 use crate::project::STATEMENT;
@@ -57,6 +57,8 @@ pub(super) struct Spec {
     hints: Vec<String>,
     #[serde(default)]
     hint_steps: Vec<Vec<u32>>,
+    #[serde(default)]
+    part: Parts,
     #[serde(default)]
     teaches_errors: Vec<String>,
     #[serde(default)]
@@ -126,6 +128,7 @@ impl Spec {
             features: self.features,
             hints: self.hints,
             hint_steps: self.hint_steps,
+            parts: self.part,
             teaches_errors: self.teaches_errors,
             limits: self.limits,
             isolate: self.isolate,

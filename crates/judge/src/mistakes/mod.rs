@@ -3,9 +3,7 @@
 mod context;
 pub(super) mod normalize;
 
-use backlings_course::{
-    Course, Exercise, ExpectedFailure, ExpectedFailures, Record, Verification, parts,
-};
+use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures, Record, Verification};
 
 use super::{Fingerprints, KnownMistake, Sources, TODO_PREFIX, Verdict};
 
@@ -18,15 +16,16 @@ pub(super) fn recognize_mistake(
     verdict: &Verdict,
 ) -> Option<KnownMistake> {
     let is_unfinished = unfinished(sources, verdict);
-    if verdict.filter.is_some() || (is_unfinished && !exercise.has_parts()) {
+    if verdict.filter.is_some() || (is_unfinished && exercise.parts.is_empty()) {
         return None;
     }
     let exercise = &exercise.variant_in(&sources.files)?;
     let record = course.record(exercise).ok()??;
+    let in_part = recognize_in_part(&record.failures, verdict);
     let name = if is_unfinished {
-        recognize_in_part(&record.failures, verdict)
+        in_part
     } else {
-        recognize_in_record(course, exercise, record, verdict)
+        recognize_in_record(course, exercise, record, verdict).or(in_part)
     }?;
     let answer = course.wrong_answer(exercise, &name).ok()?.ok()?;
     Some(KnownMistake {
@@ -36,12 +35,16 @@ pub(super) fn recognize_mistake(
     })
 }
 
-/// Recognizes a mistake from the first part of a practical problem that doesn't pass, because the
-/// later parts haven't been written.
+/// Recognizes a mistake from the current part alone, because the later parts haven't been written.
 fn recognize_in_part(signatures: &ExpectedFailures, verdict: &Verdict) -> Option<String> {
     let mut seen = verdict.failure_summary();
-    let part = seen.tests.iter().map(|test| parts::of_test(test)).min()?;
-    seen.messages.retain(|test, _| parts::of_test(test) == part);
+    let part = verdict.current_part()?;
+    seen.messages
+        .retain(|test, _| verdict.part_of(test) == Some(part));
+    let is_like_stub = |(test, message)| signatures.stub.messages.get(test) == Some(message);
+    if seen.messages.iter().all(is_like_stub) {
+        return None;
+    }
     recognize_stopped(signatures, &seen, &verdict.passed).map(str::to_string)
 }
 

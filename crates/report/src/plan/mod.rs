@@ -252,7 +252,7 @@ fn describe<'a>(
             let text = specific.map(|emphasis| &emphasis.rehearsal).or(general);
             (text.cloned().unwrap_or_default(), None)
         }
-        _ if exercise.is_some_and(|it| it.has_parts()) => {
+        _ if exercise.is_some_and(|it| it.is_practical()) => {
             let title = exercise.map_or(name, |exercise| &exercise.title);
             (
                 title.into(),

@@ -221,7 +221,7 @@ impl<'r> Page<'r> {
         let name = task.name.filter(|_| task.kind == TaskKind::Coding);
         match name.and_then(|name| self.report.course.exercise(name)) {
             Some(exercise) if exercise.ticket().is_some() => Some("ticket"),
-            Some(exercise) if exercise.has_parts() => Some("practical problem"),
+            Some(exercise) if exercise.is_practical() => Some("practical problem"),
             _ => NOUNS
                 .iter()
                 .find(|(kind, _)| *kind == task.kind)

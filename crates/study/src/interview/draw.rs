@@ -45,7 +45,7 @@ pub fn draw<'c>(
             .exercises()
             .iter()
             .filter(|exercise| exercise.is_self_contained() && is_in_language(progress, exercise))
-            .filter(|exercise| !exercise.has_parts())
+            .filter(|exercise| !exercise.is_practical())
             .filter(fits_company)
     };
     let mut exercises: Vec<&Exercise> = all().filter(|e| course.topic(e).id == POOL).collect();
@@ -95,7 +95,7 @@ pub fn draw_practical<'c>(
     activity: &Activity,
 ) -> Option<&'c Exercise> {
     let all = course.exercises().iter();
-    let all = all.filter(|it| it.has_parts() && is_in_language(progress, it));
+    let all = all.filter(|it| it.is_practical() && is_in_language(progress, it));
     let plan = progress.active_interview_plan(today());
     let is_planned = |it: &Exercise| {
         !progress.is_done(&it.name) && plan.is_some_and(|plan| plan.includes(&it.name))

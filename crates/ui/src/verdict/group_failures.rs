@@ -18,7 +18,7 @@ pub enum FailureGroup<'a> {
 }
 
 /// Groups the failures, in order of first occurrence.
-pub fn group(failures: &[Failure]) -> Vec<FailureGroup<'_>> {
+pub fn group<'a>(failures: impl IntoIterator<Item = &'a Failure>) -> Vec<FailureGroup<'a>> {
     let mut groups: Vec<FailureGroup<'_>> = Vec::new();
     for failure in failures {
         let Some(description) = step(failure) else {

@@ -6,6 +6,7 @@ use std::time::Duration;
 use backlings_base::text::{self, count};
 use backlings_judge::{Level, TimeLimit, Verdict, VerdictKind};
 
+use super::parts;
 use crate::style::{Mark, Style, Tone};
 use crate::{invocation, sanitize};
 
@@ -124,7 +125,9 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
             Some(safe(&invocation::message(remedy))).filter(|remedy| !remedy.is_empty()),
         ),
     };
+    let (mark, what) = parts::headline(verdict, (mark, what), style);
     let tone = match mark {
+        Mark::Current => Tone::Info,
         Mark::Passed => Tone::Good,
         Mark::Attention => Tone::Warn,
         _ => Tone::Bad,
@@ -132,6 +135,7 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
     let first = format!("{} {}", style.sign(mark), style.strong(tone, what));
     iter::once(first)
         .chain(then.map(|then| format!("  {then}")))
+        .chain(parts::passed(verdict, style))
         .collect()
 }
 

@@ -6,6 +6,7 @@ mod failures;
 mod fit;
 mod group_failures;
 mod headline;
+mod parts;
 mod snippet;
 mod timeouts;
 mod wrapping;
@@ -211,7 +212,7 @@ fn blocks<'a>(
         .iter()
         .partition(|one| one.level == Level::Error);
     // Unimplemented steps come last, so that they can't push a bug off the screen.
-    let (steps, bugs): (Vec<_>, Vec<_>) = group(&verdict.failures)
+    let (steps, bugs): (Vec<_>, Vec<_>) = group(verdict.current_failures())
         .into_iter()
         .partition(|one| matches!(one, FailureGroup::Step { .. }));
     let printed = verdict.printed.iter();

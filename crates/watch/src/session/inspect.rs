@@ -38,6 +38,7 @@ impl Session {
         if self.has_statement() {
             let title = format!("Instructions for {}", self.item().name);
             self.open_pager(Source::Statement(self.statement.clone()), title);
+            self.scroll_to_current_part();
             return None;
         }
         let Some(item) = self.shown_incident() else {

@@ -14,6 +14,7 @@ mod layout;
 mod list;
 mod notice;
 mod pager;
+mod parts;
 mod real_check;
 mod stage;
 #[cfg(test)]
@@ -304,10 +305,7 @@ impl Session {
                 );
             }
             Event::Statement(text) => self.statement = text,
-            Event::NextPart(text) => {
-                let title = "Your next part. Press i to see it again later.".into();
-                self.open_pager(Source::Statement(text), title);
-            }
+            Event::NextPart(text) => self.show_next_part(text),
             Event::Reading(reading) => self.reading = reading,
             Event::InReview(in_review) => self.in_review = in_review,
             Event::Reference { item, notes, diff } => {

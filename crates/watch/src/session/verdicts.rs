@@ -89,6 +89,9 @@ impl Session {
     }
 
     pub(super) fn step(&mut self, id: u64, new: JudgeStep) {
+        if matches!(&new, JudgeStep::Failed(failure) if self.is_in_later_part(failure)) {
+            return;
+        }
         if let Work::Judging {
             id: running,
             step,

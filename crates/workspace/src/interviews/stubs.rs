@@ -91,7 +91,7 @@ const TESTS: &str = "tests.rs";
 /// Returns the neutral version of a Rust or Python file that the learner edits.
 fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option<Vec<u8>> {
     // A practical problem's steps are its parts, which say nothing about the approach.
-    if exercise.has_parts() {
+    if exercise.is_practical() {
         return None;
     }
     let (stub, tests) = (str::from_utf8(stub).ok()?, str::from_utf8(tests).ok()?);

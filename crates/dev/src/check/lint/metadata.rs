@@ -57,7 +57,19 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
             );
         }
     }
+    found.extend(parts(course, exercise));
     found
+}
+
+fn parts(course: &Course, exercise: &Exercise) -> impl Iterator<Item = Finding> {
+    let place = format!("{}/exercise.toml", exercise.dir());
+    let tests = course.apparent_tests(exercise).unwrap_or_default();
+    let has_regression_tests = !course.regression_stages(exercise).is_empty();
+    let errors = exercise
+        .parts
+        .errors(&tests, has_regression_tests)
+        .into_iter();
+    errors.map(move |error| Finding::new(Rule::Metadata, &place, error))
 }
 
 fn by_house_rules(exercise: &Exercise, place: &str) -> Vec<Finding> {
@@ -96,8 +108,9 @@ fn by_house_rules(exercise: &Exercise, place: &str) -> Vec<Finding> {
             );
         }
     }
-    let longest = if exercise.edits_project() { 240 } else { 120 };
-    if !(2..=longest).contains(&exercise.minutes) {
+    let per_part = if exercise.edits_project() { 240 } else { 120 };
+    let longest = per_part * exercise.parts.len().max(1);
+    if !(2..=longest).contains(&(exercise.minutes as usize)) {
         add(
             Rule::Metadata,
             format!(

@@ -1,0 +1,53 @@
+//! Describes how far the learner has come in an exercise that has parts.
+
+use backlings_base::text::count;
+use backlings_judge::{Verdict, VerdictKind};
+
+use crate::style::{Mark, Style, Tone};
+
+/// Turns the usual headline into one about the current part, if there is one.
+pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) -> (Mark, String) {
+    let Some(number) = verdict.current_part() else {
+        return usual;
+    };
+    let is_in_part = |test: &str| verdict.part_of(test) == Some(number);
+    let tests = count(
+        verdict.expected.iter().filter(|it| is_in_part(it)).count(),
+        "test",
+    );
+    let failed = verdict
+        .failures
+        .iter()
+        .filter(|it| is_in_part(&it.test))
+        .count();
+    let (mark, outcome) = if verdict.kind != VerdictKind::TestsFailed {
+        usual
+    } else if failed == 0 {
+        (Mark::Failed, "not fully tested".into())
+    } else if verdict.current_failures().all(|it| it.is_todo()) {
+        (Mark::Current, format!("{} to go", count(failed, "test")))
+    } else {
+        (Mark::Failed, format!("{failed} of {tests} failed"))
+    };
+    let (total, title) = (verdict.parts.len(), &verdict.parts[number - 1].title);
+    let dot = style.mark(Mark::Dot);
+    (
+        mark,
+        format!("Part {number} of {total}: {title} {dot} {outcome}"),
+    )
+}
+
+/// Renders the line that names the parts before the current one.
+pub(super) fn passed(verdict: &Verdict, style: &Style) -> Option<String> {
+    let what = match verdict.current_part()? - 1 {
+        0 => return None,
+        1 => "Part 1 passed".into(),
+        2 => "Parts 1 and 2 passed".into(),
+        last => format!("Parts 1 to {last} passed"),
+    };
+    Some(format!(
+        "{} {}",
+        style.sign(Mark::Passed),
+        style.paint(Tone::Good, what)
+    ))
+}
