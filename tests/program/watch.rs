@@ -2,6 +2,9 @@
 
 mod agenda;
 mod new_learner;
+mod pasting;
+#[cfg(target_os = "linux")]
+mod upgrade;
 
 use std::fs;
 use std::process::Command;
@@ -225,11 +228,18 @@ fn resizing_to_any_size_does_not_crash() {
     let workspace = Workspace::new();
     let watch = workspace.watch(&[]);
     watch.wait_for_text("Not started");
-    for (width, height) in [(40, 10), (12, 4), (3, 2), (1, 1), (300, 100)] {
-        watch.resize(width, height);
-        watch.send("lq?qaq");
+    for key in ["l", "?", "a"] {
+        watch.send(key);
+        watch.wait_for_text("q back");
+        for (width, height) in [(40, 10), (12, 4), (3, 2), (1, 1), (300, 100), (80, 24)] {
+            watch.resize(width, height);
+        }
+        watch.send("q");
+        watch.wait_for_text("q quit");
     }
-    watch.resize(80, 24);
+    for (width, height) in [(12, 4), (1, 1), (80, 24)] {
+        watch.resize(width, height);
+    }
     watch.wait_for("a full redraw", |text| {
         text.contains("Not started") && text.contains("exercise 1/3") && text.contains("q quit")
     });

@@ -10,6 +10,7 @@ pub mod diff;
 pub mod editor;
 pub mod html;
 pub mod invocation;
+pub mod keyboard;
 pub mod markdown;
 pub mod output;
 pub mod prompt;

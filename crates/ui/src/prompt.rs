@@ -3,11 +3,14 @@
 //! A dumb terminal, such as an Emacs shell, can't redraw a menu and may send only whole lines. There,
 //! every prompt reads a line, and `q` cancels.
 
+use std::fmt::Display;
 use std::io::{self, IsTerminal};
 
-use console::{Key, Term};
+use console::Term;
 
-use super::terminal;
+use super::keyboard::{self, Input, Key};
+use super::output;
+use super::terminal::{self, raw_mode};
 
 /// Whether prompts can be shown. Scripts are never prompted.
 pub fn possible() -> bool {
@@ -68,6 +71,24 @@ fn ask_until_valid<T>(question: &str, parse: impl Fn(&str) -> Option<T>) -> io::
     }
 }
 
+/// Asks for a value until `parse` accepts it. Enter alone chooses `default`. Returns `None` if the
+/// user cancels.
+///
+/// # Errors
+/// Fails if the terminal is closed.
+pub fn value<T, E: Display>(
+    question: &str,
+    default: impl Display,
+    parse: impl Fn(&str) -> Result<T, E>,
+) -> io::Result<Option<T>> {
+    let default = default.to_string();
+    let question = format!("{question} (Enter for {default}, q to cancel):");
+    ask_until_valid(&question, |reply| {
+        let reply = if reply.is_empty() { &default } else { reply };
+        parse(reply).map_err(output::note).ok()
+    })
+}
+
 /// Asks the user to type a line.
 ///
 /// # Errors
@@ -93,21 +114,14 @@ pub fn confirm(question: &str) -> io::Result<bool> {
 /// # Errors
 /// Fails if the terminal is closed.
 pub fn enter() -> io::Result<bool> {
-    const END_OF_INPUT: char = '\u{4}';
     if terminal::is_dumb() {
-        let reply = ask_until_valid("(Enter to continue, q to leave):", |_| Some(()))?;
+        let reply = ask_until_valid("(Enter to continue, q to leave):", |reply| {
+            reply.is_empty().then_some(())
+        })?;
         return Ok(reply.is_some());
     }
-    let term = Term::stderr();
-    with_restore_on_signal(|| {
-        loop {
-            match term.read_key()? {
-                Key::Enter => return Ok(true),
-                Key::Escape | Key::Char(END_OF_INPUT) => return Ok(false),
-                _ => {}
-            }
-        }
-    })
+    let reply = wait_for(|input| (*input == Input::Key(Key::Enter)).then_some(()))?;
+    Ok(reply.is_some())
 }
 
 /// Asks a question that is answered with `y` or `n`. Returns `None` if the user cancels.
@@ -115,22 +129,51 @@ pub fn enter() -> io::Result<bool> {
 /// # Errors
 /// Fails if the terminal is closed.
 pub fn yes_or_no(question: &str) -> io::Result<Option<bool>> {
-    if terminal::is_dumb() {
-        return ask_until_valid(
-            &format!("{question} (y, n, q to cancel):"),
-            |reply| match reply {
-                "y" | "yes" => Some(true),
-                "n" | "no" => Some(false),
-                _ => None,
-            },
-        );
-    }
-    let ask = || {
-        dialoguer::Confirm::new()
-            .with_prompt(question)
-            .interact_opt()
+    let parse = |reply: &str| match reply.trim().to_lowercase().as_str() {
+        "y" | "yes" => Some(true),
+        "n" | "no" => Some(false),
+        _ => None,
     };
-    with_restore_on_signal(ask).map_err(into_io_error)
+    if terminal::is_dumb() {
+        return ask_until_valid(&format!("{question} (y, n, q to cancel):"), parse);
+    }
+    Term::stderr().write_str(&format!("{question} [y/n] "))?;
+    let answer = wait_for(|input| match input {
+        Input::Key(Key::Char('q')) => Some(None),
+        Input::Key(Key::Char(character)) => parse(&character.to_string()).map(Some),
+        Input::Text(text) => parse(text).map(Some),
+        Input::Key(_) | Input::Resized => None,
+    })?
+    .flatten();
+    Term::stderr().write_line(answer.map_or("", |yes| if yes { "yes" } else { "no" }))?;
+    Ok(answer)
+}
+
+/// Reads input until `accept` returns an answer. Returns `None` if the user cancels.
+fn wait_for<T>(accept: impl Fn(&Input) -> Option<T>) -> io::Result<Option<T>> {
+    /// The shell's exit code for SIGINT, which Ctrl-C doesn't send in raw mode.
+    const INTERRUPTED: i32 = 130;
+    with_restore_on_signal(|| {
+        raw_mode::begin()?;
+        let answer = loop {
+            match keyboard::read() {
+                Ok(Input::Key(Key::Escape | Key::Ctrl('d'))) => break Ok(None),
+                Ok(Input::Key(Key::Ctrl('c'))) => {
+                    raw_mode::end()?;
+                    Term::stderr().write_line("")?;
+                    std::process::exit(INTERRUPTED);
+                }
+                Ok(input) => {
+                    if let Some(answer) = accept(&input) {
+                        break Ok(Some(answer));
+                    }
+                }
+                Err(error) => break Err(error),
+            }
+        };
+        raw_mode::end()?;
+        answer
+    })
 }
 
 fn into_io_error(error: dialoguer::Error) -> io::Error {
@@ -176,11 +219,13 @@ extern "C" fn restore_and_exit(signal: libc::c_int) {
         if let Some(Some(modes)) = MODES.get() {
             libc::tcsetattr(libc::STDIN_FILENO, libc::TCSANOW, modes);
         }
-        libc::write(
-            libc::STDERR_FILENO,
-            SHOW_CURSOR.as_ptr().cast(),
-            SHOW_CURSOR.len(),
-        );
+        for sequence in [raw_mode::BRACKETED_PASTE_OFF, SHOW_CURSOR] {
+            libc::write(
+                libc::STDERR_FILENO,
+                sequence.as_ptr().cast(),
+                sequence.len(),
+            );
+        }
         libc::_exit(128 + signal)
     }
 }

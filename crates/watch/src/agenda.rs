@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 use std::process::Command;
 
+use backlings_base::supervise::own_executable;
 use backlings_study::agenda::{Agenda, MockChoice};
 use backlings_ui::prompt;
 
@@ -42,7 +43,7 @@ impl EffectRunner {
     }
 
     fn run_command(&self, practice: &Practice) -> io::Result<()> {
-        let mut command = Command::new(std::env::current_exe()?);
+        let mut command = Command::new(own_executable()?);
         command.arg("--workspace").arg(self.workspace.root());
         if let Some(track) = &self.track {
             command.arg("--track").arg(track);

@@ -33,15 +33,16 @@ pub use session::End;
 
 use effects::EffectRunner;
 use exercise_list::ExerciseList;
-use input::keybindings::Key;
 use input::{KeyHandled, Signals};
 use interview::Following;
 use session::{Checked, Effect, Event, Judged, Notice, Purpose, Session, Signal, Start, Tip};
+use update_notice::Installation;
 use watcher::{Change, FileWatcher, FsEvent};
 use worker::Worker;
 
 use backlings_judge::JudgeStep;
 use backlings_ui::editor::Editor;
+use backlings_ui::keyboard::{Input, Key};
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{Screen, Style};
 use backlings_workspace::{LearnerSpeed, Workspace};
@@ -59,7 +60,8 @@ const PLAN_FINISHED: &str = "You've finished every exercise in your interview pl
 
 /// A message from a background thread to the event loop.
 enum Message {
-    Key(Key, KeyHandled),
+    Input(Input, KeyHandled),
+    #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has signals"))]
     Resized,
     Gone,
     #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has signals"))]
@@ -93,6 +95,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         judge,
         options,
     } = context;
+    let installation = Installation::current();
     let renamed = update_notice::renamed(&workspace, &course, &mut store);
     let progress = store.progress();
     // An interview has its own exercise list and starts at the first unsolved problem.
@@ -195,6 +198,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         runner,
         messages,
         started: Instant::now(),
+        installation,
         deferred: Vec::new(),
         end: None,
     };
@@ -228,6 +232,7 @@ struct Watch {
     runner: EffectRunner,
     messages: Receiver<Message>,
     started: Instant,
+    installation: Installation,
     /// Effects that are deferred until the screen has been drawn.
     deferred: Vec<Effect>,
     end: Option<End>,
@@ -315,16 +320,17 @@ impl Watch {
         for event in self.runner.refresh() {
             self.event(event);
         }
+        if let Some(notice) = self.installation.take_notice() {
+            self.event(Event::DeferredNotice(notice));
+        }
         self.event(Event::Tick);
     }
 
     fn handle_message(&mut self, message: Message) -> Result<(), WatchError> {
         match message {
-            Message::Key(key, handled) => {
-                self.event(Event::Key(key));
-                drop(handled);
-            }
-            Message::Resized => {
+            Message::Input(Input::Key(key), _handled) => self.event(Event::Key(key)),
+            Message::Input(Input::Text(text), _handled) => self.paste(&text),
+            Message::Input(Input::Resized, _) | Message::Resized => {
                 // The terminal may have clipped its contents even if it's back to the same size.
                 self.screen.forget();
                 self.event(Event::Resized(Terminal::size()));
@@ -359,6 +365,20 @@ impl Watch {
             Message::Broken => return Err(WatchError::Broken),
         }
         Ok(())
+    }
+
+    /// Types as much of the text as belongs in a text field, and ignores the rest.
+    fn paste(&mut self, text: &str) {
+        if !self.session.accepts_text(text) {
+            let notice = Notice::info("Pasted text was ignored. Press ? for the keys.");
+            return self.event(Event::Notice(notice));
+        }
+        for (index, character) in text.char_indices() {
+            if !self.session.accepts_text(&text[index..]) {
+                break;
+            }
+            self.event(Event::Key(Key::typing(character)));
+        }
     }
 
     fn changed(&mut self, changes: Vec<Change>) {

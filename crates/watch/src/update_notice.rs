@@ -1,7 +1,9 @@
-//! Startup notices about course updates.
+//! Notices about updates to the course and to backlings itself.
 
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::mpsc::Sender;
+use std::time::SystemTime;
 
 use backlings_course::Course;
 use backlings_progress::Store;
@@ -45,4 +47,28 @@ pub(super) fn check_in_background(
             .name("update-check".into())
             .spawn(check),
     );
+}
+
+/// The running executable's path and modification time, until it is replaced.
+pub(super) struct Installation(Option<(PathBuf, SystemTime)>);
+
+impl Installation {
+    pub(super) fn current() -> Self {
+        let path = std::env::current_exe().ok();
+        let time = path.as_deref().and_then(modified);
+        Self(path.zip(time))
+    }
+
+    /// Returns a notice, once, if the executable has been replaced or removed.
+    pub(super) fn take_notice(&mut self) -> Option<Notice> {
+        self.0
+            .take_if(|(path, time)| modified(path) != Some(*time))?;
+        Some(Notice::info(
+            "backlings was upgraded or moved. Quit and start it again to use the new version.",
+        ))
+    }
+}
+
+fn modified(path: &Path) -> Option<SystemTime> {
+    path.metadata().and_then(|it| it.modified()).ok()
 }

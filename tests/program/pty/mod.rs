@@ -245,7 +245,7 @@ impl Terminal {
             "the terminal modes were not restored"
         );
         self.wait("the main screen with a cursor", |state| {
-            !state.is_screen_modified()
+            !state.is_screen_modified() && !state.parser.screen().bracketed_paste()
         });
     }
 

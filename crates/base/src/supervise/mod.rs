@@ -262,12 +262,7 @@ impl Supervisor {
     /// # Errors
     /// Fails if the path of the current executable cannot be determined.
     pub fn from_current_exe() -> Result<Self, SuperviseError> {
-        // This path stays valid even after an upgrade replaces or deletes the executable.
-        let own = Path::new("/proc/self/exe");
-        if cfg!(target_os = "linux") && own.exists() {
-            return Ok(Self::new(own));
-        }
-        let path = std::env::current_exe().map_err(|source| {
+        let path = own_executable().map_err(|source| {
             SuperviseError::io(
                 "cannot locate the backlings executable; run it by its full path",
                 source,
@@ -306,4 +301,17 @@ impl Supervisor {
             sink,
         )
     }
+}
+
+/// Returns a path that starts this program again. On Linux, it stays valid even after an upgrade
+/// replaces or deletes the executable.
+///
+/// # Errors
+/// Fails if the path of the current executable cannot be determined.
+pub fn own_executable() -> std::io::Result<PathBuf> {
+    let own = Path::new("/proc/self/exe");
+    if cfg!(target_os = "linux") && own.exists() {
+        return Ok(own.into());
+    }
+    std::env::current_exe()
 }

@@ -1,7 +1,7 @@
 //! Puts the terminal in full-screen mode and restores it on drop, on a panic, on a signal and while
 //! suspended with Ctrl-Z.
 
-mod raw_mode;
+pub(crate) mod raw_mode;
 pub mod screen;
 
 use std::io::{self, IsTerminal, Write};

@@ -1,6 +1,8 @@
-//! Raw mode, in which keys are delivered immediately and aren't echoed.
+//! Raw mode, in which keys are delivered immediately and aren't echoed, and pastes are bracketed.
 
 use std::io;
+#[cfg(unix)]
+use std::io::Write;
 #[cfg(unix)]
 use std::sync::Mutex;
 
@@ -12,6 +14,11 @@ pub use crossterm::terminal::disable_raw_mode as end;
 #[cfg(unix)]
 use rustix::termios::{OptionalActions, Termios, tcgetattr, tcsetattr};
 
+#[cfg(unix)]
+const BRACKETED_PASTE_ON: &[u8] = b"\x1b[?2004h";
+#[cfg(unix)]
+pub const BRACKETED_PASTE_OFF: &[u8] = b"\x1b[?2004l";
+
 /// The modes to restore when raw mode ends.
 #[cfg(unix)]
 static SAVED_MODES: Mutex<Option<Termios>> = Mutex::new(None);
@@ -20,16 +27,27 @@ static SAVED_MODES: Mutex<Option<Termios>> = Mutex::new(None);
 pub fn begin() -> io::Result<()> {
     let mut modes = tcgetattr(io::stdin())?;
     *lock(&SAVED_MODES) = Some(modes.clone());
+    // Lines can still be printed while a prompt waits for a key.
+    let output_modes = modes.output_modes;
     modes.make_raw();
-    Ok(tcsetattr(io::stdin(), OptionalActions::Now, &modes)?)
+    modes.output_modes = output_modes;
+    tcsetattr(io::stdin(), OptionalActions::Now, &modes)?;
+    send(BRACKETED_PASTE_ON)
 }
 
 #[cfg(unix)]
 pub fn end() -> io::Result<()> {
     if let Some(modes) = lock(&SAVED_MODES).take() {
         tcsetattr(io::stdin(), OptionalActions::Now, &modes)?;
+        send(BRACKETED_PASTE_OFF)?;
     }
     Ok(())
+}
+
+#[cfg(unix)]
+fn send(sequence: &[u8]) -> io::Result<()> {
+    io::stdout().write_all(sequence)?;
+    io::stdout().flush()
 }
 
 #[cfg(not(unix))]

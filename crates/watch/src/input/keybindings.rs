@@ -1,64 +1,8 @@
 //! The key bindings. The help screen is generated from these tables.
 
 use backlings_base::text;
+pub use backlings_ui::keyboard::Key;
 use backlings_ui::{Style, Tone};
-
-/// A key that watch mode recognizes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Key {
-    /// A character, in the case it was typed.
-    Char(char),
-    /// Ctrl plus a character.
-    Ctrl(char),
-    /// Enter.
-    Enter,
-    /// Tab.
-    Tab,
-    /// Escape.
-    Escape,
-    /// Backspace.
-    Backspace,
-    /// Up arrow.
-    Up,
-    /// Down arrow.
-    Down,
-    /// Page Up.
-    PageUp,
-    /// Page Down.
-    PageDown,
-    /// Home.
-    Home,
-    /// End.
-    End,
-}
-
-#[cfg(not(unix))]
-impl Key {
-    /// Converts a crossterm event. Returns `None` for key releases and unsupported keys.
-    pub fn from_event(event: crossterm::event::KeyEvent) -> Option<Self> {
-        use crossterm::event::{KeyCode, KeyEventKind, KeyModifiers};
-
-        if event.kind == KeyEventKind::Release {
-            return None;
-        }
-        let ctrl = event.modifiers.contains(KeyModifiers::CONTROL);
-        Some(match event.code {
-            KeyCode::Char(character) if ctrl => Self::Ctrl(character.to_ascii_lowercase()),
-            KeyCode::Char(character) => Self::Char(character),
-            KeyCode::Enter => Self::Enter,
-            KeyCode::Tab => Self::Tab,
-            KeyCode::Esc => Self::Escape,
-            KeyCode::Backspace => Self::Backspace,
-            KeyCode::Up => Self::Up,
-            KeyCode::Down => Self::Down,
-            KeyCode::PageUp => Self::PageUp,
-            KeyCode::PageDown => Self::PageDown,
-            KeyCode::Home => Self::Home,
-            KeyCode::End => Self::End,
-            _ => return None,
-        })
-    }
-}
 
 /// What a key does on the main screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,5 @@
 //! Reads keys and signals, each on its own thread.
 
-#[cfg(unix)]
-mod decode;
 pub mod keybindings;
 
 use std::io;
@@ -10,6 +8,7 @@ use std::sync::mpsc::{Sender, channel};
 use std::sync::{Arc, Mutex};
 
 use backlings_base::sync::lock;
+use backlings_ui::keyboard;
 use backlings_ui::terminal::Restorer;
 
 use super::Message;
@@ -43,73 +42,14 @@ fn send(message: Message) {
     }
 }
 
-/// Sends a key and waits until it has been handled.
-fn send_key(key: keybindings::Key) {
-    let (handled, dropped) = channel();
-    send(Message::Key(key, handled));
-    let _ = dropped.recv();
-}
-
-/// Reads keys directly from the terminal. The crossterm reader loses keys that arrive together with
-/// a resize, and it spins when the terminal is closed.
-#[cfg(unix)]
+/// Sends each input and waits until it has been handled.
 fn read() {
-    use rustix::io::Errno;
-
-    let mut bytes = Vec::new();
-    let mut buffer = [0; 1024];
-    loop {
-        match rustix::io::read(rustix::stdio::stdin(), &mut buffer) {
-            Ok(read) if read > 0 => bytes.extend_from_slice(&buffer[..read]),
-            Err(Errno::INTR) => {}
-            // Another program may have left the terminal in nonblocking mode.
-            Err(Errno::AGAIN) => drop(wait_for_input()),
-            _ => return send(Message::Gone),
-        }
-        let mut keys = decode::keys(&mut bytes, false);
-        if !bytes.is_empty() && !wait_for_input() {
-            keys.extend(decode::keys(&mut bytes, true));
-        }
-        keys.into_iter().for_each(send_key);
+    while let Ok(input) = keyboard::read() {
+        let (handled, dropped) = channel();
+        send(Message::Input(input, handled));
+        let _ = dropped.recv();
     }
-}
-
-/// Waits briefly for the rest of an escape sequence, which a network connection may split.
-#[cfg(all(unix, not(target_vendor = "apple")))]
-fn wait_for_input() -> bool {
-    use rustix::event::{PollFd, PollFlags, Timespec, poll};
-
-    const TIMEOUT: Timespec = Timespec {
-        tv_sec: 0,
-        tv_nsec: 30_000_000,
-    };
-    let stdin = rustix::stdio::stdin();
-    let mut terminal = [PollFd::new(&stdin, PollFlags::IN)];
-    poll(&mut terminal, Some(&TIMEOUT)).is_ok_and(|ready| ready > 0)
-}
-
-/// `poll` doesn't work on terminals on macOS, so a key must arrive in a single read.
-#[cfg(target_vendor = "apple")]
-fn wait_for_input() -> bool {
-    std::thread::sleep(std::time::Duration::from_millis(1));
-    false
-}
-
-#[cfg(not(unix))]
-fn read() {
-    use crossterm::event::{self, Event};
-    loop {
-        match event::read() {
-            Ok(Event::Key(key)) => {
-                if let Some(key) = keybindings::Key::from_event(key) {
-                    send_key(key);
-                }
-            }
-            Ok(Event::Resize(..)) => send(Message::Resized),
-            Ok(_) => {}
-            Err(_) => return send(Message::Gone),
-        }
-    }
+    send(Message::Gone);
 }
 
 /// Listens for signals. A second termination signal during shutdown exits immediately.

@@ -50,6 +50,16 @@ impl Session {
         }
     }
 
+    /// Whether pasted text would go into a text field, or begins by opening the search field.
+    pub(crate) fn accepts_text(&self, text: &str) -> bool {
+        match (self.debrief(), &self.overlay) {
+            (Some(debrief), _) => debrief.question().is_some(),
+            (None, Some(Overlay::List(list))) => list.typing || text.starts_with('/'),
+            (None, Some(Overlay::Pager(_) | Overlay::Confirm(_))) => false,
+            (None, None) => text.starts_with("l/"),
+        }
+    }
+
     /// Whether the screen offers a chapter to read before the exercise.
     fn is_reading_next(&self) -> bool {
         self.passed.is_none() && self.is_not_started() && !self.reading.is_empty()

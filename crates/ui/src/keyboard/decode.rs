@@ -1,20 +1,25 @@
 //! Decodes keys from the bytes that a Unix terminal sends.
 
-use super::keybindings::Key;
+use super::burst::Burst;
+use super::key::Key;
 
 const ESCAPE: u8 = 0x1b;
+const PASTE_START: &[u8] = b"\x1b[200~";
+const PASTE_END: &[u8] = b"\x1b[201~";
 
-/// Decodes and removes all complete keys, leaving any incomplete sequence in `bytes`. If `last` is
+/// Moves all complete keys into `burst`, leaving any incomplete sequence in `bytes`. If `last` is
 /// set, no more bytes are expected, so a lone ESC is the Escape key.
-pub fn keys(bytes: &mut Vec<u8>, last: bool) -> Vec<Key> {
-    let mut keys = Vec::new();
+pub(super) fn extend(burst: &mut Burst, bytes: &mut Vec<u8>, last: bool) {
     let mut rest = bytes.as_slice();
     while let Some((key, taken)) = first(rest, last) {
-        keys.extend(key);
+        match &rest[..taken] {
+            PASTE_START => (burst.is_bracketed, burst.is_open) = (true, true),
+            PASTE_END => burst.is_open = false,
+            _ => burst.keys.extend(key),
+        }
         rest = &rest[taken..];
     }
     *bytes = rest.to_vec();
-    keys
 }
 
 /// Decodes the first key (`None` if it's unsupported) and its length in bytes. Returns `None` if
@@ -89,6 +94,12 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+
+    fn keys(bytes: &mut Vec<u8>, last: bool) -> Vec<Key> {
+        let mut burst = Burst::default();
+        extend(&mut burst, bytes, last);
+        burst.keys
+    }
 
     fn all(text: &str) -> Vec<Key> {
         keys(&mut text.as_bytes().to_vec(), true)
