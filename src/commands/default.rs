@@ -27,8 +27,15 @@ pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
         String::new(),
     ]);
     output::lines(lines)?;
-    if init::create(global, &course, &init::Options::default())?.is_none() {
+    let Some(created) = init::create(global, &course, &init::Options::default())? else {
         return Ok(Exit::Passed);
+    };
+    if !created.plan.is_empty() {
+        output::lines(created.plan)?;
+        output::lines(["Press Enter to start, or Esc to come back later."])?;
+        if !prompt::enter()? {
+            return Ok(Exit::Passed);
+        }
     }
     watch::run(global, &watch::Options::default())
 }

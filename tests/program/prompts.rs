@@ -89,8 +89,9 @@ fn a_learner_with_an_interview_is_asked_for_its_date() {
         ("Which roadmap?", "\r"),
         ("What comes first?", "interview\r"),
         ("When is the interview?", "soon\r"),
-        ("note:", &format!("{until}\r")),
-        ("How many hours", "9\r"),
+        ("YYYY-MM-DD", "2020-01-01\r"),
+        ("days from today", &format!("{until}\r")),
+        ("How many hours", "lots\r9\r"),
     ] {
         terminal.wait_for_text(question);
         terminal.send(keys);
@@ -100,6 +101,32 @@ fn a_learner_with_an_interview_is_asked_for_its_date() {
     let progress = std::fs::read_to_string(progress).unwrap();
     let settings = format!("until = \"{until}\"\nhours = 9");
     assert!(progress.contains(&settings), "{progress}");
+}
+
+#[test]
+fn enter_accepts_the_defaults_of_an_interview_plan_which_is_then_shown() {
+    let dir = tempfile::tempdir().unwrap();
+    let mut terminal = Terminal::spawn(dir.path(), &[]);
+    for (question, keys) in [
+        ("Which language?", "\r"),
+        ("Which roadmap?", "\r"),
+        ("What comes first?", "interview\r"),
+        ("When is the interview?", "\r"),
+        ("How many hours", "\r"),
+    ] {
+        terminal.wait_for_text(question);
+        terminal.send(keys);
+    }
+    terminal.wait_for_text("Press Enter to start");
+    assert!(
+        terminal.raw().contains("coding mock"),
+        "{}",
+        terminal.text()
+    );
+    eventually("the prompt to open", || terminal.is_raw());
+    terminal.send("\x1b");
+    assert_eq!(terminal.wait_for_exit().code(), Some(0));
+    terminal.assert_restored();
 }
 
 #[test]

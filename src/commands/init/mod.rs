@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use backlings_base::exit::{Exit, UsageError};
 use backlings_base::text::count;
 use backlings_course::Course;
-use backlings_report::language;
+use backlings_report::{language, plan};
 use backlings_ui::{Style, Tone, invocation, markdown, output, terminal};
 use backlings_workspace::{InitError, InitOptions, Workspace};
 use clap_complete::engine::ArgValueCandidates;
@@ -55,6 +55,8 @@ pub(super) struct NewWorkspace {
     git: bool,
     /// What the learner should know about their languages, followed by a blank line.
     language_note: Vec<String>,
+    /// The overview of their interview plan, if they made one, followed by a blank line.
+    pub(super) plan: Vec<String>,
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
@@ -84,6 +86,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         lines.push(String::new());
     }
     lines.extend(created.language_note);
+    lines.extend(created.plan);
     lines.push("To get started, run:".to_string());
     for command in next_commands(dir) {
         lines.push(format!("  {}", style.paint(Tone::Info, command)));
@@ -98,7 +101,8 @@ fn next_commands(dir: &Path) -> Vec<String> {
     let run = if terminal::is_dumb() { " run" } else { "" };
     let shown = invocation::quoted(dir);
     if !invocation::is_cargo_run() {
-        return vec![format!("cd {shown}"), format!("backlings{run}")];
+        let start = invocation::command(&format!("backlings{run}")).into_owned();
+        return vec![format!("cd {shown}"), start];
     }
     // After a `cd`, cargo would use the workspace's manifest instead of ours.
     let line = if dir == Path::new(DEFAULT_WORKSPACE_DIR) {
@@ -142,6 +146,7 @@ pub(super) fn create(
         error => UsageError(error.to_string()).into(),
     })?;
     let mut language_note = Vec::new();
+    let mut overview = Vec::new();
     if choices.first != FirstStep::Roadmap || choices.languages.is_some() {
         let mut context = open::again(&created.workspace, global)?;
         if let Some(choice) = &choices.languages {
@@ -165,9 +170,15 @@ pub(super) fn create(
             })?,
             FirstStep::Interview(plan) => context.workspace.rebuild_plan(course, store, plan)?,
         }
+        if let Some(stored) = &context.store.progress().interview_plan {
+            let guide = context.course.guide()?;
+            overview = plan::text::overview(&plan::Report::new(&context, &guide, stored)?);
+            overview.push(String::new());
+        }
     }
     Ok(Some(NewWorkspace {
         git: created.git,
         language_note,
+        plan: overview,
     }))
 }

@@ -1,5 +1,6 @@
 //! The questions for a new learner: their language, their roadmap and where to start.
 
+use backlings_base::exit::UsageError;
 use backlings_base::text::count;
 use backlings_course::project::Project;
 use backlings_course::{Course, Exercise, FULL_ROADMAP, Hours, Roadmap, Section};
@@ -8,7 +9,7 @@ use backlings_study::open_stage;
 use backlings_study::plan::Settings;
 use backlings_ui::table::{Column, Table};
 use backlings_ui::terminal::Terminal;
-use backlings_ui::{Style, output, prompt};
+use backlings_ui::{Style, prompt};
 use backlings_workspace::LanguageChoice;
 
 use super::Options;
@@ -201,41 +202,23 @@ fn ask_project(course: &Course, projects: &[&Project]) -> anyhow::Result<Option<
     Ok(picked.map(|index| FirstStep::Project(projects[index].name.clone())))
 }
 
-/// Asks for the settings of an interview plan until they are valid. An empty answer cancels.
+/// Asks for the settings of an interview plan.
 fn ask_interview(course: &Course, roadmap: &str) -> anyhow::Result<Option<FirstStep>> {
-    let guide = course.guide()?;
-    loop {
-        let Some(until) = ask_value("When is the interview? (YYYY-MM-DD)", parse_date)? else {
-            return Ok(None);
-        };
-        let Some(hours) = ask_value("How many hours a week can you study?", str::parse::<Hours>)?
-        else {
-            return Ok(None);
-        };
-        let settings = Settings {
-            until: Some(until),
-            hours: Some(hours),
-            ..Settings::default()
-        };
-        match settings.apply(&guide, &Progress::default(), roadmap) {
-            Ok(plan) => return Ok(plan.map(|plan| FirstStep::Interview(Box::new(plan)))),
-            Err(error) => output::note(error),
-        }
-    }
-}
-
-fn ask_value<T, E: std::fmt::Display>(
-    question: &str,
-    parse: impl Fn(&str) -> Result<T, E>,
-) -> anyhow::Result<Option<T>> {
-    loop {
-        let answer = prompt::line(question)?;
-        if answer.trim().is_empty() {
-            return Ok(None);
-        }
-        match parse(answer.trim()) {
-            Ok(value) => return Ok(Some(value)),
-            Err(error) => output::note(error),
-        }
-    }
+    let date = |text: &str| Settings::check_date(parse_date(text).map_err(UsageError)?);
+    let Some(until) = prompt::value("When is the interview?", Settings::suggested_date(), date)?
+    else {
+        return Ok(None);
+    };
+    let question = "How many hours a week can you study?";
+    let Some(hours) = prompt::value(question, Settings::SUGGESTED_HOURS, str::parse::<Hours>)?
+    else {
+        return Ok(None);
+    };
+    let settings = Settings {
+        until: Some(until),
+        hours: Some(hours),
+        ..Settings::default()
+    };
+    let plan = settings.apply(&course.guide()?, &Progress::default(), roadmap)?;
+    Ok(plan.map(|plan| FirstStep::Interview(Box::new(plan))))
 }

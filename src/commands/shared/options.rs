@@ -65,9 +65,11 @@ pub(crate) enum CalendarFormat {
 }
 
 /// Parses a date argument.
-pub(crate) fn parse_date(text: &str) -> Result<Date, &'static str> {
-    text.parse()
-        .map_err(|_| "expected a valid date in the format YYYY-MM-DD, such as 2026-01-05")
+pub(crate) fn parse_date(text: &str) -> Result<Date, String> {
+    text.parse().map_err(|_| {
+        let example = backlings_study::plan::Settings::suggested_date();
+        format!("expected a valid date in the format YYYY-MM-DD, such as {example}")
+    })
 }
 
 /// The `--format` option.

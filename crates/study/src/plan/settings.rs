@@ -23,6 +23,25 @@ pub struct Settings {
 }
 
 impl Settings {
+    /// The hours per week to suggest for a new plan.
+    pub const SUGGESTED_HOURS: u32 = 10;
+
+    /// Returns the date to suggest for an interview, which is four weeks from today.
+    pub fn suggested_date() -> Date {
+        today().saturating_add(28.days())
+    }
+
+    /// Returns the date of an interview, unless it is too early or too late to plan for.
+    pub fn check_date(until: Date) -> Result<Date, UsageError> {
+        let today = today();
+        if until <= today || until > today.saturating_add(MAX_DAYS.days()) {
+            return Err(UsageError(format!(
+                "the interview must be 1 to {MAX_DAYS} days from today ({today}), but the date is {until}"
+            )));
+        }
+        Ok(until)
+    }
+
     /// Returns the plan with these settings, or `None` if no setting was given. A new plan's level
     /// defaults to that of `roadmap`.
     pub fn apply(
@@ -43,11 +62,7 @@ impl Settings {
                 example_command()
             )));
         };
-        if until <= today || until > today.saturating_add(MAX_DAYS.days()) {
-            return Err(UsageError(format!(
-                "the interview must be 1 to {MAX_DAYS} days from today ({today}), but the date is {until}"
-            )));
-        }
+        Self::check_date(until)?;
         let company = match self.company.as_deref().map(str::to_lowercase) {
             None => known.and_then(|plan| plan.company.clone()),
             Some(name) if name == NO_COMPANY => None,
@@ -106,6 +121,6 @@ fn level(guide: &Guide, company: Option<&str>, name: &str) -> Result<Level, Usag
 
 /// Returns a command, in backticks, that creates a four-week plan.
 pub fn example_command() -> String {
-    let until = today().saturating_add(28.days());
-    format!("`backlings plan --until {until} --hours 10`")
+    let (until, hours) = (Settings::suggested_date(), Settings::SUGGESTED_HOURS);
+    format!("`backlings plan --until {until} --hours {hours}`")
 }
