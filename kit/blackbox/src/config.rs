@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::{Path, PathBuf};
 
-use subprocess::{Log, Process, previous_start_command, start_command};
+use subprocess::{Log, Port, Process, previous_start_command, start_command};
 
 use crate::readiness::{self, NotReady};
 use crate::{Database, project_dir};
@@ -62,7 +62,7 @@ impl Config {
                 None => command.env_remove(name),
             };
         }
-        Process::spawn(command, log).map_err(NotReady::CannotRun)
+        Process::spawn_on(command, Port::reserve().into(), log).map_err(NotReady::CannotRun)
     }
 
     /// Returns the failure message for a process that didn't become ready. It leaves out the name,

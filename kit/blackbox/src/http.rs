@@ -2,14 +2,13 @@
 
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{SocketAddr, TcpStream};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use crate::wire::http::{header, read_body, read_response_head};
+use crate::wire::Timed;
+use crate::wire::http::{MAX_RESPONSE_BYTES, header, read_body, read_response_head};
 
 /// How long the service may take to respond.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(10);
-
-const MAX_RESPONSE_BYTES: u64 = 16 * 1024 * 1024;
 
 /// A request as the test wrote it.
 #[derive(Clone, Default)]
@@ -61,6 +60,7 @@ impl Error {
             Self::Refused => "the service refused the connection",
             Self::Closed => "the service closed the connection",
             Self::Truncated => "the service closed the connection partway through it",
+            // backlings recognizes this wording and stops the run.
             Self::TooLarge => "the service sent more than 16 MiB",
             Self::Malformed(_) => "what the service sent is not valid HTTP",
             // backlings recognizes this wording and stops the run.
@@ -108,8 +108,7 @@ impl Outgoing {
     }
 
     pub(crate) fn receive(&self, stream: &TcpStream) -> Result<Incoming, Error> {
-        let deadline = Instant::now() + TIMEOUT;
-        read_response(Timed { stream, deadline }, self.method == "HEAD")
+        read_response(Timed::new(stream, TIMEOUT), self.method == "HEAD")
     }
 
     pub(crate) fn send(&self, address: SocketAddr) -> Result<Incoming, Error> {
@@ -146,29 +145,6 @@ fn connect_and_write(address: SocketAddr, bytes: &[u8]) -> Result<TcpStream, Err
     // A service may respond and close the connection before it has read the whole body.
     stream.write_all(bytes).ok();
     Ok(stream)
-}
-
-/// Applies one deadline to all reads, so that a trickle of bytes can't extend it.
-struct Timed<'a> {
-    stream: &'a TcpStream,
-    deadline: Instant,
-}
-
-impl Read for Timed<'_> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let left = self.deadline.saturating_duration_since(Instant::now());
-        if left.is_zero() {
-            return Err(ErrorKind::TimedOut.into());
-        }
-        // On macOS, this fails once the peer has closed the connection.
-        self.stream.set_read_timeout(Some(left)).ok();
-        match self.stream.read(buffer) {
-            // A service that closes a connection without reading the whole request resets it.
-            Err(error) if error.kind() == ErrorKind::ConnectionReset => Ok(0),
-            Err(error) if error.kind() == ErrorKind::Interrupted => self.read(buffer),
-            result => result,
-        }
-    }
 }
 
 fn read_response(source: impl Read, is_head: bool) -> Result<Incoming, Error> {

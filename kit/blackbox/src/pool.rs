@@ -2,13 +2,11 @@
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
-use std::ffi::c_int;
-use std::mem;
-use std::sync::{Arc, Condvar, Mutex, Once, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::thread::{self, ThreadId};
 use std::time::Duration;
 
-use subprocess::{Log, Probe, Process};
+use subprocess::{Log, Pool, Probe, Process, replay};
 
 use crate::config::Config;
 use crate::reproduce::EarlierTest;
@@ -26,7 +24,10 @@ pub(crate) struct Started {
 }
 
 /// The services that no test is using.
-static IDLE: Mutex<Vec<(Config, Started)>> = Mutex::new(Vec::new());
+static IDLE: Pool<(Config, Started)> = Pool::new(|(_, started)| {
+    started.process.signal(Signal::Kill);
+    started.process.wait(Duration::ZERO);
+});
 
 /// The thread that has the lease for each configuration.
 static HOLDERS: Mutex<BTreeMap<Config, ThreadId>> = Mutex::new(BTreeMap::new());
@@ -45,14 +46,11 @@ impl Lease {
         thread_local! {
             static LEASES: Cell<usize> = const { Cell::new(0) };
         }
-        // libtest names each test's thread after the test.
-        let thread = thread::current();
-        let test = thread
-            .name()
-            .expect("only the test's own thread can ask for a shared service");
+        let test =
+            replay::test_name().expect("only the test's own thread can ask for a shared service");
         let holders = RELEASED.wait_while(lock(&HOLDERS), |it| it.contains_key(config));
         let mut holders = holders.unwrap_or_else(PoisonError::into_inner);
-        holders.insert(config.clone(), thread.id());
+        holders.insert(config.clone(), thread::current().id());
         LEASES.set(LEASES.get() + 1);
         Self {
             config: config.clone(),
@@ -95,21 +93,10 @@ impl Drop for Lease {
 
 /// Keeps a service running until a test takes it or the test binary exits.
 pub(crate) fn put(config: Config, started: Started) {
-    unsafe extern "C" {
-        fn atexit(callback: extern "C" fn()) -> c_int;
-    }
-    extern "C" fn on_exit() {
-        stop_idle();
-    }
-    static REGISTER: Once = Once::new();
-    REGISTER.call_once(|| {
-        // SAFETY: The declaration matches C's, and the callback is valid for the whole program.
-        unsafe { atexit(on_exit) };
-    });
     if let Some(database) = &started.database {
         database.slot().set_holder(None);
     }
-    lock(&IDLE).push((config, started));
+    IDLE.put((config, started));
 }
 
 /// Returns a service with the default configuration that no test has used.
@@ -119,18 +106,11 @@ pub(crate) fn take_unused() -> Option<Started> {
 
 /// Kills the services that no test is using, which frees their databases.
 pub(crate) fn stop_idle() {
-    let idle = mem::take(&mut *lock(&IDLE));
-    for (_, started) in idle {
-        started.process.signal(Signal::Kill);
-        started.process.wait(Duration::ZERO);
-    }
+    IDLE.clear();
 }
 
 fn take(matches: impl Fn(&Config, &Started) -> bool) -> Option<Started> {
-    let mut idle = lock(&IDLE);
-    let index = idle.iter().position(|(config, it)| matches(config, it))?;
-    let (_, started) = idle.swap_remove(index);
-    drop(idle);
+    let (_, started) = IDLE.take(|(config, it)| matches(config, it))?;
     if let Some(database) = &started.database {
         database.slot().set_holder(Some(thread::current().id()));
     }

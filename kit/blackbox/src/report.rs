@@ -5,6 +5,7 @@ use std::time::Duration;
 use std::{slice, thread};
 
 use subprocess::Log;
+use subprocess::replay::test_name;
 
 use crate::config::Config;
 use crate::http::Incoming;
@@ -58,8 +59,7 @@ impl Reporter {
             source: Source { name, log },
             history,
             printer: Printer::for_this_test(),
-            // libtest names each test's thread after the test.
-            test: thread::current().name().unwrap_or("a test").into(),
+            test: test_name().unwrap_or_else(|| "a test".into()),
             earlier,
         };
         if reporter.transcript().steps.is_empty() {

@@ -3,12 +3,11 @@
 use std::net::{SocketAddr, TcpStream};
 use std::path::PathBuf;
 use std::process::ExitStatus;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use std::{io, thread};
 
-use subprocess::{Process, describe_exit};
+use subprocess::{Process, describe_exit, has_timed_out, record_timeout};
 
 use crate::pool::{Lease, Started};
 use crate::readiness::wait_until_ready;
@@ -233,12 +232,11 @@ impl Service {
 
     /// Returns the first log line that `matches`, or `None` if there is none within a few seconds.
     pub fn wait_for_log(&self, matches: impl Fn(&str) -> bool) -> Option<String> {
-        // Once one test has waited in vain, the others probably will too.
-        static HAS_TIMED_OUT: AtomicBool = AtomicBool::new(false);
-        let is_hurried = HAS_TIMED_OUT.load(Ordering::Relaxed);
-        let limit = Duration::from_secs(if is_hurried { 1 } else { 4 });
+        let limit = Duration::from_secs(if has_timed_out() { 1 } else { 4 });
         let line = poll(limit, || self.logs().into_iter().find(|line| matches(line)));
-        HAS_TIMED_OUT.fetch_or(line.is_none(), Ordering::Relaxed);
+        if line.is_none() {
+            record_timeout();
+        }
         line
     }
 

@@ -4,7 +4,10 @@ use std::io::{self, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
-use blackbox::wire::http::{Headers, header, read_body, read_request_head, read_response_head};
+use blackbox::wire::Timed;
+use blackbox::wire::http::{
+    Headers, MAX_RESPONSE_BYTES, header, read_body, read_request_head, read_response_head,
+};
 use serde_json::Value;
 
 /// How long a client may pause in a body before the proxy concludes that the rest won't come.
@@ -92,13 +95,13 @@ impl Request {
     /// Sends the request to the service.
     pub fn send(&self) -> io::Result<Response> {
         let stream = TcpStream::connect(self.service)?;
-        stream.set_read_timeout(Some(RESPONSE_TIMEOUT))?;
         stream.set_write_timeout(Some(BODY_TIMEOUT))?;
         let line = format!("{} {} HTTP/1.1", self.method, self.target);
         // A service may reject a large body without reading it, so look for a response either way.
         self.content.clone().write(&line, &stream).ok();
 
-        let mut reader = BufReader::new(stream);
+        let mut reader =
+            BufReader::new(Timed::new(&stream, RESPONSE_TIMEOUT).take(MAX_RESPONSE_BYTES));
         let (status, headers) = read_response_head(&mut reader)?;
         let mut content = Content {
             headers,

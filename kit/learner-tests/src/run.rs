@@ -14,7 +14,9 @@ use crate::{Request, Response};
 
 /// This leaves time for a test runner that compiles the tests or installs packages on its first run.
 const TIME_LIMIT: Duration = Duration::from_secs(120);
+const MAX_OUTPUT_BYTES: u64 = 64 << 20;
 const SHOWN_LINES: usize = 40;
+const SHOWN_LINE_CHARS: usize = 2_000;
 
 /// The result of running the learner's tests.
 #[derive(Debug)]
@@ -84,6 +86,10 @@ pub(crate) fn run_command(
         sent_requests: proxy.was_used(),
         output: String::from_utf8_lossy(&fs::read(log).unwrap_or_default()).into(),
     };
+    if status.is_none() && run.output.len() as u64 > MAX_OUTPUT_BYTES {
+        // backlings recognizes this wording and stops the run.
+        run.fail("your `test` command doesn't stop writing. Is a test stuck in a loop?");
+    }
     if status.is_none() {
         run.fail(&format!(
             "your tests didn't finish within {} seconds",
@@ -100,13 +106,17 @@ fn execute(mut command: Command, base_url: &str, log: &Path) -> io::Result<Optio
         .env("BASE_URL", base_url)
         .stdin(Stdio::null())
         .stdout(log.try_clone()?)
-        .stderr(log)
+        .stderr(log.try_clone()?)
         .spawn()?;
-    let status = poll(TIME_LIMIT, || child.try_wait().transpose());
+    poll(TIME_LIMIT, || {
+        let is_endless = log.metadata().is_ok_and(|it| it.len() > MAX_OUTPUT_BYTES);
+        (is_endless || !matches!(child.try_wait(), Ok(None))).then_some(())
+    });
+    let status = child.try_wait();
     // Any descendants are in this process group, which backlings kills after the tests.
     child.kill()?;
     child.wait()?;
-    status.transpose()
+    status
 }
 
 impl Run {
@@ -143,15 +153,21 @@ impl Run {
     /// Prints the end of the command's output, and panics with `message`.
     #[track_caller]
     pub fn fail(&self, message: &str) -> ! {
-        let lines: Vec<&str> = self.output.trim().lines().collect();
+        let lines: Vec<&str> = self
+            .output
+            .trim()
+            .lines()
+            .rev()
+            .take(SHOWN_LINES + 1)
+            .collect();
         match lines.len() {
             0 => println!("Your `test` command printed nothing."),
             1..=SHOWN_LINES => println!("Your `test` command printed:"),
             _ => println!("The last {SHOWN_LINES} lines that your `test` command printed:"),
         }
-        for line in &lines[lines.len().saturating_sub(SHOWN_LINES)..] {
+        for line in lines.iter().take(SHOWN_LINES).rev() {
             // The indentation keeps backlings from taking the learner's panics for this test's.
-            println!("  {line}");
+            println!("  {line:.SHOWN_LINE_CHARS$}");
         }
         panic!("{message}")
     }

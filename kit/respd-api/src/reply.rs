@@ -7,6 +7,9 @@ use crate::command::{SHOWN_BYTES, SHOWN_ELEMENTS, abbreviate};
 /// How deeply arrays may nest. No reply of these stages comes close.
 const MAX_DEPTH: usize = 16;
 
+/// The most elements in an array, so that an endless one can't exhaust memory.
+const MAX_ELEMENTS: usize = 1 << 20;
+
 /// A reply. Integers, strings and arrays convert to one, and a string becomes a bulk string.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -103,6 +106,9 @@ fn take_reply(rest: &mut &[u8], depth: usize) -> Result<Reply, ParseError> {
     let mut elements = |count: usize| {
         if depth == MAX_DEPTH {
             return Err(ParseError::Malformed("its arrays are nested too deeply"));
+        }
+        if count > MAX_ELEMENTS {
+            return Err(ParseError::Malformed("it has more than a million elements"));
         }
         (0..count).map(|_| take_reply(rest, depth + 1)).collect()
     };

@@ -8,8 +8,9 @@ use std::time::{Duration, Instant};
 
 use seeded::Rng;
 use socket2::{Domain, SockRef, Socket, Type};
+use subprocess::{Log, record_timeout};
 
-use crate::patience::{eventually, patience, record_timeout};
+use crate::patience::{eventually, patience};
 use crate::receive::Inbox;
 use crate::transcript::{Action, ClientRecord, Event, Recorder};
 
@@ -187,6 +188,12 @@ impl Client {
         panic!("{message}")
     }
 
+    pub(crate) fn server_log(&self) -> Log {
+        let transcript = self.recorder.transcript();
+        let server = transcript.clients[self.index].server;
+        transcript.servers[server].log.clone()
+    }
+
     pub(crate) fn record(&self, action: Action) {
         self.recorder.record(Event::Client(self.index, action));
     }
@@ -211,12 +218,19 @@ impl Client {
     ) -> Result<usize, usize> {
         self.stream.set_nonblocking(true).ok();
         let (mut sent, mut last_progress) = (0, Instant::now());
+        let mut last_write = last_progress;
         while sent < bytes.len() {
             // Read the clock first, so that the last attempt happens after the deadline.
             let is_last = last_progress.elapsed() >= limit();
+            // A server that only sends would otherwise make progress forever.
+            let is_stuck = last_write.elapsed() >= 2 * limit();
             match self.stream.write(&bytes[sent..]) {
-                Ok(count) => (sent, last_progress) = (sent + count, Instant::now()),
+                Ok(count) => {
+                    last_write = Instant::now();
+                    (sent, last_progress) = (sent + count, last_write);
+                }
                 Err(error) if !is_temporary(&error) => break,
+                Err(_) if is_stuck => return Err(sent),
                 Err(_) if reads && self.inbox.fill(&self.stream) => last_progress = Instant::now(),
                 Err(_) if is_last => return Err(sent),
                 Err(_) => thread::sleep(Duration::from_millis(1)),

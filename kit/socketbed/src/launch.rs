@@ -2,15 +2,12 @@
 
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::path::Path;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 
-use subprocess::{Log, NotReady, Port, Probe, Process, TempDir, lock, start_command};
+use subprocess::{Log, Port, Probe, Process, TempDir, start_command};
 
 use crate::Server;
-
-/// A process that is being forked would inherit the listener with which a port is being checked.
-static FORKING: Mutex<()> = Mutex::new(());
 
 /// An environment variable.
 #[derive(Clone)]
@@ -29,7 +26,7 @@ pub struct Launch {
     pub(crate) preparation: Vec<String>,
     pub(crate) data_dir: TempDir,
     pub(crate) log: Log,
-    port: Port,
+    port: Arc<Port>,
 }
 
 impl Default for Launch {
@@ -46,14 +43,13 @@ impl Launch {
 
     /// Like [`Launch::new`], with a name for the reports of a test that has several servers.
     pub fn named(name: &str) -> Self {
-        let _forking = lock(&FORKING);
         Self {
             name: name.into(),
             settings: Vec::new(),
             preparation: Vec::new(),
             data_dir: TempDir::create(),
             log: Log::default(),
-            port: Port::reserve(),
+            port: Port::reserve().into(),
         }
     }
 
@@ -110,11 +106,9 @@ impl Launch {
     pub(crate) fn spawn(&self) -> Result<Arc<Process>, String> {
         let mut command = start_command();
         command.env("HOST", "127.0.0.1");
-        command.env("PORT", self.port.number().to_string());
         command.env("DATA_DIR", self.data_dir.path());
         command.envs(self.settings.iter().map(|it| (&it.name, &it.value)));
-        let _forking = lock(&FORKING);
-        Process::spawn(command, &self.log).map(Arc::new)
+        Process::spawn_on(command, self.port.clone(), &self.log).map(Arc::new)
     }
 
     /// `phase` is "startup" or "a restart". An error is a failure message.
@@ -123,15 +117,7 @@ impl Launch {
             Ok(_) => Probe::<()>::Ready,
             Err(_) => Probe::NotYet,
         };
-        process.wait_until_ready(probe).map_err(|mut reason| {
-            // `Process` doesn't know that the port was chosen here, so it always blames the port.
-            let mut listeners = process.listeners().into_iter().flatten();
-            if let NotReady::WrongPort(_) = reason
-                && let Some(address) = listeners.find(|it| it.port() == self.port.number())
-            {
-                reason = NotReady::WrongHost(address);
-            }
-            reason.message(phase, |()| String::new())
-        })
+        let outcome = process.wait_until_ready(probe);
+        outcome.map_err(|reason| reason.message(phase, |()| String::new()))
     }
 }

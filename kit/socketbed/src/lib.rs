@@ -26,7 +26,6 @@ mod client;
 mod launch;
 mod log_excerpt;
 mod patience;
-mod pool;
 mod receive;
 mod replay;
 mod report;

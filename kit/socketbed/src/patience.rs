@@ -1,19 +1,18 @@
 //! How long the tests wait.
 
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
+
+use subprocess::{has_timed_out, record_timeout};
 
 use crate::transcript::{Event, Recorder};
 
 const AFTER_A_TIMEOUT: Duration = Duration::from_millis(1500);
 
-static HAS_TIMED_OUT: AtomicBool = AtomicBool::new(false);
-
 /// Returns how long to wait for something that a server should do right away. The time is shorter after
 /// the first timeout, because the run has failed by then, and other tests often hang in the same way.
 pub fn patience() -> Duration {
-    if HAS_TIMED_OUT.load(Ordering::Relaxed) {
+    if has_timed_out() {
         AFTER_A_TIMEOUT
     } else {
         subprocess::PATIENCE
@@ -34,8 +33,4 @@ pub fn eventually<T>(check: impl FnMut() -> Option<T>) -> Option<T> {
 pub fn sleep_since(start: Instant, duration: Duration) {
     thread::sleep(duration.saturating_sub(start.elapsed()));
     Recorder::for_this_test().record(Event::Sleep(start, duration));
-}
-
-pub(crate) fn record_timeout() {
-    HAS_TIMED_OUT.store(true, Ordering::Relaxed);
 }

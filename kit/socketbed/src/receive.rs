@@ -4,16 +4,31 @@ use std::io::{BufRead, Read};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
+use subprocess::{PATIENCE, poll, record_timeout};
+
 use crate::client::is_temporary;
-use crate::patience::{patience, record_timeout};
+use crate::patience::patience;
 use crate::transcript::{Action, Extent};
 use crate::{Client, show};
 
 /// A client stops reading once it has buffered this much, so that endless output can't exhaust memory.
 const MAX_BUFFERED_BYTES: usize = 128 * 1024 * 1024;
 
-/// While bytes keep arriving, a read may last this many times its patience.
+/// While bytes keep arriving, a read may last up to this many times its patience.
 const PATIENCE_FACTOR: u32 = 4;
+
+/// A read only outlasts [`PATIENCE`] if at least this much has arrived, because less is no work to send.
+const LARGE_BYTES: usize = 64 * 1024;
+
+/// A parser that takes this long isn't called for every chunk, which would take quadratic time.
+const SLOW_PARSE: Duration = Duration::from_millis(10);
+
+/// A server that logs this much in this time, long after its last request, is stuck in a loop.
+const LOG_FLOOD: (u64, Duration) = (8 * 1024, Duration::from_millis(100));
+
+// backlings recognizes the wording of these two and stops the run.
+const ENDLESS_RESPONSE: &str = "the server doesn't stop sending";
+const ENDLESS_LOG: &str = "the server doesn't stop writing to its log. Is it stuck in a loop?";
 
 /// How many matching bytes are shown before the first difference.
 const CONTEXT_BYTES: usize = 20;
@@ -222,23 +237,30 @@ impl Client {
         mut parse: impl FnMut(&[u8]) -> Parsed<T>,
     ) -> Result<T, ReadError> {
         let (start, mut is_last) = (Instant::now(), false);
+        let (mut last_arrival, mut arrivals) = (start, 0);
         loop {
+            let parse_start = Instant::now();
             if let Some((value, count)) = parse(self.unread()).map_err(ReadError::Invalid)? {
                 self.consume(count);
                 return Ok(value);
             }
             if self.inbox.is_full() {
-                return Err(ReadError::Invalid("the server doesn't stop sending".into()));
+                return Err(ReadError::Invalid(ENDLESS_RESPONSE.into()));
             }
             let idle_since = Instant::now();
             loop {
                 if self.inbox.has_ended {
                     return Err(ReadError::Closed);
                 } else if is_last {
+                    let keeps_sending = arrivals > 2 && last_arrival > start + PATIENCE / 2;
+                    if keeps_sending && limit.is_none() {
+                        record_timeout();
+                        return Err(ReadError::Invalid(ENDLESS_RESPONSE.into()));
+                    }
                     return Err(ReadError::TimedOut);
                 }
                 // Read the clock first, so that the last attempt happens after the deadline.
-                is_last = start.elapsed() >= limit.unwrap_or(patience() * PATIENCE_FACTOR);
+                is_last = start.elapsed() >= limit.unwrap_or_else(|| self.longest_read());
                 let is_idle = limit.is_none() && idle_since.elapsed() >= patience();
                 self.stream.set_nonblocking(is_last).ok();
                 if self.inbox.fill(&self.stream) {
@@ -246,7 +268,25 @@ impl Client {
                 }
                 is_last |= is_idle;
             }
+            (last_arrival, arrivals) = (Instant::now(), arrivals + 1);
+            let parse_time = idle_since - parse_start;
+            if parse_time >= SLOW_PARSE && self.unread().len() >= LARGE_BYTES {
+                while idle_since.elapsed() < parse_time && self.inbox.fill(&self.stream) {}
+            }
         }
+    }
+
+    /// Returns how long a read may last while bytes keep arriving.
+    fn longest_read(&self) -> Duration {
+        let is_large = self.unread().len() >= LARGE_BYTES;
+        let longest = if is_large { 2 * PATIENCE } else { PATIENCE };
+        longest.min(patience() * PATIENCE_FACTOR)
+    }
+
+    fn is_log_flooded(&self) -> bool {
+        let (log, (bytes, time)) = (self.server_log(), LOG_FLOOD);
+        let flood = log.bytes_written() + bytes;
+        poll(time, || (log.bytes_written() >= flood).then_some(())).is_some()
     }
 
     fn consume(&mut self, count: usize) {
@@ -286,7 +326,11 @@ impl Client {
             ReadError::Invalid(problem) => problem,
             ReadError::TimedOut => {
                 record_timeout();
-                "timed out"
+                if self.is_log_flooded() {
+                    ENDLESS_LOG
+                } else {
+                    "timed out"
+                }
             }
         };
         self.fail_with(

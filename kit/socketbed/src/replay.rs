@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use std::fs;
 use std::time::{Duration, Instant};
 
-use subprocess::replay::{self, in_workspace, quote, stage};
+use subprocess::replay::{self, quote, stage};
 
 use crate::bytes::{escape, printf_format};
 use crate::launch::Setting;
@@ -101,7 +101,7 @@ fn serve(transcript: &Transcript, index: usize, settings: &[Setting]) -> String 
         let value = replace_ports(transcript, &setting.shown);
         words.push(format!("{}={}", setting.name, quote(&value)));
     }
-    words.push(format!("backlings serve {}", stage()));
+    words.push(replay::serve_command());
     let line = words.join(" ");
     // If the screen wrapped the line, a copy of it would lose the settings.
     if line.len() > MAX_COMMAND_WIDTH {
@@ -171,10 +171,7 @@ fn save_script(
     if !data.is_empty() {
         fs::write(path.with_extension("bin"), data).ok()?;
     }
-    Some(format!(
-        "python3 {}",
-        quote(&in_workspace(&path).to_string_lossy())
-    ))
+    Some(format!("python3 {}", replay::shell_path(&path)))
 }
 
 /// Returns the Python that shows the response that the test rejected, and what it expected instead.
@@ -247,7 +244,7 @@ fn statements(transcript: &Transcript, data: &mut Vec<u8>) -> String {
                 let port = FIRST_PORT + server;
                 let kill = format!("kill -9 $(lsof -t -i tcp:{port} -s tcp:listen)");
                 ask(format!(
-                    "Kill {name} with `{kill}`, and stop `backlings serve`."
+                    "Kill {name} with `{kill}`, and stop its `serve` command."
                 ))
             }
             Event::Note(sentence, None) => ask(sentence.clone()),

@@ -6,10 +6,13 @@ use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
 
-use subprocess::{Process, Signal};
+use subprocess::{Pool, Process, Signal};
 
 use crate::transcript::{Event, Recorder};
-use crate::{Client, Launch, pool};
+use crate::{Client, Launch};
+
+/// The shared servers that no test is using, with their keys.
+static IDLE: Pool<(String, Launch, Arc<Process>)> = Pool::new(drop);
 
 /// The learner's program, with a port and a `DATA_DIR` that stay the same across restarts. Unless it's
 /// shared, it's killed on drop.
@@ -43,8 +46,10 @@ impl Server {
     /// only called if no process with that key is free.
     #[track_caller]
     pub fn shared_with(key: &str, launch: impl FnOnce() -> Launch) -> Self {
-        let mut server = match pool::take(key) {
-            Some((launch, process)) => Self::new(launch, Some(process)),
+        let idle =
+            IDLE.take(|(it, _, process)| it == key && process.wait(Duration::ZERO).is_none());
+        let mut server = match idle {
+            Some((_, launch, process)) => Self::new(launch, Some(process)),
             None => launch().start(),
         };
         server.shared_as = Some(key.into());
@@ -189,7 +194,7 @@ impl Drop for Server {
         } else if let Some(key) = self.shared_as.take()
             && let Some((process, launch)) = self.process.take().zip(self.launch.take())
         {
-            pool::put_back(key, launch, process);
+            IDLE.put((key, launch, process));
         }
     }
 }

@@ -10,7 +10,8 @@ use subprocess::TempDir;
 
 use crate::{Launch, ReadError, Server, sleep_since};
 
-/// Echoes each read, followed by the `SUFFIX` setting. It exits when it reads "crash".
+/// Echoes each read, followed by the `SUFFIX` setting. It exits when it reads "crash", and never
+/// stops writing after "flood", "drip" or "log".
 #[test]
 #[ignore = "started by the scenarios"]
 fn echo_server() {
@@ -22,6 +23,15 @@ fn echo_server() {
                 if chunk.starts_with(b"crash") {
                     eprintln!("panic: on purpose");
                     process::exit(2);
+                }
+                loop {
+                    match &chunk[..count] {
+                        b"flood" => stream.write_all(&chunk)?,
+                        b"drip" => stream.write_all(b".")?,
+                        b"log" => io::stderr().write_all(&chunk)?,
+                        _ => break,
+                    }
+                    thread::sleep(Duration::from_millis(1));
                 }
                 stream.write_all(&[&chunk[..count], suffix.as_bytes()].concat())?;
             }
@@ -36,6 +46,12 @@ fn scenario() {
     match env::var("SCENARIO").unwrap().as_str() {
         "streams" => streams(),
         "restart" => restart(),
+        request @ ("flood" | "drip" | "log") => {
+            let server = Server::start();
+            let mut ann = server.connect("ann");
+            ann.send(request);
+            ann.read_until("a line", "\n");
+        }
         "custom command" => {
             let server = Server::start();
             let mut ann = server.connect("ann");
@@ -204,5 +220,17 @@ fn a_failed_assertion_with_two_clients_is_saved_as_a_script() {
             script.contains(expected),
             "{expected} is missing from {script}"
         );
+    }
+}
+
+#[test]
+fn a_server_that_never_stops_writing_is_told_so() {
+    for (scenario, expected) in [
+        ("flood", "doesn't stop sending"),
+        ("drip", "doesn't stop sending"),
+        ("log", "doesn't stop writing to its log"),
+    ] {
+        let (_, output) = run(scenario, &TempDir::create());
+        assert!(output.contains(expected), "{scenario}: {output}");
     }
 }

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, MutexGuard, Weak};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use subprocess::{Log, Process, lock};
+use subprocess::{Log, Process, lock, replay};
 
 use crate::launch::Setting;
 use crate::{Launch, report};
@@ -142,8 +142,7 @@ impl Recorder {
         CURRENT.with_borrow_mut(|current| {
             let recorder = current.upgrade().unwrap_or_else(|| {
                 Arc::new(Self {
-                    // libtest names each test's thread after the test.
-                    test: thread::current().name().unwrap_or("test").into(),
+                    test: replay::test_name().unwrap_or_else(|| "test".into()),
                     transcript: Mutex::default(),
                     has_reported: AtomicBool::new(false),
                 })

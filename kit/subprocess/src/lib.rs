@@ -20,7 +20,8 @@
 //! server.wait_for_clean_exit(PATIENCE).unwrap();
 //! ```
 //!
-//! For a program that talks on stdin and stdout, use [`Process::spawn_piped`].
+//! For a program that talks on stdin and stdout, use [`Process::spawn_piped`] or
+//! [`Process::spawn_with_pipes`].
 //!
 //! # Environment variables
 //!
@@ -28,7 +29,8 @@
 //! - `BACKLINGS_PROJECT_START` is its start command, with one argument per line.
 //! - If `BACKLINGS_STARTUP_LOG` names a file, each start appends its wall-clock time and its CPU time
 //!   to it, in milliseconds.
-//! - `BACKLINGS_STAGE` and `BACKLINGS_REPLAY_DIR` are for failure reports; see [`replay`].
+//! - `BACKLINGS_STAGE`, `BACKLINGS_SERVE_COMMAND`, `BACKLINGS_REPLAY_DIR` and
+//!   `BACKLINGS_REPLAY_DIR_SHOWN` are for failure reports; see [`replay`].
 //!
 //! # Limitations
 //!
@@ -37,6 +39,7 @@
 
 mod log;
 mod poll;
+mod pool;
 mod port;
 mod process;
 mod process_tree;
@@ -49,19 +52,22 @@ mod system;
 mod temp_dir;
 #[cfg(all(test, unix))]
 mod tests;
+mod timeouts;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 pub use log::{Listener, Log};
 pub use poll::poll;
+pub use pool::Pool;
 pub use port::Port;
-pub use process::{Process, describe_exit};
+pub use process::{Pipes, Process, describe_exit};
 pub use project::{previous_start_command, project_dir, start_command};
 pub use readiness::{NotReady, Probe, STARTUP_LIMIT};
 pub use signal::Signal;
 pub use system::{Socket, is_linux};
 pub use temp_dir::TempDir;
+pub use timeouts::{has_timed_out, record_timeout};
 
 /// How long a test waits for something that a running service should do right away.
 pub const PATIENCE: Duration = Duration::from_secs(8);

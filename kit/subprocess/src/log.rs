@@ -2,9 +2,10 @@
 
 use std::collections::VecDeque;
 use std::fmt;
-use std::io::{BufRead, BufReader, Read};
+use std::io::{self, BufRead, BufReader, Read};
 use std::ops::Range;
 use std::panic::{AssertUnwindSafe, RefUnwindSafe};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 
@@ -20,6 +21,7 @@ const MAX_BYTES: usize = 4 * 1024 * 1024;
 #[derive(Clone, Default)]
 pub struct Log {
     lines: Arc<Mutex<Lines>>,
+    bytes_written: Arc<AtomicU64>,
     listener: Option<Listener>,
 }
 
@@ -50,11 +52,23 @@ struct Lines {
     count: usize,
 }
 
+/// Adds up the bytes that are read from a pipe.
+struct Counted<'a, R>(R, &'a AtomicU64);
+
+impl<R: Read> Read for Counted<'_, R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let count = self.0.read(buffer)?;
+        self.1.fetch_add(count as u64, Ordering::Relaxed);
+        Ok(count)
+    }
+}
+
 impl Log {
     /// Returns an empty log.
     pub fn new(listener: Option<Listener>) -> Self {
         Self {
             lines: Arc::default(),
+            bytes_written: Arc::default(),
             listener,
         }
     }
@@ -63,7 +77,7 @@ impl Log {
     pub(crate) fn drain(&self, pipe: impl Read + Send + 'static) -> JoinHandle<()> {
         let log = self.clone();
         thread::spawn(move || {
-            let mut pipe = BufReader::new(pipe);
+            let mut pipe = BufReader::new(Counted(pipe, &log.bytes_written));
             loop {
                 let mut line = Vec::new();
                 let mut limited = pipe.by_ref().take(MAX_LINE_BYTES);
@@ -79,6 +93,11 @@ impl Log {
     /// Returns the lines that have arrived.
     pub fn lines(&self) -> Vec<String> {
         lock(&self.lines).lines.iter().cloned().collect()
+    }
+
+    /// Returns how much the program has written, including discarded lines and an unfinished one.
+    pub fn bytes_written(&self) -> u64 {
+        self.bytes_written.load(Ordering::Relaxed)
     }
 
     /// Returns the number that the next line will get. Discarding lines doesn't renumber the others.
@@ -128,7 +147,6 @@ fn without_colors(line: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::io;
 
     #[test]
     fn colors_and_line_endings_are_removed() {

@@ -5,11 +5,13 @@ use std::net::{Ipv4Addr, TcpListener, UdpSocket};
 use std::ops::Range;
 use std::sync::Mutex;
 
+use crate::lock;
+
 /// These ports are below the ephemeral range, so no outgoing connection can take one.
 const PORTS: Range<u16> = 20_000..32_000;
 
-/// Held while starting any process, because a fork would inherit the listener with which another
-/// thread is checking a port.
+/// Held while starting a process or checking a port, because a fork would inherit the listener that
+/// checks the port and, on macOS, another new process's pipes.
 pub(crate) static SPAWNING: Mutex<()> = Mutex::new(());
 
 /// A free TCP port. Holding the UDP port of the same number keeps other test processes from picking
@@ -28,6 +30,7 @@ impl Port {
 
     /// Finds a free port on 127.0.0.1, and reserves it until the value is dropped.
     pub fn reserve() -> Self {
+        let _spawning = lock(&SPAWNING);
         let random = RandomState::new();
         let candidates = (0..1000).map(|attempt| random.hash_one(attempt) % PORTS.len() as u64);
         let mut free = candidates.filter_map(|offset| Self::take(PORTS.start + offset as u16));

@@ -5,8 +5,8 @@ use std::ffi::OsStr;
 use std::fs::File;
 use std::io::Write;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
-use std::process::{Child, ChildStdin, ChildStdout, Command, ExitStatus, Stdio};
-use std::sync::Mutex;
+use std::process::{Child, ChildStderr, ChildStdin, ChildStdout, Command, ExitStatus, Stdio};
+use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
@@ -22,66 +22,109 @@ use crate::{lock, poll};
 pub struct Process {
     address: SocketAddr,
     child: Mutex<Child>,
+    pub(crate) log: Log,
     readers: Vec<JoinHandle<()>>,
     /// The processes that were last seen. They may outlive their parent, such as a wrapper script.
     known: Mutex<Vec<u32>>,
     /// When the process was spawned, or `None` once its startup has ended.
     starting_since: Mutex<Option<Instant>>,
     shutdown: Mutex<Option<Shutdown>>,
-    _port: Port,
+    _port: Option<Arc<Port>>,
+}
+
+/// The standard streams of a process.
+pub struct Pipes {
+    /// Standard input.
+    pub stdin: ChildStdin,
+    /// Standard output.
+    pub stdout: ChildStdout,
+    /// Standard error.
+    pub stderr: ChildStderr,
 }
 
 impl Process {
     /// Runs `command` with a `PORT` of its own, unless it has one, and adds its output to `log`.
     /// An error is a failure message.
-    pub fn spawn(mut command: Command, log: &Log) -> Result<Self, String> {
-        command.stdin(Stdio::null());
-        let mut process = Self::run(command, log)?;
-        let stdout = lock(&process.child).stdout.take().expect("stdout is piped");
-        process.readers.push(log.drain(stdout));
-        Ok(process)
+    pub fn spawn(command: Command, log: &Log) -> Result<Self, String> {
+        Ok(Self::run(command, Stdio::null(), None)?.logging_to(log))
+    }
+
+    /// Like [`Process::spawn`], for a program that has to listen on `port`. If `command` sets or
+    /// removes `PORT`, for example to test an invalid value, the variable is left as it is.
+    pub fn spawn_on(command: Command, port: Arc<Port>, log: &Log) -> Result<Self, String> {
+        Ok(Self::run(command, Stdio::null(), Some(port))?.logging_to(log))
     }
 
     /// Like [`Process::spawn`], but returns the program's stdin and stdout. Only stderr goes to `log`.
     pub fn spawn_piped(
-        mut command: Command,
+        command: Command,
         log: &Log,
     ) -> Result<(Self, ChildStdin, ChildStdout), String> {
-        command.stdin(Stdio::piped());
-        let process = Self::run(command, log)?;
-        let stdin = lock(&process.child).stdin.take().expect("stdin is piped");
-        let stdout = lock(&process.child).stdout.take().expect("stdout is piped");
-        Ok((process, stdin, stdout))
+        let (process, pipes) = Self::spawn_with_pipes(command)?;
+        lock(&process.child).stderr = Some(pipes.stderr);
+        Ok((process.logging_to(log), pipes.stdin, pipes.stdout))
+    }
+
+    /// Like [`Process::spawn`], but leaves all three streams to the caller.
+    pub fn spawn_with_pipes(command: Command) -> Result<(Self, Pipes), String> {
+        let process = Self::run(command, Stdio::piped(), None)?;
+        let mut child = lock(&process.child);
+        let pipes = Pipes {
+            stdin: child.stdin.take().expect("stdin is piped"),
+            stdout: child.stdout.take().expect("stdout is piped"),
+            stderr: child.stderr.take().expect("stderr is piped"),
+        };
+        drop(child);
+        Ok((process, pipes))
     }
 
     /// The process stays in this process group, so that backlings can kill it together with the tests.
-    fn run(mut command: Command, log: &Log) -> Result<Self, String> {
-        let _spawning = lock(&SPAWNING);
-        let port = Port::reserve();
+    fn run(
+        mut command: Command,
+        stdin: Stdio,
+        mut port: Option<Arc<Port>>,
+    ) -> Result<Self, String> {
         let variable = |name: &str| command.get_envs().find(|(key, _)| *key == name);
         let host = variable("HOST").map(|(_, host)| host.map(OsStr::to_owned));
         let host = host.unwrap_or_else(|| env::var_os("HOST"));
         let host = host.and_then(|host| host.to_str()?.parse().ok());
         let host = host.filter(IpAddr::is_loopback);
+        let number = match variable("PORT").and_then(|(_, it)| it?.to_str()?.parse().ok()) {
+            Some(number @ 1..) if port.is_none() => number,
+            _ => port.get_or_insert_with(|| Port::reserve().into()).number(),
+        };
         if variable("PORT").is_none() {
-            command.env("PORT", port.number().to_string());
+            command.env("PORT", number.to_string());
         }
         signal::reset_sigint(&mut command);
+        command.stdin(stdin);
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
-        let mut child = command.spawn().map_err(|error| {
+        let _spawning = lock(&SPAWNING);
+        let child = command.spawn().map_err(|error| {
             let program = command.get_program().display();
             format!("the start command can't be run: {program}: {error}")
         })?;
-        let readers = vec![log.drain(child.stderr.take().expect("stderr is piped"))];
         Ok(Self {
-            address: SocketAddr::new(host.unwrap_or(Ipv4Addr::LOCALHOST.into()), port.number()),
+            address: SocketAddr::new(host.unwrap_or(Ipv4Addr::LOCALHOST.into()), number),
             child: Mutex::new(child),
-            readers,
+            log: Log::default(),
+            readers: Vec::new(),
             known: Mutex::default(),
             starting_since: Mutex::new(Some(Instant::now())),
             shutdown: Mutex::default(),
             _port: port,
         })
+    }
+
+    /// Adds the output that the caller doesn't read to `log`.
+    fn logging_to(mut self, log: &Log) -> Self {
+        let mut child = lock(&self.child);
+        let stderr = child.stderr.take().map(|pipe| log.drain(pipe));
+        let stdout = child.stdout.take().map(|pipe| log.drain(pipe));
+        drop(child);
+        self.readers.extend(stderr.into_iter().chain(stdout));
+        self.log = log.clone();
+        self
     }
 
     /// Returns where a server has to listen: on `PORT`, and on `HOST` if that is a loopback address.
@@ -95,25 +138,24 @@ impl Process {
         self.end_startup();
         // The lock keeps other threads from reaping the child, which would free its ID for reuse.
         let mut child = lock(&self.child);
-        let tree = self.tree(&mut child);
         if signal == Signal::Kill || cfg!(not(unix)) {
             let mut known = lock(&self.known);
-            if tree.is_none() {
-                known.retain(|pid| *pid != child.id() && !self.output_has_ended());
+            if matches!(child.try_wait(), Ok(None)) {
+                *known = freeze(child.id());
             } else {
-                freeze(child.id(), &mut known);
+                known.retain(|pid| *pid != child.id() && !self.output_has_ended());
             }
             known.drain(..).for_each(|pid| signal.send(pid));
             child.kill().ok();
             child.wait().ok();
-        } else if let Some(tree) = tree {
+        } else if let Some(tree) = self.tree(&mut child) {
             self.request_shutdown(signal, child.id(), &tree);
         }
     }
 
     fn request_shutdown(&self, signal: Signal, root: u32, tree: &ProcessTree) {
         let mut shutdown = lock(&self.shutdown);
-        let pid = match *shutdown {
+        let pid = match &*shutdown {
             // The service may have closed its listener since the first signal.
             Some(earlier) => earlier.pid,
             None if tree.pids() == [root] => root,
@@ -124,6 +166,7 @@ impl Process {
                 signal,
                 pid,
                 has_handler: system::handles(pid, signal).unwrap_or(true),
+                executable: system::executable(pid),
                 is_wrapped: pid != root,
             });
             signal.send(pid);
@@ -134,12 +177,12 @@ impl Process {
     /// again after handling it. An error says what happened instead.
     pub fn wait_for_clean_exit(&self, limit: Duration) -> Result<(), String> {
         let status = self.wait(limit);
-        shutdown::problem(status, *lock(&self.shutdown)).map_or(Ok(()), Err)
+        shutdown::problem(status, lock(&self.shutdown).as_ref()).map_or(Ok(()), Err)
     }
 
     /// Tells backlings how long the startup took, so that it doesn't count against the time limits.
-    /// Only the first call has an effect.
-    pub(crate) fn end_startup(&self) {
+    /// Only the first call has an effect, and [`Process::wait_until_ready`] makes one.
+    pub fn end_startup(&self) {
         let Some(since) = lock(&self.starting_since).take() else {
             return;
         };
@@ -219,20 +262,21 @@ impl Drop for Process {
     }
 }
 
-/// Suspends the `known` processes, and adds those that they have started since they were listed. A
-/// pre-fork server could otherwise start a worker just before it's killed, and leave an orphan.
-fn freeze(root: u32, known: &mut Vec<u32>) {
-    let mut new = known.clone();
+/// Suspends a process and its descendants, and returns them. A pre-fork server could otherwise start
+/// a worker just before it's killed, and leave an orphan.
+fn freeze(root: u32) -> Vec<u32> {
+    let (mut known, mut new) = (vec![root], vec![root]);
     // Another user's process can't be suspended, and may keep forking.
     for _ in 0..10 {
         new.iter().copied().for_each(signal::suspend);
         new = ProcessTree::of(root).pids();
         new.retain(|pid| !known.contains(pid));
         if new.is_empty() {
-            return;
+            break;
         }
         known.extend(&new);
     }
+    known
 }
 
 /// Describes an exit, for example as "exited with status 1".

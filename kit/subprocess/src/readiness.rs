@@ -1,5 +1,6 @@
 //! Waits until a process is ready, or finds out why it isn't.
 
+use std::mem;
 use std::net::SocketAddr;
 use std::process::ExitStatus;
 use std::time::{Duration, Instant};
@@ -18,6 +19,12 @@ const IDLE_LIMIT: Duration = Duration::from_secs(15);
 
 /// How long the service may be idle while it listens only on other addresses.
 const WRONG_ADDRESS_LIMIT: Duration = Duration::from_millis(750);
+
+/// The most that a service may write to its log without a pause before it's ready.
+const OUTPUT_LIMIT: u64 = 256 << 20;
+
+/// The most CPU time that it may use meanwhile.
+const OUTPUT_CPU_LIMIT: Duration = Duration::from_secs(8);
 
 /// The service counts as idle until it has used this much more CPU time.
 const PROGRESS: Duration = Duration::from_millis(50);
@@ -60,6 +67,8 @@ pub enum NotReady<E> {
     TooSlow,
     /// The service wasn't ready after this long, and the system doesn't say where it listens.
     Unreachable(Duration),
+    /// The service keeps writing to its log.
+    EndlessOutput,
 }
 
 impl Process {
@@ -76,6 +85,8 @@ impl Process {
             idle_since: now,
             cpu_time: Duration::ZERO,
             wrong_since: None,
+            last_pause: Sample::of(self, Duration::ZERO),
+            bytes_written: self.log.bytes_written(),
         };
         let outcome = poll(STARTUP_LIMIT, || startup.check(&mut probe));
         self.end_startup();
@@ -91,6 +102,28 @@ struct Startup<'a> {
     /// The CPU time at `idle_since`.
     cpu_time: Duration,
     wrong_since: Option<Instant>,
+    /// The last lookup that found no new output.
+    last_pause: Sample,
+    /// The amount of output at the last lookup.
+    bytes_written: u64,
+}
+
+/// What a process had done at some time.
+#[derive(Clone, Copy)]
+struct Sample {
+    time: Instant,
+    cpu_time: Duration,
+    bytes_written: u64,
+}
+
+impl Sample {
+    fn of(process: &Process, cpu_time: Duration) -> Self {
+        Self {
+            time: Instant::now(),
+            cpu_time,
+            bytes_written: process.log.bytes_written(),
+        }
+    }
 }
 
 impl Startup<'_> {
@@ -129,11 +162,28 @@ impl Startup<'_> {
             .is_some_and(|it| it >= self.cpu_time + PROGRESS)
     }
 
+    /// Returns whether the service has been writing without a pause for longer than a start explains.
+    fn writes_endlessly(&mut self, now: Sample) -> bool {
+        if mem::replace(&mut self.bytes_written, now.bytes_written) == now.bytes_written {
+            self.last_pause = now;
+        }
+        let pause = self.last_pause;
+        let bytes = now.bytes_written - pause.bytes_written;
+        // A start command that compiles the service is busy too, but it prints little.
+        let is_fast = bytes >= 1 << 20;
+        bytes >= OUTPUT_LIMIT
+            || is_fast && now.cpu_time >= pause.cpu_time + OUTPUT_CPU_LIMIT
+            || now.time >= pause.time + IDLE_LIMIT && (is_fast || !self.process.is_runnable())
+    }
+
     fn reason_to_give_up<E>(&mut self) -> Option<NotReady<E>> {
         let Some(cpu_time) = self.process.cpu_time() else {
             let is_overdue = self.idle_since.elapsed() >= CPU_LIMIT;
             return is_overdue.then_some(NotReady::Unreachable(CPU_LIMIT));
         };
+        if self.writes_endlessly(Sample::of(self.process, cpu_time)) {
+            return Some(wrong_address(self.process).unwrap_or(NotReady::EndlessOutput));
+        }
         if cpu_time >= CPU_LIMIT {
             return Some(wrong_address(self.process).unwrap_or(NotReady::TooSlow));
         }
@@ -190,6 +240,11 @@ impl<E> NotReady<E> {
                 address.ip()
             ),
             Self::NoResponse(error) => describe(error),
+            // backlings recognizes this wording and stops the run.
+            Self::EndlessOutput => format!(
+                "the service doesn't stop writing to its log during {phase}, and never becomes \
+                 ready. Is it stuck in a loop?"
+            ),
             Self::Idle => format!(
                 "timed out after {} s in which the service was idle and didn't accept connections. \
                  Is it waiting for something before it starts its server? While testing: {phase}",

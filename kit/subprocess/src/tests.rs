@@ -6,7 +6,7 @@ use std::process::Command;
 use std::sync::mpsc;
 use std::{env, io, thread};
 
-use crate::{Log, PATIENCE, Probe, Process, Signal, poll};
+use crate::{Log, NotReady, PATIENCE, Port, Probe, Process, Signal, poll};
 
 /// A server that runs as a test of this binary, so that no other program is needed.
 #[test]
@@ -96,4 +96,24 @@ fn killing_a_server_that_is_forking_leaves_no_worker() {
     let (sender, has_ended) = mpsc::channel();
     thread::spawn(move || sender.send(lines.count()));
     assert!(has_ended.recv_timeout(PATIENCE).is_ok());
+}
+
+#[test]
+fn the_address_has_the_port_that_the_caller_chose() {
+    let port = Port::reserve();
+    let variables = [("GREETING", "READY"), ("PORT", &port.number().to_string())];
+    let server = start_greeter(&variables, &Log::default()).unwrap();
+    assert_eq!(server.address().port(), port.number());
+}
+
+#[test]
+fn endless_output_ends_the_wait_for_a_start() {
+    let mut command = Command::new("cat");
+    command.arg("/dev/zero");
+    let server = Process::spawn(command, &Log::default()).unwrap();
+    let outcome = server.wait_until_ready(|| Probe::<()>::NotYet);
+    assert!(
+        matches!(outcome, Err(NotReady::EndlessOutput)),
+        "{outcome:?}"
+    );
 }

@@ -7,11 +7,13 @@
 //! Readiness checks only run when [`Balancer::check`] is called, so a test decides how long the load
 //! balancer takes to notice a change.
 
-use std::io::{self, BufRead, BufReader, Write};
+use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard};
 use std::thread;
 
+use blackbox::wire::Timed;
+use blackbox::wire::http::MAX_RESPONSE_BYTES;
 use blackbox::{PATIENCE, lock};
 use serde_json::json;
 
@@ -188,7 +190,11 @@ fn forward(
             upstream.shutdown(Shutdown::Both).ok();
         });
         let (mut response, mut line) = (BufReader::new(upstream), String::new());
-        let outcome = match response.read_line(&mut line) {
+        let outcome = match response
+            .by_ref()
+            .take(MAX_RESPONSE_BYTES)
+            .read_line(&mut line)
+        {
             Ok(0) => Err(io::ErrorKind::ConnectionReset.into()),
             outcome => outcome.map(drop),
         };
@@ -217,10 +223,9 @@ fn reject(
 
 fn status_line(address: SocketAddr, path: &str) -> io::Result<String> {
     let mut stream = TcpStream::connect_timeout(&address, PATIENCE)?;
-    stream.set_read_timeout(Some(PATIENCE))?;
     let request = format!("GET {path} HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\r\n");
     stream.write_all(request.as_bytes())?;
-    let response = io::read_to_string(stream)?;
+    let response = io::read_to_string(Timed::new(&stream, PATIENCE).take(MAX_RESPONSE_BYTES))?;
     Ok(response.lines().next().unwrap_or_default().into())
 }
 

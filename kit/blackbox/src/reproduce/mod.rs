@@ -10,7 +10,7 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
 
-use subprocess::replay::{quote, stage};
+use subprocess::replay::{self, quote};
 
 use crate::config::Config;
 use crate::layout::{paragraph, prose};
@@ -350,7 +350,7 @@ fn serve_command(launch: &Config, data_dir: &str, keeps_data: bool) -> String {
         command += &format!("DATA_DIR={data_dir} ");
     }
     command += &assignments(launch, data_dir);
-    format!("{command}backlings serve {}", stage())
+    command + &replay::serve_command()
 }
 
 /// Returns the variables as a shell would set them, each followed by a space.

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use subprocess::replay::{self, in_workspace, quote};
+use subprocess::replay::{self, quote};
 
 use super::{Block, EarlierTest, Replay};
 
@@ -45,8 +45,5 @@ pub(super) fn save(test: &str, script: &str) -> Option<String> {
     let path = dir.join(format!("{}.sh", replay::file_stem(test)));
     fs::create_dir_all(&dir).ok()?;
     fs::write(&path, format!("# Replays {test}.\n{script}")).ok()?;
-    Some(format!(
-        "bash {}",
-        quote(&in_workspace(&path).to_string_lossy())
-    ))
+    Some(format!("bash {}", replay::shell_path(&path)))
 }

@@ -2,6 +2,9 @@
 
 use std::io::{self, BufRead, ErrorKind, Read};
 
+/// How much of a response a client should read, so that an endless one can't exhaust memory.
+pub const MAX_RESPONSE_BYTES: u64 = 16 * 1024 * 1024;
+
 const MAX_HEADERS: usize = 100;
 
 /// The names and values of a message's headers.

@@ -3,3 +3,6 @@
 pub mod http;
 pub mod postgres;
 pub mod redis;
+mod timed;
+
+pub use timed::Timed;

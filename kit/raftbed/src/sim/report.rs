@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::path::Path;
 use std::sync::Once;
 
-use subprocess::replay::{self, in_workspace};
+use subprocess::replay;
 
 use super::Simulation;
 use super::timeline::shorten;
@@ -179,10 +179,7 @@ impl Simulation {
         if let Some(root) = replay::dir() {
             let dir = root.join(&self.label);
             match self.save(&dir, &format!("{}\n{text}", failure.guarantee)) {
-                Ok(()) => println!(
-                    "Timeline and debugger input: {}",
-                    in_workspace(&dir).display()
-                ),
+                Ok(()) => println!("Timeline and debugger input: {}", replay::shell_path(&dir)),
                 Err(error) => println!(
                     "The timeline can't be written to {}: {error}",
                     dir.display()

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use std::{env, fs, thread};
+use std::{env, fs};
 
 use netsim::Faults;
 use seeded::Rng;
@@ -85,8 +85,7 @@ impl Stage {
 }
 
 fn test_name() -> String {
-    let thread = thread::current();
-    let path = thread.name().unwrap_or_default();
+    let path = replay::test_name().unwrap_or_default();
     path.rsplit("::").next().unwrap_or_default().into()
 }
 

@@ -7,6 +7,7 @@ mod tools;
 
 use std::env;
 use std::net::SocketAddr;
+use std::path::PathBuf;
 use std::time::Duration;
 
 use crate::Signal;
@@ -54,6 +55,11 @@ pub(crate) fn command_line(pid: u32) -> Option<String> {
     } else {
         tools::command_line(pid)
     }
+}
+
+/// Returns the file that a process runs, if the system says.
+pub(crate) fn executable(pid: u32) -> Option<PathBuf> {
+    is_linux().then(|| procfs::executable(pid))?
 }
 
 /// Returns a process's resident set size (RSS) in KiB, or `None` if it has exited.

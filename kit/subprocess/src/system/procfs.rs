@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::net::{IpAddr, SocketAddr};
+use std::path::PathBuf;
 use std::time::Duration;
 
 use super::{Entry, Socket};
@@ -33,6 +34,10 @@ pub(super) fn processes() -> Vec<Entry> {
 
 pub(super) fn command_line(pid: u32) -> Option<String> {
     fs::read_to_string(format!("/proc/{pid}/cmdline")).ok()
+}
+
+pub(super) fn executable(pid: u32) -> Option<PathBuf> {
+    fs::read_link(format!("/proc/{pid}/exe")).ok()
 }
 
 pub(super) fn resident_kib(pid: u32) -> Option<u64> {
