@@ -187,14 +187,14 @@ fn keep_language(
     language: Language,
 ) -> Result<(), UsageError> {
     let others: Vec<&Exercise> = exercises
-        .extract_if(.., |it| it.language() != language)
+        .extract_if(.., |it| it.listed_language() != language)
         .collect();
     let named = others.iter().find(|it| filters.contains(&it.name));
     if let Some(other) = named.or(others.first().filter(|_| exercises.is_empty())) {
         return Err(UsageError(format!(
             "{} has no {language} version; grade it with `--language {}`",
             other.name,
-            other.language().name()
+            other.listed_language().name()
         )));
     }
     if !others.is_empty() {

@@ -4,7 +4,7 @@ use backlings_base::exit::{Exit, bail_usage};
 use backlings_base::text::count;
 use backlings_course::{Exercise, Section, Status, Topic, unknown};
 use backlings_report::book::SinglePage;
-use backlings_report::language::rust_mark;
+use backlings_report::language::language_mark;
 use backlings_study::reading;
 use backlings_ui::{Mark, Style, Tone, invocation, markdown, output};
 use backlings_workspace::Context;
@@ -220,7 +220,7 @@ fn exercises(context: &Context, section: &Section, style: &Style) -> Vec<String>
             };
             let (sign, name) = (style.sign(mark), &exercise.name);
             let mut title = exercise.title.clone();
-            if let Some(mark) = rust_mark(context.store.progress(), exercise) {
+            if let Some(mark) = language_mark(context.store.progress(), exercise) {
                 title += &format!(" ({mark})");
             }
             lines.push(format!(

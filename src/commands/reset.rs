@@ -103,21 +103,25 @@ fn switch_language(
 ) -> anyhow::Result<Exit> {
     let name = &exercise.name;
     let known = exercise.languages();
-    if known == [Language::default()] {
+    if matches!(known[..], [Language::Rust | Language::Any]) {
         bail_usage!(
-            "`--language` only applies to the stages of a project and to exercises that have a \
-             Python version, and {name} is neither"
+            "`--language` only applies to the stages of a project and to exercises that have \
+             several versions, and {name} is neither"
         );
     }
 
     let language = find_language(language, &known)?;
+    let version = match language {
+        Language::Any => format!("its {language} version"),
+        _ => language.to_string(),
+    };
     let message = if exercise.language() == language {
-        format!("{name} is already in {language}. To start over, run `backlings reset {name}`.")
+        format!("{name} is already in {version}. To start over, run `backlings reset {name}`.")
     } else {
         let kept = is_started(context, exercise)
             .then(|| format!(" Your {} code is kept.", exercise.language()));
         context.switch_exercise(exercise, language)?;
-        format!("Switched {name} to {language}.{}", kept.unwrap_or_default())
+        format!("Switched {name} to {version}.{}", kept.unwrap_or_default())
     };
     let switched = context.exercise(Some(name))?;
     open::ticket(context, switched)?;

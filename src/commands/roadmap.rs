@@ -75,6 +75,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         apply_rust(&mut context, options)?;
         apply_project_first(&mut context, options)?;
         apply_warm_up(&mut context, options)?;
+        if options.rust || options.no_rust || options.warm_up {
+            context.follow_languages()?;
+        }
         apply_changes(&mut context, &name, options)?
     };
     let roadmap = || RoadmapJson::new(&context, &name);
@@ -91,7 +94,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 fn apply_rust(context: &mut Context, options: &Options) -> anyhow::Result<()> {
     let (course, store) = (&context.course, &mut context.store);
     let languages = &store.progress().languages;
-    if options.no_rust && languages.problems().is_rust() {
+    if options.no_rust && languages.first().is_rust() {
         bail_usage!(
             "your exercises are in Rust; to switch, run `backlings roadmap --language python \
              --no-rust`"

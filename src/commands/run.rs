@@ -59,7 +59,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if options.real && exercise.real.is_none() {
         return Err(no_real_check(&context, &exercise).into());
     }
-    if options.seed.is_some() && !exercise.runner().uses_cargo() {
+    if options.seed.is_some() && !exercise.runner().takes_seed() {
         let language = exercise.language();
         bail_usage!("the {language} tests always use the same seed, so run them without `--seed`");
     }

@@ -19,6 +19,7 @@ mod grade;
 mod hints;
 mod incidents;
 mod interview_prep;
+mod language_order;
 mod languages;
 mod mock_coding;
 mod mock_design;

@@ -5,10 +5,10 @@ use std::collections::HashSet;
 
 use backlings_base::exit::UsageError;
 
-use super::{Course, Difficulty, Exercise, Language, Runner, names};
+use super::{Course, Difficulty, Exercise, Language, names};
 
 /// The valid filter keys.
-const KEYS: [&str; 10] = [
+const KEYS: [&str; 11] = [
     "topic",
     "section",
     "difficulty",
@@ -19,6 +19,7 @@ const KEYS: [&str; 10] = [
     "kind",
     "project",
     "language",
+    "version",
 ];
 /// The companies that an exercise can be tagged with.
 pub const COMPANIES: [&str; 5] = ["google", "meta", "amazon", "apple", "netflix"];
@@ -73,6 +74,8 @@ enum Condition {
     Kind(Vec<String>),
     /// The exercise has a version in one of these languages, or is one of these stages.
     Language(Vec<Language>, HashSet<String>),
+    /// Like `Language`, but a version in no programming language only matches [`Language::Any`].
+    Version(Vec<Language>),
 }
 
 impl Filter {
@@ -148,10 +151,10 @@ impl Filter {
         Ok(Self { conditions })
     }
 
-    /// Makes `roadmap=` select what the roadmap has for a learner who does or doesn't write Rust.
+    /// Makes `roadmap=` select what the roadmap has for a learner whose first language is or isn't Rust.
     #[must_use]
-    pub fn for_learner(mut self, writes_rust: bool) -> Self {
-        for condition in self.conditions.iter_mut().filter(|_| !writes_rust) {
+    pub fn for_learner(mut self, prefers_rust: bool) -> Self {
+        for condition in self.conditions.iter_mut().filter(|_| !prefers_rust) {
             if let Condition::Roadmap {
                 names,
                 without_rust,
@@ -171,10 +174,14 @@ impl Filter {
 
     /// Returns the languages that the filter doesn't rule out.
     pub fn languages(&self) -> Vec<Language> {
-        let mut languages = Language::KNOWN.to_vec();
+        let mut languages = Vec::from_iter(Language::for_versions());
         for condition in &self.conditions {
-            if let Condition::Language(wanted, _) = condition {
-                languages.retain(|language| wanted.contains(language));
+            match condition {
+                Condition::Language(wanted, _) => {
+                    languages.retain(|it| wanted.contains(&it.listed()))
+                }
+                Condition::Version(wanted) => languages.retain(|it| wanted.contains(it)),
+                _ => {}
             }
         }
         languages
@@ -217,8 +224,11 @@ impl Condition {
             Self::Company(companies) => any(companies, &exercise.companies),
             Self::Status(wanted) => wanted.contains(&status),
             Self::Kind(kinds) => kinds.iter().any(|kind| kind == exercise.kind.name()),
+            Self::Version(languages) => languages.iter().any(|it| exercise.has_version(*it)),
             Self::Language(languages, stages) => {
-                languages.iter().any(|it| exercise.has_version(*it))
+                exercise
+                    .versions()
+                    .any(|it| languages.contains(&it.listed_language()))
                     || stages.contains(&exercise.name)
             }
         }
@@ -276,13 +286,19 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
         "language" => {
             let known = Language::KNOWN.map(|language| (language.name(), language));
             let languages = parse_choices("language", &values, &known)?;
-            // A language that has no exercises of its own stands for the projects that offer it.
-            let is_wanted = |it: &Language| languages.contains(it) && Runner::of(*it).is_none();
+            // `language=go` has always included the projects that offer Go.
+            let is_wanted = |it: &Language| languages.contains(it) && *it == Language::Go;
             let projects = course.projects().iter();
             let projects = projects.filter(|project| project.languages.iter().any(is_wanted));
             let stages = projects.flat_map(|project| course.stages(&project.name));
             let stages = stages.map(|stage| stage.name.clone()).collect();
             Ok(Condition::Language(languages, stages))
+        }
+        "version" => {
+            let known = Vec::from_iter(Language::for_versions().map(|it| (it.name(), it)));
+            Ok(Condition::Version(parse_choices(
+                "version", &values, &known,
+            )?))
         }
         "company" => {
             let companies = COMPANIES.map(|company| (company, company.to_string()));

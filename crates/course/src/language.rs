@@ -9,7 +9,9 @@ use backlings_base::text::capitalized;
 use clap::builder::PossibleValue;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A programming language.
+use crate::Runner;
+
+/// A programming language, or none in particular.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Language {
     #[default]
@@ -18,14 +20,29 @@ pub enum Language {
     Go,
     /// Any other name that a project gives. Only [`Self::from_name`] creates one.
     Other(&'static str),
+    /// No programming language in particular, as for SQL, YAML or a stage. Every learner accepts a
+    /// version like that.
+    Any,
 }
 
 impl Language {
     /// The languages that backlings knows by name, starting with the default.
     pub const KNOWN: [Self; 3] = [Self::Rust, Self::Python, Self::Go];
 
-    /// The languages that have a [`Runner`](crate::Runner), so coding exercises can be in them.
-    pub const FOR_EXERCISES: [Self; 2] = [Self::Rust, Self::Python];
+    /// The languages that have a [`Runner`], so coding exercises can be in them.
+    pub const FOR_EXERCISES: [Self; Runner::ALL.len()] = {
+        let (mut languages, mut index) = ([Self::Any; Runner::ALL.len()], 0);
+        while index < languages.len() {
+            languages[index] = Runner::ALL[index].language();
+            index += 1;
+        }
+        languages
+    };
+
+    /// Returns everything that a version of an exercise can be in.
+    pub fn for_versions() -> impl Iterator<Item = Self> {
+        Self::KNOWN.into_iter().chain([Self::Any])
+    }
 
     /// Returns the name used in files, filters and options.
     pub fn name(self) -> &'static str {
@@ -34,12 +51,54 @@ impl Language {
             Self::Python => "python",
             Self::Go => "go",
             Self::Other(name) => name,
+            Self::Any => "any",
         }
+    }
+
+    /// Returns the extension of source files, if it is known.
+    pub fn extension(self) -> Option<&'static str> {
+        match self {
+            Self::Rust => Some("rs"),
+            Self::Python => Some("py"),
+            Self::Go => Some("go"),
+            Self::Other(_) | Self::Any => None,
+        }
+    }
+
+    /// Returns whether the coding problems are offered in this language, so that a learner needs no
+    /// second one. A language can have a [`Runner`] and some exercises without that.
+    pub fn has_coding_problems(self) -> bool {
+        match self {
+            Self::Rust | Self::Python => true,
+            Self::Go | Self::Other(_) | Self::Any => false,
+        }
+    }
+
+    /// Returns the first of `languages` that [has coding problems](Self::has_coding_problems).
+    pub fn for_problems(languages: &[Self]) -> Option<Self> {
+        languages
+            .iter()
+            .copied()
+            .find(|it| it.has_coding_problems())
+    }
+
+    /// Returns the language of a source file, going by its extension.
+    pub fn of_file(name: &str) -> Option<Self> {
+        let (_, extension) = name.rsplit_once('.')?;
+        Self::KNOWN
+            .into_iter()
+            .find(|it| it.extension() == Some(extension))
+    }
+
+    /// Returns what `language` means in filters, JSON and `grade`. There, a version in no
+    /// programming language goes by the language of its tests.
+    pub fn listed(self) -> Self {
+        if self == Self::Any { Self::Rust } else { self }
     }
 
     /// Returns the language with this [name](Self::name).
     pub fn from_name(name: &str) -> Self {
-        let known = Self::KNOWN.into_iter().find(|it| it.name() == name);
+        let known = Self::for_versions().find(|it| it.name() == name);
         known.unwrap_or_else(|| Self::Other(intern(name)))
     }
 
@@ -49,7 +108,7 @@ impl Language {
         known.find(|it| it.name().eq_ignore_ascii_case(name))
     }
 
-    /// Returns whether this is Rust, the language that every part of the course is available in.
+    /// Returns whether this is Rust.
     pub fn is_rust(self) -> bool {
         self == Self::Rust
     }
@@ -70,7 +129,10 @@ fn intern(name: &str) -> &'static str {
 /// Writes the name as it appears in a sentence.
 impl fmt::Display for Language {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.pad(&capitalized(self.name()))
+        match self {
+            Self::Any => formatter.pad("language-independent"),
+            _ => formatter.pad(&capitalized(self.name())),
+        }
     }
 }
 
@@ -100,14 +162,6 @@ impl clap::ValueEnum for Language {
 #[cfg(test)]
 mod tests {
     use super::Language;
-    use crate::Runner;
-
-    #[test]
-    fn the_languages_for_exercises_are_those_of_the_runners() {
-        assert_eq!(Language::FOR_EXERCISES, Runner::ALL.map(Runner::language));
-        let runners = Language::KNOWN.into_iter().filter_map(Runner::of);
-        assert_eq!(Vec::from_iter(runners), Runner::ALL);
-    }
 
     #[test]
     fn an_unknown_name_is_kept_as_it_is() {

@@ -292,8 +292,13 @@ impl Course {
         let read = |name: &str| self.own_file(exercise, &exercise.dir(), name);
         let own = exercise.files.iter().map(|name| read(name));
         let given = exercise.given.iter().map(|name| self.given(exercise, name));
-        let tests = read(&exercise.tests_file());
-        own.chain(given).chain([tests]).collect()
+        own.chain(given).chain([self.tests(exercise)]).collect()
+    }
+
+    /// Reads the file that holds an exercise's tests.
+    pub fn tests(&self, exercise: &Exercise) -> Result<File, CourseError> {
+        let name = exercise.tests_file();
+        self.bundle.file(&self.source_dir(exercise, &name), &name)
     }
 
     /// Returns the code that the learner starts from. For a stage, that is the reference as of the
@@ -312,7 +317,7 @@ impl Course {
     /// # Errors
     /// Fails if the tests are unreadable.
     pub fn apparent_tests(&self, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
-        let tests = self.bundle.file(&exercise.dir(), &exercise.tests_file())?;
+        let tests = self.tests(exercise)?;
         let tests = String::from_utf8_lossy(&tests.bytes);
         Ok(match exercise.runner() {
             Runner::Rust => apparent_tests(&escape_controls(&tests)),

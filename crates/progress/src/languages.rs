@@ -2,13 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use backlings_course::Language;
+use backlings_course::{Exercise, Language};
 use serde::{Deserialize, Serialize};
 
-/// The learner's languages. Earlier releases preserve this table without reading it.
+/// The learner's languages. Releases up to 0.12 don't know `order`, so the other keys are kept
+/// up to date for them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Languages {
+    /// The languages that the learner has chosen, starting with the one they prefer.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    order: Vec<Language>,
     /// The language of the coding problems, if the learner has chosen one.
     #[serde(skip_serializing_if = "Option::is_none")]
     problems: Option<Language>,
@@ -25,9 +29,54 @@ pub struct Languages {
 }
 
 impl Languages {
-    /// Returns the language of the coding problems.
+    /// Returns the languages that the learner accepts, starting with the one they prefer. The list is
+    /// never empty.
+    pub fn accepted(&self) -> Vec<Language> {
+        let mut accepted = self.chosen();
+        if self.rust_exercises != Some(false) && !accepted.contains(&Language::Rust) {
+            accepted.push(Language::Rust);
+        }
+        accepted
+    }
+
+    /// Returns the stored order, or derives it from the keys of an earlier release.
+    fn chosen(&self) -> Vec<Language> {
+        if !self.order.is_empty() {
+            return self.order.clone();
+        }
+        // Those releases had exercises in Rust and Python, so a learner who chose one of them only
+        // for the projects has declined it for the exercises.
+        let first = self
+            .project
+            .filter(|it| !matches!(it, Language::Rust | Language::Python));
+        let mut order = Vec::from_iter(first);
+        order.push(self.problems.unwrap_or_default());
+        order.dedup();
+        order
+    }
+
+    /// Returns whether the exercises in `language` are part of the learner's roadmap.
+    pub fn accepts(&self, language: Language) -> bool {
+        language == Language::Any || self.accepted().contains(&language)
+    }
+
+    /// Returns the language that the learner prefers.
+    pub fn first(&self) -> Language {
+        self.chosen()[0]
+    }
+
+    /// Returns the language of the coding problems: the first one that they can be in. A learner who
+    /// accepts no such language gets their first.
     pub fn problems(&self) -> Language {
-        self.problems.unwrap_or_default()
+        Language::for_problems(&self.accepted()).unwrap_or(self.first())
+    }
+
+    /// Returns the languages of plans and mock interviews, which end with that of the
+    /// [problems](Self::problems). Nobody interviews in a language that they only fall back on.
+    pub fn for_interviews(&self) -> Vec<Language> {
+        let problems = self.problems();
+        let before = self.accepted().into_iter().take_while(|it| *it != problems);
+        before.chain([problems]).collect()
     }
 
     /// Returns the language of the projects' starters, if the learner has chosen one.
@@ -35,35 +84,55 @@ impl Languages {
         self.project
     }
 
-    /// Returns the language that the learner wants for an exercise, which may have no such version.
-    pub fn of(&self, exercise: &str) -> Language {
-        let own = self.exercises.get(exercise);
-        own.copied().unwrap_or(self.problems())
+    /// Returns the learner's version of an exercise, or `None` if they accept none.
+    pub fn version_of(&self, exercise: &Exercise) -> Option<Language> {
+        let own = self
+            .switched(&exercise.name)
+            .filter(|it| exercise.has_version(*it));
+        own.or_else(|| exercise.pick_version(&self.accepted()))
     }
 
-    /// Returns whether the exercises that only exist in Rust are part of the learner's roadmap.
+    /// Returns the language that an exercise was individually switched to.
+    pub fn switched(&self, exercise: &str) -> Option<Language> {
+        self.exercises.get(exercise).copied()
+    }
+
+    /// Returns whether the learner accepts Rust.
     pub fn writes_rust(&self) -> bool {
-        self.problems().is_rust() || self.rust_exercises != Some(false)
+        self.accepts(Language::Rust)
     }
 
-    /// Returns whether [`Self::set_rust_exercises`] has yet to be called for this language.
+    /// Returns whether [`Self::set_rust_exercises`] has yet to be called for this choice.
     pub fn is_undecided_about_rust(&self) -> bool {
-        !self.problems().is_rust() && self.rust_exercises.is_none()
+        self.rust_exercises.is_none() && !self.chosen().contains(&Language::Rust)
     }
 
-    /// Records whether the learner does the exercises that only exist in Rust.
+    /// Appends Rust to the learner's languages, or removes it unless it is their first.
     pub fn set_rust_exercises(&mut self, wanted: bool) {
         self.rust_exercises = Some(wanted);
+        if !wanted && !self.first().is_rust() {
+            self.order = self.chosen();
+            self.order.retain(|it| !it.is_rust());
+        }
+        self.problems = Some(self.problems());
     }
 
     /// Records a choice. A new language for the problems also applies to those that were switched
     /// individually, and reopens the question of the Rust exercises.
-    pub fn choose(&mut self, problems: Language, project: Language) {
-        if problems != self.problems() {
-            self.exercises.clear();
-            self.rust_exercises = None;
+    pub fn choose(&mut self, order: &[Language], project: Language) {
+        match Language::for_problems(order) {
+            Some(problems) if problems == self.problems() => {}
+            problems => {
+                self.exercises.clear();
+                // A learner who declines the coding problems declines Rust with them.
+                self.rust_exercises = problems.is_none().then_some(false);
+            }
         }
-        self.problems = Some(problems);
+        if order.iter().skip(1).any(|it| it.is_rust()) {
+            self.rust_exercises = Some(true);
+        }
+        self.order = order.to_vec();
+        self.problems = Some(self.problems());
         self.project = Some(project);
     }
 
@@ -84,6 +153,9 @@ impl Languages {
 
     /// Merges in a later version, which wins if both have a value.
     pub(super) fn merge(&mut self, later: Self) {
+        if later.problems.is_some() {
+            self.order = later.order;
+        }
         self.problems = later.problems.or(self.problems);
         self.project = later.project.or(self.project);
         self.rust_exercises = later.rust_exercises.or(self.rust_exercises);

@@ -6,7 +6,7 @@ use backlings_judge::needs::missing_server;
 use backlings_ui::{Mark, Style, Tone, markdown, output};
 use backlings_workspace::{Context, revealed_parts};
 
-use super::language::rust_mark;
+use super::language::language_mark;
 
 /// Renders a heading, a row for each detail that isn't a spoiler, and the names of the tests.
 pub fn lines(
@@ -71,8 +71,8 @@ impl Page<'_> {
             &format!("{}, about {time}", exercise.difficulty.name()),
         );
         self.row("file", &exercise.main_path());
-        if let Some(mark) = rust_mark(context.store.progress(), exercise) {
-            self.row("language", mark);
+        if let Some(mark) = language_mark(context.store.progress(), exercise) {
+            self.row("language", &mark);
         }
     }
 

@@ -1,8 +1,11 @@
-//! Says how much of a roadmap or a plan is in Rust, and how to switch.
+//! Says which languages a roadmap or an exercise is in, and how to switch.
 
+use std::collections::BTreeSet;
+
+use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Language};
 use backlings_progress::Progress;
-use backlings_workspace::Context;
+use backlings_workspace::{Context, LanguageChoice};
 
 /// Returns the number of exercises in which the learner writes Rust.
 pub(crate) fn count_rust<'c>(exercises: impl IntoIterator<Item = &'c Exercise>) -> usize {
@@ -12,62 +15,100 @@ pub(crate) fn count_rust<'c>(exercises: impl IntoIterator<Item = &'c Exercise>) 
         .count()
 }
 
-/// Returns whether the course offers anything in Python instead of Rust.
-pub(crate) fn has_python(course: &Course) -> bool {
-    let mut exercises = course.exercises().iter();
-    exercises.any(|it| it.has_version(Language::Python))
+/// Returns a language other than Rust that the course has coding problems in.
+pub(crate) fn alternative_to_rust(course: &Course) -> Option<Language> {
+    let mut languages = LanguageChoice::for_problems(course).into_iter();
+    languages.find(|it| !it.is_rust())
 }
 
-/// Describes a roadmap's languages. Returns `None` if the course offers no choice.
+/// Names the languages that some exercises exist in, such as "Rust or Python".
+pub(crate) fn offered_in(exercises: &[&Exercise]) -> String {
+    let languages = BTreeSet::from_iter(exercises.iter().flat_map(|it| it.languages()));
+    Vec::from_iter(languages.iter().map(Language::to_string)).join(" or ")
+}
+
+/// Describes a roadmap's languages. Returns `None` if there is nothing to choose.
 pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
-    let (course, progress) = (&context.course, context.store.progress());
-    if !has_python(course) {
+    let (course, languages) = (&context.course, &context.store.progress().languages);
+    let exercises = backlings_study::offered_exercises(course, context.prefers_rust(), roadmap);
+    let (optional, own): (Vec<_>, Vec<_>) = exercises
+        .into_iter()
+        .partition(|it| context.is_optional(it));
+    let (accepted, alternative) = (languages.accepted(), alternative_to_rust(course));
+    if alternative.is_none() && optional.is_empty() {
         return None;
     }
-    let exercises = backlings_study::offered_exercises(course, context.writes_rust(), roadmap);
-    let (rust, total) = (count_rust(exercises.iter().copied()), exercises.len());
-    let languages = &progress.languages;
-    if languages.problems().is_rust() {
-        let in_python =
-            |it: &&&Exercise| it.needs().writes_rust() && it.has_version(Language::Python);
-        let switch = match exercises.iter().filter(in_python).count() {
-            0 => "To switch to Python".into(),
-            number => format!("To write {number} of those in Python"),
-        };
-        return Some(format!(
-            "Rust is needed for {rust} of this roadmap's {total} exercises. {switch}, run \
-             `backlings roadmap --language python`."
+    let mut sentences = Vec::new();
+    if accepted != [Language::Rust] {
+        let names = Vec::from_iter(accepted.iter().map(Language::to_string));
+        sentences.push(format!(
+            "The exercises are in {}.",
+            names.join(", or else in ")
         ));
     }
-    let optional = exercises
-        .iter()
-        .filter(|it| context.is_optional(it))
-        .count();
-    let rust_note = match (languages.writes_rust(), optional) {
-        (true, _) => format!(
-            " Rust is needed for {rust} of this roadmap's {total} exercises, which `backlings \
-             roadmap --no-rust` makes optional."
-        ),
-        (false, 0) => String::new(),
-        (false, _) => format!(
-            " The roadmap's {} only in Rust, so you read their chapters instead. `backlings \
-             roadmap --rust` adds them.",
-            match optional {
-                1 => "one other exercise exists".into(),
-                _ => format!("{optional} other exercises exist"),
-            }
-        ),
-    };
-    Some(format!(
-        "The exercises are in {}.{rust_note}",
-        languages.problems()
-    ))
+    let (rust, total) = (count_rust(own.iter().copied()), own.len());
+    let needed = format!("Rust is needed for {rust} of this roadmap's {total} exercises");
+    if let Some(other) = alternative.filter(|_| languages.problems().is_rust()) {
+        let has_both = |it: &&&Exercise| it.needs().writes_rust() && it.has_version(other);
+        let switch = match own.iter().filter(has_both).count() {
+            0 => format!("To switch to {other}"),
+            number => format!("To write {number} of those in {other}"),
+        };
+        let mut order = languages.for_interviews();
+        order.pop();
+        sentences.push(format!(
+            "{needed}. {switch}, run `{}`.",
+            command_to_add(&order, other)
+        ));
+    } else if languages.writes_rust() && !context.prefers_rust() {
+        sentences.push(format!(
+            "{needed}, which `backlings roadmap --no-rust` makes optional."
+        ));
+    }
+    sentences.extend(left_out(&accepted, &optional));
+    Some(sentences.join(" "))
 }
 
-/// Returns the mark for an exercise in which a learner of another language would write Rust.
-pub fn rust_mark(progress: &Progress, exercise: &Exercise) -> Option<&'static str> {
-    if backlings_study::is_optional(progress, exercise) {
-        return Some("optional, in Rust");
+/// Says what the learner's languages leave out, and what each other language would add.
+fn left_out(accepted: &[Language], optional: &[&Exercise]) -> Option<String> {
+    let offers = Language::KNOWN.into_iter().rev().filter_map(|language| {
+        let added = match optional
+            .iter()
+            .filter(|it| it.has_version(language))
+            .count()
+        {
+            0 => return None,
+            number if number == optional.len() => "them".into(),
+            number => format!("{number} of them"),
+        };
+        Some(format!(
+            " `{}` adds {added}.",
+            command_to_add(accepted, language)
+        ))
+    });
+    (!optional.is_empty()).then(|| {
+        format!(
+            "That leaves out {} in {}, whose chapters you read instead.{}",
+            count(optional.len(), "exercise"),
+            offered_in(optional),
+            String::from_iter(offers)
+        )
+    })
+}
+
+/// Returns the command that appends a language to `accepted`.
+fn command_to_add(accepted: &[Language], language: Language) -> String {
+    if language.is_rust() {
+        return "backlings roadmap --rust".into();
     }
-    backlings_study::requires_switch_to_rust(progress, exercise).then_some("in Rust")
+    let names = Vec::from_iter(accepted.iter().chain([&language]).map(|it| it.name()));
+    format!("backlings roadmap --language {}", names.join(","))
+}
+
+/// Returns the mark for an exercise that isn't in one of the learner's main languages.
+pub fn language_mark(progress: &Progress, exercise: &Exercise) -> Option<String> {
+    if backlings_study::is_optional(progress, exercise) {
+        return Some(format!("optional, in {}", offered_in(&[exercise])));
+    }
+    backlings_study::requires_switch_to_rust(progress, exercise).then(|| "in Rust".into())
 }

@@ -19,10 +19,10 @@ pub use project::{
 };
 use sequence::is_in_language;
 pub use sequence::{
-    Completion, blocks, comes_first, first_project, follow_sequence, is_in_roadmap, is_optional,
-    is_skipped, main_project, next_pending, offered_exercises, requires_switch_to_rust, reschedule,
-    restart_sequence, roadmap_exercises, roadmap_order, schedule, sequence, set_rust_exercises,
-    set_skipped, set_warm_up, skipped_lab_note,
+    Completion, blocks, comes_first, first_project, follow_languages, follow_sequence,
+    is_in_roadmap, is_optional, is_skipped, main_project, next_pending, offered_exercises,
+    requires_switch_to_rust, reschedule, restart_sequence, roadmap_exercises, roadmap_order,
+    schedule, sequence, set_rust_exercises, set_skipped, set_warm_up, skipped_lab_note,
 };
 
 use jiff::civil::Date;

@@ -38,7 +38,7 @@ impl<'c> Step<'c> {
 /// Returns the same blocks as [`super::blocks`], with each chapter in the place of its exercises if
 /// none of them is left.
 pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<BlockSteps<'c>> {
-    let blocks = offered_blocks(course, progress.languages.writes_rust(), roadmap);
+    let blocks = offered_blocks(course, progress.languages.first().is_rust(), roadmap);
     let required = blocks.iter().flat_map(|block| &block.exercises);
     let required = required.filter(|it| !is_optional(progress, it));
     let mut covered: HashSet<&str> = required
@@ -65,7 +65,11 @@ pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<
 
 /// Returns the steps of the learner's own roadmap, or none if it has no reading.
 fn own_steps<'c>(course: &'c Course, progress: &Progress) -> Vec<Step<'c>> {
-    if progress.languages.writes_rust() {
+    if !course
+        .exercises()
+        .iter()
+        .any(|it| is_optional(progress, it))
+    {
         return Vec::new();
     }
     let blocks = steps(course, progress, &progress.roadmap).into_iter();
@@ -138,11 +142,16 @@ pub fn language(
     section: &Section,
     exercise: Option<&Exercise>,
 ) -> Option<Language> {
-    if let Some(language) = exercise.and_then(|it| it.needs().writes) {
+    if let Some(language) = exercise
+        .map(Exercise::language)
+        .filter(|it| *it != Language::Any)
+    {
         return Some(language);
     }
     let own = progress.languages.problems();
-    let mut exercises = section.core.iter().filter_map(|name| course.exercise(name));
-    let needs_rust = progress.languages.writes_rust() && exercises.any(Exercise::is_only_in_rust);
-    (own.is_rust() || !needs_rust).then_some(own)
+    let exercises = section.core.iter().filter_map(|name| course.exercise(name));
+    let mut versions = exercises.filter_map(|it| it.pick_version(&progress.languages.accepted()));
+    versions
+        .all(|it| it == own || it == Language::Any)
+        .then_some(own)
 }

@@ -31,12 +31,10 @@ pub(crate) fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
         && unavailable(exercise).is_none()
 }
 
-/// Returns whether an exercise is left out of the learner's roadmap because it only exists in Rust,
-/// which they don't write. It counts again once they have passed it.
+/// Returns whether an exercise is left out of the learner's roadmap because it has no version in
+/// their languages. It counts again once they have passed it.
 pub fn is_optional(progress: &Progress, exercise: &Exercise) -> bool {
-    !progress.languages.writes_rust()
-        && exercise.is_only_in_rust()
-        && !progress.is_done(&exercise.name)
+    progress.languages.version_of(exercise).is_none() && !progress.is_done(&exercise.name)
 }
 
 /// Returns whether a learner whose language isn't Rust would write Rust in an exercise.
@@ -46,7 +44,8 @@ pub fn requires_switch_to_rust(progress: &Progress, exercise: &Exercise) -> bool
 
 /// Returns whether plans and mock interviews may use an exercise, given the learner's language.
 pub(crate) fn is_in_language(progress: &Progress, exercise: &Exercise) -> bool {
-    progress.languages.problems().is_rust() || !exercise.is_only_in_rust()
+    let languages = progress.languages.for_interviews();
+    exercise.pick_version(&languages).is_some()
 }
 
 /// The count that every screen shows as the learner's progress. It includes the warm-up if they
@@ -90,7 +89,7 @@ pub fn is_skipped(progress: &Progress, exercise: &Exercise) -> bool {
 pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<String> {
     let all = course.exercises().iter();
     let next = all.skip_while(|it| it.name != passed.name).nth(1)?;
-    let is_for_learner = passed.language().is_rust() || !next.is_only_in_rust();
+    let is_for_learner = next.pick_version(&[passed.language()]).is_some();
     let error = missing_server(next).filter(|_| is_for_learner)?;
     let kind = match next.kind {
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => "optional lab",
@@ -141,19 +140,23 @@ pub fn roadmap_order<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exe
     let warm_up = course.warm_up_exercises().filter(|_| progress.warm_up);
     let is_first = |exercise: &&Exercise| comes_first(course, progress, exercise);
     let project = course.exercises().iter().filter(is_first);
-    let roadmap = offered_exercises(course, progress.languages.writes_rust(), &progress.roadmap);
+    let roadmap = offered_exercises(
+        course,
+        progress.languages.first().is_rust(),
+        &progress.roadmap,
+    );
     let rest = roadmap.into_iter().filter(|exercise| !is_first(exercise));
     warm_up.chain(project).chain(rest).collect()
 }
 
-/// Returns a roadmap's exercises by block for a learner who does or doesn't write Rust, including
-/// the optional ones. The warm-up is opt-in, so it isn't part of any block.
+/// Returns a roadmap's exercises by block for a learner whose first language is or isn't Rust,
+/// including the optional ones. The warm-up is opt-in, so it isn't part of any block.
 pub(crate) fn offered_blocks<'c>(
     course: &'c Course,
-    writes_rust: bool,
+    prefers_rust: bool,
     roadmap: &str,
 ) -> Vec<BlockExercises<'c>> {
-    let mut blocks = if writes_rust {
+    let mut blocks = if prefers_rust {
         course.exercises_by_block(roadmap)
     } else {
         course.all_exercises_by_block(roadmap)
@@ -167,14 +170,14 @@ pub(crate) fn offered_blocks<'c>(
 /// Returns the exercises of [`offered_blocks`] in order. An unknown roadmap has the whole course.
 pub fn offered_exercises<'c>(
     course: &'c Course,
-    writes_rust: bool,
+    prefers_rust: bool,
     roadmap: &str,
 ) -> Vec<&'c Exercise> {
     if course.roadmap(roadmap).is_none() {
         let all = course.exercises().iter();
         return all.filter(|it| !course.is_warm_up(it)).collect();
     }
-    let blocks = offered_blocks(course, writes_rust, roadmap).into_iter();
+    let blocks = offered_blocks(course, prefers_rust, roadmap).into_iter();
     blocks.flat_map(|block| block.exercises).collect()
 }
 
@@ -184,7 +187,7 @@ pub fn blocks<'c>(
     progress: &Progress,
     roadmap: &str,
 ) -> Vec<BlockExercises<'c>> {
-    let mut blocks = offered_blocks(course, progress.languages.writes_rust(), roadmap);
+    let mut blocks = offered_blocks(course, progress.languages.first().is_rust(), roadmap);
     for block in &mut blocks {
         block.exercises.retain(|it| !is_optional(progress, it));
     }
@@ -270,7 +273,12 @@ pub fn follow_sequence(course: &Course, progress: &mut Progress) {
 /// prepares for them, so it goes when they do.
 pub fn set_rust_exercises(course: &Course, progress: &mut Progress, wanted: bool) {
     progress.languages.set_rust_exercises(wanted);
-    progress.warm_up &= wanted;
+    follow_languages(course, progress);
+}
+
+/// Moves on from whatever the learner's languages no longer include.
+pub fn follow_languages(course: &Course, progress: &mut Progress) {
+    progress.warm_up &= progress.languages.writes_rust();
     let current = progress.current.as_ref().and_then(|it| course.exercise(it));
     if current.is_some_and(|it| is_optional(progress, it)) {
         restart_sequence(course, progress);

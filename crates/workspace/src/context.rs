@@ -33,7 +33,7 @@ impl Context {
                 || progress.is_done(name)
                 || progress.is_skipped(name)
                 || progress.hints_shown(name) > 0
-                || progress.languages.of(name) != progress.languages.problems()
+                || progress.languages.switched(name).is_some()
         };
         let mut renames = current_names(&self.course);
         renames.retain(|former, _| known(former));
@@ -148,8 +148,8 @@ impl Context {
         backlings_study::is_skipped(self.store.progress(), exercise)
     }
 
-    pub fn writes_rust(&self) -> bool {
-        self.store.progress().languages.writes_rust()
+    pub fn prefers_rust(&self) -> bool {
+        self.store.progress().languages.first().is_rust()
     }
 
     pub fn is_optional(&self, exercise: &Exercise) -> bool {
@@ -179,7 +179,7 @@ impl Context {
     /// order, then the rest.
     pub fn select(&self, filters: &[String]) -> anyhow::Result<Vec<&Exercise>> {
         self.course.require_intact(filters)?;
-        let filter = Filter::parse(filters, &self.course)?.for_learner(self.writes_rust());
+        let filter = Filter::parse(filters, &self.course)?.for_learner(self.prefers_rust());
         let mut order = backlings_study::roadmap_order(&self.course, self.store.progress());
         let mut seen: std::collections::HashSet<&str> = order
             .iter()

@@ -1,14 +1,14 @@
 //! Chooses the next hint, and remembers which hints the learner has seen.
 //!
 //! The progress file only counts the hints that were shown. That identifies them unless some were
-//! skipped or belong to a Python version, in which case `.backlings/hint_order.json` lists them.
+//! skipped or belong to another version, in which case `.backlings/hint_order.json` lists them.
 
 use std::collections::BTreeMap;
 use std::iter;
 use std::ops::Range;
 
 use backlings_base::supervise::Cancel;
-use backlings_course::{Course, Exercise, Runner, hint_steps};
+use backlings_course::{Course, Exercise, Language, hint_steps};
 use backlings_judge::{Failure, JudgeStep, Sources, TestPlan, Verdict, VerdictKind};
 use backlings_progress::{StateData, StateError, StateFile, Store};
 use jiff::Timestamp;
@@ -16,8 +16,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Context, Workspace, hint_for_error};
 
-/// The ID of a Python version's first hint. The IDs of other hints are their indices.
-const FIRST_PYTHON_ID: usize = 1_000;
+/// A hint's ID is its index, plus a multiple of this that stands for its version.
+const IDS_PER_VERSION: usize = 1_000;
 
 /// The IDs of the hints shown, oldest first, keyed by exercise name.
 #[derive(Default, PartialEq, Clone, Serialize, Deserialize)]
@@ -39,10 +39,14 @@ impl StateData for HintOrder {
 
 /// Returns the IDs of one version's hints.
 fn ids(version: &Exercise) -> Range<usize> {
-    let first = match version.runner() {
-        Runner::Rust => 0,
-        Runner::Python => FIRST_PYTHON_ID,
+    let position = match version.language() {
+        _ if version.subdirectory().is_none() => 0,
+        Language::Python => 1,
+        Language::Go => 2,
+        Language::Rust => 3,
+        Language::Any | Language::Other(_) => 4,
     };
+    let first = position * IDS_PER_VERSION;
     first..first + version.hints.len()
 }
 

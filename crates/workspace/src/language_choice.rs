@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use backlings_base::exit::{UsageError, bail_usage};
 
 use backlings_course::{Course, Exercise, Language, unknown};
-use backlings_study::set_rust_exercises;
+use backlings_study::{follow_languages, set_rust_exercises};
 
 use super::Context;
 use super::project::first_stages;
@@ -14,6 +14,8 @@ use super::project::first_stages;
 /// The languages that a learner asks for.
 #[derive(Clone, Debug)]
 pub struct LanguageChoice {
+    /// The languages of the exercises, starting with the preferred one.
+    pub accepted: Vec<Language>,
     /// The language of the coding problems.
     pub problems: Language,
     /// The language of the projects' starters.
@@ -21,15 +23,25 @@ pub struct LanguageChoice {
 }
 
 impl LanguageChoice {
+    /// Combines the languages of the exercises with that of the projects.
+    pub fn new(accepted: Vec<Language>, project: Language) -> Self {
+        let problems = Language::for_problems(&accepted).unwrap_or(project);
+        Self {
+            accepted,
+            problems,
+            project,
+        }
+    }
+
     /// Returns the languages that a course has coding problems in.
     pub fn for_problems(course: &Course) -> Vec<Language> {
-        let has_problems = |language: &Language| {
+        let has_exercises = |language: &Language| {
             let mut exercises = course.exercises().iter();
             *language == Language::default() || exercises.any(|it| it.has_version(*language))
         };
         Language::FOR_EXERCISES
             .into_iter()
-            .filter(has_problems)
+            .filter(|it| it.has_coding_problems() && has_exercises(it))
             .collect()
     }
 
@@ -55,46 +67,72 @@ impl Context {
     /// Applies the learner's languages to a workspace that has just been opened.
     pub fn open_in_languages(&mut self) -> anyhow::Result<()> {
         self.select_languages();
-        // The course may have gained a version of an exercise since the learner started it in Rust.
+        // The course may have gained a version of an exercise since the learner started another.
         let missing = self.workspace.missing_versions(&self.course);
-        let has_missing = !missing.is_empty();
-        let started = (missing.into_iter())
-            .filter_map(|it| it.in_language(Language::Rust))
-            .filter(|it| self.workspace.is_started(&self.course, it));
-        let started = Vec::from_iter(started.map(|it| it.name));
-        if !started.is_empty() {
+        if !missing.is_empty() {
+            let others = missing.iter().flat_map(|it| it.separate_versions().skip(1));
+            self.keep(self.started(others))?;
+        }
+        self.decide_on_rust(self.store.progress().warm_up)
+    }
+
+    /// Applies languages that were added or removed. Work that the learner has started stays in its
+    /// language, as long as they accept that.
+    pub fn follow_languages(&mut self) -> anyhow::Result<()> {
+        let languages = &self.store.progress().languages;
+        let replaced = self.course.exercises().iter().filter(|it| {
+            languages.accepts(it.language()) && languages.version_of(it) != Some(it.language())
+        });
+        self.keep(self.started(replaced))
+    }
+
+    /// Returns the versions that the learner has edited, unless they chose one for that exercise.
+    fn started<'c>(&self, versions: impl Iterator<Item = &'c Exercise>) -> Vec<(String, Language)> {
+        let languages = &self.store.progress().languages;
+        versions
+            .filter(|it| languages.switched(&it.name).is_none())
+            .filter_map(|it| self.course.exercise(&it.name)?.in_language(it.language()))
+            .filter(|it| self.workspace.is_started(&self.course, it))
+            .map(|it| (it.name.clone(), it.language()))
+            .collect()
+    }
+
+    /// Keeps some exercises in these versions, and then selects and installs the learner's versions.
+    fn keep(&mut self, mut versions: Vec<(String, Language)>) -> anyhow::Result<()> {
+        // If an exercise appears twice, the language that the learner prefers has to come last.
+        let accepted = self.store.progress().languages.accepted();
+        versions.sort_by_key(|(_, language)| accepted.iter().rev().position(|it| it == language));
+        if !versions.is_empty() {
             self.store.update(|progress| {
-                for name in &started {
-                    progress.languages.switch(name, Language::Rust);
+                for (name, language) in &versions {
+                    progress.languages.switch(name, *language);
                 }
             })?;
-            self.select_languages();
         }
-        if has_missing {
-            self.install_versions()?;
-        }
-        self.decide_on_rust(self.store.progress().warm_up);
-        Ok(())
+        self.select_languages();
+        self.install_versions()
     }
 
     fn select_languages(&mut self) {
         let languages = &self.store.progress().languages;
-        self.course.select_languages(|it| languages.of(&it.name));
+        self.course.select_languages(|it| languages.version_of(it));
     }
 
     fn install_versions(&self) -> anyhow::Result<()> {
         let installed = self.workspace.install_selected_versions(&self.course);
-        installed.context("cannot install the Python versions of the exercises")
+        installed.context("cannot install the exercises in your language")
     }
 
     /// Decides, once for each choice of language, whether the exercises that only exist in Rust
     /// stay on the roadmap. They do if the learner has asked for Rust or worked on any of them.
-    fn decide_on_rust(&mut self, has_asked: bool) {
+    fn decide_on_rust(&mut self, has_asked: bool) -> anyhow::Result<()> {
         if self.store.progress().languages.is_undecided_about_rust() {
             let (course, wanted) = (&self.course, has_asked || self.has_rust_work());
             // In a read-only workspace, they stay.
             let _ = (self.store).update(|progress| set_rust_exercises(course, progress, wanted));
+            self.follow_languages()?;
         }
+        Ok(())
     }
 
     fn has_rust_work(&self) -> bool {
@@ -111,12 +149,20 @@ impl Context {
     /// sentences about the projects. The caller rebuilds the interview plan.
     pub fn choose_languages(&mut self, choice: &LanguageChoice) -> anyhow::Result<Vec<String>> {
         self.require_no_coding_mock()?;
-        let LanguageChoice { problems, project } = *choice;
-        self.store
-            .update(|progress| progress.languages.choose(problems, project))?;
-        self.select_languages();
-        self.install_versions()?;
-        self.decide_on_rust(false);
+        let project = choice.project;
+        let is_switch = choice.problems != self.store.progress().languages.problems();
+        self.store.update(|progress| {
+            let before = progress.languages.accepted();
+            progress.languages.choose(&choice.accepted, project);
+            if before.iter().any(|it| !progress.languages.accepts(*it)) {
+                follow_languages(&self.course, progress);
+            }
+        })?;
+        if is_switch {
+            self.select_languages();
+        }
+        self.decide_on_rust(false)?;
+        self.follow_languages()?;
         let (course, workspace) = (&self.course, &self.workspace);
         let (mut switched, mut notes) = (Vec::new(), Vec::new());
         for first in first_stages(course) {

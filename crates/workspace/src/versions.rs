@@ -35,7 +35,7 @@ impl Workspace {
     pub(super) fn missing_versions<'c>(&self, course: &'c Course) -> Vec<&'c Exercise> {
         // Every command does this, so it checks only the file that is installed last.
         let is_missing = |it: &&Exercise| {
-            it.runner().subdirectory().is_some()
+            it.subdirectory().is_some()
                 && !self.base_dir(&it.dir()).join(it.tests_file()).exists()
                 && self.base_dir(&it.shared_dir()).is_dir()
         };
@@ -75,7 +75,7 @@ impl Workspace {
     /// Returns the versions of an exercise that belong in this workspace, if the exercise is or
     /// will be installed in `shared_dir`.
     pub(super) fn versions_in(&self, exercise: &Exercise, shared_dir: &str) -> Vec<Exercise> {
-        let belongs = |version: &&Exercise| match version.runner().subdirectory() {
+        let belongs = |version: &&Exercise| match version.subdirectory() {
             Some(name) if version.language() != exercise.language() => {
                 self.base_dir(&format!("{shared_dir}/{name}")).is_dir()
             }

@@ -39,8 +39,8 @@ pub struct Options {
     #[arg(long, value_name = "NAME")]
     cause: Option<String>,
     /// The version that the wrong answer belongs to [default: rust, if the exercise has that version]
-    #[arg(long, value_enum)]
-    language: Option<Language>,
+    #[arg(long)]
+    language: Option<String>,
     /// Record which tests the wrong answer fails, as `dev check --write` does
     #[arg(long)]
     write: bool,
@@ -58,7 +58,10 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         let hint = names::hint(&options.exercise, names);
         UsageError(format!("unknown exercise \"{}\"{hint}", options.exercise))
     })?;
-    let language = options.language.unwrap_or(exercise.language());
+    let language = match options.language.as_deref().map(Language::from_name) {
+        Some(language) if language != exercise.listed_language() => language,
+        _ => exercise.language(),
+    };
     let Some(exercise) = &exercise.in_language(language) else {
         bail_usage!("{} has no {language} version", exercise.name);
     };

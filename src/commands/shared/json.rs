@@ -21,11 +21,14 @@ pub(crate) struct ExerciseJson<'a> {
     kind: &'a str,
     /// The language of the selected version or, for a stage, the one that its project names.
     language: Option<Language>,
+    /// The selected version. Unlike `language`, it is `any` for SQL, configuration and stages.
+    version: Language,
+    versions: Vec<Language>,
     status: &'a str,
     /// Whether the learner has marked the exercise as known, or it is a lab that has no server. Its
     /// status is still `pending`.
     skipped: bool,
-    /// Whether the exercise only exists in Rust, which the learner doesn't write.
+    /// Whether the exercise has no version in the learner's languages.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     optional: bool,
     /// The server that the exercise needs, if it is a lab.
@@ -80,7 +83,9 @@ impl<'a> ExerciseJson<'a> {
             difficulty: exercise.difficulty.name(),
             minutes: exercise.minutes,
             kind: exercise.kind.name(),
-            language,
+            language: language.map(Language::listed),
+            version: exercise.language(),
+            versions: exercise.languages(),
             status: context.status(exercise).name(),
             skipped: context.is_skipped(exercise),
             optional: context.is_optional(exercise),

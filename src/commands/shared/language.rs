@@ -1,5 +1,7 @@
 //! The options and the questions with which a learner chooses a language.
 
+use backlings_base::exit::{UsageError, bail_usage};
+use backlings_base::text::count;
 use backlings_course::{Course, Language};
 use backlings_ui::{output, prompt};
 use backlings_workspace::{Context, LanguageChoice, find_language};
@@ -7,13 +9,16 @@ use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 
 use super::options::CalendarFormat;
 
+/// The value of `--problem-language` that declines a second language.
+const NONE: &str = "none";
+
 /// The language options of `init`, `roadmap` and `plan`.
 #[derive(Debug, Default, clap::Args)]
 pub struct LanguageOptions {
-    /// Language that you write: rust, python or go
+    /// Language that you write: rust, python or go, or several in order of preference, such as go,python
     #[arg(long, value_name = "NAME", add = candidates(&Language::KNOWN))]
     language: Option<String>,
-    /// With --language go, which is only for the projects, the language of the exercises: python or rust
+    /// With --language go, the language of the exercises that don't exist in Go: python, rust or none
     #[arg(long, value_name = "NAME", requires = "language", add = candidates(&Language::FOR_EXERCISES))]
     problem_language: Option<String>,
 }
@@ -44,7 +49,15 @@ impl LanguageOptions {
             output::lines(["Canceled. Nothing was changed."])?;
             return Ok(false);
         };
-        let mut sentences = vec![format!("The coding problems are in {}.", choice.problems)];
+        let has_problems = LanguageChoice::for_problems(&context.course).contains(&choice.problems);
+        let mut sentences = vec![if has_problems {
+            format!("The coding problems are in {}.", choice.problems)
+        } else {
+            format!(
+                "Exercises that don't exist in {} are optional.",
+                choice.problems
+            )
+        }];
         if choice.problems != current {
             sentences.push(format!(
                 "Your passes still count, and your {current} code is kept."
@@ -70,29 +83,57 @@ impl LanguageOptions {
         current: Option<Language>,
     ) -> anyhow::Result<Option<LanguageChoice>> {
         let all = LanguageChoice::all(course);
-        let mut languages = LanguageChoice::for_problems(course);
-        languages.sort_by_key(|it| it.is_rust());
-        let project = match &self.language {
-            Some(name) => find_language(name, &all)?,
+        let mut accepted = match &self.language {
+            Some(names) => find_languages(names, &all)?,
             None => {
-                let rows = all.iter().map(|it| describe(*it, &languages));
+                let rows = all.iter().map(|it| describe(course, *it));
                 match pick("Which language?", &Vec::from_iter(rows))? {
-                    Some(index) => all[index],
+                    Some(index) => vec![all[index]],
                     None => return Ok(None),
                 }
             }
         };
-        let problems = match &self.problem_language {
-            Some(name) => Some(find_language(name, &languages)?),
-            None if languages.contains(&project) => Some(project),
+        let project = accepted[0];
+        let mut others = LanguageChoice::for_problems(course);
+        others.sort_by_key(|it| it.is_rust());
+        let is_enough = accepted.len() > 1 || others.contains(&project);
+        let second = match &self.problem_language {
+            Some(name) if name.eq_ignore_ascii_case(NONE) => None,
+            Some(_) if accepted.len() > 1 => {
+                bail_usage!("`--language` already has a list, so leave out `--problem-language`");
+            }
+            Some(name) => Some(find_language(name, &others)?),
+            None if is_enough => None,
             None if current.is_some() && !prompt::possible() => current,
+            None if others.len() == 1 => others.pop(),
             None => {
-                let rows = Vec::from_iter(languages.iter().map(Language::to_string));
-                pick("And for the other exercises?", &rows)?.map(|index| languages[index])
+                let rows = second_languages(course, project, &others);
+                match pick("And for the other exercises?", &rows)? {
+                    Some(index) => others.get(index).copied(),
+                    None => return Ok(None),
+                }
             }
         };
-        Ok(problems.map(|problems| LanguageChoice { problems, project }))
+        if second.is_some() {
+            // The second language is for the coding problems, so nothing may rank above it for those.
+            accepted.retain(|it| !it.has_coding_problems());
+        }
+        accepted.extend(second);
+        accepted.dedup();
+        Ok(Some(LanguageChoice::new(accepted, project)))
     }
+}
+
+/// Parses a list such as `go,python`. The result has at least one language, and no duplicates.
+fn find_languages(names: &str, known: &[Language]) -> Result<Vec<Language>, UsageError> {
+    let mut languages = Vec::new();
+    for name in names.split(',') {
+        let language = find_language(name.trim(), known)?;
+        if !languages.contains(&language) {
+            languages.push(language);
+        }
+    }
+    Ok(languages)
 }
 
 /// Picks the first row without asking if there is no other row, or no terminal.
@@ -104,13 +145,35 @@ fn pick(question: &str, rows: &[String]) -> std::io::Result<Option<usize>> {
 }
 
 /// Says what a language is available for.
-fn describe(language: Language, for_problems: &[Language]) -> String {
-    let scope = if language.is_rust() {
-        "every exercise, and the projects"
-    } else if for_problems.contains(&language) {
-        "coding problems, the key exercises, and the projects"
+fn describe(course: &Course, language: Language) -> String {
+    let (own, total) = (coverage(course, &[language]), course.exercises().len());
+    let scope = if own == total {
+        "every exercise".into()
     } else {
-        "the projects"
+        format!("{own} of {total} exercises")
     };
-    format!("{language:<6}  {scope}")
+    let next = if language.has_coding_problems() {
+        ""
+    } else {
+        "; you can add a second language"
+    };
+    format!("{language:<6}  {scope}{next}")
+}
+
+/// Says what each of the `others` adds to `first`, and then what declining them leaves out.
+fn second_languages(course: &Course, first: Language, others: &[Language]) -> Vec<String> {
+    let own = coverage(course, &[first]);
+    let rows = others.iter().map(|other| {
+        let added = coverage(course, &[first, *other]) - own;
+        format!("{other:<6}  adds {}", count(added, "exercise"))
+    });
+    let rest = count(course.exercises().len() - own, "exercise");
+    let none = format!("None    leaves out {rest}, including the coding problems");
+    rows.chain([none]).collect()
+}
+
+/// Counts the exercises that a learner with these languages can do.
+fn coverage(course: &Course, accepted: &[Language]) -> usize {
+    let exercises = course.exercises().iter();
+    exercises.filter_map(|it| it.pick_version(accepted)).count()
 }

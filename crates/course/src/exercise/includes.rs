@@ -1,7 +1,8 @@
 //! Expands includes in provided files, so that exercises can share code without duplicating it.
 //!
 //! The line `solution_of!(NAME);` expands to the solution of exercise `NAME`. A file that contains
-//! only `same_as!(NAME);` expands to that exercise's file of the same name.
+//! only `same_as!(NAME);` expands to that exercise's file of the same name, in the same
+//! language if it has that version.
 
 use super::{problem_text, python};
 use crate::{Course, CourseError, Exercise, File, Runner, names};
@@ -31,9 +32,13 @@ impl Course {
                     .wrong(&format!("{}/{name}", exercise.dir()), what)
             })
         };
-        let mut file = self.bundle.file(&exercise.dir(), name)?;
+        let mut file = self.bundle.file(&self.source_dir(exercise, name), name)?;
         if let Some(other) = argument("same_as", &String::from_utf8_lossy(&file.bytes)) {
-            file = self.bundle.file(&find(other)?.dir(), name)?;
+            let own = self
+                .exercise(other)
+                .and_then(|it| it.in_language(exercise.language()));
+            let other = own.as_ref().map_or_else(|| find(other), Ok)?;
+            file = self.bundle.file(&self.source_dir(other, name), name)?;
         }
         let Ok(source) = std::str::from_utf8(&file.bytes) else {
             return Ok(file);

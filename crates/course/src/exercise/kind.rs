@@ -158,9 +158,9 @@ impl Exercise {
     }
 
     /// Returns whether plain `cargo test` can run the tests. It can't for a project, because
-    /// nothing would build that.
+    /// nothing would build that, and only one version can have the exercise's name in a package.
     pub fn is_cargo_target(&self) -> bool {
-        !self.edits_project() && self.runner().uses_cargo()
+        !self.edits_project() && self.runner().uses_cargo() && self.subdirectory().is_none()
     }
 
     /// Returns whether the exercise can be reset and solved again as a review.

@@ -3,10 +3,10 @@
 use std::collections::HashMap;
 
 use super::spec::Spec;
-use super::{Exercise, ExerciseKind, Runner, practical, python};
+use super::{Exercise, ExerciseKind, Runner, files_version, practical, python};
 use crate::manifest::Manifest;
 use crate::project::ticket;
-use crate::{Bundle, CourseError};
+use crate::{Bundle, CourseError, Language};
 
 /// An exercise that is listed in the manifest but failed to load.
 #[derive(Debug, thiserror::Error)]
@@ -80,9 +80,11 @@ fn read(
         .into_exercise(bundle, manifest, topic_index, name, &dir)
         .map_err(|what| bundle.wrong(&path, what))?;
     let mut versions = match &exercise.kind {
-        ExerciseKind::Code(_) => code_versions(bundle, exercise)?,
+        ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {
+            versions(bundle, manifest, exercise)?
+        }
         ExerciseKind::Ticket(it) => ticket::versions(bundle, &exercise, it),
-        ExerciseKind::Files | ExerciseKind::Incident(_) | ExerciseKind::Stage(_) => vec![exercise],
+        ExerciseKind::Stage(_) => vec![exercise],
     };
     for version in &mut versions {
         if version.is_practical() && version.parts.is_empty() {
@@ -92,18 +94,27 @@ fn read(
     Ok(Exercise::from_versions(versions))
 }
 
-/// Returns a coding exercise's versions. `base` is what `exercise.toml` describes, which is the
-/// Rust version. It is left out if another version exists and the Rust files don't.
-fn code_versions(bundle: &Bundle, base: Exercise) -> Result<Vec<Exercise>, CourseError> {
+/// Returns `base`, which is what `exercise.toml` describes, and the versions in its subdirectories.
+/// `base` is left out if another version exists and its own files don't.
+fn versions(
+    bundle: &Bundle,
+    manifest: &Manifest,
+    base: Exercise,
+) -> Result<Vec<Exercise>, CourseError> {
     let mut versions = Vec::new();
-    for runner in Runner::ALL {
-        versions.extend(match runner {
-            Runner::Rust => None,
-            Runner::Python => python::version(bundle, &base)?,
-        });
+    for language in Language::for_versions().filter(|it| *it != base.language) {
+        if language == Language::Any || !base.kind.has_own_root() {
+            versions.extend(files_version::version(bundle, manifest, &base, language)?);
+        } else if !base.is_incident() {
+            versions.extend(match Runner::of(language) {
+                Some(Runner::Python) => python::version(bundle, &base)?,
+                Some(Runner::Rust) | None => None,
+            });
+        }
     }
     let has_file = |name: &str| bundle.contains(&format!("{}/{name}", base.dir()));
-    if versions.is_empty() || has_file(base.main_file()) || has_file(&base.tests_file()) {
+    let has_own_tests = || base.kind.has_own_root() && has_file(&base.tests_file());
+    if versions.is_empty() || has_file(base.main_file()) || has_own_tests() {
         versions.insert(0, base);
     }
     Ok(versions)

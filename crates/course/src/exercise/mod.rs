@@ -4,6 +4,7 @@ pub mod causes;
 pub(crate) mod container_check;
 mod difficulty;
 pub(super) mod expected_failures;
+mod files_version;
 pub mod hint_steps;
 pub mod incident;
 mod includes;
@@ -113,6 +114,10 @@ pub struct Exercise {
     pub real: Option<RealCheck>,
     /// Every server that the tests need: a lab's, or those of a stage and the stages before it.
     pub(crate) servers: Vec<LabServer>,
+    /// See [`Self::language`].
+    pub(crate) language: Language,
+    /// See [`Self::subdirectory`].
+    has_subdirectory: bool,
     /// The same exercise in other languages. Use [`Self::in_language`] to switch to one.
     other_versions: BTreeMap<Language, Self>,
 }

@@ -5,9 +5,9 @@ use crate::project::{PROJECTS, STATEMENT, TICKETS};
 
 impl Exercise {
     /// Returns the directory of this version's files, such as
-    /// `exercises/01_data_structures/two_sum`. A Python version has a subdirectory.
+    /// `exercises/01_data_structures/two_sum`.
     pub fn dir(&self) -> String {
-        match self.runner().subdirectory() {
+        match self.subdirectory() {
             Some(name) => format!("{}/{name}", self.shared_dir()),
             None => self.shared_dir(),
         }
@@ -47,11 +47,11 @@ impl Exercise {
     }
 
     /// Returns the solution directory, such as `solutions/01_data_structures/two_sum`. Each of an
-    /// incident's causes has a subdirectory, and so do a Python version and each of a ticket's
-    /// languages.
+    /// incident's causes has a subdirectory, and so do each of a ticket's languages and a version
+    /// that has [one](Self::subdirectory) in the exercise.
     pub fn solution_dir(&self) -> String {
         let ticket = self.ticket().map(|it| it.language.name());
-        let variant = self.cause_name().or(self.runner().subdirectory());
+        let variant = self.cause_name().or(self.subdirectory());
         self.in_solution_root(variant.or(ticket))
     }
 

@@ -74,6 +74,8 @@ pub(super) fn version(
     }
     let mut python = Exercise {
         kind: ExerciseKind::Code(Runner::Python),
+        language: Runner::Python.language(),
+        has_subdirectory: true,
         title: spec.title.unwrap_or_else(|| exercise.title.clone()),
         files: vec![format!("{}.py", exercise.name)],
         given: spec.given,

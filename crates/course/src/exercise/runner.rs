@@ -23,6 +23,7 @@ struct Conventions {
     test_prefix: &'static str,
     test_command: &'static str,
     uses_cargo: bool,
+    takes_seed: bool,
     ignores_unused_files: bool,
 }
 
@@ -34,6 +35,7 @@ const RUST: Conventions = Conventions {
     test_prefix: "tests::",
     test_command: "cargo test",
     uses_cargo: true,
+    takes_seed: true,
     ignores_unused_files: false,
 };
 
@@ -49,6 +51,7 @@ const PYTHON: Conventions = Conventions {
         "python3 -m unittest"
     },
     uses_cargo: false,
+    takes_seed: false,
     ignores_unused_files: true,
 };
 
@@ -65,11 +68,7 @@ impl Runner {
 
     /// Returns the runner for coding exercises in `language`, if there can be any.
     pub fn of(language: Language) -> Option<Self> {
-        match language {
-            Language::Rust => Some(Self::Rust),
-            Language::Python => Some(Self::Python),
-            Language::Go | Language::Other(_) => None,
-        }
+        Self::ALL.into_iter().find(|it| it.language() == language)
     }
 
     /// Returns the language of the tests.
@@ -93,7 +92,12 @@ impl Runner {
         self.conventions().test_command
     }
 
-    /// Returns whether the tests are a crate, which has a dependency group, lints and a seed.
+    /// Returns whether the seed of the randomized tests can be chosen.
+    pub fn takes_seed(self) -> bool {
+        self.conventions().takes_seed
+    }
+
+    /// Returns whether the tests are a crate, which has a dependency group.
     pub fn uses_cargo(self) -> bool {
         self.conventions().uses_cargo
     }

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use crate::{Course, CourseError, Exercise, File};
+use crate::{Course, CourseError, Exercise, File, Runner};
 
 /// The environment variable that tells a server which port to listen on.
 pub const PORT_VARIABLE: &str = "BACKLINGS_PORT";
@@ -55,8 +55,9 @@ impl Course {
         exercise: &Exercise,
         learner: &[File],
     ) -> Result<Option<ServerTest>, CourseError> {
-        if !exercise.runner().uses_cargo() {
-            return Ok(None);
+        match exercise.runner() {
+            Runner::Rust => {}
+            Runner::Python => return Ok(None),
         }
         let provided = exercise
             .given
@@ -64,7 +65,7 @@ impl Course {
             .map(String::as_str)
             .chain(["tests.rs"]);
         let provided: Vec<File> = provided
-            .map(|name| self.bundle.file(&exercise.dir(), name))
+            .map(|name| self.bundle.file(&self.source_dir(exercise, name), name))
             .collect::<Result<_, _>>()?;
         let editable = learner
             .iter()

@@ -44,6 +44,7 @@ pub(super) struct Spec {
     prerequisites: Vec<String>,
     #[serde(default)]
     kind: KindKey,
+    language: Option<Language>,
     #[serde(default)]
     files: Vec<String>,
     #[serde(default)]
@@ -110,6 +111,8 @@ impl Spec {
             real.validate(&known, self.project.is_some())?;
         }
         Ok(Exercise {
+            language: self.language(&kind)?,
+            has_subdirectory: false,
             name: name.to_string(),
             topic_index,
             group_index,
@@ -170,6 +173,23 @@ impl Spec {
             return Err("only an incident can have `causes`".into());
         }
         Ok(kind)
+    }
+
+    fn language(&self, kind: &ExerciseKind) -> Result<Language, String> {
+        let has_rust = self.files.iter().any(|name| name.ends_with(".rs"));
+        Ok(match (kind, self.language) {
+            (_, Some(Language::Other(name))) => {
+                let hint = names::hint(name, Language::KNOWN.map(Language::name));
+                return Err(format!("there is no language \"{name}\"{hint}"));
+            }
+            (ExerciseKind::Files, Some(language)) => language,
+            (_, Some(_)) => return Err("only `kind = \"files\"` can have `language`".into()),
+            (ExerciseKind::Code(runner), None) => runner.language(),
+            (ExerciseKind::Ticket(ticket), None) => ticket.language,
+            (ExerciseKind::Incident(_), None) => Language::Rust,
+            (ExerciseKind::Files, None) if has_rust => Language::Rust,
+            (ExerciseKind::Files | ExerciseKind::Stage(_), None) => Language::Any,
+        })
     }
 
     fn ticket(&self, manifest: &Manifest, after: &str) -> Result<Ticket, String> {

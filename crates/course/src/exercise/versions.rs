@@ -5,7 +5,7 @@
 
 use std::mem;
 
-use super::Exercise;
+use super::{Exercise, Runner};
 use crate::{Course, Language};
 
 impl Exercise {
@@ -17,11 +17,28 @@ impl Exercise {
         first
     }
 
-    /// Returns the language that this version is selected and listed by. If the learner
-    /// [writes](super::Needs::writes) none in particular, that is the language of the tests.
+    /// Returns the language of the learners that this version is for, which identifies it. They
+    /// don't always [write](super::Needs::writes) it: a Dockerfile can be for a Go service.
     pub fn language(&self) -> Language {
-        let needs = self.needs();
-        needs.writes.unwrap_or(needs.runner.language())
+        self.language
+    }
+
+    /// Returns this version's [listed](Language::listed) language.
+    pub fn listed_language(&self) -> Language {
+        self.language.listed()
+    }
+
+    /// Returns the subdirectory of the exercise, and of its solution, that holds this version. There
+    /// is none for the version that `exercise.toml` itself describes.
+    pub fn subdirectory(&self) -> Option<&'static str> {
+        self.has_subdirectory.then(|| self.language.name())
+    }
+
+    /// Picks the version for a learner who accepts these languages, in this order. A version in no
+    /// programming language ranks last. Without a version, the exercise is optional for them.
+    pub fn pick_version(&self, accepted: &[Language]) -> Option<Language> {
+        let mut ranked = accepted.iter().copied().chain([Language::Any]);
+        ranked.find(|it| self.has_version(*it))
     }
 
     /// Returns the languages of all versions, in order.
@@ -45,7 +62,7 @@ impl Exercise {
     /// ticket's languages share those.
     pub fn separate_versions(&self) -> impl Iterator<Item = &Self> {
         let others = self.other_versions.values();
-        std::iter::once(self).chain(others.filter(|it| it.runner() != self.runner()))
+        std::iter::once(self).chain(others.filter(|it| it.subdirectory() != self.subdirectory()))
     }
 
     /// Applies a change to all versions.
@@ -55,27 +72,29 @@ impl Exercise {
     }
 
     /// Returns a key for the state that each version keeps separately: the exercise's name, with a
-    /// suffix unless it is in the default language. It can't be another exercise's name.
+    /// suffix for every version but the original one. It can't be another exercise's name.
     pub fn version_key(&self) -> String {
         self.version_key_for(&self.name)
     }
 
     /// Like [`Self::version_key`], but for any of the exercise's current and former names.
     pub fn version_key_for(&self, name: &str) -> String {
-        match self.language() {
-            language if language == Language::default() => name.into(),
-            language => format!("{name}-{}", language.name()),
+        if self.has_subdirectory || self.ticket().is_some_and(|it| !it.language.is_rust()) {
+            format!("{name}-{}", self.language.name())
+        } else {
+            name.into()
         }
     }
 
     /// Returns whether an entry in [`Self::dir`] isn't part of this version: it holds another
-    /// version, or Python's bytecode.
+    /// version, or something that running the tests leaves behind.
     pub fn is_foreign(&self, path: &str) -> bool {
-        if self.runner().subdirectory().is_some() {
-            return path.rsplit('/').next() == Some("__pycache__");
-        }
-        let mut others = self.other_versions.values();
-        others.any(|it| it.runner().subdirectory() == Some(path))
+        let is_generated = match self.runner() {
+            Runner::Rust => false,
+            Runner::Python => path.rsplit('/').next() == Some("__pycache__"),
+        };
+        let is_version = self.versions().any(|it| it.subdirectory() == Some(path));
+        is_generated || (is_version && !self.has_subdirectory)
     }
 
     /// Returns the exercise's version in `language`, if it has one.
@@ -104,10 +123,13 @@ impl Exercise {
 
 impl Course {
     /// Replaces each exercise with its version in the language that `choose` returns. An exercise
-    /// that has no such version is left as it is. A course starts out with its Rust versions.
-    pub fn select_languages(&mut self, choose: impl Fn(&Exercise) -> Language) {
+    /// that has no such version gets the first of its [languages](Exercise::languages).
+    pub fn select_languages<L: Into<Option<Language>>>(&mut self, choose: impl Fn(&Exercise) -> L) {
         for exercise in &mut self.exercises {
-            exercise.select(choose(exercise));
+            let chosen = choose(exercise)
+                .into()
+                .filter(|it| exercise.has_version(*it));
+            exercise.select(chosen.unwrap_or_else(|| exercise.languages()[0]));
         }
     }
 }

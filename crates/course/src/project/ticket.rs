@@ -9,12 +9,16 @@ pub const REGRESSION_TEST: &str = "your_regression_test";
 /// The name of the wrong answer that [`Course::untested_fix`] returns.
 pub const UNTESTED_FIX: &str = "fix-without-test";
 
-/// Returns a ticket's versions: the one in the default language, and one for each other history.
+/// Returns a ticket's versions, one for each history. A ticket that has no history yet is in the
+/// default language.
 pub(crate) fn versions(bundle: &Bundle, exercise: &Exercise, ticket: &Ticket) -> Vec<Exercise> {
-    let exists =
-        |it: &Language| *it == ticket.language || bundle.contains(&exercise.history_path(*it));
+    let exists = |it: &Language| bundle.contains(&exercise.history_path(*it));
+    if !Language::KNOWN.iter().any(exists) {
+        return vec![exercise.clone()];
+    }
     let version = |language| {
         let mut version = exercise.clone();
+        version.language = language;
         version.kind = ExerciseKind::Ticket(Ticket {
             language,
             ..ticket.clone()

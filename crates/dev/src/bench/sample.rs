@@ -134,7 +134,9 @@ fn choose<'c>(
 ) -> Vec<&'c Exercise> {
     let mut sample: Vec<&Exercise> = course.exercises().iter().collect();
     // `run` starts a lab's server every time, and stages have a benchmark of their own.
-    sample.retain(|exercise| exercise.is_self_contained() && exercise.language() == plan.language);
+    sample.retain(|exercise| {
+        exercise.is_self_contained() && exercise.listed_language() == plan.language
+    });
     sample.retain(|exercise| !(plan.offline && needs_registry(course, exercise)));
     sample.retain(|exercise| contenders.iter().all(|each| each.has(&exercise.name)));
     let seed = plan.seed.to_le_bytes();

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use backlings_course::project::ticket::UNTESTED_FIX;
 use backlings_course::{
     Course, CourseError, Exercise, ExpectedFailure, ExpectedFailures, File, HouseRule, Record,
+    Runner,
 };
 
 use super::cache::fingerprint::{Inputs, Keys};
@@ -145,7 +146,11 @@ fn targets(
     if let Some(files) = course.untested_fix(exercise)? {
         add(TargetKind::Wrong(UNTESTED_FIX.into()), files);
     }
-    if course.enforces(HouseRule::Style) && exercise.runner().uses_cargo() {
+    let has_style_check = match exercise.runner() {
+        Runner::Rust => true,
+        Runner::Python => false,
+    };
+    if course.enforces(HouseRule::Style) && has_style_check {
         add(TargetKind::Lints, sources);
     }
     if names

@@ -338,8 +338,7 @@ impl Checker<'_> {
         });
         let parity_jobs: Vec<ParityJob<'_>> = parity_jobs
             .filter(|job| !job.versions.is_empty() && can_run(job.exercise))
-            // `cargo test` can't run a stage, because nothing would build the project.
-            .filter(|job| !job.exercise.edits_project())
+            .filter(|job| job.exercise.is_cargo_target() || !job.exercise.runner().uses_cargo())
             .collect();
         let (mut done, total) = (0, parity_jobs.iter().map(|it| it.versions.len()).sum());
         let mut apply = |command: &str, comparisons: Vec<ParityResult>| {

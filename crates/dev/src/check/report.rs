@@ -185,7 +185,7 @@ impl Checker<'_> {
             near_limit: near_limit.collect(),
             expected_failures,
             unrecorded: can_run(exercise) && self.is_unrecorded(check, compiler),
-            stale: BTreeSet::from_iter(is_stale.then(|| exercise.language())),
+            stale: BTreeSet::from_iter(is_stale.then(|| exercise.listed_language())),
         }
     }
 

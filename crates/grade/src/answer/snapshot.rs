@@ -43,7 +43,7 @@ impl<'f> Reviews<'f> {
 pub(super) fn last_pass(target: &Target<'_>, path: &str, all: &[Found]) -> Option<Answer> {
     let root = workspace(path)?;
     let short_dir = split(path).0[root.len()..].strip_prefix("exercises/")?;
-    let own = target.exercise.runner().subdirectory();
+    let own = target.exercise.subdirectory();
     let short_dir = match own.and_then(|it| short_dir.strip_suffix(&format!("/{it}/"))) {
         Some(shared) => target.exercise.version_key_for(shared) + "/",
         None => short_dir.into(),

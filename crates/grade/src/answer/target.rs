@@ -60,7 +60,7 @@ impl<'a> Target<'a> {
     /// Returns whether `path` is directly in the directory of the graded version.
     pub(super) fn is_in_own_dir(&self, path: &str) -> bool {
         let mut dirs = directories(path).peekable();
-        dirs.next_if(|dir| self.exercise.runner().subdirectory() == Some(dir));
+        dirs.next_if(|dir| self.exercise.subdirectory() == Some(dir));
         dirs.next().is_some_and(|dir| self.is_named(dir))
     }
 

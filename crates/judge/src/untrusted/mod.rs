@@ -65,7 +65,7 @@ pub fn judge(
     judge.trust = match exercise.runner() {
         Runner::Python => Trust::UntrustedPython { sandboxed },
         Runner::Rust => {
-            let tests = course.bundle().file(&exercise.dir(), "tests.rs")?;
+            let tests = course.tests(exercise)?;
             let tests = String::from_utf8_lossy(&tests.bytes);
             let receipts = Receipts::new(judge.cache.join("receipts"), exercise, &tests)?;
             Trust::Untrusted {

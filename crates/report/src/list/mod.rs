@@ -8,7 +8,7 @@ use backlings_ui::table::{Column, Table};
 use backlings_ui::{Mark, Style, Tone, output};
 use backlings_workspace::Context;
 
-use super::language::rust_mark;
+use super::language::language_mark;
 pub use search::search_results;
 pub use weeks::by_week;
 
@@ -58,8 +58,9 @@ impl<'a> Listing<'a> {
             Status::Pending if context.is_skipped(exercise) => "skipped".into(),
             Status::Pending => format!("{} min", exercise.minutes),
         };
-        let rust = rust_mark(context.store.progress(), exercise).map(|_| "Rust");
-        let labels = label(exercise).into_iter().chain(rust);
+        let language = language_mark(context.store.progress(), exercise)
+            .map(|_| exercise.language().to_string());
+        let labels = label(exercise).into_iter().chain(language.as_deref());
         let labels: String = labels.map(|label| format!("[{label}] ")).collect();
         self.headings.push(heading.into());
         self.table.row([

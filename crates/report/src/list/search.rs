@@ -50,7 +50,8 @@ pub fn search_results(
         summary += &format!(", {skipped} skipped");
     }
     if !optional.is_empty() {
-        summary += &format!(", {} optional (in Rust)", optional.len());
+        let languages = crate::language::offered_in(&optional);
+        summary += &format!(", {} optional (in {languages})", optional.len());
     }
     lines.push(summary);
     if required.iter().any(|it| missing_server(it).is_some()) {
@@ -85,7 +86,7 @@ fn rank_for_company<'c>(
         &guide,
         level,
         Some(company),
-        Language::Rust,
+        &Language::KNOWN,
     );
     let lists = [
         ("Coding, most valuable first", &ranking.coding),

@@ -131,7 +131,8 @@ impl<'a> Report<'a> {
             }
         });
         let language = progress.languages.problems();
-        let ranking = rank(course, guide, plan.level, company, language);
+        let languages = progress.languages.for_interviews();
+        let ranking = rank(course, guide, plan.level, company, &languages);
         let exercises = || plan.exercises().filter_map(|name| course.exercise(name));
         let stages = course
             .projects()

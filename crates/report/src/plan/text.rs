@@ -11,7 +11,7 @@ use backlings_ui::bar::bar;
 use backlings_ui::{Mark, Style, Tone, invocation, output};
 
 use super::{Day, LeftOutJson, Report, TaskJson};
-use crate::language::has_python;
+use crate::language::alternative_to_rust;
 
 /// How many exercises of a list are named.
 const EXAMPLES: usize = 3;
@@ -233,20 +233,30 @@ impl<'r> Page<'r> {
     fn language(&mut self) {
         let report = self.report;
         if report.language.is_rust() {
-            if has_python(report.course) {
+            if let Some(other) = alternative_to_rust(report.course) {
                 self.paragraph(&format!(
-                    "Rust is needed for {} of the {}. For a plan in Python instead, run \
-                     `backlings plan --language python`.",
+                    "Rust is needed for {} of the {}. For a plan in {other} instead, run \
+                     `backlings plan --language {}`.",
                     report.in_rust,
-                    count(report.exercises.total, "exercise")
+                    count(report.exercises.total, "exercise"),
+                    other.name()
                 ));
             }
             return;
         }
-        let mut message = format!(
-            "The coding problems are in {}, and you write no Rust in what is left.",
-            report.language
-        );
+        let language = report.language;
+        let mut message = if language.has_coding_problems() {
+            format!("The coding problems are in {language}, and you write no Rust in what is left.")
+        } else {
+            format!(
+                "There are no coding problems in {language}. To add them, run `backlings plan \
+                 --language {},{}`.",
+                language.name(),
+                alternative_to_rust(report.course)
+                    .unwrap_or_default()
+                    .name()
+            )
+        };
         let stage = report
             .suggested_stage
             .and_then(|name| report.course.exercise(name));
@@ -399,7 +409,7 @@ fn explanation(course: &Course, group: &LeftOutJson<'_>, in_detail: bool) -> Str
             format!("Next in line: {}.", examples(course, &group.exercises)),
         ),
         Reason::NeedsRust => (
-            "only available in Rust".into(),
+            "not available in your language".into(),
             "`backlings plan --language rust` makes a plan that draws on them.".into(),
         ),
         Reason::Skipped => (

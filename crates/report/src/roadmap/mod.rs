@@ -4,7 +4,7 @@ pub mod ics;
 pub mod text;
 
 use backlings_course::{
-    Block, BlockExercises, Exercise, Phase, Roadmap, ScheduledBlock, Status, Topic,
+    Block, BlockExercises, Exercise, Language, Phase, Roadmap, ScheduledBlock, Status, Topic,
 };
 use backlings_study::reading::{self, Step};
 use backlings_study::today;
@@ -84,6 +84,8 @@ pub struct RoadmapJson<'a> {
     done: usize,
     skipped: usize,
     total: usize,
+    /// The languages that the learner accepts, in order.
+    languages: Vec<Language>,
     /// The number of exercises in which the learner writes Rust.
     in_rust: usize,
     /// Whether the learner takes the warm-up first. It doesn't count toward the totals.
@@ -138,6 +140,7 @@ impl<'a> RoadmapJson<'a> {
             chosen: name == context.roadmap(),
             done: blocks.iter().map(|block| block.done).sum(),
             skipped: blocks.iter().map(|block| block.skipped).sum(),
+            languages: context.store.progress().languages.accepted(),
             in_rust: count_rust(entries.iter().flat_map(|it| it.exercises.iter().copied())),
             warm_up: context.store.progress().warm_up,
             project_first: context.store.progress().project_first,
@@ -192,7 +195,7 @@ fn suggested_topics<'a>(context: &'a Context, name: &str) -> &'a [String] {
     let roadmap = context
         .course
         .roadmap(name)
-        .filter(|_| context.writes_rust());
+        .filter(|_| context.prefers_rust());
     roadmap.map_or(&[], |it| &it.without_rust)
 }
 

@@ -46,7 +46,7 @@ pub fn lines(
         Completion::of_roadmap(&context.course, context.store.progress())
     } else {
         let exercises =
-            backlings_study::offered_exercises(course, context.writes_rust(), roadmap.name);
+            backlings_study::offered_exercises(course, context.prefers_rust(), roadmap.name);
         Completion::of(context.store.progress(), exercises)
     };
     lines.push(format!("  {}", bar(done, total, page - 2, &style)));

@@ -56,7 +56,12 @@ pub fn left_out<'c>(
             exercises: exercises.collect(),
         });
     }
-    let needs_rust = |it: &&Exercise| ranking.in_rust.iter().any(|other| other.name == it.name);
+    let needs_rust = |it: &&Exercise| {
+        ranking
+            .in_other_languages
+            .iter()
+            .any(|other| other.name == it.name)
+    };
     let (in_rust, rest) = rest.into_iter().partition(needs_rust);
     for (reason, exercises) in [
         (Reason::NeedsRust, in_rust),

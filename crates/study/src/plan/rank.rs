@@ -32,7 +32,7 @@ pub struct Ranking<'c> {
     /// The sections whose chapters are read on their own, because no ranked exercise leads to them.
     pub reading: Vec<&'c Section>,
     /// The exercises that would have been ranked if they didn't need Rust.
-    pub in_rust: Vec<&'c Exercise>,
+    pub in_other_languages: Vec<&'c Exercise>,
 }
 
 impl<'c> Ranking<'c> {
@@ -55,14 +55,15 @@ struct Candidate<'c> {
 }
 
 /// Ranks the exercises that prepare for an interview. The lists are empty if the guide has no
-/// `[plan]` table. `language` is that of the coding problems.
+/// `[plan]` table. `languages` are those that the learner would interview in.
 pub fn rank<'c>(
     course: &'c Course,
     guide: &Guide,
     level: Level,
     company: Option<&str>,
-    language: Language,
+    languages: &[Language],
 ) -> Ranking<'c> {
+    let has_rust = languages.contains(&Language::Rust);
     let no_plan = PlanGuide::default();
     let plan = guide.plan.as_ref().unwrap_or(&no_plan);
     let company_topics = company
@@ -72,7 +73,7 @@ pub fn rank<'c>(
     if let Some(emphasis) = guide.emphasis(company) {
         design.sections.extend(emphasis.sections.iter().cloned());
     }
-    if !language.is_rust() {
+    if !has_rust {
         let more = plan.design_without_rust.clone();
         design.topics.extend(more.topics);
         design.sections.extend(more.sections);
@@ -129,10 +130,10 @@ pub fn rank<'c>(
         design: pick_greedily(design_candidates, true),
         behavioral: pick_greedily(candidates(&plan.behavioral, &|_| 1.0), true),
         reading: Vec::new(),
-        in_rust: Vec::new(),
+        in_other_languages: Vec::new(),
     };
     if guide.plan.is_some() {
-        super::tickets::insert(course, language, &mut ranking.coding);
+        super::tickets::insert(course, languages, &mut ranking.coding);
     }
     if level > Level::Junior {
         append_rounds(course, &plan.coding, &mut ranking.coding);
@@ -140,21 +141,21 @@ pub fn rank<'c>(
     }
     let essential = design.sections.iter().filter_map(|id| course.section(id));
     let mut sections: Vec<&Section> = essential.map(|(_, section)| section).collect();
-    if language.is_rust() {
+    if has_rust {
         let is_ranked = |name: &String| ranking.design.iter().any(|it| it.name == *name);
         sections.retain(|section| !section.exercises().any(is_ranked));
     } else {
         sections.extend(ranking.design.iter().filter_map(|it| course.section_of(it)));
         sections.retain(|section| !section.about_rust);
-        for list in [
-            &mut ranking.coding,
-            &mut ranking.design,
-            &mut ranking.behavioral,
-        ] {
-            ranking
-                .in_rust
-                .extend(list.extract_if(.., |it| it.is_only_in_rust()));
-        }
+    }
+    for list in [
+        &mut ranking.coding,
+        &mut ranking.design,
+        &mut ranking.behavioral,
+    ] {
+        ranking
+            .in_other_languages
+            .extend(list.extract_if(.., |it| it.pick_version(languages).is_none()));
     }
     let mut seen = HashSet::new();
     sections.retain(|section| seen.insert(&section.id));

@@ -43,7 +43,14 @@ pub(super) fn select(
 ) -> Vec<Task> {
     let Planner { course, guide, .. } = planner;
     let language = planner.progress.languages.problems();
-    let ranking = rank(course, guide, plan.level, plan.company.as_deref(), language);
+    let languages = planner.progress.languages.for_interviews();
+    let ranking = rank(
+        course,
+        guide,
+        plan.level,
+        plan.company.as_deref(),
+        &languages,
+    );
     let exercises = course.exercises().iter();
     let started = exercises.filter(|exercise| planner.progress.is_done(&exercise.name));
     let sections = started.filter_map(|exercise| course.section_of(exercise));

@@ -153,7 +153,7 @@ fn above_the_junior_level_a_plan_has_one_exercise_for_each_round() {
     let mut learner = Learner::new();
     let guide = learner.guide.plan.clone().unwrap();
     for language in Language::FOR_EXERCISES {
-        learner.progress.languages.choose(language, language);
+        learner.progress.languages.choose(&[language], language);
         learner.course.select_languages(|_| language);
         for (level, days) in [(Level::Mid, 14), (Level::Mid, 28), (Level::Senior, 28)] {
             let plan = learner.plan(days, 10, level, "amazon");
@@ -224,7 +224,7 @@ fn every_chapter_before_the_last_exercise_is_offered_on_the_way_to_one() {
     learner
         .progress
         .languages
-        .choose(Language::Python, Language::Python);
+        .choose(&[Language::Python], Language::Python);
     learner.course.select_languages(|_| Language::Python);
     let plan = learner.plan(28, 10, Level::Mid, "amazon");
     // This keeps the plan active, whatever the date.

@@ -8,9 +8,13 @@ const INTERVAL: usize = 12;
 
 /// Inserts the tickets among the ranked coding problems. Their sections take turns, so that a few
 /// tickets already cover different skills.
-pub(super) fn insert<'c>(course: &'c Course, language: Language, ranked: &mut Vec<&'c Exercise>) {
+pub(super) fn insert<'c>(
+    course: &'c Course,
+    languages: &[Language],
+    ranked: &mut Vec<&'c Exercise>,
+) {
     let is_usable = |it: &&Exercise| {
-        it.ticket().is_some() && it.has_version(language) && unavailable(it).is_none()
+        it.ticket().is_some() && it.pick_version(languages).is_some() && unavailable(it).is_none()
     };
     let mut tickets: Vec<&Exercise> = course.exercises().iter().filter(is_usable).collect();
     tickets.sort_by_key(|it| {

@@ -498,7 +498,7 @@ impl FileWatcher {
 /// Returns the entry of the selected version's directory that `path` leads to, or an empty string.
 /// `path` starts in the directory that contains all versions.
 fn file_of<'p>(exercise: &Exercise, path: &'p [Cow<'_, str>]) -> &'p str {
-    match (exercise.runner().subdirectory(), path) {
+    match (exercise.subdirectory(), path) {
         (None, [file, ..]) => file,
         (Some(own), [dir, file, ..]) if dir == own => file,
         _ => "",

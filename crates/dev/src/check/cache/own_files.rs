@@ -58,7 +58,11 @@ fn sources(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseEr
     let paths = files
         .iter()
         .flat_map(|file| dirs.iter().map(move |dir| format!("{dir}/{}", file.name)));
-    Ok(paths.collect())
+    let shared = files.iter().filter_map(|file| {
+        let dir = course.source_dir(exercise, &file.name);
+        (dir != exercise.dir()).then(|| format!("{dir}/{}", file.name))
+    });
+    Ok(paths.chain(shared).collect())
 }
 
 /// Returns the paths at which the wrong answers, a stage's changes and a ticket's history may be.

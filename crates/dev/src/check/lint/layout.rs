@@ -2,7 +2,7 @@
 
 use backlings_course::project::export::{FORMER_HASHES, README_TEMPLATE};
 use backlings_course::{
-    Course, Exercise, HouseRule, LEGACY_RECORD_FILES, Language, RECORD_FILE, Runner, Topic, python,
+    Course, Exercise, HouseRule, LEGACY_RECORD_FILES, RECORD_FILE, Topic, python,
 };
 use backlings_study::interview::design::Material;
 
@@ -105,13 +105,17 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         .chain(starters.iter().map(String::as_str))
         .chain(for_export)
         .chain([&tests, "exercise.toml"])
+        .filter(|name| {
+            exercise.files.iter().any(|own| own == name)
+                || course.source_dir(exercise, name) == exercise.dir()
+        })
         .collect();
     let solved = own.filter(|name| course.solution_dir_of(exercise, name) != exercise.dir());
     let solved = solved.chain(references.iter().map(String::as_str));
     let mut solution_files: Vec<&str> = solved.collect();
     let mut found = directory(course, exercise, &exercise.dir(), &exercise_files);
-    if exercise.runner() == Runner::Python {
-        found.extend(around_python(course, exercise));
+    if exercise.subdirectory().is_some() {
+        found.extend(around_subdirectory(course, exercise));
     } else if exercise.afterword_dir() != exercise.solution_dir() {
         let path = format!("{}/after.md", exercise.afterword_dir());
         if !course.bundle().contains(&path) {
@@ -130,9 +134,9 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     found
 }
 
-/// Checks the files that a Python version needs outside its own directories. A Rust version's check
-/// covers the shared ones.
-fn around_python(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+/// Checks the files that a version needs outside its subdirectories. If another version has no
+/// subdirectory, its check covers the shared ones.
+fn around_subdirectory(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let helper = exercise
         .given
         .iter()
@@ -143,7 +147,7 @@ fn around_python(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let mut found: Vec<Finding> = missing
         .map(|path| Finding::new(Rule::Files, path, what))
         .collect();
-    if !exercise.has_version(Language::Rust) {
+    if exercise.versions().all(|it| it.subdirectory().is_some()) {
         found.extend(directory(
             course,
             exercise,
@@ -167,8 +171,12 @@ fn outside_causes(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     }
     let root = exercise.solution_root();
     let is_known = |path: &String| {
-        let mut causes = exercise.causes().iter();
-        causes.any(|cause| path.starts_with(&format!("{root}/{cause}/")))
+        let is_in = |dir: &str| path.starts_with(&format!("{root}/{dir}/"));
+        let has_it = |version: &Exercise| {
+            version.subdirectory().is_some_and(is_in)
+                || *path == format!("{}/after.md", version.afterword_dir())
+        };
+        exercise.causes().iter().any(|cause| is_in(cause)) || exercise.versions().any(has_it)
     };
     let what = "unexpected file: move it to the directory of one of the `causes`, or remove it";
     let paths = course.bundle().list(&root).unwrap_or_default().into_iter();
@@ -178,8 +186,8 @@ fn outside_causes(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         .collect()
 }
 
-/// Checks that `dir` contains exactly the `wanted` files. Wrong answers and the subdirectory of a
-/// Python version are checked elsewhere.
+/// Checks that `dir` contains exactly the `wanted` files. Wrong answers and the files of other
+/// versions are checked elsewhere.
 fn directory(course: &Course, exercise: &Exercise, dir: &str, wanted: &[&str]) -> Vec<Finding> {
     let present = match course.bundle().list(dir) {
         Ok(present) => present,
@@ -203,12 +211,14 @@ fn directory(course: &Course, exercise: &Exercise, dir: &str, wanted: &[&str]) -
             let is_record = name == RECORD_FILE || LEGACY_RECORD_FILES.contains(&name.as_str());
             let kept = is_record || name.starts_with("wrong/") && name.ends_with(".diff");
             let in_solution = dir.starts_with("solutions/");
-            let is_python = exercise.has_version(Language::Python)
-                && name
-                    .split('/')
-                    .next()
-                    .is_some_and(|it| [python::DIR, "__pycache__"].contains(&it));
-            !(in_solution && kept || is_python || wanted.contains(&name.as_str()))
+            let entry = name.split('/').next().unwrap_or_default();
+            let is_elsewhere = exercise.versions().any(|it| {
+                let is_provided = it.given.contains(&name) || name == it.tests_file();
+                it.subdirectory() == Some(entry)
+                    || it.is_foreign(entry)
+                    || (is_provided && course.source_dir(it, &name) == dir)
+            });
+            !(in_solution && kept || is_elsewhere || wanted.contains(&name.as_str()))
         })
         .map(|path| {
             Finding::new(

@@ -14,7 +14,7 @@ const STATEMENT_LINES: (usize, usize) = (15, 70);
 /// The minimum for a Python version, whose problems have fewer rules.
 const MIN_PYTHON_STATEMENT_LINES: usize = 8;
 const MAX_COLUMNS: usize = 110;
-/// The minimum number of wrong answers per exercise. Drills and Python versions need fewer because
+/// The minimum number of wrong answers per exercise. Drills and added versions need fewer because
 /// there are fewer ways to get them wrong.
 const MIN_WRONG_ANSWERS: usize = 3;
 /// The minimum for each of a ticket's languages.
@@ -190,7 +190,7 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     };
     let minimum = if exercise.ticket().is_some() {
         MIN_WRONG_FIXES
-    } else if course.topic(exercise).id == DRILLS || !exercise.language().is_rust() {
+    } else if course.topic(exercise).id == DRILLS || exercise.subdirectory().is_some() {
         MIN_DRILL_WRONG_ANSWERS
     } else {
         MIN_WRONG_ANSWERS
