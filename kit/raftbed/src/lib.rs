@@ -31,6 +31,7 @@
 //!   such directories with `diff -r`, or search one for `ends early` to find the avoided scenarios.
 
 mod cluster;
+mod launcher;
 mod pipe;
 mod process;
 mod protocol;

@@ -1,55 +1,28 @@
 //! One process of a node, which is driven one line at a time.
 
-use std::fmt;
-use std::fs::File;
-use std::io::{BufRead, BufReader, ErrorKind, Read, Write};
-use std::path::Path;
-use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{LazyLock, Mutex};
-use std::time::Duration;
+use std::io::{BufRead, ErrorKind, Write};
+use std::process::{ChildStderr, ChildStdin, ChildStdout, Command};
+use std::time::{Duration, Instant};
+use std::{fmt, mem};
 
-use subprocess::{TempDir, describe_exit, lock, poll, project_dir, start_command};
+use subprocess::{PATIENCE, Process, describe_exit, has_timed_out, record_timeout};
 
-use crate::pipe;
+use crate::{launcher, pipe};
 
-const MAX_LINE_BYTES: u64 = 1 << 20;
+const MAX_LINE_BYTES: usize = 1 << 20;
 
-/// The limit on what one process writes to stderr. It stops a loop from filling the disk.
-const MAX_LOG_BYTES: u64 = 64 << 20;
+/// The most that a node may log during one event.
+const MAX_LOG_BYTES: usize = 64 << 20;
 
-/// A node has `PATIENCE` ticks of real time to respond to an event.
+/// How much of one event's log is kept, counting from its end.
+const KEPT_LOG_BYTES: usize = 256 << 10;
+
+/// How long a node may take to respond to an event.
+const RESPONSE_LIMIT: Duration = Duration::from_secs(20);
+const LIMIT_AFTER_A_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// The longest wait for a pipe. Any time beyond it is the machine's fault, and doesn't count.
 const TICK: Duration = Duration::from_millis(100);
-const PATIENCE: u32 = 200;
-const PATIENCE_AFTER_A_TIMEOUT: u32 = 20;
-
-/// Returns the command that starts a node.
-///
-/// `python3` is often a version manager's shim, which takes longer to start than Python does. A stage
-/// starts dozens of processes, so this asks the shim for its interpreter once.
-pub(crate) fn node_command() -> Command {
-    static INTERPRETER: LazyLock<Option<String>> = LazyLock::new(|| {
-        let program = start_command().get_program().to_owned();
-        let is_shim = Path::new(&program).parent()?.ends_with("shims") || program == "python3";
-        (is_shim && Path::new(&program).ends_with("python3")).then_some(())?;
-        let mut python = Command::new(program);
-        python
-            .args(["-c", "import sys; print(sys.executable)"])
-            .current_dir(project_dir());
-        let path = String::from_utf8(python.output().ok()?.stdout)
-            .ok()?
-            .trim_end()
-            .to_owned();
-        Path::new(&path).is_file().then_some(path)
-    });
-    let start = start_command();
-    let Some(interpreter) = &*INTERPRETER else {
-        return start;
-    };
-    let mut command = Command::new(interpreter);
-    command.args(start.get_args()).current_dir(project_dir());
-    command
-}
 
 /// Why a node didn't respond with one line.
 #[derive(Debug)]
@@ -60,7 +33,9 @@ pub(crate) enum StepError {
     /// The line begins with this text.
     TooLong(String),
     NotUtf8(String),
-    LogFlood,
+    /// The output begins with this text.
+    EndlessOutput(String),
+    EndlessLog,
 }
 
 impl fmt::Display for StepError {
@@ -73,161 +48,191 @@ impl fmt::Display for StepError {
             }
             Self::TooLong(_) => "a node wrote a line of more than 1 MiB",
             Self::NotUtf8(_) => "a node wrote a line that isn't UTF-8",
-            Self::LogFlood => "a node wrote more than 64 MiB to standard error",
+            // backlings recognizes the wording of these two and stops the run.
+            Self::EndlessOutput(_) => {
+                "a node doesn't stop writing to standard output. Is it stuck in a loop?"
+            }
+            Self::EndlessLog => {
+                "a node doesn't stop writing to standard error. Is it stuck in a loop?"
+            }
         })
     }
 }
 
-/// A running node, which is killed on drop.
-///
-/// Its stderr is a file and not a pipe. Whatever it logged before it wrote a line is therefore
-/// readable as soon as that line is, which attributes each log line to the right event.
+/// A running node, which is killed on drop. Each of its pipes is `None` once it's closed.
 pub(crate) struct NodeProcess {
-    child: Child,
-    /// `None` once stdin is closed.
+    process: Process,
     stdin: Option<ChildStdin>,
-    stdout: BufReader<ChildStdout>,
-    log: File,
-    _dir: TempDir,
+    stdout: Option<ChildStdout>,
+    stderr: Option<ChildStderr>,
+    /// The output that hasn't been returned yet.
+    unread: Vec<u8>,
+    /// The end of the log that hasn't been returned yet, and the number of bytes before it.
+    log: Vec<u8>,
+    omitted_log_bytes: usize,
+    total_log_bytes: usize,
+    /// Whether the next line may still be a launcher's.
+    is_in_banner: bool,
 }
 
 impl NodeProcess {
-    /// Runs `command`, such as [`node_command`]. An error is a failure message.
-    pub fn spawn(mut command: Command) -> Result<Self, String> {
-        // On macOS, a process that starts at the same time could inherit the pipes.
-        static SPAWNING: Mutex<()> = Mutex::new(());
-        let dir = TempDir::create();
-        let path = dir.path().join("stderr");
-        let failed = |error| format!("can't create {}: {error}", path.display());
-        let stderr = File::create(&path).map_err(failed)?;
-        let log = File::open(&path).map_err(failed)?;
-        command
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .stderr(stderr);
-        let spawning = lock(&SPAWNING);
-        let mut child = command.spawn().map_err(|error| {
-            let program = command.get_program().display();
-            format!("the start command can't be run: {program}: {error}")
-        })?;
-        drop(spawning);
-        let stdin = child.stdin.take().expect("stdin is piped");
-        let stdout = child.stdout.take().expect("stdout is piped");
-        pipe::set_nonblocking(&stdin);
-        pipe::set_nonblocking(&stdout);
+    /// Runs `command`, such as [`launcher::node_command`]. An error is a failure message.
+    pub fn spawn(command: Command) -> Result<Self, String> {
+        let is_in_banner = launcher::has_banner(&command);
+        let (process, pipes) = Process::spawn_with_pipes(command)?;
+        pipe::set_nonblocking(&pipes.stdin);
+        pipe::set_nonblocking(&pipes.stdout);
+        pipe::set_nonblocking(&pipes.stderr);
         Ok(Self {
-            child,
-            stdin: Some(stdin),
-            stdout: BufReader::new(stdout),
-            log,
-            _dir: dir,
+            process,
+            stdin: Some(pipes.stdin),
+            stdout: Some(pipes.stdout),
+            stderr: Some(pipes.stderr),
+            unread: Vec::new(),
+            log: Vec::new(),
+            omitted_log_bytes: 0,
+            total_log_bytes: 0,
+            is_in_banner,
         })
     }
 
     /// Sends an event's line, and returns the node's line. Neither has a newline.
     pub fn step(&mut self, event: &str) -> Result<String, StepError> {
-        self.write(format!("{event}\n").as_bytes())?;
-        self.read_line()
-    }
-
-    fn write(&mut self, mut bytes: &[u8]) -> Result<(), StepError> {
-        let mut ticks = 0;
-        while let Some(stdin) = self.stdin.as_mut().filter(|_| !bytes.is_empty()) {
-            match stdin.write(bytes) {
-                Ok(count) => bytes = &bytes[count..],
-                // The node has exited, and may have left a line that says why.
-                Err(error) if error.kind() != ErrorKind::WouldBlock => break,
-                Err(_) if pipe::wait(stdin, true, TICK) => {}
-                Err(_) => self.count_tick(&mut ticks)?,
-            }
-        }
-        Ok(())
-    }
-
-    fn read_line(&mut self) -> Result<String, StepError> {
-        let (mut line, mut ticks) = (Vec::new(), 0);
-        loop {
-            if self.stdout.buffer().is_empty() && !pipe::wait(self.stdout.get_ref(), false, TICK) {
-                self.count_tick(&mut ticks)?;
-                continue;
-            }
-            let mut limited = self
-                .stdout
-                .by_ref()
-                .take(MAX_LINE_BYTES + 1 - line.len() as u64);
-            match limited.read_until(b'\n', &mut line) {
-                Err(error) if error.kind() == ErrorKind::WouldBlock => {}
-                _ => break,
-            }
-        }
-        if line.is_empty() {
-            let status = poll(20 * TICK, || self.child.try_wait().ok().flatten());
-            return Err(StepError::Exited(
-                status.map_or("closed standard output".into(), describe_exit),
-            ));
-        }
-        if line.pop_if(|last| *last == b'\n').is_none() && line.len() as u64 > MAX_LINE_BYTES {
-            return Err(StepError::TooLong(String::from_utf8_lossy(&line).into()));
-        }
-        String::from_utf8(line)
-            .map_err(|error| StepError::NotUtf8(String::from_utf8_lossy(error.as_bytes()).into()))
-    }
-
-    /// Counts a tick in which the node did nothing, and decides whether to keep waiting.
-    fn count_tick(&mut self, ticks: &mut u32) -> Result<(), StepError> {
-        // After one timeout, the stage has failed, so the other tests needn't wait as long.
-        static HAS_TIMED_OUT: AtomicBool = AtomicBool::new(false);
-        if self
-            .log
-            .metadata()
-            .is_ok_and(|log| log.len() > MAX_LOG_BYTES)
-        {
-            self.child.kill().ok();
-            return Err(StepError::LogFlood);
-        }
-        *ticks += 1;
-        let is_hurried = HAS_TIMED_OUT.load(Ordering::Relaxed);
-        if *ticks
-            < if is_hurried {
-                PATIENCE_AFTER_A_TIMEOUT
-            } else {
-                PATIENCE
-            }
-        {
-            return Ok(());
-        }
-        HAS_TIMED_OUT.store(true, Ordering::Relaxed);
-        Err(StepError::Silent)
-    }
-
-    /// Returns what the node has written to stderr since the last call.
-    pub fn take_log(&mut self) -> String {
-        let mut bytes = Vec::new();
-        (&self.log).take(MAX_LOG_BYTES).read_to_end(&mut bytes).ok();
-        String::from_utf8_lossy(&bytes).into()
+        let response = self.expect_line(format!("{event}\n").as_bytes());
+        self.process.end_startup();
+        response
     }
 
     /// Closes stdin, and reads one more line. A correct node exits instead.
     pub fn close(&mut self) -> Result<String, StepError> {
         self.stdin = None;
-        self.read_line()
+        self.expect_line(&[])
     }
 
     /// Closes stdin, and returns a line that the node has written but no event asked for.
     pub fn surplus_line(&mut self) -> Option<String> {
         self.stdin = None;
-        let is_readable =
-            !self.stdout.buffer().is_empty() || pipe::wait(self.stdout.get_ref(), false, 10 * TICK);
-        is_readable.then(|| self.read_line().ok())?
+        self.exchange(&[], || 10 * TICK).ok()
+    }
+
+    /// Returns what the node has written to stderr since the last call, or the end of that.
+    pub fn take_log(&mut self) -> String {
+        let log = mem::take(&mut self.log);
+        let log = String::from_utf8_lossy(&log);
+        match mem::take(&mut self.omitted_log_bytes) {
+            0 => log.into(),
+            bytes => format!("({bytes} bytes omitted)\n{log}"),
+        }
+    }
+
+    /// Returns how much the node has ever written to stderr.
+    pub fn total_log_bytes(&self) -> usize {
+        self.total_log_bytes
+    }
+
+    fn expect_line(&mut self, input: &[u8]) -> Result<String, StepError> {
+        use StepError::{EndlessLog, EndlessOutput, Silent};
+        let limit = || {
+            if has_timed_out() {
+                LIMIT_AFTER_A_TIMEOUT
+            } else {
+                RESPONSE_LIMIT
+            }
+        };
+        let response = self.exchange(input, limit);
+        if let Err(Silent | EndlessOutput(_) | EndlessLog) = response {
+            record_timeout();
+        }
+        response
+    }
+
+    /// Writes `input`, and reads a line.
+    fn exchange(&mut self, mut input: &[u8], limit: fn() -> Duration) -> Result<String, StepError> {
+        let (mut waited, mut logged) = (Duration::ZERO, 0);
+        // The values of `waited` when each stream last had data.
+        let (mut last_output, mut last_log) = (waited, waited);
+        loop {
+            let start = Instant::now();
+            input = self.write(input);
+            if input.is_empty()
+                && let Some(line) = self.take_line()?
+            {
+                return Ok(line);
+            }
+            let is_late = waited >= limit();
+            if self.unread.len() > MAX_LINE_BYTES || is_late && last_output >= PATIENCE {
+                return Err(StepError::EndlessOutput(lossy(&self.unread)));
+            }
+            let keeps_logging = last_log >= PATIENCE && (is_late || logged > KEPT_LOG_BYTES);
+            if keeps_logging || logged > MAX_LOG_BYTES {
+                return Err(StepError::EndlessLog);
+            } else if is_late {
+                return Err(StepError::Silent);
+            }
+
+            let stdin = self.stdin.as_ref().filter(|_| !input.is_empty());
+            pipe::wait(stdin, self.stdout.as_ref(), self.stderr.as_ref(), TICK);
+            if pipe::drain(&mut self.stdout, &mut self.unread) > 0 {
+                last_output = waited;
+            }
+            // This comes second, so that whatever the node logged before a line belongs to its event.
+            if let count @ 1.. = self.read_log() {
+                (logged, last_log) = (logged + count, waited);
+            }
+            waited += start.elapsed().min(TICK);
+        }
+    }
+
+    /// Writes as much as the pipe accepts, and returns the rest.
+    fn write<'a>(&mut self, input: &'a [u8]) -> &'a [u8] {
+        let stdin = self.stdin.as_mut().filter(|_| !input.is_empty());
+        match stdin.map(|stdin| stdin.write(input)) {
+            Some(Ok(count)) => &input[count..],
+            Some(Err(error)) if error.kind() == ErrorKind::WouldBlock => input,
+            // If the node has exited, it may have left a line that says why.
+            _ => &[],
+        }
+    }
+
+    /// Returns the number of new bytes.
+    fn read_log(&mut self) -> usize {
+        let count = pipe::drain(&mut self.stderr, &mut self.log);
+        let excess = self.log.len().saturating_sub(KEPT_LOG_BYTES);
+        self.log.drain(..excess);
+        self.omitted_log_bytes += excess;
+        self.total_log_bytes += count;
+        count
+    }
+
+    /// Returns the node's next line, if all of it has arrived.
+    fn take_line(&mut self) -> Result<Option<String>, StepError> {
+        loop {
+            // Unlike `position`, this is fast in an unoptimized build.
+            let end = self.unread.as_slice().skip_until(b'\n').unwrap_or(0);
+            let is_complete = self.unread[..end].ends_with(b"\n");
+            let line = &self.unread[..end - usize::from(is_complete)];
+            if line.len() > MAX_LINE_BYTES {
+                return Err(StepError::TooLong(lossy(line)));
+            } else if !is_complete && self.stdout.is_some() {
+                return Ok(None);
+            } else if end == 0 {
+                let status = self.process.wait(20 * TICK);
+                self.read_log();
+                let how = status.map_or("closed standard output".into(), describe_exit);
+                return Err(StepError::Exited(how));
+            }
+            self.is_in_banner &= launcher::is_banner(line);
+            let line = String::from_utf8(line.into()).map_err(|_| StepError::NotUtf8(lossy(line)));
+            self.unread.drain(..end);
+            if !self.is_in_banner {
+                return line.map(Some);
+            }
+        }
     }
 }
 
-impl Drop for NodeProcess {
-    /// A node behind a wrapper such as `npm start` outlives the kill, and exits when stdin closes.
-    fn drop(&mut self) {
-        self.child.kill().ok();
-        self.child.wait().ok();
-    }
+fn lossy(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).into()
 }
 
 #[cfg(all(test, unix))]
@@ -269,6 +274,50 @@ mod tests {
             shell("read -r line; echo $line").step(&event).unwrap(),
             event
         );
+    }
+
+    #[test]
+    fn a_long_log_keeps_its_end() {
+        let mut node = shell("read line; head -c 5000000 /dev/zero >&2; echo end >&2; echo 1");
+        assert_eq!(node.step("a").unwrap(), "1");
+        let log = node.take_log();
+        assert!(log.len() < 2 * KEPT_LOG_BYTES && log.ends_with("end\n"));
+    }
+
+    #[test]
+    fn endless_output_is_stopped_on_either_stream() {
+        let exchange = |script| shell(script).exchange(&vec![b'a'; 2 << 20], || RESPONSE_LIMIT);
+        assert!(matches!(
+            exchange("cat /dev/zero >&2"),
+            Err(StepError::EndlessLog)
+        ));
+        assert!(matches!(
+            exchange("yes {}"),
+            Err(StepError::EndlessOutput(_))
+        ));
+    }
+
+    #[test]
+    fn only_npms_banner_is_skipped() {
+        let script = r"printf '\n> start\n> node main.js\n\n'; cat";
+        assert_eq!(shell(script).step("a").unwrap(), "");
+        let mut node = shell(&format!("npm() {{ {script}; }}; npm start"));
+        for event in ["a", "> b"] {
+            assert_eq!(node.step(event).unwrap(), event);
+        }
+    }
+
+    #[test]
+    fn a_node_behind_a_wrapper_is_killed_too() {
+        let mut node = shell("(echo 1; exec sleep 600) & wait");
+        node.step("a").unwrap();
+        let mut stdout = node.stdout.take();
+        drop(node);
+        let has_ended = || {
+            pipe::drain(&mut stdout, &mut Vec::new());
+            stdout.is_none().then_some(())
+        };
+        assert!(subprocess::poll(PATIENCE, has_ended).is_some());
     }
 
     #[test]

@@ -125,7 +125,17 @@ impl Event<'_> {
             ),
             Self::Timer => ("timer", String::new()),
         };
-        format!(r#"{{"type":"{kind}","now":{now},"random":{random}{fields}}}"#)
+        let line = format!(r#"{{"type":"{kind}","now":{now},"random":{random}{fields}}}"#);
+        // JSON allows these in a string, but Node's `readline` or Java's `Scanner` ends a line there.
+        ['\u{85}', '\u{2028}', '\u{2029}']
+            .into_iter()
+            .fold(line, |line, separator| {
+                if line.contains(separator) {
+                    line.replace(separator, &format!("\\u{:04x}", u32::from(separator)))
+                } else {
+                    line
+                }
+            })
     }
 }
 
@@ -181,12 +191,15 @@ impl Output {
     pub fn parse(line: &str, nodes: usize) -> Result<Self, String> {
         let fields = match serde_json::from_str(line) {
             Ok(Value::Object(fields)) => fields,
-            Ok(_) => return Err("it isn't a JSON object. Logs go to standard error".into()),
-            Err(error) => {
-                return Err(format!(
-                    "it isn't JSON ({error}). Logs go to standard error"
-                ));
+            Ok(_) => return Err("it isn't a JSON object".into()),
+            Err(_) if line.trim().is_empty() => return Err("it is empty".into()),
+            Err(_) if line.starts_with('\u{feff}') => {
+                return Err("it starts with a byte order mark (U+FEFF)".into());
             }
+            Err(error) if error.is_eof() => {
+                return Err("its JSON is incomplete. The whole object goes on one line".into());
+            }
+            Err(error) => return Err(format!("it isn't JSON ({error})")),
         };
         let mut output = Self::default();
         for (field, value) in fields {
@@ -221,6 +234,26 @@ impl Output {
             };
         }
     }
+}
+
+/// Returns whether an invalid line is a message for people, rather than an attempt at a response.
+pub(crate) fn is_prose(line: &str) -> bool {
+    // This is how various languages print a missing value, or an object that wasn't serialized.
+    const VALUES: [&str; 11] = [
+        "{",
+        "[{",
+        "[]",
+        "\"",
+        "b'",
+        "&{",
+        "map[",
+        "[object ",
+        "None",
+        "null",
+        "undefined",
+    ];
+    let line = line.trim_start_matches('\u{feff}').trim();
+    !line.is_empty() && !VALUES.iter().any(|value| line.starts_with(value))
 }
 
 type Object = Map<String, Value>;
@@ -325,6 +358,15 @@ mod tests {
             "op": "put", "key": "a\"", "value": "b\n",
         });
         assert_eq!(serde_json::from_str::<Value>(&line).unwrap(), expected);
+    }
+
+    #[test]
+    fn unicode_line_separators_are_escaped() {
+        let text = "a\u{85}\u{2028}\u{2029}";
+        let body = &json!(text).to_string();
+        let line = Event::Message { from: 0, body }.to_line(0, 0);
+        assert!(line.is_ascii(), "{line}");
+        assert_eq!(serde_json::from_str::<Value>(&line).unwrap()["body"], text);
     }
 
     #[test]

@@ -185,9 +185,16 @@ fn without_library_notices(output: &str) -> String {
 }
 
 /// Returns whether a panic message says that a test exceeded the deadline of `counted::ends`. The
-/// code under test keeps running after such a failure, because a thread can't be killed.
+/// code under test keeps running after such a failure, because a thread can't be killed. A service's
+/// endless output counts too, because each of the remaining tests would wait for it to end.
 pub(crate) fn is_deadline(message: &str) -> bool {
+    const ENDLESS_OUTPUT: [&str; 3] = [
+        " doesn't stop writing",
+        " doesn't stop sending",
+        "the service sent more than ",
+    ];
     message.starts_with("timed out after ") && message.contains("? While testing:")
+        || ENDLESS_OUTPUT.iter().any(|words| message.contains(words))
 }
 
 /// A panic parsed from a test's output.
@@ -290,6 +297,19 @@ mod tests {
         let source = include_str!("../../../../kit/counted/src/deadline.rs");
         assert!(source.split("panic!(\"").any(is_deadline));
         assert!(!is_deadline("the read timed out after 5 s"));
+    }
+
+    #[test]
+    fn recognizes_the_kits_messages_about_endless_output() {
+        for source in [
+            include_str!("../../../../kit/blackbox/src/http.rs"),
+            include_str!("../../../../kit/learner-tests/src/run.rs"),
+            include_str!("../../../../kit/raftbed/src/process.rs"),
+            include_str!("../../../../kit/socketbed/src/receive.rs"),
+            include_str!("../../../../kit/subprocess/src/readiness.rs"),
+        ] {
+            assert!(source.lines().any(is_deadline), "{source}");
+        }
     }
 
     #[test]

@@ -37,7 +37,7 @@ pub fn serve() {
     print_usage(stage, &address.to_string());
 
     let size = if stage == Stage::SingleNode { 1 } else { 3 };
-    let gateway = &Gateway::new(Cluster::start(size, subprocess::start_command), stage);
+    let gateway = &Gateway::new(Cluster::start(size, crate::launcher::node_command), stage);
     thread::scope(|scope| {
         for stream in listener.incoming().flatten() {
             scope.spawn(move || http::respond(&stream, |request| gateway.route(request)));

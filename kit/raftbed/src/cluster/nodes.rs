@@ -11,8 +11,9 @@ use std::time::{Duration, Instant};
 use seeded::Rng;
 use serde_json::{Value, json};
 
+use crate::launcher;
 use crate::process::{NodeProcess, StepError};
-use crate::protocol::{Event, Node, Op, Output, Reply, RequestId, Role, Storage, name};
+use crate::protocol::{Event, Node, Op, Output, Reply, RequestId, Role, Storage, is_prose, name};
 
 const LATENCY_MS: u64 = 5;
 /// The network drops messages beyond this number, so that a message storm can't exhaust memory.
@@ -169,7 +170,7 @@ impl Nodes {
         }
         let output = response.map_err(explain).and_then(|line| {
             Output::parse(&line, self.machines.len())
-                .map_err(|error| format!("wrote an invalid line: {error}: {}", shorten(&line)))
+                .map_err(|error| self.explain_invalid(&line, &error))
         });
         match output {
             Ok(output) => self.carry_out(node, output),
@@ -182,6 +183,15 @@ impl Nodes {
                 );
             }
         }
+    }
+
+    fn explain_invalid(&self, line: &str, error: &str) -> String {
+        let advice = match launcher::advice(&(self.command)(), line) {
+            Some(advice) => format!(". {advice}"),
+            None if is_prose(line) => ". Logs go to standard error".into(),
+            None => String::new(),
+        };
+        format!("wrote an invalid line: {error}{advice}: {}", shorten(line))
     }
 
     fn carry_out(&mut self, node: Node, output: Output) {
@@ -287,7 +297,7 @@ fn stored_bytes(storage: &Storage) -> usize {
 fn explain(error: StepError) -> String {
     match &error {
         StepError::Exited(how) => how.clone(),
-        StepError::TooLong(line) | StepError::NotUtf8(line) => {
+        StepError::TooLong(line) | StepError::NotUtf8(line) | StepError::EndlessOutput(line) => {
             format!("failed: {error}: {}", shorten(line))
         }
         _ => format!("failed: {error}"),

@@ -25,7 +25,8 @@ pub use clients::Call;
 pub use faults::Mark;
 pub use runner::Stage;
 
-use crate::process::{NodeProcess, node_command};
+use crate::launcher::node_command;
+use crate::process::{NodeProcess, StepError};
 use crate::protocol::{Event, Node, Output, RequestId, Role, name};
 use causality::{Knowledge, MAX_NODES};
 use clients::Clients;
@@ -38,6 +39,7 @@ use timeline::{Step, Timeline};
 const MAX_EVENTS: usize = 100_000;
 const MAX_IN_FLIGHT: usize = 5_000;
 const MAX_OUTPUT_BYTES: usize = 200 << 20;
+const MAX_LOG_BYTES_PER_PROCESS: usize = 256 << 20;
 const MAX_SPINS: usize = 200;
 
 /// A message that a node has sent. All are kept, so that a test can deliver them again.
@@ -282,7 +284,7 @@ impl Simulation {
         let process = member.process.as_mut().expect("the node is up");
         let response = process.step(&input);
         member.lines += 1;
-        self.timeline.steps.push(Step {
+        self.timeline.push(Step {
             time,
             node,
             life: member.life,
@@ -294,14 +296,13 @@ impl Simulation {
             log: process.take_log(),
             remarks: Vec::new(),
         });
+        if process.total_log_bytes() > MAX_LOG_BYTES_PER_PROCESS {
+            self.fail_to_respond(&StepError::EndlessLog);
+        }
         let line = response.unwrap_or_else(|error| self.fail_to_respond(&error));
         self.output_bytes += line.len();
-        Output::parse(&line, self.members.len()).unwrap_or_else(|error| {
-            self.fail_at_last_step(
-                "a node wrote an invalid line to standard output",
-                Some(error),
-            )
-        })
+        Output::parse(&line, self.members.len())
+            .unwrap_or_else(|error| self.fail_invalid(node, &line, error))
     }
 
     fn transmit(&mut self, from: Node, messages: Vec<(Node, String)>, step: usize) {

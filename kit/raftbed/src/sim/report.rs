@@ -1,20 +1,27 @@
 //! Failure reports, and the files that go with them.
 
-use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
-use std::sync::Once;
+use std::sync::{Mutex, Once};
+use std::{fs, iter};
 
-use subprocess::replay;
+use subprocess::{lock, replay};
 
 use super::Simulation;
 use super::timeline::shorten;
-use crate::process::{NodeProcess, StepError, node_command};
-use crate::protocol::{Output, name};
+use crate::launcher::{self, node_command};
+use crate::process::{NodeProcess, StepError};
+use crate::protocol::{Node, Output, is_prose, name};
 
 /// About how many lines a report has.
 const LINES: usize = 14;
 const WIDTH: usize = 200;
+
+/// About how much disk space all of a stage's failures may take.
+const MAX_SAVED_BYTES: usize = 64 << 20;
+
+/// How many lines after an invalid one are searched for the node's response.
+const LOOKAHEAD: usize = 10;
 
 const README: &str = "\
 timeline.txt has every event of the failed run, in order. `in` is the event, `log` is what the node wrote to
@@ -31,6 +38,8 @@ in a debugger, run one of these in your project, with the full path of the file:
 
 The starters read the file that their argument names. Any program can also read it from standard input. To
 stop at one event, make a breakpoint conditional on that event's `random`, which is practically unique.
+
+If a run has many megabytes of events, timeline.txt only has the last ones, and the other files the first.
 ";
 
 pub(super) struct Failure {
@@ -98,13 +107,39 @@ impl Simulation {
     pub(super) fn fail_to_respond(&mut self, error: &StepError) -> ! {
         let detail = match error {
             StepError::Exited(how) => Some(format!("the process {how}")),
-            StepError::TooLong(line) | StepError::NotUtf8(line) => {
-                Some(format!("it wrote {}", shorten(line, WIDTH)))
-            }
-            StepError::Silent | StepError::LogFlood => None,
+            StepError::TooLong(line)
+            | StepError::NotUtf8(line)
+            | StepError::EndlessOutput(line) => Some(format!(
+                "it wrote {}",
+                shorten(line, WIDTH).replace('\n', "\\n")
+            )),
+            StepError::Silent | StepError::EndlessLog => None,
         };
         let evidence = self.describe_last_step(detail);
         self.print_and_panic(&self.failure(&error.to_string(), evidence))
+    }
+
+    /// Fails because `line` isn't a response. Each cause has a message of its own, because backlings
+    /// chooses its hint by the message.
+    pub(super) fn fail_invalid(&mut self, node: Node, line: &str, error: String) -> ! {
+        if self.members[node].lines == 1
+            && !line.starts_with('{')
+            && let Some(advice) = launcher::advice(&node_command(), line)
+        {
+            self.fail_at_last_step(&advice, Some(error));
+        }
+        // A structured log line is recognized by the response that follows it.
+        let (nodes, process) = (self.members.len(), &mut self.members[node].process);
+        let mut later = iter::from_fn(|| process.as_mut()?.surplus_line()).take(LOOKAHEAD);
+        let is_response = |line: String| Output::parse(&line, nodes).is_ok();
+        if is_prose(line) || line.trim().len() > 1 && later.any(is_response) {
+            let detail = format!("{error}. Logs go to standard error");
+            self.fail_at_last_step(
+                "a node wrote an invalid line to standard output",
+                Some(detail),
+            );
+        }
+        self.fail_at_last_step("a node's line doesn't follow the protocol", Some(error))
     }
 
     fn describe_last_step(&self, detail: Option<String>) -> Vec<String> {
@@ -194,11 +229,31 @@ impl Simulation {
         fs::remove_dir_all(dir).ok();
         fs::create_dir_all(dir)?;
         fs::write(dir.join("README.txt"), README)?;
+        // A failure takes at most a quarter of the room that is left, so that later ones get some too.
+        static ROOM: Mutex<usize> = Mutex::new(MAX_SAVED_BYTES);
+        let mut room = lock(&ROOM);
+        let (share, processes) = (*room / 8, self.timeline.processes());
+        let mut write = |file: &str, text: String| {
+            *room = room.saturating_sub(text.len());
+            fs::write(dir.join(file), text)
+        };
         let heading = format!("Seed {}: {summary}\nThe whole run:\n", self.rng.seed());
-        fs::write(dir.join("timeline.txt"), heading + &self.timeline.render())?;
-        for (file, steps) in self.timeline.processes() {
-            let lines: String = steps.iter().flat_map(|step| [&step.input, "\n"]).collect();
-            fs::write(dir.join(file), lines)?;
+        write("timeline.txt", heading + &self.timeline.render(share))?;
+        let has_room = self
+            .timeline
+            .steps
+            .iter()
+            .map(|it| it.input.len())
+            .sum::<usize>()
+            <= share;
+        for (file, steps) in &processes {
+            let mut lines = String::new();
+            for step in steps {
+                if has_room || lines.len() <= share / processes.len() {
+                    lines.extend([&step.input, "\n"]);
+                }
+            }
+            write(file, lines)?;
         }
         Ok(())
     }

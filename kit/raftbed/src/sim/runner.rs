@@ -108,7 +108,7 @@ impl Simulation {
             let run = RUNS.replace(RUNS.get() + 1);
             let file = format!("{:?}-{}-{run}.txt", self.stage, test_name());
             fs::create_dir_all(&dir)
-                .and_then(|()| fs::write(dir.join(file), self.timeline.render()))
+                .and_then(|()| fs::write(dir.join(file), self.timeline.render(usize::MAX)))
                 .expect("RAFTBED_TRACE_DIR must be writable");
         }
     }

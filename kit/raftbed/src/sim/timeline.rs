@@ -5,6 +5,12 @@ use std::fmt::Write;
 
 use crate::protocol::{Node, name};
 
+/// The oldest steps lose their logs to stay below this size.
+const MAX_LOG_BYTES: usize = 4 << 20;
+
+/// The width of the columns before the text of each row.
+const MARGIN: usize = 27;
+
 /// One event, and what the node made of it.
 pub(super) struct Step {
     pub time: u64,
@@ -25,6 +31,12 @@ impl Step {
         format!("{}.{}.jsonl", name(self.node), self.life)
     }
 
+    /// Returns about how many bytes the step takes in a rendered timeline.
+    fn size(&self) -> usize {
+        let rows = self.log.lines().chain([&*self.input, &self.output]);
+        rows.map(|row| MARGIN + row.len() + 1).sum()
+    }
+
     fn place(&self) -> String {
         format!("{}.{}:{}", name(self.node), self.life, self.line)
     }
@@ -41,9 +53,25 @@ struct Note {
 pub(super) struct Timeline {
     pub steps: Vec<Step>,
     notes: Vec<Note>,
+    /// The first step that still has its log, and the size of the logs from there on.
+    first_logged: usize,
+    log_bytes: usize,
 }
 
 impl Timeline {
+    pub fn push(&mut self, step: Step) {
+        self.log_bytes += step.log.len();
+        self.steps.push(step);
+        while self.log_bytes > MAX_LOG_BYTES {
+            let log = &mut self.steps[self.first_logged].log;
+            self.log_bytes -= log.len();
+            if !log.is_empty() {
+                *log = format!("({} bytes omitted)", log.len());
+            }
+            self.first_logged += 1;
+        }
+    }
+
     pub fn note(&mut self, time: u64, text: String) {
         let after = self.steps.len();
         self.notes.push(Note { time, after, text });
@@ -73,10 +101,23 @@ impl Timeline {
         processes
     }
 
-    pub fn render(&self) -> String {
+    /// Renders every note, and as many of the last steps as fit in about `max_bytes`.
+    pub fn render(&self, max_bytes: usize) -> String {
+        let (mut first, mut size) = (self.steps.len(), 0);
+        while first > 0 && size < max_bytes {
+            first -= 1;
+            size += self.steps[first].size();
+        }
         let mut text = String::new();
+        if first > 0 {
+            writeln!(
+                text,
+                "(The run is too long, so its first {first} events are omitted.)"
+            )
+            .ok();
+        }
         let mut notes = self.notes.iter().peekable();
-        for number in 0..=self.steps.len() {
+        for number in first..=self.steps.len() {
             while let Some(note) = notes.next_if(|note| note.after <= number) {
                 writeln!(text, "{:>6} ms  == {}", note.time, note.text).ok();
             }
@@ -120,5 +161,30 @@ pub(super) fn names(nodes: &[Node]) -> String {
         "no node".into()
     } else {
         names.join(", ")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_run_keeps_its_latest_logs_and_events() {
+        let mut timeline = Timeline::default();
+        for line in 1..=100 {
+            timeline.push(Step {
+                time: 0,
+                node: 0,
+                life: 1,
+                line,
+                input: String::new(),
+                output: String::new(),
+                log: "x".repeat(MAX_LOG_BYTES / 10),
+                remarks: Vec::new(),
+            });
+        }
+        assert_eq!(timeline.render(usize::MAX).matches("log  x").count(), 10);
+        let text = timeline.render(1);
+        assert!(text.contains("first 99 events") && text.contains("n1.1:100"));
     }
 }

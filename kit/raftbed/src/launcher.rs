@@ -1,0 +1,117 @@
+//! Starts a node, and deals with the launchers, such as npm, that share its standard output.
+
+use std::path::Path;
+use std::process::Command;
+use std::sync::LazyLock;
+use std::{env, fs, iter};
+
+use subprocess::{project_dir, start_command};
+
+/// The launchers whose messages can't be told from a node's, and the option that turns those off.
+const NOISY: [(&str, &str); 6] = [
+    ("gradle", "-q"),
+    ("gradlew", "-q"),
+    ("mvn", "-q"),
+    ("mvnw", "-q"),
+    ("nodemon", "-q"),
+    ("sbt", "--error"),
+];
+
+/// A larger file is not a wrapper script.
+const MAX_SCRIPT_BYTES: u64 = 4096;
+
+/// Returns the command that starts a node.
+///
+/// `python3` is often a version manager's shim, which takes longer to start than Python does. A stage
+/// starts dozens of processes, so this asks the shim for its interpreter once.
+pub(crate) fn node_command() -> Command {
+    static INTERPRETER: LazyLock<Option<String>> = LazyLock::new(|| {
+        let program = start_command().get_program().to_owned();
+        let is_shim = Path::new(&program).parent()?.ends_with("shims") || program == "python3";
+        (is_shim && Path::new(&program).ends_with("python3")).then_some(())?;
+        let mut python = Command::new(program);
+        python
+            .args(["-c", "import sys; print(sys.executable)"])
+            .current_dir(project_dir());
+        let path = String::from_utf8(python.output().ok()?.stdout)
+            .ok()?
+            .trim_end()
+            .to_owned();
+        Path::new(&path).is_file().then_some(path)
+    });
+    let mut start = start_command();
+    let Some(interpreter) = &*INTERPRETER else {
+        // Yarn 1 and make would otherwise print the commands that they run.
+        let flags = env::var("MAKEFLAGS").unwrap_or_default() + " -s --no-print-directory";
+        start.env("YARN_SILENT", "1").env("MAKEFLAGS", flags);
+        return start;
+    };
+    let mut command = Command::new(interpreter);
+    command.args(start.get_args()).current_dir(project_dir());
+    command
+}
+
+/// Returns whether `command` prints a [banner](is_banner) before the node starts. Telling npm to be
+/// silent would also hide its errors.
+pub(crate) fn has_banner(command: &Command) -> bool {
+    words(command).iter().any(|it| it == "npm" || it == "pnpm")
+}
+
+/// Recognizes a line with which npm or pnpm announces a script.
+pub(crate) fn is_banner(line: &[u8]) -> bool {
+    line.is_empty() || line.starts_with(b"> ") && !line.starts_with(b"> {")
+}
+
+/// Returns what to do if a process's first `line` probably came from a launcher.
+pub(crate) fn advice(command: &Command, line: &str) -> Option<String> {
+    let words = words(command);
+    let has = |word: &str| words.iter().any(|it| it == word);
+    let (name, option) = NOISY.into_iter().find(|(name, option)| {
+        line.contains(&format!("[{name}]")) || has(name) && !has(option) && !has("--quiet")
+    })?;
+    Some(format!(
+        "{name} writes its own messages to standard output, which belongs to the protocol. Pass \
+         `{option}` to it, or make `start` in backlings.toml run your program directly"
+    ))
+}
+
+/// Returns the words of a command and of the shell scripts that it names, without their directories.
+fn words(command: &Command) -> Vec<String> {
+    let dir = command.get_current_dir().unwrap_or(Path::new(""));
+    let mut text = String::new();
+    for argument in iter::once(command.get_program()).chain(command.get_args()) {
+        let path = dir.join(argument);
+        let is_script = path.extension().is_none_or(|it| it == "sh")
+            && path
+                .metadata()
+                .is_ok_and(|it| it.is_file() && it.len() <= MAX_SCRIPT_BYTES);
+        if is_script {
+            text += &fs::read_to_string(path).unwrap_or_default();
+        }
+        text += &format!(" {} ", argument.display());
+    }
+    let names = text
+        .split_whitespace()
+        .filter_map(|it| it.rsplit('/').next());
+    names.map(String::from).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_launcher_is_found_in_a_wrapper_script() {
+        let dir = subprocess::TempDir::create();
+        fs::write(dir.path().join("run.sh"), "exec /usr/bin/npm start\n").unwrap();
+        assert!(has_banner(Command::new("./run.sh").current_dir(dir.path())));
+        assert!(!has_banner(Command::new("node").current_dir(dir.path())));
+    }
+
+    #[test]
+    fn a_launcher_is_blamed_unless_it_is_quiet() {
+        let mut command = Command::new("./gradlew");
+        assert!(advice(&command, "> Task :run").unwrap().contains("`-q`"));
+        assert_eq!(advice(command.arg("-q"), "starting"), None);
+    }
+}
