@@ -3,7 +3,13 @@
 //! When in doubt, they count as different, because `update` replaces a file that was only
 //! reformatted without saving it.
 
+mod python;
+mod tokens;
+mod yaml;
+
 use backlings_judge::rust_source;
+
+use tokens::{Line, Syntax, Token, drop_trailing_commas, logical_lines, tokenize};
 
 /// Returns whether two versions of the file `name` have the same code and comments.
 pub(super) fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
@@ -16,8 +22,14 @@ pub(super) fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
     one == other
         || match name.rsplit(['.', '/']).next().unwrap_or_default() {
             "rs" => rust_source::is_equivalent(&one, &other),
-            "yaml" | "yml" => outline(&one) == outline(&other),
-            "sql" | "tf" | "tfvars" | "toml" | "json" | "proto" | "graphql" | "Dockerfile" => {
+            "py" => python::normalize(&one) == python::normalize(&other),
+            "yaml" | "yml" => yaml::normalize(&one) == yaml::normalize(&other),
+            "sql" => sql(&one) == sql(&other),
+            "json" | "proto" => free_form(&one, "//") == free_form(&other, "//"),
+            "graphql" | "promql" => free_form(&one, "#") == free_form(&other, "#"),
+            "go" => statements(&one, "//") == statements(&other, "//"),
+            "ini" | "tf" | "tfvars" | "toml" => statements(&one, "#") == statements(&other, "#"),
+            "Dockerfile" | "dockerignore" | "md" | "mod" => {
                 lines(&one).map(squeeze).eq(lines(&other).map(squeeze))
             }
             _ => false,
@@ -41,18 +53,30 @@ fn squeeze(line: &str) -> (Vec<&str>, &str) {
     (plain.split_whitespace().collect(), quoted)
 }
 
-/// Returns each line with its nesting depth, which doesn't depend on the width of an indent.
-fn outline(text: &str) -> Vec<(usize, &str)> {
-    let mut indents = Vec::new();
-    let mut outline = Vec::new();
-    for line in lines(text) {
-        let content = line.trim_start_matches(' ');
-        let indent = line.len() - content.len();
-        indents.truncate(indents.partition_point(|outer| *outer < indent));
-        outline.push((indents.len(), content));
-        indents.push(indent);
+/// Returns the tokens of a language in which a line break is like any other whitespace.
+fn free_form(text: &str, comment: &'static str) -> Vec<Token> {
+    let mut tokens = tokenize(text, Syntax::with_comments(comment));
+    tokens.retain(|token| !matches!(token, Token::Indent(_)));
+    tokens
+}
+
+/// SQL formatters also change the case of keywords.
+fn sql(text: &str) -> Vec<Token> {
+    let tokens = free_form(text, "--").into_iter().map(|token| match token {
+        Token::Word(word) => Token::Word(word.to_lowercase()),
+        other => other,
+    });
+    tokens.collect()
+}
+
+/// Returns the lines of a language in which a line break ends a statement.
+fn statements(text: &str, comment: &'static str) -> Vec<Line> {
+    let mut lines = logical_lines(tokenize(text, Syntax::with_comments(comment)));
+    for line in &mut lines {
+        line.indent = 0;
+        drop_trailing_commas(&mut line.code);
     }
-    outline
+    lines
 }
 
 #[cfg(test)]
@@ -97,6 +121,31 @@ mod tests {
                 "let A = a else {\n return;\n};",
             ],
             ["a.rs", "fn f<T>(a: T) {}", "fn f<T>(\n a: T,\n) {}"],
+            [
+                "a.py",
+                "def f(a, b):\n  g('c')",
+                "def f(\n\ta,\n\tb,\n):\n\n\tg(\"c\")",
+            ],
+            ["a.py", "a = b + c #d", "a = (\n  b\n  + c\n)  # d"],
+            ["a.py", "a = ('b' f'{c}')", "a = f'b{c}'"],
+            [
+                "a.py",
+                "import c\nfrom a import b",
+                "from a import (\n b,\n)\nimport c",
+            ],
+            [
+                "a.go",
+                "func f() {\n\tg(a+1)\n}",
+                "func f() {\n  g(\n a + 1,\n)\n}",
+            ],
+            ["a.sql", "select a, b from t;", "SELECT\n  a,\n  b\nFROM t;"],
+            ["a.json", "{\"a\":[1]}", "{\n  \"a\": [\n1\n]\n}"],
+            ["a.toml", "a=[1,2]", "a = [\n  1,\n  2,\n]"],
+            [
+                "a.yml",
+                "a:\n- {b: 'c'}\n  # d",
+                "---\na:\n  - { b: \"c\" }\n# d",
+            ],
             ["a.rs", "a.0.1", "a.0 .1"],
             ["a.rs", "a: Map<K, V>", "a: Map<\n K,\n V,\n>"],
         ] {
@@ -112,6 +161,18 @@ mod tests {
             ["a.yml", "a:\n  b: 1\nc: 2\n", "a:\n  b: 1\n  c: 2\n"],
             ["a.sql", "SELECT 'a b';", "SELECT 'a  b';"],
             ["a.sql", "SELECT 1;", "SELECT 1; -- mine"],
+            ["a.yml", "a:1", "a: 1"],
+            ["a.yml", "a: echo '$B'", "a: echo \"$B\""],
+            ["a.json", "[1,]", "[1]"],
+            ["a.go", "f(`a b`)", "f(`a  b`)"],
+            ["a.py", "if a:\n  b\nc", "if a:\n  b\n  c"],
+            ["a.py", "a = (b + c) * d", "a = b + c * d"],
+            ["a.py", "a == (b or c)", "a == b or c"],
+            ["a.py", "f(a, (b,))", "f(a, (b))"],
+            ["a.py", "f((a, b))", "f(a, b)"],
+            ["a.py", "a = f()", "a = f"],
+            ["a.py", "a = '{b}'", "a = f'{b}'"],
+            ["a.py", "a = 1", "a = 1  # mine"],
             ["a.rs", "f();", "f(); // mine"],
             ["a.rs", "f(); // no", "f(); // on"],
             ["a.rs", "/// no\nfn f() {}", "/// on\nfn f() {}"],
