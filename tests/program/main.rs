@@ -42,6 +42,7 @@ mod state;
 mod study;
 mod support;
 mod time_zone;
+mod typed_files;
 mod update;
 mod without_rust;
 mod workspace;

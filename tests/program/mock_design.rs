@@ -147,6 +147,30 @@ fn the_capacity_check_names_each_kind_of_mistake() {
 }
 
 #[test]
+fn ignored_text_and_invisible_characters_in_a_sheet_are_named() {
+    let project = project();
+    let sheet = start(&project, "notes");
+    for (from, to, code, expected) in [
+        (
+            "[components]",
+            "egress = 5\n[components]",
+            0,
+            "`egress` isn't checked",
+        ),
+        (
+            "replicas=16",
+            "replicas=2 replicas=16",
+            0,
+            "`replicas` is set twice",
+        ),
+        ("api -> db", "api\u{a0}-> db", 1, "no-break space (U+00A0)"),
+    ] {
+        write(&sheet, &GOOD.replacen(from, to, 1));
+        assert_contains(&run(&project, &["mock", "check"], code), expected);
+    }
+}
+
+#[test]
 fn a_sheet_can_be_written_and_saved_in_many_ways() {
     let project = project();
     let sheet = start(&project, "notes");

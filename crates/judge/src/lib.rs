@@ -8,6 +8,7 @@ pub mod disk_use;
 mod environment_error;
 pub mod evidence;
 pub(crate) mod external;
+mod file_notes;
 pub mod fingerprint;
 pub mod labs;
 mod line_buffer;
@@ -283,6 +284,22 @@ impl Judge {
     /// Compiles `sources` once and runs the tests `times` times. Returns one verdict per run, or a
     /// single verdict if the build fails.
     pub fn judge_repeatedly(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        sources: &Sources,
+        times: u32,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Vec<Verdict>, Cancelled> {
+        let mut verdicts = self.run_pipeline(course, exercise, sources, times, cancel, on)?;
+        for verdict in &mut verdicts {
+            file_notes::add(exercise, sources, verdict);
+        }
+        Ok(verdicts)
+    }
+
+    fn run_pipeline(
         &self,
         course: &Course,
         exercise: &Exercise,

@@ -45,6 +45,7 @@ pub(super) fn report_lines(report: &Report, reveal: bool) -> Vec<String> {
     let mut lines = vec![Style::stdout().strong(Tone::Strong, heading)];
     lines.extend(marked(Mark::Passed, &report.passed));
     lines.extend(marked(Mark::Failed, &report.describe(reveal)));
+    lines.extend(marked(Mark::Attention, &report.notes));
     lines
 }
 

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use backlings_base::invisible;
 use backlings_course::{Scope, did_you_mean};
 
+use super::SHEET;
 use super::component::{Component, Kind};
 use super::sheet::{Section, Sheet};
 use super::units::{count, size};
@@ -73,6 +75,8 @@ pub struct Report {
     pub findings: Vec<Finding>,
     /// What the check found to be correct.
     pub passed: Vec<String>,
+    /// What the check ignored, and any invisible characters. These aren't problems.
+    pub notes: Vec<String>,
 }
 
 impl Report {
@@ -115,7 +119,10 @@ impl Workload {
     /// Checks the text of a capacity sheet.
     pub fn check(&self, text: &str, scope: Scope) -> Report {
         let sheet = Sheet::parse(text, self);
-        let mut report = Report::default();
+        let mut report = Report {
+            notes: [invisible::describe(SHEET, text), sheet.notes.clone()].concat(),
+            ..Report::default()
+        };
         let mut architecture_parsed = true;
         for error in &sheet.errors {
             let part = match error.section {

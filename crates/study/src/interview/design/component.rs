@@ -71,7 +71,7 @@ impl Kind {
         Limits { rate, p99_ms, gb }
     }
 
-    fn options(self) -> &'static [&'static str] {
+    pub(super) fn options(self) -> &'static [&'static str] {
         match self {
             Self::Balancer | Self::Service => &["replicas"],
             Self::Cache => &["shards", "replicas", "hit"],

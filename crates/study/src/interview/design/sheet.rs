@@ -34,6 +34,8 @@ pub(super) struct Sheet {
     /// learner added to those of the workload.
     pub(super) paths: BTreeMap<String, Vec<usize>>,
     pub(super) errors: Vec<LineError>,
+    /// Messages about the text that has no effect.
+    pub(super) notes: Vec<String>,
 }
 
 struct Entry<'a> {
@@ -66,8 +68,35 @@ impl Sheet {
                 sheet.report(entry.line, Some(entry.section), &message);
             }
         }
+        for entry in &entries {
+            if let Some(note) = sheet.ignored_part(entry, workload) {
+                sheet.notes.push(format!("Line {}: {note}", entry.line));
+            }
+        }
         sheet.errors.sort_by_key(|error| error.line);
         sheet
+    }
+
+    fn ignored_part(&self, entry: &Entry<'_>, workload: &Workload) -> Option<String> {
+        let name = &entry.name;
+        match entry.section {
+            Section::Estimates => {
+                let flow = name.strip_suffix("_qps").unwrap_or_default();
+                let is_used = self.paths.contains_key(flow)
+                    || workload.estimates().iter().any(|it| it.name == *name);
+                (!is_used).then(|| format!("`{name}` isn't checked, because nothing asks for it."))
+            }
+            Section::Components => {
+                let value = entry.value.to_lowercase();
+                let component = self.components.iter().find(|it| it.name == *name)?;
+                let mut options = component.kind.options().iter();
+                let option = options.find(|it| value.matches(**it).count() > 1)?;
+                Some(format!(
+                    "`{option}` is set twice, and only the last value counts."
+                ))
+            }
+            Section::Flows => None,
+        }
     }
 
     fn report(&mut self, line: usize, section: Option<Section>, message: &str) {

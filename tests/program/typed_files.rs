@@ -1,0 +1,80 @@
+//! Tests that nothing in a learner's file is silently ignored.
+
+use std::fs;
+
+use crate::support::{Exercise, TestProject, write};
+
+const TESTS: &str = r#"#[test]
+fn has_the_answer() {
+    assert!(String::from_utf8_lossy(include_bytes!("a.json")).contains(": 42"));
+}
+"#;
+
+fn project() -> TestProject {
+    let toml = "kind = \"files\"\nfiles = [\"a.json\"]\n";
+    let mut exercise = Exercise::answer("config").with_toml(toml);
+    let files = [("a.json", "{\"a\": [0]}\n"), ("tests.rs", TESTS)];
+    exercise.files = Vec::from(files.map(|(name, text)| (name.into(), text.into())));
+    exercise.solution = vec![("a.json".into(), "{\"a\": 42}\n".into())];
+    TestProject::new(&[exercise])
+}
+
+/// Saves an answer, checks the exit code, and returns the verdict.
+fn judge(project: &TestProject, answer: impl AsRef<[u8]>, expected: i32) -> String {
+    fs::write(project.folder("config").join("a.json"), answer).unwrap();
+    let (code, verdict) = project.verdict("config");
+    assert_eq!(code, expected, "{verdict}");
+    verdict.to_string()
+}
+
+#[test]
+fn invisible_characters_and_the_encoding_are_named() {
+    let project = project();
+    let said = judge(
+        &project,
+        "\u{feff}{\r\n\"é\":\u{a0}42, \"👩\u{200d}💻\": 1\u{200b}}",
+        1,
+    );
+    assert!(
+        said.contains("a.json:2:5 has an invisible no-break space (U+00A0)"),
+        "{said}"
+    );
+    assert!(
+        said.contains("zero-width space (U+200B). Delete it"),
+        "{said}"
+    );
+    assert_eq!(said.matches("invisible").count(), 2, "{said}");
+
+    let utf16 = "\u{feff}{\"a\": 42}"
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes);
+    let said = judge(&project, Vec::from_iter(utf16), 1);
+    assert!(said.contains("a.json is encoded as UTF-16"), "{said}");
+}
+
+#[test]
+fn a_repeated_key_and_an_unread_file_get_notes_but_still_pass() {
+    let project = project();
+    write(&project.folder("config").join("b.json"), "{}");
+    let said = judge(
+        &project,
+        "{\"a\": {\"b\": \"}\"}, \"b\": \"a\",\n\"a\": 42}",
+        0,
+    );
+    assert!(
+        said.contains(r#"a.json:2 has the key \"a\" twice"#),
+        "{said}"
+    );
+    assert!(said.contains("The tests ignore b.json"), "{said}");
+}
+
+#[test]
+fn a_formatted_stub_is_not_started() {
+    let project = project();
+    write(
+        &project.folder("config").join("a.json"),
+        "{\n  \"a\": [\n    0\n  ]\n}\n",
+    );
+    let said = crate::support::stdout(&project.run(&["run", "config"]));
+    assert!(said.contains("Not started"), "{said}");
+}
