@@ -28,6 +28,9 @@ pub struct Options {
     /// Command to open files with; supports the placeholders {file}, {line} and {column}
     #[arg(long, value_name = "COMMAND")]
     edit_cmd: Option<String>,
+    /// Open each exercise in your editor as you reach it (never in a terminal editor)
+    #[arg(long)]
+    auto_open: bool,
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
@@ -150,6 +153,7 @@ impl Options {
         backlings_watch::Options {
             no_advance: self.no_advance,
             poll: self.poll,
+            auto_open: self.auto_open,
             edit_command: self.edit_cmd.clone(),
             ..backlings_watch::Options::default()
         }

@@ -1,7 +1,9 @@
 //! Tests watch mode end to end by running backlings in a pseudo-terminal.
 
 mod agenda;
+mod first_screen;
 mod new_learner;
+mod opening;
 mod pasting;
 #[cfg(target_os = "linux")]
 mod upgrade;

@@ -1,7 +1,7 @@
 //! Performs the session's effects on the workspace, the progress store, the judge and the editor.
 
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::mpsc::Sender;
 
@@ -9,7 +9,6 @@ use backlings_course::schedule_status;
 use backlings_judge::{Judge, TestPlan, Verdict};
 use backlings_progress::{Entry, Progress, StateError, Store};
 use backlings_study::interview::Help;
-use backlings_ui::editor::{Editor, Location};
 use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::{LearnerSpeed, Saved, Workspace, activity};
 use jiff::Timestamp;
@@ -40,6 +39,8 @@ pub(super) struct EffectRunner {
     pub(super) terminal: Terminal,
     pub(super) signals: Signals,
     pub(super) edit_command: Option<String>,
+    /// Whether to open each exercise in the editor without being asked.
+    pub(super) auto_open: bool,
     pub(super) track: Option<PathBuf>,
     pub(super) tx: Sender<Message>,
     /// The schedule status that was last reported.
@@ -471,53 +472,6 @@ impl EffectRunner {
         notices.map(|notice| Event::Notice(Notice::warn(notice.to_string())))
     }
 
-    /// Opens an item in the editor, at `location` if given. Returns a notice if that failed and,
-    /// for a terminal editor, the result of reentering full-screen mode.
-    pub(super) fn open(
-        &mut self,
-        item: usize,
-        location: Option<&str>,
-    ) -> (Option<Event>, Option<io::Result<()>>) {
-        let warning = |text: String| Some(Event::Notice(Notice::warn(text)));
-        let editor = match Editor::find(self.edit_command.as_deref()) {
-            Ok(editor) => editor,
-            Err(error) => return (warning(error.to_string()), None),
-        };
-        let location = location_or_start(
-            self.workspace.root(),
-            &self
-                .workspace
-                .file_to_open(self.exercise_list.exercise(item)),
-            location,
-        );
-        if editor.needs_terminal() {
-            let (ended, back) =
-                self.with_terminal_released(|| editor.open_in_terminal(&location)?.wait());
-            let error = match ended {
-                Ok(status) if status.success() => None,
-                Ok(status) => Some(format!("{} failed ({status})", editor.name())),
-                Err(error) => Some(format!(
-                    "Couldn't start {}: {error}. Check EDITOR or `--edit-cmd`.",
-                    editor.name()
-                )),
-            };
-            return (error.and_then(warning), Some(back));
-        }
-        match editor.open_in_background(&location) {
-            Ok(child) => {
-                self.reap_editor(child, editor.name().to_string());
-                (None, None)
-            }
-            Err(error) => (
-                warning(format!(
-                    "Couldn't start {}: {error}. Check EDITOR or `--edit-cmd`.",
-                    editor.name()
-                )),
-                None,
-            ),
-        }
-    }
-
     /// Leaves full-screen mode while `work` runs.
     pub(super) fn with_terminal_released<T>(
         &self,
@@ -529,25 +483,6 @@ impl EffectRunner {
         self.signals.set_editor_active(false);
         (result, self.terminal.take())
     }
-
-    /// Waits for a GUI editor in the background, so that it doesn't become a zombie, and reports if
-    /// it fails.
-    fn reap_editor(&self, mut child: std::process::Child, name: String) {
-        let tx = self.tx.clone();
-        let wait = move || {
-            if let Ok(status) = child.wait()
-                && !status.success()
-            {
-                let _ = tx.send(Message::EditorFailed(format!("{name} failed ({status})")));
-            }
-        };
-        // The editor still works if the thread can't be spawned.
-        drop(
-            std::thread::Builder::new()
-                .name("editor".into())
-                .spawn(wait),
-        );
-    }
 }
 
 fn error_notice<T>(result: Result<T, StateError>) -> Vec<Event> {
@@ -556,12 +491,4 @@ fn error_notice<T>(result: Result<T, StateError>) -> Vec<Event> {
         .map(|error| Event::Notice(Notice::warn(error.to_string())))
         .into_iter()
         .collect()
-}
-
-/// Parses `location`. Falls back to the start of the main file if it doesn't name an existing file.
-fn location_or_start(root: &Path, main: &str, location: Option<&str>) -> Location {
-    location
-        .and_then(|location| Location::parse(root, location))
-        .filter(|location| location.path.is_file())
-        .unwrap_or_else(|| Location::start(root.join(main)))
 }

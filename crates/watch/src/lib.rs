@@ -5,6 +5,7 @@
 
 mod agenda;
 mod background;
+mod editor;
 mod effects;
 mod exercise_list;
 mod input;
@@ -184,6 +185,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         terminal,
         signals,
         edit_command: options.edit_command,
+        auto_open: options.auto_open,
         track: options.track,
         tx,
         last_schedule_status: None,
@@ -260,7 +262,14 @@ impl Watch {
 
     fn run(mut self) -> Result<Summary, WatchError> {
         let mut next_tick = Instant::now() + TICK;
+        let mut opened = None;
         loop {
+            let current = self.session.current();
+            if opened.replace(current) != Some(current)
+                && let Some(warning) = self.runner.open_automatically(current)
+            {
+                self.event(Event::Notice(warning));
+            }
             if self.end.is_none() && self.draw().is_err() {
                 self.end = Some(End::TerminalClosed);
             }
@@ -428,7 +437,9 @@ impl Watch {
                 }
                 Effect::Open(item, location) => {
                     let (notice, back) = self.runner.open(item, location.as_deref());
-                    notice.into_iter().for_each(|event| self.event(event));
+                    if let Some(notice) = notice {
+                        self.event(Event::Notice(notice));
+                    }
                     if let Some(back) = back {
                         self.resumed(back);
                     }

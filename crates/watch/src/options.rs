@@ -39,6 +39,8 @@ pub struct Options {
     pub poll: bool,
     /// The command that opens a file in an editor.
     pub edit_command: Option<String>,
+    /// Open each exercise in the editor when it becomes the current one.
+    pub auto_open: bool,
     /// The `--track` option, to pass on to the commands that watch mode runs.
     pub track: Option<PathBuf>,
     /// A notice to show at startup.

@@ -214,7 +214,11 @@ impl WorkerThread {
     ) -> Option<Verdict> {
         let exercise = self.exercise_list.exercise(item);
         let mut last: Option<JudgeStep> = None;
-        let mut on = |step: JudgeStep| {
+        let mut on = |mut step: JudgeStep| {
+            if let JudgeStep::Failed(failure) = &mut step {
+                let course = self.exercise_list.course();
+                self.workspace.relocate(course, exercise, sources, failure);
+            }
             if last.as_ref() != Some(&step) {
                 last = Some(step.clone());
                 self.send(Message::Step(id, step));
@@ -249,6 +253,9 @@ impl WorkerThread {
         verdict.notes.extend(note);
         if verdict.passed() {
             verdict.notes.extend(skipped_lab_note(course, exercise));
+        }
+        for failure in &mut verdict.failures {
+            self.workspace.relocate(course, exercise, &sources, failure);
         }
         let finished_hints = if only_steps_are_missing(exercise, &verdict) {
             implemented_hints(course, exercise, &sources)

@@ -18,6 +18,7 @@ mod interviews;
 mod language_choice;
 mod last_mistake;
 mod learner_speed;
+mod locations;
 mod overwrite;
 mod parts;
 mod plan;

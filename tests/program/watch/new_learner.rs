@@ -10,7 +10,8 @@ fn the_keys_stay_in_place_from_the_start_to_the_pass() {
     let wait_for = |state: &str| {
         watch.wait_for(state, |text| {
             let keys = text.lines().nth(23).map(str::trim_end);
-            text.contains(state) && keys == Some("h hint  n next  l list  x reset  ? help  q quit")
+            text.contains(state)
+                && keys == Some("h hint  o open  n next  l list  x reset  ? help  q quit")
         })
     };
     wait_for("Not started");

@@ -33,11 +33,13 @@ impl Location {
         }
     }
 
-    /// Parses `path:line:column` as printed by compilers and panics. The path is relative to
-    /// `root`.
+    /// Parses `path:line` or `path:line:column`. The path is relative to `root`.
     pub fn parse(root: &Path, text: &str) -> Option<Self> {
-        let (rest, column) = text.rsplit_once(':')?;
-        let (path, line) = rest.rsplit_once(':')?;
+        let (rest, last) = text.rsplit_once(':')?;
+        let (path, line, column) = match rest.rsplit_once(':') {
+            Some((path, line)) => (path, line, last),
+            None => (rest, last, "1"),
+        };
         Some(Self {
             path: root.join(path),
             line: line.parse().ok()?,
@@ -103,6 +105,45 @@ impl Editor {
         Self::choose(command, &|name| std::env::var(name).ok())
     }
 
+    /// Finds an editor that may be started without a key press. A command that the learner gave is
+    /// trusted to have its own window, unless it is a known terminal editor.
+    pub fn find_windowed(command: Option<&str>) -> Option<Self> {
+        let editor = Self::find(command).ok()?;
+        let is_windowed = match command {
+            Some(_) => !editor.is_terminal_editor(),
+            // Zellij would start a terminal editor in a new pane.
+            None => !editor.needs_terminal() && editor.program != "zellij",
+        };
+        is_windowed.then_some(editor)
+    }
+
+    fn is_terminal_editor(&self) -> bool {
+        let known = [
+            "ed",
+            "emacs",
+            "emacsclient",
+            "helix",
+            "hx",
+            "jed",
+            "joe",
+            "kak",
+            "mcedit",
+            "micro",
+            "nano",
+            "ne",
+            "nvim",
+            "pico",
+            "vi",
+            "vim",
+            "vis",
+        ];
+        let mut words = self.args.iter().chain([&self.program]);
+        let is_remote = self.args.iter().any(|arg| arg.starts_with("--remote"));
+        self.needs_terminal()
+            && !is_remote
+            && words.any(|word| known.contains(&program_name(word).as_str()))
+    }
+
     fn choose(command: Option<&str>, env: Env) -> Result<Self, NoEditor> {
         if let Some(command) = command {
             return Self::parse(command);
@@ -150,6 +191,7 @@ impl Editor {
             "gedit",
             "gnome-text-editor",
             "gvim",
+            "goland",
             "idea",
             "kate",
             "mate",
@@ -157,6 +199,7 @@ impl Editor {
             "notepad",
             "notepad++",
             "open",
+            "pycharm",
             "rustrover",
             "subl",
             "vscodium",
@@ -296,7 +339,9 @@ fn syntax(program: &str) -> LocationSyntax {
         "emacs" | "emacsclient" | "kak" | "micro" => LocationSyntax::PlusColonColumn,
         "nano" | "pico" => LocationSyntax::PlusCommaColumn,
         "hx" | "helix" | "zed" | "zeditor" | "subl" | "lapce" => LocationSyntax::Suffix,
-        "kate" | "idea" | "clion" | "rustrover" | "mate" => LocationSyntax::LineOption,
+        "kate" | "idea" | "clion" | "goland" | "pycharm" | "rustrover" | "mate" => {
+            LocationSyntax::LineOption
+        }
         _ => LocationSyntax::FileOnly,
     }
 }

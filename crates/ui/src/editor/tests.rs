@@ -101,7 +101,7 @@ fn parses_compiler_locations() {
     let location = Location::parse(Path::new("/w"), "exercises/a/a.rs:12:5").unwrap();
     assert_eq!(location.path, Path::new("/w/exercises/a/a.rs"));
     assert_eq!((location.line, location.column), (12, 5));
-    for text in ["a.rs", "a.rs:12", "a.rs:x:5", ":"] {
+    for text in ["a.rs", "a.rs:x:5", ":"] {
         assert_eq!(Location::parse(Path::new("/w"), text), None);
     }
 }

@@ -1,6 +1,7 @@
 //! Renders Markdown (CommonMark with tables) as wrapped text for a terminal.
 
 mod inline;
+pub mod preview;
 mod table;
 
 use backlings_base::text;

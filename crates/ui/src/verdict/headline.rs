@@ -4,6 +4,7 @@ use std::iter;
 use std::time::Duration;
 
 use backlings_base::text::{self, count};
+use backlings_course::Runner;
 use backlings_judge::{Level, TimeLimit, Verdict, VerdictKind};
 
 use super::parts;
@@ -47,19 +48,14 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
                 format!("The run stopped at the first timeout, so {unfinished} didn't finish.")
             }),
         ),
-        VerdictKind::CompileFailed if !verdict.runner.uses_cargo() => {
-            let what = format!("{} can't load your code", verdict.runner.language());
-            (Mark::Failed, what, None)
-        }
-        VerdictKind::CompileFailed => {
-            let errors = errors(verdict);
-            let what = if errors == 0 {
-                String::new()
-            } else {
-                format!(": {}", count(errors, "error"))
-            };
-            (Mark::Failed, format!("Compilation failed{what}"), None)
-        }
+VerdictKind::CompileFailed => {
+let what = match (verdict.runner, errors(verdict)) {
+(Runner::Python, _) => "Python can't load your code".into(),
+(Runner::Rust, 0) => "Compilation failed".into(),
+(Runner::Rust, errors) => format!("Compilation failed: {}", count(errors, "error")),
+};
+(Mark::Failed, what, None)
+}
         VerdictKind::TimedOut { after, time, test } => {
             let (measured, advice) = match time {
                 TimeLimit::Cpu if verdict.of_project => (

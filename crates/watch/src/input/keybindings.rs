@@ -81,8 +81,9 @@ const fn binding(keys: &'static [Key], action: Action, help: &'static str) -> Bi
 }
 
 /// The footer's keys and their labels. They are the same in every state, so that they never move.
-pub const FOOTER: [(Action, &str); 6] = [
+pub const FOOTER: [(Action, &str); 7] = [
     (Action::Hint, "hint"),
+    (Action::Open, "open"),
     (Action::Next, "next"),
     (Action::List, "list"),
     (Action::Reset, "reset"),
@@ -94,6 +95,7 @@ pub const FOOTER: [(Action, &str); 6] = [
 #[rustfmt::skip]
 const MAIN: &[(&str, &[Binding])] = &[
     ("Every day", &[
+        binding(&[Key::Char('o')], Action::Open, "open your editor at the first error or missing code"),
         binding(&[Key::Char('h')], Action::Hint, "show the next hint (each reveals more)"),
         binding(&[Key::Char('t')], Action::Chapter, "read the chapter for this exercise"),
         binding(&[Key::Char('i')], Action::Inspect, "show the instructions or an incident's dashboard"),
@@ -110,7 +112,6 @@ const MAIN: &[(&str, &[Binding])] = &[
         binding(&[Key::Char('q'), Key::Ctrl('c'), Key::Ctrl('d')], Action::Quit, "quit"),
     ]),
     ("Testing and debugging", &[
-        binding(&[Key::Char('o')], Action::Open, "open the editor at the first error"),
         binding(&[Key::Char('r')], Action::Run, "rerun the tests"),
         binding(&[Key::Char('f')], Action::Focus, "run only the first failing test until it passes"),
         binding(&[Key::Char('d')], Action::ShowOutput, "show or hide the debug output of passing tests"),

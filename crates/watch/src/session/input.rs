@@ -1,5 +1,7 @@
 //! Handles key presses.
 
+use backlings_judge::Level;
+
 use super::{
     AgendaPanel, Effect, End, List, Notice, Overlay, Picked, Practice, Purpose, Question, Session,
     Source, Work,
@@ -283,17 +285,20 @@ impl Session {
         self.check()
     }
 
-    /// Returns the location of the first diagnostic or failed test.
+    /// Returns the location of the first error or failed test. Missing code doesn't count.
     pub(super) fn location(&self) -> Option<String> {
-        let verdict = &self.verdict.as_ref()?.verdict;
+        let judged = self.verdict.as_ref().filter(|_| !self.is_not_started())?;
+        let verdict = &judged.verdict;
         let errors = verdict
             .diagnostics
             .iter()
+            .filter(|one| one.level == Level::Error)
             .filter_map(|one| one.location.as_ref());
         let failures = verdict
             .first_failure()
             .into_iter()
             .chain(&verdict.failures)
+            .filter(|one| !one.is_todo())
             .filter_map(|one| one.location.as_ref())
             .filter(|place| self.item().is_cause(place));
         errors.chain(failures).next().cloned()

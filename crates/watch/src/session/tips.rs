@@ -1,4 +1,4 @@
-//! Teaches the keys that aren't in the footer. Each tip appears once, when its key becomes useful.
+//! Teaches the keys that the footer doesn't explain. Each tip appears once, when its key becomes useful.
 
 use backlings_judge::VerdictKind;
 

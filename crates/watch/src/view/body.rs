@@ -4,12 +4,13 @@
 use backlings_base::text::{self, count};
 use backlings_course::incident::RUNBOOK;
 use backlings_judge::JudgeStep;
+use backlings_ui::markdown::preview;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
+use super::pass;
 use super::status::status;
-use super::{excerpt, pass};
-use crate::input::keybindings::Action;
+use crate::input::keybindings::{self, Action};
 use crate::session::{AgendaPanel, Chapter, Kind, Notice, Overlay, Question, Session, Work};
 
 /// Returns the number of rows that show the first failure in full, along with whatever is below it.
@@ -170,10 +171,11 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
         Kind::Stub | Kind::Incident if item.done => {
             "You have passed this before. Solve it again in the file below.".into()
         }
+        Kind::Stub | Kind::Incident if session.has_editor => {
+            "Not started. Press o to open the file. The tests run every time you save.".into()
+        }
         Kind::Stub | Kind::Incident => {
-            "Not started. Open the file below and fill in the missing code. The tests run \
-            every time you save."
-                .into()
+            "Not started. Edit the file below. The tests run every time you save.".into()
         }
     };
     let mut parts = vec![wrapped(Mark::Current, &introduction)];
@@ -218,8 +220,9 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
 /// Renders as much of the problem statement as fits.
 fn statement(session: &Session, rows: usize) -> Vec<String> {
     let (style, width) = (&session.style, session.size.width);
-    let lines = markdown::lines(markdown::without_title(&session.statement), width, style);
-    excerpt(lines, rows, Action::Inspect, style)
+    let key = keybindings::key_name(Action::Inspect);
+    let more = format!("press {key} to see the rest");
+    preview::lines(&session.statement, width, rows, &more, style)
 }
 
 /// Renders a warning if the current item is a stage whose predecessor is pending.

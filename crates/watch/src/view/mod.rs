@@ -243,19 +243,6 @@ fn justify(left: &str, right: &str, width: usize, style: &Style) -> String {
     format!("{left}{:1$}{right}", "", width - used)
 }
 
-/// Keeps at most `rows` lines. If some are left out, the last one says how to see them.
-fn excerpt(mut lines: Vec<String>, rows: usize, more: Action, style: &Style) -> Vec<String> {
-    if lines.len() > rows {
-        let rest = lines.split_off(rows.saturating_sub(1));
-        let (cut, key) = (style.mark(Mark::Cut), keybindings::key_name(more));
-        let rest = text::count(rest.len(), "more line");
-        let note = format!("{cut} {rest}: press {key} to see the rest");
-        lines.push(style.paint(Tone::Dim, note));
-    }
-    lines.truncate(rows);
-    lines
-}
-
 fn rule(session: &Session) -> String {
     let style = &session.style;
     style.paint(Tone::Dim, style.mark(Mark::Rule).repeat(session.size.width))

@@ -1,0 +1,266 @@
+//! Fits a problem statement into a few rows. The task and the example come first, then the rules,
+//! and the story only if there is room.
+
+use backlings_base::text::count;
+use pulldown_cmark::{Event, Options, Parser, Tag};
+
+use crate::style::{Mark, Style, Tone};
+
+/// How the sentence that states a task begins.
+const TASK_OPENINGS: [&str; 12] = [
+    "Add ",
+    "Build ",
+    "Complete ",
+    "Find ",
+    "Fix ",
+    "Given ",
+    "Implement ",
+    "In this stage",
+    "Return ",
+    "Write ",
+    "Your job ",
+    "Your task ",
+];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    Story,
+    Task,
+    Rule,
+    Example,
+    Other,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Heading,
+    Paragraph,
+    Item,
+    Verbatim,
+}
+
+/// A top-level block, or an item of a top-level list.
+#[derive(Clone, Copy)]
+struct Block<'a> {
+    source: &'a str,
+    kind: Kind,
+    role: Role,
+}
+
+/// A rendered block, and how many of its lines are shown.
+struct Passage {
+    role: Role,
+    lines: Vec<String>,
+    shown: usize,
+}
+
+/// Renders a statement in at most `rows` lines. If it doesn't fit, the last line ends with `more`.
+pub fn lines(
+    statement: &str,
+    columns: usize,
+    rows: usize,
+    more: &str,
+    style: &Style,
+) -> Vec<String> {
+    let source = super::without_title(statement);
+    let whole = super::lines(source, columns, style);
+    if whole.len() <= rows {
+        return whole;
+    }
+    let Some(room) = rows.checked_sub(1) else {
+        return Vec::new();
+    };
+    let mut blocks = blocks(source);
+    mark_example(&mut blocks);
+    mark_task(&mut blocks);
+    let render = |block: &Block<'_>| {
+        let mut lines = super::lines(block.source, columns, style);
+        lines.retain(|line| !line.trim().is_empty());
+        Passage {
+            role: block.role,
+            lines,
+            shown: 0,
+        }
+    };
+    let mut passages = Vec::from_iter(blocks.iter().map(render));
+    // The first rule often completes the task, so a long example has to share the room with it.
+    let first_rule = passages.iter().find(|it| it.role == Role::Rule);
+    let first_rule = first_rule.map_or(0, |it| it.lines.len());
+    for (role, limit) in [
+        (Role::Task, room.div_ceil(2)),
+        (Role::Example, room / 2),
+        (Role::Rule, first_rule),
+        (Role::Task, room),
+        (Role::Example, room),
+        (Role::Rule, room),
+        (Role::Story, room),
+        (Role::Other, room),
+    ] {
+        if !show(&mut passages, role, limit, room) && limit == room {
+            break;
+        }
+    }
+    let cut = style.mark(Mark::Cut);
+    let mut lines = join(&passages, |line| {
+        style.cut(&format!("{line} {cut}"), columns).into_owned()
+    });
+    let hidden = passages
+        .iter()
+        .filter(|it| it.role == Role::Rule && it.shown == 0);
+    let rest = match hidden.count() {
+        0 => count(whole.len() - lines.len(), "more line"),
+        rules => count(rules, "more rule"),
+    };
+    lines.push(style.paint(Tone::Dim, format!("{cut} {rest}: {more}")));
+    lines
+}
+
+/// Shows up to `limit` lines of the passages with this role. Returns whether they fit in `room`.
+fn show(passages: &mut [Passage], role: Role, mut limit: usize, room: usize) -> bool {
+    for index in 0..passages.len() {
+        if passages[index].role != role {
+            continue;
+        }
+        let before = passages[index].shown;
+        let wanted = passages[index].lines.len().min(limit).max(before);
+        limit = limit.saturating_sub(wanted);
+        passages[index].shown = wanted;
+        let excess = join(passages, str::to_string).len().saturating_sub(room);
+        if excess > 0 {
+            passages[index].shown = match role {
+                Role::Task | Role::Rule | Role::Example => {
+                    wanted.saturating_sub(excess).max(before)
+                }
+                Role::Story | Role::Other => before,
+            };
+            return false;
+        }
+    }
+    true
+}
+
+/// Joins the lines that are shown. `mark_cut` rewrites the last line of an incomplete passage.
+fn join(passages: &[Passage], mark_cut: impl Fn(&str) -> String) -> Vec<String> {
+    let mut lines = Vec::new();
+    let mut previous = None;
+    for passage in passages.iter().filter(|it| it.shown > 0) {
+        match (previous.replace(passage.role), passage.role) {
+            (None, _)
+            | (Some(Role::Task | Role::Rule), Role::Rule)
+            | (Some(Role::Example), Role::Example) => {}
+            _ => lines.push(String::new()),
+        }
+        lines.extend_from_slice(&passage.lines[..passage.shown]);
+        if passage.shown < passage.lines.len()
+            && let Some(last) = lines.last_mut()
+        {
+            *last = mark_cut(last);
+        }
+    }
+    lines
+}
+
+fn blocks(markdown: &str) -> Vec<Block<'_>> {
+    let (mut blocks, mut end, mut is_numbered) = (Vec::new(), 0, false);
+    for (event, range) in Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter() {
+        let (kind, role) = match event {
+            _ if range.start < end => continue,
+            Event::Start(Tag::List(first)) => {
+                is_numbered = first.is_some();
+                continue;
+            }
+            Event::Start(Tag::Item) if is_numbered => (Kind::Item, Role::Rule),
+            Event::Start(Tag::Item) => (Kind::Item, Role::Other),
+            Event::Start(Tag::Heading { .. }) => (Kind::Heading, Role::Other),
+            Event::Start(Tag::Paragraph) => (Kind::Paragraph, Role::Other),
+            Event::Start(_) => (Kind::Verbatim, Role::Other),
+            _ => continue,
+        };
+        // The range of a code block leaves out its indentation.
+        let start = markdown[..range.start].trim_end_matches(' ').len();
+        end = range.end;
+        blocks.push(Block {
+            source: &markdown[start..end],
+            kind,
+            role,
+        });
+    }
+    blocks
+}
+
+/// Marks the paragraph or heading that introduces the example, and the code or list that follows.
+fn mark_example(blocks: &mut [Block<'_>]) {
+    let opens_with = |opening| {
+        blocks.iter().position(|it| {
+            it.source
+                .trim_start_matches(['#', '*', ' '])
+                .starts_with(opening)
+        })
+    };
+    let Some(start) = ["Example", "For example"].into_iter().find_map(opens_with) else {
+        return;
+    };
+    blocks[start].role = Role::Example;
+    let mut rest = start + 1;
+    if blocks[start].kind == Kind::Heading {
+        // The prose of such a section only says how to run its commands.
+        let mut section = blocks[rest..]
+            .iter()
+            .take_while(|it| it.kind != Kind::Heading);
+        rest += section
+            .position(|it| it.kind == Kind::Verbatim)
+            .unwrap_or(0);
+        if let Some(block) = blocks.get_mut(rest) {
+            block.role = Role::Example;
+        }
+    }
+    let shown = blocks[rest..]
+        .iter_mut()
+        .take_while(|it| matches!(it.kind, Kind::Verbatim | Kind::Item));
+    shown.for_each(|it| it.role = Role::Example);
+}
+
+/// Divides the introduction into the task and the story. If no sentence reads like a task, the
+/// first paragraph stands for it.
+fn mark_task(blocks: &mut Vec<Block<'_>>) {
+    let mut paragraphs = Vec::new();
+    for (index, block) in blocks
+        .iter_mut()
+        .take_while(|it| it.role == Role::Other)
+        .enumerate()
+    {
+        block.role = Role::Story;
+        if block.kind == Kind::Paragraph {
+            paragraphs.push((index, block.source));
+        }
+    }
+    let stated = paragraphs
+        .iter()
+        .rev()
+        .find_map(|&(index, source)| Some((index, task_start(source)?)));
+    let Some((index, start)) = stated.or(paragraphs.first().map(|&(index, _)| (index, 0))) else {
+        return;
+    };
+    let (story, source) = blocks[index].source.split_at(start);
+    blocks[index].source = story;
+    blocks.insert(
+        index + 1,
+        Block {
+            source,
+            kind: Kind::Paragraph,
+            role: Role::Task,
+        },
+    );
+}
+
+/// Returns the offset of the first sentence that reads like a task.
+fn task_start(paragraph: &str) -> Option<usize> {
+    let text = paragraph.replace('\n', " ");
+    let later = text
+        .match_indices(['.', '?'])
+        .map(|(at, _)| at + ". ".len());
+    let is_task = |sentence: &str| TASK_OPENINGS.iter().any(|it| sentence.starts_with(it));
+    std::iter::once(0)
+        .chain(later)
+        .find(|&at| text.get(at..).is_some_and(is_task))
+}

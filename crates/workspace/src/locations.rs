@@ -1,0 +1,119 @@
+//! Finds the line of the learner's code to show with a failure, or to open in the editor.
+
+use backlings_course::{Course, Exercise, steps};
+use backlings_judge::{Failure, Sources};
+
+use crate::Workspace;
+
+impl Workspace {
+    /// Returns the `path:line` of the first code that the learner has yet to write.
+    pub fn missing_code(&self, exercise: &Exercise) -> Option<String> {
+        let paths = if exercise.edits_project() {
+            vec![self.file_to_open(exercise)]
+        } else {
+            let dir = exercise.dir();
+            Vec::from_iter(exercise.files.iter().map(|name| format!("{dir}/{name}")))
+        };
+        paths.iter().find_map(|path| {
+            let bytes = std::fs::read(self.root().join(path)).ok()?;
+            let text = String::from_utf8_lossy(&bytes);
+            let step = steps::in_file(exercise, path, &text)
+                .first()
+                .map(|it| it.line);
+            let line = step.or_else(|| find_line(&text, is_unnumbered_step))?;
+            Some(format!("{path}:{line}"))
+        })
+    }
+
+    /// Prepares a failure for display. A wrong result points to the function that returned it, and
+    /// a line that is of no use to the learner is left out. JSON keeps the original location.
+    pub fn relocate(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        sources: &Sources,
+        failure: &mut Failure,
+    ) {
+        let Some(location) = &failure.location else {
+            return;
+        };
+        let dir = exercise.code_dir();
+        let mut own = sources.files.iter().map(|it| format!("{dir}/{}:", it.name));
+        if own.any(|path| location.starts_with(&path)) {
+            return;
+        }
+        let input = failure.context();
+        if let Some(function) = input.and_then(|it| called_function(course, exercise, sources, it))
+        {
+            failure.location = Some(function);
+        } else if !self.is_useful(location, exercise, sources) {
+            failure.location = None;
+        }
+    }
+
+    /// Returns whether the learner has a location's file, and a reason to read it.
+    fn is_useful(&self, location: &str, exercise: &Exercise, sources: &Sources) -> bool {
+        let Some((stem, _)) = location.split_once(".rs:") else {
+            return true;
+        };
+        let is_in_rust = sources.files.iter().any(|it| it.name.ends_with(".rs"));
+        let is_beside_answer = stem.starts_with(&exercise.code_dir());
+        (is_in_rust || is_beside_answer) && self.root().join(format!("{stem}.rs")).is_file()
+    }
+}
+
+/// Recognizes the gaps in a project's starter and in a mock interview's stub.
+fn is_unnumbered_step(line: &str) -> bool {
+    let code = line.trim_start_matches([' ', '\t', '/', '#', '-']);
+    code.starts_with("TODO") || code.starts_with("raise NotImplementedError")
+}
+
+/// Returns the `path:line` of the learner's function that a test called with `input`. That is the
+/// last one that `input` names, or else the only one that the stub left to write.
+fn called_function(
+    course: &Course,
+    exercise: &Exercise,
+    sources: &Sources,
+    input: &str,
+) -> Option<String> {
+    let (name, path) = (exercise.main_file(), exercise.main_path());
+    let answer = sources.files.iter().find(|it| it.name == name)?;
+    let stub = course.bundle().text(&path).ok()?;
+    let mut functions: Vec<&str> = steps::in_file(exercise, name, &stub)
+        .iter()
+        .filter_map(|step| {
+            stub.lines()
+                .take(step.line)
+                .filter_map(defined_function)
+                .last()
+        })
+        .filter(|function| !["new", "__init__"].contains(function))
+        .collect();
+    functions.dedup();
+    let function = match functions[..] {
+        [only] => only,
+        _ => input
+            .rsplit(is_separator)
+            .find(|word| functions.contains(word))?,
+    };
+    let answer = String::from_utf8_lossy(&answer.bytes);
+    let line = find_line(&answer, |line| defined_function(line) == Some(function))?;
+    Some(format!("{path}:{line}"))
+}
+
+/// Returns the name of the function whose definition starts on this line.
+fn defined_function(line: &str) -> Option<&str> {
+    let mut words = line
+        .split_whitespace()
+        .skip_while(|word| ["pub", "const", "async"].contains(word));
+    words.next().filter(|word| ["fn", "def"].contains(word))?;
+    words.next()?.split(is_separator).next()
+}
+
+fn is_separator(character: char) -> bool {
+    !character.is_alphanumeric() && character != '_'
+}
+
+fn find_line(text: &str, matches: impl Fn(&str) -> bool) -> Option<usize> {
+    text.lines().position(matches).map(|index| index + 1)
+}
