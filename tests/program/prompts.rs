@@ -62,6 +62,16 @@ fn interrupting_a_prompt_restores_the_terminal() {
 }
 
 #[test]
+fn rust_is_only_preselected_if_it_is_installed() {
+    let dir = tempfile::tempdir().unwrap();
+    Terminal::spawn(dir.path(), &[]).wait_for_text("> Rust");
+    let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_backlings"));
+    command.env("PATH", dir.path());
+    let screen = Terminal::run(dir.path(), command).wait_for_text("install or update Rust");
+    assert!(screen.contains("> Python"), "{screen}");
+}
+
+#[test]
 fn the_selected_roadmap_is_saved() {
     let dir = tempfile::tempdir().unwrap();
     let mut terminal = Terminal::spawn(dir.path(), &["init", "mine", "--no-git"]);

@@ -3,7 +3,7 @@
 use backlings_base::exit::UsageError;
 use backlings_base::text::count;
 use backlings_course::project::Project;
-use backlings_course::{Course, Exercise, FULL_ROADMAP, Hours, Roadmap, Section};
+use backlings_course::{Course, Exercise, FULL_ROADMAP, Hours, Language, Roadmap, Section};
 use backlings_progress::{InterviewPlan, Progress};
 use backlings_study::open_stage;
 use backlings_study::plan::Settings;
@@ -58,9 +58,14 @@ pub(super) fn ask<'a>(
         };
         languages = Some(choice);
     }
-    let writes_rust = options.warm_up || languages.as_ref().is_none_or(|it| it.problems.is_rust());
+    let mut accepted = languages
+        .as_ref()
+        .map_or(Vec::new(), |it| it.accepted.clone());
+    if accepted.is_empty() || options.warm_up {
+        accepted.push(Language::Rust);
+    }
     let roadmap = match named {
-        None if may_ask && course.roadmaps().len() > 1 => ask_roadmap(course, writes_rust)?,
+        None if may_ask && course.roadmaps().len() > 1 => ask_roadmap(course, &accepted)?,
         _ => Some(named.unwrap_or(FULL_ROADMAP)),
     };
     let Some(roadmap) = roadmap else {
@@ -80,13 +85,14 @@ pub(super) fn ask<'a>(
     }))
 }
 
-fn ask_roadmap(course: &Course, writes_rust: bool) -> anyhow::Result<Option<&str>> {
+fn ask_roadmap<'a>(course: &'a Course, accepted: &[Language]) -> anyhow::Result<Option<&'a str>> {
+    let writes_rust = accepted.contains(&Language::Rust);
     // List the full course last, because beginners are better served by a focused roadmap.
     let mut roadmaps = Vec::from_iter(course.roadmaps());
     roadmaps.sort_by_key(|roadmap| roadmap.name == FULL_ROADMAP);
     let rows = roadmaps.iter().map(|roadmap| {
         let exercises = backlings_study::offered_exercises(course, writes_rust, &roadmap.name);
-        let size = size(course, &exercises, writes_rust);
+        let size = size(course, &exercises, accepted);
         [roadmap.name.clone(), describe(roadmap), size]
     });
     let picked = pick_row("Which roadmap?", rows)?;
@@ -126,13 +132,13 @@ fn describe(roadmap: &Roadmap) -> String {
 
 /// Describes the number of exercises that count for this learner, and the estimated hours,
 /// including the chapters.
-fn size(course: &Course, ordered: &[&Exercise], writes_rust: bool) -> String {
+fn size(course: &Course, ordered: &[&Exercise], accepted: &[Language]) -> String {
     if ordered.is_empty() {
         return "no exercises yet".into();
     }
     let mut sections: Vec<&Section> = Vec::new();
     for section in ordered.iter().filter_map(|it| course.section_of(it)) {
-        if (writes_rust || !section.about_rust)
+        if (accepted.contains(&Language::Rust) || !section.about_rust)
             && sections.iter().all(|known| known.id != section.id)
         {
             sections.push(section);
@@ -141,7 +147,7 @@ fn size(course: &Course, ordered: &[&Exercise], writes_rust: bool) -> String {
     let counted = || {
         ordered
             .iter()
-            .filter(|it| writes_rust || !it.is_only_in_rust())
+            .filter(|it| it.pick_version(accepted).is_some())
     };
     let exercises: u32 = counted().map(|exercise| exercise.minutes).sum();
     let chapters: u32 = sections.iter().map(|section| section.minutes).sum();
@@ -171,7 +177,11 @@ fn ask_first_step(
     }
     let writes_rust = languages.is_none_or(|it| it.problems.is_rust());
     if let Some(topic) = course.warm_up().filter(|_| writes_rust) {
-        let size = size(course, &Vec::from_iter(course.warm_up_exercises()), true);
+        let size = size(
+            course,
+            &Vec::from_iter(course.warm_up_exercises()),
+            &[Language::Rust],
+        );
         answers.push((
             format!("{} ({size})", topic.title),
             Answer::Step(FirstStep::WarmUp),

@@ -3,10 +3,12 @@
 use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::text::count;
 use backlings_course::{Course, Language};
+use backlings_judge::Toolchain;
 use backlings_ui::{output, prompt};
 use backlings_workspace::{Context, LanguageChoice, find_language};
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 
+use super::open::current_dir;
 use super::options::CalendarFormat;
 
 /// The value of `--problem-language` that declines a second language.
@@ -85,13 +87,10 @@ impl LanguageOptions {
         let all = LanguageChoice::all(course);
         let mut accepted = match &self.language {
             Some(names) => find_languages(names, &all)?,
-            None => {
-                let rows = all.iter().map(|it| describe(course, *it));
-                match pick("Which language?", &Vec::from_iter(rows))? {
-                    Some(index) => vec![all[index]],
-                    None => return Ok(None),
-                }
-            }
+            None => match ask_language(course, all)? {
+                Some(language) => vec![language],
+                None => return Ok(None),
+            },
         };
         let project = accepted[0];
         let mut others = LanguageChoice::for_problems(course);
@@ -122,6 +121,22 @@ impl LanguageOptions {
         accepted.dedup();
         Ok(Some(LanguageChoice::new(accepted, project)))
     }
+}
+
+/// Asks for the learner's first language. Rust comes last unless its toolchain works.
+fn ask_language(course: &Course, mut all: Vec<Language>) -> anyhow::Result<Option<Language>> {
+    let has_rust = Toolchain::find(&current_dir()?).is_ok();
+    let is_missing = |language: &Language| language.is_rust() && !has_rust;
+    all.sort_by_key(is_missing);
+    let rows = all.iter().map(|it| {
+        let note = if is_missing(it) {
+            "; install or update Rust first"
+        } else {
+            ""
+        };
+        describe(course, *it) + note
+    });
+    Ok(pick("Which language?", &Vec::from_iter(rows))?.map(|index| all[index]))
 }
 
 /// Parses a list such as `go,python`. The result has at least one language, and no duplicates.

@@ -61,11 +61,6 @@ impl Exercise {
         self.needs().runner
     }
 
-    /// Returns whether the learner has to write Rust, whichever version they choose.
-    pub fn is_only_in_rust(&self) -> bool {
-        self.versions().all(|it| it.needs().writes_rust())
-    }
-
     /// Returns the server that the tests need, if the exercise is a lab.
     pub fn lab_server(&self) -> Option<LabServer> {
         self.servers
