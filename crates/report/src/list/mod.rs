@@ -3,8 +3,11 @@
 mod search;
 mod weeks;
 
+use std::io::{IsTerminal, stdout};
+
 use backlings_course::{Exercise, ExerciseKind, Section, Status};
 use backlings_ui::table::{Column, Table};
+use backlings_ui::terminal::Terminal;
 use backlings_ui::{Mark, Style, Tone, output};
 use backlings_workspace::Context;
 
@@ -19,6 +22,11 @@ const MOCK_INTERVIEW: &str = "Mock interview";
 const MISSING_SERVER: &str = "A lab or project stage is skipped until its servers are installed. \
                               `backlings doctor` shows the install commands.";
 
+/// The rows that the notes below a table and the shell's prompt may need.
+const NOTE_ROWS: usize = 8;
+/// How many rows above the current exercise are repeated with it.
+const ROWS_ABOVE_CURRENT: usize = 2;
+
 /// A table whose rows are grouped under headings.
 struct Listing<'a> {
     context: &'a Context,
@@ -26,6 +34,8 @@ struct Listing<'a> {
     style: Style,
     table: Table,
     headings: Vec<String>,
+    /// The index of the current exercise's row.
+    current_row: Option<usize>,
 }
 
 impl<'a> Listing<'a> {
@@ -41,6 +51,7 @@ impl<'a> Listing<'a> {
                 ("time", Column::Right),
             ]),
             headings: Vec::new(),
+            current_row: None,
         }
     }
 
@@ -62,6 +73,9 @@ impl<'a> Listing<'a> {
             .map(|_| exercise.language().to_string());
         let labels = label(exercise).into_iter().chain(language.as_deref());
         let labels: String = labels.map(|label| format!("[{label}] ")).collect();
+        if self.current == Some(&exercise.name) {
+            self.current_row = Some(self.headings.len());
+        }
         self.headings.push(heading.into());
         self.table.row([
             format!("{} {}", self.style.sign(mark), exercise.name),
@@ -86,16 +100,32 @@ impl<'a> Listing<'a> {
         ]);
     }
 
-    /// Renders the table, followed by a blank line.
+    /// Renders the table, followed by a blank line. If the current exercise would scroll off the
+    /// terminal, that part of the table is repeated at the end.
     fn lines(&self) -> Vec<String> {
         let mut rows = self.table.lines(output::columns(), &self.style).into_iter();
         let mut lines = Vec::from_iter(rows.next());
         let mut previous = None;
-        for (row, heading) in rows.zip(&self.headings) {
+        let mut current = None;
+        for (index, (row, heading)) in rows.zip(&self.headings).enumerate() {
             if previous.replace(heading) != Some(heading) {
                 lines.extend([String::new(), self.style.strong(Tone::Strong, heading)]);
             }
+            if self.current_row == Some(index) {
+                current = Some(lines.len());
+            }
             lines.push(row);
+        }
+        let room = Terminal::size().height.saturating_sub(NOTE_ROWS);
+        if let Some(current) = current
+            && stdout().is_terminal()
+            && lines.len() - current > room
+        {
+            let start = current.saturating_sub(ROWS_ABOVE_CURRENT);
+            let end = (start + room.saturating_sub(1)).max(current + 1);
+            let title = "You are here (scroll up for the whole list):";
+            lines.extend([String::new(), self.style.strong(Tone::Info, title)]);
+            lines.extend_from_within(start..end);
         }
         lines.push(String::new());
         lines
