@@ -101,6 +101,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         let ask = format!("Run `backlings hint {}`", exercise.name);
         let note = compiler_error_note(&context.course, &exercise, &sources, &verdict, &ask);
         verdict.notes.extend(note);
+        for failure in &mut verdict.failures {
+            context
+                .workspace
+                .relocate(&context.course, &exercise, &sources, failure);
+        }
         // A practical problem's later parts stay hidden.
         if options.all && !exercise.is_practical() {
             verdict.parts = backlings_course::Parts::default();

@@ -65,6 +65,9 @@ fn a_stage_passes_only_if_the_earlier_ones_still_do() {
     assert!(!project.is_done("three"));
     let output = project.fail(1, &["run", "three", "--test", "one::names"]);
     assert_has(&output, "1 of 1 selected test failed");
+    // This project isn't in Rust, so only JSON has the line of the test.
+    assert!(!output.contains("\n    at "), "{output}");
+    assert_has(verdict["failures"][0]["location"].as_str().unwrap(), ".rs:");
 
     write(&project.own("main.sh"), &script("one two three"));
     assert_has(&project.succeed(&["run", "three"]), "Passed: 3 tests");

@@ -18,7 +18,6 @@ fn every_statement_shows_its_example() {
     {
         let statement = course.problem_markdown(exercise).unwrap();
         let lines = preview::lines(&statement, 80, ROWS, "more", &Style::plain());
-        println!("=== {}\n{}", exercise.version_key(), lines.join("\n"));
         assert!(lines.len() <= ROWS, "{lines:#?}");
         let has_example = ["\n\nExample", "# Example"]
             .iter()
