@@ -11,18 +11,20 @@ mod project;
 pub mod quiz;
 pub mod reading;
 pub mod reviews;
+mod schedule;
 mod sequence;
 
 pub use project::{
     blocked_stage_note, current_project, joining_note, off_roadmap_note, open_stage, project_note,
     set_first_project,
 };
+pub use schedule::{reschedule, schedule};
 use sequence::is_in_language;
 pub use sequence::{
     Completion, blocks, comes_first, first_project, follow_languages, follow_sequence,
     is_in_roadmap, is_optional, is_skipped, main_project, next_pending, offered_exercises,
-    requires_switch_to_rust, reschedule, restart_sequence, roadmap_exercises, roadmap_order,
-    schedule, sequence, set_rust_exercises, set_skipped, set_warm_up, skipped_lab_note,
+    requires_switch_to_rust, restart_sequence, roadmap_exercises, roadmap_order, sequence,
+    set_rust_exercises, set_skipped, set_warm_up, skipped_lab_note,
 };
 
 use jiff::civil::Date;

@@ -1,4 +1,4 @@
-//! The chapters that stay on a roadmap as reading, because all of their exercises are
+//! The chapters that stay on a roadmap as reading, because all of their exercises are left out or
 //! [optional](is_optional) for this learner, and the reading that leads up to an exercise.
 
 use std::collections::HashSet;
@@ -33,6 +33,13 @@ impl<'c> Step<'c> {
             Self::Exercise(_) => None,
         }
     }
+
+    fn section(self, course: &'c Course) -> Option<&'c Section> {
+        match self {
+            Self::Reading(section) => Some(section),
+            Self::Exercise(exercise) => course.section_of(exercise),
+        }
+    }
 }
 
 /// Returns the same blocks as [`super::blocks`], with each chapter in the place of its exercises if
@@ -44,34 +51,62 @@ pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<
     let mut covered: HashSet<&str> = required
         .filter_map(|it| Some(course.section_of(it)?.id.as_str()))
         .collect();
-    let mut step = |exercise: &'c Exercise| {
-        if !is_optional(progress, exercise) {
-            return Some(Step::Exercise(exercise));
-        }
-        let section = course.section_of(exercise)?;
-        let path = section.chapter_path(course.topic(exercise));
-        let is_reading = !section.about_rust && course.bundle().contains(&path);
+    let mut reading = |id: &str| {
+        let (topic, section) = course.section(id)?;
+        let is_useful = !section.about_rust || progress.languages.writes_rust();
+        let is_reading = is_useful && course.bundle().contains(&section.chapter_path(topic));
         (is_reading && covered.insert(&section.id)).then_some(Step::Reading(section))
     };
     let each = blocks.iter().map(|entry| {
-        let exercises = entry.exercises.iter();
+        let step = |&exercise: &&'c Exercise| {
+            if is_optional(progress, exercise) {
+                reading(&course.section_of(exercise)?.id)
+            } else {
+                Some(Step::Exercise(exercise))
+            }
+        };
+        let mut steps = Vec::from_iter(entry.exercises.iter().filter_map(step));
+        if let Some(block) = entry.block.filter(|it| !it.except.is_empty()) {
+            let left_out = block.except.iter().filter(|it| !progress.is_done(it));
+            let sections = left_out.filter_map(|it| course.section_of(course.exercise(it)?));
+            steps.extend(sections.filter_map(|it| reading(&it.id)));
+            steps.sort_by_cached_key(|step| {
+                let section = step.section(course)?;
+                block.sections.iter().position(|id| *id == section.id)
+            });
+        }
         BlockSteps {
             block: entry.block,
-            steps: exercises.filter_map(|it| step(it)).collect(),
+            steps,
         }
     });
     each.collect()
 }
 
-/// Returns the steps of the learner's own roadmap, or none if it has no reading.
+/// Returns how long each block's chapters take to read, including those of its exercises. A chapter
+/// counts in the first block that has it.
+pub fn minutes(course: &Course, progress: &Progress, roadmap: &str) -> Vec<u32> {
+    let mut counted = HashSet::new();
+    let each = steps(course, progress, roadmap).into_iter().map(|block| {
+        let kept = block.steps.into_iter().filter(|step| match step {
+            Step::Exercise(it) => !is_skipped(progress, it),
+            Step::Reading(section) => !is_section_skipped(progress, section),
+        });
+        let sections = kept.filter_map(|step| step.section(course));
+        sections
+            .filter(|it| counted.insert(&it.id))
+            .map(|it| it.minutes)
+            .sum()
+    });
+    each.collect()
+}
+
+fn is_section_skipped(progress: &Progress, section: &Section) -> bool {
+    section.exercises().all(|name| progress.is_skipped(name))
+}
+
+/// Returns the steps of the learner's own roadmap.
 fn own_steps<'c>(course: &'c Course, progress: &Progress) -> Vec<Step<'c>> {
-    if !course
-        .exercises()
-        .iter()
-        .any(|it| is_optional(progress, it))
-    {
-        return Vec::new();
-    }
     let blocks = steps(course, progress, &progress.roadmap).into_iter();
     blocks.flat_map(|block| block.steps).collect()
 }
@@ -98,6 +133,7 @@ pub fn leading_to<'c>(
     for step in own_steps(course, progress) {
         match step {
             Step::Reading(section) if progress.read.contains(&section.id) => {}
+            Step::Reading(section) if is_section_skipped(progress, section) => {}
             Step::Reading(section) => unread.push(section),
             // The learner doesn't stop here, so the chapters carry over to the next exercise.
             Step::Exercise(it) if is_skipped(progress, it) || comes_first(course, progress, it) => {

@@ -1,13 +1,9 @@
 //! The learner's sequence: the exercises that watch mode steps through.
 
-use backlings_course::{
-    BlockExercises, Calendar, Course, DaysOff, Exercise, ExerciseKind, Hours, ScheduledBlock,
-    schedule_blocks,
-};
+use backlings_course::{BlockExercises, Course, Exercise, ExerciseKind};
 use backlings_judge::needs::missing_server;
 use backlings_judge::unavailable;
-use backlings_progress::{Plan, Progress};
-use jiff::civil::Date;
+use backlings_progress::Progress;
 
 use super::today;
 
@@ -194,30 +190,6 @@ pub fn blocks<'c>(
     blocks
 }
 
-/// Assigns dates to the learner's roadmap, leaving no time for skipped exercises. The result is
-/// empty if they have no schedule. `minutes_in` converts hours of study to minutes of estimated
-/// work.
-pub fn schedule<'c>(
-    progress: &Progress,
-    blocks: &[BlockExercises<'c>],
-    minutes_in: impl Fn(Hours) -> u32,
-) -> Vec<ScheduledBlock<'c>> {
-    let Some(plan) = &progress.plan else {
-        return Vec::new();
-    };
-    let mut blocks = blocks.to_vec();
-    for block in &mut blocks {
-        block
-            .exercises
-            .retain(|exercise| !is_skipped(progress, exercise));
-    }
-    let calendar = Calendar {
-        start: plan.start,
-        days_off: &plan.days_off,
-    };
-    schedule_blocks(&blocks, calendar, plan.weekly().map(minutes_in))
-}
-
 /// Returns the first pending exercise in the sequence that follows `after`, wrapping around at the
 /// end. If `after` is `None` or not in the sequence, the search starts at the beginning. A stage
 /// whose predecessor is pending comes last, so that an unfinished project holds nobody up.
@@ -297,25 +269,6 @@ pub fn set_warm_up(course: &Course, progress: &mut Progress, wanted: bool) {
     } else {
         follow_sequence(course, progress);
     }
-}
-
-/// Creates or changes the roadmap's schedule. Settings that are `None` keep their values.
-pub fn reschedule(
-    progress: &mut Progress,
-    start: Option<Date>,
-    hours: Option<Hours>,
-    days_off: Option<DaysOff>,
-) {
-    let known = progress.plan.take();
-    let hours = hours.or(known.as_ref().and_then(Plan::weekly));
-    let start = start.or(known.as_ref().map(|plan| plan.start));
-    let days_off = days_off.or(known.map(|plan| plan.days_off));
-    progress.plan = Some(Plan {
-        start: start.unwrap_or_else(today),
-        hours: hours.map(|hours| hours.whole),
-        extra_minutes: hours.map(|hours| hours.extra_minutes).filter(|it| *it > 0),
-        days_off: days_off.unwrap_or_default(),
-    });
 }
 
 /// Skips exercises or stops skipping them, and returns those that changed. An exercise that is done

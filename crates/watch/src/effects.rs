@@ -195,8 +195,9 @@ impl EffectRunner {
             ),
             None => progress.plan.as_ref().and_then(|_| {
                 let blocks = backlings_study::blocks(course, progress, &progress.roadmap);
-                let stages =
-                    backlings_study::schedule(progress, &blocks, |h| self.speed.minutes_in(h));
+                let stages = backlings_study::schedule(course, progress, &blocks, |h| {
+                    self.speed.minutes_in(h)
+                });
                 let status = schedule_status(&stages, today, |name| progress.is_done(name));
                 status.map(|status| status.to_string())
             }),

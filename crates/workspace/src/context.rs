@@ -119,7 +119,7 @@ impl Context {
 
     /// Returns the learner's schedule, which is empty if they haven't planned one.
     pub fn schedule<'t>(&self, blocks: &[BlockExercises<'t>]) -> Vec<ScheduledBlock<'t>> {
-        backlings_study::schedule(self.store.progress(), blocks, |hours| {
+        backlings_study::schedule(&self.course, self.store.progress(), blocks, |hours| {
             let activity = self.activity().unwrap_or_default();
             LearnerSpeed::of(&self.course, &activity).minutes_in(hours)
         })

@@ -19,12 +19,14 @@ pub struct ScheduledBlock<'t> {
     pub due: Vec<(&'t Exercise, Date)>,
 }
 
-/// Schedules a roadmap's blocks, skipping those that have no weeks or no exercises.
+/// Schedules a roadmap's blocks, skipping those that have no weeks or no work. `reading` has the
+/// minutes that each block's chapters take.
 ///
-/// If `minutes_per_week` is set, each block takes as many days as its exercises need.
+/// If `minutes_per_week` is set, each block takes as many days as its work needs.
 /// Otherwise it takes the number of weeks that the roadmap specifies.
 pub fn schedule_blocks<'t>(
     blocks: &[BlockExercises<'t>],
+    reading: &[u32],
     calendar: Calendar<'_>,
     minutes_per_week: Option<u32>,
 ) -> Vec<ScheduledBlock<'t>> {
@@ -34,7 +36,8 @@ pub fn schedule_blocks<'t>(
         let Some(span) = entry.block.and_then(|block| block.span()) else {
             continue;
         };
-        if entry.exercises.is_empty() {
+        let reading = reading.get(index).copied().unwrap_or(0);
+        if entry.exercises.is_empty() && reading == 0 {
             continue;
         }
         let minutes: u32 = entry
@@ -44,7 +47,7 @@ pub fn schedule_blocks<'t>(
             .sum();
         let given = span.end() - span.start() + 1;
         let length = minutes_per_week.map_or(given * calendar.days_per_week(), |weekly| {
-            calendar.days_for(minutes, weekly)
+            calendar.days_for(minutes + reading, weekly)
         });
         let mut so_far = 0;
         let due = entry.exercises.iter().map(|&exercise| {
@@ -182,7 +185,7 @@ mod tests {
         minutes_per_week: Option<u32>,
     ) -> Vec<ScheduledBlock<'t>> {
         let days_off = &Default::default();
-        schedule_blocks(blocks, Calendar { start, days_off }, minutes_per_week)
+        schedule_blocks(blocks, &[], Calendar { start, days_off }, minutes_per_week)
     }
 
     /// Returns the junior roadmap, cut down to its first eight weeks.

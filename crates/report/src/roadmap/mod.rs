@@ -3,6 +3,8 @@
 pub mod ics;
 pub mod text;
 
+use std::collections::HashSet;
+
 use backlings_course::{
     Block, BlockExercises, Exercise, Language, Phase, Roadmap, ScheduledBlock, Status, Topic,
 };
@@ -36,7 +38,11 @@ struct BlockJson<'a> {
     skipped: usize,
     total: usize,
     minutes: u32,
+    /// The time for all of the block's chapters, which `minutes` doesn't include.
+    reading_minutes: u32,
     exercises: Vec<&'a str>,
+    /// The exercises on the block's subjects that the roadmap has no time for.
+    optional_exercises: Vec<&'a str>,
     /// The chapters whose exercises are all optional for this learner.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     reading: Vec<ReadingJson<'a>>,
@@ -116,7 +122,8 @@ impl<'a> RoadmapJson<'a> {
         let (entries, schedule) = scheduled_blocks(context, name);
         let standing = context.schedule_status(&schedule);
         let steps = reading::steps(&context.course, context.store.progress(), name);
-        let blocks: Vec<BlockJson<'_>> = entries
+        let reading = reading::minutes(&context.course, context.store.progress(), name);
+        let mut blocks: Vec<BlockJson<'_>> = entries
             .iter()
             .zip(&steps)
             .enumerate()
@@ -124,9 +131,21 @@ impl<'a> RoadmapJson<'a> {
                 let scheduled = schedule
                     .iter()
                     .find(|scheduled| scheduled.block_index == index);
-                block(context, name, entry, &steps.steps, scheduled)
+                block(
+                    context,
+                    name,
+                    entry,
+                    &steps.steps,
+                    reading[index],
+                    scheduled,
+                )
             })
             .collect();
+        // A block may leave an exercise to a later one.
+        let required: HashSet<&str> = blocks.iter().flat_map(|it| it.exercises.clone()).collect();
+        for block in &mut blocks {
+            block.optional_exercises.retain(|it| !required.contains(it));
+        }
         let roadmap = context.course.roadmap(name);
         let of = |part: fn(&'a Roadmap) -> &'a String| {
             roadmap.map_or("", |roadmap| part(roadmap).as_str())
@@ -218,6 +237,7 @@ fn block<'a>(
     name: &str,
     entry: &BlockExercises<'a>,
     steps: &[Step<'a>],
+    reading_minutes: u32,
     scheduled: Option<&ScheduledBlock<'_>>,
 ) -> BlockJson<'a> {
     let course = &context.course;
@@ -267,6 +287,12 @@ fn block<'a>(
         total: entry.exercises.len(),
         minutes: exercises().map(|it| it.minutes).sum(),
         exercises: exercises().map(|it| it.name.as_str()).collect(),
+        reading_minutes,
+        optional_exercises: (entry.block.iter().flat_map(|block| &block.except))
+            .filter_map(|name| course.exercise(name))
+            .filter(|it| !context.is_optional(it))
+            .map(|it| it.name.as_str())
+            .collect(),
         reading: (steps.iter().filter_map(|step| step.reading()))
             .map(|section| ReadingJson {
                 section: &section.id,

@@ -254,9 +254,18 @@ fn block_lines(block: &BlockJson<'_>, style: &Style, page: usize) -> Vec<String>
             bar(block.done, block.total, page.saturating_sub(4), style)
         ));
     }
-    if !block.focus.is_empty() {
-        let focus = text::wrap(&block.focus.join(", "), page, "    focus: ", "      ");
-        lines.extend(focus.iter().map(|line| style.paint(Tone::Dim, line)));
+    let estimate = match block.minutes + block.reading_minutes {
+        0 => String::new(),
+        minutes => format!("{} h, including the reading", minutes.div_ceil(60)),
+    };
+    let facts = [
+        ("focus", block.focus.join(", ")),
+        ("estimated time", estimate),
+        ("optional", block.optional_exercises.join(", ")),
+    ];
+    for (label, fact) in facts.iter().filter(|(_, fact)| !fact.is_empty()) {
+        let fact = text::wrap(fact, page, &format!("    {label}: "), "      ");
+        lines.extend(fact.iter().map(|line| style.paint(Tone::Dim, line)));
     }
     if !block.reading.is_empty() {
         let read = block.reading.iter().filter(|it| it.read).count();
