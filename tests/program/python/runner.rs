@@ -187,7 +187,7 @@ for row in matrix: row.reverse()",
         ),
     ];
     // 3.9 recurses on the C stack, 3.13 counts calls through C, and 3.14 measures the stack.
-    for version in ["3.9", "3.13", "3.14"] {
+    for version in ["3.9", "3.13", "3.14", "3.15"] {
         let path = install(&[(
             &format!("python{version}/bin"),
             &format!("micromamba create -y -p ./python{version} -c conda-forge python={version}"),
@@ -200,6 +200,13 @@ for row in matrix: row.reverse()",
             let verdict: serde_json::Value = serde_json::from_str(&printed).unwrap();
             assert_eq!(verdict["verdict"], expected, "{version}: {printed}");
         }
+        fill_in(&project, "20_coding_practice/rotate_image", "import numpy");
+        let mut run = project.command(&["run", "rotate_image", "--format", "json"]);
+        let printed = stdout(&run.env("PATH", &path).output().unwrap());
+        assert!(
+            printed.contains("'numpy' (only the standard"),
+            "{version}: {printed}"
+        );
     }
 }
 

@@ -156,6 +156,8 @@ def own_frames(error: BaseException | None) -> list[tuple[str, int, str]]:
 def summarize(error: BaseException) -> str:
     text = traceback.format_exception_only(type(error), error)[-1].strip()[:500]
     if isinstance(error, ModuleNotFoundError):
+        # Python 3.15 suggests a virtual environment, which wouldn't help.
+        text = text.partition(". Site initialization is disabled")[0]
         text += " (only the standard library is available)"
     return text.replace(DIRECTORY + os.sep, "")
 

@@ -52,7 +52,13 @@ fn references(file: &File) -> Vec<String> {
     let code = String::from_utf8_lossy(&file.bytes);
     let statements = code.split(['\n', '\r', ';', ':', '\u{feff}']);
     let modules = statements.flat_map(|statement| {
-        let list = match statement.trim_start().split_once(char::is_whitespace) {
+        let statement = statement.trim_start();
+        let list = match statement
+            .strip_prefix("lazy")
+            .unwrap_or(statement)
+            .trim_start()
+            .split_once(char::is_whitespace)
+        {
             Some(("import", list)) => list,
             Some(("from", rest)) => rest.split(',').next().unwrap_or_default(),
             _ => "",
@@ -66,4 +72,18 @@ fn references(file: &File) -> Vec<String> {
     let components = code.split(['"', '\'', '/', '\\']);
     let names = modules.chain(components.filter(|it| !it.contains('\n')));
     names.map(String::from).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lazy_import_refers_to_its_module() {
+        let names = references(&File {
+            name: "answer.py".into(),
+            bytes: b"lazy import one, two\nlazy\tfrom three import four\n".into(),
+        });
+        assert_eq!(names, ["one", "two", "three"]);
+    }
 }
