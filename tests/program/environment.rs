@@ -81,14 +81,22 @@ fn assert_environment_error(project: &TestProject, env: &[(&str, &str)], expecte
     assert!(!history.exists(), "an attempt was counted");
 }
 
-fn write_script(path: &Path, text: &str) {
+pub fn write_script(path: &Path, text: &str) {
     write(path, &format!("#!/bin/sh\n{text}\n"));
     fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
 }
 
 /// Returns `PATH` with `dir` prepended.
-fn path_with(dir: &Path) -> String {
+pub fn path_with(dir: &Path) -> String {
     format!("{}:{}", dir.display(), std::env::var("PATH").unwrap())
+}
+
+/// Returns a `PATH` whose rustc and cargo have the defaults of Rust 1.100. They are written to `dir`.
+pub fn newer_rust(dir: &Path) -> String {
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/common/newer-rust.sh");
+    let output = Command::new(script).arg(dir).output().unwrap();
+    assert!(output.status.success(), "{}", stderr(&output));
+    path_with(Path::new(stdout(&output).trim()))
 }
 
 fn require_nightly() {
@@ -124,7 +132,9 @@ opt-level = "s"
 "#;
 
 const LAYOUT: (&str, &str) = ("CARGO_UNSTABLE_BUILD_DIR_NEW_LAYOUT", "true");
-const METADATA: (&str, &str) = ("CARGO_UNSTABLE_NO_EMBED_METADATA", "true");
+const METADATA: (&str, &str) = ("CARGO_UNSTABLE_EMBED_METADATA", "false");
+/// The same setting before cargo 1.99.
+const OLD_METADATA: (&str, &str) = ("CARGO_UNSTABLE_NO_EMBED_METADATA", "true");
 
 #[test]
 #[ignore = "deep tier"]
@@ -134,14 +144,27 @@ fn deep_nightly_build_directory_layouts_are_supported() {
     for env in [
         vec![nightly],
         vec![nightly, LAYOUT],
-        vec![nightly, METADATA],
-        vec![nightly, LAYOUT, METADATA],
+        vec![nightly, METADATA, OLD_METADATA],
+        vec![nightly, LAYOUT, METADATA, OLD_METADATA],
     ] {
         let project = project();
         assert_passes(&project, &env, &format!("{env:?}"));
         // The cached dependencies are reused, even though cargo would now use a different layout.
         assert_passes(&project, &[nightly], &format!("after {env:?}"));
     }
+}
+
+#[test]
+fn dependencies_in_cargos_new_layout_stay_off_the_command_line() {
+    let project = project();
+    let path = newer_rust(&project.path().join("rust"));
+    let rustc = project.path().join("rust/bin/rustc");
+    let limit = r#"case "$*" in *--test*dependency=*) exit 9;; esac"#;
+    write_script(
+        &rustc,
+        &format!("{limit}\n{}", fs::read_to_string(&rustc).unwrap()),
+    );
+    assert_passes(&project, &[("PATH", &path)], "with the new layout");
 }
 
 #[test]
@@ -304,7 +327,7 @@ fn corrupted_dependencies_are_rebuilt() {
     assert_passes(&project, &[], "after corrupting the cache");
 }
 
-fn for_each_file(dir: &Path, visit: &mut dyn FnMut(PathBuf)) {
+pub fn for_each_file(dir: &Path, visit: &mut dyn FnMut(PathBuf)) {
     for entry in fs::read_dir(dir).unwrap() {
         let path = entry.unwrap().path();
         if path.is_dir() {
@@ -326,7 +349,7 @@ fn toolchain_rejecting(project: &TestProject, rejected_args: &str) -> String {
     // first.
     let text = format!(
         r#"[ "$*" = "--print sysroot" ] && {{ echo "{root}"; exit 0; }}
-"{real}/bin/rustc" --sysroot "{real}" "$@" || exit $?
+"{real}/bin/rustc" "$@" || exit $?
 while [ $# -gt 0 ]; do
   if [ "$1" = -o ] && [ -x "$2" ]; then
     mv "$2" "$2.real"
@@ -363,6 +386,13 @@ fn text_output_is_parsed_if_the_test_harness_lacks_json() {
 }
 
 #[test]
+fn the_tests_are_found_if_the_test_harness_cannot_list_them() {
+    let project = project();
+    let path = toolchain_rejecting(&project, "*--list*");
+    assert_passes(&project, &[("PATH", &path)], "without a list");
+}
+
+#[test]
 fn an_unsupported_test_harness_is_an_environment_error() {
     let project = project();
     let path = toolchain_rejecting(&project, "*format*");
@@ -385,6 +415,7 @@ fn deep_nightly_builds_every_kind_of_crate() {
             ("RUSTUP_TOOLCHAIN", "nightly"),
             LAYOUT,
             METADATA,
+            OLD_METADATA,
         ]);
         command.output().unwrap()
     };

@@ -48,6 +48,15 @@ impl Toolchain {
         cargo
     }
 
+    /// Returns the directories with the compiler's programs and libraries.
+    pub(crate) fn directories(&self) -> Vec<PathBuf> {
+        let root = self.rustc.ancestors().nth(2).map(PathBuf::from);
+        let roots = root.into_iter().chain(wrapped_installation(&self.rustc));
+        roots
+            .flat_map(|it| [it.join("bin"), it.join("lib")])
+            .collect()
+    }
+
     /// Finds the toolchain that is active in `dir`. If it is unusable, for example because a parent
     /// directory has another project's `rust-toolchain.toml`, falls back to the default toolchain.
     ///
@@ -98,7 +107,8 @@ impl Toolchain {
         Ok(Self {
             rustc: probe.rustc.clone(),
             cargo,
-            clippy: tool(&probe.sysroot, "clippy-driver"),
+            clippy: tool(&probe.sysroot, "clippy-driver")
+                .or_else(|| tool(&wrapped_installation(&probe.rustc)?, "clippy-driver")),
             host,
             version,
             commit: field("commit-hash:"),
@@ -131,6 +141,19 @@ impl Probe {
 /// Returns the path of one of a toolchain's programs, if it is installed.
 fn tool(sysroot: &Path, name: &str) -> Option<PathBuf> {
     Some(sysroot.join("bin").join(exe(name))).filter(|path| path.is_file())
+}
+
+/// Returns where the compiler is really installed, if `rustc` is a wrapper with no libraries next
+/// to it.
+fn wrapped_installation(rustc: &Path) -> Option<PathBuf> {
+    let root = rustc.ancestors().nth(2)?;
+    if root.join("lib").is_dir() {
+        return None;
+    }
+    let libraries = run_rustc(rustc, &["--print", "target-libdir"], root).ok()?;
+    let mut dirs = Path::new(libraries.trim()).ancestors();
+    dirs.find(|it| it.is_absolute() && tool(it, "rustc").is_some())
+        .map(Into::into)
 }
 
 /// Runs rustc and returns its stdout.

@@ -10,7 +10,7 @@ use backlings_base::supervise::{Cancel, Job, Limits, Stream, Supervisor, Termina
 use super::workarounds::{Workarounds, configured_linkers};
 use crate::deps::artifacts::Artifacts;
 use crate::environment_error::{INSTALL_C_TOOLCHAIN, remedy};
-use crate::runner::libtest::{Format, Reader, Report, TestResult};
+use crate::runner::libtest::{self, Format, Reader, Report, TestResult};
 use crate::rustc::{Compilation, Compiled, Output};
 use crate::toolchain::{clean_env, set_env};
 use crate::{EnvironmentError, JudgeError, Toolchain, rustc};
@@ -148,6 +148,9 @@ impl Canary {
             Format::Plain => Format::Json,
         };
         for format in [known, other] {
+            if format == Format::Json && !self.lists_tests(dir, cancel)? {
+                continue;
+            }
             let mut reader = Reader::new(format);
             let job = self.job(dir, format);
             let outcome = self.supervisor.run(&job, cancel, &mut |stream, bytes| {
@@ -171,6 +174,17 @@ impl Canary {
              toolchains with `rustup default stable`",
         )
         .into())
+    }
+
+    /// Returns whether we can parse libtest's JSON list of the tests.
+    fn lists_tests(&self, dir: &Path, cancel: &Cancel) -> Result<bool, JudgeError> {
+        let mut job = self.job(dir, Format::Json);
+        job.args.push("--list".into());
+        let outcome = self.supervisor.run(&job, cancel, &mut |_, _| {})?;
+        if outcome.termination == Termination::Cancelled {
+            return Err(JudgeError::Cancelled);
+        }
+        Ok(!libtest::listed(outcome.stdout.text().as_bytes(), "canary.rs").is_empty())
     }
 
     fn job(&self, dir: &Path, format: Format) -> Job {

@@ -2,9 +2,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
-use backlings_base::supervise::output;
 use serde::{Deserialize, Serialize};
 
 use crate::Toolchain;
@@ -59,30 +57,31 @@ impl Workarounds {
 /// as seen from `dir`.
 pub(crate) fn configured_linkers(toolchain: &Toolchain, dir: &Path) -> Vec<String> {
     let variable = std::env::var(linker_variable(&toolchain.host)).ok();
-    // The kit directory doesn't exist if the course has no dependencies.
-    let dir = dir.ancestors().find(|dir| dir.is_dir()).unwrap_or(dir);
-    // `cargo config` is nightly-only unless `RUSTC_BOOTSTRAP` is set.
-    let mut cargo = Command::new(&toolchain.cargo);
-    cargo
-        .args([
-            "-Zunstable-options",
-            "config",
-            "get",
-            "--format",
-            "json",
-            "target",
-        ])
-        .current_dir(dir)
-        .env("RUSTC_BOOTSTRAP", "1");
-    let text = output(&mut cargo)
-        .map(|output| output.stdout)
-        .unwrap_or_default();
-    let config: serde_json::Value = serde_json::from_slice(&text).unwrap_or_default();
-    let targets = config["target"].as_object().into_iter().flatten();
+    // These are the places under "Configuration" in the Cargo Book.
+    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
+    let home = home.or_else(|| Some(std::env::home_dir()?.join(".cargo")));
+    let dirs = dir.ancestors().map(|dir| dir.join(".cargo")).chain(home);
+    let files = dirs.flat_map(|dir| [dir.join("config"), dir.join("config.toml")]);
+    let named = files.filter_map(|file| linkers_in(&file, &toolchain.host));
+    variable.into_iter().chain(named.flatten()).collect()
+}
+
+fn linkers_in(file: &Path, host: &str) -> Option<Vec<String>> {
+    let config: toml::Table = fs::read_to_string(file).ok()?.parse().ok()?;
+    let targets = config.get("target")?.as_table()?.iter();
     // Include every `cfg(…)` table. The canary determines which linker works.
-    let ours = targets.filter(|(name, _)| **name == toolchain.host || name.starts_with("cfg("));
-    let named = ours.filter_map(|(_, table)| Some(table["linker"].as_str()?.to_string()));
-    variable.into_iter().chain(named).collect()
+    let ours = targets.filter(|(name, _)| *name == host || name.starts_with("cfg("));
+    let named = ours.filter_map(|(_, table)| table.get("linker")?.as_str());
+    // A relative path starts at the parent of `.cargo`, and a plain name is on the `PATH`.
+    let base = file.ancestors().nth(2)?;
+    let resolve = |linker: &str| {
+        if linker.contains(['/', '\\']) {
+            base.join(linker).display().to_string()
+        } else {
+            linker.into()
+        }
+    };
+    Some(named.map(resolve).collect())
 }
 
 /// Returns the name of the environment variable that sets cargo's linker for `target`.

@@ -130,15 +130,7 @@ pub(crate) fn python_supervisor(judge: &Judge, python: &Python) -> Supervisor {
 
 fn sandbox(judge: &Judge, write: Option<&Path>) -> Sandbox {
     let mut read = vec![judge.cache.clone(), judge.groups.target.clone()];
-    let sysroot = judge
-        .toolchain()
-        .ok()
-        .and_then(|it| it.rustc.ancestors().nth(2));
-    read.extend(
-        sysroot
-            .into_iter()
-            .flat_map(|root| ["bin", "lib"].map(|dir| root.join(dir))),
-    );
+    read.extend(judge.toolchain().iter().flat_map(|it| it.directories()));
     Sandbox {
         read,
         write: Vec::from_iter(write.map(PathBuf::from)),
