@@ -1,5 +1,5 @@
 # The scripts in .ci define the checks. Every change gets `.ci/run`, and the quick tier on each system. `.ci/release`
-# runs weekly, because its tests on nightly Rust catch changes in cargo before they reach learners.
+# runs weekly, and so do the tests on the newest toolchains, which catch a change before it reaches learners.
 name: CI
 
 on:
@@ -88,6 +88,48 @@ jobs:
         shell: bash
         run: .ci/smoke target/debug/backlings${{ runner.os == 'Windows' && '.exe' || '' }}
 
+  newest:
+    name: Rust ${{ matrix.rust }} with the newest Python and Go
+    if: github.event_name == 'schedule' || inputs.deep
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        rust: [stable, beta]
+    env:
+      RUSTUP_TOOLCHAIN: ${{ matrix.rust }}
+    steps:
+      - uses: actions/checkout@v5
+      - name: Install Rust
+        run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy,rustfmt
+      - uses: actions/setup-python@v6
+        with:
+          python-version: 3.x
+          check-latest: true
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - name: Allow unprivileged user namespaces
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Build without warnings
+        shell: bash
+        run: |
+          cargo build --locked 2>&1 | tee "$RUNNER_TEMP/build.log"
+          if grep '^warning' "$RUNNER_TEMP/build.log"; then exit 1; fi
+      - name: Run the quick tier
+        if: ${{ !cancelled() }}
+        run: cargo test --workspace --locked --no-fail-fast
+      - name: Solve an exercise and a project stage
+        if: ${{ !cancelled() }}
+        run: .ci/smoke target/debug/backlings
+      - name: Run the deep tests that depend on a toolchain's behavior
+        if: ${{ !cancelled() }}
+        run: >-
+          cargo test --workspace --locked --test program -- --ignored
+          deep_advice deep_python deep_go_settings deep_projects_pass deep_from_scratch
+
   # One job couldn't finish within GitHub's limit of six hours. The shards rely on the runner image for Chromium and
   # a kernel with Landlock (Linux 6.12 or newer).
   release:
@@ -100,13 +142,14 @@ jobs:
       matrix:
         shard: [0, 1, 2, 3, 4, 5, 6, 7]
     env:
-      RUSTUP_TOOLCHAIN: stable
+      # These checks run clippy, whose new lints would otherwise fail them every six weeks.
+      RUSTUP_TOOLCHAIN: "1.95"
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
       - name: Install Rust
-        run: rustup toolchain install stable nightly --profile minimal --component clippy,rustfmt
+        run: rustup toolchain install "$RUSTUP_TOOLCHAIN" nightly --profile minimal --component clippy,rustfmt
       - name: Install micromamba
         uses: mamba-org/setup-micromamba@v3
         with:
