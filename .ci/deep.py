@@ -148,6 +148,7 @@ OPTIONAL = (
         150,
         paths=(*PROJECTS, "solutions/22_conduit/*/go.diff", "tests/common/go_env.py"),
     ),
+    Check("deep_go_settings", 40, paths=("crates/judge/src/project/*", "*/toolchains.rs")),
     Check("deep_from_scratch", 400, paths=FROM_SCRATCH),
     Check("deep_advice", 120, paths=("*/compiler_errors/*", "*/symptoms.rs", "*/projects/advice*")),
     Check("deep_flask_build", 90, paths=("exercises/22_*/python.diff", "tests/*/flask.rs")),

@@ -23,6 +23,7 @@ mod serving;
 mod several;
 mod side_stages;
 mod tickets;
+mod toolchains;
 mod trees;
 mod watching;
 

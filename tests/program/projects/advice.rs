@@ -18,7 +18,7 @@ fn reporting_project() -> TestProject {
 fn fails() {
     let dir = std::env::var("BACKLINGS_PROJECT_DIR").unwrap();
     println!("{}", std::fs::read_to_string(dir + "/report.txt").unwrap());
-    panic!("expected status 201, got 422");
+    panic!("expected status 201 and Location, got 422");
 }
 "#;
     let course = backlings::course::Course::from_dir(&project.course_dir()).unwrap();
@@ -78,6 +78,22 @@ fn a_django_error_without_a_traceback_names_the_setting() {
     assert_has(&failure(&project, "one"), "set LOGGING");
     write(&project.own("settings.py"), "LOGGING = {}\n");
     assert!(!failure(&project, "one").contains("LOGGING"));
+}
+
+#[test]
+fn write_header_is_only_blamed_if_it_comes_before_the_missing_header() {
+    let project = reporting_project();
+    write(&project.own("report.txt"), "");
+    for (before, header, is_blamed) in [
+        ("w.WriteHeader(201)\nif ok {\n}", "location", true),
+        ("w.WriteHeader(201)\nif ok {\n}", "Allow", false),
+        ("if bad {\nw.WriteHeader(400)\n} else {", "Location", false),
+    ] {
+        let code = format!("{before}\nw.Header().Set({header:?}, value)\n");
+        write(&project.own("main.go"), &code);
+        let text = failure(&project, "one");
+        assert_eq!(text.contains("main.go:4 sets"), is_blamed, "{text}");
+    }
 }
 
 #[test]

@@ -15,7 +15,7 @@ fn set_build(project: &TestProject, script: &str) {
 
 /// Runs the first stage with `variables`, checks the exit code and returns the output.
 #[track_caller]
-fn run_with(project: &TestProject, variables: &[(&str, &str)], code: i32) -> String {
+pub(super) fn run_with(project: &TestProject, variables: &[(&str, &str)], code: i32) -> String {
     let mut command = project.command(&["run", "one"]);
     let output = command.envs(variables.iter().copied()).output().unwrap();
     let text = stdout(&output) + &stderr(&output);
@@ -146,6 +146,11 @@ fn a_build_that_lacks_the_network_is_not_the_learners_mistake() {
             "echo go: download go1.24: toolchain not available; exit 1",
             "go 1.24.0",
         ),
+        (
+            "echo a.go:3:8: module lookup disabled by GOPROXY=off; exit 1",
+            "module proxy",
+        ),
+        ("echo npm error code ENOTFOUND; exit 1", "registry"),
     ] {
         set_build(&project, build);
         assert_has(&project.fail(3, &["run", "one"]), message);

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::PathBuf;
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 use backlings_base::supervise::{
     Cancel, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination,
@@ -14,9 +14,12 @@ use backlings_course::{Exercise, File, Language, is_name};
 use super::build_lock::BuildLock;
 use super::changes::{BUILDS_TO_CLASSIFY, Tracker, own_state};
 use super::command::{Command, allow_scripts, without_packages};
+use super::go::{self, Go};
+use super::sample::shell_settings;
 use super::{checkout, freshness};
 use crate::environment_error::resource_remedy;
-use crate::{Diagnostic, EnvironmentError, Judge, JudgeError, Level, Sources, Toolchain};
+use crate::toolchain::Overrides;
+use crate::{Diagnostic, EnvironmentError, Judge, JudgeError, Level, Sources, Toolchain, set_env};
 
 /// A build that takes longer than this is considered stuck.
 const WALL: Duration = Duration::from_secs(30 * 60);
@@ -152,6 +155,57 @@ impl Build {
         }
     }
 
+    pub(super) fn has_file(&self, name: &str) -> bool {
+        self.files.iter().any(|it| it.name == name)
+    }
+
+    pub(super) fn uses_go(&self) -> bool {
+        let is_go = self.config.language.is_none_or(|it| it == Language::Go);
+        go::named_in(&self.config).is_some()
+            || is_go && self.has_file("go.mod") && !self.config.uses_cargo()
+    }
+
+    /// Returns the settings for Go, which any of the project's commands may run.
+    pub(super) fn go_environment(&self) -> Overrides {
+        let go = self
+            .uses_go()
+            .then(|| Go::find(&self.dir, &self.files).ok());
+        go.flatten().map(|it| it.overrides()).unwrap_or_default()
+    }
+
+    /// Returns the environment of the build command.
+    pub(super) fn environment(&self) -> Overrides {
+        let mut env = [self.cargo_environment(), self.go_environment()].concat();
+        if std::env::var_os("NODE_ENV").is_some_and(|it| it == "production") {
+            // npm would leave out the tools that the build needs, such as TypeScript.
+            set_env(&mut env, "npm_config_include", "dev");
+        }
+        env
+    }
+
+    /// Records that a build is about to start, and returns when the last one ended.
+    fn start(&self) -> Result<Option<SystemTime>, JudgeError> {
+        let last = freshness::last_build(&self.state);
+        if last.is_some_and(|last| last > SystemTime::now()) {
+            self.expire_future_output()?;
+        }
+        freshness::mark_build(&self.state)?;
+        Ok(last)
+    }
+
+    /// After the clock has been set back, a build tool would consider every edit older than its output.
+    fn expire_future_output(&self) -> Result<(), JudgeError> {
+        for dir in self.output_dirs()? {
+            freshness::expire_future_files(&dir).map_err(|error| {
+                EnvironmentError::new(
+                    format!("the last build is dated in the future, and can't be redone: {error}"),
+                    format!("delete {}, then save again", dir.display()),
+                )
+            })?;
+        }
+        Ok(())
+    }
+
     /// Prepares the directory and calls `run` to build it. If the learner's files change in the
     /// meantime, builds again, so that the result always belongs to the tracker's sources.
     pub(super) fn on_current_files(
@@ -161,7 +215,7 @@ impl Build {
     ) -> Result<(Built, Option<Tracker>), JudgeError> {
         let Place::Own { workspace, stage } = &self.place else {
             checkout::sync(&self.dir, &self.files)?;
-            freshness::start_build(&self.dir, &self.state)?;
+            self.start()?;
             return Ok((run(self)?, None));
         };
         allow_scripts(&self.config.build, &self.files, &self.dir);
@@ -173,7 +227,7 @@ impl Build {
             if !ProjectConfig::among(&files).is_ok_and(|config| config == self.config) {
                 break;
             }
-            let last = freshness::start_build(&self.dir, &self.state)?;
+            let last = self.start()?;
             let touched = freshness::touch_stale(&self.dir, &files, &tracker.difference(), last);
             tracker.start_build(touched);
             let built = run(&Self {
@@ -199,7 +253,19 @@ impl Build {
         on: &mut dyn FnMut(Progress<'_>),
     ) -> Result<Built, JudgeError> {
         if self.config.uses_cargo() {
-            return self.cargo(&self.config.build[1..], cancel, on);
+            let args = &self.config.build[1..];
+            let built = self.cargo(args, cancel, on)?;
+            // The last build before the clock was set back may have been the learner's own.
+            if !built
+                .executables
+                .iter()
+                .flatten()
+                .any(|it| freshness::is_from_future(it))
+            {
+                return Ok(built);
+            }
+            self.expire_future_output()?;
+            return self.cargo(args, cancel, on);
         }
         if self.config.build.is_empty() {
             return Ok(Built::SUCCESS);
@@ -228,7 +294,7 @@ impl Build {
             program,
             args: args.iter().map(Into::into).collect(),
             dir: self.dir.clone(),
-            env: self.cargo_environment(),
+            env: self.environment(),
             limits: Limits {
                 kept_output: 256 << 10,
                 max_output: 256 << 20,
@@ -263,7 +329,7 @@ impl Build {
         {
             return Err(EnvironmentError::new(what, remedy));
         }
-        if let Some(error) = go_download_error(text) {
+        if let Some(error) = go::download_error(text).or_else(|| registry_error(text)) {
             return Err(error);
         }
         let how = match outcome.termination {
@@ -271,30 +337,37 @@ impl Build {
             _ => "failed",
         };
         let command = self.config.build.join(" ");
-        Ok(error(format!("`{command}` {how}:\n{}", text.trim()), None))
+        let mut message = format!("`{command}` {how}:\n{}", text.trim());
+        // pip says the same about a misspelled name as about an index that lacks the package.
+        if text.contains("No matching distribution") || text.contains("--require-hashes") {
+            message += "\nIf the requirement is correct, check the settings in `pip config list`";
+            message += &format!("{}.", shell_settings(&["PIP_"]));
+        }
+        Ok(error(message, None))
     }
 }
 
-/// Recognizes the output of a Go build that couldn't get its toolchain or reach its module proxy.
-fn go_download_error(output: &str) -> Option<EnvironmentError> {
-    let is_too_old = |it: &&str| {
-        it.starts_with("go: ")
-            && (it.ends_with("toolchain not available") || it.contains("requires go >="))
-    };
-    if let Some(line) = output.lines().find(is_too_old) {
-        return Some(EnvironmentError::new(
-            format!("the project needs a newer Go than the one that is installed: {line}"),
-            "install it from https://go.dev/dl or, to let Go download it, name a full version in \
-             go.mod, such as `go 1.24.0`",
-        ));
-    }
-    let line = output.lines().find(|it| it.contains("dial tcp"))?;
-    output.contains("go: ").then(|| {
-        EnvironmentError::new(
-            format!("the project's modules could not be downloaded: {line}"),
-            "connect to the network once, then save again",
-        )
-    })
+/// Recognizes the output of npm or uv when it can't reach its registry.
+fn registry_error(output: &str) -> Option<EnvironmentError> {
+    const CODES: [&str; 6] = [
+        "ENOTFOUND",
+        "EAI_AGAIN",
+        "ECONN",
+        "ETIMEDOUT",
+        "ENOTCACHED",
+        "E401",
+    ];
+    let line = output.lines().find(|line| {
+        line.starts_with("npm ") && CODES.iter().any(|it| line.contains(it))
+            || line.contains("Failed to fetch: `")
+    })?;
+    Some(EnvironmentError::new(
+        format!(
+            "the project's packages could not be downloaded: {}",
+            line.trim()
+        ),
+        "check your network connection and your package manager's registry, then save again",
+    ))
 }
 
 /// Creates an error message. With `project`, it points at that directory's `backlings.toml`.

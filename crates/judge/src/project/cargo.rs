@@ -109,8 +109,23 @@ impl Build {
         Ok(crates.collect::<BTreeSet<_>>().len())
     }
 
+    /// Returns `target`, and any other directories that cargo is configured to build in.
+    pub(super) fn output_dirs(&self) -> Result<BTreeSet<PathBuf>, JudgeError> {
+        let mut dirs = BTreeSet::from([self.dir.join("target")]);
+        if self.has_file("Cargo.toml") && self.toolchain.is_some() {
+            let args = ["metadata", "--no-deps", "--format-version=1"].map(String::from);
+            let outcome =
+                self.execute(self.cargo_program(), &args, &Cancel::new(), &mut |_, _| {})?;
+            let metadata: serde_json::Value =
+                serde_json::from_str(&outcome.stdout.text()).unwrap_or_default();
+            let named = ["target_directory", "build_directory"].map(|key| metadata[key].as_str());
+            dirs.extend(named.into_iter().flatten().map(PathBuf::from));
+        }
+        Ok(dirs)
+    }
+
     /// The learner's own code goes through rustup's proxy, which reads `rust-toolchain.toml`.
-    fn cargo_program(&self) -> PathBuf {
+    pub(super) fn cargo_program(&self) -> PathBuf {
         let own = which::which("cargo").ok().filter(|_| self.is_learners());
         let found = own.or_else(|| Some(self.toolchain.as_ref()?.cargo.clone()));
         found.unwrap_or_else(|| "cargo".into())
@@ -185,6 +200,12 @@ impl Build {
                 format!("cargo can't run the compiler: {first}"),
                 "check `rustc-wrapper` and `rustflags` in your cargo configuration, and RUSTC_WRAPPER \
                  and RUSTFLAGS in your shell, then try again",
+            ));
+        }
+        if first.starts_with("rustc ") && first.contains(" is not supported by") {
+            return Err(EnvironmentError::new(
+                format!("the project needs a newer Rust:\n{text}"),
+                "run `rustup update`, and check for a rust-toolchain.toml above the project",
             ));
         }
         if is_offline(&text) {

@@ -14,11 +14,27 @@ const STAGE_VARIABLE: &str = "BACKLINGS_STAGE";
 /// The hosts of the servers and the fake services.
 const LOOPBACK: &str = "127.0.0.1,localhost,::1";
 
+/// Variables that change how a correct program behaves. For example, `PYTHONSAFEPATH` hides its
+/// modules, and `GODEBUG` can turn off the router's patterns.
+const RUNTIME_SWITCHES: [&str; 10] = [
+    "GODEBUG",
+    "GOGC",
+    "GOMEMLIMIT",
+    "PYTEST_ADDOPTS",
+    "PYTHONINSPECT",
+    "PYTHONIOENCODING",
+    "PYTHONOPTIMIZE",
+    "PYTHONSAFEPATH",
+    "PYTHONVERBOSE",
+    "PYTHONWARNINGS",
+];
+
 /// Returns the service's configuration in the tests, none of which comes from the shell.
 pub(super) fn for_service(course: &Course, stage: &Exercise, service: &Service) -> Overrides {
     // With other settings than the build had, `cargo run` would build the project again.
     let mut overrides = service.build.cargo_environment();
     overrides.retain(|(name, _)| configures_cargo(&name.to_string_lossy()));
+    overrides.extend(service.build.go_environment());
     let hidden = shell_variables(course, stage).into_iter();
     overrides.extend(hidden.map(|name| (name.into(), None)));
     for (name, value) in course.project_of(stage).iter().flat_map(|it| &it.env) {
@@ -46,7 +62,10 @@ pub(super) fn for_tests(
     previous: Option<&Version>,
 ) -> Overrides {
     let (current, previous) = (&service.start, previous.map(|it| &it.start));
-    let mut overrides = for_service(course, stage, service);
+    let mut overrides = Overrides::from(RUNTIME_SWITCHES.map(|name| (name.into(), None)));
+    // The locale would otherwise decide how Python decodes its standard input.
+    set_env(&mut overrides, "PYTHONUTF8", "1");
+    overrides.extend(for_service(course, stage, service));
     // Failures suggest `backlings serve` with this name, which must start the same code.
     set_env(
         &mut overrides,

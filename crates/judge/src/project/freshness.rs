@@ -1,7 +1,7 @@
 //! Makes a build tool see the changes that modification times hide from it.
 
 use std::path::Path;
-use std::time::SystemTime;
+use std::time::{Duration, SystemTime};
 use std::{fs, io};
 
 use backlings_base::fs_util;
@@ -10,18 +10,30 @@ use backlings_course::File;
 use super::changes::Difference;
 use super::lock_files::is_lock_file;
 
-/// Records that a build is about to start in `dir`, and returns when the last one ended. If the
-/// clock has been set back since then, cargo would consider every edit older than its output, so
-/// its fingerprints are discarded.
-pub(super) fn start_build(dir: &Path, state: &Path) -> io::Result<Option<SystemTime>> {
-    let last = modified(&state.with_extension("built"));
-    if last.is_some_and(|last| last > SystemTime::now()) {
-        for profile in fs_util::entries(&dir.join("target")) {
-            let _ = fs::remove_dir_all(profile.join(".fingerprint"));
+/// How far a file server's clock may be ahead of ours.
+const CLOCK_SKEW: Duration = Duration::from_secs(5);
+
+/// Returns when the last build ended.
+pub(super) fn last_build(state: &Path) -> Option<SystemTime> {
+    modified(&state.with_extension("built"))
+}
+
+pub(super) fn is_from_future(path: &Path) -> bool {
+    modified(path).is_some_and(|time| time > SystemTime::now() + CLOCK_SKEW)
+}
+
+/// Makes the files under `dir` that are dated in the future older than any source file, so that
+/// they are built again. This works for any layout, and keeps the rest of a shared directory.
+pub(super) fn expire_future_files(dir: &Path) -> io::Result<()> {
+    for path in fs_util::entries(dir) {
+        let found = path.symlink_metadata()?;
+        if found.is_dir() {
+            expire_future_files(&path)?;
+        } else if found.is_file() && found.modified()? > SystemTime::now() {
+            fs::File::open(path)?.set_modified(SystemTime::UNIX_EPOCH)?;
         }
     }
-    mark_build(state)?;
-    Ok(last)
+    Ok(())
 }
 
 /// Records that a build was running just now.

@@ -14,21 +14,26 @@ mod command;
 mod environment;
 mod first_build;
 mod freshness;
+mod go;
 mod learner_tests;
 mod lock_files;
 mod packages;
 mod previous;
 mod regressions;
+mod sample;
 mod selection;
 mod serve;
 mod service;
+mod slow_start;
 mod stage_tests;
 mod symptoms;
 mod ticket;
+mod triage;
 
 pub use changes::{Cause, cause_of_change, changed_data_file, only_tests_changed};
 pub use environment::overridden_variables;
 pub(super) use first_build::FirstBuilds;
+pub use go::Go;
 pub use lock_files::is_lock_file;
 pub(crate) use serve::{System, build_system};
 pub use serve::{
@@ -75,6 +80,7 @@ pub(crate) fn attempt(
     else {
         return Ok(vec![built]);
     };
+    built.notes.extend(slow_start::note(&service.build));
     let selection = Selection::new(course, stage, built.filter.as_ref());
     let has_two_steps = selection.has_regression_test && selection.has_other_tests;
     if !has_two_steps && selection.needs_learner_tests {
@@ -96,6 +102,11 @@ pub(crate) fn attempt(
             if run == 0 && verdict.passed() && verdict.filter.is_none() {
                 test_earlier_stages(judge, course, stage, &service, verdict, cancel, on)?;
                 verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict);
+            }
+            match triage::failed_tests(&service.build, &service.start.program, verdict, cancel) {
+                Ok(()) => {}
+                Err(JudgeError::Environment(error)) => verdict.blame(error),
+                Err(JudgeError::Cancelled) => return Err(Cancelled),
             }
             Ok(())
         });

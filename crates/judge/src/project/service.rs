@@ -11,6 +11,7 @@ use super::build::{self, Build, Progress};
 use super::build_lock::BuildLock;
 use super::changes::Tracker;
 use super::command::Command;
+use super::{go, triage};
 use crate::needs::unsupported;
 use crate::{EnvironmentError, Judge, JudgeError, JudgeStep, Sources, Verdict, VerdictKind};
 
@@ -118,6 +119,11 @@ impl Service {
         }
         verdict.diagnostics.append(&mut built.diagnostics);
         if !built.succeeded {
+            triage::failed_build(&build, &verdict.diagnostics, cancel)?;
+            return Ok(None);
+        }
+        if let Some(mistake) = go::not_main(&build.dir.join(&build.config.start[0])) {
+            verdict.diagnostics.push(build::error(mistake.into(), None));
             return Ok(None);
         }
         let start = match built.start_command(&build) {

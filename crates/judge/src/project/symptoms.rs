@@ -41,6 +41,7 @@ pub(super) fn recognize(
     missing_module(build, &report)
         .or_else(|| quoted_json_string(build, &failure.message, &report))
         .or_else(|| hidden_traceback(build, &report))
+        .or_else(|| late_header(build, &failure.message))
 }
 
 /// Returns the text of the project's source files.
@@ -87,6 +88,56 @@ fn hidden_traceback(build: &Build, report: &str) -> Option<KnownMistake> {
                so that the root logger has a `logging.StreamHandler`."
             .into(),
     })
+}
+
+/// Recognizes Go code that sets the header that a failure is about after calling `WriteHeader`.
+fn late_header(build: &Build, message: &str) -> Option<KnownMistake> {
+    let message = message.to_lowercase();
+    let mut sources = build.files.iter().filter(|it| it.name.ends_with(".go"));
+    let (file, (line, header)) = sources.find_map(|file| {
+        let mut late = late_headers(str::from_utf8(&file.bytes).ok()?).into_iter();
+        Some((
+            file,
+            late.find(|it| message.contains(&it.1.to_lowercase()))?,
+        ))
+    })?;
+    Some(KnownMistake {
+        name: "header_after_write_header".into(),
+        why: "a response header is set after `WriteHeader`, so Go doesn't send it.".into(),
+        hint: format!(
+            "{}:{line} sets {header} after `WriteHeader`, when Go ignores changes to the headers. \
+             Call `Header().Set` first, then `WriteHeader`, and then write the body.",
+            file.name
+        ),
+    })
+}
+
+/// Returns the line and name of each header that is set after a `WriteHeader` in the same block.
+fn late_headers(code: &str) -> Vec<(usize, &str)> {
+    let mut late = Vec::new();
+    // The number of blocks that have been opened since the call.
+    let mut depth: Option<usize> = None;
+    for (number, line) in (1..).zip(code.lines().map(str::trim)) {
+        if line.starts_with("//") {
+            continue;
+        }
+        if ["}", "case ", "default:"]
+            .iter()
+            .any(|it| line.starts_with(it))
+            && depth == Some(0)
+        {
+            depth = None;
+        }
+        let mut calls = [".Header().Set(\"", ".Header().Add(\""].into_iter();
+        let header = calls.find_map(|it| line.split_once(it)?.1.split('"').next());
+        late.extend(depth.and(header).map(|name| (number, name)));
+        let (opened, closed) = (line.matches('{').count(), line.matches('}').count());
+        depth = depth.and_then(|it| (it + opened).checked_sub(closed));
+        if line.contains(".WriteHeader(") && closed == 0 {
+            depth = depth.or(Some(0));
+        }
+    }
+    late
 }
 
 fn missing_module(build: &Build, report: &str) -> Option<KnownMistake> {

@@ -1,0 +1,297 @@
+//! Keeps the learner's Go settings from breaking a project, and finds out when they have.
+//!
+//! The settings that decide *what* is built are overridden. Those for caches, proxies and the C
+//! compiler still apply, because the machine may need them. See `go help environment`.
+
+use std::io::Read as _;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use backlings_base::fs_util;
+use backlings_base::supervise::{self, Cancel, Supervisor};
+use backlings_course::File;
+use backlings_course::project::config::ProjectConfig;
+
+use super::sample::{Sample, shell_settings};
+use crate::external::tool::Version;
+use crate::toolchain::Overrides;
+use crate::{EnvironmentError, INSTALL_C_TOOLCHAIN, JudgeError, set_env};
+
+const INSTALL: &str = "install Go from https://go.dev/dl, and put it first on your PATH";
+/// The first release with all the flags that are used here.
+const OLDEST: Version = Version(1, 20, 0);
+/// Flags in `GOFLAGS` with which Go doesn't build the project's executable or run all of its tests.
+const DROPPED_FLAGS: [&str; 7] = ["n", "o", "buildmode", "modfile", "list", "run", "skip"];
+/// The imports that only work with cgo.
+const CGO_IMPORTS: [&str; 2] = ["import \"C\"", "\"github.com/mattn/go-sqlite3\""];
+/// Keeps a query from switching to another toolchain.
+const LOCAL: (&str, &str) = ("GOTOOLCHAIN", "local");
+/// Lets a query switch toolchains, but not download one.
+const OFFLINE: (&str, &str) = ("GOPROXY", "off");
+
+/// The `go` command, as one project uses it.
+pub struct Go<'a> {
+    program: PathBuf,
+    dir: &'a Path,
+    files: &'a [File],
+}
+
+impl<'a> Go<'a> {
+    /// Finds Go for the project that has these files and runs its commands in `dir`.
+    ///
+    /// # Errors
+    /// Fails if Go isn't installed.
+    pub fn find(dir: &'a Path, files: &'a [File]) -> Result<Self, EnvironmentError> {
+        let config = ProjectConfig::among(files).ok();
+        let name = config.as_ref().and_then(named_in).unwrap_or("go");
+        let program = which::which_in(name, std::env::var_os("PATH"), dir)
+            .map_err(|_| EnvironmentError::new("`go` was not found on your PATH", INSTALL))?;
+        Ok(Self {
+            program,
+            dir,
+            files,
+        })
+    }
+
+    /// Checks the installation without downloading anything, and returns its version and path.
+    ///
+    /// # Errors
+    /// Fails if it can't build the project.
+    pub fn check(&self, supervisor: &Supervisor) -> Result<String, EnvironmentError> {
+        self.check_requirements()?;
+        if let Err(JudgeError::Environment(error)) = self.run_sample(supervisor, &Cancel::new()) {
+            return Err(error);
+        }
+        let version = self.version(OFFLINE).or_else(|| self.version(LOCAL));
+        let version = version.map(|it| format!("{it}, ")).unwrap_or_default();
+        Ok(format!("{version}{}", self.program.display()))
+    }
+
+    /// Returns the settings for the project's commands. Each has a value, because a variable that is
+    /// unset or empty doesn't override `go env -w`.
+    pub(super) fn overrides(&self) -> Overrides {
+        let mut env = Overrides::new();
+        let args = [
+            "env",
+            "GOHOSTOS",
+            "GOHOSTARCH",
+            "GOFLAGS",
+            "GOWORK",
+            "GOVERSION",
+        ];
+        let settings = self.query(&args, LOCAL).unwrap_or_default();
+        let [os, arch, flags, workspace, version] = Vec::from_iter(settings.lines())[..] else {
+            return env;
+        };
+        set_env(&mut env, "GOOS", os);
+        set_env(&mut env, "GOARCH", arch);
+        if self.text("go.mod").is_none() || Version::find(version).is_some_and(|it| it < OLDEST) {
+            return env;
+        }
+        set_env(&mut env, "GO111MODULE", "on");
+        let mut flags = Vec::from_iter(flags.split_whitespace().filter(|it| self.keeps(it)));
+        // Stamping fails in a repository that is damaged or belongs to another user.
+        flags.push("-buildvcs=false");
+        set_env(&mut env, "GOFLAGS", flags.join(" "));
+        if self.text("go.work").is_some() {
+            set_env(&mut env, "GOWORK", "auto");
+        } else if workspace.is_empty() || !self.builds_in_workspace() {
+            set_env(&mut env, "GOWORK", "off");
+        }
+        env
+    }
+
+    fn keeps(&self, flag: &str) -> bool {
+        let flag = flag.trim_start_matches('-');
+        match flag.split_once('=').unwrap_or((flag, "")) {
+            ("mod", "vendor") => self.dir.join("vendor").is_dir(),
+            (name, _) => !DROPPED_FLAGS.contains(&name),
+        }
+    }
+
+    /// Returns whether a surrounding `go.work` is valid and lists the project, which may then depend
+    /// on its other modules. Go rejects `-mod=mod` in a workspace.
+    fn builds_in_workspace(&self) -> bool {
+        let config = ProjectConfig::among(self.files);
+        if config.is_ok_and(|it| [it.build, it.start].concat().join("=").contains("-mod=mod")) {
+            return false;
+        }
+        let modules = self.query(&["list", "-m", "-f={{.Dir}}"], OFFLINE);
+        let own = self.dir.canonicalize().ok();
+        modules.is_some_and(|all| {
+            all.lines()
+                .any(|it| Path::new(it).canonicalize().ok() == own)
+        })
+    }
+
+    /// Checks that Go is as new as `go.mod` asks for, and that cgo is enabled if the code needs it.
+    pub(super) fn check_requirements(&self) -> Result<(), EnvironmentError> {
+        let mut directives = self.text("go.mod").unwrap_or_default().lines();
+        let required = directives.find_map(|it| Version::find(it.trim().strip_prefix("go ")?));
+        if let (Some(required), Some(installed)) = (required, self.version(OFFLINE))
+            && installed < required
+        {
+            let what = format!(
+                "the project needs a newer Go: go.mod asks for {required}, but {} is {installed}",
+                self.program.display()
+            );
+            let help = format!("{INSTALL}; if you have already, check `go env GOTOOLCHAIN`");
+            return Err(EnvironmentError::new(what, help));
+        }
+        // The project's own commands may enable it.
+        let mut texts = self
+            .files
+            .iter()
+            .map(|it| String::from_utf8_lossy(&it.bytes));
+        let is_direct = ProjectConfig::among(self.files).is_ok_and(|it| named_in(&it).is_some());
+        if self.needs_cgo()
+            && (is_direct || !texts.any(|it| it.contains("CGO_ENABLED=1")))
+            && self.query(&["env", "CGO_ENABLED"], LOCAL).as_deref() == Some("0\n")
+        {
+            return Err(EnvironmentError::new(
+                "the project uses C code, such as SQLite, but cgo is disabled (CGO_ENABLED=0)",
+                format!(
+                    "run `unset CGO_ENABLED` and `go env -w CGO_ENABLED=1`; if you have no C \
+                     compiler, {INSTALL_C_TOOLCHAIN}"
+                ),
+            ));
+        }
+        Ok(())
+    }
+
+    fn needs_cgo(&self) -> bool {
+        let sources = self.files.iter().filter(|it| it.name.ends_with(".go"));
+        let sources = sources.filter_map(|it| str::from_utf8(&it.bytes).ok());
+        let lines = sources.flat_map(str::lines);
+        let mut code = lines.filter_map(|it| it.split("//").next());
+        code.any(|line| CGO_IMPORTS.iter().any(|it| line.contains(it)))
+    }
+
+    /// Builds and runs an empty program, which finds any other setting that is broken.
+    pub(super) fn run_sample(
+        &self,
+        supervisor: &Supervisor,
+        cancel: &Cancel,
+    ) -> Result<(), JudgeError> {
+        if self.version(LOCAL).is_some_and(|it| it < OLDEST) {
+            return Ok(());
+        }
+        let module = tempfile::tempdir()?;
+        // `net` uses the C compiler too, if cgo is enabled.
+        let code = "package main\n\nimport _ \"net\"\n\nfunc main() {}\n";
+        fs_util::write(&module.path().join("main.go"), code)?;
+        fs_util::write(&module.path().join("go.mod"), "module sample\n\ngo 1.20\n")?;
+        let mut env = self.overrides();
+        set_env(&mut env, "GOWORK", "off");
+        set_env(&mut env, OFFLINE.0, OFFLINE.1);
+        let place = format!("-C={}", module.path().display());
+        let sample = Sample {
+            language: "Go",
+            program: self.program.clone(),
+            args: vec!["run".into(), place, ".".into()],
+            env,
+            help: format!(
+                "check the settings that `go env -changed` lists{}, and remove the wrong one with \
+                 `unset NAME` or `go env -u NAME`",
+                shell_settings(&["GO", "CGO_", "CC"])
+            ),
+        };
+        sample.run(supervisor, self.dir, cancel)
+    }
+
+    fn version(&self, setting: (&str, &str)) -> Option<Version> {
+        Version::find(&self.query(&["version"], setting)?)
+    }
+
+    /// Returns the output of a quick command, if it succeeds.
+    fn query(&self, args: &[&str], setting: (&str, &str)) -> Option<String> {
+        let mut go = Command::new(&self.program);
+        go.args(args).current_dir(self.dir).stdin(Stdio::null());
+        let output = supervise::output(go.envs([setting, ("GO111MODULE", "on")])).ok()?;
+        let text = String::from_utf8_lossy(&output.stdout);
+        output.status.success().then(|| text.into())
+    }
+
+    fn text(&self, name: &str) -> Option<&str> {
+        let file = self.files.iter().find(|it| it.name == name)?;
+        str::from_utf8(&file.bytes).ok()
+    }
+}
+
+/// Returns the `go` that the build or start command runs directly.
+pub(super) fn named_in(config: &ProjectConfig) -> Option<&str> {
+    let program = config.build.first().or(config.start.first())?;
+    Path::new(program).ends_with("go").then_some(program)
+}
+
+/// Explains why `path` is no executable, if `go build` has written a package's archive there.
+pub(super) fn not_main(path: &Path) -> Option<&'static str> {
+    let mut magic = [0; 17];
+    std::fs::File::open(path)
+        .ok()?
+        .read_exact(&mut magic)
+        .ok()?;
+    (&magic == b"!<arch>\n__.PKGDEF").then_some(
+        "Go built a library instead of an executable, because the package isn't named `main`. Start \
+         each of its files with `package main`. If your `main` function is in another directory, \
+         such as ./cmd/server, name that one in the build command.",
+    )
+}
+
+/// Recognizes the output of a build that couldn't get its toolchain or its modules.
+pub(super) fn download_error(output: &str) -> Option<EnvironmentError> {
+    const CAUSES: [(&[&str], &str); 4] = [
+        (
+            &["dial tcp", "proxyconnect", "x509: ", "TLS handshake"],
+            "connect to the network once, then save again; behind a proxy, check HTTPS_PROXY and \
+             `go env GOPROXY`",
+        ),
+        (
+            &[
+                "GOPROXY",
+                "proxy URL",
+                "GOAUTH",
+                ": 401 ",
+                ": 403 ",
+                ": 407 ",
+                ": 502 ",
+                ": 503 ",
+            ],
+            "check the module proxy in `go env GOPROXY GOAUTH`, then save again",
+        ),
+        (
+            &["GOSUMDB", "verifying module: ", "GOVCS", "exec: \"git\""],
+            "check `go env GOSUMDB GOPRIVATE GOVCS`, then save again",
+        ),
+        (
+            &["GOMODCACHE", "module cache", "go.mod cache"],
+            "check that `go env GOMODCACHE` is a directory that you can write to, then save again",
+        ),
+    ];
+    let is_too_old = |it: &&str| {
+        it.starts_with("go: ")
+            && (it.ends_with("toolchain not available") || it.contains("requires go >="))
+    };
+    if let Some(line) = output.lines().find(is_too_old) {
+        return Some(EnvironmentError::new(
+            format!("the project needs a newer Go than the one that is installed: {line}"),
+            "install it from https://go.dev/dl or, to let Go download it, check `go env \
+             GOTOOLCHAIN` and name a full version in go.mod, such as `go 1.24.0`",
+        ));
+    }
+    // The compiler's errors, which quote the learner's code, follow a line with the package's name.
+    let lines = output.lines().take_while(|it| !it.starts_with("# "));
+    let lines = lines.filter(|it| it.contains("go:") || it.starts_with('\t'));
+    CAUSES.iter().find_map(|(signs, help)| {
+        let line = lines
+            .clone()
+            .find(|line| signs.iter().any(|it| line.contains(it)))?;
+        let what = format!(
+            "the project's modules could not be downloaded: {}",
+            line.trim()
+        );
+        output
+            .contains("go:")
+            .then(|| EnvironmentError::new(what, *help))
+    })
+}

@@ -1,0 +1,202 @@
+//! Checks the project's toolchain before the learner is blamed for a failure that it may have caused.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use backlings_base::fs_util;
+use backlings_base::supervise::Cancel;
+
+use super::build::{Build, Place};
+use super::go::{self, Go};
+use super::sample::{Sample, shell_settings};
+use crate::{Diagnostic, EnvironmentError, JudgeError, Level, Verdict, VerdictKind, set_env};
+
+/// The working directory is left out of the path, because the learner may have a `json.py`.
+const PYTHON_SAMPLE: &str = "import sys
+sys.path[:] = filter(None, sys.path)
+import json, socket
+if sys.version_info < (3, 9):
+    sys.exit('Python %d.%d is too old; install 3.9 or later' % sys.version_info[:2])";
+
+/// Fails if the build's `errors` come from the machine.
+pub(super) fn failed_build(
+    build: &Build,
+    errors: &[Diagnostic],
+    cancel: &Cancel,
+) -> Result<(), JudgeError> {
+    let first = errors.iter().find(|it| it.level == Level::Error);
+    let (Place::Own { .. }, Some(first)) = (&build.place, first) else {
+        return Ok(());
+    };
+    if build.uses_go() {
+        let is_located = |name: &str| first.rendered.contains(&format!("{name}:"));
+        // Go prints a package's name like this only once it has got as far as compiling it.
+        let is_in_code =
+            first.rendered.contains("\n# ") && build.files.iter().any(|it| is_located(&it.name));
+        return match Go::find(&build.dir, &build.files) {
+            Ok(go) => check_go(&go, build, !is_in_code, cancel),
+            // A script can run a Go that isn't on the `PATH`.
+            Err(_) if is_in_code || first.location.is_some() => Ok(()),
+            Err(missing) => Err(missing.into()),
+        };
+    }
+    if build.config.uses_cargo() {
+        // E0463 is a missing standard library.
+        let signs = ["-D warnings", "E0463"];
+        let is_suspicious =
+            first.location.is_none() || signs.iter().any(|it| first.rendered.contains(it));
+        return if is_suspicious {
+            check_cargo(build, cancel)
+        } else {
+            Ok(())
+        };
+    }
+    let name = build.config.build.first();
+    match name.and_then(|it| which::which_in(it, std::env::var_os("PATH"), &build.dir).ok()) {
+        Some(program) => check_runtime(build, program, cancel),
+        None => Ok(()),
+    }
+}
+
+/// Fails if the machine is why the tests of `program` failed.
+pub(super) fn failed_tests(
+    build: &Build,
+    program: &Path,
+    verdict: &Verdict,
+    cancel: &Cancel,
+) -> Result<(), JudgeError> {
+    let is_settled = matches!(
+        verdict.kind,
+        VerdictKind::Passed | VerdictKind::Environment { .. }
+    );
+    if is_settled || !matches!(build.place, Place::Own { .. }) {
+        return Ok(());
+    }
+    // If a test has passed, the toolchain can at least run the service.
+    let has_run = !verdict.passed.is_empty();
+    if go::named_in(&build.config).is_some() {
+        return check_go(
+            &Go::find(&build.dir, &build.files)?,
+            build,
+            !has_run,
+            cancel,
+        );
+    }
+    if has_run {
+        return Ok(());
+    }
+    // An executable for another platform is in a subdirectory of `target`.
+    let is_native = program
+        .ancestors()
+        .nth(2)
+        .is_some_and(|it| it.ends_with("target"));
+    if program.ends_with("cargo") || build.config.uses_cargo() && !is_native {
+        return check_cargo(build, cancel);
+    }
+    check_runtime(build, program.into(), cancel)?;
+    Ok(check_module_type(build, program)?)
+}
+
+fn check_go(go: &Go, build: &Build, runs_sample: bool, cancel: &Cancel) -> Result<(), JudgeError> {
+    go.check_requirements()?;
+    if runs_sample {
+        go.run_sample(&build.supervisor, cancel)?;
+    }
+    Ok(())
+}
+
+fn check_cargo(build: &Build, cancel: &Cancel) -> Result<(), JudgeError> {
+    // A mistake in the project's own settings would break the sample too.
+    if build.files.iter().any(|it| it.name.starts_with(".cargo/")) {
+        return Ok(());
+    }
+    let package = tempfile::tempdir()?;
+    let manifest = package.path().join("Cargo.toml");
+    let text = "[workspace]\n[package]\nname = \"sample\"\nedition = \"2024\"\n";
+    fs_util::write(&manifest, text)?;
+    // Like any unfinished project, this has a warning.
+    let code = "fn main() {}\nfn unused() {}\n";
+    fs_util::write(&package.path().join("src/main.rs"), code)?;
+    let mut env = build.environment();
+    set_env(&mut env, "CARGO_TARGET_DIR", package.path().join("target"));
+    let manifest = format!("--manifest-path={}", manifest.display());
+    let args = ["run", "--quiet", "--message-format=short", &manifest];
+    let sample = Sample {
+        language: "Rust",
+        program: build.cargo_program(),
+        args: args.map(String::from).into(),
+        env,
+        help: format!(
+            "check for another target, linker or toolchain, or `-D warnings`, in .cargo/config.toml \
+             and rust-toolchain.toml in your home directory and above the project{}",
+            shell_settings(&[
+                "RUSTFLAGS",
+                "CARGO_BUILD_",
+                "CARGO_TARGET_",
+                "CARGO_ENCODED_"
+            ])
+        ),
+    };
+    sample.run(&build.supervisor, &build.dir, cancel)
+}
+
+/// Checks `program` if it is a known interpreter or package manager.
+fn check_runtime(build: &Build, program: PathBuf, cancel: &Cancel) -> Result<(), JudgeError> {
+    if build
+        .files
+        .iter()
+        .any(|it| program == build.dir.join(&it.name))
+    {
+        return Ok(());
+    }
+    let name = program.file_stem().unwrap_or_default().to_string_lossy();
+    let (language, args, prefixes): (_, &[&str], &[&str]) = match &*name {
+        "python" | "python3" => (
+            "Python",
+            &["-c", PYTHON_SAMPLE],
+            &["PYTHON", "PYENV_VERSION"],
+        ),
+        "node" => ("Node.js", &["--eval", "0"], &["NODE_"]),
+        "npm" | "npx" => ("Node.js", &["--version"], &["NODE_", "NPM_", "npm_config_"]),
+        "java" | "javac" => ("Java", &["-version"], &["JAVA_", "_JAVA_", "JDK_"]),
+        _ => return Ok(()),
+    };
+    let help = format!(
+        "run {} in {}, and fix its version or its settings{}",
+        program.display(),
+        build.shown_dir,
+        shell_settings(prefixes)
+    );
+    let args = args.iter().map(|it| it.to_string()).collect();
+    let sample = Sample {
+        language,
+        program,
+        args,
+        env: build.environment(),
+        help,
+    };
+    sample.run(&build.supervisor, &build.dir, cancel)
+}
+
+/// Fails if another project's `package.json` makes Node.js load CommonJS code as an ES module.
+fn check_module_type(build: &Build, program: &Path) -> Result<(), EnvironmentError> {
+    let scripts = build.files.iter().filter(|it| it.name.ends_with(".js"));
+    let mut code = scripts.map(|it| String::from_utf8_lossy(&it.bytes));
+    let mut manifests = build.dir.ancestors().map(|it| it.join("package.json"));
+    if program.ends_with("node")
+        && code.any(|it| it.contains("require(") && !it.contains("import "))
+        && let Some(path) = manifests.find(|it| it.is_file())
+        && !path.starts_with(&build.dir)
+        && let Ok(json) = fs::read(&path)
+        && serde_json::from_slice(&json).is_ok_and(|it: serde_json::Value| it["type"] == "module")
+    {
+        return Err(EnvironmentError::new(
+            format!(
+                "{} sets \"type\": \"module\", so your code can't use `require`",
+                path.display()
+            ),
+            format!("create {}/package.json with the text {{}}", build.shown_dir),
+        ));
+    }
+    Ok(())
+}
