@@ -3,7 +3,8 @@
 //! Your team wants to deploy unfinished features and turn them on for a few users at a time. Write
 //! the feature flag service that tells the application whether a feature is on for a user.
 //!
-//! Parts 2 to 4 are in `parts.md`. Read each one only after the previous part's tests pass.
+//! There are four parts. When one passes, watch mode and `backlings show` reveal the next.
+//! Earlier rules still apply unless a part says otherwise, and each example starts from scratch.
 //!
 //! ## Part 1: Defaults and overrides
 //!
@@ -66,64 +67,9 @@ impl Flags {
     }
 }
 
-// The later parts. These signatures are here so that the tests compile.
-impl Flags {
-    pub fn set_rules(&mut self, flag: &str, rules: &[(&str, bool)]) -> bool {
-        part_2()
-    }
-
-    pub fn add_member(&mut self, segment: &str, user: &str) {
-        part_2()
-    }
-
-    pub fn remove_member(&mut self, segment: &str, user: &str) {
-        part_2()
-    }
-
-    pub fn include(&mut self, segment: &str, other: &str) -> bool {
-        part_2()
-    }
-
-    pub fn version(&self, flag: &str) -> Option<u64> {
-        part_3()
-    }
-
-    pub fn save(
-        &mut self,
-        flag: &str,
-        base: u64,
-        default: bool,
-        overrides: &[(&str, bool)],
-        rules: &[(&str, bool)],
-    ) -> bool {
-        part_3()
-    }
-
-    pub fn decided_by(&self, flag: &str, user: &str) -> Option<u64> {
-        part_4()
-    }
-
-    pub fn revert(&mut self, flag: &str, version: u64) -> usize {
-        part_4()
-    }
-}
-
-// Placeholders for the methods above. Delete each one when you finish its part.
-
+// A placeholder for the methods above. Delete it when you have written them.
 fn part_1() -> ! {
     todo!("step 1: store each flag's default and overrides")
-}
-
-fn part_2() -> ! {
-    todo!("step 2: see part 2 in parts.md")
-}
-
-fn part_3() -> ! {
-    todo!("step 3: see part 3 in parts.md")
-}
-
-fn part_4() -> ! {
-    todo!("step 4: see part 4 in parts.md")
 }
 
 #[cfg(test)]

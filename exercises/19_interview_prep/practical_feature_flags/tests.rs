@@ -752,3 +752,42 @@ impl Model {
         changes.len()
     }
 }
+
+/// Lets the tests compile before you have written the later parts. A type's own methods take
+/// priority over a trait's.
+#[allow(dead_code)]
+trait LaterParts {
+    fn set_rules(&mut self, _: &str, _: &[(&str, bool)]) -> bool {
+        todo!("step 2: add the method `set_rules`")
+    }
+
+    fn add_member(&mut self, _: &str, _: &str) {
+        todo!("step 2: add the method `add_member`")
+    }
+
+    fn remove_member(&mut self, _: &str, _: &str) {
+        todo!("step 2: add the method `remove_member`")
+    }
+
+    fn include(&mut self, _: &str, _: &str) -> bool {
+        todo!("step 2: add the method `include`")
+    }
+
+    fn version(&mut self, _: &str) -> Option<u64> {
+        todo!("step 3: add the method `version`")
+    }
+
+    fn save(&mut self, _: &str, _: u64, _: bool, _: &[(&str, bool)], _: &[(&str, bool)]) -> bool {
+        todo!("step 3: add the method `save`")
+    }
+
+    fn decided_by(&mut self, _: &str, _: &str) -> Option<u64> {
+        todo!("step 4: add the method `decided_by`")
+    }
+
+    fn revert(&mut self, _: &str, _: u64) -> usize {
+        todo!("step 4: add the method `revert`")
+    }
+}
+
+impl LaterParts for Flags {}

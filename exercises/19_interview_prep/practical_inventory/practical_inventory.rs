@@ -3,7 +3,8 @@
 //! An online store sold its last mug to two customers. Write the service that prevents this by
 //! reserving stock for each order. A product is identified by its SKU (stock keeping unit).
 //!
-//! Parts 2 to 4 are in `parts.md`. Read each one only after the previous part's tests pass.
+//! There are four parts. When one passes, watch mode and `backlings show` reveal the next.
+//! Earlier rules still apply unless a part says otherwise, and each example starts from scratch.
 //!
 //! ## Part 1: Reservations
 //!
@@ -70,57 +71,9 @@ impl Inventory {
     }
 }
 
-// The later parts. These signatures are here so that the tests compile.
-impl Inventory {
-    pub fn add_stock_at(&mut self, warehouse: &str, sku: &str, quantity: u64) {
-        part_2()
-    }
-
-    pub fn available_at(&self, warehouse: &str, sku: &str) -> u64 {
-        part_2()
-    }
-
-    pub fn allocation(&self, order: &str) -> Vec<(String, String, u64)> {
-        part_2()
-    }
-
-    pub fn hold(&mut self, order: &str, items: &[(&str, u64)], seconds: u64) -> bool {
-        part_3()
-    }
-
-    pub fn extend(&mut self, order: &str, seconds: u64) -> bool {
-        part_3()
-    }
-
-    pub fn confirm(&mut self, order: &str) -> bool {
-        part_3()
-    }
-
-    pub fn advance_to(&mut self, now: u64) {
-        part_3()
-    }
-
-    pub fn recount(&mut self, warehouse: &str, sku: &str, count: u64) -> Vec<String> {
-        part_4()
-    }
-}
-
-// Placeholders for the methods above. Delete each one when you finish its part.
-
+// A placeholder for the methods above. Delete it when you have written them.
 fn part_1() -> ! {
     todo!("step 1: track the stock and the open orders")
-}
-
-fn part_2() -> ! {
-    todo!("step 2: see part 2 in parts.md")
-}
-
-fn part_3() -> ! {
-    todo!("step 3: see part 3 in parts.md")
-}
-
-fn part_4() -> ! {
-    todo!("step 4: see part 4 in parts.md")
 }
 
 #[cfg(test)]

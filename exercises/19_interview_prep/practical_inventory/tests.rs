@@ -722,3 +722,42 @@ impl Model {
         canceled
     }
 }
+
+/// Lets the tests compile before you have written the later parts. A type's own methods take
+/// priority over a trait's.
+#[allow(dead_code)]
+trait LaterParts {
+    fn add_stock_at(&mut self, _: &str, _: &str, _: u64) {
+        todo!("step 2: add the method `add_stock_at`")
+    }
+
+    fn available_at(&mut self, _: &str, _: &str) -> u64 {
+        todo!("step 2: add the method `available_at`")
+    }
+
+    fn allocation(&mut self, _: &str) -> Vec<(String, String, u64)> {
+        todo!("step 2: add the method `allocation`")
+    }
+
+    fn hold(&mut self, _: &str, _: &[(&str, u64)], _: u64) -> bool {
+        todo!("step 3: add the method `hold`")
+    }
+
+    fn extend(&mut self, _: &str, _: u64) -> bool {
+        todo!("step 3: add the method `extend`")
+    }
+
+    fn confirm(&mut self, _: &str) -> bool {
+        todo!("step 3: add the method `confirm`")
+    }
+
+    fn advance_to(&mut self, _: u64) {
+        todo!("step 3: add the method `advance_to`")
+    }
+
+    fn recount(&mut self, _: &str, _: &str, _: u64) -> Vec<String> {
+        todo!("step 4: add the method `recount`")
+    }
+}
+
+impl LaterParts for Inventory {}

@@ -4,7 +4,8 @@
 //! hands each worker its next job. It only decides what runs and tracks each job's status, and it
 //! doesn't run anything itself.
 //!
-//! Parts 2 to 4 are in `parts.md`. Read each one only after the previous part's tests pass.
+//! There are four parts. When one passes, watch mode and `backlings show` reveal the next.
+//! Earlier rules still apply unless a part says otherwise, and each example starts from scratch.
 //!
 //! ## Part 1: Priorities
 //!
@@ -68,49 +69,9 @@ impl Scheduler {
     }
 }
 
-// The later parts. These signatures are here so that the tests compile.
-impl Scheduler {
-    pub fn submit_after(&mut self, job: &str, priority: i64, needs: &[&str]) -> bool {
-        part_2()
-    }
-
-    pub fn blockers(&self, job: &str) -> Vec<String> {
-        part_2()
-    }
-
-    pub fn fail(&mut self, job: &str) -> bool {
-        part_3()
-    }
-
-    pub fn advance_to(&mut self, now: u64) {
-        part_3()
-    }
-
-    pub fn boost(&mut self, job: &str, priority: i64) -> bool {
-        part_4()
-    }
-
-    pub fn effective_priority(&self, job: &str) -> Option<i64> {
-        part_4()
-    }
-}
-
-// Placeholders for the methods above. Delete each one when you finish its part.
-
+// A placeholder for the methods above. Delete it when you have written them.
 fn part_1() -> ! {
     todo!("step 1: queue the jobs and track their status")
-}
-
-fn part_2() -> ! {
-    todo!("step 2: see part 2 in parts.md")
-}
-
-fn part_3() -> ! {
-    todo!("step 3: see part 3 in parts.md")
-}
-
-fn part_4() -> ! {
-    todo!("step 4: see part 4 in parts.md")
 }
 
 #[cfg(test)]

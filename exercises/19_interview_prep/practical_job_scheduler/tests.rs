@@ -787,3 +787,34 @@ impl Model {
         best.filter(|_| self.is_unfinished(job))
     }
 }
+
+/// Lets the tests compile before you have written the later parts. A type's own methods take
+/// priority over a trait's.
+#[allow(dead_code)]
+trait LaterParts {
+    fn submit_after(&mut self, _: &str, _: i64, _: &[&str]) -> bool {
+        todo!("step 2: add the method `submit_after`")
+    }
+
+    fn blockers(&mut self, _: &str) -> Vec<String> {
+        todo!("step 2: add the method `blockers`")
+    }
+
+    fn fail(&mut self, _: &str) -> bool {
+        todo!("step 3: add the method `fail`")
+    }
+
+    fn advance_to(&mut self, _: u64) {
+        todo!("step 3: add the method `advance_to`")
+    }
+
+    fn boost(&mut self, _: &str, _: i64) -> bool {
+        todo!("step 4: add the method `boost`")
+    }
+
+    fn effective_priority(&mut self, _: &str) -> Option<i64> {
+        todo!("step 4: add the method `effective_priority`")
+    }
+}
+
+impl LaterParts for Scheduler {}

@@ -4,7 +4,8 @@
 //! calculates what each customer owes. Prices are whole numbers of cents. Days are numbered from 0,
 //! and a billing period has 30 days, so period 0 is days 0 to 29 and period 1 is days 30 to 59.
 //!
-//! Parts 2 to 4 are in `parts.md`. Read each one only after the previous part's tests pass.
+//! There are four parts. When one passes, watch mode and `backlings show` reveal the next.
+//! Earlier rules still apply unless a part says otherwise, and each example starts from scratch.
 //!
 //! ## Part 1: Flat prices
 //!
@@ -68,49 +69,9 @@ impl Billing {
     }
 }
 
-// The later parts. These signatures are here so that the tests compile.
-impl Billing {
-    pub fn add_tier(&mut self, plan: &str, above: u64, unit_price: u64) -> bool {
-        part_2()
-    }
-
-    pub fn breakdown(&self, customer: &str, period: u64) -> Vec<(u64, u64)> {
-        part_2()
-    }
-
-    pub fn change_plan(&mut self, customer: &str, plan: &str, day: u64) -> bool {
-        part_3()
-    }
-
-    pub fn plan_on(&self, customer: &str, day: u64) -> Option<String> {
-        part_3()
-    }
-
-    pub fn invoice(&mut self, customer: &str) -> Option<(u64, u64)> {
-        part_4()
-    }
-
-    pub fn void_event(&mut self, customer: &str, event: &str) -> bool {
-        part_4()
-    }
-}
-
-// Placeholders for the methods above. Delete each one when you finish its part.
-
+// A placeholder for the methods above. Delete it when you have written them.
 fn part_1() -> ! {
     todo!("step 1: store the plans, customers and usage")
-}
-
-fn part_2() -> ! {
-    todo!("step 2: see part 2 in parts.md")
-}
-
-fn part_3() -> ! {
-    todo!("step 3: see part 3 in parts.md")
-}
-
-fn part_4() -> ! {
-    todo!("step 4: see part 4 in parts.md")
 }
 
 #[cfg(test)]

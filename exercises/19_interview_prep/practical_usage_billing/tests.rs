@@ -667,3 +667,34 @@ impl Model {
         event.and_then(Option::take).is_some()
     }
 }
+
+/// Lets the tests compile before you have written the later parts. A type's own methods take
+/// priority over a trait's.
+#[allow(dead_code)]
+trait LaterParts {
+    fn add_tier(&mut self, _: &str, _: u64, _: u64) -> bool {
+        todo!("step 2: add the method `add_tier`")
+    }
+
+    fn breakdown(&mut self, _: &str, _: u64) -> Vec<(u64, u64)> {
+        todo!("step 2: add the method `breakdown`")
+    }
+
+    fn change_plan(&mut self, _: &str, _: &str, _: u64) -> bool {
+        todo!("step 3: add the method `change_plan`")
+    }
+
+    fn plan_on(&mut self, _: &str, _: u64) -> Option<String> {
+        todo!("step 3: add the method `plan_on`")
+    }
+
+    fn invoice(&mut self, _: &str) -> Option<(u64, u64)> {
+        todo!("step 4: add the method `invoice`")
+    }
+
+    fn void_event(&mut self, _: &str, _: &str) -> bool {
+        todo!("step 4: add the method `void_event`")
+    }
+}
+
+impl LaterParts for Billing {}

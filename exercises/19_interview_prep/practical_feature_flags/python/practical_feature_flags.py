@@ -3,7 +3,8 @@
 Your team wants to deploy unfinished features and turn them on for a few users at a time. Write the
 feature flag service that tells the application whether a feature is on for a user.
 
-Parts 2 to 4 are in `parts.md`. Read each one only after the previous part's tests pass.
+There are four parts. When one passes, watch mode and `backlings show` reveal the next.
+Earlier rules still apply unless a part says otherwise, and each example starts from scratch.
 
 Part 1: Defaults and overrides
 
@@ -53,14 +54,3 @@ class Flags:
 
     def is_on(self, flag: str, user: str) -> bool:
         raise NotImplementedError
-
-    # Each later part starts with one of these methods. parts.md lists the others.
-
-    def set_rules(self, flag: str, rules: list[tuple[str, bool]]) -> bool:
-        raise NotImplementedError("step 2: see part 2 in parts.md")
-
-    def version(self, flag: str) -> int | None:
-        raise NotImplementedError("step 3: see part 3 in parts.md")
-
-    def decided_by(self, flag: str, user: str) -> int | None:
-        raise NotImplementedError("step 4: see part 4 in parts.md")

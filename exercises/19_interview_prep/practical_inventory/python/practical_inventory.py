@@ -3,7 +3,8 @@
 An online store sold its last mug to two customers. Write the service that prevents this by
 reserving stock for each order. A product is identified by its SKU (stock keeping unit).
 
-Parts 2 to 4 are in `parts.md`. Read each one only after the previous part's tests pass.
+There are four parts. When one passes, watch mode and `backlings show` reveal the next.
+Earlier rules still apply unless a part says otherwise, and each example starts from scratch.
 
 Part 1: Reservations
 
@@ -56,14 +57,3 @@ class Inventory:
 
     def ship(self, order: str) -> bool:
         raise NotImplementedError
-
-    # Each later part starts with one of these methods. parts.md lists the others.
-
-    def add_stock_at(self, warehouse: str, sku: str, quantity: int) -> None:
-        raise NotImplementedError("step 2: see part 2 in parts.md")
-
-    def hold(self, order: str, items: list[tuple[str, int]], seconds: int) -> bool:
-        raise NotImplementedError("step 3: see part 3 in parts.md")
-
-    def recount(self, warehouse: str, sku: str, count: int) -> list[str]:
-        raise NotImplementedError("step 4: see part 4 in parts.md")

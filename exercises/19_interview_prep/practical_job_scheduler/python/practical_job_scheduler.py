@@ -4,7 +4,8 @@ Your company runs reports, exports and imports as background jobs. Write the sch
 each worker its next job. It only decides what runs and tracks each job's status, and it doesn't run
 anything itself.
 
-Parts 2 to 4 are in `parts.md`. Read each one only after the previous part's tests pass.
+There are four parts. When one passes, watch mode and `backlings show` reveal the next.
+Earlier rules still apply unless a part says otherwise, and each example starts from scratch.
 
 Part 1: Priorities
 
@@ -55,14 +56,3 @@ class Scheduler:
 
     def status(self, job: str) -> str | None:
         raise NotImplementedError
-
-    # Each later part starts with one of these methods. parts.md lists the others.
-
-    def submit_after(self, job: str, priority: int, needs: list[str]) -> bool:
-        raise NotImplementedError("step 2: see part 2 in parts.md")
-
-    def fail(self, job: str) -> bool:
-        raise NotImplementedError("step 3: see part 3 in parts.md")
-
-    def boost(self, job: str, priority: int) -> bool:
-        raise NotImplementedError("step 4: see part 4 in parts.md")

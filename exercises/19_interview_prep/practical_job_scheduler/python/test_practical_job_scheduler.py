@@ -32,7 +32,7 @@ class Checked:
     def call(self, name, *args, returns=...):
         if not hasattr(self.subject, name):
             part = next(n for n, names in METHODS.items() if name in names)
-            raise NotImplementedError(f"step {part}: see part {part} in parts.md")
+            raise NotImplementedError(f"step {part}: add the method `{name}`")
         self.calls.append((name, args))
         try:
             actual = getattr(self.subject, name)(*map(copy, args))

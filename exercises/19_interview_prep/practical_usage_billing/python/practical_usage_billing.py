@@ -4,7 +4,8 @@ Your company charges for its API by usage. Write the service that receives usage
 calculates what each customer owes. Prices are whole numbers of cents. Days are numbered from 0, and
 a billing period has 30 days, so period 0 is days 0 to 29 and period 1 is days 30 to 59.
 
-Parts 2 to 4 are in `parts.md`. Read each one only after the previous part's tests pass.
+There are four parts. When one passes, watch mode and `backlings show` reveal the next.
+Earlier rules still apply unless a part says otherwise, and each example starts from scratch.
 
 Part 1: Flat prices
 
@@ -55,14 +56,3 @@ class Billing:
 
     def amount(self, customer: str, period: int) -> int | None:
         raise NotImplementedError
-
-    # Each later part starts with one of these methods. parts.md lists the others.
-
-    def add_tier(self, plan: str, above: int, unit_price: int) -> bool:
-        raise NotImplementedError("step 2: see part 2 in parts.md")
-
-    def change_plan(self, customer: str, plan: str, day: int) -> bool:
-        raise NotImplementedError("step 3: see part 3 in parts.md")
-
-    def invoice(self, customer: str) -> tuple[int, int] | None:
-        raise NotImplementedError("step 4: see part 4 in parts.md")
