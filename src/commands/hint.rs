@@ -120,9 +120,9 @@ fn solution_offer(context: &Context, exercise: &Exercise) -> Option<String> {
         "If you are still stuck, run `backlings solution {name} --spoil`. Your progress will show \
          that you used the solution."
     );
-    if exercise.builds_on_own_code() {
-        offer +=
-            &format!(" To continue from its code, run `backlings solution {name} --spoil --take`.");
+    let (course, progress) = (&context.course, context.store.progress());
+    if let Some(command) = context.workspace.take_command(course, progress, exercise) {
+        offer += &format!(" To continue from its code, run `{command}`.");
     }
     Some(offer)
 }

@@ -4,7 +4,7 @@ use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::text::{self, count};
 use backlings_course::{Course, Exercise, Language, no_match};
 use backlings_ui::{output, prompt};
-use backlings_workspace::{Context, find_language};
+use backlings_workspace::{Context, MAP, find_language};
 use clap_complete::engine::ArgValueCandidates;
 
 use super::shared::options::Global;
@@ -65,9 +65,16 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             Some(language) => {
                 let language = starting_language(course, exercise, language)?;
                 let saved = workspace.reset_to_language(course, exercise, language, store)?;
+                let map = course
+                    .map_path(exercise, language)
+                    .map(|_| format!(".\nRead {dir}/{MAP} first"));
                 (
                     saved,
-                    format!("{dir} to the {} starting code for {name}", language.name()),
+                    format!(
+                        "{dir} to the {} starting code for {name}{}",
+                        language.name(),
+                        map.unwrap_or_default()
+                    ),
                 )
             }
             None if exercise.is_side_stage() => {

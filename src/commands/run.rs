@@ -283,7 +283,7 @@ fn print(
     } else if failed && workspace.is_untouched(course, exercise, sources) {
         // Don't present an untouched stub as a failure.
         let (sign, main) = (style.sign(Mark::Current), exercise.main_path());
-        lines[0] = if exercise.has_repository() {
+        let headline = if exercise.has_repository() {
             format!(
                 "{sign} Not started. Read {main}, then investigate in {}.",
                 exercise.code_dir()
@@ -294,19 +294,25 @@ fn print(
         } else {
             format!("{sign} Not started. Fill in the missing code in {main}, then run it again.")
         };
+        // The verdict's own headline may have been wrapped.
+        let rows = 1 + lines[1..]
+            .iter()
+            .take_while(|it| it.starts_with(' '))
+            .count();
+        lines.splice(..rows, [headline]);
         if let Some(section) = course.section_of(exercise)
             && !context.unsolved_problems().contains(&exercise.name)
         {
             let read = format!("  Read the chapter with `backlings read {}`.", section.id);
             lines.insert(1, invocation::message(&read).into_owned());
         }
-        if let Some(note) = workspace.joining_note(course, context.store.progress(), exercise) {
-            let note = invocation::message(&note);
-            lines.extend([
-                String::new(),
-                output::wrap_message(&note, output::columns()),
-            ]);
-        }
+    }
+    if let Some(advice) = next_step(context, exercise, verdict) {
+        lines.push(String::new());
+        lines.push(output::wrap_message(
+            &invocation::message(&advice),
+            output::columns(),
+        ));
     }
     if let Some(real) = real {
         lines.push(String::new());
@@ -344,4 +350,20 @@ fn print(
     }
     // Printed verbatim, because the lines include the output of the learner's code.
     output::text(&(lines.join("\n") + "\n"))
+}
+
+/// Says how to get what the learner needs to go on: the next part's rules, or the starting code.
+fn next_step(context: &Context, exercise: &Exercise, verdict: &Verdict) -> Option<String> {
+    let name = &exercise.name;
+    if let Some(part @ 2..) = verdict.current_part().filter(|_| exercise.is_practical()) {
+        return Some(format!("Run `backlings show {name}` to read part {part}."));
+    }
+    let offer =
+        context
+            .workspace
+            .starting_code(&context.course, context.store.progress(), exercise)?;
+    let language = offer.language.name();
+    Some(offer.note(&format!(
+        "Run `backlings reset {name} --language {language}`"
+    )))
 }

@@ -12,6 +12,7 @@ pub mod fixture;
 mod flask;
 mod from_scratch;
 mod ignored_files;
+mod joining;
 mod judging;
 mod limits;
 #[cfg(target_os = "linux")]

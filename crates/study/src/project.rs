@@ -76,19 +76,6 @@ pub fn off_roadmap_note(course: &Course, progress: &Progress, passed: &Exercise)
         .then(|| format!("Press Tab to continue this project with {}.", next.name))
 }
 
-/// Returns the advice for a learner who joins a project at `stage`, because the stages before it
-/// belong to another roadmap.
-pub fn joining_note(course: &Course, progress: &Progress, stage: &Exercise) -> Option<String> {
-    let previous = course.previous_stage(stage)?;
-    let name = &previous.name;
-    (!progress.is_done(name) && !is_in_roadmap(course, progress, previous)).then(|| {
-        format!(
-            "This stage builds on {name}, which isn't in your roadmap. To start from the \
-             reference's code, run `backlings solution {name} --spoil --take`."
-        )
-    })
-}
-
 /// Returns the note that follows a pass if the learner could continue a project, but the sequence
 /// doesn't take them there.
 pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<String> {

@@ -152,6 +152,7 @@ impl EffectRunner {
             // If this fails, the tip appears once more.
             Effect::RecordTip(tip) => drop(self.workspace.record_tip(tip.name())),
             Effect::Reset(item) => return self.reset(item),
+            Effect::Join { item, is_confirmed } => return self.join(item, is_confirmed),
             Effect::Undo(item) => return self.undo(item),
             Effect::Restore(item) => return self.restore(item),
             // The event loop handles these, because they affect the screen.
@@ -313,12 +314,12 @@ impl EffectRunner {
             Err(why) => return vec![Event::Unreadable(why)],
         };
         let untouched = self.workspace.is_untouched(course, exercise, &sources);
-        let (workspace, progress) = (&self.workspace, self.store.progress());
-        let mut events = vec![Event::InReview(progress.in_review(&exercise.name))];
+        let mut events = vec![
+            Event::InReview(self.store.progress().in_review(&exercise.name)),
+            Event::CodeOffers(self.code_offers(item)),
+        ];
         if untouched {
-            events.push(Event::Untouched(
-                workspace.joining_note(course, progress, exercise),
-            ));
+            events.push(Event::Untouched);
             // The project may have been started over in another language.
             events.push(self.statement(item));
         }
@@ -454,7 +455,7 @@ impl EffectRunner {
         }
     }
 
-    fn backup_note(&self, saved: &Saved) -> String {
+    pub(super) fn backup_note(&self, saved: &Saved) -> String {
         let moved = saved.moved_notes(&self.workspace).into_iter();
         let moved: String = moved
             .map(|note| format!(" {}.", note.trim_end_matches('.')))

@@ -11,6 +11,7 @@ mod exercise_list;
 mod input;
 mod inspect;
 mod interview;
+mod joining;
 mod options;
 mod reading;
 mod real_check;

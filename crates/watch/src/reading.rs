@@ -80,7 +80,9 @@ impl EffectRunner {
             self.exercise_list.exercise(item),
         );
         if exercise.edits_project() {
-            let language = self.workspace.reference_language(course, exercise);
+            let language =
+                self.workspace
+                    .reference_language(course, self.store.progress(), exercise);
             return match course.changes(exercise, language) {
                 Ok(diff) => {
                     let mut notes = Vec::from_iter(

@@ -14,7 +14,7 @@ use backlings_judge::{
     VerdictKind, clippy, disk_use, needed_servers,
 };
 use backlings_study::skipped_lab_note;
-use backlings_workspace::{Workspace, implemented_hints, only_steps_are_missing};
+use backlings_workspace::{Workspace, finished_hints};
 
 use super::Message;
 use super::exercise_list::ExerciseList;
@@ -257,11 +257,7 @@ impl WorkerThread {
         for failure in &mut verdict.failures {
             self.workspace.relocate(course, exercise, &sources, failure);
         }
-        let finished_hints = if only_steps_are_missing(exercise, &verdict) {
-            implemented_hints(course, exercise, &sources)
-        } else {
-            Vec::new()
-        };
+        let finished_hints = finished_hints(course, exercise, &sources, &verdict);
         Arc::new(Judged {
             verdict,
             sources,

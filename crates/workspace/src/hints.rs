@@ -72,15 +72,37 @@ pub fn next_hint(total: usize, seen: &[usize], skip: &[usize]) -> Option<usize> 
     unseen.min_by_key(|index| skip.contains(index))
 }
 
+/// Returns the indices of the hints that are only about work that the learner has finished.
+pub fn finished_hints(
+    course: &Course,
+    exercise: &Exercise,
+    sources: &Sources,
+    verdict: &Verdict,
+) -> Vec<usize> {
+    if let Some(part) = verdict.current_part().filter(|_| exercise.is_practical()) {
+        // Its steps are its parts, and the stub only has the first one.
+        let is_finished =
+            |steps: &[u32]| steps.iter().max().is_some_and(|it| (*it as usize) < part);
+        let hints = 0..exercise.hint_steps.len();
+        hints
+            .filter(|it| is_finished(&exercise.hint_steps[*it]))
+            .collect()
+    } else if only_steps_are_missing(exercise, verdict) {
+        implemented_hints(course, exercise, sources)
+    } else {
+        Vec::new()
+    }
+}
+
 /// Returns the indices of the hints that are only about steps that `sources` implements.
-pub fn implemented_hints(course: &Course, exercise: &Exercise, sources: &Sources) -> Vec<usize> {
+fn implemented_hints(course: &Course, exercise: &Exercise, sources: &Sources) -> Vec<usize> {
     let stub = course.original_files(exercise).unwrap_or_default();
     hint_steps::implemented(exercise, &stub, &sources.files)
 }
 
 /// Returns whether the implemented steps appear to be correct. If they don't, the learner may still
 /// need their hints.
-pub fn only_steps_are_missing(exercise: &Exercise, verdict: &Verdict) -> bool {
+fn only_steps_are_missing(exercise: &Exercise, verdict: &Verdict) -> bool {
     // If a step is a comment, its failures look like any others.
     let has_comments = exercise.has_steps() && !exercise.has_failing_steps();
     let missing = |failure: &Failure| failure.is_todo() || has_comments;
@@ -157,9 +179,10 @@ impl Context {
         let Ok(sources) = self.sources(exercise) else {
             return Ok(HintAdvice::default());
         };
-        let mut finished = implemented_hints(course, exercise, &sources);
+        let finished = implemented_hints(course, exercise, &sources);
         let all = exercise.hints.len();
-        let may_skip = next_hint(all, seen, &finished) != next_hint(all, seen, &[]);
+        let may_skip =
+            exercise.is_practical() || next_hint(all, seen, &finished) != next_hint(all, seen, &[]);
         let may_match =
             exercise.has_hints_for_errors() && !workspace.is_untouched(course, exercise, &sources);
         if !may_skip && !may_match {
@@ -170,12 +193,9 @@ impl Context {
         let Ok(verdict) = judge.judge(course, exercise, &sources, &Cancel::new(), on) else {
             return Ok(HintAdvice::default());
         };
-        if !only_steps_are_missing(exercise, &verdict) {
-            finished.clear();
-        }
         Ok(HintAdvice {
             for_error: hint_for_error(&exercise.hints, &verdict),
-            finished,
+            finished: finished_hints(course, exercise, &sources, &verdict),
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use backlings_course::{Course, Exercise, File};
 use backlings_judge::{Sources, Verdict, VerdictKind};
-use backlings_progress::{Entry, Passed, SnapshotContents, StateError, Store};
+use backlings_progress::{Entry, Passed, Progress, SnapshotContents, StateError, Store};
 use jiff::Timestamp;
 
 use super::Workspace;
@@ -56,7 +56,7 @@ impl Workspace {
         if verdict.passed()
             && let Some(exercise) = &exercise.variant_in(&sources.files)
         {
-            match self.write_solution(course, exercise) {
+            match self.write_solution(course, store.progress(), exercise) {
                 Ok(notes) => verdict.notes.extend(notes),
                 Err(error) => verdict.notes.push(format!(
                     "the solution could not be written to {}: {error:#}",
@@ -147,13 +147,18 @@ impl Workspace {
 
     /// Writes the solution and its explanation to the `solutions` directory. Returns notes about
     /// the files that were saved.
-    fn write_solution(&self, course: &Course, exercise: &Exercise) -> anyhow::Result<Vec<String>> {
+    fn write_solution(
+        &self,
+        course: &Course,
+        progress: &Progress,
+        exercise: &Exercise,
+    ) -> anyhow::Result<Vec<String>> {
         let dir = exercise.solution_dir();
         if self.root().join(&dir).exists() && self.is_newer_than(course) {
             return Ok(Vec::new());
         }
         let mut files = if exercise.edits_project() {
-            let language = self.reference_language(course, exercise);
+            let language = self.reference_language(course, progress, exercise);
             vec![File {
                 bytes: course.changes(exercise, language)?.into_bytes(),
                 name: format!("{}.diff", language.name()),

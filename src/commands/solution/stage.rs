@@ -3,20 +3,23 @@
 use backlings_base::exit::bail_usage;
 use backlings_course::{Exercise, Language};
 use backlings_ui::{Style, diff, output};
-use backlings_workspace::Context;
+use backlings_workspace::{Context, StartingCode};
 
 use super::Options;
 use crate::commands::shared::project;
 
 /// Returns the language of the reference to use. Showing another language than the learner's only
-/// needs a note, but their code is never replaced by one unless they ask for it.
+/// needs a note, but their own code is never replaced by one unless they ask for it.
 pub(super) fn language(
     context: &Context,
     stage: &Exercise,
     options: &Options,
 ) -> anyhow::Result<Language> {
     let course = &context.course;
-    let fallback = context.workspace.reference_language(course, stage);
+    let progress = context.store.progress();
+    let fallback = context
+        .workspace
+        .reference_language(course, progress, stage);
     let wanted = match &options.language {
         Some(name) => {
             let project = project::required_for(course, stage, "--language")?;
@@ -38,12 +41,25 @@ pub(super) fn language(
         return Ok(wanted);
     }
     let missing = format!("there is no {wanted_name} reference for {}", stage.name);
-    if options.take || options.language.is_some() {
+    let may_switch = progress.languages.accepts(fallback)
+        && joined_stage(context, stage).is_some_and(|(_, offer)| !offer.replaces_work);
+    if (options.take && !may_switch) || options.language.is_some() {
         let advice = format!("use `--language {fallback_name}` for the one in that language");
         bail_usage!("{missing}; {advice}");
     }
     output::note(format!("{missing}, so this is the {fallback_name} one"));
     Ok(fallback)
+}
+
+/// Returns the name of the stage after `stage` and its offer, if the learner joins the project there.
+fn joined_stage(context: &Context, stage: &Exercise) -> Option<(String, StartingCode)> {
+    let (course, progress) = (&context.course, context.store.progress());
+    let next = course
+        .next_stage(stage)
+        .filter(|_| !backlings_study::is_in_roadmap(course, progress, stage))?;
+    let offer = context.workspace.starting_code(course, progress, next)?;
+    Some((next.name.clone(), offer))
+        .filter(|_| backlings_study::is_in_roadmap(course, progress, next))
 }
 
 /// Returns what the learner should know about the reference.
@@ -86,6 +102,7 @@ pub(super) fn take(
     stage: &Exercise,
     language: Language,
 ) -> anyhow::Result<()> {
+    let joined = joined_stage(context, stage);
     let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
     let added = stage
         .is_side_stage()
@@ -110,7 +127,9 @@ pub(super) fn take(
         language.name()
     )];
     lines.extend(saved.describe(workspace, stage));
-    if !store.progress().is_done(&stage.name) {
+    if let Some((next, _)) = joined {
+        lines.push(format!("Run `backlings watch {next}` to begin your stage."));
+    } else if !store.progress().is_done(&stage.name) {
         let name = &stage.name;
         lines.push(format!(
             "Run `backlings run {name}` to complete the {}.",

@@ -10,7 +10,7 @@ use super::fixture::{SH_CONFIG, script};
 use crate::labs::{self, install_fake_redis};
 use crate::pty::Terminal;
 use crate::pty::workspace::eventually;
-use crate::support::{TestProject, stderr, stdout, write};
+use crate::support::{TestProject, stdout, write};
 
 /// Ignored tests that report what a version of the project prints, and whether there is a server.
 const SYSTEM: &str = r#"
@@ -160,52 +160,4 @@ fn the_previous_version_is_the_code_that_the_stage_began_from() {
     assert_has(&output, "continues from the reference");
     // Its build shares the target directory, but hasn't replaced the current executable.
     project.succeed(&["run", "two", "--test", "names"]);
-}
-
-#[test]
-fn a_learner_can_join_a_project_in_a_later_roadmap() {
-    const SECTIONS: &str = r#"section = [
-        { id = "early", title = "Early", minutes = 5, core = ["one"] },
-        { id = "late", title = "Late", minutes = 5, core = ["two", "plain", "three"] },
-    ]"#;
-    const ROADMAP: &str = r#"
-        [[roadmap]]
-        name = "late"
-        title = "Late"
-        goal = "Join."
-        phase = [{ title = "Join", block = [{ weeks = "1", topics = ["basics"], sections = ["late"] }] }]
-    "#;
-    let project = TestProject::course(&[]);
-    project.write_project_course();
-    let path = project.course_dir().join("info.toml");
-    let info = fs::read_to_string(&path).unwrap();
-    let exercises = info.lines().find(|line| line.starts_with("exercises = "));
-    write(
-        &path,
-        &(info.replace(exercises.unwrap(), SECTIONS) + ROADMAP),
-    );
-    let output = project.init(&["--roadmap=late"]);
-    assert!(output.status.success(), "{}", stderr(&output));
-
-    let terminal = Terminal::run(&project.workspace(), project.command(&["watch"]));
-    terminal.wait_for_text("This is stage 2 of 3");
-    terminal.wait_for_text("which isn't in your roadmap");
-    drop(terminal);
-    assert_has(
-        &project.fail(1, &["run", "two"]),
-        "`backlings solution one --spoil --take`",
-    );
-    project.solve("plain");
-    assert_has(&project.succeed(&["run", "plain"]), "next: two");
-
-    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "two"]));
-    terminal.wait_for_text("which isn't in your roadmap");
-    project.succeed(&["solution", "one", "--spoil", "--take"]);
-    let output = project.fail(1, &["run", "two"]);
-    assert_has(&output, "Not started");
-    assert!(!output.contains("isn't in your roadmap"), "{output}");
-    terminal.send("r");
-    terminal.wait_for("the note to go away", |screen| {
-        screen.contains("This is stage 2 of 3") && !screen.contains("isn't in your roadmap")
-    });
 }

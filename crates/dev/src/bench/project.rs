@@ -72,7 +72,7 @@ pub fn measure(
             continue;
         }
         on(&stage.name);
-        let language = workspace.reference_language(course, stage);
+        let language = workspace.reference_language(course, store.progress(), stage);
         workspace.take_reference(course, stage, language, &mut store)?;
         let plain = temp_dir.path().join("plain");
         let _ = fs::remove_dir_all(plain.join("src"));

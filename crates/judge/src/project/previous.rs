@@ -141,7 +141,7 @@ fn choose(
         return Ok((Origin::Reference, files));
     }
     if own.is_empty() {
-        return Err(missing(course, stage).into());
+        return Err(missing(course, stage, current.config.language).into());
     }
     Ok((Origin::Own(dir), own))
 }
@@ -182,17 +182,25 @@ fn follows_reference(
     Ok(false)
 }
 
-fn missing(course: &Course, stage: &Exercise) -> EnvironmentError {
+fn missing(course: &Course, stage: &Exercise, own: Option<Language>) -> EnvironmentError {
     let (name, before) = (
         &stage.name,
         &course.previous_stage(stage).unwrap_or(stage).name,
     );
+    let has_code = |it: &Language| {
+        course
+            .previous_stage(stage)
+            .is_some_and(|previous| course.has_reference(previous, *it))
+    };
+    let default = course.project_of(stage).map(|it| it.default_language());
+    let language = own.filter(has_code).or(default).unwrap_or_default();
     EnvironmentError::new(
         format!("the tests of {name} need the previous version of your project, but there is none"),
         format!(
             "run `backlings run {before}` on your code from before this stage, because a pass saves \
-             it as the previous version; or continue from the reference with `backlings solution \
-             {before} --spoil --take`"
+             it as the previous version; or get the starting code with `backlings reset {name} \
+             --language {}`",
+            language.name()
         ),
     )
 }

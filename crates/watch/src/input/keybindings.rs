@@ -17,6 +17,8 @@ pub enum Action {
     Previous,
     /// Puts the project first, or returns to the roadmap's order.
     Project,
+    /// Gets the code that a stage builds on.
+    Join,
     /// Opens the exercise list.
     List,
     /// Reruns the tests.
@@ -125,6 +127,7 @@ const MAIN: &[(&str, &[Binding])] = &[
     ]),
     ("Other keys", &[
         binding(&[Key::Tab], Action::Project, "put your project first, or go back to the roadmap's order"),
+        binding(&[Key::Char('j')], Action::Join, "join a project midway: get the stage's starting code"),
         binding(&[Key::Char('g')], Action::GoToSaved, "switch to the other exercise you just saved"),
         binding(&[Key::Char('c')], Action::Check, "check that all completed exercises still pass"),
         binding(&[Key::Ctrl('l')], Action::Redraw, "redraw the screen"),

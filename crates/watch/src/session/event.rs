@@ -169,9 +169,14 @@ pub enum Event {
     Unreadable(String),
     /// A key was pressed.
     Key(Key),
-    /// The files being judged are the unmodified stub. Contains the advice for a learner who joins
-    /// a project at this stage.
-    Untouched(Option<String>),
+    /// The current exercise's files are as it began.
+    Untouched,
+    /// The course's code that the learner can get for the current exercise.
+    CodeOffers(super::CodeOffers),
+    /// The starting code would replace the learner's work.
+    ConfirmJoin,
+    /// The map of the starting code, as Markdown, and where the project has it.
+    Map { path: String, text: String },
     /// Whether the exercise being judged is under review.
     InReview(bool),
     /// A run made progress.
@@ -329,6 +334,8 @@ pub enum Effect {
     Advise(usize, Arc<Judged>),
     /// Reset this item.
     Reset(usize),
+    /// Installs a stage's starting code.
+    Join { item: usize, is_confirmed: bool },
     /// Undo this item's last reset, asking first if that would replace newer work.
     Undo(usize),
     /// Undo this item's last reset without asking.

@@ -73,9 +73,7 @@ impl Session {
             "The solution to {} unlocks when you pass, or after the last hint. Press h for a hint.",
             self.items[item].name
         );
-        if self.items[item].stage().is_some() {
-            text += " To continue from its code, run `backlings solution --spoil --take`.";
-        }
+        text += &self.take_advice();
         self.notice = Some(Notice::info(text));
         Vec::new()
     }
@@ -83,14 +81,19 @@ impl Session {
     /// Returns the question to ask before showing the solution to a pending exercise.
     pub(crate) fn solution_question(&self) -> String {
         let name = &self.item().name;
-        let mut question =
-            format!("Show the solution to {name}? Your progress will show that you used it.");
-        if self.item().stage().is_some() {
-            question += &format!(
-                " To continue from its code, run `backlings solution {name} --spoil --take`."
-            );
-        }
-        question + " (y/n)"
+        let take = self.take_advice();
+        format!(
+            "Show the solution to {name}? Your progress will show that you used it.{take} (y/n)"
+        )
+    }
+
+    fn take_advice(&self) -> String {
+        let advice = |command| format!(" To continue from its code, run `{command}`.");
+        self.code_offers
+            .take
+            .as_ref()
+            .map(advice)
+            .unwrap_or_default()
     }
 
     pub(super) fn reveal_solution(&self) -> Vec<Effect> {

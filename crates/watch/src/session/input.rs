@@ -82,6 +82,7 @@ impl Session {
     fn leave_pager(&mut self, source: &Source, key: Key) -> Vec<Effect> {
         let opened_by = match source {
             Source::Help => Action::Help,
+            Source::Map(_) => Action::Join,
             Source::Chapter(_) => Action::Chapter,
             Source::Everything | Source::After => Action::Everything,
             Source::Solution(_) | Source::Reference { .. } => Action::Solution,
@@ -112,7 +113,8 @@ impl Session {
             (Question::UnlockHints, true) => return self.unlock_hints(),
             (Question::ShowSolution, true) => return self.reveal_solution(),
             (Question::Leave | Question::UnlockHints | Question::ShowSolution, false) => {}
-            (Question::Restore, false) => {
+            (Question::Join, true) => return vec![self.join(true)],
+            (Question::Restore | Question::Join, false) => {
                 self.notice = Some(Notice::info("Nothing was replaced."));
             }
             (Question::Reset, false) => self.notice = Some(Notice::info("Nothing was reset.")),
@@ -172,6 +174,7 @@ impl Session {
             Action::RealCheck => effects.push(self.real_check()),
             Action::Inspect => effects.extend(self.inspect()),
             Action::Reset => self.overlay = Some(Overlay::Confirm(Question::Reset)),
+            Action::Join => effects.push(self.join(false)),
             Action::Agenda => effects.extend(self.toggle_agenda()),
             Action::Review => effects.push(Effect::LoadAgenda(Purpose::Review)),
             Action::PlanTask => effects.push(Effect::LoadAgenda(Purpose::PlanTask)),
@@ -208,6 +211,7 @@ impl Session {
                 | Action::Run
                 | Action::ShowOutput
                 | Action::Restore
+                | Action::Join
                 | Action::Open
         ) || (action == Action::Inspect && self.has_statement());
         if moved && about_current {

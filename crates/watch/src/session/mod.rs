@@ -39,7 +39,7 @@ pub use interview::{Debrief, Interview, InterviewProblem};
 pub use list::{List, Picked, Show};
 pub use notice::Notice;
 pub use pager::{Pager, Source};
-pub use stage::Stage;
+pub use stage::{CodeOffers, Stage};
 pub use tips::Tip;
 
 /// What the judge is doing.
@@ -104,6 +104,8 @@ pub(super) enum Overlay {
 pub(super) enum Question {
     /// Reset the current exercise.
     Reset,
+    /// Switch from the learner's project to a stage's starting code.
+    Join,
     /// Restore an older version of the current exercise.
     Restore,
     /// End or leave the mock interview.
@@ -149,8 +151,7 @@ pub struct Session {
     pub(super) verdict: Option<Arc<Judged>>,
     /// Whether the current exercise's files are the unmodified stub.
     pub(super) untouched: bool,
-    /// How to get the code of the earlier stages. It only applies while `untouched` is set.
-    pub(super) joining_note: Option<String>,
+    pub(super) code_offers: CodeOffers,
     /// A passing verdict for the next exercise that arrived while the previous pass screen was
     /// still open.
     held: Option<Arc<Judged>>,
@@ -236,7 +237,7 @@ impl Session {
             work: Work::Idle,
             verdict: None,
             untouched: false,
-            joining_note: None,
+            code_offers: CodeOffers::default(),
             held: None,
             read_error: None,
             passed: None,
@@ -288,7 +289,10 @@ impl Session {
             }
             Event::Unreadable(why) => return self.unreadable(why),
             Event::Key(key) => return self.key(key),
-            Event::Untouched(note) => (self.untouched, self.joining_note) = (true, note),
+            Event::Untouched => self.untouched = true,
+            Event::CodeOffers(offers) => self.code_offers = offers,
+            Event::ConfirmJoin => self.overlay = Some(Overlay::Confirm(Question::Join)),
+            Event::Map { path, text } => self.open_pager(Source::Map(text), path),
             Event::Step(id, step) => self.step(id, step),
             Event::Judged {
                 id,
@@ -499,7 +503,7 @@ impl Session {
         let width = self.size.width;
         let lines = match source {
             Source::Help => crate::input::keybindings::help(&self.style),
-            Source::Chapter(text) | Source::Statement(text) => {
+            Source::Chapter(text) | Source::Map(text) | Source::Statement(text) => {
                 markdown::lines(text, width, &self.style)
             }
             Source::After => {

@@ -14,6 +14,8 @@ pub enum Source {
     Chapter(String),
     /// A problem statement, as Markdown.
     Statement(String),
+    /// The map of a stage's starting code, as Markdown.
+    Map(String),
     /// The full verdict and the hints shown so far.
     Everything,
     /// The explanation shown after a pass.

@@ -1,5 +1,7 @@
 //! Handles what is specific to the stages of a project.
 
+use backlings_workspace::StartingCode;
+
 use super::{Effect, Session};
 
 /// The display data for a stage.
@@ -21,7 +23,25 @@ pub struct Stage {
     pub is_skipped: bool,
 }
 
+/// The ways to get the course's code for a stage.
+#[derive(Clone, Debug, Default)]
+pub struct CodeOffers {
+    /// The code to join the project with.
+    pub start: Option<StartingCode>,
+    /// The command that takes this stage's reference.
+    pub take: Option<String>,
+    /// The command that takes the previous stage's reference, while that stage is pending.
+    pub take_previous: Option<String>,
+}
+
 impl Session {
+    pub(super) fn join(&self, is_confirmed: bool) -> Effect {
+        Effect::Join {
+            item: self.current,
+            is_confirmed,
+        }
+    }
+
     /// Returns the name of the stage that `item` builds on, if that is still pending.
     pub(crate) fn pending_previous_stage(&self, item: usize) -> Option<&str> {
         let previous = self.items[item].stage()?.previous.as_deref()?;

@@ -131,11 +131,11 @@ impl Session {
         };
         if self.interview.is_some() {
             // Help isn't allowed during an interview, so hide known mistakes and the stub's step
-            // descriptions.
+            // descriptions. A practical problem's steps only name the missing methods.
             let verdict = &mut Arc::make_mut(&mut judged).verdict;
             verdict.known_mistake = None;
             for failure in &mut verdict.failures {
-                if failure.is_todo() {
+                if failure.is_todo() && verdict.parts.is_empty() {
                     failure.message.truncate(TODO_PREFIX.len());
                 }
             }

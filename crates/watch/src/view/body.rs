@@ -72,6 +72,11 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
                 "Reset {}? Your version will be saved, and you can press u to restore it. (y/n)",
                 session.item().name
             ),
+            Question::Join => format!(
+                "{} has your own code. Switch to the starting code? Yours will be saved, and you \
+                 can press u to restore it. (y/n)",
+                session.item().path
+            ),
             Question::Leave => {
                 "End the interview now? Unsolved problems won't count. You can also quit and \
                  resume it later, but the clock keeps running. (y/n/q)"
@@ -179,9 +184,7 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
         }
     };
     let mut parts = vec![wrapped(Mark::Current, &introduction)];
-    parts.extend(previous_stage_warning(session));
-    let joining = session.joining_note.iter();
-    parts.extend(joining.map(|note| wrapped(Mark::Attention, note)));
+    parts.extend(starting_code_offer(session).or_else(|| previous_stage_warning(session)));
     if let Some((_, Chapter { title, minutes })) = session.reading.first() {
         let which = match session.reading.len() {
             1 => "A chapter comes first. Press Enter to read".into(),
@@ -199,6 +202,7 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
     }
     let how_to_open = match item.kind {
         Kind::Ticket => Some("Open that directory in your editor and in a terminal."),
+        Kind::Stage(_) if session.code_offers.start.is_some() => None,
         Kind::Stage(_) if session.is_following_project() => {
             Some("Open the project's directory in your editor.")
         }
@@ -225,14 +229,19 @@ fn statement(session: &Session, rows: usize) -> Vec<String> {
     preview::lines(&session.statement, width, rows, &more, style)
 }
 
+fn starting_code_offer(session: &Session) -> Option<Vec<String>> {
+    let note = session.code_offers.start.as_ref()?.note("Press j");
+    Some(Notice::info(note).lines(session.size.width, &session.style))
+}
+
 /// Renders a warning if the current item is a stage whose predecessor is pending.
 fn previous_stage_warning(session: &Session) -> Option<Vec<String>> {
     let previous = session.pending_previous_stage(session.current)?;
-    let warning = Notice::warn(format!(
-        "This stage builds on {previous}. Pass that first. If you're stuck, \
-         `backlings solution {previous} --spoil --take` gives you code that passes it."
-    ));
-    Some(warning.lines(session.size.width, &session.style))
+    let mut warning = format!("This stage builds on {previous}. Pass that first.");
+    if let Some(command) = &session.code_offers.take_previous {
+        warning += &format!(" If you're stuck, `{command}` gives you code that passes it.");
+    }
+    Some(Notice::warn(warning).lines(session.size.width, &session.style))
 }
 
 /// Renders the instructions for an incident that hasn't been started, above its failing tests.
@@ -299,8 +308,8 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
     let is_idle = lines.is_empty();
     let fits = |warning: &Vec<String>| warning.len() + session.failure_rows() <= rows;
     lines.extend(
-        previous_stage_warning(session)
-            .filter(fits)
+        starting_code_offer(session)
+            .or_else(|| previous_stage_warning(session).filter(fits))
             .unwrap_or_default(),
     );
     if let Some(failure) = early_failure {

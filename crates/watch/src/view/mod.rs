@@ -206,6 +206,7 @@ fn prompt_keys(session: &Session) -> Option<Vec<(&'static str, &'static str)>> {
         Question::Restore => "restore",
         Question::Review(..) => "review",
         Question::Mock(_) => "start",
+        Question::Join => "switch",
     };
     Some(vec![("y", yes), ("any other key", "cancel")])
 }

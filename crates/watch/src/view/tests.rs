@@ -34,7 +34,7 @@ fn an_exercise_that_is_not_started() {
         "# Title\n\n{}",
         "1. A rule.\n".repeat(20)
     )));
-    play.event(Event::Untouched(None));
+    play.event(Event::Untouched);
     play.judged(VerdictKind::TestsFailed);
     insta::assert_snapshot!("not_started_at_80x24", sized(&mut play, 80, 24));
     insta::assert_snapshot!("not_started_at_30x8", sized(&mut play, 30, 8));
@@ -125,7 +125,7 @@ fn the_farewell_at_60x20() {
 fn every_screen_fits_every_terminal() {
     let scripts: [fn(&mut TestSession); 10] = [
         |_| {},
-        |play| drop(play.event(Event::Untouched(None))),
+        |play| drop(play.event(Event::Untouched)),
         |play| drop(play.judged(VerdictKind::TestsFailed)),
         |play| drop(play.judgement(Some(broken()), Some(hash("v")))),
         |play| {

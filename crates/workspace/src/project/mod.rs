@@ -4,6 +4,7 @@ pub(crate) mod build_script;
 pub(crate) mod changes;
 pub(crate) mod error;
 mod ignored;
+pub(crate) mod joining;
 mod journal;
 pub(crate) mod provenance;
 pub(crate) mod replace;
@@ -18,7 +19,7 @@ use backlings_course::{Course, CourseError, Exercise, File, Language};
 use backlings_judge::gitignore::GITIGNORE;
 use backlings_judge::project::is_lock_file;
 use backlings_judge::{ProjectTree, Sources, Unreadable, list_project, read_project};
-use backlings_progress::{Progress, Store};
+use backlings_progress::Store;
 
 use super::Workspace;
 use super::formatting::is_equivalent;
@@ -90,17 +91,6 @@ impl Workspace {
         }
     }
 
-    /// Returns the language of the reference to show for a stage: the learner's own if there is
-    /// such a reference, and otherwise the project's default.
-    pub fn reference_language(&self, course: &Course, stage: &Exercise) -> Language {
-        let project = course.project_of(stage);
-        let is_known = |name: &Language| project.is_some_and(|it| it.languages.contains(name));
-        let own = self.project_language(stage).filter(is_known);
-        own.filter(|language| course.has_reference(stage, *language))
-            .or_else(|| project.map(|it| it.default_language()))
-            .unwrap_or_default()
-    }
-
     /// Returns a note if the reference in `language` uses a framework, and the learner's project in
     /// the same language doesn't.
     pub fn framework_note(
@@ -149,7 +139,11 @@ impl Workspace {
         language: Language,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
-        let code = ProjectTree::from(course.reference_after(stage, language)?);
+        let mut files = course.reference_after(stage, language)?;
+        if let Some(next) = course.next_stage(stage) {
+            joining::add_map(course, next, language, &mut files)?;
+        }
+        let code = ProjectTree::from(files);
         let numbered = course
             .previous_stage(stage)
             .filter(|_| stage.is_side_stage());
@@ -164,17 +158,6 @@ impl Workspace {
             self.replace_project(course, stage, Replacement::new(code, starts, why), store)?;
         provenance::record_take(stage, Some(hash), store)?;
         Ok(saved)
-    }
-
-    /// Returns [`backlings_study::joining_note`], unless the learner already has the code to begin from.
-    pub fn joining_note(
-        &self,
-        course: &Course,
-        progress: &Progress,
-        stage: &Exercise,
-    ) -> Option<String> {
-        let note = backlings_study::joining_note(course, progress, stage);
-        note.filter(|_| !self.has_begun(stage))
     }
 
     /// Resets a stage like [`Self::reset`], but to the starter or reference in `language`.
@@ -201,7 +184,9 @@ impl Workspace {
         language: Language,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
-        let code = ProjectTree::from(course.reference_before(stage, language)?);
+        let mut files = course.reference_before(stage, language)?;
+        joining::add_map(course, stage, language, &mut files)?;
+        let code = ProjectTree::from(files);
         let (starts, why) = (vec![(stage, code.clone())], "reset");
         self.replace_project(course, stage, Replacement::new(code, starts, why), store)
     }
@@ -215,23 +200,27 @@ impl Workspace {
         language: Language,
         store: &mut Store,
     ) -> Result<bool, ResetError> {
+        if !self.has_only_starter(course, first) {
+            return Ok(false);
+        }
+        self.start_in_language(course, first, language, store)?;
+        Ok(true)
+    }
+
+    /// Returns whether a project is missing, or is a starter that the learner hasn't edited.
+    fn has_only_starter(&self, course: &Course, first: &Exercise) -> bool {
         // A project that can't be read may well hold the learner's work.
         let Ok(current) = self.project_files(first) else {
-            return Ok(false);
+            return false;
         };
         let is_starter = |language: &Language| {
             let starter = course.starter(first, *language);
             starter.is_ok_and(|starter| self.is_same_code(first, &starter.into(), &current))
         };
         let languages = course.project_of(first).into_iter();
-        if !current.is_empty()
-            && !languages.flat_map(|it| &it.languages).any(is_starter)
-            && !self.is_former_starter(course, first, &current)
-        {
-            return Ok(false);
-        }
-        self.start_in_language(course, first, language, store)?;
-        Ok(true)
+        current.is_empty()
+            || languages.flat_map(|it| &it.languages).any(is_starter)
+            || self.is_former_starter(course, first, &current)
     }
 
     /// Returns the code that a stage began from. For a stage that hasn't begun, that is the start

@@ -9,6 +9,8 @@ use backlings_judge::project::is_lock_file;
 use backlings_progress::{Entry, Event, StateError, Store};
 use jiff::Timestamp;
 
+use super::joining::MAP;
+
 /// The hashes of everything that this or an earlier release has put in a project.
 pub(crate) struct Provided(BTreeSet<String>);
 
@@ -40,9 +42,11 @@ impl Provided {
 /// histories store these hashes, so the result must never change.
 pub fn code_hash(files: &[File]) -> String {
     let is_hidden = |name: &str| name.starts_with('.') && !name.starts_with(".github/");
-    let code = files
-        .iter()
-        .filter(|it| !is_hidden(&it.name) && !is_lock_file(&it.name) && it.name != README);
+    let code = files.iter().filter(|it| {
+        !is_hidden(&it.name)
+            && !is_lock_file(&it.name)
+            && ![README, MAP].contains(&it.name.as_str())
+    });
     ContentHash::of(code.map(|file| (file.name.as_str(), file.bytes.as_slice()))).to_string()
 }
 

@@ -69,7 +69,7 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
     found
 }
 
-/// Returns the diffs that belong in a stage's exercise directory and in its solution directory.
+/// Returns the diffs and maps that belong in a stage's exercise directory and in its solution directory.
 pub(super) fn diffs(course: &Course, stage: &Exercise) -> [Vec<String>; 2] {
     let Some(project) = course.project_of(stage) else {
         return Default::default();
@@ -90,8 +90,16 @@ pub(super) fn diffs(course: &Course, stage: &Exercise) -> [Vec<String>; 2] {
     let former = course.former_starter_paths(stage).unwrap_or_default();
     let former = former.iter().filter_map(|it| it.strip_prefix(&dir));
     let starters = starters.map(|it| format!("starter/{}.diff", it.name()));
+    let maps = project
+        .languages
+        .iter()
+        .filter_map(|it| course.map_path(stage, *it));
+    let maps = maps.map(|path| path[dir.len()..].to_string());
     [
-        starters.chain(former.map(String::from)).collect(),
+        starters
+            .chain(former.map(String::from))
+            .chain(maps)
+            .collect(),
         references.map(|it| format!("{}.diff", it.name())).collect(),
     ]
 }

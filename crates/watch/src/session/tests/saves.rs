@@ -117,7 +117,7 @@ fn a_reset_closes_the_hint() {
     play.judged(VerdictKind::TestsFailed);
     play.keys("hxy");
     play.event(Event::Replaced(Notice::good("Reset a.")));
-    play.event(Event::Untouched(None));
+    play.event(Event::Untouched);
     let screen = play.screen();
     assert!(screen.contains("Reset a."), "{screen}");
     assert!(!screen.contains("Hint 1"), "{screen}");
@@ -180,12 +180,12 @@ fn polling_shows_a_notice_and_a_permanent_indicator() {
 #[test]
 fn an_untouched_stub_is_not_started_and_not_an_attempt() {
     let mut play = TestSession::new(&[false, false]);
-    play.event(Event::Untouched(None));
+    play.event(Event::Untouched);
     assert!(play.screen().contains("Not started."));
     assert!(play.judged(VerdictKind::TestsFailed).is_empty());
     assert!(!play.screen().contains("failed"), "{}", play.screen());
     play.event(Event::Saved);
-    play.event(Event::Untouched(None));
+    play.event(Event::Untouched);
     assert!(
         play.judged(VerdictKind::TestsFailed).is_empty(),
         "the stub was saved unchanged"
@@ -205,7 +205,7 @@ fn an_untouched_stub_is_not_started_and_not_an_attempt() {
 #[test]
 fn an_environment_error_replaces_the_not_started_screen() {
     let mut play = TestSession::new(&[false]);
-    play.event(Event::Untouched(None));
+    play.event(Event::Untouched);
     play.judged(VerdictKind::Environment {
         what: "there is no compiler".into(),
         help: "install one".into(),

@@ -1,0 +1,66 @@
+//! Gives the starting code to a learner who joins a project midway.
+
+use backlings_workspace::MAP;
+
+use super::effects::EffectRunner;
+use super::session::{CodeOffers, Event, Notice};
+
+impl EffectRunner {
+    pub(super) fn code_offers(&self, item: usize) -> CodeOffers {
+        let (course, stage) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        let (workspace, progress) = (&self.workspace, self.store.progress());
+        let take = |stage| workspace.take_command(course, progress, stage);
+        let previous = course
+            .previous_stage(stage)
+            .filter(|it| !progress.is_done(&it.name));
+        CodeOffers {
+            start: workspace.starting_code(course, progress, stage),
+            take: take(stage),
+            take_previous: previous.and_then(take),
+        }
+    }
+
+    /// Installs the starting code and shows its map. Asks first if the project has any work in it,
+    /// which may have been saved since the offer was shown.
+    pub(super) fn join(&mut self, item: usize, is_confirmed: bool) -> Vec<Event> {
+        let Some(offer) = self.code_offers(item).start else {
+            return vec![Event::Notice(Notice::info(
+                "There is no starting code to get here.",
+            ))];
+        };
+        if offer.replaces_work && !is_confirmed {
+            return vec![Event::ConfirmJoin];
+        }
+        let (course, stage) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        let saved =
+            match self
+                .workspace
+                .reset_to_language(course, stage, offer.language, &mut self.store)
+            {
+                Ok(saved) => saved,
+                Err(error) => return vec![Event::Notice(Notice::warn(error.to_string()))],
+            };
+        let dir = stage.code_dir();
+        let backup_note = if offer.replaces_work {
+            self.backup_note(&saved)
+        } else {
+            String::new()
+        };
+        let notice = Notice::good(format!("{dir} now has the starting code.{backup_note}"));
+        let mut events = vec![Event::Replaced(notice.clone())];
+        if let Some(path) = course.map_path(stage, offer.language)
+            && let Ok(text) = course.bundle().text(&path)
+        {
+            let (path, text) = (format!("{dir}/{MAP}"), text.into_owned());
+            // Closing the map would dismiss the notice.
+            events.extend([Event::Map { path, text }, Event::DeferredNotice(notice)]);
+        }
+        events
+    }
+}

@@ -1,0 +1,160 @@
+//! Offers the course's code to a learner who joins a project midway, or is stuck in it.
+
+use backlings_base::text::count;
+use backlings_course::{Course, CourseError, Exercise, File, Language};
+use backlings_progress::Progress;
+
+use crate::Workspace;
+
+/// The file in a project that says where things are in its starting code.
+pub const MAP: &str = "MAP.md";
+
+/// The offer of the code that a stage builds on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StartingCode {
+    pub language: Language,
+    /// Whether the project has changed since it was created.
+    pub replaces_work: bool,
+    /// Why the learner needs the code.
+    reason: String,
+    /// What they can do instead.
+    alternative: Option<String>,
+}
+
+impl StartingCode {
+    /// Explains the offer. `how` starts a sentence, as in "Press j".
+    pub fn note(&self, how: &str) -> String {
+        let Self {
+            reason, language, ..
+        } = self;
+        let backup = if self.replaces_work {
+            " (yours is saved first)"
+        } else {
+            ""
+        };
+        let offer = format!("{reason} {how} to get the starting code in {language}{backup}.");
+        match &self.alternative {
+            Some(alternative) => format!("{offer} {alternative}"),
+            None => offer,
+        }
+    }
+}
+
+impl Workspace {
+    /// Returns the language of the reference to use for a stage: that of the learner's project, or
+    /// else the first one that they accept, or else any that has a reference.
+    pub fn reference_language(
+        &self,
+        course: &Course,
+        progress: &Progress,
+        stage: &Exercise,
+    ) -> Language {
+        let Some(project) = course.project_of(stage) else {
+            return Language::default();
+        };
+        let mut others = project.languages.clone();
+        // Someone who has declined Rust may not have its toolchain.
+        others.sort_by_key(|it| it.is_rust());
+        let own = self.project_language(stage).into_iter();
+        own.chain(progress.languages.accepted())
+            .chain(others)
+            .find(|it| project.languages.contains(it) && course.has_reference(stage, *it))
+            .unwrap_or_else(|| project.default_language())
+    }
+
+    /// Returns the command that continues from a stage's reference, unless that is only in
+    /// languages that the learner doesn't accept.
+    pub fn take_command(
+        &self,
+        course: &Course,
+        progress: &Progress,
+        stage: &Exercise,
+    ) -> Option<String> {
+        stage.stage()?;
+        let command = format!("backlings solution {} --spoil --take", stage.name);
+        let language = self.reference_language(course, progress, stage);
+        if self.project_language(stage) == Some(language) {
+            return Some(command);
+        }
+        let is_accepted = progress.languages.accepts(language);
+        is_accepted.then(|| format!("{command} --language {}", language.name()))
+    }
+
+    /// Returns the offer for a learner who lacks the code that `stage` builds on, unless their
+    /// roadmap expects them to write it.
+    pub fn starting_code(
+        &self,
+        course: &Course,
+        progress: &Progress,
+        stage: &Exercise,
+    ) -> Option<StartingCode> {
+        let previous = course.previous_stage(stage)?;
+        if progress.is_done(&previous.name) || self.has_begun(stage) {
+            return None;
+        }
+        let language = self.reference_language(course, progress, previous);
+        let is_expected = backlings_study::is_in_roadmap(course, progress, previous)
+            && !progress.is_skipped(&previous.name);
+        if is_expected && course.map_path(stage, language).is_none() {
+            return None;
+        }
+        let earlier = course.earlier_stages(stage);
+        let replaces_work = !self.has_only_starter(course, earlier[0]);
+        let catch_up = |from: usize| {
+            let (stages, name) = (count(earlier.len() - from, "stage"), &earlier[from].name);
+            format!("do the {stages} before this one with `backlings watch {name}`")
+        };
+        let (reason, alternative) = if replaces_work {
+            let is_open = |it: &&Exercise| !progress.is_done(&it.name);
+            let reached = earlier
+                .iter()
+                .rposition(|it| is_open(it) && self.has_begun(it));
+            let from = reached.or(earlier.iter().position(is_open))?;
+            (
+                format!(
+                    "This stage builds on {}, which you haven't passed.",
+                    previous.name
+                ),
+                Some(format!("To go on with your own code, {}.", catch_up(from))),
+            )
+        } else if let Some(own) = self.project_language(stage).filter(|it| *it != language) {
+            let from = earlier
+                .iter()
+                .position(|it| !course.has_reference(it, own))?;
+            let skip = format!("`backlings skip project={}`", stage.project()?);
+            (
+                format!("The code that this stage builds on isn't available in {own}."),
+                Some(format!(
+                    "To stay in {own}, {}, or leave the project out with {skip}.",
+                    catch_up(from)
+                )),
+            )
+        } else {
+            ("You can join the project here.".into(), None)
+        };
+        Some(StartingCode {
+            language,
+            replaces_work,
+            reason,
+            alternative,
+        })
+    }
+}
+
+/// Adds the map, if there is one, to the `files` that a stage starts from.
+pub(super) fn add_map(
+    course: &Course,
+    stage: &Exercise,
+    language: Language,
+    files: &mut Vec<File>,
+) -> Result<(), CourseError> {
+    if let Some(path) = course.map_path(stage, language) {
+        let bytes = course.bundle().text(&path)?.as_bytes().into();
+        files.push(File {
+            name: MAP.into(),
+            bytes,
+        });
+        files.sort_by(|one, other| one.name.cmp(&other.name));
+    }
+    Ok(())
+}

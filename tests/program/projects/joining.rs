@@ -1,0 +1,164 @@
+//! Tests joining a project midway, and the commands that are suggested for it.
+
+use std::fs;
+
+use backlings::course::{Course, Language};
+use backlings::progress::Store;
+use backlings_workspace::Workspace;
+
+use super::assert_has;
+use super::fixture::script;
+use crate::pty::Terminal;
+use crate::support::{TestProject, stderr, write};
+
+/// Creates a workspace whose roadmap begins at the stage `two`.
+fn late_roadmap() -> TestProject {
+    const SECTIONS: &str = r#"section = [
+        { id = "early", title = "Early", minutes = 5, core = ["one"] },
+        { id = "late", title = "Late", minutes = 5, core = ["two", "plain", "three"] },
+    ]"#;
+    const ROADMAP: &str = r#"
+        [[roadmap]]
+        name = "late"
+        title = "Late"
+        goal = "Join."
+        phase = [{ title = "Join", block = [{ weeks = "1", topics = ["basics"], sections = ["late"] }] }]
+    "#;
+    let project = TestProject::course(&[]);
+    project.write_project_course();
+    let path = project.course_dir().join("info.toml");
+    let info = fs::read_to_string(&path).unwrap();
+    let exercises = info.lines().find(|line| line.starts_with("exercises = "));
+    write(
+        &path,
+        &(info.replace(exercises.unwrap(), SECTIONS) + ROADMAP),
+    );
+    let map = project
+        .course_dir()
+        .join("exercises/01_basics/two/map/sh.md");
+    write(&map, "It is all in one script.\n");
+    let output = project.init(&["--roadmap=late"]);
+    assert!(output.status.success(), "{}", stderr(&output));
+    project.succeed(&["reset", "one", "--language", "sh"]);
+    project
+}
+
+/// Returns the arguments of each backlings command that a message suggests.
+fn commands(text: &str) -> Vec<Vec<&str>> {
+    let commands = text
+        .split('`')
+        .filter_map(|it| it.strip_prefix("backlings "));
+    commands.map(|it| it.split_whitespace().collect()).collect()
+}
+
+#[test]
+fn one_key_gets_the_starting_code_and_its_map() {
+    let project = late_roadmap();
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "two"]));
+    assert!(!terminal.wait_for_text("Press j").contains("spoil"));
+    terminal.send("j");
+    terminal.wait_for_text("all in one script");
+    assert_eq!(project.read_own("main.sh"), script("one"));
+    assert_has(&project.read_own("MAP.md"), "all in one script");
+    terminal.send("q");
+    assert!(!terminal.wait_for_text("Not started").contains("Press j"));
+    terminal.send("j");
+    terminal.wait_for_text("no starting code");
+}
+
+#[test]
+fn the_learners_own_code_is_only_put_aside_if_they_agree() {
+    let project = late_roadmap();
+    write(&project.own("main.sh"), &script("mine"));
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "two"]));
+    terminal.wait_for_text("`backlings watch one`");
+    terminal.send("j");
+    terminal.wait_for_text("(y/n)");
+    terminal.send("n");
+    terminal.wait_for_text("Nothing was replaced");
+    assert_eq!(project.read_own("main.sh"), script("mine"));
+    terminal.send("j");
+    terminal.wait_for_text("(y/n)");
+    terminal.send("y");
+    terminal.wait_for_text("all in one script");
+    terminal.send("u");
+    terminal.wait_for_text("`backlings watch one`");
+    assert_eq!(project.read_own("main.sh"), script("mine"));
+}
+
+#[test]
+fn run_suggests_a_command_that_gets_the_starting_code() {
+    let project = late_roadmap();
+    let output = project.fail(1, &["run", "two"]);
+    assert_has(
+        &project.succeed(commands(&output).last().unwrap()),
+        "MAP.md",
+    );
+    let output = project.fail(1, &["run", "two"]);
+    assert!(
+        output.contains("Not started") && !output.contains("starting code"),
+        "{output}"
+    );
+    project.solve("plain");
+    assert_has(&project.succeed(&["run", "plain"]), "next: two");
+}
+
+#[test]
+fn taking_the_previous_stage_leads_to_the_learners_own() {
+    let output = late_roadmap().succeed(&["solution", "one", "--spoil", "--take"]);
+    assert_has(&output, "`backlings watch two`");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_the_commands_for_joining_conduit_succeed_in_every_language() {
+    use Language::{Go, Python, Rust};
+
+    let course = Course::from_dir(env!("CARGO_MANIFEST_DIR").as_ref()).unwrap();
+    for (options, for_mid, for_senior) in [
+        ("--language=rust", Rust, Rust),
+        ("--language=python", Python, Python),
+        ("--language=go,python", Go, Python),
+        ("--language=go,rust", Go, Rust),
+        ("--language=go --problem-language=none", Go, Python),
+    ] {
+        for (roadmap, name, language) in [
+            ("mid", "conduit_postgres", for_mid),
+            ("senior", "conduit_payments", for_senior),
+        ] {
+            let project = TestProject::course(&[]);
+            let init = format!("init workspace --no-git --roadmap={roadmap} {options}");
+            project.succeed(&Vec::from_iter(init.split(' ')));
+            let workspace = Workspace::find(&project.workspace()).unwrap();
+            let (store, _) = Store::open(&workspace.state()).unwrap();
+            let (stage, progress) = (course.exercise(name).unwrap(), store.progress());
+            let offer = workspace.starting_code(&course, progress, stage).unwrap();
+            assert_eq!(
+                (offer.language, offer.replaces_work),
+                (language, false),
+                "{init}"
+            );
+
+            let reset = format!(
+                "Run `backlings reset {name} --language {}`",
+                language.name()
+            );
+            for mut command in commands(&offer.note(&reset)) {
+                // Watch mode would build the project.
+                if command[0] == "watch" {
+                    command[0] = "show";
+                }
+                project.succeed(&command);
+            }
+            let dir = project.workspace().join("projects/conduit");
+            let map = fs::read_to_string(dir.join("MAP.md")).unwrap();
+            for path in map.split('`').skip(1).step_by(2) {
+                let is_path = (path.contains('.') || path.ends_with('/')) && !path.contains('*');
+                assert!(!is_path || dir.join(path).exists(), "{init}: {path}");
+            }
+            if let Some(take) = workspace.take_command(&course, progress, stage) {
+                project.succeed(&commands(&take)[0]);
+            }
+        }
+    }
+}
