@@ -133,7 +133,7 @@ fn the_capacity_check_names_each_kind_of_mistake() {
         ("3 TB", "3000", "line 3: expected a size with a unit"),
         ("2k", "2,0k", "line 2: expected a number"),
         ("2k", "NaN", "line 2: expected a number"),
-        ("= database", "= postgres", "line 9: expected a type"),
+        ("= database", "= mainframe", "line 9: expected a type"),
         ("hit=80%", "hit=99%", "line 8: `hit` must be a ratio from 0% to 95%"),
         ("replicas=16", "shards=16", "line 7: a service has no option `shards`"),
         ("api -> db", "apis -> db", "line 11: unknown component `apis`; did you mean `api`?"),
@@ -192,6 +192,9 @@ fn a_sheet_can_be_written_and_saved_in_many_ways() {
         GOOD.replace("2k", "~2,400/s").replace("2 MB/s", "16Mbps"),
         GOOD.replace("3 TB", "3e3gb").replace("80%", "0.8"),
         GOOD.replace("2k", "2k requests/s"),
+        GOOD.replace("2k", "20*100")
+            .replace("= database", "= Postgres")
+            .replace("= lb", "= client -> lb"),
         asynchronous,
         extras,
     ] {
@@ -466,4 +469,45 @@ fn a_terminal_leads_from_the_steps_to_the_self_score() {
     terminal.wait_for_text("1 of 2 mid-level points, 1 of 1 senior points");
     assert_eq!(terminal.wait_for_exit().code(), Some(0));
     terminal.assert_restored();
+}
+
+#[test]
+fn each_step_is_revealed_when_it_begins() {
+    let (project, _) = official_designs();
+    let first_screen = run(&project, &["mock", "design", "ticket_sales"], 0);
+    assert_contains(&first_screen, "`backlings mock practice`");
+    let dir = project.workspace().join("interviews/ticket_sales-1");
+    let files = || fs::read_dir(&dir).unwrap().count();
+    assert_eq!(files(), 1);
+    assert_contains(
+        &run(&project, &["mock", "check"], 1),
+        "`backlings mock ask`",
+    );
+    assert_contains(&run(&project, &["mock", "ask"], 0), "2-estimation.md");
+    assert!(files() == 3 && dir.join("capacity.ini").exists());
+    assert_contains(&run(&project, &["mock", "end"], 0), "doesn't count");
+}
+
+#[test]
+fn an_interviews_sheet_counts_as_practice() {
+    let project = project();
+    write(&start(&project, "notes"), GOOD);
+    run(&project, &["mock", "end"], 0);
+    let state = project.workspace().join(".backlings");
+    let (store, _) = backlings::progress::Store::open(&state).unwrap();
+    assert!(store.progress().capacity_sheets.contains_key("notes"));
+}
+
+#[cfg(unix)]
+#[test]
+fn the_interviewers_answers_stay_on_the_screen_until_they_are_read() {
+    use crate::pty::{Terminal, workspace::eventually};
+
+    let (project, _) = official_designs();
+    let terminal = Terminal::spawn(&project.workspace(), &["mock", "design", "ticket_sales"]);
+    terminal.wait_for_text("Step 1 of 5");
+    eventually("the prompt to open", || terminal.is_raw());
+    terminal.send("\r");
+    let screen = terminal.wait_for_text("Press Enter to continue");
+    assert_contains(&screen, "Did you ask clarifying questions");
 }

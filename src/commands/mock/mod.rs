@@ -55,7 +55,7 @@ enum Command {
         #[arg(long)]
         spoil: bool,
     },
-    /// Get the interviewer's answers to the clarifying questions of your design interview
+    /// Get the interviewer's answers in your design interview, and the next step's file
     Ask,
     /// Check the estimates and architecture of your latest design interview
     Check,
@@ -76,7 +76,7 @@ enum Command {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let mut context = match &options.command {
+    let context = match &options.command {
         Some(Command::Coding { .. }) => open::for_editing(global)?,
         _ => open::context(global)?,
     };
@@ -98,7 +98,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
         Some(Command::Practice { problem, spoil }) => {
             match design::choose(&context, problem.as_deref(), "practice")? {
-                Some(name) => design::practice(&mut context, &name, *spoil),
+                Some(name) => design::practice(&context, &name, *spoil),
                 None => Ok(Exit::Passed),
             }
         }

@@ -17,6 +17,13 @@ impl Exercise {
 }
 
 impl Course {
+    /// Returns whether a provided file stays out of workspaces, because it shows what is coming. A
+    /// stub that refers to the file needs it.
+    pub fn withholds(&self, exercise: &Exercise, name: &str) -> bool {
+        let stub = || self.bundle().text(&exercise.main_path());
+        name == FILE && exercise.is_practical() && stub().is_ok_and(|it| !it.contains(FILE))
+    }
+
     /// Returns the Markdown of each part of a practical problem after the first.
     pub fn later_parts(&self, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
         later_parts(self.bundle(), exercise)

@@ -88,7 +88,8 @@ pub fn draw<'c>(
     drawn
 }
 
-/// Draws one practical problem. It prefers the one in the learner's plan.
+/// Draws one practical problem. It prefers one that is due in the learner's plan, and avoids those
+/// that the plan has for a later day.
 pub fn draw_practical<'c>(
     course: &'c Course,
     progress: &Progress,
@@ -97,11 +98,14 @@ pub fn draw_practical<'c>(
     let all = course.exercises().iter();
     let all = all.filter(|it| it.is_practical() && is_in_language(progress, it));
     let plan = progress.active_interview_plan(today());
-    let is_planned = |it: &Exercise| {
-        !progress.is_done(&it.name) && plan.is_some_and(|plan| plan.includes(&it.name))
+    let rank = |it: &&Exercise| {
+        let mut tasks = plan.iter().flat_map(|plan| &plan.tasks);
+        let task = tasks.find(|task| task.exercise() == Some(&it.name));
+        let is_due = task.is_some_and(|task| task.date <= today());
+        (progress.is_done(&it.name), !is_due, task.is_some())
     };
     let preferred = by_preference(progress, activity, all.collect()).into_iter();
-    preferred.min_by_key(|it| !is_planned(it))
+    preferred.min_by_key(rank)
 }
 
 /// Drops the skipped problems, and puts the unsolved ones first, starting with those that were tried

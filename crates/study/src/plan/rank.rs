@@ -31,6 +31,8 @@ pub struct Ranking<'c> {
     pub behavioral: Vec<&'c Exercise>,
     /// The sections whose chapters are read on their own, because no ranked exercise leads to them.
     pub reading: Vec<&'c Section>,
+    /// The chapters that aren't essential, for a plan with time to spare.
+    pub further_reading: Vec<&'c Section>,
     /// The exercises that would have been ranked if they didn't need Rust.
     pub in_other_languages: Vec<&'c Exercise>,
 }
@@ -130,6 +132,7 @@ pub fn rank<'c>(
         design: pick_greedily(design_candidates, true),
         behavioral: pick_greedily(candidates(&plan.behavioral, &|_| 1.0), true),
         reading: Vec::new(),
+        further_reading: Vec::new(),
         in_other_languages: Vec::new(),
     };
     if guide.plan.is_some() {
@@ -159,7 +162,9 @@ pub fn rank<'c>(
     }
     let mut seen = HashSet::new();
     sections.retain(|section| seen.insert(&section.id));
-    ranking.reading = sections;
+    (ranking.reading, ranking.further_reading) = sections
+        .into_iter()
+        .partition(|it| design.sections.contains(&it.id));
     ranking
 }
 

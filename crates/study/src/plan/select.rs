@@ -25,6 +25,10 @@ const EXERCISE_PERCENT: u32 = 40;
 const MAX_BEHAVIORAL_PERCENT: u32 = 25;
 /// The largest share of the plan for the rounds besides coding and system design, such as SQL.
 const MAX_ROUNDS_PERCENT: u32 = 40;
+/// A plan that has this much time left has run out of exercises, and gets further reading.
+const MIN_SPARE_MINUTES: u32 = 120;
+/// A plan of this length has a second practical problem.
+const SECOND_PRACTICAL_MINUTES: u32 = 30 * 60;
 /// Stories that take longer than this are written in several sittings.
 const MAX_SITTING_MINUTES: u32 = 40;
 /// The part of the plan between two sittings.
@@ -78,14 +82,25 @@ pub(super) fn select(
     let stories = total * MAX_BEHAVIORAL_PERCENT / 100;
     selection.fill(TaskKind::Behavioral, &names(&ranking.behavioral), stories);
     let mocks = selection.mocks(total);
+    let (practical, problems): (Vec<_>, Vec<_>) = ranking
+        .coding
+        .iter()
+        .copied()
+        .partition(|it| it.is_practical());
     if plan.level > Level::Junior {
         selection.rounds(&ranking, total * MAX_ROUNDS_PERCENT / 100);
+        if total >= SECOND_PRACTICAL_MINUTES {
+            let two = Vec::from_iter(names(&practical).into_iter().take(2));
+            selection.fill(TaskKind::Coding, &two, total);
+        }
     }
 
     let shared = selection.left + selection.spent(TaskKind::Coding) + selection.spent_on_design();
     let design = shared * (100 - selection.coding_percent()) / 100;
     let (exercises, mut sheets) = (names(&ranking.design), Vec::new());
-    let chapters = Vec::from_iter(ranking.reading.iter().map(|section| section.id.as_str()));
+    let sections = ranking.reading.iter().chain(&ranking.further_reading);
+    let chapters = Vec::from_iter(sections.map(|section| section.id.as_str()));
+    let essential = &chapters[..ranking.reading.len()];
     let mut for_reading = design;
     if !language.is_rust() {
         sheets = sheet_order(planner, plan);
@@ -101,18 +116,23 @@ pub(super) fn select(
         );
         for_reading = selection.design_limit(TaskKind::Reading, design);
     }
-    selection.fill(TaskKind::Reading, &chapters, for_reading);
+    selection.fill(TaskKind::Reading, essential, for_reading);
     let for_exercises = selection.design_limit(TaskKind::Design, design);
     selection.fill(TaskKind::Design, &exercises, for_exercises);
     // Each kind may use the time that the others have no material for.
     selection.fill(TaskKind::Coding, &names(&ranking.coding), total);
     selection.fill(TaskKind::Design, &exercises, total);
     selection.fill(TaskKind::CapacitySheet, &sheets, total);
-    selection.fill(TaskKind::Reading, &chapters, total);
+    if selection.left >= MIN_SPARE_MINUTES {
+        selection.fill(TaskKind::Reading, &chapters, total);
+    }
+    selection.fill(TaskKind::Reading, essential, total);
 
     let mut placed = mocks;
     placed.extend(selection.place(TaskKind::WarmUp, &warm_up, (-1.0, 0.0)));
-    placed.extend(selection.place(TaskKind::Coding, &ranking.coding, (0.0, 1.0)));
+    placed.extend(selection.place(TaskKind::Coding, &problems, (0.0, 1.0)));
+    // The first practical problem leaves time to work on the weaknesses that it shows.
+    placed.extend(selection.place(TaskKind::Coding, &practical, (0.3, 1.0)));
     placed.extend(selection.place(TaskKind::Design, &ranking.design, (0.0, 0.95)));
     // With Rust, the exercises teach the basics, so the few other chapters can wait.
     let reading_from = if language.is_rust() { 0.5 } else { 0.0 };
@@ -410,8 +430,7 @@ impl Selection<'_> {
                 task.minutes
             }
         };
-        let of_kind = self.all().filter(|task| task.kind == kind);
-        let total = f64::from(of_kind.map(length).sum::<u32>().max(1));
+        let total = f64::from(tasks.clone().map(length).sum::<u32>().max(1));
         let mut before = 0;
         let mut placed = Vec::new();
         for task in tasks {

@@ -253,3 +253,42 @@ fn every_chapter_before_the_last_exercise_is_offered_on_the_way_to_one() {
         "{offered:?}"
     );
 }
+
+#[test]
+fn five_weeks_have_early_practical_problems_and_only_essential_reading() {
+    let mut learner = Learner::new();
+    learner
+        .progress
+        .languages
+        .choose(&[Language::Python], Language::Python);
+    learner.course.select_languages(|_| Language::Python);
+    let today = crate::today();
+    let plan = learner.on(today).rebuild(&InterviewPlan::new(
+        today,
+        today + 35.days(),
+        10,
+        Level::Mid,
+    ));
+    let is_practical = |name: &str| name.starts_with("practical_");
+    let practical = plan
+        .tasks
+        .iter()
+        .filter(|it| it.exercise().is_some_and(is_practical));
+    let days = Vec::from_iter(practical.map(|it| (it.date - today).get_days()));
+    assert!(matches!(days[..], [..=15, ..=28]), "{days:?}");
+
+    let guide = learner.guide.plan.as_ref().unwrap();
+    let essential = [
+        &guide.design.sections[..],
+        &guide.design_without_rust.sections,
+    ]
+    .concat();
+    for task in plan.tasks.iter().filter(|it| it.kind == TaskKind::Reading) {
+        assert!(essential.contains(task.name.as_ref().unwrap()), "{task:?}");
+    }
+
+    learner.progress.interview_plan = Some(plan.clone());
+    let drawn =
+        crate::interview::draw_practical(&learner.course, &learner.progress, &Default::default());
+    assert!(!plan.includes(&drawn.unwrap().name));
+}

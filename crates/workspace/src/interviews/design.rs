@@ -4,11 +4,12 @@ use std::fs;
 use std::path::Path;
 
 use backlings_course::Scope;
+use backlings_progress::Store;
 use backlings_study::interview::design::DesignProblem;
 use backlings_study::interview::design::documents::{
     MODEL_ANSWER, REVIEW, model_answer, review_file,
 };
-use backlings_study::interview::design::problem::read_answer_file;
+use backlings_study::interview::design::problem::{read_answer_file, step_file};
 use backlings_study::interview::{
     Answer, DesignAttempt, Material, Mock, MockKind, Problem, Report, SHEET,
 };
@@ -16,7 +17,7 @@ use backlings_study::interview::{
 use crate::Context;
 
 impl Context {
-    /// Records the start of the interview and writes the files for the learner to fill in.
+    /// Records the start of the interview and writes the first step's files.
     pub fn begin_design(&self, problem: &DesignProblem) -> anyhow::Result<Mock> {
         let (workspace, name) = (&self.workspace, &problem.design.name);
         let folder = workspace.create_answers_dir(&self.course, name)?;
@@ -28,10 +29,37 @@ impl Context {
             ..DesignAttempt::default()
         };
         let mock = workspace.begin_mock(&self.store, mock, Some(&attempt))?;
-        for (file, text) in problem.blank_files() {
-            workspace.add_answer_file(&mock, &file, &text)?;
-        }
+        self.reveal_steps(&mock, problem, 1)?;
         Ok(mock)
+    }
+
+    /// Adds the missing files of the first `count` steps. Later ones would show what is coming.
+    pub fn reveal_steps(
+        &self,
+        mock: &Mock,
+        problem: &DesignProblem,
+        count: usize,
+    ) -> anyhow::Result<()> {
+        // An interview without a folder is from a release that wrote all files at the start.
+        if mock.attempt().folder.is_some() {
+            for (file, text) in problem.blank_files(count) {
+                self.workspace.add_answer_file(mock, &file, &text)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Reveals the first step that has no file yet, and returns its index.
+    pub fn reveal_next_step(
+        &self,
+        mock: &Mock,
+        problem: &DesignProblem,
+    ) -> anyhow::Result<Option<usize>> {
+        let dir = self.workspace.answers_dir(mock);
+        let mut steps = problem.steps.iter().enumerate();
+        let next = steps.position(|(index, step)| !dir.join(step_file(index, step)).exists());
+        self.reveal_steps(mock, problem, next.map_or(problem.steps.len(), |it| it + 1))?;
+        Ok(next)
     }
 
     /// Checks the capacity sheet of an interview that has ended, records the result and adds the files
@@ -42,6 +70,7 @@ impl Context {
         problem: &DesignProblem,
     ) -> anyhow::Result<(Option<Report>, bool)> {
         let workspace = &self.workspace;
+        self.reveal_steps(mock, problem, problem.steps.len())?;
         let report = self.check_whole_sheet(mock, problem);
         let blank = self.is_blank(mock, problem);
         workspace.update_attempt(mock, |attempt| {
@@ -51,6 +80,11 @@ impl Context {
         workspace.add_answer_file(mock, REVIEW, &review_file(problem, report.as_ref()))?;
         if let Some(material) = &problem.material {
             workspace.add_answer_file(mock, MODEL_ANSWER, &model_answer(material))?;
+            self.record_sheet(
+                &problem.design.name,
+                material,
+                &workspace.answers_dir(mock).join(SHEET),
+            );
         }
         Ok((report, blank))
     }
@@ -64,6 +98,11 @@ impl Context {
 
     pub fn check_sheet(&self, mock: &Mock, material: &Material, scope: Scope) -> Report {
         let path = self.workspace.answers_dir(mock).join(SHEET);
+        if mock.ended.is_none() && !path.exists() {
+            return Report::unreadable(format!(
+                "{SHEET} comes with the interviewer's answers; run `backlings mock ask`"
+            ));
+        }
         self.check_file(&path, material, scope)
     }
 
@@ -77,12 +116,13 @@ impl Context {
         }
     }
 
-    /// Records for the interview plan that a practice sheet was checked, unless it is blank.
-    pub fn record_practice(&mut self, name: &str, material: &Material) {
-        let sheet = read_answer_file(&self.workspace.practice_sheet(name));
-        if sheet.is_ok_and(|text| !material.workload.is_blank(&text)) {
-            // The check must work even if the progress can't be written.
-            let _ = self.store.update(|progress| {
+    /// Records for the interview plan that a problem's sheet was checked, unless it is blank.
+    pub fn record_sheet(&self, name: &str, material: &Material, path: &Path) {
+        // The check must work even if the progress can't be written.
+        if read_answer_file(path).is_ok_and(|text| !material.workload.is_blank(&text))
+            && let Ok((mut store, _)) = Store::open(&self.workspace.state())
+        {
+            let _ = store.update(|progress| {
                 progress
                     .capacity_sheets
                     .entry(name.into())
@@ -100,6 +140,7 @@ impl Context {
         });
         has_blank_sheet
             && problem.answers(&dir).into_iter().all(is_empty)
-            && fs::read_dir(&dir).is_ok_and(|all| all.count() == problem.blank_files().len())
+            && fs::read_dir(&dir)
+                .is_ok_and(|all| all.count() == problem.blank_files(problem.steps.len()).len())
     }
 }

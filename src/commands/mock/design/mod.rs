@@ -82,17 +82,29 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
     let mock = context.begin_design(&problem)?;
     let mut lines = vec![Style::stdout().strong(Tone::Strong, &problem.design.title)];
     lines.extend(text::wrap(&problem.design.task, output::page(), "  ", "  "));
+    if problem.material.is_some() && context.store.progress().capacity_sheets.is_empty() {
+        lines.push(String::new());
+        lines.extend(paragraph(
+            "You will fill in a capacity sheet. To learn it without a clock first, leave with \
+             `backlings mock end` and run `backlings mock practice`. A blank interview doesn't count.",
+        ));
+    }
     output::lines(lines)?;
     if !prompt::possible() {
         output::lines(schedule(context, &mock, &problem))?;
         return Ok(Exit::Passed);
     }
     let mut stopwatch = Stopwatch::start(&mock);
+    let mut response = Vec::new();
     for (index, step) in problem.steps.iter().enumerate() {
-        output::lines(step_lines(context, &mock, &problem, index))?;
-        if !wait_with_timer(&context.workspace, &mock, &mut stopwatch, step)? {
+        context.reveal_steps(&mock, &problem, index + 1)?;
+        let instructions = step_lines(context, &mock, &problem, index);
+        if !show_step(&std::mem::take(&mut response), &instructions)?
+            || !wait_with_timer(&context.workspace, &mock, &mut stopwatch, step)?
+        {
             output::lines(paragraph(
-                "The interview is still in progress. Run `backlings mock end` to finish it.",
+                "The interview is still in progress. Run `backlings mock ask` for the next step, \
+                 or `backlings mock end` to finish it.",
             ))?;
             return Ok(Exit::Passed);
         }
@@ -101,19 +113,20 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
             return Ok(Exit::Passed);
         }
         if problem::is_clarifying(step) {
-            output::lines(interviewer_lines(&problem))?;
+            response.extend(interviewer_lines(&problem));
         }
         if let (Some(scope), Some(material)) = (step.checks, &problem.material) {
             let report = context.check_sheet(&mock, material, scope);
-            output::lines([""])?;
-            output::lines(feedback::report_lines(&report, false))?;
+            response.push(String::new());
+            response.extend(feedback::report_lines(&report, false));
             if !report.findings.is_empty() {
-                output::lines(paragraph(&format!(
+                response.extend(paragraph(&format!(
                     "You can fix {SHEET} until the interview ends."
-                )))?;
+                )));
             }
         }
     }
+    output::lines(response)?;
     output::lines([""])?;
     output::lines(end(context, &mock)?)?;
     if problem.material.is_some() {
@@ -125,18 +138,43 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
     Ok(Exit::Passed)
 }
 
-/// Shows what the interviewer says after the clarifying questions.
+/// Prints the response to the previous step, and then the next step's instructions. It waits
+/// wherever something would scroll off the screen. Returns `false` if the learner cancels.
+fn show_step(mut response: &[String], instructions: &[String]) -> anyhow::Result<bool> {
+    // The prompt or the timer takes one row, and the cursor another.
+    let rows = usize::from(console::Term::stdout().size().0)
+        .saturating_sub(2)
+        .max(1);
+    while !response.is_empty() && response.len() + instructions.len() > rows {
+        let is_blank = |at: &usize| response.get(*at).is_none_or(String::is_empty);
+        let end = (1..=rows.min(response.len()))
+            .rfind(is_blank)
+            .unwrap_or(rows);
+        output::lines(&response[..end])?;
+        response = &response[end..];
+        output::lines([Style::stdout().paint(Tone::Dim, "Press Enter to continue.")])?;
+        if !prompt::enter()? {
+            return Ok(false);
+        }
+    }
+    output::lines(response.iter().chain(instructions))?;
+    Ok(true)
+}
+
+/// Shows what the interviewer says after the clarifying questions, and reveals the next step.
 pub(super) fn ask(context: &Context) -> anyhow::Result<Exit> {
-    let mock = running(context)?.filter(|mock| mock.kind == MockKind::Design);
-    let Some(asked) = mock.as_ref().and_then(|mock| mock.problems.first()) else {
+    let Some(mock) = running(context)?.filter(|mock| mock.kind == MockKind::Design) else {
         bail_usage!("no design interview is in progress; start one with `backlings mock design`");
     };
-    let lines = interviewer_lines(&DesignProblem::load(&context.course, &asked.name)?);
+    let name = mock.design_name();
+    let problem = DesignProblem::load(&context.course, name)?;
+    let mut lines = interviewer_lines(&problem);
+    if let Some(index) = context.reveal_next_step(&mock, &problem)? {
+        let file = shown_path(context, &mock, &step_file(index, &problem.steps[index]));
+        lines.extend([String::new(), format!("Step {} is in {file}.", index + 1)]);
+    }
     if lines.is_empty() {
-        bail_usage!(
-            "this course has no answers for \"{}\"; state your own assumptions",
-            asked.name
-        );
+        bail_usage!("this course has no answers for \"{name}\"; state your own assumptions");
     }
     output::lines(&lines[1..])?;
     Ok(Exit::Passed)
@@ -150,11 +188,9 @@ fn schedule(context: &Context, mock: &Mock, problem: &DesignProblem) -> Vec<Stri
         format!("{:>3} min  {}  {file}", step.minutes, step.title)
     }));
     lines.push("Write your answers in these files in order, then run `backlings mock end`.".into());
+    lines.extend(paragraph("After each step, run `backlings mock ask` for the interviewer's answers and the next file."));
     if problem.material.is_some() {
         let sheet = shown_path(context, mock, SHEET);
-        lines.push(
-            "After the first step, get the interviewer's answers with `backlings mock ask`.".into(),
-        );
         lines.push(format!("Put your estimates and architecture in {sheet}."));
         lines.push("You can check them at any time with `backlings mock check`.".into());
     }

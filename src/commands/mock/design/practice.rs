@@ -9,16 +9,16 @@ use backlings_workspace::Context;
 use super::feedback::print_report;
 
 /// Creates a problem's practice sheet, or checks it if it exists. Nothing is timed.
-pub(crate) fn practice(context: &mut Context, name: &str, spoil: bool) -> anyhow::Result<Exit> {
+pub(crate) fn practice(context: &Context, name: &str, spoil: bool) -> anyhow::Result<Exit> {
     let problem = DesignProblem::load(&context.course, name)?;
     let Some(material) = &problem.material else {
         bail_usage!("this course has no capacity sheet for \"{name}\"");
     };
-    let workspace = context.workspace.clone();
+    let workspace = &context.workspace;
     let path = workspace.practice_sheet(name);
     let shown = workspace.display_path(&path);
     if path.exists() {
-        context.record_practice(name, material);
+        context.record_sheet(name, material, &path);
         let report = context.check_file(&path, material, Scope::All);
         return print_report(&shown, &report, spoil);
     }

@@ -58,6 +58,20 @@ impl Kind {
         }
     }
 
+    /// Returns whether a word is this type's name, a synonym, or a well-known product of this type.
+    fn is_called(self, word: &str) -> bool {
+        let others = match self {
+            Self::Balancer => "lb load_balancer load-balancer loadbalancer nginx haproxy envoy alb",
+            Self::Service => "api app server worker",
+            Self::Cache => "redis valkey memcached",
+            Self::Database => "db sql nosql postgres postgresql mysql cassandra dynamodb mongodb",
+            Self::Queue => "broker kafka rabbitmq sqs",
+            Self::Cdn => "cloudfront cloudflare",
+            Self::Blob => "s3 gcs",
+        };
+        word == self.name() || others.split(' ').any(|other| other == word)
+    }
+
     pub(super) fn limits(self) -> Limits {
         let (rate, p99_ms, gb) = match self {
             Self::Balancer => (50_000.0, 1.0, 0.0),
@@ -127,13 +141,15 @@ pub(super) struct Component {
 impl Component {
     /// Parses a lowercase definition. The error says what to write instead.
     pub(super) fn parse(name: &str, definition: &str) -> Result<Self, String> {
-        let definition = definition.replace(" %", "%");
+        let definition = definition
+            .replace(" %", "%")
+            .replace("load balancer", "balancer");
         let mut words = definition
             .split([' ', '\t', '='])
             .flat_map(split_at_commas)
             .filter(|word| !word.is_empty());
         let word = words.next().unwrap_or_default();
-        let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.name() == word) else {
+        let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.is_called(word)) else {
             let kinds = Kind::ALL.map(Kind::name).join(", ");
             return Err(format!("expected a type ({kinds}), found `{word}`"));
         };

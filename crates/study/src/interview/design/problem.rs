@@ -54,11 +54,18 @@ impl DesignProblem {
         })
     }
 
-    /// Returns the names and initial contents of the files that the learner fills in.
-    pub fn blank_files(&self) -> Vec<(String, String)> {
-        let steps = self.steps.iter().enumerate();
-        let steps = steps.map(|(index, step)| (step_file(index, step), self.template(step)));
-        let sheet = self.material.iter().map(|material| {
+    /// Returns the names and initial contents of the files for the first `count` steps. The capacity
+    /// sheet has the interviewer's numbers, so it waits until a step needs them.
+    pub fn blank_files(&self, count: usize) -> Vec<(String, String)> {
+        let steps = self.steps.iter().take(count);
+        let has_sheet = count >= self.steps.len()
+            || steps
+                .clone()
+                .any(|step| step.checks.is_some() || !is_clarifying(step));
+        let steps = steps
+            .enumerate()
+            .map(|(index, step)| (step_file(index, step), self.template(step)));
+        let sheet = self.material.iter().filter(|_| has_sheet).map(|material| {
             let workload = &material.workload;
             (
                 SHEET.into(),

@@ -8,6 +8,9 @@ use super::component::Component;
 use super::units::Measure;
 use super::workload::Workload;
 
+/// The words that may start a path without being components.
+const CLIENTS: [&str; 5] = ["client", "clients", "user", "users", "browser"];
+
 /// A section of the sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Section {
@@ -162,6 +165,7 @@ impl Sheet {
         let path = value
             .split([' ', '\t', '>', ',', '→'])
             .filter(|name| !name.is_empty())
+            .skip_while(|name| CLIENTS.contains(name) && !components.contains(name))
             .map(|name| position(name, components))
             .collect::<Result<Vec<_>, _>>()?;
         if !path.is_empty() {

@@ -62,6 +62,36 @@ impl Measure {
     pub(super) fn parse(self, text: &str) -> Option<f64> {
         // Only the result of a calculation counts, and not a remark after it.
         let text = text.rsplit(['=', '≈']).next()?.split('(').next()?;
+        self.parse_quantity(text)
+            .or_else(|| self.parse_product(text))
+    }
+
+    /// Evaluates a calculation such as "2M * 3 / 86,400" or "500 bytes * 1B". One factor has the unit.
+    fn parse_product(self, text: &str) -> Option<f64> {
+        const MAX_LENGTH: usize = 200;
+        if text.len() > MAX_LENGTH {
+            return None;
+        }
+        let text = text.replace('×', "*").replace(" x ", "*");
+        // The slash in "MB/s" isn't a division.
+        let starts_number = |rest: &str| {
+            rest.trim_start()
+                .starts_with(|it: char| it.is_ascii_digit())
+        };
+        let mut operators = text.rmatch_indices(['*', '/']);
+        let (at, operator) = operators.find(|(at, _)| starts_number(&text[at + 1..]))?;
+        let (left, right) = (&text[..at], &text[at + 1..]);
+        let number = Self::Qps.parse_quantity(right);
+        let value = match (operator, self.parse(left).zip(number)) {
+            ("/", operands) => operands.map(|(left, right)| left / right)?,
+            (_, Some((left, right))) => left * right,
+            (_, None) if self == Self::Qps => return None,
+            (_, None) => self.parse_quantity(right)? * Self::Qps.parse(left)?,
+        };
+        value.is_finite().then_some(value)
+    }
+
+    fn parse_quantity(self, text: &str) -> Option<f64> {
         let words = text.split_whitespace();
         let words = words.filter(|word| !FILLERS.contains(&word.to_lowercase().as_str()));
         let (number, unit) = split_number(&words.collect::<String>())?;
@@ -205,8 +235,9 @@ mod tests {
     fn estimates_are_read_as_people_write_them() {
         let rates = "35k requests/s|35,000 req/sec|35K QPS|0.035 million writes per second|\
             about 35 thousand rps at peak|35000 messages/s|35k msgs/s|3.5 x 10^4|35000 tps|\
-            1e9 / 86400 * 3 = 35k (peak)|≈35k/s";
-        let sizes = "2 TB|2 terabytes|2,000 GiB|2e12 bytes|2 trillion bytes";
+            1e9 / 86400 * 3 = 35k (peak)|≈35k/s|350*100|1,008M / 86,400 x 3";
+        let sizes =
+            "2 TB|2 terabytes|2,000 GiB|2e12 bytes|2 trillion bytes|2 KB * 1B|1B * 2 KB|1M*1k*2KB";
         let bandwidths = "1 GB/s|1 GBps|8 Gbps|8 Gb/s|8 gigabits per second|1 gb/s|1000 MiB/sec";
         for (measure, texts, exact) in [
             (Measure::Qps, rates, 35e3),
@@ -223,6 +254,8 @@ mod tests {
             "35 MB/s",
             "35 ms",
             "many",
+            "5 / 0",
+            "5 * 7 MB",
         ] {
             assert_eq!(Measure::Qps.parse(text), None, "{text}");
         }

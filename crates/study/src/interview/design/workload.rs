@@ -18,27 +18,17 @@ const COMPONENT_HELP: &str = "\
 # The limits are per machine, and they are made up for practice:
 #
 {table}#
-# - At peak, nothing may exceed 70% of its request rate.
-# - A component has shards * replicas machines, each 99.9% available.
-#   Replicas share the reads, but every replica of a shard applies its writes.
-# - A cache with `hit` (at most 95%) passes only its misses on, and it must
-#   hold hit / 4 of the bytes that are read through it in a day. A cache
-#   without `hit` is an in-memory store.
-# - A cdn and a blob store (object storage) are managed services. They are
-#   always up and don't count as machines. A cdn goes at the start of a
-#   client's path, and you can put several in a row.
+# - Stay within 70% of each request rate.
+# - Machines = shards * replicas, each 99.9% available. A cdn or blob uses none.
+# - Replicas share a shard's reads, but each one applies all of its writes.
+# - A cache with `hit` (up to 95%) must hold hit / 4 of the bytes read in a day.
 ";
 
+/// The rules for a path are left to the check, which explains any that is broken.
 const FLOW_HELP: &str = "\
-# The path of each flow, such as: lb -> api -> hot -> db
-#
-# - A client's request goes from a balancer to a service, unless it goes
-#   straight to a cdn or a blob store. An internal flow can start anywhere.
-# - A write must reach a database or a blob store. Volatile data may be stored
-#   in a cache instead. A read ends where its data is stored, and it can't pass
-#   through a queue or visit a store twice.
-# - Latencies add up along the path. A write returns once it reaches a queue.
-# - You can add flows of your own. To check one's load, estimate its NAME_qps.
+# The path of each flow, such as: client -> lb -> api -> hot -> db
+# Latencies add up, but a write returns once it reaches a queue.
+# Volatile data may be stored in a cache without `hit`.
 ";
 
 /// The traffic and the targets of a design problem.
@@ -222,7 +212,7 @@ impl Workload {
             "#\n# {}\n\n\
              [estimates]\n\
              # Be within 20%. QPS and bandwidth are at peak, and storage excludes replicas.\n\
-             # Write values such as 12k, 40 TB or 300 MB/s. A day has 86,400 seconds.\n",
+             # Write values such as 12k, 40 TB, 300 MB/s or 5M * 3 / 86,400.\n",
             self.limits()
         );
         let estimates = self.estimates().into_iter();
