@@ -120,3 +120,16 @@ pub fn blocked_stage_note(
         )
     })
 }
+
+/// Returns the advice for a learner who joins a project at `stage`, because the stages before it
+/// belong to another roadmap.
+pub fn joining_note(course: &Course, progress: &Progress, stage: &Exercise) -> Option<String> {
+    let previous = course.previous_stage(stage)?;
+    let name = &previous.name;
+    (!progress.is_done(name) && !is_in_roadmap(course, progress, previous)).then(|| {
+        format!(
+            "This stage builds on {name}, which isn't in your roadmap. To start from the \
+             reference's code, run `backlings solution {name} --spoil --take`."
+        )
+    })
+}
