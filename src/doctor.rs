@@ -80,7 +80,7 @@ pub(crate) fn tools(
     // On Windows, rustc locates Visual Studio's linker itself, so only the self-test can check it.
     findings.extend((cfg!(unix) && uses_rust).then(|| linker(without_rust)));
     findings.extend(course.and_then(|course| self_test(cwd, workspace, course, without_rust)));
-    findings.extend(prebuilt);
+    findings.extend(prebuilt.or_else(|| prebuilt_problem(cwd, course?)));
     let root = workspace.map_or(cwd, Workspace::root);
     findings.push(python(root, if_missing(Runner::Python, course)));
     let optional = OPTIONAL.iter().filter(|tool| uses_rust || tool.0 == "git");
@@ -178,6 +178,20 @@ fn prebuilt_tests(course: &Course) -> Option<Finding> {
     let number = Some(prebuilt.count()).filter(|it| *it > 0)?;
     let detail = format!("for {}", count(number, "exercise"));
     Some(Finding::good("prebuilt tests", detail))
+}
+
+/// Says why there are no prebuilt tests. They are required unless Rust can compile the tests.
+fn prebuilt_problem(cwd: &Path, course: &Course) -> Option<Finding> {
+    let EnvironmentError { what, help } = prebuilt::problem(course)?.into();
+    let (state, effect) = match Toolchain::find(cwd) {
+        Ok(_) => (State::Optional, "the tests are compiled on first use"),
+        Err(_) => (
+            State::Missing,
+            "every exercise that isn't a Python problem needs Rust",
+        ),
+    };
+    let detail = format!("{what}, so {effect}");
+    Some(Finding::problem("prebuilt tests", state, detail, help))
 }
 
 fn rust(cwd: &Path, if_missing: State, has_prebuilt_tests: bool) -> Finding {

@@ -1,7 +1,10 @@
 //! Tests an installation that has prebuilt tests, on a machine without the Rust toolchain.
 
+mod launchers;
+
 use std::fs;
-use std::path::PathBuf;
+use std::os::unix::fs::PermissionsExt;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use serde_json::Value;
@@ -9,13 +12,14 @@ use tempfile::TempDir;
 
 use crate::projects::assert_has;
 use crate::projects::fixture::script;
+use crate::pty::Terminal;
 use crate::support::{Exercise, TestProject, stderr, stdout, write};
 
-/// Uses the answer in each of the ways that `dev prebuild` has to rewrite.
+/// Embeds the answer in each of the ways that `dev prebuild` has to adapt.
 const TESTS: &str = r#"mod helper;
 
-const ANSWER: &str = include_str!("answer.txt");
-const BOTH: [&str; 2] = [
+const ANSWER: &str = include_str!("answer.txt"); // A comment.
+pub(crate) const BOTH: [&str; 2] = [
     include_str!("given.txt"),
     include_str!("answer.txt"),
 ];
@@ -36,6 +40,18 @@ fn matches() {
 #[test]
 fn is_short() {
     helper::pad();
+    static TEXT: &str = include_str!("answer.txt");
+    assert_ne!(TEXT, "");
+    assert_eq!("42\n", crate::ANSWER);
+    let sample = "
+use crate::db;";
+    assert_eq!(sample.len(), 15);
+}
+
+#[test]
+#[ignore]
+fn serve_until_stopped() {
+    panic!("no server in {:?}", std::thread::current().name());
 }
 "#;
 
@@ -47,6 +63,37 @@ pub fn pad() {
 }
 "#;
 
+const EXPLICIT: &str = r#"mod learner_files;
+
+#[test]
+fn matches() {
+    assert_eq!(learner_files::read("answer.txt"), "42\n");
+}
+"#;
+
+/// Returns an exercise in which the learner edits `answer.txt`.
+fn files_exercise(name: &'static str, provided: &[(&str, &str)]) -> Exercise {
+    let names = provided.iter().map(|(name, _)| *name);
+    let given = Vec::from_iter(names.filter(|name| *name != "tests.rs"));
+    let toml = format!("kind = 'files'\nfiles = ['answer.txt']\ngiven = {given:?}\n");
+    let files = provided.iter().chain(&[("answer.txt", "TODO\n")]);
+    Exercise {
+        files: Vec::from_iter(files.map(|&(name, text)| (name.into(), text.into()))),
+        solution: vec![("answer.txt".into(), "42\n".into())],
+        ..Exercise::answer(name).with_toml(&toml)
+    }
+}
+
+/// Runs `dev prebuild` with a compiler that rejects unstable features.
+fn prebuild(project: &TestProject, dir: &Path) -> String {
+    let mut command = project.command(&["dev", "prebuild", "--track"]);
+    command.arg(project.course_dir()).arg(dir);
+    command.env("PATH", crate::environment::newer_rust(project.path()));
+    let output = command.output().unwrap();
+    assert!(output.status.success(), "{}", stderr(&output));
+    stdout(&output)
+}
+
 /// A workspace, and a copy of backlings that has the prebuilt tests of its course.
 struct Installation {
     project: TestProject,
@@ -55,41 +102,57 @@ struct Installation {
 
 impl Installation {
     fn new() -> Self {
-        let mut number = Exercise::answer("number").with_toml(
-            "kind = \"files\"\nfiles = [\"answer.txt\"]\ngiven = [\"given.txt\", \"helper.rs\"]\n",
+        let number = files_exercise(
+            "number",
+            &[
+                ("tests.rs", TESTS),
+                ("given.txt", "42\n"),
+                ("helper.rs", HELPER),
+            ],
         );
-        let files = [
-            ("answer.txt", "TODO\n"),
-            ("given.txt", "42\n"),
-            ("helper.rs", HELPER),
-            ("tests.rs", TESTS),
-        ];
-        number.files = Vec::from(files.map(|(name, text)| (name.into(), text.into())));
-        number.solution = vec![("answer.txt".into(), "42\n".into())];
+        // As a module, the kit's crate doesn't need a dependency group to be built.
+        let library = include_str!("../../kit/learner-files/src/lib.rs");
+        let library = library.split("#[cfg(test)]").next().unwrap();
+        let explicit = files_exercise(
+            "explicit",
+            &[("tests.rs", EXPLICIT), ("learner_files.rs", library)],
+        );
+        let restarts = files_exercise(
+            "restarts",
+            &[(
+                "tests.rs",
+                "#[test]\nfn t() { std::env::current_exe().unwrap(); }",
+            )],
+        );
         let project = TestProject::course(&[]);
-        project.write_project_course_with(vec![number]);
+        project.write_project_course_with(vec![number, explicit, restarts]);
         let output = project.init(&[]);
         assert!(output.status.success(), "init: {}", stderr(&output));
 
         let dir = TempDir::new_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
-        let (course, programs) = (project.course_dir(), dir.path());
+        let programs = dir.path();
         fs::hard_link(env!("CARGO_BIN_EXE_backlings"), programs.join("backlings")).unwrap();
-        let paths = [&*course, programs].map(|it| it.to_str().unwrap());
-        let built = project.succeed(&["dev", "prebuild", "--track", paths[0], paths[1]]);
-        assert_has(&built, "4 exercises");
-        // pipx and uv start backlings through a link, too.
+        let built = prebuild(&project, programs);
+        assert_has(&built, "5 exercises");
+        assert_has(&built, "Left out restarts");
+        // pipx and uv start backlings through a link, which can have another name.
         let bin = project.path().join("bin");
         fs::create_dir(&bin).unwrap();
-        std::os::unix::fs::symlink(programs.join("backlings"), bin.join("backlings")).unwrap();
+        std::os::unix::fs::symlink(programs.join("backlings"), bin.join("backlings@next")).unwrap();
         std::os::unix::fs::symlink("/bin/sh", bin.join("sh")).unwrap();
         Self { project, dir }
     }
 
-    fn run_without_rust(&self, code: i32, args: &[&str]) -> Output {
+    fn without_rust(&self, args: &[&str]) -> Command {
         let bin = self.project.path().join("bin");
-        let mut command = Command::new(bin.join("backlings"));
+        let mut command = Command::new(bin.join("backlings@next"));
         command.current_dir(self.project.workspace());
-        let output = command.args(args).env("PATH", bin).output().unwrap();
+        command.args(args).env("PATH", bin);
+        command
+    }
+
+    fn run_without_rust(&self, code: i32, args: &[&str]) -> Output {
+        let output = self.without_rust(args).output().unwrap();
         let text = stdout(&output) + &stderr(&output);
         assert_eq!(output.status.code(), Some(code), "{args:?}: {text}");
         output
@@ -108,6 +171,10 @@ impl Installation {
             assert_eq!(prebuilt[key], compiled[key], "{key}");
         }
         prebuilt["failures"].to_string()
+    }
+
+    fn tests_program(&self) -> PathBuf {
+        self.dir.path().join("backlings-tests")
     }
 
     fn answer(&self) -> PathBuf {
@@ -136,6 +203,23 @@ fn prebuilt_tests_read_the_answer_and_give_the_same_verdicts() {
     assert_eq!(installed.verdict_without_rust(0, "number")["passed"], 3);
     installed.run_without_rust(0, &["check", "number"]);
 
+    // Another exercise has a failing test with this name.
+    let filtered = ["run", "number", "--test=matches", "--format=json"];
+    let output = installed.run_without_rust(0, &filtered);
+    assert_eq!(
+        serde_json::from_slice::<Value>(&output.stdout).unwrap()["passed"],
+        1
+    );
+    let serve = installed.without_rust(&["serve", "number"]);
+    Terminal::run(&installed.project.workspace(), serve)
+        .wait_for_text("no server in Some(\"serve_until_stopped\")");
+
+    let answer = installed.project.folder("explicit").join("answer.txt");
+    write(&answer, "41\n");
+    assert_has(&installed.same_failures("explicit"), "41");
+    write(&answer, "42\n");
+    installed.run_without_rust(0, &["run", "explicit"]);
+
     // Even a comment moves the locations of failures, so the tests have to be compiled again.
     let tests = "exercises/01_basics/number/tests.rs";
     let tests = installed.project.course_dir().join(tests);
@@ -161,8 +245,41 @@ fn only_a_project_in_rust_needs_the_toolchain() {
     assert_has(&installed.same_failures("two"), "one::names_the_number");
     write(&installed.project.own("main.sh"), &script("one two"));
     assert_eq!(installed.verdict_without_rust(0, "two")["passed"], 2);
+}
 
-    // An executable that doesn't run is the same as none.
-    write(&installed.dir.path().join("backlings-tests"), "");
-    installed.run_without_rust(3, &["run", "two"]);
+#[test]
+fn a_test_program_that_is_replaced_broken_or_missing_is_reported() {
+    let installed = Installation::new();
+    let (project, program) = (&installed.project, installed.tests_program());
+    let by_hand = Command::new(&program).output().unwrap();
+    assert!(by_hand.status.success());
+    assert_has(&stdout(&by_hand), "This program is part of backlings");
+
+    write(&installed.answer(), "41\n");
+    let watch = installed.without_rust(&["watch", "number"]);
+    let terminal = Terminal::run(&project.workspace(), watch);
+    terminal.wait_for_text("matches");
+    prebuild(
+        &TestProject::course(&[Exercise::answer("other")]),
+        project.path(),
+    );
+    fs::rename(project.path().join("backlings-tests"), &program).unwrap();
+    write(&installed.answer(), "42\n");
+    terminal.wait_for_text("was upgraded while");
+    drop(terminal);
+
+    installed.run_without_rust(0, &["reset", "one", "--language=sh"]);
+    let is_reported = |problem: &str| {
+        for args in [&["run", "number"][..], &["run", "one"], &["doctor"]] {
+            let output = installed.run_without_rust(3, &[args, &["--format=json"]].concat());
+            assert_has(&stdout(&output), &format!("backlings-tests {problem}"));
+        }
+    };
+    fs::set_permissions(&program, fs::Permissions::from_mode(0o644)).unwrap();
+    is_reported("doesn't run (Permission denied");
+    fs::remove_file(&program).unwrap();
+    is_reported("is missing");
+    write(&program, "");
+    fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).unwrap();
+    is_reported("doesn't run");
 }

@@ -3,6 +3,7 @@
 pub mod attributes;
 pub mod exit;
 pub mod fs_util;
+pub mod installation;
 pub mod invisible;
 pub mod supervise;
 pub mod sync;

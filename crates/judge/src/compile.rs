@@ -88,7 +88,7 @@ fn try_build(
     if let Some(binary) = prebuilt {
         return stage_for_prebuilt(judge, course, exercise, sources, binary, cancel, on);
     }
-    let toolchain = judge.toolchain()?;
+    let toolchain = judge.toolchain_for(exercise)?;
     let group = course.group(exercise);
     let artifacts = judge
         .groups

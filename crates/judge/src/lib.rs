@@ -399,8 +399,15 @@ impl Judge {
             {
                 Ok("prebuilt".into())
             }
-            found => found,
+            found => found.map_err(|error| prebuilt::explain(self, exercise, error)),
         }
+    }
+
+    /// Returns the toolchain for compiling the exercise's tests. If prebuilt tests should have made
+    /// that unnecessary, the error says what is wrong with them.
+    fn toolchain_for(&self, exercise: &Exercise) -> Result<&Toolchain, EnvironmentError> {
+        self.toolchain()
+            .map_err(|error| prebuilt::explain(self, exercise, error))
     }
 
     fn has_prebuilt_tests(&self, course: &Course, exercise: &Exercise) -> bool {

@@ -12,7 +12,7 @@ use super::self_test::triage::Triage;
 use super::sources::staging::Stage;
 use super::{
     BACKTRACE_NOTE, Judge, JudgeError, JudgeStep, Service, Sources, Verdict, VerdictKind,
-    clean_env, needed_servers, set_env,
+    clean_env, needed_servers, prebuilt, set_env,
 };
 use crate::compile::{self, BuildError};
 use crate::external::server_limits;
@@ -158,7 +158,7 @@ pub fn run(
     let _leases = judge.servers.connect(&servers, &mut job, cancel)?;
     job.env.extend(configuration);
     let mut output = ServerOutput::new(&path);
-    let outcome = judge.supervisor.run(&job, cancel, &mut |stream, bytes| {
+    let outcome = prebuilt::run_tests(&judge.supervisor, &job, cancel, &mut |stream, bytes| {
         output.push(stream, bytes, print);
     });
     output.finish(print);

@@ -1,9 +1,11 @@
 //! Rewrites suggested commands to match how backlings was invoked.
 //!
-//! Messages always spell a command as `` `backlings review` ``. After `cargo
-//! run` there may be no `backlings` on the `PATH`, so the code that displays messages rewrites it
-//! to `` `cargo run -- review` ``. JSON, stored files and the output of a learner's code must not
-//! pass through this module.
+//! Messages always spell a command as `` `backlings review` ``. After `cargo run` or `uvx`, there
+//! may be no `backlings` on the `PATH`, so the code that displays messages rewrites it, as in
+//! `` `cargo run -- review` ``. JSON, stored files and the output of a learner's code must not pass
+//! through this module.
+
+mod python_tools;
 
 use std::borrow::Cow;
 use std::env;
@@ -12,41 +14,58 @@ use std::sync::OnceLock;
 
 const PROGRAM: &str = "backlings";
 
-/// The `cargo run` command that started this process, without the program's arguments.
-static CARGO_RUN: OnceLock<String> = OnceLock::new();
+/// How this process was started, unless that was with a plain `backlings`.
+static LAUNCHER: OnceLock<Launcher> = OnceLock::new();
+
+struct Launcher {
+    /// The command without the program's arguments.
+    command: String,
+    is_cargo: bool,
+}
 
 /// The path from the current directory to the workspace, if `cargo run` was started outside it.
 static WORKSPACE: OnceLock<String> = OnceLock::new();
 
-/// Checks whether `cargo run` started this process. Until this is called, nothing is rewritten.
+/// Checks how this process was started. Until this is called, nothing is rewritten.
 pub fn detect() {
-    if let Some(command) = cargo_run() {
-        CARGO_RUN.get_or_init(|| command);
+    let cargo = cargo_run();
+    let is_cargo = cargo.is_some();
+    let join =
+        |words: Vec<String>| Vec::from_iter(words.iter().map(Path::new).map(quoted)).join(" ");
+    if let Some(command) = cargo.or_else(|| python_tools::command().map(join)) {
+        LAUNCHER.get_or_init(|| Launcher { command, is_cargo });
     }
 }
 
 /// Whether `cargo run` started this process.
 pub fn is_cargo_run() -> bool {
-    CARGO_RUN.get().is_some()
+    LAUNCHER.get().is_some_and(|it| it.is_cargo)
 }
 
 /// Rewrites a command line such as `backlings review`. Any other text is returned unchanged.
 pub fn command(line: &str) -> Cow<'_, str> {
-    match (CARGO_RUN.get(), line.strip_prefix(PROGRAM)) {
-        (Some(cargo), Some("")) => cargo.as_str().into(),
-        (Some(cargo), Some(args)) if args.starts_with(' ') => format!("{cargo} --{args}").into(),
+    match (LAUNCHER.get(), line.strip_prefix(PROGRAM)) {
+        (Some(launcher), Some("")) => launcher.command.as_str().into(),
+        (Some(launcher), Some(args)) if args.starts_with(' ') => {
+            let separator = if launcher.is_cargo { " --" } else { "" };
+            format!("{}{separator}{args}", launcher.command).into()
+        }
         _ => line.into(),
     }
 }
 
 /// Rewrites the commands that a message quotes in backticks.
 pub fn message(text: &str) -> Cow<'_, str> {
-    let Some(cargo) = CARGO_RUN.get() else {
+    if LAUNCHER.get().is_none() {
         return text.into();
-    };
-    text.replace(&format!("`{PROGRAM} "), &format!("`{cargo} -- "))
-        .replace(&format!("`{PROGRAM}`"), &format!("`{cargo}`"))
-        .into()
+    }
+    let with_args = format!("{PROGRAM} ");
+    text.replace(
+        &format!("`{with_args}"),
+        &format!("`{}", command(&with_args)),
+    )
+    .replace(&format!("`{PROGRAM}`"), &format!("`{}`", command(PROGRAM)))
+    .into()
 }
 
 /// Records where the workspace is, for [`reproduction`].

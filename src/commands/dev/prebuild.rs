@@ -24,11 +24,12 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
     let judge = Judge::new(Supervisor::from_current_exe()?, &dir, &state_dir(&dir));
-    let (program, exercises) = prebuilt::build(&judge, &course, &options.dir)?;
-    let exercises = count(exercises, "exercise");
+    let summary = prebuilt::build(&judge, &course, &options.dir)?;
+    output::lines(summary.notes)?;
     output::lines([format!(
-        "Wrote the tests of {exercises} to {}.",
-        program.display()
+        "Wrote the tests of {} to {}.",
+        count(summary.exercises, "exercise"),
+        summary.program.display()
     )])?;
     Ok(Exit::Passed)
 }

@@ -7,7 +7,7 @@ use backlings_course::Exercise;
 use backlings_course::incident::{EVIDENCE_TEST, EVIDENCE_VARIABLE};
 
 use crate::runner::MAX_OUTPUT;
-use crate::{Judge, JudgeError, ServerBuild, clean_env, set_env};
+use crate::{Judge, JudgeError, ServerBuild, clean_env, prebuilt, set_env};
 
 /// The size of the largest evidence file, in bytes.
 pub(super) const MAX_EVIDENCE_SIZE: u64 = 64 << 20;
@@ -59,5 +59,6 @@ pub(super) fn run_evidence_test(
         },
     };
     let _leases = judge.servers.connect(&build.servers, &mut job, cancel)?;
-    Ok(judge.supervisor.run(&job, cancel, &mut |_, _| {})?)
+    let outcome = prebuilt::run_tests(&judge.supervisor, &job, cancel, &mut |_, _| {})?;
+    Ok(outcome)
 }

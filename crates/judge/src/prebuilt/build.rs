@@ -1,9 +1,9 @@
 //! Compiles the tests of many exercises into one executable, in which each exercise is a module.
 //!
-//! The files keep their paths, lines and columns, so a panic has the same location as it does in
+//! The files keep their paths and lines, so a panic has the same location as it does in
 //! the exercise's own binary. The dependencies are the ones that the judge builds.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -11,35 +11,65 @@ use std::process::Command;
 use anyhow::{Context as _, bail, ensure};
 use backlings_base::fs_util;
 use backlings_base::supervise::{Cancel, output};
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, File};
 
-use super::{can_be_prebuilt, program_in};
-use crate::{Judge, JudgeError, fingerprint};
+use super::adapt::adapt;
+use super::prefix::PREFIX_VARIABLE;
+use super::program::{self, VERSION};
+use super::{can_be_prebuilt, module_of};
+use crate::deps::artifacts::Artifacts;
+use crate::{Judge, JudgeError};
 
-const ROOT: &str = include_str!("main.rs.in");
+const ROOT: &str = concat!(include_str!("main.rs.in"), include_str!("embedded.rs.in"));
 
-/// Writes the executable to `dir`. Returns its path and the number of exercises in it.
+/// What [`build`] wrote.
+pub struct Summary {
+    pub program: PathBuf,
+    /// The number of exercises in the program.
+    pub exercises: usize,
+    /// One sentence for each exercise that had to be left out.
+    pub notes: Vec<String>,
+}
+
+/// Writes the executable to `dir`.
 ///
 /// # Errors
 /// Fails if the course is unreadable, or if the tests or their dependencies don't compile.
-pub fn build(judge: &Judge, course: &Course, dir: &Path) -> anyhow::Result<(PathBuf, usize)> {
+pub fn build(judge: &Judge, course: &Course, dir: &Path) -> anyhow::Result<Summary> {
     let versions = course.exercises().iter().flat_map(Exercise::versions);
     let versions = versions.filter(|it| can_be_prebuilt(it));
     let versions = versions.filter(|it| cfg!(unix) || !it.needs().signals);
-    let exercises: BTreeMap<&str, &Exercise> = versions.map(|it| (&*it.name, it)).collect();
 
     let toolchain = judge.toolchain()?;
     let sources = judge.cache.join("prebuilt");
     let _ = fs::remove_dir_all(&sources);
-    let (mut root, mut table) = (String::from(ROOT), Vec::new());
+    let mut root = String::from(ROOT);
+    let mut contents = format!("version {VERSION}\nkit {}\n", judge.groups.kit.display());
+    let (mut modules, mut names, mut notes) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
     let (mut crates, mut search) = (BTreeSet::new(), BTreeSet::new());
-    for (name, exercise) in &exercises {
-        write_module(course, exercise, &sources)?;
-        root += &format!("#[path = {:?}]\nmod {name};\n", exercise.root_path());
-        table.push((
-            fingerprint::test_binary(course, exercise)?.to_string(),
-            name,
-        ));
+    for exercise in versions {
+        let module = module_of(course, exercise)?;
+        // The languages of a ticket share their tests.
+        if !modules.insert(module.clone()) {
+            continue;
+        }
+        // Without the learner's files, a test that would embed the stub doesn't compile.
+        let mut files = course.original_files(exercise)?;
+        files.retain(|file| !exercise.files.contains(&file.name));
+        // Such a test would select no test in the new process, and take that for a success.
+        if mentions(&files, "current_exe") && !mentions(&files, PREFIX_VARIABLE) {
+            notes.push(format!(
+                "Left out {}, whose tests start their own executable. To include it, have them \
+                 put the value of {PREFIX_VARIABLE} before each test name that they pass.",
+                exercise.name
+            ));
+            continue;
+        }
+        write_module(exercise, &files, &module, &sources)?;
+        root += &format!("#[path = {:?}]\nmod {module};\n", exercise.root_path());
+        // The wheel's bill of materials lists the crates of these groups.
+        contents += &format!("module {module}\ngroup {}\n", course.group(exercise).name);
+        names.insert(&exercise.name);
         let (group, bundle) = (course.group(exercise), course.bundle());
         let never = &Cancel::new();
         let artifacts = match judge
@@ -50,46 +80,62 @@ pub fn build(judge: &Judge, course: &Course, dir: &Path) -> anyhow::Result<(Path
             Err(JudgeError::Environment(error)) => return Err(error.into()),
             Err(JudgeError::Cancelled) => bail!("the build was canceled"),
         };
-        let externs = artifacts.crates.iter();
-        crates.extend(externs.map(|(name, path)| format!("--extern={name}={}", path.display())));
-        search.extend(artifacts.search.iter().map(|path| format!("-L{path}")));
+        crates.extend(artifacts.crates.clone());
+        search.extend(artifacts.search.clone());
     }
-    root += &format!("const EXERCISES: &[(&str, &str)] = &{table:?};\n");
-    root += &format!("const KIT: &str = {:?};\n", judge.groups.kit);
+    root += &format!("const CONTENTS: &str = {contents:?};\n");
     fs_util::write(&sources.join("main.rs"), root)?;
 
     fs::create_dir_all(dir).with_context(|| format!("cannot create {}", dir.display()))?;
-    let program = program_in(&std::path::absolute(dir)?);
-    let mut rustc = Command::new(&toolchain.rustc);
+    let program = program::path_in(&std::path::absolute(dir)?);
+    let artifacts = Artifacts {
+        crates: Vec::from_iter(crates),
+        search: Vec::from_iter(search),
+    };
+    compile(judge, &sources, &artifacts, &program)?;
+    Ok(Summary {
+        program,
+        exercises: names.len(),
+        notes,
+    })
+}
+
+fn compile(
+    judge: &Judge,
+    sources: &Path,
+    artifacts: &Artifacts,
+    program: &Path,
+) -> anyhow::Result<()> {
+    let mut rustc = Command::new(&judge.toolchain()?.rustc);
     rustc.args(["main.rs", "--test", "--edition=2024"]);
     // Backtraces need line tables, and the learner's machine can't compile them later.
-    rustc
-        .args(["-Cdebuginfo=line-tables-only", "-o"])
-        .arg(&program);
+    rustc.arg("-Cdebuginfo=line-tables-only");
+    rustc.arg("-o").arg(program);
     rustc.args(judge.linker().map(|linker| format!("-Clinker={linker}")));
-    rustc.args(crates).args(search).current_dir(&sources);
-    // Choosing and renaming tests takes libtest's unstable API.
-    let compiled = output(rustc.env("RUSTC_BOOTSTRAP", "1")).context("cannot run rustc")?;
+    rustc.args(artifacts.rustc_arguments(sources, "main")?);
+    let compiled = output(rustc.current_dir(sources)).context("cannot run rustc")?;
     ensure!(
         compiled.status.success(),
-        "the tests in {} don't compile as one crate:\n{}",
+        "the tests in {} don't compile as one crate; if they embed a learner's file, read it at \
+         run time instead (see \"Prebuilt tests\" in docs/teaching/courses.md):\n{}",
         sources.display(),
         String::from_utf8_lossy(&compiled.stderr)
     );
-    Ok((program, exercises.len()))
+    Ok(())
 }
 
-/// Writes the course's files for an exercise. The learner's are left out, so a test that would
-/// embed them doesn't compile.
-fn write_module(course: &Course, exercise: &Exercise, root: &Path) -> anyhow::Result<()> {
-    let mut files = course.original_files(exercise)?;
-    files.retain(|file| !exercise.files.contains(&file.name));
-    let texts = Vec::from_iter(files.iter().map(|it| String::from_utf8_lossy(&it.bytes)));
-    for (file, text) in files.iter().zip(&texts) {
+/// Writes the course's `files` for an exercise.
+fn write_module(
+    exercise: &Exercise,
+    files: &[File],
+    module: &str,
+    root: &Path,
+) -> anyhow::Result<()> {
+    for file in files {
         let path = root.join(exercise.dir()).join(&file.name);
-        let is_included = texts.iter().any(|it| it.contains(&include(&file.name)));
-        if file.name.ends_with(".rs") && !is_included {
-            fs_util::write(&path, adapt(text, &exercise.name, &exercise.files))?;
+        if is_code(exercise, file, files) {
+            let source = String::from_utf8_lossy(&file.bytes);
+            fs_util::write(&path, adapt(&source, module, &exercise.files))?;
         } else {
             fs_util::write(&path, &file.bytes)?;
         }
@@ -97,37 +143,23 @@ fn write_module(course: &Course, exercise: &Exercise, root: &Path) -> anyhow::Re
     Ok(())
 }
 
-fn include(name: &str) -> String {
-    format!("include_str!({name:?})")
+/// Returns whether `file` is compiled, as opposed to a sample that the tests use as data.
+fn is_code(exercise: &Exercise, file: &File, files: &[File]) -> bool {
+    let Some(path) = file.name.strip_suffix(".rs") else {
+        return false;
+    };
+    let module = path.trim_end_matches("/mod").rsplit('/').next();
+    let uses = [
+        format!("mod {};", module.unwrap_or_default()),
+        format!("#[path = {:?}]", file.name),
+        format!("include!({:?})", file.name),
+    ];
+    let is_used = file.name == exercise.root_file() || uses.iter().any(|it| mentions(files, it));
+    is_used && !mentions(files, &format!("include_str!({:?})", file.name))
 }
 
-/// Makes a source file work inside `module`, and read the files of the `answer` at run time.
-fn adapt(source: &str, module: &str, answer: &[String]) -> String {
-    let mut source = source.to_string();
-    for name in answer {
-        // The two macros' names have the same length.
-        source = source.replace(&include(name), &format!("read_answer!({name:?})"));
-    }
-    let mut adapted = String::new();
-    let mut lines = source.split_inclusive('\n');
-    while let Some(line) = lines.next() {
-        let code = line.trim_start().trim_start_matches("pub ");
-        if code.starts_with("use crate::") {
-            adapted += &line.replacen("crate::", &format!("crate::{module}::"), 1);
-        } else if code.starts_with("const ") && !code.starts_with("const fn ") {
-            let mut item = line.to_string();
-            while !item.trim_end().ends_with(';')
-                && let Some(line) = lines.next()
-            {
-                item += line;
-            }
-            if item.contains("read_answer!") {
-                item = format!("lazy_const! {{ {} }}\n", item.trim_end());
-            }
-            adapted += &item;
-        } else {
-            adapted += line;
-        }
-    }
-    adapted
+/// Returns whether a Rust file contains `text`.
+fn mentions(files: &[File], text: &str) -> bool {
+    let mut sources = files.iter().filter(|file| file.name.ends_with(".rs"));
+    sources.any(|file| String::from_utf8_lossy(&file.bytes).contains(text))
 }

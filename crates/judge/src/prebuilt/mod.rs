@@ -1,63 +1,55 @@
 //! Finds the tests that a release ships already compiled, so that a learner who writes no Rust
 //! doesn't need the toolchain.
 //!
-//! One executable next to backlings contains the tests of many exercises. Given a fingerprint, it
-//! behaves like the test binary of the exercise that has it. Without one, it lists what it contains.
+//! One executable next to backlings contains the tests of many exercises. It is an ordinary test
+//! binary, in which each exercise is a module that is named after its fingerprint.
 
+mod adapt;
 mod build;
+mod prefix;
+mod program;
 
-pub use build::build;
+pub use build::{Summary, build};
+pub(crate) use prefix::run_tests;
+pub use program::Unavailable;
 
-use std::collections::HashSet;
-use std::env;
 use std::path::{Path, PathBuf};
-use std::process::Command;
-use std::sync::OnceLock;
 
-use backlings_base::supervise::output;
-use backlings_course::{Course, Exercise, ExerciseKind, File, Runner};
+use backlings_course::{Course, CourseError, Exercise, ExerciseKind, File, Runner};
 
 use crate::toolchain::Overrides;
-use crate::{Diagnostic, Level, Verdict, fingerprint, set_env};
+use crate::{Diagnostic, EnvironmentError, Judge, Level, Verdict, fingerprint, set_env};
+use prefix::PREFIX_VARIABLE;
+use program::Program;
 
-/// The name of the executable, without an extension.
-const PROGRAM: &str = "backlings-tests";
-/// The environment variable that selects an exercise's tests. `main.rs.in` reads it.
-const FINGERPRINT_VARIABLE: &str = "BACKLINGS_TESTS_FINGERPRINT";
-/// The environment variable with the directory of the learner's files. `main.rs.in` reads it.
+/// The environment variable with the directory of the learner's files, for `kit/learner-files`.
 const ANSWER_VARIABLE: &str = "BACKLINGS_ANSWER_DIR";
 
-/// The executable that came with this installation.
-struct PrebuiltTests {
-    path: PathBuf,
-    /// Where the kit was on the machine that built it.
-    kit: String,
-    fingerprints: HashSet<String>,
+/// Returns what is wrong with this installation's executable, if the course could use it.
+pub fn problem(course: &Course) -> Option<Unavailable> {
+    let is_useful = course.exercises().iter().any(can_be_prebuilt);
+    is_useful.then(Program::installed)?.err()
 }
 
-impl PrebuiltTests {
-    /// Returns the executable, if there is one and it runs on this machine.
-    fn installed() -> Option<&'static Self> {
-        static INSTALLED: OnceLock<Option<PrebuiltTests>> = OnceLock::new();
-        let find = || {
-            // pipx and uv put symbolic links on the `PATH`.
-            let own = env::current_exe().ok()?.canonicalize().ok()?;
-            Self::open(program_in(own.parent()?))
-        };
-        INSTALLED.get_or_init(find).as_ref()
-    }
-
-    fn open(path: PathBuf) -> Option<Self> {
-        let listing = output(Command::new(&path).env_remove(FINGERPRINT_VARIABLE)).ok()?;
-        let listing = String::from_utf8(listing.stdout).ok()?;
-        let values = |key| listing.lines().filter_map(move |it| it.strip_prefix(key));
-        let fingerprints = values("tests ").filter_map(|it| it.split(' ').next());
-        Some(Self {
-            path,
-            kit: values("kit ").next()?.into(),
-            fingerprints: fingerprints.map(String::from).collect(),
-        })
-    }
+/// Extends the error about a missing `toolchain`, if the exercise only needs one because the
+/// prebuilt tests are unavailable.
+pub(crate) fn explain(
+    judge: &Judge,
+    exercise: &Exercise,
+    toolchain: EnvironmentError,
+) -> EnvironmentError {
+    let would_help = judge.uses_prebuilt_tests && can_be_prebuilt(exercise);
+    let Some(Err(problem)) = would_help.then(Program::installed) else {
+        return toolchain;
+    };
+    let EnvironmentError { what, help } = problem.into();
+    EnvironmentError::new(
+        format!(
+            "{what}, and the tests can't be compiled instead because {}",
+            toolchain.what
+        ),
+        format!("{help}; alternatively, {}", toolchain.help),
+    )
 }
 
 /// Returns whether this installation has the exercise's tests.
@@ -68,29 +60,31 @@ pub fn is_installed_for(course: &Course, exercise: &Exercise) -> bool {
 /// Returns the exercise's tests, if they were built from exactly the files that `course` has.
 pub(crate) fn find(course: &Course, exercise: &Exercise) -> Option<Executable> {
     // Checking this first spares the other exercises the search for the executable.
-    let tests = can_be_prebuilt(exercise).then(PrebuiltTests::installed)??;
-    let fingerprint = fingerprint::test_binary(course, exercise).ok()?.to_string();
-    tests
-        .fingerprints
-        .contains(&fingerprint)
-        .then(|| Executable {
-            path: tests.path.clone(),
-            env: vec![(FINGERPRINT_VARIABLE.into(), Some(fingerprint.into()))],
-        })
+    let program = can_be_prebuilt(exercise).then(Program::installed)?.ok()?;
+    let module = module_of(course, exercise).ok()?;
+    program.modules.contains(&module).then(|| Executable {
+        path: program.path.clone(),
+        env: vec![(PREFIX_VARIABLE.into(), Some(format!("{module}::").into()))],
+    })
+}
+
+/// Returns the name of the exercise's module. `kit/subprocess` recognizes how it starts.
+fn module_of(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
+    fingerprint::test_binary(course, exercise).map(|hash| format!("prebuilt_{hash}"))
 }
 
 /// Makes the locations of panics in the kit point to the learner's copy of it in `kit`.
 pub(crate) fn relocate(verdict: &mut Verdict, kit: &Path) {
     for location in verdict.failures.iter_mut().flat_map(|it| &mut it.location) {
-        if let Some(tests) = PrebuiltTests::installed()
-            && let Some(rest) = location.strip_prefix(&tests.kit)
+        if let Ok(program) = Program::installed()
+            && let Some(rest) = location.strip_prefix(&program.kit)
         {
             *location = format!("{}{rest}", kit.display());
         }
     }
 }
 
-/// A test binary, with the environment variables that it needs.
+/// A test binary, with the environment variables that it needs. Start it with [`run_tests`].
 pub(crate) struct Executable {
     pub(crate) path: PathBuf,
     pub(crate) env: Overrides,
@@ -117,10 +111,6 @@ fn can_be_prebuilt(exercise: &Exercise) -> bool {
         && (exercise.edits_project() || !needs.writes_rust())
         // Features apply to a whole crate.
         && exercise.features.is_empty()
-}
-
-fn program_in(dir: &Path) -> PathBuf {
-    dir.join(PROGRAM).with_extension(env::consts::EXE_EXTENSION)
 }
 
 /// Returns whether the tests read the answer through `kit/learner-files`, so the compiler never

@@ -86,9 +86,14 @@ impl Service {
             Some(course.group(stage))
         };
         if let Some(group) = group {
+            let toolchain = if config.uses_cargo() {
+                judge.toolchain()?
+            } else {
+                judge.toolchain_for(stage)?
+            };
             judge
                 .groups
-                .ready(group, course.bundle(), judge.toolchain()?, cancel, on)?;
+                .ready(group, course.bundle(), toolchain, cancel, on)?;
         }
 
         let build = Build::new(judge, stage, sources, config)?;

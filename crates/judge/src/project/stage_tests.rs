@@ -98,7 +98,8 @@ pub(super) fn stage_binary(
     if let Some(prebuilt) = judge.prebuilt_binary(course, stage) {
         return Ok(prebuilt);
     }
-    let crates = deps::key(course.bundle(), course.group(stage), judge.toolchain()?)?;
+    let toolchain = judge.toolchain_for(stage)?;
+    let crates = deps::key(course.bundle(), course.group(stage), toolchain)?;
     let files = course.original_files(stage)?;
     let files = files.iter().map(|it| (it.name.as_str(), &*it.bytes));
     let key = ContentHash::of(files.chain([("", crates.as_bytes())]));

@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use std::time::{SystemTime, UNIX_EPOCH};
 use std::{env, fs};
 
-use backlings_base::{fs_util, supervise};
+use backlings_base::{fs_util, installation, supervise};
 use serde::{Deserialize, Serialize};
 
 use crate::external::tool::Version;
@@ -16,10 +16,11 @@ use crate::{EnvironmentError, set_env};
 const MINIMUM: Version = Version(3, 9, 0);
 
 /// The programs to try, in order. Some distributions have an old `python3` next to a newer one.
-const PROGRAMS: [&str; 9] = [
+const PROGRAMS: [&str; 10] = [
     "python3",
     "python",
     "py",
+    "python3.15",
     "python3.14",
     "python3.13",
     "python3.12",
@@ -66,6 +67,7 @@ struct Cached {
 
 impl Python {
     /// Finds the first usable Python on the `PATH`, as a version manager would select it in `dir`.
+    /// The last resort is the one that backlings was installed into.
     ///
     /// # Errors
     /// Fails if there is none, and says what is wrong with the first one that was found.
@@ -162,6 +164,7 @@ impl Python {
 
 fn candidates() -> impl Iterator<Item = PathBuf> {
     let found = PROGRAMS.into_iter().flat_map(which::which_all).flatten();
+    let found = found.chain(installation::python());
     found.filter_map(|path| std::path::absolute(path).ok())
 }
 

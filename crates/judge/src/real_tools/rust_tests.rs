@@ -9,7 +9,7 @@ use super::report::Step;
 use super::session::{Command, Session, Stop};
 use super::tool::Program;
 use crate::toolchain::Overrides;
-use crate::{BACKTRACE_NOTE, EnvironmentError, VerdictKind, server};
+use crate::{BACKTRACE_NOTE, EnvironmentError, VerdictKind, prebuilt, server};
 
 /// The start of the name of every test that needs the server.
 const PREFIX: &str = "real_server_";
@@ -84,9 +84,8 @@ impl RustTests {
         job.limits.wall = TIMEOUT;
         job.limits.memory = Some(self.memory);
         (session.on_step)(&self.command);
-        let outcome = session
-            .supervisor
-            .run(&job, session.cancel, &mut |_, _| {})?;
+        let outcome =
+            prebuilt::run_tests(&session.supervisor, &job, session.cancel, &mut |_, _| {})?;
         let mut output = tidy(&(outcome.stdout.text() + &outcome.stderr.text()));
         // Unlike a tool's crash, these endings are caused by the learner's code.
         output += match outcome.termination {

@@ -23,7 +23,7 @@ use backlings_course::{Exercise, ExerciseLimits};
 
 use super::labs::{self, Endpoint};
 use super::toolchain::{clean_env, set_env};
-use super::{EnvironmentError, JudgeError, JudgeStep};
+use super::{EnvironmentError, JudgeError, JudgeStep, prebuilt};
 use failure::AbnormalExit;
 use libtest::{Format, Reader, Report, TestResult};
 use plan::TestPlan;
@@ -382,29 +382,28 @@ impl TestRunner<'_> {
         let show_output = self.plan.show_output && self.format == Format::Json;
         let options = show_output.then_some("--show-output").into_iter();
         let args: Vec<&str> = options.chain(args.iter().copied()).collect();
-        let outcome =
-            self.supervisor
-                .run(
-                    &self.job(&args, budget),
-                    self.stop,
-                    &mut |stream, bytes| match stream {
-                        Stream::Out => {
-                            if reader.push(bytes) {
-                                on(JudgeStep::Testing {
-                                    done: reader.ended(),
-                                    total: reader.planned(),
-                                });
-                                if self.plan.interactive {
-                                    self.report_failures(&reader, &mut reported, on);
-                                }
-                            }
+        let outcome = prebuilt::run_tests(
+            self.supervisor,
+            &self.job(&args, budget),
+            self.stop,
+            &mut |stream, bytes| match stream {
+                Stream::Out => {
+                    if reader.push(bytes) {
+                        on(JudgeStep::Testing {
+                            done: reader.ended(),
+                            total: reader.planned(),
+                        });
+                        if self.plan.interactive {
+                            self.report_failures(&reader, &mut reported, on);
                         }
-                        Stream::Err => {
-                            let room = KEEP.saturating_sub(errors.len()).min(bytes.len());
-                            errors.extend_from_slice(&bytes[..room]);
-                        }
-                    },
-                )?;
+                    }
+                }
+                Stream::Err => {
+                    let room = KEEP.saturating_sub(errors.len()).min(bytes.len());
+                    errors.extend_from_slice(&bytes[..room]);
+                }
+            },
+        )?;
         if self.cancel.is_cancelled() {
             return Err(JudgeError::Cancelled);
         }
@@ -500,7 +499,8 @@ impl TestRunner<'_> {
     pub(super) fn list_required_tests(&self) -> Expected {
         let budget = Budget::new(self.exercise.limits, 2);
         let mut output = Vec::new();
-        let listed = self.supervisor.run(
+        let listed = prebuilt::run_tests(
+            self.supervisor,
             &self.job(&["--list"], &budget),
             self.cancel,
             &mut |stream, bytes| {
