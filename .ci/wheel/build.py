@@ -13,6 +13,8 @@ import venv
 import zipfile
 from pathlib import Path
 
+import sbom
+
 ROOT = Path(__file__).resolve().parents[2]
 PROJECT = ROOT / "target/wheel"
 MATURIN = "maturin==1.17.1"
@@ -58,8 +60,9 @@ def main() -> None:
     shutil.rmtree(PROJECT, ignore_errors=True)
     scripts = PROJECT / "data/scripts"
     scripts.mkdir(parents=True)
-    shutil.copy(Path(__file__).with_name("pyproject.toml"), PROJECT)
-    for file in (ROOT / "README.md", *ROOT.glob("*LICENSE*")):
+    here = Path(__file__).parent
+    shutil.copytree(here / "backlings", PROJECT / "python/backlings")
+    for file in (here / "pyproject.toml", here / "description.md", *ROOT.glob("*LICENSE*")):
         shutil.copy(file, PROJECT)
 
     run("cargo", "run", *cargo_options, "--", "dev", "prebuild", scripts)
@@ -68,10 +71,12 @@ def main() -> None:
         shutil.rmtree(extra)
     for extra in scripts.glob("*.pdb"):
         extra.unlink()
+    [tests] = scripts.iterdir()
+    (PROJECT / "backlings.cdx.json").write_text(sbom.render(ROOT, tests))
     options = ["--out", "dist", *cargo_options]
     if sys.platform == "linux":
         backlings = ROOT / "target" / ("debug" if profile == "dev" else profile) / "backlings"
-        options += ["--compatibility", manylinux_tag([backlings, *scripts.iterdir()])]
+        options += ["--compatibility", manylinux_tag([backlings, tests])]
     run(install_maturin(), "build", *options, cwd=PROJECT)
 
     [wheel] = PROJECT.glob("dist/*.whl")

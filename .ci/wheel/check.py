@@ -22,7 +22,6 @@ from pathlib import Path
 from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
-INSTALLERS = ("pipx==1.21.8", "uv==0.13.15")
 # The last stage of Conduit's first part, the first of its second, and each other project's last.
 STAGES = (
     *("conduit_deploy", "conduit_postgres"),
@@ -59,7 +58,8 @@ def run(*command: str | Path, env: dict[str, str], cwd: Path = ROOT, code: int =
         cwd=cwd,
         stdin=subprocess.DEVNULL,
         capture_output=True,
-        text=True,
+        encoding="utf-8",
+        errors="replace",
         check=False,
     )
     if done.returncode != code:
@@ -104,21 +104,6 @@ def install(wheel: Path, root: Path, env: dict[str, str]) -> Backlings:
     build_seconds = verdict["compile_ms"] / 1000
     report(f"the first verdict on stage 1, including {build_seconds:.1f} s for its build", started)
     return backlings
-
-
-def check_installers(wheel: Path, root: Path, backlings: Backlings) -> None:
-    """Checks that backlings finds its tests when it is started through an installer's link."""
-    scripts = backlings.program.parent
-    run(scripts / "pip", "install", *INSTALLERS, env=backlings.env)
-    commands = {"pipx": ("install", "--backend=pip"), "uv": ("tool", "install", "--offline")}
-    for installer, args in commands.items():
-        started = time.monotonic()
-        links = str(root / f"{installer}-bin")
-        env = backlings.env | {"PIPX_BIN_DIR": links, "UV_TOOL_BIN_DIR": links}
-        run(scripts / installer, *args, wheel, env=env, cwd=root)
-        installed = Backlings(Path(links, "backlings"), backlings.env, backlings.workspace)
-        installed.run("run", "first_schema", code=1)
-        report(f"installed with {installer}", started)
 
 
 def choose_exercises(backlings: Backlings) -> list[Json]:
@@ -203,8 +188,6 @@ def main() -> None:
         backlings = install(wheel, root, bare_environment(root))
         if options.times:
             return
-        backlings.run("doctor")
-        check_installers(wheel, root, backlings)
         cargo = Backlings(ROOT / "target/debug/backlings", dict(os.environ), backlings.workspace)
         # build.py has already compiled the crates that the tests use.
         dependencies = backlings.workspace / ".backlings/cache/deps"

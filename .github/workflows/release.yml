@@ -99,7 +99,7 @@ jobs:
       - name: Check that the tag matches the version
         if: github.ref_type == 'tag'
         run: test "$("$BINARY" --version)" = "backlings ${GITHUB_REF_NAME#v}"
-      - name: Solve an exercise and a project stage
+      - name: Solve an exercise and a project stage in Rust
         run: .ci/smoke "$BINARY"
       - name: Create the archive
         run: |
@@ -112,6 +112,8 @@ jobs:
           else
             tar czf "dist/$name.tar.gz" "$name"
           fi
+      - name: Install the wheel and use it without Rust
+        run: python3 .ci/wheel/smoke.py dist/*.whl
       - uses: actions/upload-artifact@v7
         with:
           name: backlings-${{ matrix.target }}

@@ -1,0 +1,1 @@
+"""Lets `python -m backlings` start the backlings executable. There is no Python API."""
