@@ -5,7 +5,7 @@ use shellsim::{Args, Call, Host, Result, Shell, among, failed, path, unsupported
 use simkit::note;
 
 use crate::shell::Runner;
-use crate::{Command, Texts};
+use crate::{Command, Project, Texts, tools};
 
 /// A job's working directory.
 pub(crate) const WORKSPACE: &str = "/builds/shop";
@@ -20,7 +20,7 @@ const SKIPPED: &str = "actionlint aws az base64 codecov cosign curl df diesel do
     python3 redis-cli rustfmt sccache scp sha256sum shellcheck sqlx ssh ssh-add ssh-agent \
     ssh-keyscan strip syft taplo tar tree trivy typos uname unzip wget whoami yamllint yq zip";
 
-/// The tools of other languages, which are skipped too, because they never run cargo.
+/// The tools of other languages, which are skipped too, unless they are the project's own.
 const OTHER_LANGUAGES: &str = "black bun bundle composer dotnet eslint flake8 go gofmt golangci-lint \
     gradle isort java mvn mypy php pnpm poetry prettier pytest ruff terraform yarn";
 
@@ -29,7 +29,7 @@ const SKIPPED_GIT: &str =
     "--version branch config describe diff fetch log ls-files remote show status submodule";
 
 /// Stands for output that isn't simulated, so that no decision is based on it unnoticed.
-const UNKNOWN_OUTPUT: &str = "<output that is not simulated>\n";
+pub(crate) const UNKNOWN_OUTPUT: &str = "<output that is not simulated>\n";
 
 const SCRIPTS: &str = "ci/build.sh ci/deploy.sh ci/announce.sh";
 
@@ -55,7 +55,7 @@ fn is_skipped(words: &[&str]) -> bool {
     }
 }
 
-fn skip(what: &str) -> String {
+pub(crate) fn skip(what: &str) -> String {
     note::ignored(format!("{what} and assumes that it succeeds"));
     UNKNOWN_OUTPUT.into()
 }
@@ -81,6 +81,7 @@ impl Runner<'_> {
         let locate = |file: &str| relative(&path::join(call.dir, file)).to_string();
         let is_script = |file: &&str| file.contains('/') && among(&locate(file), SCRIPTS);
         let (sha, unknown_input) = (self.scenario.sha(), call.input.contains(UNKNOWN_OUTPUT));
+        let project = self.scenario.project;
         Ok(match call.argv {
             ["sudo", "-E", argv @ ..] | ["sudo", argv @ ..] => self.run(Call { argv, ..call })?,
             ["bash" | "sh", args @ ..] => match args
@@ -94,6 +95,15 @@ impl Runner<'_> {
                 _ => Shell::spawn(call, false, self)?,
             },
             [name, args @ ..] if is_script(name) => self.project(&locate(name), args, call)?,
+            ["go", args @ ..] if project == Project::Go => tools::go::run(self, args, call)?,
+            [name, ..] if project == Project::Python && tools::python::is_tool(name) => {
+                tools::python::run(self, call.argv, call)?
+            }
+            ["cargo", ..] if project != Project::Rust => {
+                return failed(format!(
+                    "cargo: this is a {project:?} project, with no Cargo.toml"
+                ));
+            }
             ["cargo", "--version" | "-V" | "version", ..] => UNKNOWN_OUTPUT.into(),
             ["cargo", args @ ..] => self.project("cargo", args, call)?,
             ["rustup", args @ ..] => {
@@ -154,8 +164,11 @@ impl Runner<'_> {
                 return failed(format!("{name}: No such file or directory"));
             }
             words => {
-                let rewrite = "The exercise only needs cargo and the scripts in `ci/`, so call them directly or remove this command.";
-                return unsupported(format!("the command `{}`", words.join(" ")), rewrite);
+                let rewrite = format!(
+                    "The exercise only needs {} and the scripts in `ci/`, so call them directly or remove this command.",
+                    project.toolchain()
+                );
+                return unsupported(format!("the command `{}`", words.join(" ")), &rewrite);
             }
         })
     }
@@ -196,8 +209,8 @@ impl Runner<'_> {
         String::new()
     }
 
-    /// Runs cargo or one of the project's scripts and records the call.
-    fn project(&mut self, name: &str, args: &[&str], call: Call) -> Result<String> {
+    /// Runs the project's toolchain or one of its scripts, and records the call.
+    pub(crate) fn project(&mut self, name: &str, args: &[&str], call: Call) -> Result<String> {
         let (mut words, mut error) = ([&[name], args].concat(), None);
         if name == "cargo" {
             let cargo = Invocation::parse(args);
@@ -219,7 +232,7 @@ impl Runner<'_> {
             env: call.env.clone(),
             ..Command::default()
         };
-        let error = error.or_else(|| self.obstacle(&command).map(String::from));
+        let error = error.or_else(|| self.obstacle(&command));
         command.ok = error.is_none();
         let result = match error {
             Some(reason) => {
@@ -238,12 +251,13 @@ impl Runner<'_> {
         result
     }
 
-    fn obstacle(&self, command: &Command) -> Option<&'static str> {
+    fn obstacle(&self, command: &Command) -> Option<String> {
         let deploys = command.is("ci/deploy.sh");
-        Some(if !self.checked_out {
+        let reason = if !self.checked_out {
             "the repository was not checked out"
-        } else if command.is("cargo") && !self.has_cargo {
-            "the job's image does not include cargo"
+        } else if !command.is_script() && !self.has_toolchain {
+            let toolchain = self.scenario.project.toolchain();
+            return Some(format!("the job's image does not include {toolchain}"));
         } else if command.is("ci/build.sh") && !self.may_publish {
             "publishing requires `packages: write`"
         } else if deploys && (command.words.len() != 3 || !command.words[2].starts_with("sha256:"))
@@ -258,6 +272,7 @@ impl Runner<'_> {
             "the test injected this failure"
         } else {
             return None;
-        })
+        };
+        Some(reason.into())
     }
 }

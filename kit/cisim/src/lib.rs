@@ -6,8 +6,8 @@
 //! such as reusable workflows and `include`, return [`Error::Unknown`]. Unknown actions and common
 //! tools, such as `docker`, are skipped with a note on stderr.
 //!
-//! The simulated repository is `acme/shop`, a Rust project with the default branch `main` and these
-//! scripts:
+//! The simulated repository is `acme/shop`, a Rust, Python or Go [`Project`] with the default
+//! branch `main` and these scripts:
 //!
 //! | Script | What it does |
 //! | --- | --- |
@@ -16,7 +16,7 @@
 //! | `ci/announce.sh` | Notifies the team of a release |
 //!
 //! The repository has two environments, `staging` and `production`. On GitHub, `production`
-//! requires approval. Path filters see every commit as a change to `src/main.rs`.
+//! requires approval. Path filters see every commit as a change to the main source file.
 
 mod commands;
 mod error;
@@ -24,16 +24,20 @@ pub mod github;
 pub mod gitlab;
 mod graph;
 mod lexer;
+mod project;
 mod report;
 mod scenario;
 mod schema;
 mod shell;
 #[cfg(test)]
 mod tests;
+mod tools;
 
+use scenario::Simulation;
 use shellsim::cargo;
 
 pub use error::Error;
+pub use project::Project;
 pub use report::{Cache, Command, Group, Job, Run, Status};
 pub use scenario::{Event, Scenario};
 

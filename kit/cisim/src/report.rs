@@ -17,7 +17,7 @@ pub enum Status {
     Waiting,
 }
 
-/// An invocation of cargo or one of the project's scripts.
+/// An invocation of the project's toolchain or one of its scripts.
 #[derive(Debug, Clone, Default)]
 pub struct Command {
     /// The program and its arguments, without any `./` prefix or `+toolchain` argument.
@@ -37,6 +37,13 @@ impl Command {
             .split(' ')
             .enumerate()
             .all(|(at, word)| self.words.get(at).is_some_and(|own| own == word))
+    }
+
+    /// Returns whether this is one of the scripts in `ci/`.
+    pub fn is_script(&self) -> bool {
+        self.words
+            .first()
+            .is_some_and(|name| name.starts_with("ci/"))
     }
 
     /// Returns the value of a variable, or an empty string if it is unset.

@@ -1,9 +1,8 @@
 //! Test scenarios: a repository event and the conditions under which it happens.
 
-use crate::Command;
+use std::ops::Deref;
 
-/// The file that every commit changes, which path filters are matched against.
-const CHANGED_FILE: &str = "src/main.rs";
+use crate::{Command, Project};
 
 /// An event that can trigger a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,7 +31,7 @@ pub struct Scenario {
     pub event: Event,
     /// Identifies the commit, its source code and the run number.
     pub commit: u32,
-    /// Identifies the contents of `Cargo.lock`.
+    /// Identifies the contents of the lock file.
     pub lockfile: u32,
     /// Whether jobs that require approval or a manual start are allowed to run.
     pub approved: bool,
@@ -68,13 +67,35 @@ impl Scenario {
             _ => "main".into(),
         }
     }
+}
 
+/// A scenario in one of the projects.
+pub(crate) struct Simulation {
+    pub(crate) project: Project,
+    pub(crate) scenario: Scenario,
+}
+
+impl Deref for Simulation {
+    type Target = Scenario;
+
+    fn deref(&self) -> &Scenario {
+        &self.scenario
+    }
+}
+
+impl Simulation {
     /// Returns a fake hash of the matching files, or an empty string if no file matches.
     pub(crate) fn hash_files(&self, patterns: &[String]) -> String {
+        // go.mod has exact versions, so it changes along with go.sum.
+        let manifest = if self.project == Project::Go {
+            self.lockfile
+        } else {
+            0
+        };
         let files = [
-            ("Cargo.lock", self.lockfile),
-            ("Cargo.toml", 0),
-            (CHANGED_FILE, self.commit),
+            (self.project.lock_file(), self.lockfile),
+            (self.project.manifest(), manifest),
+            (self.project.source_file(), self.commit),
         ];
         let matching = files
             .iter()
@@ -83,14 +104,6 @@ impl Scenario {
             .map(|(_, content)| format!("{content:04x}"))
             .collect()
     }
-}
-
-/// Returns [`CHANGED_FILE`] for a path filter, and tells the learner about the assumption.
-pub(crate) fn changed_file() -> &'static str {
-    simkit::note::ignored(format!(
-        "commits that a path filter would skip, because each simulated commit changes `{CHANGED_FILE}`"
-    ));
-    CHANGED_FILE
 }
 
 /// Returns the value of `DEPLOY_TOKEN` in an environment.

@@ -1,32 +1,26 @@
 //! The runner of a job: its shell, and the files that scripts can use.
 
+use std::collections::BTreeSet;
+
 use shellsim::{Call, Entry, Host, failed, path, unsupported};
 
 use crate::cargo::MissingComponents;
 use crate::commands::{WORKSPACE, relative};
 use crate::lexer::selected;
-use crate::{Error, Job, Scenario, Texts};
+use crate::{Error, Job, Simulation, Texts};
 
 pub(crate) use shellsim::Shell;
 
-/// The repository's files, whose contents aren't simulated.
-pub(crate) const REPOSITORY: [&str; 6] = [
-    "Cargo.toml",
-    "Cargo.lock",
-    "src/main.rs",
-    "ci/build.sh",
-    "ci/deploy.sh",
-    "ci/announce.sh",
-];
-
 /// The machine that runs one job.
 pub(crate) struct Runner<'a> {
-    pub(crate) scenario: &'a Scenario,
+    pub(crate) scenario: &'a Simulation,
     pub(crate) job: Job,
     /// Distinguishes this job's builds from those of other jobs.
     pub(crate) number: usize,
     pub(crate) checked_out: bool,
-    pub(crate) has_cargo: bool,
+    pub(crate) has_toolchain: bool,
+    /// The Python packages and requirements files that have been installed.
+    pub(crate) installed: BTreeSet<String>,
     pub(crate) missing_components: MissingComponents,
     pub(crate) may_publish: bool,
     pub(crate) files: Texts,
@@ -41,13 +35,14 @@ pub(crate) struct Runner<'a> {
 pub(crate) type Outcome = (bool, String);
 
 impl<'a> Runner<'a> {
-    pub(crate) fn new(scenario: &'a Scenario, job: Job, number: usize) -> Self {
+    pub(crate) fn new(scenario: &'a Simulation, job: Job, number: usize) -> Self {
         Self {
             scenario,
             job,
             number,
             checked_out: false,
-            has_cargo: true,
+            has_toolchain: true,
+            installed: BTreeSet::new(),
             missing_components: MissingComponents::default(),
             may_publish: true,
             files: Texts::new(),
@@ -84,7 +79,12 @@ impl<'a> Runner<'a> {
 
     /// Returns the relative paths of all files, including the repository's.
     fn paths(&self) -> impl Iterator<Item = &str> {
-        let repository = REPOSITORY.into_iter().filter(|_| self.checked_out);
+        let repository = self
+            .scenario
+            .project
+            .files()
+            .into_iter()
+            .filter(|_| self.checked_out);
         self.files.keys().map(String::as_str).chain(repository)
     }
 
@@ -119,7 +119,7 @@ impl Host for Runner<'_> {
     fn locate(&mut self, name: &str, _: &Texts) -> shellsim::Result<Option<String>> {
         let is_missing = match name.strip_prefix("cargo-") {
             Some(subcommand) => self.missing_components.error(subcommand).is_some(),
-            None => name == "cargo" && !self.has_cargo,
+            None => name == self.scenario.project.toolchain() && !self.has_toolchain,
         };
         Ok((!is_missing).then(|| format!("/usr/bin/{name}")))
     }

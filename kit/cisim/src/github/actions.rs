@@ -1,12 +1,12 @@
-//! Models of the actions that Rust projects commonly use. Other actions are skipped with a note.
+//! Models of the actions that the projects commonly use. Other actions are skipped with a note.
 
 use super::artifacts::{self, Artifacts};
-use crate::Cache;
+use super::{inputs, setup};
 use crate::cargo::MissingComponents;
 use crate::error::{Result, invalid, unsupported};
 use crate::lexer::selected;
-use crate::scenario::changed_file;
 use crate::shell::Runner;
+use crate::{Cache, Project};
 use serde_json::{Value, json};
 use simkit::note;
 use simkit::yaml::{self, among, entries, list, text, texts};
@@ -62,6 +62,8 @@ pub(super) fn run(
     let (action, version) = uses.split_once('@').unwrap_or((uses, ""));
     let action = action.to_lowercase();
     let input = |key: &str| text(&with[key]);
+    inputs::note_unknown(&action, with);
+    let project = runner.scenario.project;
     // Runner vendors publish compatible forks of the common actions, so the owner rarely matters.
     match action.split_once('/').unwrap_or_default() {
         (_, "checkout") => checkout(step, runner)?,
@@ -73,6 +75,21 @@ pub(super) fn run(
         (_, "upload-artifact") => artifacts::upload(with, runner, artifacts),
         (_, "download-artifact") => {
             return Ok(artifacts::download(with, version, runner, artifacts));
+        }
+        (_, "setup-python") if project == Project::Python => {
+            return Ok(setup::python(with, runner));
+        }
+        (_, "setup-go") if project == Project::Go => return Ok(setup::go(with, runner)),
+        (_, "ruff-action") if project == Project::Python => {
+            runner.installed.insert("ruff".into());
+            let args = with.get("args").map_or("check".into(), text);
+            return Ok(runner
+                .script(&format!("ruff {}", args.replace('\n', " ")))?
+                .0);
+        }
+        (_, "golangci-lint-action") if project == Project::Go => {
+            // Its default linters include `go vet`.
+            return Ok(runner.script(project.lint())?.0);
         }
         ("dtolnay", "rust-toolchain") => {
             *outputs = json!({"cachekey": "20260101abcd", "name": "stable"});
@@ -108,7 +125,7 @@ pub(super) fn run(
         ("dorny", "paths-filter") => {
             let filters = yaml::parse(&input("filters"), yaml::Dialect::Merging)?;
             for (name, patterns) in entries(&filters) {
-                outputs[name] = selected(&texts(patterns), changed_file())
+                outputs[name] = selected(&texts(patterns), project.changed_file())
                     .to_string()
                     .into();
             }

@@ -1,12 +1,12 @@
 //! The `github`, `inputs` and `vars` contexts of an event.
 
 use super::trigger::activity;
-use crate::{Event, Scenario};
+use crate::{Event, Simulation};
 use serde_json::{Value, json};
 use simkit::yaml::{entries, text};
 
 /// Builds the contexts that are available everywhere in a workflow.
-pub(super) fn global(file: &str, workflow: &Value, trigger: &str, scenario: &Scenario) -> Value {
+pub(super) fn global(file: &str, workflow: &Value, trigger: &str, scenario: &Simulation) -> Value {
     let (sha, source) = (scenario.sha(), scenario.source());
     let (kind, name) = match scenario.event {
         Event::Tag(_) => ("tags", source.clone()),

@@ -1,6 +1,6 @@
 //! Evaluates `${{ … }}` expressions.
 
-use crate::Scenario;
+use crate::Simulation;
 use crate::error::{Result, invalid, unsupported};
 use crate::lexer::{between, binary, split};
 use serde_json::Value;
@@ -9,7 +9,7 @@ use simkit::yaml::{entries, text};
 /// The data that an expression can access.
 #[derive(Clone)]
 pub(super) struct Scope<'a> {
-    pub(super) scenario: &'a Scenario,
+    pub(super) scenario: &'a Simulation,
     /// The contexts that are available at this point in the file.
     pub(super) contexts: Value,
     pub(super) success: bool,
@@ -20,7 +20,7 @@ pub(super) struct Scope<'a> {
 }
 
 impl<'a> Scope<'a> {
-    pub(super) fn new(scenario: &'a Scenario, contexts: Value) -> Self {
+    pub(super) fn new(scenario: &'a Simulation, contexts: Value) -> Self {
         Self {
             scenario,
             contexts,

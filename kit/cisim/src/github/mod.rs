@@ -5,20 +5,28 @@ mod actions;
 mod artifacts;
 mod contexts;
 mod expression;
+mod inputs;
 mod job;
 mod runs_on;
+mod setup;
 mod syntax;
 mod trigger;
 
 use crate::error::{Result, unsupported};
 use crate::graph::{self, Graph};
-use crate::{Job, Run, Scenario, Status};
+use crate::{Job, Project, Run, Scenario, Simulation, Status};
 use expression::Scope;
 use serde_json::{Value, json};
 use simkit::yaml::{self, entries, text, texts};
 
-/// Simulates a workflow in a scenario, given its file name and contents.
+/// Simulates a workflow of the Rust project in a scenario, given its file name and contents.
 pub fn run(file: &str, source: &str, scenario: &Scenario) -> Result<Run> {
+    run_in(Project::Rust, file, source, *scenario)
+}
+
+/// Like [`run`], but for any project.
+pub fn run_in(project: Project, file: &str, source: &str, scenario: Scenario) -> Result<Run> {
+    let scenario = &Simulation { project, scenario };
     let workflow = yaml::parse(source, yaml::Dialect::Core)?;
     syntax::check(&workflow, scenario)?;
     let triggers = trigger::fired(&workflow["on"], scenario)?;

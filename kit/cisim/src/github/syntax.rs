@@ -3,13 +3,13 @@
 use super::actions;
 use super::expression::Scope;
 use crate::error::{Result, invalid, unsupported};
-use crate::{Scenario, schema};
+use crate::{Simulation, schema};
 use serde_json::{Value, json};
 use simkit::yaml::{Node, entries, text, texts};
 
 const SCHEMA: &str = include_str!("schema.txt");
 
-pub(super) fn check(workflow: &Value, scenario: &Scenario) -> Result<()> {
+pub(super) fn check(workflow: &Value, scenario: &Simulation) -> Result<()> {
     let root = Node::root(workflow);
     if workflow["on"].is_null() || entries(&workflow["jobs"]).next().is_none() {
         root.entries()?;
@@ -54,7 +54,7 @@ pub(super) fn check(workflow: &Value, scenario: &Scenario) -> Result<()> {
     Ok(())
 }
 
-fn step(step: &Node, scenario: &Scenario) -> Result<()> {
+fn step(step: &Node, scenario: &Simulation) -> Result<()> {
     for key in ["background", "wait", "wait-all", "cancel", "parallel"] {
         if step.value.get(key).is_some() {
             return unsupported(
@@ -78,7 +78,7 @@ fn step(step: &Node, scenario: &Scenario) -> Result<()> {
 }
 
 /// Checks the syntax of a key's expressions, and that their contexts are available in that `place`.
-fn expressions(node: &Node, place: &str, scenario: &Scenario) -> Result<()> {
+fn expressions(node: &Node, place: &str, scenario: &Simulation) -> Result<()> {
     let more = match place {
         "run-name" | "concurrency" => "",
         "env" => "secrets",

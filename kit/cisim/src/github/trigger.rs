@@ -1,13 +1,12 @@
 //! Decides whether an event triggers a workflow.
 
 use crate::error::{Result, invalid};
-use crate::scenario::changed_file;
-use crate::{Event, Scenario};
+use crate::{Event, Simulation};
 use serde_json::Value;
 use simkit::yaml::{entries, texts};
 
 /// Returns the triggers in `on` that match the event.
-pub(super) fn fired(on: &Value, scenario: &Scenario) -> Result<Vec<&'static str>> {
+pub(super) fn fired(on: &Value, scenario: &Simulation) -> Result<Vec<&'static str>> {
     let listed = if on.is_object() {
         entries(on).map(|(name, _)| name.clone()).collect()
     } else {
@@ -31,7 +30,7 @@ pub(super) fn fired(on: &Value, scenario: &Scenario) -> Result<Vec<&'static str>
             .is_some();
         if has_paths
             && !matches!(scenario.event, Event::Tag(_))
-            && filter(filters, "paths", changed_file())? == Some(false)
+            && filter(filters, "paths", scenario.project.changed_file())? == Some(false)
         {
             continue;
         }
@@ -53,7 +52,7 @@ pub(super) fn fired(on: &Value, scenario: &Scenario) -> Result<Vec<&'static str>
     Ok(fired)
 }
 
-pub(super) fn activity(scenario: &Scenario) -> &'static str {
+pub(super) fn activity(scenario: &Simulation) -> &'static str {
     if scenario.commit == 1 {
         "opened"
     } else {

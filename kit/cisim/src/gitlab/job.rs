@@ -2,11 +2,12 @@
 
 use super::variables::{expand, slug};
 use crate::cargo::MissingComponents;
-use crate::commands::assignments;
+use crate::commands::{WORKSPACE, assignments};
 use crate::error::{Result, unsupported};
 use crate::shell::{Runner, Shell};
-use crate::{Cache, Group, Job, Status, Texts};
+use crate::{Cache, Group, Job, Project, Status, Texts};
 use serde_json::Value;
+use simkit::note;
 use simkit::yaml::{among, list, or, short, text, texts};
 
 /// The artifacts that a job passes to later jobs.
@@ -41,6 +42,7 @@ pub(super) fn play(
             cancels: false,
         });
     }
+    let project = runner.scenario.project;
     for cache in list(&spec["cache"])
         .into_iter()
         .filter(|cache| fill(&cache["policy"]) != "push")
@@ -48,8 +50,24 @@ pub(super) fn play(
         let files = texts(or(&cache["key"]["files"], &cache["key"]["files_commits"]));
         let key = fill(short(&cache["key"], "prefix")) + &runner.scenario.hash_files(&files);
         let mut paths: Vec<_> = list(&cache["paths"]).into_iter().map(fill).collect();
+        let is_outside =
+            |path: &mut String| path.starts_with(['/', '~']) && !path.starts_with(WORKSPACE);
+        if project != Project::Rust {
+            for path in paths.extract_if(.., is_outside) {
+                note::ignored(format!(
+                    "the cache path `{path}`, because GitLab only caches the project's directory"
+                ));
+            }
+        }
         if cache["untracked"] == true {
-            paths.push("target".into());
+            paths.push(
+                if project == Project::Rust {
+                    "target"
+                } else {
+                    "."
+                }
+                .into(),
+            );
         }
         runner.job.caches.push(Cache {
             key,
@@ -61,16 +79,19 @@ pub(super) fn play(
     let scripts = [&spec["before_script"], &spec["script"]]
         .map(|it| texts(it).join("\n"))
         .concat();
-    runner.has_cargo = image.contains("rust") || scripts.contains("sh.rustup.rs");
+    runner.has_toolchain = image.contains(project.image()) || scripts.contains("sh.rustup.rs");
     runner.missing_components = MissingComponents::in_image(&image);
     runner.checked_out = variables
         .get("GIT_STRATEGY")
         .is_none_or(|how| how != "none" && how != "empty");
     runner.job.has_commit = runner.checked_out;
-    let env = variables
+    let mut env: Texts = variables
         .iter()
         .map(|(key, value)| (key.clone(), expand(value, &variables)))
         .collect();
+    if image.contains(Project::Go.image()) {
+        env.entry("GOPATH".into()).or_insert("/go".into());
+    }
     let shell = Shell {
         env,
         pipefail: true,
@@ -93,17 +114,17 @@ pub(super) fn play(
         .insert("CI_JOB_STATUS".into(), status.into());
     lines(&mut runner, &spec["after_script"])?;
     let base = image.split(':').next().unwrap_or_default();
-    let surely_lacks_cargo = image.is_empty()
+    let surely_lacks_toolchain = image.is_empty()
         || among(base, "alpine debian ubuntu docker")
             && !scripts.contains("install")
             && !scripts.contains("apk add");
-    if !surely_lacks_cargo
-        && !runner.has_cargo
-        && runner.job.commands.iter().any(|each| each.is("cargo"))
+    if !surely_lacks_toolchain
+        && !runner.has_toolchain
+        && runner.job.commands.iter().any(|each| !each.is_script())
     {
         return unsupported(
-            format!("running cargo in the image `{image}`"),
-            "Use the `rust` image.",
+            format!("running {} in the image `{image}`", project.toolchain()),
+            &format!("Use the `{}` image.", project.image()),
         );
     }
     runner.job.status = if ok { Status::Success } else { Status::Failure };

@@ -8,12 +8,18 @@ mod syntax;
 mod variables;
 
 use crate::error::Result;
-use crate::{Event, Run, Scenario, Texts};
+use crate::{Event, Project, Run, Scenario, Simulation, Texts};
 use config::Spec;
 use serde_json::Value;
 
-/// Simulates a `.gitlab-ci.yml` file in a scenario.
+/// Simulates the Rust project's `.gitlab-ci.yml` file in a scenario.
 pub fn run(source: &str, scenario: &Scenario) -> Result<Run> {
+    run_in(Project::Rust, source, *scenario)
+}
+
+/// Like [`run`], but for any project.
+pub fn run_in(project: Project, source: &str, scenario: Scenario) -> Result<Run> {
+    let scenario = &Simulation { project, scenario };
     let document = config::resolve(&config::load(source)?)?;
     let specs = config::jobs(&document)?;
     let triggers: &[&str] = match scenario.event {
@@ -29,7 +35,7 @@ pub fn run(source: &str, scenario: &Scenario) -> Result<Run> {
         variables::add(&mut variables, &document["variables"]);
         let workflow = document["workflow"].get("rules").filter(|it| !it.is_null());
         if let Some(rules) = workflow {
-            let Some(rule) = rules::choose(rules, &variables)? else {
+            let Some(rule) = rules::choose(rules, &variables, project)? else {
                 continue;
             };
             variables::add(&mut variables, &rule["variables"]);
@@ -37,7 +43,7 @@ pub fn run(source: &str, scenario: &Scenario) -> Result<Run> {
         let mut chosen = Vec::new();
         for spec in &specs {
             let inherited = variables::inherited(&spec.keys, &variables, &predefined);
-            chosen.extend(admit(spec.clone(), inherited, workflow.is_some())?);
+            chosen.extend(admit(spec.clone(), inherited, workflow.is_some(), project)?);
         }
         if !chosen.is_empty() {
             run.triggers.push(trigger);
@@ -48,7 +54,12 @@ pub fn run(source: &str, scenario: &Scenario) -> Result<Run> {
 }
 
 /// Applies a job's rules. Returns `None` if the job is not part of this pipeline.
-fn admit(mut spec: Spec, mut variables: Texts, workflow_rules: bool) -> Result<Option<Spec>> {
+fn admit(
+    mut spec: Spec,
+    mut variables: Texts,
+    workflow_rules: bool,
+    project: Project,
+) -> Result<Option<Spec>> {
     let job = &mut spec.keys;
     variables::add(&mut variables, &job["variables"]);
     spec.variables = variables.clone();
@@ -59,13 +70,15 @@ fn admit(mut spec: Spec, mut variables: Texts, workflow_rules: bool) -> Result<O
     let rules = job["rules"].take();
     if rules.is_null() {
         let wanted = match job.get("only") {
-            Some(only) if !only.is_null() => !rules::conditions(only, &variables)?.contains(&false),
+            Some(only) if !only.is_null() => {
+                !rules::conditions(only, &variables, project)?.contains(&false)
+            }
             _ => workflow_rules || !variables.contains_key("CI_MERGE_REQUEST_IID"),
         };
-        let excluded = rules::conditions(&job["except"], &variables)?.contains(&true);
+        let excluded = rules::conditions(&job["except"], &variables, project)?.contains(&true);
         return Ok((wanted && !excluded).then_some(spec));
     }
-    let Some(rule) = rules::choose(&rules, &variables)? else {
+    let Some(rule) = rules::choose(&rules, &variables, project)? else {
         return Ok(None);
     };
     for key in ["when", "allow_failure", "needs"] {

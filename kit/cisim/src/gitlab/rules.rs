@@ -1,22 +1,24 @@
 //! Evaluates the rules that decide which pipelines are created and which jobs they contain.
 
-use crate::Texts;
 use crate::error::{Error, Result, invalid, unsupported};
 use crate::lexer::{between, binary, name, selected};
-use crate::scenario::changed_file;
-use crate::shell::REPOSITORY;
+use crate::{Project, Texts};
 use serde_json::Value;
 use simkit::yaml::{list, short, text, texts};
 
 /// Returns the first matching rule, unless that rule has `when: never`.
-pub(super) fn choose<'a>(rules: &'a Value, variables: &Texts) -> Result<Option<&'a Value>> {
+pub(super) fn choose<'a>(
+    rules: &'a Value,
+    variables: &Texts,
+    project: Project,
+) -> Result<Option<&'a Value>> {
     for rule in list(rules) {
         if (rule["if"].is_null() || holds(&text(&rule["if"]), variables)?)
-            && (rule["changes"].is_null() || has_file(&rule["changes"], &[changed_file()])?)
+            && (rule["changes"].is_null() || has_file(&rule["changes"], &[project.changed_file()])?)
             && (rule["exists"].is_null()
                 || has_file(
                     &rule["exists"],
-                    &[&REPOSITORY[..], &["Dockerfile"]].concat(),
+                    &[&project.files()[..], &["Dockerfile"]].concat(),
                 )?)
         {
             return Ok((rule["when"] != "never").then_some(rule));
@@ -119,7 +121,7 @@ fn matches(pattern: &str, text: &str) -> Result<bool> {
 }
 
 /// Evaluates each condition of an `only` or `except` clause.
-pub(super) fn conditions(clause: &Value, variables: &Texts) -> Result<Vec<bool>> {
+pub(super) fn conditions(clause: &Value, variables: &Texts, project: Project) -> Result<Vec<bool>> {
     let mut results = Vec::new();
     if !short(clause, "refs").is_null() {
         results.push(has_ref(short(clause, "refs"), variables)?);
@@ -132,7 +134,7 @@ pub(super) fn conditions(clause: &Value, variables: &Texts) -> Result<Vec<bool>>
         results.push(each?.contains(&true));
     }
     if let Some(patterns) = clause.get("changes") {
-        results.push(has_file(patterns, &[changed_file()])?);
+        results.push(has_file(patterns, &[project.changed_file()])?);
     }
     results.extend(clause.get("kubernetes").map(|_| false));
     Ok(results)

@@ -6,11 +6,11 @@ use super::variables;
 use crate::error::{Result, invalid, unsupported};
 use crate::graph::{self, Graph};
 use crate::shell::Runner;
-use crate::{Job, Scenario, Status, Texts};
+use crate::{Job, Simulation, Status, Texts};
 use serde_json::{Value, json};
 use simkit::yaml::{list, short, text, texts};
 
-pub(super) fn play(specs: &[Spec], scenario: &Scenario) -> Result<Vec<Job>> {
+pub(super) fn play(specs: &[Spec], scenario: &Simulation) -> Result<Vec<Job>> {
     let graph = specs
         .iter()
         .map(|spec| Ok((spec.name.clone(), waits_for(spec, specs)?)))
@@ -95,7 +95,7 @@ fn waits_for(spec: &Spec, all: &[Spec]) -> Result<Vec<String>> {
 }
 
 /// Returns the job's status if it does not run, or `None` if it does.
-fn held(keys: &Value, before: &[&(Job, Artifacts)], scenario: &Scenario) -> Option<Status> {
+fn held(keys: &Value, before: &[&(Job, Artifacts)], scenario: &Simulation) -> Option<Status> {
     let any = |status| {
         before
             .iter()

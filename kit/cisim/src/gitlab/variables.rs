@@ -2,7 +2,7 @@
 
 use crate::error::{Result, unsupported};
 use crate::lexer::name;
-use crate::{Event, Scenario, Texts};
+use crate::{Event, Simulation, Texts};
 use serde_json::Value;
 use simkit::yaml::{entries, short, text};
 
@@ -23,7 +23,7 @@ const CONSTANT: &str = "DEFAULT_BRANCH=main PROJECT_NAME=shop PROJECT_TITLE=shop
     PIPELINE_URL=https://gitlab.com/acme/shop/-/pipelines/1 BUILDS_DIR=/builds COMMIT_AUTHOR=Ada \
     JOB_URL=https://gitlab.com/acme/shop/-/jobs/1 COMMIT_TIMESTAMP=2026-01-01T00:00:00Z";
 
-pub(super) fn predefined(trigger: &str, scenario: &Scenario) -> Texts {
+pub(super) fn predefined(trigger: &str, scenario: &Simulation) -> Texts {
     let mut all = Texts::new();
     let mut set = |names: &str, value: &str| {
         all.extend(
