@@ -1,8 +1,9 @@
 //! Runs a build's stages and steps, and maintains the build cache.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use parse_dockerfile::{Instruction, Stage};
+use simkit::note;
 
 use crate::commands::users;
 use crate::context::Context;
@@ -93,7 +94,35 @@ impl Builder {
             images: BTreeMap::new(),
         };
         let image = job.stage(stages.len() - 1)?;
+        for (number, stage) in stages.iter().enumerate() {
+            if job.images.contains_key(&number) {
+                note_replaced_instructions(stage);
+            } else {
+                let from = image_config::logical_line(&text[stage.from.from.span.start..]);
+                note::ignored(format!(
+                    "the stage `{from}`, because the final stage doesn't use it"
+                ));
+            }
+        }
         Ok(Build { image, ..job.build })
+    }
+}
+
+fn note_replaced_instructions(stage: &Stage) {
+    let mut seen = BTreeSet::new();
+    for instruction in stage.instructions {
+        let keyword = match instruction {
+            Instruction::Cmd(_) => "CMD",
+            Instruction::Entrypoint(_) => "ENTRYPOINT",
+            Instruction::Healthcheck(_) => "HEALTHCHECK",
+            Instruction::Stopsignal(_) => "STOPSIGNAL",
+            _ => continue,
+        };
+        if !seen.insert(keyword) {
+            note::ignored(format!(
+                "all but the last {keyword} in a stage that has more than one, as Docker does"
+            ));
+        }
     }
 }
 

@@ -1,6 +1,9 @@
 //! The objects in a manifest file, as stored by the API server.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
+use simkit::{note, yaml};
 
 use crate::field::Field;
 use crate::{decode, defaults, validate};
@@ -40,11 +43,19 @@ impl Manifests {
                 defaults::fill(&mut object);
                 validate::object(&Field::root(&object))?;
             }
+            let count = objects.len();
             objects.retain(|old| {
                 old["kind"] != object["kind"]
                     || old["metadata"]["name"] != object["metadata"]["name"]
                     || namespace(&Field::root(old)) != namespace(&Field::root(&object))
             });
+            if objects.len() < count {
+                let (kind, name) = (yaml::text(&object["kind"]), &object["metadata"]["name"]);
+                note::ignored(format!(
+                    "all but the last definition of the duplicate {kind} {name}"
+                ));
+            }
+            note_duplicate_variables(&object);
             objects.push(object);
         }
         defaults::limit_ranges(&mut objects);
@@ -76,6 +87,19 @@ impl Manifests {
             None => Err(format!(
                 "{kind} {name:?} not found; the Deployment's namespace has {names:?}"
             )),
+        }
+    }
+}
+
+fn note_duplicate_variables(object: &Value) {
+    for container in yaml::list(&object["spec"]["template"]["spec"]["containers"]) {
+        let mut seen = BTreeSet::new();
+        for variable in yaml::list(&container["env"]) {
+            if let Some(name) = seen.replace(yaml::text(&variable["name"])) {
+                note::ignored(format!(
+                    "all but the last value of the duplicate variable {name}"
+                ));
+            }
         }
     }
 }

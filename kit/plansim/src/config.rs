@@ -6,6 +6,7 @@ use crate::syntax::parse;
 use crate::value::{Map, Value};
 use crate::{Plan, aws, aws_values, instance, network};
 use hcl_edit::structure::{Attribute, Body, Structure};
+use simkit::note;
 use std::collections::BTreeMap;
 
 /// The declarations in one directory, keyed by address: `var.x`, `local.x`, `aws_vpc.x`,
@@ -192,6 +193,12 @@ fn declare(module: &mut Module, file: &Body) -> Result<()> {
                 add(format!("output.{name}"), body)?;
             }
             ("locals", []) => {
+                if let Some(inner) = body.blocks().next() {
+                    let name = inner.ident.as_str();
+                    note::ignored(format!(
+                        "the block `{name}` in `locals`, which needs an `=`"
+                    ));
+                }
                 for line in body.attributes() {
                     let value = Attribute::new(hcl_edit::Ident::new("value"), line.value.clone());
                     add(
@@ -223,7 +230,9 @@ fn declare(module: &mut Module, file: &Body) -> Result<()> {
             ("data", [kind, name]) => add(format!("data.{kind}.{name}"), body)?,
             // These blocks can be ignored: an empty state has nothing to move or remove, and checks
             // only produce warnings.
-            ("moved" | "removed", []) | ("check", [_]) => {}
+            ("moved" | "removed", []) | ("check", [_]) => {
+                note::ignored(format!("`{}` blocks", block.ident.as_str()))
+            }
             (kind @ ("import" | "ephemeral" | "action"), _) => {
                 return unsupported(
                     format!("`{kind}` blocks"),

@@ -8,6 +8,7 @@ use crate::value::{Map, Value};
 use crate::{Plan, Resource, aws, files, opaque, schema};
 use hcl_edit::expr::Expression;
 use hcl_edit::structure::Body;
+use simkit::note;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -58,6 +59,14 @@ pub(crate) fn evaluate(
         open: RefCell::default(),
         resources: RefCell::default(),
     };
+    for (name, _) in pass.values.pairs()? {
+        let name = name.str();
+        if !module.contains_key(&format!("var.{name}")) {
+            note::ignored(format!(
+                "the value of `{name}`, because no `variable` block declares it"
+            ));
+        }
+    }
     Rc::new(Instance {
         pass: &pass,
         module,

@@ -4,17 +4,61 @@
 use crate::error::{Kind, Result};
 use hcl_edit::parser::parse_body;
 use hcl_edit::structure::Body;
+use simkit::note;
+use std::collections::BTreeSet;
 
 pub(crate) fn parse(path: &str, text: &str) -> Result<Body> {
     let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n") + "\n";
-    parse_body(&text).or_else(|first| {
+    let body = parse_body(&text).or_else(|first| {
         parse_body(&join_lines(&text)).map_err(|second| {
             let error = std::cmp::max_by_key(second, first, |error| error.location().line());
             Kind::Invalid
                 .error(format!("{}\n{}", error.message(), error.line()))
                 .at(format!("{path}, line {}", error.location().line()))
         })
-    })
+    })?;
+    note_duplicate_keys(path, &join_lines(&text));
+    Ok(body)
+}
+
+/// An object keeps only the last value of a key, and the parser doesn't say that there were others.
+fn note_duplicate_keys(path: &str, mut rest: &str) {
+    let (mut open, mut key) = (Vec::<(Inside, BTreeSet<String>)>::new(), String::new());
+    while !rest.is_empty() {
+        let inside = open.last().map_or(Inside::Brackets, |(inside, _)| *inside);
+        let (token, after) = rest.split_at(token_length(rest, inside));
+        rest = after;
+        let mut enter = |inside| open.push((inside, BTreeSet::new()));
+        match (inside, token) {
+            (Inside::Quotes, "${" | "%{") => enter(Inside::Brackets),
+            (Inside::Quotes, "\"") => drop(open.pop()),
+            (Inside::Quotes, _) => key += token,
+            (_, ")" | "]" | "}") => {
+                open.pop();
+                // What follows belongs to a value, or to a key that is computed.
+                key.push('=');
+            }
+            (_, "\"") => enter(Inside::Quotes),
+            (_, "(" | "[") => enter(Inside::Brackets),
+            (_, "{") => {
+                enter(Inside::Braces);
+                key.clear();
+            }
+            (Inside::Braces, "\n" | ",") => key.clear(),
+            (Inside::Braces, "=" | ":") if !key.contains('=') && !key.is_empty() => {
+                if open
+                    .last_mut()
+                    .is_some_and(|(_, keys)| !keys.insert(key.clone()))
+                {
+                    note::ignored(format!(
+                        "all but the last value of the duplicate key `{key}` in {path}"
+                    ));
+                }
+                key.push('=');
+            }
+            _ => key += token.trim(),
+        }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq)]

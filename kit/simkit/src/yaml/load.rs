@@ -1,11 +1,13 @@
 //! Parses YAML into JSON values.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use serde::de::{self, DeserializeSeed, Deserializer, EnumAccess, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
 
 use super::{Error, Result, entries, list, text};
+use crate::note;
 
 /// A tool's interpretation of YAML. All dialects support anchors and aliases.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -165,6 +167,7 @@ impl<'t> Visitor<'t> for Reader<'t> {
 
     fn visit_map<A: MapAccess<'t>>(self, mut from: A) -> Result<Value, A::Error> {
         let (mut map, mut inherited) = (Map::new(), Map::new());
+        let mut written = BTreeSet::<String>::new();
         while let Some((key, value)) = from.next_entry_seed(self, self)? {
             let key = text(&key);
             if key == "<<" && self.dialect != Dialect::Core {
@@ -177,11 +180,25 @@ impl<'t> Visitor<'t> for Reader<'t> {
                     if !parent.is_object() {
                         return Err(de::Error::custom("`<<` can only merge mappings"));
                     }
+                    let mut replaced = written.iter().filter(|key| parent.get(key).is_some());
+                    if let Some(key) = replaced.next().filter(|_| self.is_yaml_1_1()) {
+                        note::ignored(format!(
+                            "a value of `{key}` that the `<<` below it replaces"
+                        ));
+                    }
                     target.extend(entries(parent).map(|(key, item)| (key.clone(), item.clone())));
                 }
-            } else if map.insert(key.clone(), value).is_some() && !self.is_yaml_1_1() {
-                return Err(de::Error::custom(format!("duplicate key `{key}`")));
+                continue;
             }
+            if !written.insert(key.clone()) {
+                if !self.is_yaml_1_1() {
+                    return Err(de::Error::custom(format!("duplicate key `{key}`")));
+                }
+                note::ignored(format!(
+                    "all but the last value of the duplicate key `{key}`"
+                ));
+            }
+            map.insert(key, value);
         }
         inherited.extend(map);
         Ok(Value::Object(inherited))
