@@ -8,6 +8,7 @@ use crate::commands::BASIC;
 use crate::commands::loader::{GLIBC_LOADER, MUSL_LOADER};
 use crate::commands::packages::{install, tools};
 use crate::commands::probes::ALPINE_WGET;
+use crate::commands::python::environment::{SYSTEM, script};
 use crate::error::{Result, refused, unsupported};
 use crate::filesystem::{Content, File, Files, Linking, MB, digest};
 use crate::image::Image;
@@ -54,6 +55,18 @@ pub(crate) fn image(reference: &str) -> Result<Image> {
                 glibc(&mut files, tag)?;
             }
             busybox(&mut files, "/bin")?;
+        }
+        "golang" => {
+            golang(&mut files, tag)?;
+            image.env.insert("GOPATH".into(), "/go".into());
+            image
+                .env
+                .insert("PATH".into(), format!("/go/bin:/usr/local/go/bin:{PATH}"));
+            image.workdir = "/go".into();
+        }
+        "python" => {
+            python(&mut files, tag)?;
+            image.cmd = vec!["python3".into()];
         }
         "postgres" => {
             debian(&mut files, "")?;
@@ -112,8 +125,8 @@ pub(crate) fn image(reference: &str) -> Result<Image> {
             if !matches!(kind, "static" | "base" | "base-nossl" | "cc") {
                 return unsupported(
                     format!("the image {reference:?}, and no earlier stage has that name"),
-                    "Use rust, debian, ubuntu, alpine, busybox, scratch, or the static, base or \
-                     cc image from gcr.io/distroless/.",
+                    "Use rust, python, golang, debian, ubuntu, alpine, busybox, scratch, or the \
+                     static, base or cc image from gcr.io/distroless/.",
                 );
             }
             distroless(&mut files, kind, release)?;
@@ -280,6 +293,65 @@ fn rust(files: &mut Files, tag: &str) -> Result {
         File::new(Content::Data, 600 * MB),
     )?;
     tools(files, CARGO_BIN, "cargo rustc rustup")
+}
+
+fn golang(files: &mut Files, tag: &str) -> Result {
+    if tag.contains("slim") {
+        return refused(format!(
+            "golang:{tag}: not found. This image has no slim variant"
+        ));
+    } else if tag.contains("alpine") {
+        alpine(files)?;
+    } else {
+        debian(files, tag)?;
+        install(files, "adduser ca-certificates curl gcc wget")?;
+        files.put("/usr/share/build-tools", File::new(Content::Data, 350 * MB))?;
+    }
+    files.put(
+        "/go",
+        File {
+            mode: 0o777,
+            ..File::dir()
+        },
+    )?;
+    files.put("/usr/local/go/pkg", File::new(Content::Data, 220 * MB))?;
+    tools(files, "/usr/local/go/bin", "go")
+}
+
+fn python(files: &mut Files, tag: &str) -> Result {
+    let linking = if tag.contains("alpine") {
+        alpine(files)?;
+        Linking::Musl
+    } else {
+        debian(files, tag)?;
+        install(files, "adduser ca-certificates")?;
+        Linking::Glibc(glibc_version(tag))
+    };
+    if linking != Linking::Musl && !tag.contains("slim") {
+        install(files, "curl gcc libpq-dev wget")?;
+        files.put("/usr/share/build-tools", File::new(Content::Data, 800 * MB))?;
+    }
+    let minor = tag
+        .strip_prefix("3.")
+        .and_then(|it| it.split(['.', '-']).next());
+    let version = format!("python3.{}", minor.unwrap_or("14"));
+    let bin = |name: &str| format!("{SYSTEM}/bin/{name}");
+    files.put(
+        &format!("{SYSTEM}/lib/{version}/site-packages"),
+        File::dir(),
+    )?;
+    files.put(
+        &format!("{SYSTEM}/lib/{version}/stdlib"),
+        File::new(Content::Data, 40 * MB),
+    )?;
+    for name in ["python", "python3", &version] {
+        files.put(
+            &bin(name),
+            File::new(Content::Tool(version.clone(), linking), 0),
+        )?;
+    }
+    files.put(&bin("pip"), script(&bin("python"), "pip"))?;
+    files.put(&bin("pip3"), script(&bin("python"), "pip"))
 }
 
 fn distroless(files: &mut Files, kind: &str, release: &str) -> Result {

@@ -28,7 +28,7 @@ pub struct Build {
     pub image: Image,
     /// The steps that ran because they were not cached.
     pub ran: Vec<String>,
-    /// The first step in which cargo compiled the dependencies.
+    /// The first step that compiled, installed or downloaded the dependencies.
     pub compiled_dependencies: Option<String>,
 }
 

@@ -26,7 +26,7 @@ pub enum Content {
     Glibc(u32),
     /// A command from a base image or a package.
     Tool(String, Linking),
-    /// A binary built by cargo.
+    /// A binary built by cargo or go.
     Program(Program),
 }
 
@@ -41,12 +41,12 @@ pub enum Linking {
     Musl,
 }
 
-/// A binary built by cargo.
+/// The sample service: a binary, or a Python module with its dependencies.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Program {
-    /// The contents of the `src/main.rs` it was compiled from.
+    /// The contents of its source file.
     pub source: String,
-    /// The contents of the `Cargo.lock` that pinned its dependencies.
+    /// The contents of the lock file that pinned its dependencies.
     pub lock: Option<String>,
     /// Whether it is an optimized build.
     pub release: bool,

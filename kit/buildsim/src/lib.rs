@@ -1,8 +1,8 @@
 //! A simulator for Docker builds (BuildKit) and Docker Compose.
 //!
 //! Nothing is executed or downloaded. A [`Builder`] applies each step to an in-memory filesystem,
-//! using `shellsim` and models of the common base images and the commands of a Rust build. The
-//! project is always the course's sample service, `shop`. Sizes are approximate, and CPU
+//! using `shellsim` and models of the common base images and the commands of a Rust, Python or Go
+//! build. The project is always the course's sample service, `shop`. Sizes are approximate, and CPU
 //! architectures are not distinguished.
 //!
 //! There are two kinds of [`Error`]: `Refused` means that the real tool would also fail, and
@@ -32,5 +32,7 @@ pub use filesystem::{Content, File, Linking, MB, Program};
 pub use heredoc::wrap_heredocs;
 pub use image::{Image, Layer, Started};
 
+#[cfg(test)]
+mod language_tests;
 #[cfg(test)]
 mod tests;

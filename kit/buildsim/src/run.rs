@@ -43,7 +43,9 @@ impl Job<'_, '_> {
             let covered = job.attach(&mut shell, &mounts)?;
             shell.start(&argv)?;
             if shell.events.started.as_ref().is_some_and(|started| {
-                job.context.files.text("/src/main.rs") == Some(&started.program.source)
+                ["/src/main.rs", "/main.go", "/shop.py"]
+                    .iter()
+                    .any(|file| job.context.files.text(file) == Some(&started.program.source))
             }) {
                 return refused("this starts shop during the build, so the build never finishes");
             }

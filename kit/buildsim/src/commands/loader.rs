@@ -1,6 +1,8 @@
 //! Locates an executable and checks its permissions and shared libraries.
 
-use super::{BASIC, OPTIONAL};
+use shellsim::among;
+
+use super::{BASIC, OPTIONAL, packages};
 use crate::base_images::LIBC;
 use crate::error::{Result, refused, unsupported};
 use crate::filesystem::{Content, EXECUTE, Files, Linking};
@@ -34,7 +36,9 @@ pub(crate) fn load(shell: &Shell, name: &str) -> Result<(String, Content)> {
     }
     match &file.content {
         Content::Program(program) => {
-            libraries(&shell.files, &path, program.linking, "libgcc_s.so.1")?
+            let is_go = program.source.lines().any(|line| line == "package main");
+            let unwinder = if is_go { "" } else { "libgcc_s.so.1" };
+            libraries(&shell.files, &path, program.linking, unwinder)?
         }
         Content::Tool(tool, linking) if tool == "curl" => {
             libraries(&shell.files, &path, *linking, "libcurl.so.4")?
@@ -75,13 +79,22 @@ fn missing<T>(files: &Files, name: &str) -> Result<T> {
             "/bin/sh: {name}: not found. Use useradd and groupadd, or install the adduser package"
         ));
     }
+    if packages::has_any(files, "go python3 python3-pip py3-pip")
+        && among(name, "go pip python python3")
+    {
+        return unsupported(
+            format!("`{name}` from a distribution's package"),
+            "Use the `python` or `golang` image.",
+        );
+    }
     let known = BASIC
         .split(' ')
         .chain(OPTIONAL.split(' '))
         .chain(shellsim::utilities::NAMES.split(' '))
         .any(|each| each == path::name(name));
     let own = name.contains(['[', ' ']) || name.contains('/') && !name.contains("bin/");
-    if known || own || files.get("/bin/sh").is_none() {
+    let is_python = among(path::name(name), "python3 pip3") && files.get("/usr/bin/gcc").is_none();
+    if known || own || is_python || files.get("/bin/sh").is_none() {
         return refused(format!(
             "exec {name:?}: executable file not found in this image"
         ));

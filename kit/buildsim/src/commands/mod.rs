@@ -2,10 +2,12 @@
 
 mod cargo;
 mod files;
+mod go;
 pub(crate) mod loader;
 pub(crate) mod modes;
 pub(crate) mod packages;
 pub(crate) mod probes;
+pub(crate) mod python;
 mod rustup;
 pub(crate) mod users;
 
@@ -19,7 +21,7 @@ use crate::shell::Shell;
 pub(crate) const BASIC: &str = "sh true false test ls hostname uname arch nproc id sleep mkdir touch rm rmdir cp mv install ln find chmod chown date du ldd mktemp sync truncate";
 
 /// The commands that only some images have. The base image models record which ones.
-pub(crate) const OPTIONAL: &str = "bash ash curl wget cargo rustc rustup gcc strip apt apt-get apk useradd groupadd adduser addgroup tini dumb-init update-ca-certificates pg_isready psql sudo nc dpkg upx shop";
+pub(crate) const OPTIONAL: &str = "bash ash curl wget cargo rustc rustup gcc strip apt apt-get apk useradd groupadd adduser addgroup tini dumb-init update-ca-certificates pg_isready psql sudo nc dpkg upx shop go python pip gunicorn";
 
 /// Runs a command and returns its output.
 pub(crate) fn run(shell: &mut Shell, name: &str, args: &[&str]) -> Result<String> {
@@ -87,6 +89,7 @@ fn silent(shell: &mut Shell, name: &str, args: &[&str]) -> Result {
         ("apk", _) => packages::apk(shell, args),
         ("useradd" | "adduser" | "groupadd" | "addgroup", _) => users::add(shell, name, args),
         ("cargo", _) => cargo::cargo(shell, args),
+        ("go", _) => go::go(shell, args),
         ("rustup", _) => rustup::rustup(shell, args),
         _ => unsupported(
             format!("the command `{name} {}`", args.join(" ")),

@@ -8,6 +8,7 @@ use crate::shell::Shell;
 use simkit::note;
 
 pub(crate) const CERTIFICATES: &str = "/etc/ssl/certs/ca-certificates.crt";
+pub(super) const LIBPQ_HEADERS: &str = "libpq-dev postgresql-dev";
 const LISTS: &str = "/var/lib/apt/lists/Packages";
 
 pub(super) fn apt(shell: &mut Shell, args: &[&str]) -> Result {
@@ -153,15 +154,29 @@ pub(crate) fn install(files: &mut Files, names: &str) -> Result {
     Ok(())
 }
 
+/// Returns whether one of these packages, which have no simulated commands, is installed.
+pub(super) fn has_any(files: &Files, names: &str) -> bool {
+    names
+        .split(' ')
+        .any(|name| files.get(&format!("/usr/share/{name}/files")).is_some())
+}
+
+/// Returns whether PostgreSQL's client library is installed.
+pub(super) fn has_libpq(files: &Files) -> bool {
+    has_any(files, "libpq5 libpq postgresql-libs")
+        || has_any(files, LIBPQ_HEADERS)
+        || files.get("/usr/bin/psql").is_some()
+}
+
 /// Returns whether this package provides a compiler, a C library or a command that is simulated.
 fn has_unknown_effect(name: &str) -> bool {
     let prefixes = "busybox cargo gcompat golang libc6-compat postgresql rust sudo";
     !has_no_effect(name) && prefixes.split(' ').any(|prefix| name.starts_with(prefix))
 }
 
-/// Returns whether this is a common package that has no effect on `shop`.
+/// Returns whether this is a common package that provides none of the simulated commands.
 fn has_no_effect(name: &str) -> bool {
-    name.ends_with("-dev") || name.contains("ssl") || "pkg-config pkgconf pkgconfig make cmake git perl file lld mold musl libc6 libpq5 libstdc++ netbase procps libpq protobuf protobuf-compiler protoc".split(' ').any(|each| each == name)
+    name.ends_with("-dev") || name.contains("ssl") || "pkg-config pkgconf pkgconfig make cmake git perl file lld mold musl libc6 libpq5 libstdc++ netbase procps libpq postgresql-libs protobuf protobuf-compiler protoc".split(' ').any(|each| each == name)
 }
 
 /// Installs commands in a directory, linked against the image's C library.

@@ -52,8 +52,8 @@ pub(super) fn http(shell: &mut Shell, name: &str, args: &[&str]) -> Result<Strin
     let Some((host, rest)) = local.next() else {
         return unsupported(
             format!("the request made by `{name} {}`", args.join(" ")),
-            "Nothing can be downloaded, so start from the `rust` image and install programs with \
-             apt-get or apk. Send health checks to 127.0.0.1.",
+            "Nothing can be downloaded, so start from your language's image and install programs \
+             with apt-get or apk. Send health checks to 127.0.0.1.",
         );
     };
     let (port, path) = rest.split_once('/').unwrap_or((rest, ""));

@@ -3,9 +3,9 @@
 pub(crate) mod expand;
 mod host;
 
-use crate::commands::{self, loader, probes, users};
+use crate::commands::{self, loader, probes, python, users};
 use crate::error::{Result, refused, unsupported};
-use crate::filesystem::{Content, File, Files, User, WRITE};
+use crate::filesystem::{Content, File, Files, READ, User, WRITE};
 use crate::image::{Image, Started};
 use crate::path;
 use expand::Vars;
@@ -58,6 +58,14 @@ impl Shell {
 
     pub fn var(&self, name: &str) -> &str {
         self.vars.get(name).map_or("", String::as_str)
+    }
+
+    /// Returns the contents of a text file, if the user may read it.
+    pub fn readable_text(&self, path: &str) -> Option<&str> {
+        let path = self.path(path);
+        self.files
+            .text(&path)
+            .filter(|_| self.files.allows(&path, self.user, READ))
     }
 
     /// Checks that the user can write to the path or, if it does not exist, to its nearest existing
@@ -124,6 +132,9 @@ impl Shell {
         let outer = (self.dir.clone(), self.vars.clone());
         self.depth += 1;
         let result = match content {
+            Content::Tool(tool, _) if tool.starts_with("python") => {
+                python::run(self, &path, &tool, args)
+            }
             Content::Tool(tool, _) => commands::run(self, &tool, args),
             Content::Program(program) => probes::shop(self, program, args),
             Content::Text(text) if text.starts_with("#!") => {

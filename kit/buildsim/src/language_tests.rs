@@ -1,0 +1,121 @@
+//! Tests the usual ways to package the Python and Go services, and the usual mistakes.
+
+use crate::{Builder, Context, Error};
+
+const LOCK: &str = "gunicorn==1\npsycopg2==2\n";
+
+/// Builds and starts an image, and checks that it has the pinned dependencies and is healthy.
+fn run(dockerfile: &str) -> Result<(), Error> {
+    let mut context = Context::default();
+    for (path, text) in [
+        ("shop.py", "import psycopg2"),
+        ("requirements.txt", LOCK),
+        ("main.go", "package main"),
+        ("go.mod", "module shop"),
+        ("go.sum", LOCK),
+    ] {
+        context.write(path, text, 0);
+    }
+    let image = Builder::default().build(dockerfile, &context)?.image;
+    assert_eq!(image.start()?.program.lock.as_deref(), Some(LOCK));
+    assert!(image.check_health(true)? && image.check_health(false).is_err());
+    Ok(())
+}
+
+fn python(base: &str, build: &str, copy: &str) -> Result<(), Error> {
+    run(&format!(
+        r#"FROM python:{base} AS b
+COPY requirements.txt .
+RUN {build} -r requirements.txt
+FROM python:3.13-slim
+RUN apt-get update && apt-get install -y libpq5 && useradd -m -u 1000 app
+{copy}
+WORKDIR /app
+COPY . .
+USER 1000
+HEALTHCHECK CMD python -c "import urllib.request as r; r.urlopen('http://localhost:8080/healthz')"
+CMD ["python3", "-m", "gunicorn", "-b", ":8080", "-w2", "shop:app"]"#
+    ))
+}
+
+fn go(base: &str, build: &str, last: &str) -> Result<(), Error> {
+    run(&format!(
+        r#"FROM golang:{base} AS b
+WORKDIR /src
+COPY . .
+RUN {build}
+FROM {last}
+COPY --from=b /go/bin/shop /
+HEALTHCHECK CMD ["/shop", "--check"]
+CMD ["/shop"]"#
+    ))
+}
+
+#[track_caller]
+fn assert_rejected(result: Result<(), Error>, expected: &str) {
+    assert!(
+        matches!(&result, Err(Error::Refused(why)) if why.contains(expected)),
+        "{result:?}"
+    );
+}
+
+#[test]
+fn python_packages_can_be_moved_between_stages_in_many_ways() {
+    for (build, copy) in [
+        ("pip install", "COPY --from=b /usr/local /usr/local"),
+        ("pip3 install --prefix=/i", "COPY --from=b /i /usr/local"),
+        (
+            "python -m pip install -t /d",
+            "COPY --from=b /d /d\nENV PYTHONPATH=/d",
+        ),
+        (
+            "pip install --user",
+            "COPY --from=b /root/.local /home/app/.local",
+        ),
+        (
+            "pip wheel -w /w",
+            "COPY --from=b /w /w\nRUN pip install /w/*",
+        ),
+        (
+            "pip wheel -w /w",
+            "RUN --mount=from=b,src=/w,dst=/w pip install --no-index -f /w gunicorn psycopg2",
+        ),
+        (
+            "python -m venv /v && . /v/bin/activate && pip install -U pip && pip install",
+            "COPY --from=b /v /v\nENV PATH=/v/bin:$PATH",
+        ),
+    ] {
+        assert_eq!(python("3.13", build, copy), Ok(()), "{build}");
+    }
+}
+
+#[test]
+fn python_packages_must_suit_the_final_stage() {
+    let copy = "COPY --from=b /d /d\nENV PYTHONPATH=/d";
+    assert_rejected(python("3.12", "pip install -t /d", copy), "python3.12");
+    let build = "apk add build-base postgresql-dev && pip install -t /d";
+    assert_rejected(python("3.13-alpine", build, copy), "musl");
+    let copy = "COPY --from=b /root/.local /root/.local";
+    assert_rejected(python("3.13", "pip install --user", copy), "No module");
+}
+
+#[test]
+fn a_go_binary_needs_a_c_library_only_with_cgo() {
+    for (base, build, last) in [
+        ("1.26", "go install", "gcr.io/distroless/base"),
+        ("alpine", "go build -o /go/bin/ ./...", "scratch"),
+        (
+            "1",
+            "CGO_ENABLED=0 go build -trimpath -ldflags='-s -w' -o /go/bin/shop main.go",
+            "scratch",
+        ),
+    ] {
+        assert_eq!(go(base, build, last), Ok(()), "{build}");
+    }
+    assert_rejected(go("1.26", "go install", "alpine"), "glibc");
+    assert_rejected(
+        go("1.26", "go build . -o shop", "alpine"),
+        "flags go before",
+    );
+    assert_rejected(go("1.26", "rm go.sum && go install", "debian"), "go.sum");
+}
