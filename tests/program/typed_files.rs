@@ -1,5 +1,8 @@
 //! Tests that nothing in a learner's file is silently ignored.
 
+#[cfg(unix)]
+mod official;
+
 use std::fs;
 
 use crate::support::{Exercise, TestProject, write};

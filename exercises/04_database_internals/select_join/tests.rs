@@ -388,7 +388,10 @@ fn query(name: &str) -> (String, usize) {
         let name = comment.trim().strip_prefix("name:")?;
         Some(name.trim().to_string())
     };
-    let mut lines = learner_files::read("queries.sql").lines().enumerate();
+    let names = ["old_books", "at_home", "loan_counts"];
+    let mut lines = learner_files::read_queries("queries.sql", &names)
+        .lines()
+        .enumerate();
     let Some((at, _)) = lines.find(|(_, line)| name_of(line).as_deref() == Some(name)) else {
         panic!("queries.sql has no `-- name: {name}` line, which the tests need to find the query");
     };

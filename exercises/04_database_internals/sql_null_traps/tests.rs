@@ -566,7 +566,10 @@ fn query(name: &str) -> (String, usize) {
             .strip_prefix("name:")?;
         Some(name.trim().to_string())
     };
-    let mut lines = learner_files::read("queries.sql").lines().enumerate();
+    let names = ["idle_customers", "order_counts", "latest_order"];
+    let mut lines = learner_files::read_queries("queries.sql", &names)
+        .lines()
+        .enumerate();
     let Some((at, _)) = lines.find(|(_, line)| is_name(line).as_deref() == Some(name)) else {
         panic!("queries.sql has no `-- name: {name}` line, which the tests need to find the query");
     };

@@ -4,6 +4,7 @@ use axum::extract::{Path, Query};
 use axum::http::{HeaderMap, Method, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum::{Json, Router, body::Bytes, routing::on};
+use learner_files::OPENAPI;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -481,11 +482,16 @@ fn operations() -> Vec<Operation> {
 fn contract() -> &'static Value {
     static READ: OnceLock<Value> = OnceLock::new();
     READ.get_or_init(|| {
-        let yaml = yaml_serde::from_str::<yaml_serde::Value>(
-            learner_files::read("openapi.yaml").trim_start_matches('\u{feff}'),
-        );
+        let yaml = yaml_serde::from_str::<yaml_serde::Value>(learner_files::read("openapi.yaml"));
         let yaml = yaml.unwrap_or_else(|error| panic!("openapi.yaml is not valid YAML: {error}"));
         let root = serde_json::to_value(yaml).expect("OpenAPI keys are strings");
+        OPENAPI.note_unknown_keys(
+            "openapi.yaml",
+            "document",
+            &root,
+            Value::as_array,
+            Value::as_object,
+        );
         resolved(&root, &root, &[])
     })
 }

@@ -294,7 +294,17 @@ fn values(db: &Connection, sql: &str, arguments: &[i64]) -> (Vec<i64>, i32) {
 /// Runs one of the learner's queries and checks its result and its cost.
 #[track_caller]
 fn ask(db: &Connection, name: &str, arguments: &[i64], expected: &[i64]) {
-    let mut parts = learner_files::read("queries.sql")
+    let names = [
+        "expiring",
+        "following",
+        "followers",
+        "profile",
+        "home",
+        "photos",
+        "conversation",
+        "unread",
+    ];
+    let mut parts = learner_files::read_queries("queries.sql", &names)
         .split("-- name:")
         .filter_map(|part| part.split_once('\n'));
     let Some((_, sql)) = parts.find(|(head, _)| head.trim() == name) else {

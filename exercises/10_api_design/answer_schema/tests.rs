@@ -1,14 +1,23 @@
 //! Checks valid and invalid orders against the schema in `order.yaml`.
 
+use learner_files::OPENAPI;
 use serde_json::{Value, json};
 
 fn schema() -> Value {
-    let text = learner_files::read("order.yaml").trim_start_matches('\u{feff}');
+    let text = learner_files::read("order.yaml");
     let mut yaml: yaml_serde::Value = yaml_serde::from_str(text)
         .unwrap_or_else(|error| panic!("order.yaml is not valid YAML: {error}"));
     yaml.apply_merge()
         .expect("`<<` must be followed by a mapping");
-    serde_json::to_value(yaml).expect("the keys in order.yaml must be strings")
+    let schema = serde_json::to_value(yaml).expect("the keys in order.yaml must be strings");
+    OPENAPI.note_unknown_keys(
+        "order.yaml",
+        "schema",
+        &schema,
+        Value::as_array,
+        Value::as_object,
+    );
+    schema
 }
 
 #[track_caller]

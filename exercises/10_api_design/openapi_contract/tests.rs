@@ -2,6 +2,7 @@
 
 mod api;
 
+use learner_files::OPENAPI;
 use serde_json::{Value, json};
 use std::sync::OnceLock;
 use webcall::{Answer, Api};
@@ -18,12 +19,21 @@ type Node = &'static Value;
 fn document() -> Node {
     static DOCUMENT: OnceLock<Value> = OnceLock::new();
     DOCUMENT.get_or_init(|| {
-        let text = learner_files::read("openapi.yaml").trim_start_matches('\u{feff}');
+        let text = learner_files::read("openapi.yaml");
         let mut yaml: yaml_serde::Value = yaml_serde::from_str(text)
             .unwrap_or_else(|error| panic!("openapi.yaml is not valid YAML: {error}"));
         yaml.apply_merge()
             .expect("`<<` must be followed by a mapping");
-        serde_json::to_value(yaml).expect("the keys in openapi.yaml must be strings")
+        let document =
+            serde_json::to_value(yaml).expect("the keys in openapi.yaml must be strings");
+        OPENAPI.note_unknown_keys(
+            "openapi.yaml",
+            "document",
+            &document,
+            Value::as_array,
+            Value::as_object,
+        );
+        document
     })
 }
 

@@ -155,10 +155,7 @@ fn health_check_reports_whether_the_shop_responds() {
 }
 
 fn context() -> Context {
-    let mut lines = learner_files::read("Dockerfile")
-        .trim_start_matches('\u{feff}')
-        .lines()
-        .map(str::trim);
+    let mut lines = learner_files::read("Dockerfile").lines().map(str::trim);
     assert!(
         lines.any(|line| !line.is_empty() && !line.starts_with('#')),
         "not yet implemented: the Dockerfile"

@@ -1,3 +1,4 @@
+use learner_files::{Layout, note};
 use promsim::{Store, labels};
 use serde_json::Value;
 
@@ -7,10 +8,71 @@ const MINUTE: u64 = 60_000;
 const START: u64 = 40 * 1440;
 const SHARE: &[(&str, f64)] = &[("percentunit", 1.0), ("percent", 100.0)];
 
+/// The keys that Grafana commonly exports. It skips any that it doesn't know.
+const LAYOUT: Layout = Layout(&[
+    (
+        "sources",
+        "apiVersion datasources:source deleteDatasources prune",
+    ),
+    (
+        "source",
+        "name type access url uid orgId isDefault editable version basicAuth basicAuthUser \
+         withCredentials jsonData:settings secureJsonData",
+    ),
+    (
+        "settings",
+        "timeInterval queryTimeout httpMethod manageAlerts prometheusType prometheusVersion",
+    ),
+    (
+        "dashboard",
+        "id uid title description tags timezone editable graphTooltip time timepicker refresh \
+         schemaVersion version annotations links preload weekStart fiscalYearStartMonth liveNow \
+         templating:templating panels:panel __*",
+    ),
+    ("templating", "list:variable"),
+    (
+        "variable",
+        "name label description type query multi includeAll allValue allowCustomValue current \
+         options hide skipUrlSync datasource definition refresh regex sort",
+    ),
+    (
+        "panel",
+        "id title description type gridPos:position datasource:reference fieldConfig:fields \
+         targets:query options pluginVersion links transparent collapsed",
+    ),
+    ("position", "x y w h static"),
+    ("reference", "type uid"),
+    ("fields", "defaults:defaults overrides"),
+    (
+        "defaults",
+        "unit decimals min max color custom mappings thresholds displayName noValue links",
+    ),
+    (
+        "query",
+        "refId expr datasource:reference legendFormat editorMode format range instant exemplar",
+    ),
+]);
+
 fn source() -> Value {
-    let text = learner_files::read("datasource.yml").trim_start_matches('\u{feff}');
+    let text = learner_files::read("datasource.yml");
     let file: Value =
         yaml_serde::from_str(text).unwrap_or_else(|error| panic!("datasource.yml: {error}"));
+    LAYOUT.note_unknown_keys(
+        "datasource.yml",
+        "sources",
+        &file,
+        Value::as_array,
+        Value::as_object,
+    );
+    // Unlike a JSON value, a YAML value can't have a duplicate key.
+    if let Err(error) = yaml_serde::from_str::<yaml_serde::Value>(text) {
+        note(&format!(
+            "datasource.yml: {error}. Only the last value counts."
+        ));
+    }
+    if !file["datasources"][1].is_null() {
+        note("datasource.yml: The tests ignore every data source after the first.");
+    }
     let source = file["datasources"][0].clone();
     if source["uid"].is_null() {
         todo!("step 1: add the uid and the scrape interval")
@@ -20,8 +82,35 @@ fn source() -> Value {
 
 fn dashboard() -> Value {
     source();
-    let text = learner_files::read("dashboard.json").trim_start_matches('\u{feff}');
-    serde_json::from_str(text).unwrap_or_else(|error| panic!("dashboard.json: {error}"))
+    let text = learner_files::read("dashboard.json");
+    let file = serde_json::from_str(text).unwrap_or_else(|error| panic!("dashboard.json: {error}"));
+    LAYOUT.note_unknown_keys(
+        "dashboard.json",
+        "dashboard",
+        &file,
+        Value::as_array,
+        Value::as_object,
+    );
+    note_duplicates(&file["panels"], "title");
+    note_duplicates(&file["templating"]["list"], "name");
+    file
+}
+
+fn note_duplicates(list: &Value, key: &str) {
+    let mut seen = Vec::new();
+    for name in list
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(|it| it.get(key))
+    {
+        if seen.contains(&name) {
+            note(&format!(
+                "dashboard.json has the {key} {name} twice. The tests only check the first."
+            ));
+        }
+        seen.push(name);
+    }
 }
 
 fn panels() -> Vec<Value> {

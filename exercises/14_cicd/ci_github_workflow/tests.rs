@@ -335,7 +335,7 @@ fn rollback_is_only_triggered_manually() {
     // The simulator reports syntax errors, but it doesn't simulate schedules or releases, so parse
     // `on` here.
     rollback(Event::Manual("digest", OLD));
-    let text = learner_files::read("rollback.yml").trim_start_matches('\u{feff}');
+    let text = learner_files::read("rollback.yml");
     let file: yaml_serde::Value = yaml_serde::from_str(text).unwrap_or_default();
     let events = file["on"].as_mapping().into_iter().flatten();
     let got: Vec<_> = events.filter_map(|(name, _)| name.as_str()).collect();

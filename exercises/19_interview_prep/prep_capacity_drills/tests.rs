@@ -1,11 +1,37 @@
 mod formula;
 
 use formula::{DATA, FLOW, PLAIN, Quantity, RATE, TIME, eval, kind};
+use learner_files::Layout;
 use toml::Value;
 
-fn read(text: &str) -> toml::Value {
-    let table = text.trim_start_matches('\u{feff}').parse::<toml::Table>();
-    table.unwrap_or_else(|error| panic!("{error}")).into()
+const LAYOUT: Layout = Layout(&[
+    (
+        "file",
+        "how:formulas url_shortener:system twitter_feed:system whatsapp:system uber:system \
+         netflix:system google_drive:system rate_limiter:system web_crawler:system",
+    ),
+    ("formulas", "read_qps write_qps egress storage cache"),
+    (
+        "system",
+        "assume:assumptions read_qps write_qps egress storage cache doubt:assumptions dominant",
+    ),
+    (
+        "assumptions",
+        "users reads ratio size kept meta copies peak hot",
+    ),
+]);
+
+fn read() -> Value {
+    let table = learner_files::read("estimates.toml").parse::<toml::Table>();
+    let file = table.unwrap_or_else(|error| panic!("{error}")).into();
+    LAYOUT.note_unknown_keys(
+        "estimates.toml",
+        "file",
+        &file,
+        Value::as_array,
+        Value::as_table,
+    );
+    file
 }
 
 const ASSUMED: [(&str, [i32; 2]); 9] = [
@@ -47,7 +73,7 @@ fn find(path: &str, file: &Value) -> Value {
 }
 
 fn file() -> Value {
-    let file = read(learner_files::read("estimates.toml"));
+    let file = read();
     if find("how", &file)
         .as_table()
         .is_some_and(|how| how.is_empty())

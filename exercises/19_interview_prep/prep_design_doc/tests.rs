@@ -3,27 +3,58 @@ mod capacity;
 use std::collections::{BTreeMap, BTreeSet};
 
 use capacity::{Cluster, MAX_HIT, Machine, at_most, is_close, peak_per_second};
+use learner_files::{Layout, note};
+use toml::Value;
 
-fn read(text: &str) -> toml::Value {
-    let table = text.trim_start_matches('\u{feff}').parse::<toml::Table>();
-    table.unwrap_or_else(|error| panic!("{error}")).into()
+const LAYOUT: Layout = Layout(&[
+    (
+        "file",
+        "system clarify:clarify requirement estimate:estimate part:parts flow:flows table:tables \
+         failure decision:decisions",
+    ),
+    (
+        "clarify",
+        "reads_per_day writes_per_day item_bytes days_kept peak_factor availability p99_ms",
+    ),
+    ("estimate", "peak_reads peak_writes storage_gb"),
+    ("parts", "*:part"),
+    ("part", "kind shards copies hit"),
+    ("flows", "*:flow"),
+    ("flow", "serves endpoint kind share path table by"),
+    ("tables", "*:table"),
+    ("table", "database key indexes"),
+    ("decisions", "*:decision"),
+    ("decision", "chose rejected price because"),
+]);
+
+fn read() -> Value {
+    let table = learner_files::read("design.toml").parse::<toml::Table>();
+    let file = table.unwrap_or_else(|error| panic!("{error}")).into();
+    LAYOUT.note_unknown_keys(
+        "design.toml",
+        "file",
+        &file,
+        Value::as_array,
+        Value::as_table,
+    );
+    file
 }
 
 /// A field in the file. Reading it as the wrong type fails the test and reports its path.
 struct Field {
     path: String,
-    value: Option<toml::Value>,
+    value: Option<Value>,
 }
 
 impl Field {
-    fn top(value: toml::Value) -> Self {
+    fn top(value: Value) -> Self {
         Self {
             path: String::new(),
             value: Some(value),
         }
     }
 
-    fn below(&self, key: &str, value: Option<&toml::Value>) -> Self {
+    fn below(&self, key: &str, value: Option<&Value>) -> Self {
         let path = format!("{}.{key}", self.path)
             .trim_start_matches('.')
             .into();
@@ -41,7 +72,7 @@ impl Field {
         let got = self
             .value
             .as_ref()
-            .map_or("nothing".into(), toml::Value::to_string);
+            .map_or("nothing".into(), Value::to_string);
         panic!("{}: expected {expected}, got {got}", self.path)
     }
 
@@ -53,15 +84,15 @@ impl Field {
 
     fn text(&self) -> String {
         match &self.value {
-            Some(toml::Value::String(text)) if !text.trim().is_empty() => text.trim().into(),
+            Some(Value::String(text)) if !text.trim().is_empty() => text.trim().into(),
             _ => self.fail("a non-empty string"),
         }
     }
 
     fn number(&self) -> f64 {
         match self.value {
-            Some(toml::Value::Integer(n)) => n as f64,
-            Some(toml::Value::Float(n)) if n.is_finite() => n,
+            Some(Value::Integer(n)) => n as f64,
+            Some(Value::Float(n)) if n.is_finite() => n,
             _ => self.fail("a number"),
         }
     }
@@ -89,7 +120,7 @@ impl Field {
         let keys = self
             .value
             .as_ref()
-            .and_then(toml::Value::as_table)
+            .and_then(Value::as_table)
             .into_iter()
             .flat_map(|table| table.keys());
         let entries: Vec<_> = keys.map(|key| (key.clone(), self.get(key))).collect();
@@ -125,7 +156,7 @@ impl Field {
 }
 
 fn get(key: &str) -> Field {
-    let file = Field::top(read(learner_files::read("design.toml")));
+    let file = Field::top(read());
     if file.get("system").value == Some("".into()) {
         todo!("step 1: name your system and fill in the template")
     }
@@ -190,6 +221,11 @@ fn parts() -> BTreeMap<String, Part> {
         let hit = if kind == "cache" {
             part.get("hit").up_to(MAX_HIT)
         } else {
+            if part.get("hit").value.is_some() {
+                note(&format!(
+                    "The tests ignore `part.{name}.hit`, which only applies to a cache."
+                ));
+            }
             0.0
         };
         let cluster = Cluster {
@@ -400,6 +436,13 @@ fn no_query_needs_a_scan() {
 
 #[test]
 fn each_stateful_component_has_failure_mode() {
+    for (name, _) in get("failure").entries(0) {
+        if !parts().contains_key(&name) {
+            note(&format!(
+                "The tests ignore `failure.{name}`, because no component has that name."
+            ));
+        }
+    }
     for (name, _) in parts().iter().filter(|(_, part)| part.cluster.gb() > 0.0) {
         get("failure").get(name).text();
     }

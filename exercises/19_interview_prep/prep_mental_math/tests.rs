@@ -1,8 +1,26 @@
+use learner_files::Layout;
 use seeded::Rng;
+use toml::Value;
 
-fn read(text: &str) -> toml::Value {
-    let table = text.trim_start_matches('\u{feff}').parse::<toml::Table>();
-    table.unwrap_or_else(|error| panic!("{error}")).into()
+const LAYOUT: Layout = Layout(&[
+    ("file", "seed answers:answers"),
+    (
+        "answers",
+        "q1 q2 q3 q4 q5 q6 q7 q8 q9 q10 q11 q12 q13 q14 q15 q16 q17 q18 q19 q20",
+    ),
+]);
+
+fn read() -> Value {
+    let table = learner_files::read("drills.toml").parse::<toml::Table>();
+    let file = table.unwrap_or_else(|error| panic!("{error}")).into();
+    LAYOUT.note_unknown_keys(
+        "drills.toml",
+        "file",
+        &file,
+        Value::as_array,
+        Value::as_table,
+    );
+    file
 }
 
 /// A question template with two digit placeholders, the unit of the exact answer, and its formula.
@@ -202,13 +220,13 @@ fn judge(answer: &str, wanted: &str, exact: f64, text: &str, y: f64) -> Result<(
 }
 
 fn ask_five(first: usize) {
-    let file = read(learner_files::read("drills.toml"));
+    let file = read();
     let Some(answers) = file.get("answers") else {
         todo!("step 1: remove the # before [answers], and save to see the first questions")
     };
     let seed = file
         .get("seed")
-        .and_then(toml::Value::as_integer)
+        .and_then(Value::as_integer)
         .expect("expected `seed` to be an integer");
     let mut rng = Rng::new(seed as u64);
     let mut faults = Vec::new();

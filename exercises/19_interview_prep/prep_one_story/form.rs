@@ -2,14 +2,23 @@
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::Write;
 use std::path::Path;
 
+use learner_files::{Layout, note};
 use toml::Value;
 use toml::de::{DeTable, DeValue};
 
 const PARTS: [&str; 4] = ["situation", "task", "actions", "result"];
 const RUBRIC: [&str; 5] = ["context", "ownership", "reasoning", "result", "reflection"];
+const LAYOUT: Layout = Layout(&[
+    ("bank", "note story:story"),
+    (
+        "story",
+        "title questions principles situation task actions result learned mistake metric:metric \
+         self_score",
+    ),
+    ("metric", "before after unit"),
+]);
 /// Anything shorter, such as "n/a", is a placeholder rather than a sentence.
 const MIN_WORDS: usize = 3;
 const WORDS_PER_MINUTE: usize = 140;
@@ -74,28 +83,26 @@ pub fn require(stories: &[Story], check: impl Fn(&Story) -> Check) {
 /// Shows one note, without failing the test, unless every story passes the check.
 pub fn advise(stories: &[Story], check: impl Fn(&Story) -> Check) {
     if let Some(Finding { line, message, .. }) = first_finding(stories, check) {
-        // backlings shows a line with this prefix next to the verdict. Unlike `eprintln!`, a direct
-        // write isn't captured, so it also appears when the test passes.
-        let note = format!("simulator note: Advice for line {line}: {message}\n");
-        let _ = std::io::stderr().write_all(note.as_bytes());
+        note(&format!("Advice for line {line}: {message}"));
     }
 }
 
 /// Returns the `[[story]]` tables of a file if `is_bank` is set, and otherwise its only story.
 pub fn read(file: &'static str, text: &str, is_bank: bool) -> Vec<Story> {
-    let text = text.trim_start_matches('\u{feff}');
     let newlines = Vec::from_iter(text.match_indices('\n').map(|(offset, _)| offset));
     let line_at = |offset: usize| newlines.partition_point(|newline| *newline < offset) + 1;
     let invalid = |error: toml::de::Error| -> ! {
         let message = format!(
-            "This line isn't valid TOML: {}. Text that contains quotation marks or line breaks \
-             needs triple quotes (\"\"\") around it.",
-            error.message()
+            "This line isn't valid TOML: {}. {}",
+            error.message(),
+            syntax_advice(&error, text)
         );
         let line = error.span().map_or(1, |span| line_at(span.start));
         Finding::new(file, line, message).fail()
     };
     let values = Value::Table(text.parse().unwrap_or_else(|error| invalid(error)));
+    let kind = if is_bank { "bank" } else { "story" };
+    LAYOUT.note_unknown_keys(file, kind, &values, Value::as_array, Value::as_table);
     let spans = DeTable::parse(text).unwrap_or_else(|error| invalid(error));
     let spans = DeValue::Table(spans.into_inner());
     let story = |name: String, line: usize, fields: &Value, spans: &DeValue| Story {
@@ -131,6 +138,22 @@ pub fn read(file: &'static str, text: &str, is_bank: bool) -> Vec<Story> {
             story(name, line_at(spans.span().start), fields, spans.get_ref())
         })
         .collect()
+}
+
+fn syntax_advice(error: &toml::de::Error, text: &str) -> &'static str {
+    let rest = error.span().and_then(|span| text.get(span.start..));
+    let mentions = |word| error.message().contains(word);
+    if mentions("escape") || mentions("unicode") {
+        "A backslash starts an escape sequence, so write each one twice, as in C:\\\\Users."
+    } else if mentions("duplicate") {
+        "A story can have each key only once. In a bank, start each story with `[[story]]`."
+    } else if rest.is_some_and(|rest| rest.starts_with(['“', '”', '‘', '’'])) {
+        "Put straight quotation marks (\") around the text instead of curly ones."
+    } else if mentions("comma") {
+        "Put commas between a list's items, and triple quotes around any with quotation marks."
+    } else {
+        "Text that contains quotation marks or line breaks needs triple quotes (\"\"\") around it."
+    }
 }
 
 fn words_of(text: &str) -> Vec<&str> {
@@ -169,6 +192,16 @@ impl Story {
             Some(Value::Array(items)) => items.iter().collect(),
             value => Vec::from_iter(value),
         };
+        if let Some(other) = values.iter().find(|value| !value.is_str()) {
+            let Finding {
+                file,
+                line,
+                message,
+            } = self.finding(key, "has a value that the tests ignore");
+            note(&format!(
+                "{file}:{line}: {message}, because it isn't text in quotes: {other}"
+            ));
+        }
         let texts = values.into_iter().filter_map(Value::as_str).map(str::trim);
         texts.filter(|text| !text.is_empty()).collect()
     }

@@ -109,10 +109,10 @@ fn all_topics() -> Vec<&'static str> {
     [names(QUESTIONS), names(COVERED_PRINCIPLES)].concat()
 }
 
-/// Returns the stories if there are enough of them, and otherwise says what is left to write.
-fn full_bank() -> Vec<Story> {
+/// Returns the stories if there are `count` of them, and otherwise says what is left to write.
+fn at_least(count: usize) -> Vec<Story> {
     let (stories, entries) = (stories(), entries());
-    if stories.len() >= MIN_STORIES {
+    if stories.len() >= count {
         return stories;
     }
     let mut step = format!(
@@ -251,14 +251,59 @@ fn the_stories_are_different() {
 }
 
 #[test]
-fn there_are_ten_stories() {
-    full_bank();
+fn story_1_is_written() {
+    at_least(1);
+}
+
+#[test]
+fn story_2_is_written() {
+    at_least(2);
+}
+
+#[test]
+fn story_3_is_written() {
+    at_least(3);
+}
+
+#[test]
+fn story_4_is_written() {
+    at_least(4);
+}
+
+#[test]
+fn story_5_is_written() {
+    at_least(5);
+}
+
+#[test]
+fn story_6_is_written() {
+    at_least(6);
+}
+
+#[test]
+fn story_7_is_written() {
+    at_least(7);
+}
+
+#[test]
+fn story_8_is_written() {
+    at_least(8);
+}
+
+#[test]
+fn story_9_is_written() {
+    at_least(9);
+}
+
+#[test]
+fn story_10_is_written() {
+    at_least(10);
 }
 
 /// By Hall's marriage theorem, it is enough to count the stories that cover each group of topics.
 #[test]
 fn any_eight_topics_get_different_stories() {
-    let (stories, all) = (full_bank(), all_topics());
+    let (stories, all) = (at_least(MIN_STORIES), all_topics());
     let covered: Vec<_> = stories.iter().map(topics).collect();
     for size in 1..=8 {
         for bits in (0..1u32 << all.len()).filter(|bits| bits.count_ones() as usize == size) {

@@ -11,6 +11,14 @@
 //! Names are relative to the exercise's directory, which backlings passes in
 //! `BACKLINGS_ANSWER_DIR`. Under `cargo test`, it is taken to be the directory of the calling source
 //! file, so call these functions from `tests.rs` or a file next to it.
+//!
+//! Tests shouldn't silently skip anything that the learner wrote. [`read_queries`] and [`Layout`]
+//! find such text, and [`note`] reports it.
+
+mod keys;
+mod notes;
+mod openapi;
+mod queries;
 
 use std::collections::BTreeMap;
 use std::panic::Location;
@@ -18,14 +26,19 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::{env, fs};
 
-/// Returns the text of one of the learner's files.
+pub use keys::Layout;
+pub use notes::note;
+pub use openapi::OPENAPI;
+pub use queries::read_queries;
+
+/// Returns the text of one of the learner's files, without a byte order mark.
 ///
 /// # Panics
 /// Panics if the file can't be read, or isn't UTF-8.
 #[track_caller]
 pub fn read(name: &str) -> &'static str {
     match str::from_utf8(read_bytes(name)) {
-        Ok(text) => text,
+        Ok(text) => text.trim_start_matches('\u{feff}'),
         Err(_) => panic!("{name} is not UTF-8; save it with that encoding"),
     }
 }

@@ -162,6 +162,15 @@ fn dynamic<'a, 'b>(
     let Some(content) = body.get_blocks("content").next() else {
         fail!(Invalid, "`dynamic` requires a `content` block");
     };
+    let mut keys = body.attributes().map(|line| line.key.as_str());
+    if let Some(key) = keys.find(|key| !matches!(*key, "for_each" | "iterator" | "labels")) {
+        note::ignored(format!(
+            "`{key}` outside the `content` of a `dynamic` block"
+        ));
+    }
+    if body.blocks().count() > 1 {
+        note::ignored("the blocks in a `dynamic` block other than its first `content`".into());
+    }
     let name = body
         .get_attribute("iterator")
         .and_then(|line| line.value.as_variable())

@@ -21,6 +21,9 @@ pub(super) fn load(source: &str) -> Result<Value> {
     if documents.len() > 1 && documents[0].get("spec").is_some() {
         return unsupported("a `spec` header", "Use `variables` instead of inputs.");
     }
+    if documents.len() > 1 {
+        note::ignored("every YAML document after the first, so remove the `---`".into());
+    }
     let document = documents.into_iter().next().unwrap_or_default();
     Node::root(&document).entries()?;
     for include in list(&document["include"]) {
