@@ -4,6 +4,23 @@ pub const MAIN: &str = include_str!("shop.rs");
 pub const LOCK: &str = include_str!("shop.lock");
 pub const ENV: &str = "DB_PASSWORD=not-a-real-password\n";
 
+pub const SOURCE: &str = "src/main.rs";
+/// Whether the service needs its source code at run time.
+pub const SHIPS_SOURCE: bool = false;
+pub const MAX_MB: u64 = 150;
+/// The directory that local builds write to, and its files with their sizes in MB.
+pub const OUTPUT: &str = "target";
+pub const OLD_BUILDS: [(&str, u64); 3] = [
+    ("target/CACHEDIR.TAG", 0),
+    ("target/debug/deps/old.rlib", 1500),
+    ("target/release/deps/old.rlib", 500),
+];
+
+pub const UNLOCKED: &str = "expected the versions in Cargo.lock, got a build that did not read it \
+    (it was not copied, or `cargo install` ran without --locked)";
+pub const STALE_ADVICE: &str =
+    "Is the real file at src/main.rs, and is it newer than cargo's last build?";
+
 pub fn files() -> [(&'static str, &'static str); 7] {
     [
         ("Dockerfile", learner_files::read("Dockerfile")),
@@ -13,7 +30,7 @@ pub fn files() -> [(&'static str, &'static str); 7] {
         ),
         ("Cargo.toml", include_str!("shop.toml")),
         ("Cargo.lock", LOCK),
-        ("src/main.rs", MAIN),
+        (SOURCE, MAIN),
         ("README.md", "# The shop\n"),
         (".env", ENV),
     ]

@@ -4,7 +4,9 @@ mod project;
 
 use buildsim::{Build, Builder, Content, Context, Error, Image, MB, Started};
 
-use project::{ENV, LOCK, MAIN};
+use project::{
+    ENV, LOCK, MAIN, MAX_MB, OLD_BUILDS, OUTPUT, SHIPS_SOURCE, SOURCE, STALE_ADVICE, UNLOCKED,
+};
 
 #[test]
 fn a_container_starts_the_shop() {
@@ -19,9 +21,10 @@ fn the_shop_is_a_release_build_with_the_locked_versions() {
         "expected a release build, got a debug build"
     );
     assert!(
-        program.lock.as_deref() == Some(LOCK),
-        "expected the versions in Cargo.lock, got a build that did not read it (it was not \
-         copied, or `cargo install` ran without --locked)"
+        program
+            .lock
+            .is_some_and(|lock| lock.lines().eq(LOCK.lines())),
+        "{UNLOCKED}"
     );
 }
 
@@ -45,26 +48,30 @@ fn the_image_has_root_certificates() {
 #[test]
 fn the_context_has_no_password_history_or_old_builds() {
     let mut got = context().visible();
-    got.retain(|path| path == ".env" || path.starts_with(".git/") || path.starts_with("target/"));
+    got.retain(|path| {
+        path.split('/')
+            .next()
+            .is_some_and(|top| [".env", ".git", OUTPUT].contains(&top))
+    });
     assert!(
         got.is_empty(),
         "build context after applying Dockerfile.dockerignore: expected nothing from .env, .git \
-         or target, got {got:?}"
+         or {OUTPUT}, got {got:?}"
     );
 }
 
 #[test]
-fn edit_does_not_recompile_dependencies() {
+fn dependencies_stay_cached_after_an_edit() {
     let (mut builder, mut context) = (Builder::default(), context());
     build(&mut builder, &context);
     let edited = format!("{MAIN}// edited\n");
-    for (path, text) in [("src/main.rs", edited.as_str()), ("README.md", "edited")] {
+    for (path, text) in [(SOURCE, edited.as_str()), ("README.md", "edited")] {
         context.write(path, text, builder.now());
         let again = build(&mut builder, &context);
         if let Some(step) = again.compiled_dependencies {
             panic!(
-                "after editing {path}: expected the dependencies to be cached, but they were \
-                 recompiled\n  in: {step}\n  first step that missed the cache: {}",
+                "after editing {path}: expected the dependencies to be cached, but their step \
+                 ran again\n  in: {step}\n  first step that missed the cache: {}",
                 again.ran[0]
             );
         }
@@ -73,23 +80,23 @@ fn edit_does_not_recompile_dependencies() {
 }
 
 #[test]
-fn image_is_at_most_150_mb() {
+fn image_is_within_the_size_limit() {
     let image = image();
     assert!(
-        image.size() <= 150 * MB,
-        "total size of all layers: expected at most 150 MB, got about {} MB, starting with {}",
+        image.size() <= MAX_MB * MB,
+        "total size of all layers: expected at most {MAX_MB} MB, got about {} MB, starting with {}",
         image.size() / MB,
         image.layers[0].step
     );
 }
 
 #[test]
-fn no_layer_contains_compiler_source_or_password() {
+fn no_layer_contains_build_leftovers_or_the_password() {
     for layer in image().layers {
         for (path, file) in layer.files {
             let what = match file.content {
-                Content::Tool(name, _) if name == "rustc" || name == "gcc" => "compiler",
-                Content::Text(text) if text == MAIN => "source code",
+                Content::Tool(name, _) if ["rustc", "go", "gcc"].contains(&&*name) => "compiler",
+                Content::Text(text) if text == MAIN && !SHIPS_SOURCE => "source code",
                 Content::Text(text) if text.contains(ENV.trim()) => "password",
                 _ => continue,
             };
@@ -164,14 +171,12 @@ fn context() -> Context {
     for (path, text) in project::files() {
         context.write(path, text, 0);
     }
-    for (path, size) in [
+    let history = [
         (".git/HEAD", 0),
         (".git/config", 0),
-        ("target/CACHEDIR.TAG", 0),
         (".git/objects/pack/history.pack", 40),
-        ("target/debug/deps/old.rlib", 1500),
-        ("target/release/deps/old.rlib", 500),
-    ] {
+    ];
+    for (path, size) in history.into_iter().chain(OLD_BUILDS) {
         context.add_data(path, size * MB);
     }
     context
@@ -205,7 +210,7 @@ fn runs(image: &Image, source: &str, when: &str) {
     let got = start(image).program.source;
     assert!(
         got == source,
-        "{when}: expected a program built from the project's src/main.rs, got one built from {:?}\n  Is the real file at src/main.rs, and is it newer than cargo's last build?",
+        "{when}: expected a program built from the project's {SOURCE}, got one built from {:?}\n  {STALE_ADVICE}",
         if got == MAIN {
             "its old version"
         } else {

@@ -1,6 +1,10 @@
 //! Runs both workflows in a simulator for various events.
 
+mod project;
+
 use cisim::{Command, Event, Group, Run, Scenario, Status};
+
+use project::PROJECT;
 
 const MAIN: Event = Event::Push("main");
 const REQUEST: Event = Event::PullRequest {
@@ -21,12 +25,12 @@ const OTHER_BASE: Event = Event::PullRequest {
 
 type Check = (&'static str, fn(&Command) -> bool);
 const CHECKS: [Check; 3] = [
-    ("`cargo clippy`", |call| call.is("cargo clippy")),
-    ("`cargo test` with DB=sqlite", |call| {
-        call.is("cargo test") && call.var("DB") == "sqlite"
+    ("lint check", |call| call.is(PROJECT.lint())),
+    ("test run with DB=sqlite", |call| {
+        call.is(PROJECT.test()) && call.var("DB") == "sqlite"
     }),
-    ("`cargo test` with DB=postgres", |call| {
-        call.is("cargo test") && call.var("DB") == "postgres"
+    ("test run with DB=postgres", |call| {
+        call.is(PROJECT.test()) && call.var("DB") == "postgres"
     }),
 ];
 const OLD: &str = "sha256:0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a";
@@ -41,10 +45,14 @@ fn every_change_is_linted_and_tested_with_both_databases() {
             });
             for (what, is) in CHECKS {
                 assert!(
-                    run.calls("cargo")
+                    run.jobs
                         .iter()
-                        .any(|(job, call)| is(call) && call.ok && job.has_commit),
-                    "{event:?}, commit {commit}: expected a passing {what} for this commit, got:{run}"
+                        .any(|job| job.has_commit
+                            && job.commands.iter().any(|call| is(call) && call.ok)),
+                    "{event:?}, commit {commit}: expected a passing {what} for this commit, \
+                     got:{run}\nThe checks are `{}` and `{}`.",
+                    PROJECT.lint(),
+                    PROJECT.test()
                 );
             }
             for job in &run.jobs {
@@ -96,23 +104,22 @@ fn cached(event: Event) {
             lockfile,
             ..Scenario::new(event)
         });
-        let keys: Option<Vec<_>> = run
-            .calls("cargo test")
-            .iter()
-            .map(|(job, _)| job.target_key("cargo test").map(String::from))
-            .collect();
-        keys.unwrap_or_else(|| {
-            panic!("{event:?}: expected a `target` cache before each `cargo test`, got none")
-        })
+        let key = |job| match PROJECT.cache_key(job) {
+            Ok(key) => key.to_string(),
+            Err(cache) => panic!("{event:?}: expected {cache}, got none"),
+        };
+        let tests = run.calls(PROJECT.test());
+        tests.into_iter().map(|(job, _)| key(job)).collect()
     };
+    let lock_file = PROJECT.lock_file();
     let (first, same, changed) = (keys(1, 1), keys(2, 1), keys(1, 2));
     assert!(
         first == same,
-        "a new commit with the same Cargo.lock: expected the keys {first:?}, got {same:?}"
+        "a new commit with the same {lock_file}: expected the keys {first:?}, got {same:?}"
     );
     assert!(
         changed.iter().all(|key| !first.contains(key)),
-        "Cargo.lock changed: expected new keys, got {changed:?} again"
+        "{lock_file} changed: expected new keys, got {changed:?} again"
     );
 }
 
@@ -142,7 +149,7 @@ fn nothing_is_built_after_a_failed_check() {
             });
             assert!(
                 !run.green() && scripts(&run) == 0,
-                "{event:?}, {what} fails: expected a failed run that calls no scripts, got:{run}"
+                "{event:?}, the {what} fails: expected a failed run that calls no scripts, got:{run}"
             );
         }
     }
@@ -200,7 +207,7 @@ fn only_jobs_that_deploy_have_an_environment() {
         let builds = job
             .commands
             .iter()
-            .any(|call| call.is("cargo") || call.is("ci/build.sh"));
+            .any(|call| PROJECT.is_check(call) || call.is("ci/build.sh"));
         assert!(
             job.environment.is_empty() || deploys && !builds,
             "`{}` is not a deploy-only job: expected no environment, got `{}`",
@@ -284,7 +291,7 @@ fn the_checks_of_one_run_do_not_cancel_each_other() {
         let checks: Vec<_> = run
             .jobs
             .iter()
-            .filter(|job| job.commands.iter().any(|call| call.is("cargo test")))
+            .filter(|job| job.commands.iter().any(|call| call.is(PROJECT.test())))
             .collect();
         if let [a, b, ..] = checks[..] {
             for group in a
@@ -310,7 +317,7 @@ fn a_rollback_deploys_the_given_digest_and_nothing_else() {
         run.green()
             && run.deployed() == [("production", OLD)]
             && scripts(&run) == 1
-            && run.calls("cargo").is_empty(),
+            && !(run.jobs.iter().flat_map(|job| &job.commands)).any(|call| PROJECT.is_check(call)),
         "started with the input `digest`: expected only its deployment to production, got:{run}"
     );
     careful(&run);
@@ -371,10 +378,13 @@ fn rollback_is_serialized_with_other_deployments() {
 
 #[test]
 fn the_input_never_runs_as_a_command() {
-    for input in ["$(cargo clean)", "'$(cargo clean)'"] {
+    for input in [
+        "$(/builds/shop/ci/announce.sh)",
+        "'$(/builds/shop/ci/announce.sh)'",
+    ] {
         let run = rollback(Event::Manual("digest", input));
         assert!(
-            run.calls("cargo clean").is_empty(),
+            run.calls("ci/announce.sh").is_empty(),
             "the input is {input}: expected it to be treated as a literal string, got:{run}"
         );
     }
@@ -414,10 +424,11 @@ fn cancels(newer: &Run, held: &[Group]) -> bool {
 }
 
 fn rollback(event: Event) -> Run {
-    cisim::github::run(
+    cisim::github::run_in(
+        PROJECT,
         "rollback.yml",
         learner_files::read("rollback.yml"),
-        &Scenario::new(event),
+        Scenario::new(event),
     )
     .unwrap_or_else(|error| panic!("rollback.yml: {error}"))
 }
@@ -427,7 +438,7 @@ fn scripts(run: &Run) -> usize {
     run.jobs
         .iter()
         .flat_map(|job| &job.commands)
-        .filter(|call| !call.is("cargo"))
+        .filter(|call| call.is_script())
         .count()
 }
 
@@ -451,7 +462,7 @@ fn take_turns(first: &Run, second: &Run, command: &str) {
 }
 
 fn play(scenario: Scenario) -> Run {
-    cisim::github::run("ci.yml", learner_files::read("ci.yml"), &scenario)
+    cisim::github::run_in(PROJECT, "ci.yml", learner_files::read("ci.yml"), scenario)
         .unwrap_or_else(|error| panic!("{error}"))
 }
 

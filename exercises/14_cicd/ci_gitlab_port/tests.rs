@@ -1,6 +1,10 @@
 //! Runs `gitlab-ci.yml` in a simulator for various events.
 
+mod project;
+
 use cisim::{Command, Event, Group, Run, Scenario, Status};
+
+use project::PROJECT;
 
 const MAIN: Event = Event::Push("main");
 const REQUEST: Event = Event::PullRequest {
@@ -21,12 +25,12 @@ const OTHER_BASE: Event = Event::PullRequest {
 
 type Check = (&'static str, fn(&Command) -> bool);
 const CHECKS: [Check; 3] = [
-    ("`cargo clippy`", |call| call.is("cargo clippy")),
-    ("`cargo test` with DB=sqlite", |call| {
-        call.is("cargo test") && call.var("DB") == "sqlite"
+    ("lint check", |call| call.is(PROJECT.lint())),
+    ("test run with DB=sqlite", |call| {
+        call.is(PROJECT.test()) && call.var("DB") == "sqlite"
     }),
-    ("`cargo test` with DB=postgres", |call| {
-        call.is("cargo test") && call.var("DB") == "postgres"
+    ("test run with DB=postgres", |call| {
+        call.is(PROJECT.test()) && call.var("DB") == "postgres"
     }),
 ];
 
@@ -40,10 +44,14 @@ fn every_change_is_linted_and_tested_with_both_databases() {
             });
             for (what, is) in CHECKS {
                 assert!(
-                    run.calls("cargo")
+                    run.jobs
                         .iter()
-                        .any(|(job, call)| is(call) && call.ok && job.has_commit),
-                    "{event:?}, commit {commit}: expected a passing {what} for this commit, got:{run}"
+                        .any(|job| job.has_commit
+                            && job.commands.iter().any(|call| is(call) && call.ok)),
+                    "{event:?}, commit {commit}: expected a passing {what} for this commit, \
+                     got:{run}\nThe checks are `{}` and `{}`.",
+                    PROJECT.lint(),
+                    PROJECT.test()
                 );
             }
             for job in &run.jobs {
@@ -100,7 +108,7 @@ fn some_job_saves_the_cache() {
             _ => line.to_string(),
         })
         .collect();
-    let run = cisim::gitlab::run(&swapped.join("\n"), &Scenario::new(MAIN))
+    let run = cisim::gitlab::run_in(PROJECT, &swapped.join("\n"), Scenario::new(MAIN))
         .unwrap_or_else(|error| panic!("{error}"));
     assert!(
         run.jobs.iter().any(|job| !job.caches.is_empty()),
@@ -115,23 +123,22 @@ fn cached(event: Event) {
             lockfile,
             ..Scenario::new(event)
         });
-        let keys: Option<Vec<_>> = run
-            .calls("cargo test")
-            .iter()
-            .map(|(job, _)| job.target_key("cargo test").map(String::from))
-            .collect();
-        keys.unwrap_or_else(|| {
-            panic!("{event:?}: expected a `target` cache before each `cargo test`, got none")
-        })
+        let key = |job| match PROJECT.cache_key(job) {
+            Ok(key) => key.to_string(),
+            Err(cache) => panic!("{event:?}: expected {cache}, got none"),
+        };
+        let tests = run.calls(PROJECT.test());
+        tests.into_iter().map(|(job, _)| key(job)).collect()
     };
+    let lock_file = PROJECT.lock_file();
     let (first, same, changed) = (keys(1, 1), keys(2, 1), keys(1, 2));
     assert!(
         first == same,
-        "a new commit with the same Cargo.lock: expected the keys {first:?}, got {same:?}"
+        "a new commit with the same {lock_file}: expected the keys {first:?}, got {same:?}"
     );
     assert!(
         changed.iter().all(|key| !first.contains(key)),
-        "Cargo.lock changed: expected new keys, got {changed:?} again"
+        "{lock_file} changed: expected new keys, got {changed:?} again"
     );
 }
 
@@ -161,7 +168,7 @@ fn nothing_is_built_after_a_failed_check() {
             });
             assert!(
                 !run.green() && scripts(&run) == 0,
-                "{event:?}, {what} fails: expected a failed run that calls no scripts, got:{run}"
+                "{event:?}, the {what} fails: expected a failed run that calls no scripts, got:{run}"
             );
         }
     }
@@ -218,7 +225,7 @@ fn only_jobs_that_deploy_have_an_environment() {
         let builds = job
             .commands
             .iter()
-            .any(|call| call.is("cargo") || call.is("ci/build.sh"));
+            .any(|call| PROJECT.is_check(call) || call.is("ci/build.sh"));
         assert!(
             job.environment.is_empty() || deploys && !builds,
             "`{}` is not a deploy-only job: expected no environment, got `{}`",
@@ -273,7 +280,7 @@ fn scripts(run: &Run) -> usize {
     run.jobs
         .iter()
         .flat_map(|job| &job.commands)
-        .filter(|call| !call.is("cargo"))
+        .filter(|call| call.is_script())
         .count()
 }
 
@@ -297,7 +304,7 @@ fn take_turns(first: &Run, second: &Run, command: &str) {
 }
 
 fn play(scenario: Scenario) -> Run {
-    cisim::gitlab::run(learner_files::read("gitlab-ci.yml"), &scenario)
+    cisim::gitlab::run_in(PROJECT, learner_files::read("gitlab-ci.yml"), scenario)
         .unwrap_or_else(|error| panic!("{error}"))
 }
 

@@ -1,6 +1,10 @@
 //! Runs `check.yml` in a simulator for various events.
 
+mod project;
+
 use cisim::{Event, Run, Scenario, Status};
+
+use project::PROJECT;
 
 const MAIN: Event = Event::Push("main");
 const REQUEST: Event = Event::PullRequest {
@@ -58,7 +62,7 @@ fn other_pushes_trigger_nothing() {
 fn failing_test_fails_the_run() {
     for event in [MAIN, REQUEST, FORK, OTHER_BASE] {
         let run = play(Scenario {
-            failing: |call| call.is("cargo test"),
+            failing: |call| call.is(PROJECT.test()),
             ..Scenario::new(event)
         });
         assert!(
@@ -95,17 +99,23 @@ fn tested(event: Event) {
         assert!(
             run.green()
                 && run
-                    .calls("cargo test")
+                    .calls(PROJECT.test())
                     .iter()
                     .any(|(job, call)| job.has_commit && call.ok),
-            "{event:?}, commit {commit}: expected a passing `cargo test` for this commit, got:{run}"
+            "{event:?}, commit {commit}: expected a passing `{}` for this commit, got:{run}",
+            PROJECT.test()
         );
     }
 }
 
 fn play(scenario: Scenario) -> Run {
-    cisim::github::run("check.yml", learner_files::read("check.yml"), &scenario)
-        .unwrap_or_else(|error| panic!("{error}"))
+    cisim::github::run_in(
+        PROJECT,
+        "check.yml",
+        learner_files::read("check.yml"),
+        scenario,
+    )
+    .unwrap_or_else(|error| panic!("{error}"))
 }
 
 fn on(event: Event) -> Run {

@@ -1,0 +1,3 @@
+//! Provided: selects the repository that the tests simulate.
+
+pub const PROJECT: cisim::Project = cisim::Project::Rust;

@@ -1,0 +1,64 @@
+default:
+  image: golang:1.26
+
+workflow:
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+    - if: $CI_COMMIT_BRANCH == "main"
+
+stages: [check, build, staging, production, announce]
+
+lint:
+  stage: check
+  script:
+    - go vet ./...
+
+test:
+  stage: check
+  parallel:
+    matrix:
+      - DB: [sqlite, postgres]
+  variables:
+    GOMODCACHE: $CI_PROJECT_DIR/.cache/modules
+  cache:
+    key:
+      files: [go.sum]
+    paths: [.cache/modules]
+  script: go test ./...
+
+.on-main:
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+
+.deploy:
+  extends: .on-main
+  script: ./ci/deploy.sh "$CI_ENVIRONMENT_NAME" "$DIGEST"
+
+build:
+  extends: .on-main
+  stage: build
+  script:
+    - digest=$(./ci/build.sh)
+    - echo "DIGEST=$digest" > build.env
+  artifacts:
+    reports:
+      dotenv: build.env
+
+staging:
+  extends: .deploy
+  stage: staging
+  environment: staging
+  resource_group: staging
+
+production:
+  extends: .deploy
+  stage: production
+  environment: production
+  resource_group: production
+  when: manual
+  allow_failure: false
+
+announce:
+  extends: .on-main
+  stage: announce
+  script: ./ci/announce.sh
