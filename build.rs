@@ -10,7 +10,8 @@ use std::{env, fs};
 const PACKAGED_KIT: &str = ".package/kit";
 const PACKAGED_MANIFEST: &str = "manifest.toml";
 /// The licenses are embedded because `export` copies them.
-const TOP_LEVEL_FILES: [&str; 5] = [
+const TOP_LEVEL_FILES: [&str; 6] = [
+    "former_roadmaps.toml",
     "guide.toml",
     "info.toml",
     "placement.toml",

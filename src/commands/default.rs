@@ -30,8 +30,8 @@ pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
     let Some(created) = init::create(global, &course, &init::Options::default())? else {
         return Ok(Exit::Passed);
     };
-    if !created.plan.is_empty() {
-        output::lines(created.plan)?;
+    if !created.overview.is_empty() {
+        output::lines(created.overview)?;
         output::lines(["Press Enter to start, or Esc to come back later."])?;
         if !prompt::enter()? {
             return Ok(Exit::Passed);

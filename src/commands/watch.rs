@@ -74,7 +74,13 @@ pub(crate) fn start(
         session.notice = Some("Resumed your mock interview. Press q to leave or end it.".into());
         return run_interview(global, context, mock, current, session);
     }
-    session.notice = end_expired_interview(&context);
+    session.notice = end_expired_interview(&context).or_else(|| {
+        let (course, progress) = (&context.course, context.store.progress());
+        // Watch mode has a more specific note for some exercises.
+        let has_note =
+            named.is_some_and(|it| backlings_study::arrival_note(course, progress, it).is_some());
+        backlings_study::servers::reminder(course, progress).filter(|_| !has_note)
+    });
     let (workspace, mut context) = (context.workspace.clone(), context);
     loop {
         let summary = run_session(global, context, session)?;

@@ -35,6 +35,7 @@ mod required_tests;
 mod reset;
 mod reworded;
 mod roadmap;
+mod roadmap_changes;
 mod roadmap_walk;
 mod search;
 #[path = "../common/skip.rs"]

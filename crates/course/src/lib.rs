@@ -63,6 +63,7 @@ pub use names::{did_you_mean, is_name, unknown};
 pub use placement::{Question, Subject};
 pub use plan_guide::{Level, PlanGuide, Syllabus};
 pub use record::{LEGACY_RECORD_FILES, RECORD_FILE, Record, Verification, VerifiedTarget};
+pub use roadmap::former::FormerRoadmaps;
 pub use roadmap::schedule::{ScheduleStatus, ScheduledBlock, schedule_blocks, schedule_status};
 pub use roadmap::{Block, BlockExercises, Phase, Practice, Roadmap};
 pub use topic::{Section, Topic};

@@ -20,6 +20,12 @@ pub struct Progress {
     pub course: String,
     /// The selected roadmap, or an empty string if none has been selected.
     pub roadmap: String,
+    /// The revision of the course's roadmaps that this progress has been adapted to.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub roadmap_revision: Option<u32>,
+    /// What the learner keeps from before that revision, keyed by roadmap.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub kept_places: BTreeMap<String, KeptPlaces>,
     /// The current exercise.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub current: Option<String>,
@@ -66,6 +72,16 @@ pub struct Progress {
     /// Unknown keys from other releases, preserved on write.
     #[serde(flatten)]
     pub(super) other: toml::Table,
+}
+
+/// How a learner's roadmap differs from the course's, which was rearranged after they started it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct KeptPlaces {
+    /// The exercises that were added to blocks that the learner had finished.
+    pub optional: Vec<String>,
+    /// The exercises that each block starts with, keyed by its weeks.
+    pub blocks: BTreeMap<String, Vec<String>>,
 }
 
 /// The learner's start date and weekly time budget for the roadmap.
@@ -258,6 +274,8 @@ impl Progress {
         self.other_project_first = later
             .other_project_first
             .or_else(|| self.other_project_first.take());
+        self.roadmap_revision = self.roadmap_revision.max(later.roadmap_revision);
+        self.kept_places.extend(later.kept_places);
         self.languages.merge(later.languages);
         self.capacity_sheets.extend(later.capacity_sheets);
         self.skipped.extend(later.skipped);

@@ -7,6 +7,8 @@ use backlings_ui::{Mark, Style, Tone, output};
 use backlings_workspace::Context;
 use serde::Serialize;
 
+use crate::language::offered_in;
+
 /// A checklist item and the learner's progress on its exercises.
 #[derive(Serialize)]
 pub(super) struct ItemJson<'a> {
@@ -18,9 +20,15 @@ pub(super) struct ItemJson<'a> {
     pub(super) needed: usize,
     /// Whether some of the item's exercises have yet to be written.
     pub(super) planned: bool,
-    /// Whether the item needs Rust, which the learner doesn't write.
+    /// Whether the item can't be met in the learner's languages.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     optional: bool,
+    /// The item's required exercises that have no version in those languages.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    in_other_languages: Vec<&'a str>,
+    /// The names of the languages that those exercises are in.
+    #[serde(skip)]
+    other_languages: String,
     /// Whether the item only counts the exercises in the learner's interview plan.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     in_plan: bool,
@@ -79,6 +87,20 @@ impl<'a> ItemJson<'a> {
                 practice.planned,
             )
         }
+        .lacking(context, &way.exercises)
+    }
+
+    /// Notes which of the `required` exercises aren't in the learner's languages.
+    fn lacking(mut self, context: &Context, required: &[&'a Exercise]) -> Self {
+        let lacking = Vec::from_iter(
+            required
+                .iter()
+                .copied()
+                .filter(|it| context.is_optional(it)),
+        );
+        self.in_other_languages = lacking.iter().map(|it| it.name.as_str()).collect();
+        self.other_languages = offered_in(&lacking);
+        self
     }
 
     fn of(
@@ -98,6 +120,8 @@ impl<'a> ItemJson<'a> {
             needed,
             planned,
             optional: false,
+            in_other_languages: Vec::new(),
+            other_languages: String::new(),
             in_plan: false,
             exercises: found
                 .iter()
@@ -108,8 +132,8 @@ impl<'a> ItemJson<'a> {
         }
     }
 
-    /// Formats the item with its status mark and counts.
-    pub(super) fn text(&self, style: &Style) -> String {
+    /// Describes how far the learner is.
+    pub(super) fn state(&self) -> String {
         let (done, needed, written) = (self.done, self.needed, self.exercises.len());
         let mut state = match &self.mocks {
             _ if self.planned && written == 0 => "not available yet".to_string(),
@@ -126,11 +150,19 @@ impl<'a> ItemJson<'a> {
             state += " in your plan";
         }
         if self.optional {
-            state += ", optional (in Rust)";
+            state += &format!(", can't be met without {}", self.other_languages);
+        } else if let lacking @ 1.. = self.in_other_languages.len() {
+            state += &format!(", omits {lacking} in {}", self.other_languages);
         }
         if self.skipped > 0 {
             state += &format!(", {} skipped", self.skipped);
         }
+        state
+    }
+
+    /// Formats the item with its status mark and counts.
+    pub(super) fn text(&self, style: &Style) -> String {
+        let (done, needed, state) = (self.done, self.needed, self.state());
         let has_mocks = self.mocks.iter().all(|mocks| mocks.done >= mocks.needed);
         let sign = style.sign(Mark::done_if(!self.planned && has_mocks && done >= needed));
         format!("{sign} {}  {}", self.line, style.paint(Tone::Dim, state))
@@ -145,9 +177,20 @@ pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJ
             .requires
             .iter()
             .filter_map(|name| course.exercise(name));
-        let required = required.filter(|it| !context.is_optional(it));
+        let mut required = Vec::from_iter(required);
         let mut found = course.matching_exercises(&metric.filters);
-        found.retain(|it| !context.is_optional(it));
+        // Without most of what it is about, the rest of a line would prove nothing.
+        let essential = if required.is_empty() {
+            found.clone()
+        } else {
+            required.clone()
+        };
+        let lacking = essential.iter().filter(|it| context.is_optional(it));
+        let is_out_of_reach = lacking.count() * 2 > essential.len();
+        if !is_out_of_reach {
+            required.retain(|it| !context.is_optional(it));
+            found.retain(|it| !context.is_optional(it));
+        }
         // A plan has time for only some of the problems, so those are the ones to aim for.
         let plan = context.store.progress().active_interview_plan(today());
         let plan = plan.filter(|plan| {
@@ -178,7 +221,8 @@ pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJ
         ItemJson {
             requires,
             in_plan: plan.is_some(),
-            ..item
+            optional: is_out_of_reach,
+            ..item.lacking(context, &essential)
         }
     });
     each.collect()

@@ -30,7 +30,7 @@ pub(crate) fn offered_in(exercises: &[&Exercise]) -> String {
 /// Describes a roadmap's languages. Returns `None` if there is nothing to choose.
 pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
     let (course, languages) = (&context.course, &context.store.progress().languages);
-    let exercises = backlings_study::offered_exercises(course, context.prefers_rust(), roadmap);
+    let exercises = backlings_study::offered_exercises(course, context.store.progress(), roadmap);
     let (optional, own): (Vec<_>, Vec<_>) = exercises
         .into_iter()
         .partition(|it| context.is_optional(it));

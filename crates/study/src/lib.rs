@@ -3,6 +3,7 @@
 
 pub mod agenda;
 pub mod interview;
+pub mod kept_places;
 pub mod labs;
 pub mod placement;
 pub mod plan;
@@ -13,9 +14,10 @@ pub mod reading;
 pub mod reviews;
 mod schedule;
 mod sequence;
+pub mod servers;
 
 pub use project::{
-    blocked_stage_note, current_project, joining_note, off_roadmap_note, open_stage, project_note,
+    blocked_stage_note, current_project, off_roadmap_note, open_stage, project_note,
     set_first_project,
 };
 pub use schedule::{reschedule, schedule};
@@ -27,7 +29,15 @@ pub use sequence::{
     set_rust_exercises, set_skipped, set_warm_up, skipped_lab_note,
 };
 
+use backlings_course::{Course, Exercise};
+use backlings_progress::Progress;
 use jiff::civil::Date;
+
+/// Returns a note for watch mode if the roadmap alone wouldn't have led to `exercise`.
+pub fn arrival_note(course: &Course, progress: &Progress, exercise: &Exercise) -> Option<String> {
+    project::detour_note(course, progress, exercise)
+        .or_else(|| servers::passed_over_note(course, progress, exercise))
+}
 
 /// Returns today's date in the local time zone.
 pub fn today() -> Date {

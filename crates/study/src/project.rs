@@ -4,8 +4,8 @@ use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;
 
 use super::sequence::{
-    first_project, is_in_roadmap, is_included, main_project, next_pending, pending_previous_stage,
-    restart_sequence, sequence,
+    comes_first, first_project, is_in_roadmap, is_included, main_project, next_pending,
+    offered_exercises, pending_previous_stage, restart_sequence, sequence,
 };
 
 /// Returns the stage at which the learner would continue a project: the current exercise if it
@@ -67,6 +67,22 @@ pub fn set_first_project(course: &Course, progress: &mut Progress, project: Opti
     }
 }
 
+/// Returns a note if the learner is only at `current` because they once put its project first.
+pub(crate) fn detour_note(
+    course: &Course,
+    progress: &Progress,
+    current: &Exercise,
+) -> Option<String> {
+    let (project, roadmap) = (current.project()?, &progress.roadmap);
+    let is_on_roadmap = || {
+        offered_exercises(course, progress, roadmap)
+            .iter()
+            .any(|it| it.name == current.name)
+    };
+    (comes_first(course, progress, current) && !is_on_roadmap())
+        .then(|| format!("The {project} project comes first. Press Tab for the {roadmap} roadmap."))
+}
+
 /// Returns a note for watch mode if `passed` is a stage of a project that isn't on the learner's
 /// roadmap, so that they would otherwise leave it after one stage.
 pub fn off_roadmap_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<String> {
@@ -117,19 +133,6 @@ pub fn blocked_stage_note(
             "The project's stage {} would come next, but it builds on earlier stages. Run \
              `backlings watch {}` to catch up.",
             next.name, first.name
-        )
-    })
-}
-
-/// Returns the advice for a learner who joins a project at `stage`, because the stages before it
-/// belong to another roadmap.
-pub fn joining_note(course: &Course, progress: &Progress, stage: &Exercise) -> Option<String> {
-    let previous = course.previous_stage(stage)?;
-    let name = &previous.name;
-    (!progress.is_done(name) && !is_in_roadmap(course, progress, previous)).then(|| {
-        format!(
-            "This stage builds on {name}, which isn't in your roadmap. To start from the \
-             reference's code, run `backlings solution {name} --spoil --take`."
         )
     })
 }

@@ -45,7 +45,7 @@ impl<'c> Step<'c> {
 /// Returns the same blocks as [`super::blocks`], with each chapter in the place of its exercises if
 /// none of them is left.
 pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<BlockSteps<'c>> {
-    let blocks = offered_blocks(course, progress.languages.first().is_rust(), roadmap);
+    let blocks = offered_blocks(course, progress, roadmap);
     let required = blocks.iter().flat_map(|block| &block.exercises);
     let required = required.filter(|it| !is_optional(progress, it));
     let mut covered: HashSet<&str> = required

@@ -136,23 +136,19 @@ pub fn roadmap_order<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exe
     let warm_up = course.warm_up_exercises().filter(|_| progress.warm_up);
     let is_first = |exercise: &&Exercise| comes_first(course, progress, exercise);
     let project = course.exercises().iter().filter(is_first);
-    let roadmap = offered_exercises(
-        course,
-        progress.languages.first().is_rust(),
-        &progress.roadmap,
-    );
+    let roadmap = offered_exercises(course, progress, &progress.roadmap);
     let rest = roadmap.into_iter().filter(|exercise| !is_first(exercise));
     warm_up.chain(project).chain(rest).collect()
 }
 
-/// Returns a roadmap's exercises by block for a learner whose first language is or isn't Rust,
-/// including the optional ones. The warm-up is opt-in, so it isn't part of any block.
+/// Returns a roadmap's exercises by block for this learner, including the optional ones. The
+/// warm-up is opt-in, so it isn't part of any block.
 pub(crate) fn offered_blocks<'c>(
     course: &'c Course,
-    prefers_rust: bool,
+    progress: &Progress,
     roadmap: &str,
 ) -> Vec<BlockExercises<'c>> {
-    let mut blocks = if prefers_rust {
+    let mut blocks = if progress.languages.first().is_rust() {
         course.exercises_by_block(roadmap)
     } else {
         course.all_exercises_by_block(roadmap)
@@ -160,20 +156,23 @@ pub(crate) fn offered_blocks<'c>(
     for block in &mut blocks {
         block.exercises.retain(|it| !course.is_warm_up(it));
     }
+    if let Some(kept) = progress.kept_places.get(roadmap) {
+        super::kept_places::apply(course, kept, &mut blocks);
+    }
     blocks
 }
 
 /// Returns the exercises of [`offered_blocks`] in order. An unknown roadmap has the whole course.
 pub fn offered_exercises<'c>(
     course: &'c Course,
-    prefers_rust: bool,
+    progress: &Progress,
     roadmap: &str,
 ) -> Vec<&'c Exercise> {
     if course.roadmap(roadmap).is_none() {
         let all = course.exercises().iter();
         return all.filter(|it| !course.is_warm_up(it)).collect();
     }
-    let blocks = offered_blocks(course, prefers_rust, roadmap).into_iter();
+    let blocks = offered_blocks(course, progress, roadmap).into_iter();
     blocks.flat_map(|block| block.exercises).collect()
 }
 
@@ -183,7 +182,7 @@ pub fn blocks<'c>(
     progress: &Progress,
     roadmap: &str,
 ) -> Vec<BlockExercises<'c>> {
-    let mut blocks = offered_blocks(course, progress.languages.first().is_rust(), roadmap);
+    let mut blocks = offered_blocks(course, progress, roadmap);
     for block in &mut blocks {
         block.exercises.retain(|it| !is_optional(progress, it));
     }

@@ -131,7 +131,10 @@ impl EffectRunner {
                         progress.set_current(&name);
                     }
                 });
-                return error_notice(changed);
+                let note = self.exercise_list.arrival_note(item, self.store.progress());
+                let mut events = error_notice(changed);
+                events.extend(note.map(|note| Event::DeferredNotice(Notice::info(note))));
+                return events;
             }
             Effect::PutProjectFirst(item) => return vec![self.put_project_first(item)],
             Effect::FollowRoadmap => return vec![self.set_first_project(None)],

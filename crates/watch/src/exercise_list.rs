@@ -76,6 +76,12 @@ impl ExerciseList {
         !self.interview && listed.filter(is_pending).ne(wanted.filter(is_pending))
     }
 
+    /// Returns an item's [`backlings_study::arrival_note`], except in a mock interview.
+    pub(super) fn arrival_note(&self, item: usize, progress: &Progress) -> Option<String> {
+        backlings_study::arrival_note(&self.course, progress, self.exercise(item))
+            .filter(|_| !self.interview)
+    }
+
     fn indices(&self) -> MutexGuard<'_, Vec<usize>> {
         lock(&self.indices)
     }

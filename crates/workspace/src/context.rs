@@ -10,7 +10,7 @@ use backlings_course::{
 };
 use backlings_judge::{Judge, Sources, Unreadable, unavailable};
 use backlings_progress::{Activity, StateError, Store};
-use backlings_study::today;
+use backlings_study::{kept_places, today};
 use jiff::tz::TimeZone;
 
 use super::{LearnerSpeed, Workspace, current_names};
@@ -41,6 +41,19 @@ impl Context {
             // In a read-only workspace, the progress simply stays under the old name.
             let _ = self.store.rename(&renames);
         }
+    }
+
+    /// Keeps the learner's place if the course has rearranged its roadmaps.
+    pub fn follow_roadmaps(&mut self) -> anyhow::Result<()> {
+        let (course, root) = (&self.course, self.workspace.root());
+        let former = course.former_roadmaps()?;
+        if self.store.progress().roadmap_revision.unwrap_or(0) < former.revision {
+            let was_installed = |it: &Exercise| root.join(it.shared_dir()).is_dir();
+            // A read-only workspace shows the new roadmaps.
+            let _ = (self.store)
+                .update(|progress| kept_places::record(course, progress, &former, was_installed));
+        }
+        Ok(())
     }
 
     /// Resolves an exercise argument. Without one, returns the exercise that contains the working

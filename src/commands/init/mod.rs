@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 
 use backlings_base::exit::{Exit, UsageError};
 use backlings_base::text::count;
-use backlings_course::Course;
+use backlings_course::{Course, FULL_ROADMAP};
 use backlings_report::{language, plan};
 use backlings_ui::{Style, Tone, invocation, markdown, output, terminal};
-use backlings_workspace::{InitError, InitOptions, Workspace};
+use backlings_workspace::{Context, InitError, InitOptions, Workspace};
 use clap_complete::engine::ArgValueCandidates;
 
 use super::shared::language::LanguageOptions;
@@ -55,8 +55,8 @@ pub(super) struct NewWorkspace {
     git: bool,
     /// What the learner should know about their languages, followed by a blank line.
     language_note: Vec<String>,
-    /// The overview of their interview plan, if they made one, followed by a blank line.
-    pub(super) plan: Vec<String>,
+    /// The overview of their interview plan or of the missing servers, followed by a blank line.
+    pub(super) overview: Vec<String>,
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
@@ -86,7 +86,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         lines.push(String::new());
     }
     lines.extend(created.language_note);
-    lines.extend(created.plan);
+    lines.extend(created.overview);
     lines.push("To get started, run:".to_string());
     for command in next_commands(dir) {
         lines.push(format!("  {}", style.paint(Tone::Info, command)));
@@ -111,6 +111,20 @@ fn next_commands(dir: &Path) -> Vec<String> {
         format!("backlings -C {shown}{run}")
     };
     vec![invocation::command(&line).into_owned()]
+}
+
+/// Says which servers the roadmap is waiting for. Each paragraph is followed by a blank line.
+fn server_notes(context: &Context) -> Vec<String> {
+    let Some(waiting) =
+        backlings_study::servers::waiting(&context.course, context.store.progress())
+    else {
+        return Vec::new();
+    };
+    let summary = format!("{} You can start now and do that later.", waiting.summary());
+    let notes = [summary].into_iter().chain(waiting.instructions());
+    notes
+        .flat_map(|it| [output::paragraph(&it), vec![String::new()]].concat())
+        .collect()
 }
 
 /// Fails if the course has no warm-up.
@@ -147,7 +161,10 @@ pub(super) fn create(
     })?;
     let mut language_note = Vec::new();
     let mut overview = Vec::new();
-    if choices.first != FirstStep::Roadmap || choices.languages.is_some() {
+    if choices.first != FirstStep::Roadmap
+        || choices.languages.is_some()
+        || choices.roadmap != FULL_ROADMAP
+    {
         let mut context = open::again(&created.workspace, global)?;
         if let Some(choice) = &choices.languages {
             let mut sentences = context.choose_languages(choice)?;
@@ -175,10 +192,11 @@ pub(super) fn create(
             overview = plan::text::overview(&plan::Report::new(&context, &guide, stored)?);
             overview.push(String::new());
         }
+        overview.extend(server_notes(&context));
     }
     Ok(Some(NewWorkspace {
         git: created.git,
         language_note,
-        plan: overview,
+        overview,
     }))
 }

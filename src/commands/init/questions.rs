@@ -3,10 +3,10 @@
 use backlings_base::exit::UsageError;
 use backlings_base::text::count;
 use backlings_course::project::Project;
-use backlings_course::{Course, Exercise, FULL_ROADMAP, Hours, Language, Roadmap, Section};
+use backlings_course::{Course, Exercise, FULL_ROADMAP, Hours, Language, Roadmap};
 use backlings_progress::{InterviewPlan, Progress};
-use backlings_study::open_stage;
 use backlings_study::plan::Settings;
+use backlings_study::{open_stage, reading};
 use backlings_ui::table::{Column, Table};
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{Style, prompt};
@@ -86,13 +86,19 @@ pub(super) fn ask<'a>(
 }
 
 fn ask_roadmap<'a>(course: &'a Course, accepted: &[Language]) -> anyhow::Result<Option<&'a str>> {
-    let writes_rust = accepted.contains(&Language::Rust);
+    let mut progress = Progress::default();
+    progress.languages.choose(accepted, accepted[0]);
+    progress
+        .languages
+        .set_rust_exercises(accepted.contains(&Language::Rust));
     // List the full course last, because beginners are better served by a focused roadmap.
     let mut roadmaps = Vec::from_iter(course.roadmaps());
     roadmaps.sort_by_key(|roadmap| roadmap.name == FULL_ROADMAP);
     let rows = roadmaps.iter().map(|roadmap| {
-        let exercises = backlings_study::offered_exercises(course, writes_rust, &roadmap.name);
-        let size = size(course, &exercises, accepted);
+        let blocks = backlings_study::blocks(course, &progress, &roadmap.name);
+        let exercises = Vec::from_iter(blocks.into_iter().flat_map(|it| it.exercises));
+        let chapters = reading::minutes(course, &progress, &roadmap.name);
+        let size = size(&exercises, chapters.iter().sum());
         [roadmap.name.clone(), describe(roadmap), size]
     });
     let picked = pick_row("Which roadmap?", rows)?;
@@ -130,29 +136,14 @@ fn describe(roadmap: &Roadmap) -> String {
     }
 }
 
-/// Describes the number of exercises that count for this learner, and the estimated hours,
-/// including the chapters.
-fn size(course: &Course, ordered: &[&Exercise], accepted: &[Language]) -> String {
-    if ordered.is_empty() {
+/// Describes the number of exercises and the estimated hours, including the reading.
+fn size(exercises: &[&Exercise], reading_minutes: u32) -> String {
+    if exercises.is_empty() {
         return "no exercises yet".into();
     }
-    let mut sections: Vec<&Section> = Vec::new();
-    for section in ordered.iter().filter_map(|it| course.section_of(it)) {
-        if (accepted.contains(&Language::Rust) || !section.about_rust)
-            && sections.iter().all(|known| known.id != section.id)
-        {
-            sections.push(section);
-        }
-    }
-    let counted = || {
-        ordered
-            .iter()
-            .filter(|it| it.pick_version(accepted).is_some())
-    };
-    let exercises: u32 = counted().map(|exercise| exercise.minutes).sum();
-    let chapters: u32 = sections.iter().map(|section| section.minutes).sum();
-    let hours = (exercises + chapters).div_ceil(60);
-    format!("{}, {hours} h", count(counted().count(), "exercise"))
+    let minutes: u32 = exercises.iter().map(|exercise| exercise.minutes).sum();
+    let hours = (minutes + reading_minutes).div_ceil(60);
+    format!("{}, about {hours} h", count(exercises.len(), "exercise"))
 }
 
 /// Offers whatever else the course has for this learner to start with.
@@ -177,11 +168,8 @@ fn ask_first_step(
     }
     let writes_rust = languages.is_none_or(|it| it.problems.is_rust());
     if let Some(topic) = course.warm_up().filter(|_| writes_rust) {
-        let size = size(
-            course,
-            &Vec::from_iter(course.warm_up_exercises()),
-            &[Language::Rust],
-        );
+        let chapters = topic.sections.iter().map(|it| it.minutes).sum();
+        let size = size(&Vec::from_iter(course.warm_up_exercises()), chapters);
         answers.push((
             format!("{} ({size})", topic.title),
             Answer::Step(FirstStep::WarmUp),

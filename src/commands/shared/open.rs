@@ -67,6 +67,9 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
     if let Err(error) = context.open_in_languages() {
         output::note(output::describe_error(&error));
     }
+    if let Err(error) = context.follow_roadmaps() {
+        output::note(output::describe_error(&error));
+    }
     // A failure only affects cargo and the editor, and the next command tries again.
     let _ = context.workspace.follow_move(&context.course);
     Ok(context)

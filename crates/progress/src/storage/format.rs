@@ -89,6 +89,10 @@ impl Parser {
                 "format_version" => self.version = self.get(&key, value),
                 "track" => self.progress.course = self.get(&key, value).unwrap_or_default(),
                 "roadmap" => self.progress.roadmap = self.get(&key, value).unwrap_or_default(),
+                "roadmap_revision" => self.progress.roadmap_revision = self.get(&key, value),
+                "kept_places" => {
+                    self.progress.kept_places = self.get(&key, value).unwrap_or_default();
+                }
                 "current" => self.progress.current = self.get(&key, value),
                 "history_bytes" => {
                     self.progress.history_bytes = self.get(&key, value).unwrap_or_default();

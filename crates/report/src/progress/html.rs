@@ -149,11 +149,7 @@ fn readiness(progress: &Progress<'_>) -> String {
         .readiness
         .iter()
         .map(|line| {
-            let state = if line.planned {
-                "not available yet".to_string()
-            } else {
-                format!("{} of {} done", line.done, line.needed)
-            };
+            let state = line.state();
             format!("<li>{} <em>{state}</em></li>\n", text(line.line))
         })
         .collect();

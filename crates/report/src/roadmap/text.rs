@@ -1,7 +1,10 @@
 //! Renders a roadmap as text.
 
 use backlings_base::text;
+use backlings_judge::needs::missing_server;
+use backlings_study::labs::SkippedLabs;
 use backlings_study::plan::example_command;
+use backlings_study::servers::Waiting;
 use backlings_study::{Completion, today};
 use backlings_ui::bar::bar;
 use backlings_ui::{Mark, Style, Tone, invocation, output};
@@ -46,7 +49,7 @@ pub fn lines(
         Completion::of_roadmap(&context.course, context.store.progress())
     } else {
         let exercises =
-            backlings_study::offered_exercises(course, context.prefers_rust(), roadmap.name);
+            backlings_study::offered_exercises(course, context.store.progress(), roadmap.name);
         Completion::of(context.store.progress(), exercises)
     };
     lines.push(format!("  {}", bar(done, total, page - 2, &style)));
@@ -57,14 +60,7 @@ pub fn lines(
     if skipped > 0 {
         lines.push(format!("  {skipped} skipped in this roadmap"));
     }
-    if roadmap.skipped > skipped {
-        let note = format!(
-            "{} skipped until you install a server; see `backlings doctor`",
-            roadmap.skipped - skipped
-        );
-        lines.extend(text::wrap(&invocation::message(&note), page, "  ", "  "));
-    }
-    if let Some(note) = roadmap_note(context, roadmap.name) {
+    for note in notes(context, roadmap) {
         lines.extend(text::wrap(&invocation::message(&note), page, "  ", "  "));
     }
     if let Some(standing) = &roadmap.standing {
@@ -138,6 +134,31 @@ pub fn lines(
     }
     lines.extend(choices(context, roadmap, &style));
     lines
+}
+
+/// Says what the roadmap leaves out for this learner, and why.
+fn notes(context: &Context, roadmap: &RoadmapJson<'_>) -> Vec<String> {
+    let (course, progress) = (&context.course, context.store.progress());
+    let names = roadmap.blocks.iter().flat_map(|block| &block.exercises);
+    let exercises = Vec::from_iter(names.filter_map(|name| course.exercise(name)));
+    let mut notes = Vec::from_iter(roadmap_note(context, roadmap.name));
+    if let Some(waiting) = Waiting::among(progress, &exercises) {
+        notes.push(waiting.summary());
+        notes.extend(waiting.instructions());
+    }
+    let mut others = exercises;
+    others.retain(|it| context.is_skipped(it) && missing_server(it).is_none());
+    notes.extend(SkippedLabs::among(&others).iter().map(SkippedLabs::note));
+    let kept = progress.kept_places.get(roadmap.name);
+    let mut added = kept.map(|it| it.optional.clone()).unwrap_or_default();
+    added.retain(|name| !progress.is_done(name));
+    if !added.is_empty() {
+        notes.push(format!(
+            "Optional, because they were added to weeks that you had finished: {}.",
+            added.join(", ")
+        ));
+    }
+    notes
 }
 
 /// Says what a project is about and how to continue it, unless it has no open stage.

@@ -1,0 +1,45 @@
+//! `former_roadmaps.toml`, the roadmaps as they were before the course last rearranged them.
+
+use serde::Deserialize;
+
+use crate::{Course, CourseError};
+
+const PATH: &str = "former_roadmaps.toml";
+
+/// The blocks of all roadmaps before the latest revision.
+#[derive(Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FormerRoadmaps {
+    /// How many times the roadmaps have been rearranged.
+    pub revision: u32,
+    #[serde(rename = "block")]
+    pub blocks: Vec<FormerBlock>,
+}
+
+/// The names of the exercises that a block used to require.
+#[derive(Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct FormerBlock {
+    pub roadmap: String,
+    /// The weeks of the block that has taken its place.
+    pub weeks: String,
+    /// The exercises for every learner.
+    pub exercises: Vec<String>,
+    /// The additional exercises for learners who accept Rust.
+    pub with_rust: Vec<String>,
+    /// The additional exercises for the other learners.
+    pub without_rust: Vec<String>,
+}
+
+impl Course {
+    /// Loads the former roadmaps. A course without the file is at revision 0.
+    ///
+    /// # Errors
+    /// Fails if the file is malformed.
+    pub fn former_roadmaps(&self) -> Result<FormerRoadmaps, CourseError> {
+        if !self.bundle.contains(PATH) {
+            return Ok(FormerRoadmaps::default());
+        }
+        self.bundle.toml(PATH)
+    }
+}

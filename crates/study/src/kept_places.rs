@@ -1,0 +1,144 @@
+//! Keeps a learner's place when the course rearranges a roadmap.
+//!
+//! Their passes and their current exercise stay in the blocks where they were, and a finished block
+//! gains no work. Everything that is still ahead follows the new roadmap.
+
+use std::collections::HashSet;
+
+use backlings_course::{BlockExercises, Course, Exercise, FormerRoadmaps};
+use backlings_progress::{KeptPlaces, Progress};
+
+use super::sequence::offered_blocks;
+use super::{Completion, is_optional};
+
+/// Adapts the progress to the current roadmaps. `was_installed` rules out the exercises that a
+/// workspace from an even earlier release has never had.
+pub fn record(
+    course: &Course,
+    progress: &mut Progress,
+    former: &FormerRoadmaps,
+    was_installed: impl Fn(&Exercise) -> bool,
+) {
+    progress.roadmap_revision = Some(former.revision);
+    for roadmap in course.roadmaps().iter().map(|it| &it.name) {
+        let earlier = progress.kept_places.remove(roadmap).unwrap_or_default();
+        let blocks = offered_blocks(course, progress, roadmap);
+        let mut old = blocks.clone();
+        for block in &mut old {
+            let names = former
+                .blocks
+                .iter()
+                .filter(|it| it.roadmap == *roadmap && it.weeks == weeks(block));
+            let names = names.flat_map(|it| {
+                let own = if progress.languages.writes_rust() {
+                    &it.with_rust
+                } else {
+                    &it.without_rust
+                };
+                it.exercises.iter().chain(own)
+            });
+            block.exercises = names
+                .filter_map(|it| course.exercise(it))
+                .filter(|it| was_installed(it))
+                .collect();
+        }
+        apply(course, &earlier, &mut old);
+        let kept = compare(course, progress, &old, &blocks);
+        if kept != KeptPlaces::default() {
+            progress.kept_places.insert(roadmap.clone(), kept);
+        }
+    }
+}
+
+/// Works out what to keep, given the same blocks with their old and their new exercises.
+fn compare(
+    course: &Course,
+    progress: &Progress,
+    old: &[BlockExercises<'_>],
+    new: &[BlockExercises<'_>],
+) -> KeptPlaces {
+    let is_finished = |block: &BlockExercises<'_>| {
+        let Completion { done, total } = Completion::of(progress, block.exercises.iter().copied());
+        let is_skipped = |it: &&Exercise| progress.is_skipped(&it.name);
+        done == total && (done > 0 || block.exercises.iter().any(is_skipped))
+    };
+    let is_reached =
+        |it: &Exercise| progress.is_done(&it.name) || progress.current.as_ref() == Some(&it.name);
+    let ahead = old.iter().zip(new).filter(|(old, _)| !is_finished(old));
+    let ahead = ahead.flat_map(|(old, new)| old.exercises.iter().chain(&new.exercises));
+    let needed = with_prerequisites(course, progress, ahead.copied().collect());
+
+    let (mut kept, mut postponed) = (KeptPlaces::default(), Vec::new());
+    for (old, new) in old.iter().zip(new) {
+        let mut first = Vec::from_iter(old.exercises.iter().copied().filter(|it| is_reached(it)));
+        first.sort_by_key(|it| {
+            progress
+                .done
+                .get(&it.name)
+                .map_or(jiff::Timestamp::MAX, |done| done.at)
+        });
+        if is_finished(old) {
+            let is_new = |it: &Exercise| old.exercises.iter().all(|known| known.name != it.name);
+            let added = new
+                .exercises
+                .iter()
+                .filter(|it| is_new(it) && !is_reached(it) && !is_optional(progress, it));
+            for &exercise in added {
+                if needed.contains(&exercise.name) {
+                    postponed.push(exercise);
+                } else {
+                    kept.optional.push(exercise.name.clone());
+                }
+            }
+        } else {
+            first.append(&mut postponed);
+        }
+        if !first.is_empty() {
+            let names = first.iter().map(|it| it.name.clone());
+            kept.blocks.insert(weeks(old).into(), names.collect());
+        }
+    }
+    kept.optional
+        .extend(postponed.iter().map(|it| it.name.clone()));
+    kept
+}
+
+/// Returns the names of the pending exercises among `open`, and of everything that they build on.
+fn with_prerequisites<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    mut open: Vec<&'c Exercise>,
+) -> HashSet<&'c String> {
+    let mut names = HashSet::new();
+    while let Some(exercise) = open.pop() {
+        if !progress.is_done(&exercise.name)
+            && !is_optional(progress, exercise)
+            && names.insert(&exercise.name)
+        {
+            open.extend(course.previous_stage(exercise));
+            open.extend(
+                exercise
+                    .prerequisites
+                    .iter()
+                    .filter_map(|it| course.exercise(it)),
+            );
+        }
+    }
+    names
+}
+
+/// Rearranges a roadmap's blocks for a learner who keeps these places.
+pub(crate) fn apply<'c>(course: &'c Course, kept: &KeptPlaces, blocks: &mut [BlockExercises<'c>]) {
+    let first = |block: &BlockExercises<'_>| kept.blocks.get(weeks(block)).into_iter().flatten();
+    let find = |name: &String| course.exercise(name);
+    let moved = blocks.iter().flat_map(first).chain(&kept.optional);
+    let moved: HashSet<&String> = moved.filter_map(find).map(|it| &it.name).collect();
+    for block in blocks {
+        block.exercises.retain(|it| !moved.contains(&it.name));
+        block.exercises.splice(0..0, first(block).filter_map(find));
+    }
+}
+
+fn weeks<'c>(block: &BlockExercises<'c>) -> &'c str {
+    block.block.map_or("", |it| &it.weeks)
+}

@@ -1,0 +1,128 @@
+//! Says which servers a learner's roadmap is waiting for, and how much work depends on them.
+
+use backlings_base::text::count;
+use backlings_course::{Course, Exercise, FULL_ROADMAP, LabServer};
+use backlings_judge::labs::find_server;
+use backlings_judge::needs::missing_server;
+use backlings_progress::Progress;
+
+use super::{roadmap_exercises, today};
+
+/// The pending exercises that need a server which this machine doesn't have.
+pub struct Waiting<'c>(Vec<&'c Exercise>);
+
+impl<'c> Waiting<'c> {
+    /// Returns `None` if none of the exercises is waiting.
+    pub fn among(progress: &Progress, exercises: &[&'c Exercise]) -> Option<Self> {
+        let waiting = Vec::from_iter(
+            exercises
+                .iter()
+                .copied()
+                .filter(|it| is_waiting(progress, it)),
+        );
+        (!waiting.is_empty()).then_some(Self(waiting))
+    }
+
+    /// Says how much work is left out, and for which servers.
+    pub fn summary(&self) -> String {
+        let mut products = Vec::from_iter(self.servers().into_iter().map(LabServer::product));
+        let last = products.pop().unwrap_or_default();
+        let and = if products.is_empty() { "" } else { " and " };
+        format!(
+            "Skipping {} until you install {}{and}{last}.",
+            amount(&self.0),
+            products.join(", ")
+        )
+    }
+
+    /// Says for each server what is wrong, how much depends on it and how to install it.
+    pub fn instructions(&self) -> Vec<String> {
+        let each = self.servers().into_iter().filter_map(|server| {
+            let error = find_server(server).err()?;
+            let mut own = self.0.clone();
+            own.retain(|it| {
+                it.needs()
+                    .servers
+                    .iter()
+                    .any(|its| its.product() == server.product())
+            });
+            Some(format!(
+                "{}. It is needed for {}. {}",
+                error.what,
+                amount(&own),
+                error.help
+            ))
+        });
+        each.collect()
+    }
+
+    /// Returns one server for each missing product, in the order in which they are needed.
+    fn servers(&self) -> Vec<LabServer> {
+        let mut servers: Vec<LabServer> = Vec::new();
+        for server in self.0.iter().flat_map(|it| it.needs().servers) {
+            if servers.iter().all(|it| it.product() != server.product()) {
+                servers.push(*server);
+            }
+        }
+        servers.retain(|it| find_server(*it).is_err());
+        servers
+    }
+}
+
+fn is_waiting(progress: &Progress, exercise: &Exercise) -> bool {
+    let name = &exercise.name;
+    !progress.is_done(name) && !progress.is_skipped(name) && missing_server(exercise).is_some()
+}
+
+fn amount(exercises: &[&Exercise]) -> String {
+    let minutes: u32 = exercises.iter().map(|it| it.minutes).sum();
+    format!(
+        "{} (about {} h)",
+        count(exercises.len(), "exercise"),
+        minutes.div_ceil(60)
+    )
+}
+
+/// Returns the roadmap's exercises, or none while the learner follows an interview plan.
+fn followed<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
+    match progress.active_interview_plan(today()) {
+        Some(_) => Vec::new(),
+        None => roadmap_exercises(course, progress),
+    }
+}
+
+/// Returns what the learner's own roadmap is waiting for.
+pub fn waiting<'c>(course: &'c Course, progress: &Progress) -> Option<Waiting<'c>> {
+    Waiting::among(progress, &followed(course, progress))
+}
+
+/// Returns a short reminder for the start of watch mode. The whole course has optional labs for
+/// every server, so it only gets a note when the learner reaches one.
+pub fn reminder(course: &Course, progress: &Progress) -> Option<String> {
+    let waiting = waiting(course, progress).filter(|_| progress.roadmap != FULL_ROADMAP)?;
+    Some(format!(
+        "{} `backlings roadmap` shows how.",
+        waiting.summary()
+    ))
+}
+
+/// Returns a note if the roadmap has a waiting exercise right before `current`.
+pub(crate) fn passed_over_note(
+    course: &Course,
+    progress: &Progress,
+    current: &Exercise,
+) -> Option<String> {
+    let exercises = followed(course, progress);
+    let position = exercises.iter().position(|it| it.name == current.name)?;
+    let before = exercises[..position].iter().rev();
+    let before = before.filter(|it| !progress.is_skipped(&it.name));
+    let first = before.take_while(|it| is_waiting(progress, it)).last()?;
+    let error = missing_server(first)?;
+    Some(format!(
+        "{} would come first, but {}. {} You can also continue here. {}",
+        first.name,
+        error.what,
+        error.help,
+        Waiting::among(progress, &exercises)?.summary()
+    ))
+}
