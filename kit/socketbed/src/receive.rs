@@ -4,7 +4,7 @@ use std::io::{BufRead, Read};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
-use subprocess::{PATIENCE, poll, record_timeout};
+use subprocess::{PATIENCE, record_timeout};
 
 use crate::client::is_temporary;
 use crate::patience::patience;
@@ -23,8 +23,8 @@ const LARGE_BYTES: usize = 64 * 1024;
 /// A parser that takes this long isn't called for every chunk, which would take quadratic time.
 const SLOW_PARSE: Duration = Duration::from_millis(10);
 
-/// A server that logs this much in this time, long after its last request, is stuck in a loop.
-const LOG_FLOOD: (u64, Duration) = (8 * 1024, Duration::from_millis(100));
+/// A server that logs this much in the second half of a read that times out is stuck in a loop.
+const LOG_FLOOD_BYTES: u64 = 256 * 1024;
 
 // backlings recognizes the wording of these two and stops the run.
 const ENDLESS_RESPONSE: &str = "the server doesn't stop sending";
@@ -83,6 +83,26 @@ impl Inbox {
 
     fn is_full(&self) -> bool {
         self.bytes.len() - self.start >= MAX_BUFFERED_BYTES
+    }
+}
+
+/// What the server did after half of [`PATIENCE`] had passed in a read.
+#[derive(Default)]
+struct LateActivity {
+    /// The size of its log at that time.
+    log_start: Option<u64>,
+    /// Whether it added to a response that it had already begun.
+    has_sent: bool,
+}
+
+impl LateActivity {
+    /// Explains a timeout, if the server was still writing.
+    fn endless_output(&self, client: &Client) -> Option<&'static str> {
+        if self.has_sent {
+            return Some(ENDLESS_RESPONSE);
+        }
+        let flood = self.log_start? + LOG_FLOOD_BYTES;
+        (client.server_log().bytes_written() >= flood).then_some(ENDLESS_LOG)
     }
 }
 
@@ -237,7 +257,7 @@ impl Client {
         mut parse: impl FnMut(&[u8]) -> Parsed<T>,
     ) -> Result<T, ReadError> {
         let (start, mut is_last) = (Instant::now(), false);
-        let (mut last_arrival, mut arrivals) = (start, 0);
+        let mut activity = LateActivity::default();
         loop {
             let parse_start = Instant::now();
             if let Some((value, count)) = parse(self.unread()).map_err(ReadError::Invalid)? {
@@ -247,17 +267,21 @@ impl Client {
             if self.inbox.is_full() {
                 return Err(ReadError::Invalid(ENDLESS_RESPONSE.into()));
             }
-            let idle_since = Instant::now();
+            let (idle_since, had_begun) = (Instant::now(), !self.unread().is_empty());
             loop {
                 if self.inbox.has_ended {
                     return Err(ReadError::Closed);
                 } else if is_last {
-                    let keeps_sending = arrivals > 2 && last_arrival > start + PATIENCE / 2;
-                    if keeps_sending && limit.is_none() {
+                    let problem = activity.endless_output(self).filter(|_| limit.is_none());
+                    return Err(problem.map_or(ReadError::TimedOut, |problem| {
                         record_timeout();
-                        return Err(ReadError::Invalid(ENDLESS_RESPONSE.into()));
-                    }
-                    return Err(ReadError::TimedOut);
+                        ReadError::Invalid(problem.into())
+                    }));
+                }
+                if start.elapsed() >= PATIENCE / 2 {
+                    activity
+                        .log_start
+                        .get_or_insert_with(|| self.server_log().bytes_written());
                 }
                 // Read the clock first, so that the last attempt happens after the deadline.
                 is_last = start.elapsed() >= limit.unwrap_or_else(|| self.longest_read());
@@ -268,7 +292,7 @@ impl Client {
                 }
                 is_last |= is_idle;
             }
-            (last_arrival, arrivals) = (Instant::now(), arrivals + 1);
+            activity.has_sent = activity.log_start.is_some() && had_begun;
             let parse_time = idle_since - parse_start;
             if parse_time >= SLOW_PARSE && self.unread().len() >= LARGE_BYTES {
                 while idle_since.elapsed() < parse_time && self.inbox.fill(&self.stream) {}
@@ -281,12 +305,6 @@ impl Client {
         let is_large = self.unread().len() >= LARGE_BYTES;
         let longest = if is_large { 2 * PATIENCE } else { PATIENCE };
         longest.min(patience() * PATIENCE_FACTOR)
-    }
-
-    fn is_log_flooded(&self) -> bool {
-        let (log, (bytes, time)) = (self.server_log(), LOG_FLOOD);
-        let flood = log.bytes_written() + bytes;
-        poll(time, || (log.bytes_written() >= flood).then_some(())).is_some()
     }
 
     fn consume(&mut self, count: usize) {
@@ -326,11 +344,7 @@ impl Client {
             ReadError::Invalid(problem) => problem,
             ReadError::TimedOut => {
                 record_timeout();
-                if self.is_log_flooded() {
-                    ENDLESS_LOG
-                } else {
-                    "timed out"
-                }
+                "timed out"
             }
         };
         self.fail_with(
