@@ -151,6 +151,11 @@ OPTIONAL = (
     ),
     Check("deep_go_settings", 40, paths=("crates/judge/src/project/*", "*/toolchains.rs")),
     Check("deep_from_scratch", 400, paths=FROM_SCRATCH),
+    Check(
+        "deep_output",
+        90,
+        paths=("kit/subprocess/*", "kit/socketbed/*", "kit/raftbed/*", "*/projects/output.rs"),
+    ),
     Check("deep_advice", 120, paths=("*/compiler_errors/*", "*/symptoms.rs", "*/projects/advice*")),
     Check("deep_typed_text", 300, paths=("kit/learner-files/*", "tests/*/typed_files/*")),
     Check("deep_flask_build", 90, paths=("exercises/22_*/python.diff", "tests/*/flask.rs")),

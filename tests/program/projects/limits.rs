@@ -1,4 +1,4 @@
-//! Tests a stage's time limit, and the order of its regression tests.
+//! Tests a stage's limits, and the order of its regression tests.
 
 use std::fs;
 
@@ -52,6 +52,21 @@ fn a_timeout_names_the_setting_for_slow_password_hashes() {
     assert_has(&project.fail(1, &["run", "two"]), "set PASSWORD_HASHERS");
     write(&project.own("settings.py"), "environ['PASSWORD_HASHING']\n");
     assert!(!project.fail(1, &["run", "one"]).contains("Likely cause"));
+}
+
+#[test]
+fn a_build_may_print_a_lot_but_has_to_stop() {
+    let project = with_one_second("");
+    let build_with = |command: &str| {
+        let config = format!("build = ['sh', '-c', '{command}']\nstart = ['./main.sh']\n");
+        write(&project.own("backlings.toml"), &config);
+    };
+    build_with("yes building | head -n 1000000");
+    project.succeed(&["run", "one"]);
+    build_with("yes building");
+    let output = project.fail(1, &["run", "one", "--all"]);
+    assert_has(&output, "doesn't stop writing");
+    assert!(output.lines().count() < 20, "{output}");
 }
 
 /// On one core, the earlier stages are tested one at a time.

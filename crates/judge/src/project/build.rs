@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::PathBuf;
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, Instant, SystemTime};
 
 use backlings_base::supervise::{
     Cancel, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination,
@@ -15,6 +15,7 @@ use super::build_lock::BuildLock;
 use super::changes::{BUILDS_TO_CLASSIFY, Tracker, own_state};
 use super::command::{Command, allow_scripts, without_packages};
 use super::go::{self, Go};
+use super::repetition::Repetition;
 use super::sample::shell_settings;
 use super::{checkout, freshness};
 use crate::environment_error::resource_remedy;
@@ -23,6 +24,10 @@ use crate::{Diagnostic, EnvironmentError, Judge, JudgeError, Level, Sources, Too
 
 /// A build that takes longer than this is considered stuck.
 const WALL: Duration = Duration::from_secs(30 * 60);
+
+/// How much is shown of output that never ends.
+const ENDLESS_OUTPUT_LINES: usize = 5;
+const ENDLESS_LINE_CHARS: usize = 200;
 
 /// The status (`EX_UNAVAILABLE`) of a build command that can't work on this machine. The last two
 /// lines of its output are the problem and the remedy.
@@ -302,9 +307,20 @@ impl Build {
             },
             scratch: None,
         };
-        let outcome = self.supervisor.run(&job, cancel, on_output)?;
+        let mut repetition = Repetition::new(Instant::now());
+        let mut outcome = cancel.with_child(|stop| {
+            self.supervisor.run(&job, stop, &mut |stream, bytes| {
+                on_output(stream, bytes);
+                if repetition.push(bytes, Instant::now()) {
+                    stop.cancel();
+                }
+            })
+        })?;
         if outcome.termination == Termination::Cancelled {
-            return Err(JudgeError::Cancelled);
+            if cancel.is_cancelled() {
+                return Err(JudgeError::Cancelled);
+            }
+            outcome.termination = Termination::TooMuchOutput;
         }
         Ok(outcome)
     }
@@ -337,6 +353,16 @@ impl Build {
             _ => "failed",
         };
         let command = self.config.build.join(" ");
+        if outcome.termination == Termination::TooMuchOutput {
+            let mut message = format!(
+                "`{command}` doesn't stop writing, so it was stopped. Is it stuck in a loop, or \
+                 watching for changes? If it's only slow, make it print less. Its last lines were:"
+            );
+            for line in &lines[lines.len().saturating_sub(ENDLESS_OUTPUT_LINES)..] {
+                message += &format!("\n{line:.ENDLESS_LINE_CHARS$}");
+            }
+            return Ok(error(message, None));
+        }
         let mut message = format!("`{command}` {how}:\n{}", text.trim());
         // pip says the same about a misspelled name as about an index that lacks the package.
         if text.contains("No matching distribution") || text.contains("--require-hashes") {

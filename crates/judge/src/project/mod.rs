@@ -20,6 +20,7 @@ mod lock_files;
 mod packages;
 mod previous;
 mod regressions;
+mod repetition;
 mod sample;
 mod selection;
 mod serve;

@@ -69,7 +69,8 @@ let what = match (verdict.runner, errors(verdict)) {
                 ),
                 TimeLimit::Idle => (
                     " of inactivity",
-                    "Look for a deadlock, or a wait for a message or connection that never arrives.",
+                    "Look for a deadlock, a loop that sleeps, or a wait for a message or \
+                     connection that never arrives.",
                 ),
                 TimeLimit::Wall if verdict.of_project => (
                     " of wall-clock time",
