@@ -87,7 +87,8 @@ fn variables_inherited_from_a_test_or_another_package_are_ignored() {
 fn json_and_the_learners_output_are_not_rewritten() {
     let project = TestProject::new(&[Exercise::answer("first")]);
     let body = r#"pub fn answer() -> u32 {
-        println!("printed `backlings list`");
+        println!("printed `backlings list`\nbacklings inspect first");
+        println!("To see the evidence for this test, run:\nbacklings inspect first --scenario peak");
         panic!("panicked `backlings list`\n`backlings run EXERCISE --seed 7` runs it alone")
     }"#;
     project.save("first", body);
@@ -95,7 +96,9 @@ fn json_and_the_learners_output_are_not_rewritten() {
     for expected in [
         "printed `backlings list`",
         "panicked `backlings list`",
-        "`cargo run -- run first --seed 7`",
+        "`cargo run -- run first --seed 7 -C workspace`",
+        "  backlings inspect first\n",
+        "  cargo run -- inspect first --scenario peak -C workspace\n",
     ] {
         assert!(text.contains(expected), "{text}");
     }
@@ -109,11 +112,14 @@ fn json_and_the_learners_output_are_not_rewritten() {
 
 #[cfg(unix)]
 #[test]
-fn the_commands_that_reproduce_a_stages_failure_work_from_the_clone() {
+fn the_commands_that_reproduce_a_stages_failure_work_from_the_learners_directory() {
     let project = TestProject::with_script_project();
     let tests = r#"#[test]
         fn fails() {
-            println!("To reproduce it:\n  LIMIT=1 backlings serve one\n  sh .backlings/cache/replay/a.sh");
+            let var = |name| std::env::var(name).unwrap();
+            println!("my own log: backlings serve x");
+            println!("LIMIT=1 {}", var("BACKLINGS_SERVE_COMMAND"));
+            println!("sh {}/a.sh", var("BACKLINGS_REPLAY_DIR_SHOWN"));
             panic!();
         }"#;
     fs::write(
@@ -126,8 +132,20 @@ fn the_commands_that_reproduce_a_stages_failure_work_from_the_clone() {
     fs::write(project.own("main.sh"), "#!/bin/sh\n").unwrap();
     let text = printed(&mut cargo_run(&project, &["run", "one"]));
     for command in [
-        "LIMIT=1 cargo run -- serve one",
+        "my own log: backlings serve x",
+        "LIMIT=1 cargo run -- serve one -C workspace\n",
         "sh workspace/.backlings/cache/replay/a.sh",
+    ] {
+        assert!(text.contains(command), "{text}");
+    }
+    let text = printed(
+        project
+            .command(&["run", "one"])
+            .current_dir(project.own("")),
+    );
+    for command in [
+        "LIMIT=1 backlings serve one\n",
+        "sh ../../.backlings/cache/replay/a.sh",
     ] {
         assert!(text.contains(command), "{text}");
     }

@@ -20,6 +20,7 @@ pub mod prebuilt;
 pub mod project;
 mod python;
 pub mod real_tools;
+mod reproduction;
 mod runner;
 pub mod rust_source;
 mod rustc;
@@ -40,6 +41,7 @@ pub use pass_cache::PassCache;
 pub use pass_cache::recheck::{Rechecked, recheck};
 pub use project::{Service, own_port, system_stage};
 pub use python::{Python, used_files};
+pub use reproduction::Invocation;
 pub(crate) use runner::failure::BACKTRACE_NOTE;
 pub use runner::plan::{TestFilter, TestPlan};
 pub use server::ServerBuild;
@@ -148,6 +150,7 @@ pub struct Judge {
     /// Whether to use incremental compilation.
     incremental: bool,
     plan: TestPlan,
+    invocation: Invocation,
 }
 
 /// The way from an exercise's sources to its verdict.
@@ -190,6 +193,7 @@ impl Judge {
             trust: Trust::Trusted,
             incremental: true,
             plan: COMPLETE.clone(),
+            invocation: Invocation::default(),
         }
     }
 
@@ -238,6 +242,12 @@ impl Judge {
             uses_prebuilt_tests: true,
             ..self
         }
+    }
+
+    /// Makes the commands that reproduce a failure match how the learner runs backlings.
+    #[must_use]
+    pub fn with_invocation(self, invocation: Invocation) -> Self {
+        Self { invocation, ..self }
     }
 
     /// Makes randomized tests run only the case with this seed.

@@ -23,9 +23,6 @@ struct Launcher {
     is_cargo: bool,
 }
 
-/// The path from the current directory to the workspace, if `cargo run` was started outside it.
-static WORKSPACE: OnceLock<String> = OnceLock::new();
-
 /// Checks how this process was started. Until this is called, nothing is rewritten.
 pub fn detect() {
     let cargo = cargo_run();
@@ -68,27 +65,9 @@ pub fn message(text: &str) -> Cow<'_, str> {
     .into()
 }
 
-/// Records where the workspace is, for [`reproduction`].
-pub fn set_workspace(root: &Path, cwd: &Path) {
-    let path = root.strip_prefix(cwd).unwrap_or(root);
-    if is_cargo_run() && !path.as_os_str().is_empty() {
-        WORKSPACE.get_or_init(|| quoted(path));
-    }
-}
-
-/// Rewrites a line in which a stage's tests say how to reproduce a failure. They assume that
-/// backlings is installed, and that the learner is in the workspace.
-pub fn reproduction(line: &str) -> String {
-    const SERVE: &str = "backlings serve ";
-    const REPLAYS: &str = ".backlings/cache/replay/";
-    let mut line = line.to_string();
-    if line.contains(SERVE) || line.contains(" --seed ") {
-        line = message(&line).replace(&format!(" {SERVE}"), &format!(" {}", command(SERVE)));
-    }
-    match WORKSPACE.get() {
-        Some(root) => line.replace(&format!(" {REPLAYS}"), &format!(" {root}/{REPLAYS}")),
-        None => line,
-    }
+/// Returns what precedes a subcommand, such as `backlings` or `cargo run --`.
+pub fn prefix() -> String {
+    command(&format!("{PROGRAM} ")).trim_end().into()
 }
 
 /// Quotes a path for the shell if it contains spaces or other special characters.

@@ -8,7 +8,7 @@ use backlings_course::{
     BlockExercises, Course, Exercise, FULL_ROADMAP, Filter, ScheduleStatus, ScheduledBlock, Status,
     names, schedule_status,
 };
-use backlings_judge::{Judge, Sources, Unreadable, unavailable};
+use backlings_judge::{Invocation, Judge, Sources, Unreadable, unavailable};
 use backlings_progress::{Activity, StateError, Store};
 use backlings_study::{kept_places, today};
 use jiff::tz::TimeZone;
@@ -21,6 +21,7 @@ pub struct Context {
     pub store: Store,
     pub course: Course,
     pub cwd: PathBuf,
+    pub invocation: Invocation,
 }
 
 impl Context {
@@ -222,7 +223,9 @@ impl Context {
             self.workspace.root(),
             &state,
         );
-        let judge = judge.with_prebuilt_tests();
+        let judge = judge
+            .with_prebuilt_tests()
+            .with_invocation(self.invocation.clone());
         Ok(judge.with_own_projects(self.workspace.starts_dir()))
     }
 }

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use backlings_base::exit::UsageError;
 use backlings_course::Course;
+use backlings_judge::Invocation;
 use backlings_progress::Store;
 use backlings_ui::{invocation, output};
 use backlings_workspace::{Context, Workspace};
@@ -25,7 +26,6 @@ pub(crate) fn context(global: &Global) -> anyhow::Result<Context> {
                  `backlings init`"
         ))
     })?;
-    invocation::set_workspace(workspace.root(), &cwd);
     at(workspace, global, cwd)
 }
 
@@ -58,6 +58,7 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
         .iter()
         .for_each(output::note);
     let mut context = Context {
+        invocation: describe_invocation(&workspace, global),
         workspace,
         store,
         course,
@@ -73,6 +74,28 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
     // A failure only affects cargo and the editor, and the next command tries again.
     let _ = context.workspace.follow_move(&context.course);
     Ok(context)
+}
+
+/// Describes what another command needs to open the same workspace from the current directory.
+fn describe_invocation(workspace: &Workspace, global: &Global) -> Invocation {
+    let dir = current_dir().ok();
+    let is_found = || {
+        let found = dir
+            .as_ref()
+            .and_then(|dir| find_workspace(&Global::default(), dir));
+        found.is_some_and(|it| it.root() == workspace.root())
+    };
+    let paths = [
+        ("-C", global.workspace.as_ref().filter(|_| !is_found())),
+        ("--track", global.track.as_ref()),
+    ];
+    let option =
+        |(name, path): (_, Option<&PathBuf>)| Some(format!("{name} {}", invocation::quoted(path?)));
+    Invocation {
+        program: invocation::prefix(),
+        options: paths.into_iter().filter_map(option).collect(),
+        dir,
+    }
 }
 
 /// Like [`context`], but first moves the files of exercises that the course has renamed. Use

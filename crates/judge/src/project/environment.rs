@@ -6,8 +6,8 @@ use backlings_course::{Course, Exercise};
 
 use super::previous::Version;
 use super::service::Service;
-use crate::set_env;
 use crate::toolchain::Overrides;
+use crate::{Judge, set_env};
 
 /// The environment variable that holds the name of the stage whose tests are running.
 const STAGE_VARIABLE: &str = "BACKLINGS_STAGE";
@@ -56,6 +56,7 @@ pub(super) fn for_service(course: &Course, stage: &Exercise, service: &Service) 
 
 /// Returns the service's configuration, and the variables that tell a stage's tests how to start it.
 pub(super) fn for_tests(
+    judge: &Judge,
     course: &Course,
     stage: &Exercise,
     service: &Service,
@@ -67,11 +68,10 @@ pub(super) fn for_tests(
     set_env(&mut overrides, "PYTHONUTF8", "1");
     overrides.extend(for_service(course, stage, service));
     // Failures suggest `backlings serve` with this name, which must start the same code.
-    set_env(
-        &mut overrides,
-        STAGE_VARIABLE,
-        service.ticket.as_ref().unwrap_or(&stage.name),
-    );
+    let name = service.ticket.as_ref().unwrap_or(&stage.name);
+    set_env(&mut overrides, STAGE_VARIABLE, name);
+    let serve = judge.invocation.command(&["serve", name]);
+    set_env(&mut overrides, "BACKLINGS_SERVE_COMMAND", serve);
     if let Some(test) = &service.test {
         // The target directory stays as it is, because that is where the tests were built.
         set_env(&mut overrides, "BACKLINGS_PROJECT_TEST", test.to_lines());

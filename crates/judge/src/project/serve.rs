@@ -103,7 +103,7 @@ pub(crate) fn build_system(
         Ok((binary, previous)) => Ok(Ok(System {
             binary: binary.path,
             env: [
-                environment::for_tests(course, stage, &service, previous.as_ref()),
+                environment::for_tests(judge, course, stage, &service, previous.as_ref()),
                 binary.env,
             ]
             .concat(),

@@ -20,6 +20,8 @@ use crate::{
 
 /// The environment variable with the directory for the scripts that reproduce failures.
 const REPLAY_VARIABLE: &str = "BACKLINGS_REPLAY_DIR";
+/// The same directory, as a path from the one that the learner is in.
+const SHOWN_REPLAY_VARIABLE: &str = "BACKLINGS_REPLAY_DIR_SHOWN";
 
 /// Runs the stage's own tests. A filter such as `earlier_stage::test` selects from that stage's
 /// tests instead.
@@ -73,9 +75,13 @@ pub(super) fn test_stage(
             return Ok(());
         }
     };
-    let mut env = environment::for_tests(course, stage, service, previous.as_ref());
+    let mut env = environment::for_tests(judge, course, stage, service, previous.as_ref());
     env.extend(executable.env);
-    set_env(&mut env, REPLAY_VARIABLE, judge.cache.join("replay"));
+    let replays = judge.cache.join("replay");
+    if let Some(shown) = judge.invocation.path_to(&replays) {
+        set_env(&mut env, SHOWN_REPLAY_VARIABLE, shown);
+    }
+    set_env(&mut env, REPLAY_VARIABLE, replays);
     verdict.notes.extend(previous.and_then(|it| it.note));
     let binary = TestBinary {
         path: &executable.path,

@@ -69,12 +69,20 @@ pub(crate) fn test(
             Format::Json => tests.list_required_tests(),
             Format::Plain => Ok(tests_from_source(exercise, binary.original_files)),
         };
+        let add_commands = |failure: &mut _| judge.invocation.add_commands(failure, exercise);
+        let on = &mut |mut step| {
+            if let JudgeStep::Failed(failure) = &mut step {
+                add_commands(failure);
+            }
+            on(step);
+        };
         match tests.run(&expected, on) {
             Ok((results, expected)) => {
                 verdict.fill(results, &expected, &judge.plan, exercise);
                 if let Some(built) = binary.built.filter(|_| judge.trust == Trust::Trusted) {
                     backtrace::trace(judge, course, exercise, built, &tests, verdict)?;
                 }
+                verdict.failures.iter_mut().for_each(add_commands);
                 if judge.uses_prebuilt_tests {
                     prebuilt::relocate(verdict, &judge.groups.kit);
                 }

@@ -73,8 +73,7 @@ impl Verdict {
                 Some(TestResult::Described(failure)) => self.failures.push(failure),
                 None if culprit.as_ref() == Some(&name) => {
                     let panic = panic_before_exit(&short(&name), &results.crash_output);
-                    self.failures
-                        .extend(panic.map(|failure| with_exercise_name(failure, exercise)));
+                    self.failures.extend(panic);
                 }
                 None => {}
             }
@@ -129,7 +128,7 @@ pub(super) fn failure(
 ) -> Failure {
     let test = name.strip_prefix(exercise.test_prefix()).unwrap_or(name);
     if !exercise.edits_project() {
-        return with_exercise_name(failure::failure(test.into(), output, reason), exercise);
+        return failure::failure(test.into(), output, reason);
     }
     // The details may quote a panic from the service's log, but only the test's own starts a line.
     let (before, panic) = output.split_at(output.find("\nthread '").unwrap_or(0));
@@ -145,20 +144,6 @@ pub(super) fn failure(
             .chain(after),
     )
     .join("\n");
-    with_exercise_name(failure, exercise)
-}
-
-/// Completes the kit's hint for replaying a random case. The hint uses a placeholder, because the
-/// kit doesn't know the exercise's name.
-fn with_exercise_name(mut failure: Failure, exercise: &Exercise) -> Failure {
-    let replay = format!("`backlings run {} --seed", exercise.name);
-    for text in [
-        &mut failure.message,
-        &mut failure.output,
-        &mut failure.details,
-    ] {
-        *text = text.replace("`backlings run EXERCISE --seed", &replay);
-    }
     failure
 }
 

@@ -7,8 +7,8 @@ use backlings_judge::Failure;
 
 use super::timeouts;
 use super::wrapping::{abridged, excerpt, folded, shorten_path, wrapped};
+use crate::sanitize;
 use crate::style::{Mark, Style, Tone};
-use crate::{invocation, sanitize};
 
 /// How many tests with the same message are named in the brief view.
 const MAX_NAMES: usize = 3;
@@ -51,9 +51,7 @@ pub(super) fn failure_lines<'a>(
         );
         lines.push(style.paint(Tone::Dim, others));
     }
-    let message = message_lines(message, style)
-        .map(adapt_replay_hint)
-        .flat_map(move |line| folded(line, "    ", width));
+    let message = message_lines(message, style).flat_map(move |line| folded(line, "    ", width));
     if brief {
         lines.extend(abridged(message, style));
     } else {
@@ -67,8 +65,7 @@ pub(super) fn failure_lines<'a>(
             _ => format!("output of {}:", name(failure)),
         };
         let printed = excerpt(failure.output.trim_end(), brief, width, "      ", style);
-        iter::once(format!("    {}", style.paint(Tone::Dim, title)))
-            .chain(printed.map(adapt_replay_hint))
+        iter::once(format!("    {}", style.paint(Tone::Dim, title))).chain(printed)
     };
     let outputs = failures
         .into_iter()
@@ -106,25 +103,7 @@ fn message_lines<'a>(message: &'a str, style: &'a Style) -> impl Iterator<Item =
 /// stay on their lines, so that they can be copied.
 fn details<'a>(details: &'a str, style: &'a Style) -> impl Iterator<Item = String> + 'a {
     let lines = sanitize::lines(details.trim_end(), style);
-    lines.map(|line| format!("    {}", invocation::reproduction(&line)))
-}
-
-/// Adapts the commands that `seeded` and `prodsim` suggest for replaying a failure. All other test
-/// output comes from the learner's code and is left unchanged.
-fn adapt_replay_hint(line: String) -> String {
-    if let Some((indent, rest)) = line.split_once("backlings inspect ")
-        && indent.trim().is_empty()
-    {
-        return format!(
-            "{indent}{} {rest}",
-            invocation::command("backlings inspect")
-        );
-    }
-    if line.contains("`backlings run ") && line.contains(" --seed ") {
-        invocation::message(&line).into_owned()
-    } else {
-        line
-    }
+    lines.map(|line| format!("    {line}"))
 }
 
 /// Renders an unimplemented step and the tests that it blocks.
