@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::shared::open;
 use super::shared::open::find_workspace;
 use super::shared::options::{Format, Global};
-use crate::doctor::{self, Finding, State};
+use crate::doctor::{self, Finding, State, learner};
 
 #[derive(Serialize)]
 struct Doctor {
@@ -23,6 +23,13 @@ pub(crate) fn run(global: &Global, format: Format) -> anyhow::Result<Exit> {
     let context = opened.as_ref().and_then(|it| it.as_ref().ok());
     let writes_rust = context.map(|it| it.store.progress().languages.writes_rust());
     let mut findings = doctor::tools(&cwd, workspace, course.as_ref(), writes_rust);
+    if let Some(context) = context {
+        learner::add_needs(context, &mut findings);
+        // Scripts may rely on the order in JSON.
+        if matches!(format, Format::Text) {
+            learner::sort_by_relevance(context, &mut findings);
+        }
+    }
     findings.push(doctor::course(global.track.as_deref()));
     findings.push(doctor::workspace(opened));
     findings.extend(workspace.and_then(doctor::cache));
@@ -44,6 +51,7 @@ fn lines(findings: &[Finding]) -> Vec<String> {
     for finding in findings {
         let (mark, word) = match finding.state {
             State::Good => (Mark::Passed, "ok"),
+            State::Optional if finding.needed_by.is_some() => (Mark::Attention, "needed"),
             State::Optional => (Mark::Pending, "optional"),
             State::Missing => (Mark::Failed, "missing"),
         };

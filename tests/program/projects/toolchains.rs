@@ -9,7 +9,8 @@ use super::building::run_with;
 use super::deep::go_env;
 use super::fixture::{rust, script};
 use crate::environment::{for_each_file, newer_rust, path_with, write_script};
-use crate::support::{TestProject, write};
+use crate::interview_prep::official;
+use crate::support::{TestProject, stdout, write};
 
 const GO_BUILD: &str = r#"build = ["go", "build", "-mod=mod", "-o", "target/counter", "."]
 start = ["target/counter"]"#;
@@ -87,6 +88,27 @@ fn an_old_go_is_not_a_compile_error() {
 echo "go.mod:3: invalid go version '1.24.0': must match format 1.23"; exit 1"#;
     let path = mock(&project, "go", debian_12);
     assert_has(&run_with(&project, &[("PATH", &path)], 3), "newer Go");
+}
+
+#[test]
+fn doctor_starts_with_the_learners_language_and_knows_what_their_roadmap_needs() {
+    let project = official(&["--language", "go", "--roadmap", "mid"]);
+    let doctor = || {
+        let env = ["PATH", "BACKLINGS_SERVER_PATH"].map(|it| (it, project.path().join("bin")));
+        let text = stdout(&project.command(&["doctor"]).envs(env).output().unwrap());
+        Vec::from_iter(text.split_whitespace().skip(1)).join(" ")
+    };
+    let text = doctor();
+    assert!(text.starts_with("Go missing `go` was not found"), "{text}");
+    assert_has(&text, "PostgreSQL needed for");
+
+    mock(&project, "go", "echo go version go1.19.8 linux/amd64");
+    assert_has(&doctor(), "Go missing the project needs a newer Go");
+    mock(&project, "go", "echo go version go1.27.0 linux/amd64");
+    project.succeed(&["skip", "status=pending"]);
+    let text = doctor();
+    assert!(text.starts_with("Go ok 1.27.0"), "{text}");
+    assert_has(&text, "PostgreSQL optional");
 }
 
 #[test]

@@ -93,7 +93,9 @@ impl<'a> Go<'a> {
         // Stamping fails in a repository that is damaged or belongs to another user.
         flags.push("-buildvcs=false");
         set_env(&mut env, "GOFLAGS", flags.join(" "));
-        if self.text("go.work").is_some() {
+        if self.updates_go_mod(&flags) {
+            set_env(&mut env, "GOWORK", "off");
+        } else if self.text("go.work").is_some() {
             set_env(&mut env, "GOWORK", "auto");
         } else if workspace.is_empty() || !self.builds_in_workspace() {
             set_env(&mut env, "GOWORK", "off");
@@ -109,13 +111,16 @@ impl<'a> Go<'a> {
         }
     }
 
-    /// Returns whether a surrounding `go.work` is valid and lists the project, which may then depend
-    /// on its other modules. Go rejects `-mod=mod` in a workspace.
-    fn builds_in_workspace(&self) -> bool {
+    /// Returns whether the project is built with `-mod=mod`, which Go rejects in a workspace.
+    fn updates_go_mod(&self, flags: &[&str]) -> bool {
         let config = ProjectConfig::among(self.files);
-        if config.is_ok_and(|it| [it.build, it.start].concat().join("=").contains("-mod=mod")) {
-            return false;
-        }
+        let words = config.map(|it| [it.build, it.start].concat().join("="));
+        flags.contains(&"-mod=mod") || words.is_ok_and(|it| it.contains("-mod=mod"))
+    }
+
+    /// Returns whether a surrounding `go.work` is valid and lists the project, which may then depend
+    /// on its other modules.
+    fn builds_in_workspace(&self) -> bool {
         let modules = self.query(&["list", "-m", "-f={{.Dir}}"], OFFLINE);
         let own = self.dir.canonicalize().ok();
         modules.is_some_and(|all| {
@@ -144,7 +149,7 @@ impl<'a> Go<'a> {
             .iter()
             .map(|it| String::from_utf8_lossy(&it.bytes));
         let is_direct = ProjectConfig::among(self.files).is_ok_and(|it| named_in(&it).is_some());
-        if self.needs_cgo()
+        if self.imports(&CGO_IMPORTS)
             && (is_direct || !texts.any(|it| it.contains("CGO_ENABLED=1")))
             && self.query(&["env", "CGO_ENABLED"], LOCAL).as_deref() == Some("0\n")
         {
@@ -159,12 +164,12 @@ impl<'a> Go<'a> {
         Ok(())
     }
 
-    fn needs_cgo(&self) -> bool {
+    fn imports(&self, packages: &[&str]) -> bool {
         let sources = self.files.iter().filter(|it| it.name.ends_with(".go"));
         let sources = sources.filter_map(|it| str::from_utf8(&it.bytes).ok());
         let lines = sources.flat_map(str::lines);
         let mut code = lines.filter_map(|it| it.split("//").next());
-        code.any(|line| CGO_IMPORTS.iter().any(|it| line.contains(it)))
+        code.any(|line| packages.iter().any(|it| line.contains(it)))
     }
 
     /// Builds and runs an empty program, which finds any other setting that is broken.
@@ -177,8 +182,12 @@ impl<'a> Go<'a> {
             return Ok(());
         }
         let module = tempfile::tempdir()?;
-        // `net` uses the C compiler too, if cgo is enabled.
-        let code = "package main\n\nimport _ \"net\"\n\nfunc main() {}\n";
+        let mut code = String::from("package main\n");
+        // If cgo is enabled, `net` needs a working C compiler.
+        if self.imports(&["\"net\"", "\"net/http\""]) || self.imports(&CGO_IMPORTS) {
+            code += "import _ \"net\"\n";
+        }
+        code += "func main() {}\n";
         fs_util::write(&module.path().join("main.go"), code)?;
         fs_util::write(&module.path().join("go.mod"), "module sample\n\ngo 1.20\n")?;
         let mut env = self.overrides();

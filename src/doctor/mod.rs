@@ -1,5 +1,7 @@
 //! Checks the installed tools, the course and the workspace, and says how to fix each problem.
 
+pub(crate) mod learner;
+
 use std::path::Path;
 
 use backlings_base::supervise::Supervisor;
@@ -16,6 +18,9 @@ use serde::Serialize;
 
 use crate::official;
 
+/// One server of each product.
+const LAB_SERVERS: [LabServer; 3] = [LabServer::Postgres, LabServer::Redis, LabServer::Rabbitmq];
+
 /// The result of one check.
 #[derive(Serialize)]
 pub(crate) struct Finding {
@@ -24,6 +29,9 @@ pub(crate) struct Finding {
     pub(crate) detail: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) remedy: Option<String>,
+    /// How many exercises on the learner's roadmap are skipped without this server.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) needed_by: Option<usize>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize)]
@@ -43,6 +51,7 @@ impl Finding {
             state: State::Good,
             detail: detail.into(),
             remedy: None,
+            needed_by: None,
         }
     }
 
@@ -57,6 +66,7 @@ impl Finding {
             state,
             detail: detail.into(),
             remedy: Some(remedy.into()),
+            needed_by: None,
         }
     }
 }
@@ -96,7 +106,7 @@ pub(crate) fn tools(
         },
     ));
     findings.extend(real_tools::inventory().into_iter().map(real_tool));
-    findings.extend([LabServer::Postgres, LabServer::Redis, LabServer::Rabbitmq].map(lab_server));
+    findings.extend(LAB_SERVERS.map(lab_server));
     findings
 }
 
