@@ -26,7 +26,7 @@ pub struct Options {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let context = open::for_editing(global)?;
-    let exercise = context.exercise(Some(&options.exercise))?;
+    let exercise = &context.open_version(context.exercise(Some(&options.exercise))?)?;
     if options.history && !exercise.edits_project() {
         bail_usage!(
             "{} isn't a stage of a project, so export it without `--history`",

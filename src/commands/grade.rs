@@ -12,6 +12,7 @@ use backlings_grade::{Class, Finder, Grader, Journal, Layout, Partition, Results
 use backlings_judge::{Fingerprints, Judge};
 use backlings_study::labs;
 use backlings_ui::output;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
@@ -30,9 +31,8 @@ pub struct Options {
     class: Option<PathBuf>,
     #[command(flatten)]
     filters: Filters,
-    /// Language of the answers to grade; with python, only exercises that have a Python version are
-    /// graded
-    #[arg(long, value_enum, default_value_t, conflicts_with = "merge")]
+    /// Language of the answers to grade; only exercises that have such a version are graded
+    #[arg(long, default_value = Language::default().name(), conflicts_with = "merge", value_parser = languages())]
     language: Language,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
@@ -91,6 +91,11 @@ fn parse_due(text: &str) -> Result<Timestamp, &'static str> {
     due.map_err(|_| "expected YYYY-MM-DD or \"YYYY-MM-DD HH:MM\"")
 }
 
+fn languages() -> impl TypedValueParser<Value = Language> {
+    PossibleValuesParser::new(Language::KNOWN.map(Language::name))
+        .map(|it| Language::from_name(&it))
+}
+
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let Some(path) = &options.class else {
         let results = Results::merge(&options.merge)?;
@@ -108,7 +113,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             Partition { number, of } => format!("grades-{number}-of-{of}.jsonl").into(),
         });
     let mut course = load_course::from_options(global)?;
-    course.select_languages(|_| options.language);
+    course.select_languages(|it| it.pick_version(&[options.language]));
     let exercises = assigned(&course, &options.filters.filters, options.language)?;
     let supervisor = Supervisor::from_current_exe()?;
     let finder = Finder::new(&course, &exercises, &supervisor, !options.no_fence)?;
@@ -186,8 +191,13 @@ fn keep_language(
     filters: &[String],
     language: Language,
 ) -> Result<(), UsageError> {
+    // A version in no language is graded along with Rust, unless it replaces a Rust version.
+    let replaces_rust =
+        |it: &Exercise| it.language() == Language::Any && it.has_version(Language::Rust);
     let others: Vec<&Exercise> = exercises
-        .extract_if(.., |it| it.listed_language() != language)
+        .extract_if(.., |it| {
+            it.listed_language() != language && !replaces_rust(it)
+        })
         .collect();
     let named = others.iter().find(|it| filters.contains(&it.name));
     if let Some(other) = named.or(others.first().filter(|_| exercises.is_empty())) {
@@ -285,7 +295,11 @@ fn grade(
         &std::env::current_dir()?,
         &std::path::absolute(cache)?.join("backlings"),
     );
-    let compiler = judge.compiler(Runner::of(options.language).unwrap_or_default())?;
+    let runners = Runner::ALL
+        .into_iter()
+        .filter(|runner| exercises.iter().any(|it| it.runner() == *runner));
+    let compilers: Result<Vec<_>, _> = runners.map(|it| judge.compiler(it)).collect();
+    let compiler = compilers?.join(", ");
     let journal = Journal::open(path).with_context(|| {
         format!(
             "cannot save the grades to {} (use --journal to choose a different file)",

@@ -16,7 +16,7 @@ const COLUMNS: usize = 80;
 
 pub(crate) fn run(global: &Global, word: Option<&str>, again: bool) -> anyhow::Result<Exit> {
     let mut context = open::for_editing(global)?;
-    let exercise = context.exercise(word)?.clone();
+    let exercise = context.working_version(context.exercise(word)?);
     let (workspace, course) = (&context.workspace, &context.course);
     let known = workspace.known_mistake(course, &exercise, false);
     if let Some(known) = known.filter(|_| !again) {

@@ -117,7 +117,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 /// Finds the incident to inspect. Incidents are optional, so the one that the learner is working on
 /// often isn't the current exercise.
 fn incident<'a>(context: &'a Context, name: Option<&str>) -> anyhow::Result<&'a Exercise> {
-    let exercise = context.exercise(name)?;
+    let exercise = context.installed_exercise(name)?;
     if context.course.can_inspect(exercise) {
         return Ok(exercise);
     }

@@ -60,6 +60,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         workspace.reopen_stage(stage, store)?;
     }
     for exercise in exercises {
+        workspace.install_version(course, exercise)?;
         let (name, dir) = (&exercise.name, exercise.code_dir());
         let (saved, what) = match &options.language {
             Some(language) => {
@@ -130,7 +131,11 @@ fn switch_language(
         context.switch_exercise(exercise, language)?;
         format!("Switched {name} to {version}.{}", kept.unwrap_or_default())
     };
-    let switched = context.exercise(Some(name))?;
+    let switched = context.installed_exercise(Some(name))?;
+    context
+        .workspace
+        .prefer_version(&context.course, switched)?;
+    open::write_index(context);
     open::ticket(context, switched)?;
     let path = switched.edit_path();
     output::lines([message, format!("Open {path}")])?;
@@ -175,14 +180,19 @@ fn select_started(context: &Context, words: &[String]) -> anyhow::Result<Vec<Exe
     if selected.is_empty() {
         return Err(no_match(words).into());
     }
-    selected.retain(|it| context.store.progress().is_done(&it.name) || is_started(context, it));
+    selected.retain(|it| {
+        context.store.progress().is_done(&it.name)
+            || is_started(context, &context.working_version(it))
+    });
     Ok(selected.into_iter().cloned().collect())
 }
 
 fn is_started(context: &Context, exercise: &Exercise) -> bool {
     let (workspace, course) = (&context.workspace, &context.course);
     let untouched = |sources| workspace.is_untouched(course, exercise, &sources);
-    !(workspace.is_new_ticket(exercise) || context.sources(exercise).is_ok_and(untouched))
+    !(workspace.is_left_out(exercise)
+        || workspace.is_new_ticket(exercise)
+        || context.sources(exercise).is_ok_and(untouched))
 }
 
 fn confirm(exercises: &[Exercise]) -> anyhow::Result<bool> {

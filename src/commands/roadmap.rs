@@ -78,7 +78,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         if options.rust || options.no_rust || options.warm_up {
             context.follow_languages()?;
         }
-        apply_changes(&mut context, &name, options)?
+        let confirmation = apply_changes(&mut context, &name, options)?;
+        open::write_index(&context);
+        confirmation
     };
     let roadmap = || RoadmapJson::new(&context, &name);
     match options.format {

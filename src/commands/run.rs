@@ -53,9 +53,8 @@ impl Options {
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let format = options.format.format;
     let mut context = open::for_editing(global)?;
-    let exercise = context
-        .exercise_to_open(options.exercise.as_deref(), "run")?
-        .clone();
+    let exercise =
+        context.open_version(context.exercise_to_open(options.exercise.as_deref(), "run")?)?;
     if options.real && exercise.real.is_none() {
         return Err(no_real_check(&context, &exercise).into());
     }
@@ -190,6 +189,12 @@ fn judge(
         context
             .workspace
             .stray_copy_note(&context.course, exercise, sources),
+    );
+    let progress = context.store.progress();
+    notes.extend(
+        context
+            .workspace
+            .version_note(&context.course, exercise, progress),
     );
     let filter = options.test.clone().map(TestFilter::Contains);
     let plan = TestPlan::interactive(filter, options.shows_everything());

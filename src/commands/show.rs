@@ -13,7 +13,7 @@ use super::shared::options::{Format, Global};
 
 pub(crate) fn run(global: &Global, word: Option<&str>, format: Format) -> anyhow::Result<Exit> {
     let context = open::context(global)?;
-    let exercise = context.exercise(word)?;
+    let exercise = &context.open_version(context.exercise(word)?)?;
     match format {
         Format::Json => print_json(&context, exercise)?,
         Format::Text => output::lines(details::lines(&context, exercise, &Style::stdout())?)?,

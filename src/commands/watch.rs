@@ -89,6 +89,7 @@ pub(crate) fn start(
             End::InterviewStarted
                 | End::Practiced
                 | End::LanguageChanged
+                | End::VersionChanged
                 | End::SequenceChanged
                 | End::OrderChanged
         ) {
@@ -105,7 +106,11 @@ pub(crate) fn start(
                 session.notice = Some("A mock interview was started in another terminal.".into());
                 return run_interview(global, context, mock, Some(summary.current), session);
             }
-            None if summary.end == End::Practiced || summary.end == End::InterviewStarted => {
+            None if matches!(
+                summary.end,
+                End::Practiced | End::InterviewStarted | End::VersionChanged
+            ) =>
+            {
                 session.start = Some(summary.current);
             }
             None => {
@@ -209,9 +214,13 @@ fn run_interview(
 
 fn run_session(
     global: &Global,
-    context: Context,
+    mut context: Context,
     mut options: backlings_watch::Options,
 ) -> anyhow::Result<Summary> {
+    open::write_index(&context);
+    if let Some(start) = &options.start {
+        context.select_working_version(start);
+    }
     options.track.clone_from(&global.track);
     let width = u16::try_from(Terminal::size().width).ok();
     let judge = context.judge()?.with_width(width);
@@ -232,6 +241,7 @@ fn exit_if_interrupted(end: End) {
         End::Quit
         | End::Practiced
         | End::LanguageChanged
+        | End::VersionChanged
         | End::SequenceChanged
         | End::OrderChanged
         | End::InterviewStarted

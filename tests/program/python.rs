@@ -2,6 +2,8 @@
 
 #[cfg(unix)]
 mod runner;
+#[cfg(unix)]
+mod shared_kit;
 mod stray_files;
 
 use std::fs;

@@ -86,6 +86,7 @@ pub fn walk(
     let options = InitOptions {
         roadmap: walk_options.roadmap.clone(),
         git: false,
+        minimal: None,
     };
     let temp_dir = tempfile::Builder::new()
         .prefix("backlings-walk-")

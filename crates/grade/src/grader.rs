@@ -24,7 +24,7 @@ pub struct Grader<'a> {
     pub exercises: &'a [&'a Exercise],
     pub judge: &'a Judge,
     pub fingerprints: Fingerprints<'a>,
-    /// The [compiler](Judge::compiler) for the language of `exercises`.
+    /// The [compilers](Judge::compiler) for `exercises`.
     pub compiler: String,
     /// Finds the answers to `exercises`.
     pub finder: &'a Finder<'a>,

@@ -40,7 +40,7 @@ pub use needs::{needed_servers, unavailable};
 pub use pass_cache::PassCache;
 pub use pass_cache::recheck::{Rechecked, recheck};
 pub use project::{Service, own_port, system_stage};
-pub use python::{Python, used_files};
+pub use python::Python;
 pub use reproduction::Invocation;
 pub(crate) use runner::failure::BACKTRACE_NOTE;
 pub use runner::plan::{TestFilter, TestPlan};
@@ -52,7 +52,7 @@ pub use sources::project::{
 };
 pub use sources::ticket::TicketDirs;
 pub use sources::walk::all_files;
-pub use sources::{Sources, Unreadable};
+pub use sources::{Sources, Unreadable, added_files};
 pub use toolchain::{Toolchain, clean_env, set_env};
 pub use untrusted::Confirmed;
 pub use verdict::{

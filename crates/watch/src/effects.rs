@@ -61,8 +61,10 @@ impl EffectRunner {
     pub(super) fn perform(&mut self, effect: Effect) -> Vec<Event> {
         match effect {
             Effect::Watch(item) => {
+                let failure = self.install(item);
                 self.files.watch(item, std::time::Instant::now());
-                return vec![self.statement(item), self.reading_before(item)];
+                let events = [self.statement(item), self.reading_before(item)];
+                return events.into_iter().chain(failure).collect();
             }
             Effect::Judge(id, item, plan) => return self.judge(id, item, plan),
             Effect::Add(name) => {
@@ -297,6 +299,9 @@ impl EffectRunner {
             self.exercise_list.course(),
             self.exercise_list.exercise(item),
         );
+        if self.has_changed_version(item) {
+            return vec![Event::Leave(End::VersionChanged)];
+        }
         if !std::mem::replace(&mut self.may_switch_ticket, true)
             && let Some(open) = self.workspace.ticket_in_the_way(exercise)
         {
@@ -333,6 +338,7 @@ impl EffectRunner {
             plan,
         });
         events.extend(opened);
+        events.extend(self.version_notice(item));
         // The judge always uses the course's own tests, regardless of the copy in the workspace.
         events.extend(self.restore_tests(item));
         events

@@ -19,6 +19,7 @@ mod saves;
 pub mod serve;
 pub mod session;
 mod update_notice;
+mod versions;
 mod view;
 mod watcher;
 mod worker;
@@ -400,6 +401,12 @@ impl Watch {
                 Change::Project(name) => self.event(Event::SavedProject(name)),
                 Change::Unreadable(why) => self.event(Event::Unreadable(why)),
                 Change::Polling(how) => self.event(Event::Watching(Some(how))),
+                Change::OtherVersion(item, language) => {
+                    let event =
+                        self.runner
+                            .saved_other_version(item, language, self.session.current());
+                    event.into_iter().for_each(|event| self.event(event));
+                }
                 Change::TestsTouched => {
                     let notice = self.runner.restore_tests(self.session.current());
                     notice.into_iter().for_each(|event| self.event(event));

@@ -1,7 +1,7 @@
 //! The configuration files at the root of a workspace, for cargo, VS Code and git. The learner may
 //! edit them.
 
-use backlings_course::File;
+use backlings_course::{File, Language};
 
 use super::Workspace;
 use super::files::Contents;
@@ -18,43 +18,68 @@ exclude = [".backlings/cache", ".backlings/kit", "projects"]
     include_str!("cargo/profile.toml.txt")
 );
 
-/// `yaml.schemas` comes first, so that a learner's own entry overrides it. With `allTargets`, every
-/// save would check all exercises. VS Code has to watch `.backlings/packages`, or rust-analyzer
-/// wouldn't notice when a dependency group is added to the workspace.
-const SETTINGS: &str = r#"{
-    "yaml.schemas": {
+/// This comes first in the settings, so that a learner's own entry overrides it.
+const YAML_SETTINGS: &str = r#"    "yaml.schemas": {
         "https://json.schemastore.org/github-workflow.json": ["**/check.yml", "**/ci.yml", "**/rollback.yml"],
         "https://gitlab.com/gitlab-org/gitlab/-/raw/master/app/assets/javascripts/editor/schema/ci.json": "**/gitlab-ci.yml",
         "https://raw.githubusercontent.com/compose-spec/compose-spec/master/schema/compose-spec.json": "**/compose.yaml",
         "https://json.schemastore.org/prometheus.rules.json": "**/rules.yml",
         "kubernetes": "**/manifests.yaml"
     },
-    "rust-analyzer.check.workspace": false,
+"#;
+
+/// With `allTargets`, every save would check all exercises.
+const RUST_SETTINGS: &str = r#"    "rust-analyzer.check.workspace": false,
     "rust-analyzer.check.allTargets": false,
     "rust-analyzer.cargo.targetDir": true,
     "rust-analyzer.diagnostics.disabled": ["unused_variables", "unused_mut"],
-    "files.watcherExclude": { "**/.backlings/cache/**": true, "**/target/**": true },
-    "search.exclude": { "**/.backlings/**": true }
-}
 "#;
 
-const EXTENSIONS: &str = r#"{
-    "recommendations": ["rust-lang.rust-analyzer", "vadimcn.vscode-lldb", "redhat.vscode-yaml", "ms-python.python"]
-}
+/// VS Code has to watch `.backlings/packages`, or rust-analyzer wouldn't notice when a dependency
+/// group is added to the workspace.
+const FILE_SETTINGS: &str = r#"    "files.exclude": { ".backlings": true, "**/__pycache__": true },
+    "files.watcherExclude": { "**/.backlings/cache/**": true, "**/target/**": true },
+    "search.exclude": { "**/.backlings/**": true }
 "#;
 
 const IGNORED: &str =
     "/target\n/.backlings/cache\n/.backlings/kit\n/.backlings/lock\n__pycache__\n";
 
+/// Returns the VS Code extensions and settings for a language.
+fn editor_support(language: Language) -> (&'static [&'static str], &'static str) {
+    match language {
+        Language::Rust => (
+            &["rust-lang.rust-analyzer", "vadimcn.vscode-lldb"],
+            RUST_SETTINGS,
+        ),
+        Language::Python => (&["ms-python.python"], ""),
+        Language::Go => (&["golang.go"], ""),
+        Language::Any | Language::Other(_) => (&[], ""),
+    }
+}
+
 impl Workspace {
     /// Returns each configuration file's path, relative to the root, and its contents.
-    pub(super) fn config_files() -> [(&'static str, &'static str); 4] {
-        [
-            ("Cargo.toml", MANIFEST),
-            (".vscode/settings.json", SETTINGS),
-            (".vscode/extensions.json", EXTENSIONS),
-            (".gitignore", IGNORED),
-        ]
+    pub(super) fn config_files(&self) -> Vec<(&'static str, String)> {
+        let layout = self.layout();
+        let languages = Language::KNOWN
+            .into_iter()
+            .filter(|it| layout.is_configured_for(*it));
+        let (mut extensions, mut settings) = (Vec::new(), String::new());
+        for (own_extensions, own_settings) in languages.map(editor_support) {
+            extensions.extend_from_slice(own_extensions);
+            settings.push_str(own_settings);
+        }
+        extensions.push("redhat.vscode-yaml");
+        let settings = format!("{{\n{YAML_SETTINGS}{settings}{FILE_SETTINGS}}}\n");
+        let extensions = format!("{{\n    \"recommendations\": {extensions:?}\n}}\n");
+        let mut files = Vec::from_iter(layout.has_cargo().then(|| ("Cargo.toml", MANIFEST.into())));
+        files.extend([
+            (".vscode/settings.json", settings),
+            (".vscode/extensions.json", extensions),
+            (".gitignore", IGNORED.into()),
+        ]);
+        files
     }
 
     /// Adds `exercises` to the members in a root manifest from an earlier release, however the

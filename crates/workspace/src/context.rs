@@ -86,6 +86,13 @@ impl Context {
         })
     }
 
+    /// Like [`Self::exercise`], but also installs the exercise if the workspace lacks it.
+    pub fn installed_exercise(&self, name: Option<&str>) -> anyhow::Result<&Exercise> {
+        let exercise = self.exercise(name)?;
+        self.workspace.install_version(&self.course, exercise)?;
+        Ok(exercise)
+    }
+
     /// Returns the stage that the learner has reached in a project, or else its last one.
     fn stage_to_suggest(&self, project: &str) -> Option<&Exercise> {
         backlings_study::open_stage(&self.course, self.store.progress(), project)

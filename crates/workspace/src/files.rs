@@ -9,7 +9,7 @@ use std::{fs, io};
 
 use backlings_base::fs_util::write;
 use backlings_course::{Exercise, File};
-use backlings_judge::{Sources, all_files, used_files};
+use backlings_judge::{Sources, added_files, all_files};
 use backlings_progress::{Snapshot, StateError, Store, locks_work};
 
 use super::formatting::is_equivalent;
@@ -79,14 +79,26 @@ impl Workspace {
     /// Saves a course file as the base version.
     pub(super) fn save_base_version(&self, exercise: &Exercise, file: &File) -> io::Result<()> {
         write(
-            &self.base_dir(&exercise.dir()).join(&file.name),
+            &self.base_path(exercise, &exercise.dir(), &file.name),
             &file.bytes,
         )
     }
 
+    /// Returns the path of the base version of a file, if the exercise is installed in `dir`. The
+    /// forwarders are the same in every exercise, so they share theirs.
+    pub(super) fn base_path(&self, exercise: &Exercise, dir: &str, name: &str) -> PathBuf {
+        let is_shared = self.is_forwarder(exercise, name);
+        self.base_dir(if is_shared { "forwarders" } else { dir })
+            .join(name)
+    }
+
+    pub(super) fn has_base_version(&self, exercise: &Exercise, name: &str) -> bool {
+        self.base_path(exercise, &exercise.dir(), name).exists()
+    }
+
     /// Reads the base version of an exercise's file.
     pub(super) fn base_version(&self, exercise: &Exercise, name: &str) -> Option<Vec<u8>> {
-        fs::read(self.base_dir(&exercise.dir()).join(name)).ok()
+        fs::read(self.base_path(exercise, &exercise.dir(), name)).ok()
     }
 
     /// Returns whether `bytes` is the base version of an exercise's file, apart from formatting.
@@ -102,16 +114,12 @@ impl Workspace {
         let read = |skip: &dyn Fn(&str) -> bool| {
             all_files(&dir, &|path| exercise.is_foreign(path) || skip(path))
         };
-        let mut files = if exercise.runner().ignores_unused_files() {
-            let is_own = |path: &str| exercise.files.iter().any(|own| own == path);
-            let own = read(&|path| !is_own(path));
-            let Ok(added) = used_files(exercise, &own, |is_unused| {
-                Ok::<_, Infallible>(read(&|path| is_own(path) || is_unused(path)))
-            });
-            [own, added].concat()
-        } else {
-            read(&|_| false)
-        };
+        let is_own = |path: &str| exercise.files.iter().any(|own| own == path);
+        let own = read(&|path| !is_own(path));
+        let Ok(added) = added_files(exercise, &own, |is_unused| {
+            Ok::<_, Infallible>(read(&|path| is_own(path) || is_unused(path)))
+        });
+        let mut files = [own, added].concat();
         files.retain(|file| !stub.contains(file));
         let tests = exercise.tests_file();
         files.retain(|file| file.name != tests && !exercise.given.contains(&file.name));

@@ -6,11 +6,13 @@ use std::path::{Path, PathBuf};
 use backlings_base::fs_util::write;
 use backlings_base::supervise::git;
 use backlings_course::project::PROJECTS;
-use backlings_course::{Course, File};
-use backlings_progress::Store;
+use backlings_course::{Course, Exercise, File};
+use backlings_progress::{Languages, Store};
 
 use super::cargo::parent_workspace::{self, InsideCargoWorkspace};
-use super::{STATE, Workspace, resolved};
+use super::index::{INDEX, README};
+use super::layout::{InstalledLanguages, Layout};
+use super::{LanguageChoice, PYTHON_KIT, STATE, Workspace, resolved};
 
 /// Tells coding assistants to tutor. Only `init` writes it, so the learner can edit or delete it.
 const AGENTS_FILE: &str = "AGENTS.md";
@@ -22,6 +24,8 @@ pub struct InitOptions {
     pub roadmap: String,
     /// Whether to create a git repository, unless the directory is already inside one.
     pub git: bool,
+    /// The languages of a minimal workspace, or `None` to install every exercise.
+    pub minimal: Option<LanguageChoice>,
 }
 
 /// The result of [`Workspace::init`].
@@ -122,36 +126,68 @@ fn check(dir: &Path) -> Result<(), InitError> {
 
 /// Removes the files that [`populate`] creates in a previously empty directory.
 fn clean_up(dir: &Path) {
-    for name in [STATE, "exercises", "solutions", PROJECTS, ".vscode"] {
+    for name in [
+        STATE,
+        "exercises",
+        "solutions",
+        PROJECTS,
+        PYTHON_KIT,
+        ".vscode",
+    ] {
         let _ = fs::remove_dir_all(dir.join(name));
     }
-    for name in ["Cargo.toml", ".gitignore", "Cargo.lock", AGENTS_FILE] {
+    for name in [
+        "Cargo.toml",
+        ".gitignore",
+        "Cargo.lock",
+        AGENTS_FILE,
+        README,
+        INDEX,
+    ] {
         let _ = fs::remove_file(dir.join(name));
     }
 }
 
 fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Created, anyhow::Error> {
     let workspace = Workspace::at(dir);
-    for exercise in &workspace.versions(course) {
-        for file in course.original_files(exercise)? {
+    let mut languages = Languages::default();
+    if let Some(choice) = &options.minimal {
+        languages.choose(&choice.accepted, choice.project);
+        if languages.is_undecided_about_rust() {
+            languages.set_rust_exercises(false);
+        }
+        workspace.save_layout(&InstalledLanguages::default().with(&languages))?;
+    }
+    let own = |it: &Exercise| it.in_language(languages.version_of(it)?);
+    let versions = match options.minimal {
+        Some(_) => course.exercises().iter().filter_map(own).collect(),
+        None => workspace.versions(course),
+    };
+    for exercise in &versions {
+        for file in workspace.course_files(course, exercise)? {
             workspace.install_file(exercise, &file)?;
         }
     }
-    for starter in workspace.missing_starters(course, None)? {
+    for starter in workspace.missing_starters(course, languages.project())? {
         for (path, bytes) in starter.paths() {
             write(&dir.join(path), bytes)?;
+        }
+        if languages.project().is_some() {
+            // `reset` has to return to the same language.
+            workspace.begin_stage(starter.stage, &starter.files.into())?;
         }
     }
     workspace.install_topic_readmes(course)?;
     fs::create_dir_all(dir.join("exercises"))?;
     fs::create_dir_all(dir.join("solutions"))?;
-    for (path, text) in Workspace::config_files() {
+    for (path, text) in workspace.config_files() {
         write(&dir.join(path), text.as_bytes())?;
         write(&workspace.state().join("laid").join(path), text.as_bytes())?;
     }
     write(&dir.join(AGENTS_FILE), include_bytes!("agents.md.txt"))?;
-    workspace.install_kit(course)?;
-    workspace.write_packages(course)?;
+    workspace.add_readme()?;
+    workspace.install_shared_files(course)?;
+    workspace.mark_as_old(course, [])?;
     workspace.record_installed(course)?;
     // Write the progress last, once all other files are in place.
     let (mut store, _) = Store::open(&workspace.state())?;
@@ -161,20 +197,25 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
         .map_or_else(|| "official".to_string(), |dir| dir.display().to_string());
     store.update(|progress| {
         progress.course = source.clone();
+        progress.languages = languages.clone();
         progress.set_roadmap(&options.roadmap);
         backlings_study::restart_sequence(course, progress);
     })?;
+    workspace.write_index(course, store.progress())?;
     Ok(Created {
+        exercises: versions.len(),
         workspace,
-        exercises: course.exercises().len(),
         git: options.git && !in_git(dir) && git_init(dir),
     })
 }
 
 impl Workspace {
-    /// Installs each topic's README. Returns notes about the files that were saved.
+    /// Installs the README of each installed topic. Returns notes about the files that were saved.
     pub(super) fn install_topic_readmes(&self, course: &Course) -> anyhow::Result<Vec<String>> {
-        let readmes = course.topics().iter().filter_map(|topic| {
+        let is_full = self.layout() == Layout::Full;
+        let topics = (course.topics().iter())
+            .filter(|it| is_full || self.base_dir("exercises").join(it.dir()).is_dir());
+        let readmes = topics.filter_map(|topic| {
             let name = format!("exercises/{}/README.md", topic.dir());
             let bytes = course.bundle().read(&name).ok()?.to_vec();
             Some(File { name, bytes })

@@ -22,6 +22,12 @@ pub struct LanguageChoice {
     pub project: Language,
 }
 
+impl Default for LanguageChoice {
+    fn default() -> Self {
+        Self::new(vec![Language::default()], Language::default())
+    }
+}
+
 impl LanguageChoice {
     /// Combines the languages of the exercises with that of the projects.
     pub fn new(accepted: Vec<Language>, project: Language) -> Self {
@@ -67,6 +73,13 @@ impl Context {
     /// Applies the learner's languages to a workspace that has just been opened.
     pub fn open_in_languages(&mut self) -> anyhow::Result<()> {
         self.select_languages();
+        if !self.workspace.tracks_old_answers() {
+            // In a read-only workspace, every answer counts as old.
+            let _ = self.workspace.mark_unselected_as_old(&self.course);
+        }
+        self.workspace.restore_kit(&self.course)?;
+        self.workspace
+            .add_languages(&self.course, self.store.progress())?;
         // The course may have gained a version of an exercise since the learner started another.
         let missing = self.workspace.missing_versions(&self.course);
         if !missing.is_empty() {
@@ -119,7 +132,9 @@ impl Context {
     }
 
     fn install_versions(&self) -> anyhow::Result<()> {
-        let installed = self.workspace.install_selected_versions(&self.course);
+        let (workspace, course) = (&self.workspace, &self.course);
+        let installed = (workspace.add_languages(course, self.store.progress()))
+            .and_then(|()| workspace.install_selected_versions(course));
         installed.context("cannot install the exercises in your language")
     }
 
@@ -131,6 +146,7 @@ impl Context {
             // In a read-only workspace, they stay.
             let _ = (self.store).update(|progress| set_rust_exercises(course, progress, wanted));
             self.follow_languages()?;
+            self.workspace.mark_unselected_as_old(&self.course)?;
         }
         Ok(())
     }
@@ -163,6 +179,7 @@ impl Context {
         }
         self.decide_on_rust(false)?;
         self.follow_languages()?;
+        self.workspace.mark_unselected_as_old(&self.course)?;
         let (course, workspace) = (&self.course, &self.workspace);
         let (mut switched, mut notes) = (Vec::new(), Vec::new());
         for first in first_stages(course) {

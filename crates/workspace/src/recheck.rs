@@ -40,14 +40,19 @@ impl Context {
         let judge = self.judge()?;
         for exercise in selected {
             judge.compiler_for(&self.course, exercise)?;
+            if self.workspace.is_left_out(exercise) {
+                self.workspace.install_version(&self.course, exercise)?;
+            }
         }
         let mut pass_cache = PassCache::open(&self.workspace.state());
         let known = PassCache::open(&self.workspace.state());
         let mut notes: Vec<Vec<String>> = selected
             .iter()
             .map(|exercise| {
-                self.workspace
-                    .restore_tests(&self.course, exercise, &mut self.store)
+                let (workspace, course) = (&self.workspace, &self.course);
+                let mut notes = workspace.restore_tests(course, exercise, &mut self.store);
+                notes.extend(workspace.version_note(course, exercise, self.store.progress()));
+                notes
             })
             .collect();
 

@@ -71,6 +71,9 @@ impl Workspace {
         if newer {
             notes.push(older_course_warning(course));
         }
+        if files.iter().any(|it| self.is_forwarder(exercise, &it.name)) {
+            notes.extend(self.install_python_kit(course)?);
+        }
         for file in files
             .iter()
             .filter(|file| !exercise.files.contains(&file.name))
@@ -183,6 +186,7 @@ impl Workspace {
             }
             return Ok(saved);
         }
+        self.prefer_version(course, exercise)?;
         let original_files = self.starting_files(course, exercise)?.files;
         let edited = self.edited_files(exercise, &original_files);
         let files = original_files

@@ -1,85 +1,173 @@
-//! Decides which versions of an exercise a workspace contains, and installs them.
-//!
-//! The Rust version is always installed, so the cargo packages don't depend on the learner's
-//! language. A Python version is added when it is first selected, and is never removed.
+//! Installs the versions of exercises that the workspace's [`Layout`] calls for, and those that the
+//! learner asks for. Existing files are never changed, and a version is never removed.
 
-use backlings_course::{Course, Exercise};
+use std::path::Path;
+
+use anyhow::Context as _;
+use backlings_base::fs_util::entries;
+use backlings_course::{Course, Exercise, File, Runner};
 use backlings_judge::Sources;
 use backlings_progress::Progress;
 
-use super::Workspace;
 use super::files::Contents;
+use super::layout::Layout;
+use super::{Workspace, is_clutter};
 
 impl Workspace {
-    /// Installs the versions that are selected in `course` and that the workspace has never had.
-    /// Existing files are never changed. An exercise that is new or has been renamed is left to
-    /// `update`.
+    /// Installs the versions that are selected in `course` and that the workspace has never had. An
+    /// exercise that is new or has been renamed is left to `update`.
     ///
     /// # Errors
     /// Fails if a course file is unreadable or the workspace isn't writable.
     pub fn install_selected_versions(&self, course: &Course) -> anyhow::Result<()> {
-        for exercise in self.missing_versions(course) {
-            for file in self.starting_files(course, exercise)?.files {
-                let path = self.dir(exercise).join(&file.name);
-                if matches!(Contents::of(&path), Contents::Missing) && !path.is_symlink() {
-                    self.install_file(exercise, &file)?;
-                } else if self.base_version(exercise, &file.name).is_none() {
-                    self.save_base_version(exercise, &file)?;
-                }
+        self.install(course, &self.missing_versions(course))
+    }
+
+    /// Adds the learner's new languages to a minimal workspace, with their exercises and settings.
+    pub(super) fn add_languages(&self, course: &Course, progress: &Progress) -> anyhow::Result<()> {
+        let Layout::Minimal(before) = self.layout() else {
+            return Ok(());
+        };
+        let languages = before.clone().with(&progress.languages);
+        if languages == before || self.is_newer_than(course) {
+            return Ok(());
+        }
+        self.save_layout(&languages)?;
+        let (layout, renamed) = (Layout::Minimal(languages), self.renamed(course));
+        for version in course.exercises() {
+            if layout.includes(version.language())
+                && !self.is_installed(&layout, version)
+                && renamed.iter().all(|(_, it)| it.name != version.name)
+            {
+                self.add_files(version, self.course_files(course, version)?)?;
+            }
+        }
+        self.configure(course)
+    }
+
+    /// Installs a version that the learner has asked for, if the workspace was created without it.
+    /// That includes any omitted file that its problem statement refers to.
+    ///
+    /// # Errors
+    /// Fails if a course file is unreadable or the workspace isn't writable.
+    pub fn install_version(&self, course: &Course, version: &Exercise) -> anyhow::Result<()> {
+        let is_renamed = || (self.renamed(course).iter()).any(|(_, it)| it.name == version.name);
+        if self.is_left_out(version) {
+            if is_renamed() {
+                return Ok(());
+            }
+            self.install(course, &[version])?;
+        }
+        // A ticket only names such a file to warn that it has spoilers.
+        if version.edits_project() {
+            return Ok(());
+        }
+        let layout = self.layout();
+        for name in version.given.iter().filter(|it| layout.omits(version, it)) {
+            let stub = course.bundle().text(&version.main_path())?;
+            if stub.contains(&format!("`{name}`")) {
+                self.add_files(version, vec![course.given(version, name)?])?;
             }
         }
         Ok(())
     }
 
+    /// Returns whether this is a minimal workspace that doesn't have a version yet.
+    pub fn is_left_out(&self, version: &Exercise) -> bool {
+        let layout = self.layout();
+        layout != Layout::Full && !self.is_installed(&layout, version)
+    }
+
+    fn install(&self, course: &Course, versions: &[&Exercise]) -> anyhow::Result<()> {
+        for version in versions {
+            self.add_files(version, self.starting_files(course, version)?.files)?;
+        }
+        if let Layout::Minimal(mut languages) = self.layout()
+            && !versions.is_empty()
+            && !self.is_newer_than(course)
+        {
+            let written = versions.iter().filter_map(|it| it.needs().writes);
+            languages.configured.extend(written);
+            self.save_layout(&languages)?;
+            self.configure(course)?;
+        }
+        Ok(())
+    }
+
+    fn add_files(&self, version: &Exercise, files: Vec<File>) -> anyhow::Result<()> {
+        for file in files {
+            let path = self.dir(version).join(&file.name);
+            let failed = || format!("cannot install {}", self.display_path(&path));
+            if matches!(Contents::of(&path), Contents::Missing) && !path.is_symlink() {
+                self.install_file(version, &file).with_context(failed)?;
+            } else if !self.has_base_version(version, &file.name) {
+                (self.save_base_version(version, &file)).with_context(failed)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Adapts the settings and the shared files to the versions that have just been installed.
+    fn configure(&self, course: &Course) -> anyhow::Result<()> {
+        self.update_config_files()?;
+        self.install_topic_readmes(course)?;
+        self.install_shared_files(course).map(drop)
+    }
+
+    /// Writes what the installed versions need in order to run without backlings. Returns notes
+    /// about the files that were saved.
+    pub(super) fn install_shared_files(&self, course: &Course) -> anyhow::Result<Vec<String>> {
+        let (layout, mut notes) = (self.layout(), Vec::new());
+        for runner in Runner::ALL {
+            match runner {
+                _ if !layout.is_configured_for(runner.language()) => {}
+                Runner::Rust => {
+                    self.install_kit(course)?;
+                    notes.extend(self.write_packages(course)?);
+                }
+                Runner::Python if layout == Layout::Full => {}
+                Runner::Python => notes.extend(self.install_python_kit(course)?),
+            }
+        }
+        Ok(notes)
+    }
+
+    /// Every command does this for every exercise, so it checks only the file that is installed last.
+    fn is_installed(&self, layout: &Layout, version: &Exercise) -> bool {
+        let tests = version.tests_file();
+        let names = version.files.iter().chain(&version.given).chain([&tests]);
+        let last = names.rev().find(|name| !layout.omits(version, name));
+        last.is_none_or(|name| self.has_base_version(version, name))
+    }
+
     /// Returns the selected versions that [`Self::install_selected_versions`] would install.
     pub(super) fn missing_versions<'c>(&self, course: &'c Course) -> Vec<&'c Exercise> {
-        // Every command does this, so it checks only the file that is installed last.
+        let layout = self.layout();
         let is_missing = |it: &&Exercise| {
-            it.subdirectory().is_some()
-                && !self.base_dir(&it.dir()).join(it.tests_file()).exists()
+            layout.includes(it.language())
+                && !layout.always_has(it)
+                && !self.is_installed(&layout, it)
                 && self.base_dir(&it.shared_dir()).is_dir()
         };
         course.exercises().iter().filter(is_missing).collect()
     }
 
     /// Returns whether the learner has edited this version's files.
-    pub(super) fn is_started(&self, course: &Course, version: &Exercise) -> bool {
+    pub fn is_started(&self, course: &Course, version: &Exercise) -> bool {
         let sources = Sources::read(self.root(), version);
         sources.is_ok_and(|sources| !self.is_untouched(course, version, &sources))
-    }
-
-    /// Returns the version to recheck. That is the selected one, unless the learner switched the
-    /// language after a pass and hasn't passed again since.
-    pub fn version_to_recheck(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        progress: &Progress,
-    ) -> Exercise {
-        let others = exercise.separate_versions().skip(1);
-        let mut others = others.filter_map(|other| exercise.in_language(other.language()));
-        let done = progress.done.get(&exercise.name);
-        let done = done.filter(|_| !progress.in_review(&exercise.name));
-        let is_started = |version: &Exercise| self.is_started(course, version);
-        let holds_the_answer = |other: &Exercise| {
-            done.is_some_and(|done| {
-                self.current_hashes(other).contains(&done.hash)
-                    || is_started(other) && !is_started(exercise)
-            })
-        };
-        others
-            .find(holds_the_answer)
-            .unwrap_or_else(|| exercise.clone())
     }
 
     /// Returns the versions of an exercise that belong in this workspace, if the exercise is or
     /// will be installed in `shared_dir`.
     pub(super) fn versions_in(&self, exercise: &Exercise, shared_dir: &str) -> Vec<Exercise> {
-        let belongs = |version: &&Exercise| match version.subdirectory() {
-            Some(name) if version.language() != exercise.language() => {
-                self.base_dir(&format!("{shared_dir}/{name}")).is_dir()
-            }
-            _ => true,
+        let layout = self.layout();
+        let belongs = |version: &&Exercise| {
+            let subdirectory = version.subdirectory().unwrap_or_default();
+            let base = self.base_dir(shared_dir).join(subdirectory);
+            layout.always_has(version)
+                || version.language() == exercise.language() && layout.includes(version.language())
+                || entries(&base).iter().any(|it| is_course_file(it))
         };
         let versions = exercise.separate_versions().filter(belongs);
         let mut versions: Vec<Exercise> = versions
@@ -96,4 +184,8 @@ impl Workspace {
             .flat_map(|exercise| self.versions_in(exercise, &exercise.shared_dir()))
             .collect()
     }
+}
+
+fn is_course_file(path: &Path) -> bool {
+    path.is_file() && !is_clutter(&path.file_name().unwrap_or_default().to_string_lossy())
 }

@@ -8,7 +8,7 @@ use backlings_base::exit::{Exit, UsageError};
 use backlings_base::text::count;
 use backlings_course::{Course, FULL_ROADMAP};
 use backlings_report::{language, plan};
-use backlings_ui::{Style, Tone, invocation, markdown, output, terminal};
+use backlings_ui::{Style, Tone, invocation, markdown, output, prompt, terminal};
 use backlings_workspace::{Context, InitError, InitOptions, Workspace};
 use clap_complete::engine::ArgValueCandidates;
 
@@ -36,6 +36,10 @@ pub struct Options {
     /// Don't initialize a Git repository
     #[arg(long)]
     no_git: bool,
+    /// Install only the exercises in your languages, and others when you open them [default if
+    /// interactive]
+    #[arg(long)]
+    minimal: bool,
 }
 
 impl Default for Options {
@@ -46,12 +50,14 @@ impl Default for Options {
             language: LanguageOptions::default(),
             warm_up: false,
             no_git: false,
+            minimal: false,
         }
     }
 }
 
 /// A new workspace.
 pub(super) struct NewWorkspace {
+    exercises: usize,
     git: bool,
     /// What the learner should know about their languages, followed by a blank line.
     language_note: Vec<String>,
@@ -71,7 +77,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         format!(
             "Created {} with {}{}.",
             style.strong(Tone::Info, &shown),
-            count(course.exercises().len(), "exercise"),
+            count(created.exercises, "exercise"),
             if created.git {
                 " and a Git repository"
             } else {
@@ -154,6 +160,8 @@ pub(super) fn create(
     let init = InitOptions {
         roadmap: choices.roadmap.to_string(),
         git: !options.no_git,
+        minimal: (options.minimal || prompt::possible())
+            .then(|| choices.languages.clone().unwrap_or_default()),
     };
     let created = Workspace::init(&options.dir, course, &init).map_err(|error| match error {
         InitError::Failed { .. } => anyhow::Error::from(error),
@@ -187,6 +195,9 @@ pub(super) fn create(
             })?,
             FirstStep::Interview(plan) => context.workspace.rebuild_plan(course, store, plan)?,
         }
+        // The warm-up adds its language.
+        context.follow_languages()?;
+        open::write_index(&context);
         if let Some(stored) = &context.store.progress().interview_plan {
             let guide = context.course.guide()?;
             overview = plan::text::overview(&plan::Report::new(&context, &guide, stored)?);
@@ -195,6 +206,7 @@ pub(super) fn create(
         overview.extend(server_notes(&context));
     }
     Ok(Some(NewWorkspace {
+        exercises: created.exercises,
         git: created.git,
         language_note,
         overview,

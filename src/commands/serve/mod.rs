@@ -50,6 +50,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
         return Err(error.into());
     }
+    context
+        .workspace
+        .install_version(&context.course, &exercise)?;
     open::ticket(&context, &exercise)?;
     let port = options
         .port

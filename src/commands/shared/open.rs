@@ -121,6 +121,15 @@ pub(crate) fn adapt_plan(context: &mut Context) {
     }
 }
 
+/// Updates the workspace's index after the roadmap or a language may have changed.
+pub(crate) fn write_index(context: &Context) {
+    let notes = context
+        .workspace
+        .write_index(&context.course, context.store.progress());
+    // A read-only workspace works with an outdated index.
+    notes.unwrap_or_default().iter().for_each(output::note);
+}
+
 /// The default name of the workspace directory.
 pub(crate) const DEFAULT_WORKSPACE_DIR: &str = "my-backlings";
 

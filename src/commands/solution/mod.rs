@@ -42,7 +42,13 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     } else {
         open::context(global)?
     };
-    let exercise = context.exercise(options.exercise.as_deref())?.clone();
+    let exercise = context.working_version(context.exercise(options.exercise.as_deref())?);
+    // An incident's solution depends on the cause that is drawn when it is installed.
+    if options.diff || options.take || exercise.is_incident() {
+        context
+            .workspace
+            .install_version(&context.course, &exercise)?;
+    }
     for (option, used) in [
         ("--take", options.take),
         ("--language", options.language.is_some()),

@@ -16,6 +16,8 @@ pub const PRELUDE: &str = "prelude.py";
 /// The name of the module that runs threads in a chosen order. An exercise gets a copy if its tests
 /// import it.
 const SCHEDULER: &str = "thread_scheduler.py";
+/// The files of the Python kit.
+pub const MODULES: [&str; 3] = [HELPER, PRELUDE, SCHEDULER];
 /// The course directory that contains those three modules.
 pub const KIT: &str = "kit/python";
 
@@ -28,7 +30,7 @@ pub fn is_in_kit(path: &str) -> bool {
 }
 
 fn is_from_kit(name: &str) -> bool {
-    [HELPER, PRELUDE, SCHEDULER].contains(&name)
+    MODULES.contains(&name)
 }
 
 impl Exercise {

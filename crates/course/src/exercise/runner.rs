@@ -107,7 +107,17 @@ impl Runner {
         self.conventions().ignores_unused_files
     }
 
-    pub(super) fn tests_file(self, exercise: &str) -> String {
+    /// Returns whether a file is named like the tests of some exercise.
+    pub fn is_tests_file(self, name: &str) -> bool {
+        let pattern = self.conventions().tests_file;
+        match pattern.split_once("NAME") {
+            Some((start, end)) => name.starts_with(start) && name.ends_with(end),
+            None => name == pattern,
+        }
+    }
+
+    /// Returns the name of the file that holds an exercise's tests.
+    pub fn tests_file(self, exercise: &str) -> String {
         self.conventions().tests_file.replace("NAME", exercise)
     }
 

@@ -182,6 +182,7 @@ pub(super) fn workspace(dir: &Path, course: &Course) -> anyhow::Result<Workspace
     let options = InitOptions {
         roadmap: FULL_ROADMAP.into(),
         git: false,
+        minimal: None,
     };
     Ok(Workspace::init(dir, course, &options)?.workspace)
 }

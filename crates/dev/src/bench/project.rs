@@ -54,6 +54,7 @@ pub fn measure(
     let options = InitOptions {
         roadmap: FULL_ROADMAP.into(),
         git: false,
+        minimal: None,
     };
     let workspace =
         Workspace::init(&temp_dir.path().join("workspace"), course, &options)?.workspace;

@@ -12,9 +12,9 @@ mod text;
 use std::collections::{HashMap, HashSet};
 
 use backlings_base::supervise::Supervisor;
-use backlings_course::{Course, CourseError, Exercise};
+use backlings_course::{Course, CourseError, Exercise, Runner};
 use backlings_judge::Sources;
-use backlings_workspace::STATE;
+use backlings_workspace::{PYTHON_KIT, STATE};
 
 use self::choice::Attempt;
 use self::names::{canonical, directories, extension, is_topic, is_under_topic, names, split};
@@ -252,13 +252,13 @@ impl<'a> Finder<'a> {
     /// Returns whether a lowercase path names no exercise, but could be an answer or a part of one.
     fn is_unclaimed_source(&self, path: &str) -> bool {
         let name = split(path).1;
-        let is_python_test = name.starts_with("test_") && name.ends_with(".py");
+        let is_known = |runner: &Runner| {
+            let stem = name.strip_suffix(&format!(".{}", runner.extension()));
+            runner.is_tests_file(name) || self.exercises.contains_key(stem.unwrap_or(name))
+        };
         self.extensions.contains(extension(name))
-            && !["tests.rs", "cargo.toml"].contains(&name)
-            && !self
-                .exercises
-                .contains_key(name.trim_end_matches(".rs").trim_end_matches(".py"))
-            && !is_python_test
+            && name != "cargo.toml"
+            && !Runner::ALL.iter().any(is_known)
             && !is_not_student_work(path)
             && !self.is_in_an_exercise(path)
     }
@@ -286,8 +286,9 @@ fn provided_files(course: &Course) -> HashSet<Vec<u8>> {
     files
 }
 
-/// Returns whether `path` is in a workspace's state directory, or is one of the reference solutions
-/// that a workspace contains for completed exercises.
+/// Returns whether `path` is in a workspace's state directory or Python kit, or is one of the
+/// reference solutions that a workspace contains for completed exercises.
 fn is_not_student_work(path: &str) -> bool {
-    is_under_topic(path, "solutions") || directories(path).any(|dir| dir == STATE)
+    is_under_topic(path, "solutions")
+        || directories(path).any(|dir| [STATE, PYTHON_KIT].contains(&dir))
 }

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use backlings_course::{Course, CourseError, Exercise, File, Runner};
-use backlings_judge::{Sources, used_files};
+use backlings_course::{Course, CourseError, Exercise, File, Language};
+use backlings_judge::{Sources, added_files};
 
-use super::names::{canonical, directories, extension, is_portable, names, split};
+use super::names::{canonical, directories, extension, is_portable, is_under_topic, names, split};
 use super::text::{Signature, modules, normalize};
 use crate::extract::{Found, INSIDE};
 
@@ -46,14 +46,26 @@ impl<'a> Target<'a> {
         self.exercise.runner().extension()
     }
 
-    /// Returns whether a file in the exercise's directory belongs to the version that isn't graded.
+    /// Returns whether a file in the exercise's directory belongs to a version that isn't graded.
     pub(super) fn is_in_other_language(&self, path: &str) -> bool {
         let mut pairs = directories(path).zip(directories(path).skip(1));
-        match self.exercise.runner() {
-            Runner::Rust => {
-                pairs.any(|(dir, above)| self.exercise.is_foreign(dir) && self.is_named(above))
+        let own = self.exercise.subdirectory();
+        let mut others = self.exercise.separate_versions().skip(1);
+        let name = split(path).1;
+        let has_it_at_the_top = |version: &Exercise| {
+            version.subdirectory().is_none()
+                && version.files.iter().any(|it| it.eq_ignore_ascii_case(name))
+        };
+        match pairs.find(|(_, above)| self.is_named(above)) {
+            Some((dir, _)) if own == Some(dir) => false,
+            Some((dir, _)) if others.any(|it| it.subdirectory() == Some(dir)) => true,
+            // In a workspace, two versions may have a file with the same name.
+            None if is_under_topic(path, "exercises") && others.any(has_it_at_the_top) => true,
+            // The graded version's files may have been submitted without their subdirectory.
+            _ => {
+                own.is_some()
+                    && Language::of_file(name).is_some_and(|it| it != self.exercise.language())
             }
-            Runner::Python => extension(split(path).1) == "rs",
         }
     }
 
@@ -146,12 +158,8 @@ impl<'a> Target<'a> {
             });
             files.collect::<Result<Vec<_>, String>>()
         };
-        let added = if exercise.runner().ignores_unused_files() {
-            let (name, bytes) = (self.main().into(), text.clone().into());
-            used_files(exercise, &[File { name, bytes }], read)?
-        } else {
-            read(&|_| false)?
-        };
+        let (name, bytes) = (self.main().into(), text.clone().into());
+        let added = added_files(exercise, &[File { name, bytes }], read)?;
         files.extend(added.into_iter().map(|file| (file.name, file.bytes)));
         for (own, found) in renamed {
             let is_stub = |bytes: &Vec<u8>| {

@@ -9,7 +9,7 @@ pub(super) mod walk;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use backlings_course::{ContentHash, Exercise, File};
+use backlings_course::{ContentHash, Exercise, File, Runner};
 
 /// The learner's code for one exercise.
 #[derive(Clone, Debug)]
@@ -125,13 +125,9 @@ impl Sources {
                 || exercise.files.iter().any(|own| own == name)
                 || exercise.given.iter().any(|given| given == name)
         };
-        let added = if exercise.runner().ignores_unused_files() {
-            crate::used_files(exercise, &files, |is_unused| {
-                walk::sources(&dir, &|name| known(name) || is_unused(name))
-            })
-        } else {
-            walk::sources(&dir, &known)
-        };
+        let added = added_files(exercise, &files, |is_unused| {
+            walk::sources(&dir, &|name| known(name) || is_unused(name))
+        });
         files.extend(added?);
         Ok(Self::from_files(files))
     }
@@ -144,6 +140,24 @@ impl Sources {
                 .map(|file| (file.name.as_str(), file.bytes.as_slice())),
         );
         Self { files, hash }
+    }
+}
+
+/// Returns the files that the learner has added to the answer whose editable files are `own`.
+///
+/// `read` returns the added files in the exercise's directory, except the paths that its argument
+/// matches.
+///
+/// # Errors
+/// Fails if `read` does.
+pub fn added_files<E>(
+    exercise: &Exercise,
+    own: &[File],
+    read: impl Fn(&dyn Fn(&str) -> bool) -> Result<Vec<File>, E>,
+) -> Result<Vec<File>, E> {
+    match exercise.runner() {
+        Runner::Rust => read(&|_| false),
+        Runner::Python => crate::python::used_files(exercise, own, read),
     }
 }
 

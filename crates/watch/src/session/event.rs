@@ -387,6 +387,8 @@ pub enum End {
     Practiced,
     /// Another terminal changed the language, so the exercises have to be loaded again.
     LanguageChanged,
+    /// The learner is working on another version of the current exercise, which has to be loaded.
+    VersionChanged,
     /// Another terminal changed the sequence, for example by skipping an exercise.
     SequenceChanged,
     /// The learner put the project first, or returned to the roadmap's order.

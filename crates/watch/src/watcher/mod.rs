@@ -20,7 +20,7 @@ use projects::ProjectDirs;
 use stamps::{Identity, Stamps, identity};
 
 use backlings_course::project::PROJECTS;
-use backlings_course::{ContentHash, Exercise};
+use backlings_course::{ContentHash, Exercise, Language};
 use backlings_judge::project::{Cause, cause_of_change};
 use backlings_judge::{Sources, Unreadable};
 use backlings_workspace::STATE;
@@ -48,6 +48,8 @@ pub(super) enum Change {
     Saved,
     /// Another exercise was saved.
     Elsewhere(usize),
+    /// A version of an exercise that isn't the listed one was saved.
+    OtherVersion(usize, Language),
     /// The named exercise, which isn't in the list, was saved.
     Unlisted(String),
     /// The named project was saved, but the current exercise isn't one of its stages.
@@ -94,6 +96,8 @@ pub(super) struct FileWatcher {
     /// The previous exercise and its last known content hash.
     left: Option<(usize, ContentHash)>,
     stamps: Stamps,
+    /// The stamps of the editable files in the current exercise's other versions.
+    other_versions: Vec<(Language, Stamps)>,
     /// The sources from the last detected change, cached so that the next run doesn't reread them.
     fresh: Option<Sources>,
     method: WatchMethod,
@@ -118,6 +122,7 @@ impl FileWatcher {
             data_dir: None,
             left: None,
             stamps: Stamps::new(),
+            other_versions: Vec::new(),
             fresh: None,
             method: WatchMethod::Polling,
             dir: None,
@@ -143,6 +148,7 @@ impl FileWatcher {
             self.left = Some((self.target, hash));
         }
         self.target = item;
+        self.other_versions = self.other_versions_now();
         self.fresh = None;
         self.known = Known::Nothing;
         self.project = None;
@@ -241,6 +247,7 @@ impl FileWatcher {
         if now < self.next_scan {
             return changes;
         }
+        changes.extend(self.check_other_versions());
         self.next_scan = now + self.interval();
         // The workspace's `.gitignore` isn't watched, so it can change a project without an event.
         let has_new_rules = self.follow_projects();
@@ -299,12 +306,19 @@ impl FileWatcher {
                 {
                     Some(item) if item == self.target => {
                         affects_current = true;
+                        if other_version_at(self.exercise(), rest).is_some() {
+                            self.next_scan = now + GRACE;
+                        }
                         if self.is_test_file(file_of(self.exercise(), rest)) {
                             changes.push(Change::TestsTouched);
                         }
                     }
                     Some(item) if touched.kind != TouchKind::Other && self.is_save(item, rest) => {
                         changes.push(Change::Elsewhere(item));
+                    }
+                    Some(item) if touched.kind != TouchKind::Other => {
+                        let saved = other_version_at(self.exercise_list.exercise(item), rest);
+                        changes.extend(saved.map(|it| Change::OtherVersion(item, it)));
                     }
                     None if touched.kind != TouchKind::Other => {
                         let exercise = self.exercise_list.addable(topic, name);
@@ -485,6 +499,26 @@ impl FileWatcher {
         self.exercise_list.exercise(self.target)
     }
 
+    fn check_other_versions(&mut self) -> Option<Change> {
+        let now = self.other_versions_now();
+        let before = std::mem::replace(&mut self.other_versions, now);
+        let (language, _) = self.other_versions.iter().find(|it| !before.contains(it))?;
+        Some(Change::OtherVersion(self.target, *language))
+    }
+
+    fn other_versions_now(&self) -> Vec<(Language, Stamps)> {
+        let stamps = |version: &Exercise| {
+            let dir = self.root.join(version.dir());
+            let paths = version.files.iter().map(|name| dir.join(name));
+            (version.language(), stamps::of_files(paths))
+        };
+        self.exercise()
+            .separate_versions()
+            .skip(1)
+            .map(stamps)
+            .collect()
+    }
+
     fn stamps_now(&self) -> Stamps {
         let dir = self.root.join(self.exercise().code_dir());
         if self.exercise().edits_project() {
@@ -509,6 +543,14 @@ fn file_of<'p>(exercise: &Exercise, path: &'p [Cow<'_, str>]) -> &'p str {
 fn is_edited_file(exercise: &Exercise, path: &[Cow<'_, str>]) -> bool {
     let file = file_of(exercise, path);
     exercise.files.iter().any(|own| own == file)
+}
+
+/// Returns the language of the unselected version whose editable file `path` leads to.
+fn other_version_at(exercise: &Exercise, path: &[Cow<'_, str>]) -> Option<Language> {
+    let mut others = exercise.separate_versions().skip(1);
+    others
+        .find(|it| is_edited_file(it, path))
+        .map(Exercise::language)
 }
 
 /// Describes why the exercise can't be read and how to fix it.

@@ -21,6 +21,12 @@ pub(super) fn of(dir: &Path) -> Stamps {
     stamps
 }
 
+/// Collects the stamps of the files that exist among `paths`.
+pub(super) fn of_files(paths: impl Iterator<Item = PathBuf>) -> Stamps {
+    let stamped = |path: PathBuf| fs::metadata(&path).ok().map(|found| (path, stamp(&found)));
+    paths.filter_map(stamped).collect()
+}
+
 /// Collects the stamps of a project's files.
 pub(super) fn of_project(dir: &Path) -> Stamps {
     let listing = backlings_judge::list_project(dir).unwrap_or_default();

@@ -24,6 +24,7 @@ use backlings_course::{Course, Exercise, File, Group};
 
 use super::Workspace;
 use super::files::Contents;
+use super::layout::Layout;
 use super::update::renames::move_to;
 use packages::{GENERATED, LOCAL, Package, header, needs_registry, packages};
 
@@ -38,9 +39,9 @@ const RELATIVE_EXERCISES: &str = "../../../exercises";
 const LOCAL_MANIFEST: &str = "exercises/Cargo.toml";
 /// The lock file for all registry crates.
 const GROUPS_LOCK: &str = "kit/groups/Cargo.lock";
-/// Overrides the root `.gitignore`, which excludes the kit, because clones of the workspace need
-/// it.
-const STATE_GITIGNORE: &str = "!/kit\n";
+/// Overrides the root `.gitignore`, which excludes the kit, so that cargo works in a clone of a
+/// full workspace without backlings.
+const TRACK_KIT: &str = "!/kit\n";
 /// An empty library, because cargo rejects both a package that has no targets and a `members` glob
 /// that matches nothing.
 const PLACEHOLDER: &str = "packages/empty.rs";
@@ -51,10 +52,29 @@ impl Workspace {
         backlings_judge::install_kit(course.bundle(), &self.state().join("kit"))
     }
 
+    /// Installs the kit in a clone of a minimal workspace, where Git ignores it.
+    pub(super) fn restore_kit(&self, course: &Course) -> anyhow::Result<()> {
+        let layout = self.layout();
+        let is_missing =
+            layout != Layout::Full && layout.has_cargo() && !self.state().join("kit").exists();
+        if is_missing && !self.is_newer_than(course) {
+            self.install_kit(course)?;
+        }
+        Ok(())
+    }
+
+    fn packages<'c>(&self, course: &'c Course) -> Vec<Package<'c>> {
+        let is_full = self.layout() == Layout::Full;
+        packages(course, |it| {
+            is_full || self.has_base_version(it, it.root_file())
+        })
+    }
+
     /// Writes all packages. Joined packages are removed, because a newer course may need crates
     /// that aren't on this machine. Returns notes about the files that were saved.
     pub(super) fn write_packages(&self, course: &Course) -> anyhow::Result<Vec<String>> {
-        let (apart, offline): (Vec<_>, Vec<_>) = packages(course)
+        let (apart, offline): (Vec<_>, Vec<_>) = self
+            .packages(course)
             .into_iter()
             .partition(|package| package.needs_registry);
         // This file is written last, so its absence means that the packages are incomplete.
@@ -70,7 +90,10 @@ impl Workspace {
                 self.write_package(course, package, PACKAGES, RELATIVE_EXERCISES)?;
             }
         }
-        let mut ignored = STATE_GITIGNORE.to_string();
+        let mut ignored = match self.layout() {
+            Layout::Full => TRACK_KIT.to_string(),
+            Layout::Minimal(_) => String::new(),
+        };
         if !apart.is_empty() {
             self.write_apart(course, &apart)?;
             self.write_forwarding_tests(&apart)?;
@@ -205,7 +228,7 @@ impl Workspace {
     /// Fails if the group's files are missing from the course, or the workspace isn't writable.
     pub fn activate(&self, course: &Course, group: &Group) -> anyhow::Result<Vec<String>> {
         let mut notes = Vec::new();
-        if self.is_newer_than(course) {
+        if !self.layout().has_cargo() || self.is_newer_than(course) {
             return Ok(notes);
         }
         if !self.state_gitignore().is_file() {
@@ -220,7 +243,7 @@ impl Workspace {
         if !member.is_some_and(|exercise| needs_registry(course, exercise)) {
             return Ok(notes);
         }
-        let mut joining = packages(course);
+        let mut joining = self.packages(course);
         joining.retain(|package| {
             package.needs_registry && in_group(package.exercises[0]) && !self.has_joined(package)
         });
@@ -266,7 +289,7 @@ impl Workspace {
     /// Writes the newly joined packages and rewrites the previously joined ones.
     fn write_joined(&self, course: &Course, joining: &[Package<'_>]) -> anyhow::Result<()> {
         let exercises = self.absolute_exercises()?;
-        let mut joined = packages(course);
+        let mut joined = self.packages(course);
         joined.retain(|package| package.needs_registry && self.has_joined(package));
         let mut record = self.joined_header()?;
         for package in joined.iter().chain(joining) {

@@ -17,12 +17,12 @@ pub struct Package<'t> {
     pub needs_registry: bool,
 }
 
-/// Returns all packages of a course, starting with [`LOCAL`].
-pub fn packages(course: &Course) -> Vec<Package<'_>> {
+/// Returns the packages of the installed versions, starting with [`LOCAL`].
+pub fn packages(course: &Course, is_installed: impl Fn(&Exercise) -> bool) -> Vec<Package<'_>> {
     let mut by_name: BTreeMap<_, Vec<_>> = BTreeMap::new();
 
     let versions = course.exercises().iter().flat_map(Exercise::versions);
-    for exercise in versions.filter(|it| it.is_cargo_target()) {
+    for exercise in versions.filter(|it| it.is_cargo_target() && is_installed(it)) {
         let name = package_of(course, exercise);
         by_name.entry(name).or_default().push(exercise);
     }

@@ -19,6 +19,8 @@ impl Workspace {
         exercise: &Exercise,
         store: &mut Store,
     ) -> anyhow::Result<Saved> {
+        self.install_version(course, exercise)?;
+        self.prefer_version(course, exercise)?;
         let mut files = self.starting_files(course, exercise)?.files;
         let edited = self
             .is_edited(course, exercise)

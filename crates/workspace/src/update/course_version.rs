@@ -128,7 +128,7 @@ impl Workspace {
     /// the learner's changes.
     pub fn is_behind(&self, course: &Course) -> bool {
         let is_installed = |exercise: &Exercise| {
-            let files = course.original_files(exercise).unwrap_or_default();
+            let files = self.course_files(course, exercise).unwrap_or_default();
             files
                 .iter()
                 .all(|file| self.base_version(exercise, &file.name).as_ref() == Some(&file.bytes))
@@ -171,7 +171,7 @@ impl Workspace {
         course: &Course,
         exercise: &Exercise,
     ) -> Result<StartingFiles, CourseError> {
-        let mut files = course.original_files(exercise)?;
+        let mut files = self.course_files(course, exercise)?;
         let base_version = |file: &File| self.base_version(exercise, &file.name);
         let differs = |file: &File| base_version(file).is_some_and(|base| base != file.bytes);
         let newer = files.iter().any(differs) && self.is_newer_than(course);

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use backlings_course::problem_text;
+use backlings_course::{Language, problem_text};
 use diffy::{DiffOptions, Line};
 
 /// An exercise file after a merge.
@@ -139,12 +139,18 @@ struct Syntax {
 
 impl Syntax {
     fn of(name: &str) -> Option<Self> {
-        let marker = match name.rsplit(['.', '/']).next()? {
-            "rs" | "proto" => "//",
-            "sql" => "--",
-            "yaml" | "yml" | "toml" | "tf" | "tfvars" | "graphql" | "sh" => "#",
-            "Dockerfile" | "dockerignore" => "#",
-            _ => return None,
+        let marker = match Language::of_file(name) {
+            Some(Language::Rust | Language::Go) => "//",
+            Some(Language::Python) => "#",
+            Some(Language::Any | Language::Other(_)) | None => {
+                match name.rsplit(['.', '/']).next()? {
+                    "proto" => "//",
+                    "sql" => "--",
+                    "yaml" | "yml" | "toml" | "tf" | "tfvars" | "graphql" | "sh" => "#",
+                    "Dockerfile" | "dockerignore" => "#",
+                    _ => return None,
+                }
+            }
         };
         Some(Self { marker })
     }

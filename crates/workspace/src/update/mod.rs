@@ -130,7 +130,7 @@ impl Workspace {
         self.reject_downgrade(course)?;
         let mut plan = Plan::default();
         let renamed = self.renamed(course);
-        for (path, text) in Self::config_files() {
+        for (path, text) in self.config_files() {
             plan.changes
                 .extend(self.plan_config_file(path, text.as_bytes()));
         }
@@ -147,7 +147,7 @@ impl Workspace {
             }
             let old_dir = former.unwrap_or_else(|| exercise.shared_dir());
             for version in &self.versions_in(exercise, &old_dir) {
-                for file in course.original_files(version)? {
+                for file in self.course_files(course, version)? {
                     plan.changes.extend(self.plan_file(version, &old_dir, file));
                 }
             }
@@ -199,19 +199,35 @@ impl Workspace {
         for changes in plan.changes.chunk_by(same_exercise) {
             self.apply(course, changes, store, notes)?;
         }
-        for (path, text) in Self::config_files() {
-            write(&self.state().join("laid").join(path), text.as_bytes())?;
+        for (path, text) in self.config_files() {
+            write(&self.base_dir(path), text)?;
         }
         // Refresh all base versions, including those of files that needed no change.
         for exercise in &self.versions(course) {
-            for file in course.original_files(exercise)? {
+            for file in self.course_files(course, exercise)? {
                 self.save_base_version(exercise, &file)?;
             }
         }
         notes.extend(self.install_topic_readmes(course)?);
-        self.install_kit(course)?;
-        notes.extend(self.write_packages(course)?);
+        notes.extend(self.install_shared_files(course)?);
+        self.add_readme()?;
+        notes.extend(self.write_index(course, store.progress())?);
         self.record_installed(course)
+    }
+
+    /// Updates the configuration files whose original has changed, keeping the learner's changes.
+    pub(super) fn update_config_files(&self) -> anyhow::Result<()> {
+        for (path, text) in self.config_files() {
+            if Contents::of(&self.base_dir(path)).is(text.as_bytes()) {
+                continue;
+            }
+            let change = self.plan_config_file(path, text.as_bytes());
+            if let Some(file) = change.and_then(|change| change.file("")) {
+                self.write_config_file(file)?;
+            }
+            write(&self.base_dir(path), text)?;
+        }
+        Ok(())
     }
 
     fn plan_config_file(&self, path: &str, new: &[u8]) -> Option<Change> {
@@ -244,7 +260,7 @@ impl Workspace {
             .dir()
             .replacen(&exercise.shared_dir(), installed_in, 1);
         let current = Contents::of(&self.root().join(old_dir).join(&old_name));
-        let base = fs::read(self.base_dir(old_dir).join(&old_name)).ok();
+        let base = fs::read(self.base_path(exercise, old_dir, &old_name)).ok();
         let path = format!("{}/{}", exercise.dir(), new.name);
         let target = |bytes: Vec<u8>| Target {
             exercise: exercise.name.clone(),
@@ -331,7 +347,10 @@ impl Workspace {
                 let target = changes.iter().find_map(Change::target);
                 let version = |it: &Target| course.exercise(&it.exercise)?.in_language(it.language);
                 if let Some(exercise) = &target.and_then(version) {
-                    return self.update_exercise(exercise, changes, store, notes);
+                    // Merging the course's new wording into an old answer isn't a new edit.
+                    let is_old = self.has_old_answer(course, exercise);
+                    self.update_exercise(exercise, changes, store, notes)?;
+                    return Ok(self.mark_as_old(course, is_old.then(|| exercise.clone()))?);
                 }
                 for file in changes.iter().filter_map(|change| change.file("")) {
                     notes.extend(self.write_config_file(file)?);

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::Context as _;
 use backlings_base::fs_util::{self, entries};
-use backlings_course::{Course, Exercise, File, python};
+use backlings_course::{Course, Exercise, File, Runner};
 use backlings_judge::Sources;
 use backlings_progress::{Names, Store};
 
@@ -22,20 +22,21 @@ pub fn current_names(course: &Course) -> Names {
     names.collect()
 }
 
-/// Returns the names of the files that are named after the exercise `name`.
-fn named_after(name: &str) -> [String; 3] {
+/// Returns the old and new names of the files that are named after an exercise.
+fn renamed_files(runner: Runner, old: &str, new: &str) -> [[String; 2]; 2] {
     [
-        format!("{name}.rs"),
-        format!("{name}.py"),
-        format!("test_{name}.py"),
+        [old, new].map(|name| format!("{name}.{}", runner.extension())),
+        [old, new].map(|name| runner.tests_file(name)),
     ]
 }
 
 /// Returns the name that `file` has if its exercise is named `new` instead of `old`.
 pub(crate) fn rename_file(file: &str, old: &str, new: &str) -> String {
-    let mut names = named_after(old).into_iter().zip(named_after(new));
-    let renamed = names.find(|(old, _)| old == file);
-    renamed.map_or_else(|| file.into(), |(_, new)| new)
+    let mut names = Runner::ALL
+        .into_iter()
+        .flat_map(|it| renamed_files(it, old, new));
+    let renamed = names.find(|[old, _]| old == file);
+    renamed.map_or_else(|| file.into(), |[_, new]| new)
 }
 
 /// Returns the current name of a file that may have been saved under a former exercise name.
@@ -149,10 +150,11 @@ impl Workspace {
         for (from, to) in pairs {
             fs_util::create_parent(&to)?;
             move_to(&from, &to)?;
-            let dirs = [to.clone(), to.join(python::DIR)];
-            for (old, new) in named_after(old).iter().zip(&named_after(new)) {
-                let dir = &dirs[usize::from(old.ends_with(".py"))];
-                move_to(&dir.join(old), &dir.join(new))?;
+            for version in exercise.separate_versions() {
+                let dir = to.join(version.subdirectory().unwrap_or_default());
+                for [old, new] in renamed_files(version.runner(), old, new) {
+                    move_to(&dir.join(old), &dir.join(new))?;
+                }
             }
         }
         let notes = self.rename_in_packages(from, exercise)?;

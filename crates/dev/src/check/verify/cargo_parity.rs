@@ -126,6 +126,7 @@ impl CargoParity<'_> {
         let options = InitOptions {
             roadmap: backlings_course::FULL_ROADMAP.into(),
             git: false,
+            minimal: None,
         };
         let created =
             Workspace::init(&dir, self.course, &options).map_err(|error| error.to_string())?;

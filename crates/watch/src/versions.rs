@@ -1,0 +1,69 @@
+//! Follows the learner between the versions of an exercise.
+
+use backlings_course::Language;
+use backlings_workspace::ignored_version_note;
+
+use super::effects::EffectRunner;
+use super::interview::Following;
+use super::session::{End, Event, Notice};
+
+impl EffectRunner {
+    /// Installs an item that the workspace lacks. Returns a notice if that fails.
+    pub(super) fn install(&self, item: usize) -> Option<Event> {
+        let list = &self.exercise_list;
+        let error = self
+            .workspace
+            .install_version(list.course(), list.exercise(item))
+            .err()?;
+        Some(Event::Notice(Notice::warn(format!("{error:#}"))))
+    }
+
+    /// Returns whether the learner's work is in another version than the listed one. A version that
+    /// has just been reset stays listed, so that the reset can be undone.
+    pub(super) fn has_changed_version(&self, item: usize) -> bool {
+        let (course, listed) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        let (workspace, progress) = (&self.workspace, self.store.progress());
+        let wanted = workspace.version_to_judge(course, listed, progress);
+        wanted.language() != listed.language()
+            && !matches!(self.following, Following::Interview(..))
+            && [&wanted, listed]
+                .iter()
+                .any(|it| workspace.is_started(course, it))
+    }
+
+    /// Says which version is tested, if the learner may expect another.
+    pub(super) fn version_notice(&self, item: usize) -> Option<Event> {
+        let (list, progress) = (&self.exercise_list, self.store.progress());
+        let note = self
+            .workspace
+            .version_note(list.course(), list.exercise(item), progress)?;
+        Some(Event::Notice(Notice::info(note)))
+    }
+
+    /// Moves to the version that was saved, or explains why it isn't tested.
+    pub(super) fn saved_other_version(
+        &self,
+        item: usize,
+        language: Language,
+        current: usize,
+    ) -> Option<Event> {
+        if self.has_changed_version(item) {
+            return Some(if item == current {
+                Event::Leave(End::VersionChanged)
+            } else {
+                Event::SavedElsewhere(item)
+            });
+        }
+        let (course, listed) = (
+            self.exercise_list.course(),
+            self.exercise_list.exercise(item),
+        );
+        let saved = listed.in_language(language)?;
+        // Another terminal may have just installed or updated the stub.
+        (item == current || self.workspace.is_started(course, &saved))
+            .then(|| Event::Notice(Notice::info(ignored_version_note(listed, &saved))))
+    }
+}

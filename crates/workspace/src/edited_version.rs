@@ -1,0 +1,213 @@
+//! Decides which version of an exercise to judge when the learner edits one that isn't their default.
+//!
+//! A new edit is judged if the default version is untouched. An *old answer*, which was already there
+//! at a language switch or a reset, never is. Old answers are recognized by their contents, because
+//! Git and sync programs change modification times.
+
+use std::collections::BTreeSet;
+
+use backlings_course::{ContentHash, Course, Exercise};
+use backlings_judge::Sources;
+use backlings_progress::{Progress, StateData, StateError, StateFile};
+use backlings_study::interview::MockKind;
+use serde::{Deserialize, Serialize};
+
+use super::{Context, Workspace};
+
+/// The hashes of the old answers.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(crate) struct OldAnswers(BTreeSet<String>);
+
+impl StateData for OldAnswers {
+    fn merge(&mut self, copy: Self) {
+        self.0.extend(copy.0);
+    }
+}
+
+/// Returns the versions that have their own files, other than this one.
+fn other_versions(exercise: &Exercise) -> impl Iterator<Item = Exercise> {
+    let others = exercise.separate_versions().skip(1);
+    others.filter_map(|other| exercise.in_language(other.language()))
+}
+
+fn default_version(exercise: &Exercise, progress: &Progress) -> Exercise {
+    let language = progress.languages.version_of(exercise);
+    let version = language.and_then(|it| exercise.in_language(it));
+    version.unwrap_or_else(|| exercise.clone())
+}
+
+/// Explains why saving `other` has no effect while `judged` is the version that is tested.
+pub fn ignored_version_note(judged: &Exercise, other: &Exercise) -> String {
+    format!(
+        "The tests use {}, not {}. To switch, run `backlings reset {} --language {}`.",
+        short_path(judged),
+        short_path(other),
+        judged.name,
+        other.language().name()
+    )
+}
+
+/// Returns the path of a version's main file within the exercise's directory.
+fn short_path(version: &Exercise) -> String {
+    let dir = version.shared_dir() + "/";
+    version.main_path().replacen(&dir, "", 1)
+}
+
+impl Workspace {
+    /// Returns the learner's default version, unless that is untouched and another has a new edit.
+    pub fn version_to_judge(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        progress: &Progress,
+    ) -> Exercise {
+        let default = default_version(exercise, progress);
+        let edited = other_versions(&default).find(|it| self.has_new_edit(course, it));
+        let edited = edited.filter(|_| self.may_be_replaced(course, &default, progress));
+        edited.unwrap_or(default)
+    }
+
+    /// Returns a note if `judged` isn't the default version, or if the learner seems to expect
+    /// another one to be judged.
+    pub fn version_note(
+        &self,
+        course: &Course,
+        judged: &Exercise,
+        progress: &Progress,
+    ) -> Option<String> {
+        let default = default_version(judged, progress);
+        if default.language() != judged.language() {
+            return self.is_started(course, judged).then(|| {
+                let (edited, untouched) = (short_path(judged), short_path(&default));
+                format!("The tests use {edited}, because you edited it instead of {untouched}.")
+            });
+        }
+        let ignored = other_versions(judged).find(|other| {
+            self.has_new_edit(course, other)
+                || self.is_started(course, other) && self.may_be_replaced(course, judged, progress)
+        });
+        Some(ignored_version_note(judged, &ignored?))
+    }
+
+    /// Returns the version to recheck. That is the one to judge, unless the learner switched the
+    /// language after a pass and hasn't passed again since.
+    pub fn version_to_recheck(
+        &self,
+        course: &Course,
+        exercise: &Exercise,
+        progress: &Progress,
+    ) -> Exercise {
+        let done = progress.done.get(&exercise.name);
+        let done = done.filter(|_| !progress.in_review(&exercise.name));
+        let is_started = |version: &Exercise| self.is_started(course, version);
+        let holds_the_answer = |other: &Exercise| {
+            done.is_some_and(|done| {
+                self.current_hashes(other).contains(&done.hash)
+                    || is_started(other) && !is_started(exercise)
+            })
+        };
+        let answered = other_versions(exercise).find(holds_the_answer);
+        answered.unwrap_or_else(|| self.version_to_judge(course, exercise, progress))
+    }
+
+    /// Returns whether another version may be judged in place of the default one.
+    fn may_be_replaced(&self, course: &Course, default: &Exercise, progress: &Progress) -> bool {
+        let sources = Sources::read(self.root(), default);
+        sources.is_ok_and(|sources| self.is_untouched(course, default, &sources))
+            && !progress.in_review(&default.name)
+            && !matches!(self.running_mock(course), Ok(Some(it)) if it.kind == MockKind::Coding)
+    }
+
+    fn has_new_edit(&self, course: &Course, version: &Exercise) -> bool {
+        let hash = self.answer_hash(course, version);
+        hash.is_some_and(|hash| !self.is_old(&hash))
+    }
+
+    pub(super) fn has_old_answer(&self, course: &Course, version: &Exercise) -> bool {
+        let hash = self.answer_hash(course, version);
+        hash.is_some_and(|hash| self.is_old(&hash))
+    }
+
+    /// Without a readable record, any answer may be an old one.
+    fn is_old(&self, hash: &str) -> bool {
+        let old = self.old_answers_file().read().ok().flatten();
+        old.is_none_or(|old| old.0.contains(hash))
+    }
+
+    /// Hashes a version's editable files, unless they are untouched. The hash survives renaming the
+    /// exercise, and changes to whitespace, commas and the encoding, such as a formatter's.
+    fn answer_hash(&self, course: &Course, version: &Exercise) -> Option<String> {
+        let mut files = Sources::read(self.root(), version).ok()?.files;
+        files.truncate(version.files.len());
+        let sources = Sources::from_files(files);
+        (!self.is_untouched(course, version, &sources)).then(|| {
+            let bytes = sources.files.into_iter().flat_map(|file| file.bytes);
+            let code = Vec::from_iter(bytes.filter(|it| it.is_ascii_graphic() && *it != b','));
+            ContentHash::of([("", code.as_slice())]).to_string()
+        })
+    }
+
+    /// Records that the code in these versions is an old answer from now on.
+    pub(super) fn mark_as_old(
+        &self,
+        course: &Course,
+        versions: impl IntoIterator<Item = Exercise>,
+    ) -> Result<(), StateError> {
+        let versions = versions.into_iter();
+        let hashes = BTreeSet::from_iter(versions.filter_map(|it| self.answer_hash(course, &it)));
+        if hashes.is_empty() && self.tracks_old_answers() {
+            return Ok(());
+        }
+        let (file, lock) = (self.old_answers_file(), self.state_dir().lock()?);
+        let mut old = file.read()?.unwrap_or_default();
+        old.0.extend(hashes);
+        file.write(&lock, &old)
+    }
+
+    /// Makes sure that the code now in an exercise's other versions is never judged instead of this one.
+    ///
+    /// # Errors
+    /// Fails if the workspace isn't writable.
+    pub fn prefer_version(&self, course: &Course, version: &Exercise) -> Result<(), StateError> {
+        self.mark_as_old(course, other_versions(version))
+    }
+
+    /// Marks the code in every version that isn't selected as an old answer.
+    pub(super) fn mark_unselected_as_old(&self, course: &Course) -> Result<(), StateError> {
+        self.mark_as_old(course, course.exercises().iter().flat_map(other_versions))
+    }
+
+    /// Returns `false` for a workspace that only earlier releases have opened.
+    pub(super) fn tracks_old_answers(&self) -> bool {
+        !matches!(self.old_answers_file().read(), Ok(None))
+    }
+
+    pub(super) fn old_answers_file(&self) -> StateFile<OldAnswers> {
+        StateFile::at(self.state().join("old-answers.json"))
+    }
+}
+
+impl Context {
+    /// Returns the version of an exercise that the learner is working on.
+    pub fn working_version(&self, exercise: &Exercise) -> Exercise {
+        (self.workspace).version_to_judge(&self.course, exercise, self.store.progress())
+    }
+
+    /// Selects an exercise's [working version](Self::working_version) without saving that choice.
+    pub fn select_working_version(&mut self, name: &str) {
+        let language = self
+            .course
+            .exercise(name)
+            .map(|it| self.working_version(it).language());
+        self.course
+            .select_languages(|it| language.filter(|_| it.name == name));
+    }
+
+    /// Like [`Self::working_version`], but also installs the version if the workspace lacks it.
+    pub fn open_version(&self, exercise: &Exercise) -> anyhow::Result<Exercise> {
+        let version = self.working_version(exercise);
+        self.workspace.install_version(&self.course, &version)?;
+        Ok(version)
+    }
+}

@@ -1,0 +1,121 @@
+//! Decides which of the course's files belong in a workspace.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::PathBuf;
+
+use backlings_base::fs_util::create_parent;
+use backlings_course::{Course, CourseError, Exercise, File, Language};
+use backlings_progress::{Languages, write_atomically};
+use serde::{Deserialize, Serialize};
+
+use super::{Workspace, python_kit};
+
+/// How much of the course a workspace contains. This is chosen when the workspace is created.
+#[derive(Clone, PartialEq)]
+pub(super) enum Layout {
+    /// Every exercise and the cargo packages, whatever the learner's languages are.
+    Full,
+    /// Only the learner's languages, and the versions that they have asked for.
+    Minimal(InstalledLanguages),
+}
+
+/// The languages of a minimal workspace. None is ever removed.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct InstalledLanguages {
+    /// The languages that the learner has accepted at some point.
+    accepted: BTreeSet<Language>,
+    /// The languages that the workspace is configured for, even if only one exercise uses them.
+    pub(super) configured: BTreeSet<Language>,
+}
+
+impl InstalledLanguages {
+    /// Adds the learner's languages.
+    pub(super) fn with(mut self, languages: &Languages) -> Self {
+        self.accepted.extend(languages.accepted());
+        self.configured.extend(&self.accepted);
+        self.configured.extend(languages.project());
+        self
+    }
+}
+
+impl Layout {
+    /// Returns whether a selected version in this language is installed without being asked for.
+    pub(super) fn includes(&self, language: Language) -> bool {
+        match self {
+            Self::Full => true,
+            Self::Minimal(it) => language == Language::Any || it.accepted.contains(&language),
+        }
+    }
+
+    /// Returns whether a version is installed even if it has never been selected.
+    pub(super) fn always_has(&self, version: &Exercise) -> bool {
+        *self == Self::Full && version.subdirectory().is_none()
+    }
+
+    /// Returns whether the workspace has the settings and shared files for a language.
+    pub(super) fn is_configured_for(&self, language: Language) -> bool {
+        match self {
+            Self::Full => matches!(language, Language::Rust | Language::Python),
+            Self::Minimal(it) => it.configured.contains(&language),
+        }
+    }
+
+    pub(super) fn has_cargo(&self) -> bool {
+        self.is_configured_for(Language::Rust)
+    }
+
+    /// Returns whether a file is test code in a language that the learner doesn't use, such as the
+    /// `tests.rs` of a SQL exercise. The judge reads its own copy, so nothing needs such a file.
+    pub(super) fn omits(&self, version: &Exercise, name: &str) -> bool {
+        let tests = version.runner().language();
+        tests != version.language()
+            && !self.includes(tests)
+            && Language::of_file(name) == Some(tests)
+            && !version.files.iter().any(|own| own == name)
+    }
+}
+
+impl Workspace {
+    pub(super) fn layout(&self) -> Layout {
+        match fs::read(self.layout_path()) {
+            // If the file is corrupted, the next command adds the learner's languages again.
+            Ok(bytes) => Layout::Minimal(toml::from_slice(&bytes).unwrap_or_default()),
+            Err(_) => Layout::Full,
+        }
+    }
+
+    /// Marks the workspace as a minimal one with these languages.
+    pub(super) fn save_layout(&self, languages: &InstalledLanguages) -> anyhow::Result<()> {
+        let (path, text) = (self.layout_path(), toml::to_string(languages)?);
+        create_parent(&path)?;
+        Ok(write_atomically(&path, text.as_bytes())?)
+    }
+
+    fn layout_path(&self) -> PathBuf {
+        self.base_dir("minimal.toml")
+    }
+
+    /// Returns a version's original files as they belong in this workspace.
+    pub(super) fn course_files(
+        &self,
+        course: &Course,
+        version: &Exercise,
+    ) -> Result<Vec<File>, CourseError> {
+        let (mut files, layout) = (course.original_files(version)?, self.layout());
+        files.retain(|file| {
+            !layout.omits(version, &file.name) || self.has_base_version(version, &file.name)
+        });
+        for file in &mut files {
+            if self.is_forwarder(version, &file.name) {
+                file.bytes = python_kit::forwarder(&file.name);
+            }
+        }
+        Ok(files)
+    }
+
+    /// Returns whether a provided file only imports the module from the [shared kit](python_kit).
+    pub(super) fn is_forwarder(&self, version: &Exercise, name: &str) -> bool {
+        version.is_from_python_kit(name) && self.layout_path().exists()
+    }
+}

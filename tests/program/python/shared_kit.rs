@@ -1,0 +1,40 @@
+//! Tests the minimal workspace's single copy of the Python kit.
+
+use std::path::Path;
+use std::process::Command;
+
+use super::{DIR, answer, course, own_file, succeed};
+use crate::support::{stderr, write};
+
+#[track_caller]
+fn assert_succeeds(dir: &Path, program: &str, args: &[&str]) {
+    let output = Command::new(program)
+        .args(args)
+        .current_dir(dir)
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{args:?}: {}", stderr(&output));
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_python_runs_without_backlings_in_a_minimal_workspace_and_its_export() {
+    let project = course();
+    project.init(&["--minimal", "--language", "python"]);
+    let code = format!(
+        "from prelude import *\nListNode()\n{}",
+        answer("return 2 * n")
+    );
+    write(&own_file(&project), &code);
+    write(
+        &project.workspace().join("python_kit/practice.py"),
+        "broken",
+    );
+    assert!(succeed(&project, &["run", "double"]).contains("python_kit/practice.py"));
+    let export = project.path().join("export");
+    succeed(&project, &["export", "double", export.to_str().unwrap()]);
+    for dir in [project.workspace().join(DIR), export] {
+        assert_succeeds(&dir, "python3", &["-m", "unittest"]);
+        assert_succeeds(&dir, "python3", &["double.py"]);
+    }
+}
