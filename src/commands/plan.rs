@@ -76,6 +76,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         if !options.language.switch(&mut context, options.format)? {
             return Ok(Exit::Passed);
         }
+        open::write_index(&context);
         let active = context.store.progress().active_interview_plan(today());
         changed = changed.or_else(|| active.cloned());
         if guide.plan.is_none() && options.format == CalendarFormat::Text {

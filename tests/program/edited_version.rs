@@ -76,6 +76,14 @@ fn a_review_judges_only_the_default_version() {
     assert!(!is_in_rust(&project));
 }
 
+#[test]
+fn a_mock_interview_judges_only_the_default_version() {
+    let project = workspace(&["--language", "python"]);
+    run(&project, &["mock", "coding"]);
+    project.solve("both");
+    assert!(!is_in_rust(&project));
+}
+
 #[cfg(unix)]
 #[test]
 fn watch_mode_follows_an_edit_or_explains_why_it_does_not() {

@@ -117,6 +117,34 @@ fn a_second_language_keeps_every_file_and_the_learners_settings() {
 }
 
 #[test]
+fn grading_ignores_the_shared_kit_and_the_projects() {
+    let project = minimal("python");
+    for path in ["python_kit/practice.py", "projects/shop/main.py"] {
+        write(&project.workspace().join(path), "x = 1\n");
+    }
+    let class = project.path().join("class");
+    fs::create_dir(&class).unwrap();
+    fs::rename(project.workspace(), class.join("ana")).unwrap();
+    let track = project.course_dir().display().to_string();
+    let output = run(
+        &project,
+        &[
+            "grade",
+            "class",
+            "both",
+            "--language=python",
+            "--dry-run",
+            "--track",
+            &track,
+        ],
+    );
+    assert!(
+        output.ends_with("not started: the starting code is unchanged"),
+        "{output}"
+    );
+}
+
+#[test]
 fn the_learners_own_pages_are_never_replaced() {
     let project = workspace(&[]);
     assert!(read(&project, "README.md").contains("continue where you left off"));

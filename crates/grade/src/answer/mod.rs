@@ -87,6 +87,8 @@ pub struct Finder<'a> {
     extensions: HashSet<String>,
     /// The normalized contents of the files that the course provides.
     provided: HashSet<Vec<u8>>,
+    /// The directories of the projects and tickets in a workspace, between slashes.
+    projects: HashSet<String>,
     supervisor: &'a Supervisor,
     sandboxed: bool,
 }
@@ -109,6 +111,10 @@ impl<'a> Finder<'a> {
             by_main: HashMap::new(),
             extensions: HashSet::from(["txt".into()]),
             provided: provided_files(course),
+            projects: (course.exercises().iter().flat_map(Exercise::versions))
+                .filter(|it| it.edits_project())
+                .map(|it| format!("/{}/", it.code_dir()))
+                .collect(),
             supervisor,
             sandboxed,
         };
@@ -261,6 +267,10 @@ impl<'a> Finder<'a> {
             && !Runner::ALL.iter().any(is_known)
             && !is_not_student_work(path)
             && !self.is_in_an_exercise(path)
+            && !self
+                .projects
+                .iter()
+                .any(|dir| format!("/{path}").contains(dir))
     }
 }
 
