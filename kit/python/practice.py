@@ -280,9 +280,15 @@ def _show_call(name: str, args: Sequence[Any]) -> str:
     return f"{name}({', '.join(map(show, args))})"
 
 
-def _mismatch(actual: Any, expected: Any) -> str:
-    text = f"expected: {show(expected)}\nactual:   {show(actual)}"
-    if isinstance(actual, (list, str)) and type(actual) is type(expected) and "..." in text:
+def _expecting(call: str, expected: Any) -> str:
+    """Returns a failure message up to the actual result."""
+    return f"{call}\nexpected: {show(expected)}\nactual:   "
+
+
+def _show_actual(actual: Any, expected: Any) -> str:
+    text = show(actual)
+    is_shortened = "..." in text or "..." in show(expected)
+    if isinstance(actual, (list, str)) and type(actual) is type(expected) and is_shortened:
         for i, (got, wanted) in enumerate(zip(actual, expected)):
             if got != wanted:
                 return f"{text}\nat index {i}: expected {show(wanted)}, actual {show(got)}"
@@ -458,13 +464,16 @@ class TestCase(unittest.TestCase):
 
 
 def _attempt(function: Callable[[], Any], describe: Callable[[bool], str]) -> Any:
-    """Turns an error into a failure that shows the input, with the error as its cause."""
+    """Turns an error into a failure that shows the input, with the error as its cause.
+
+    `describe(timed_out)` returns the start of the message, and what happened is appended to it.
+    """
     try:
         return function()
     except NotImplementedError:
         raise
     except Rejected as error:
-        raise AssertionError(f"{describe(not error.args)}\n{str(error) or _TOO_SLOW}") from None
+        raise AssertionError(f"{describe(not error.args)}{str(error) or _TOO_SLOW}") from None
     except (Exception, SystemExit) as error:
         frames, entry = deque[Any](maxlen=8), error.__traceback__
         while entry:
@@ -473,7 +482,7 @@ def _attempt(function: Callable[[], Any], describe: Callable[[bool], str]) -> An
             entry = entry.tb_next
         # The error's own text differs between Python versions, so only the cause includes it.
         cause = error.with_traceback(frames[0] if frames else None)
-        message = f"{describe(False)}\nraised {type(error).__name__}"
+        message = f"{describe(False)}raised {type(error).__name__}"
         if isinstance(error, RecursionError) and not _has_full_stack:
             message += f"\n{_SMALL_STACK}"
         raise AssertionError(message) from cause
@@ -525,7 +534,7 @@ class _Answer:
             if sys.getrecursionlimit() != default:
                 self.recursion_limit = sys.getrecursionlimit()
 
-        _attempt(partial(_limited, load, 2), lambda _: f"loading {self.file}")
+        _attempt(partial(_limited, load, 2), lambda _: f"loading {self.file}\n")
         for name, value in self.names.items():
             # An import doesn't bring back a library function that the tests have replaced.
             if isinstance(names.get(name), BuiltinFunctionType):
@@ -611,11 +620,11 @@ class Problem(_Answer):
             result = _limited(call, seconds, self.recursion_limit)
             return _copy(self.view(copies[0] if self.in_place else result))
 
-        actual = _attempt(run, lambda _: _show_call(self.method, args))
+        actual = _attempt(run, lambda _: _expecting(_show_call(self.method, args), expected))
         if expected != actual:
             note = "\nthe first argument after the call:" if self.in_place else ""
             shown = _show_call(self.method, args)
-            raise AssertionError(f"{shown}{note}\n{_mismatch(actual, expected)}")
+            raise AssertionError(_expecting(shown + note, expected) + _show_actual(actual, expected))
         return actual
 
 
@@ -658,13 +667,14 @@ class Design(_Answer):
                 if expected is not None:
                     actual = actual if type(actual) in _SCALARS else _copy(actual)
                     if expected != actual:
-                        raise Rejected(_mismatch(actual, expected))
+                        raise Rejected(_show_actual(actual, expected))
 
         def describe(timed_out: bool) -> str:
             end = len(steps) if timed_out else done  # Where the time runs out varies.
             start = max(0, end - (5 if end > 40 else 40))
             shown = [f"... {start:,} operations ..."] if start else []
             shown += [_show_call(step[0], step[1:]) for step in steps[start:end]]
-            return ", ".join([_show_call(self.class_name, args), *shown])
+            history = ", ".join([_show_call(self.class_name, args), *shown])
+            return _expecting(history, wanted[end - 1] if end else None)
 
         _attempt(partial(_limited, run, seconds, self.recursion_limit), describe)

@@ -322,7 +322,14 @@ impl Failure {
             let mut lines = self.output.lines();
             lines.find_map(|line| line.strip_prefix("while testing: "))
         };
-        let context = in_message.map(|(_, context)| context).or_else(printed);
+        let before_results = || {
+            let (input, results) = self.message.split_once("\nexpected: ")?;
+            results.contains("\nactual: ").then_some(input)
+        };
+        let context = in_message
+            .map(|(_, context)| context)
+            .or_else(before_results)
+            .or_else(printed);
         context.filter(|context| !context.is_empty())
     }
 }

@@ -1,5 +1,5 @@
 use super::{between, lower_bound, partition_point, upper_bound};
-use counted::{Budget, Probe, at_most, counts};
+use counted::{Budget, Probe, at_most, counts, expect, expect_at_most};
 use std::backtrace::Backtrace;
 use std::cmp::Ordering;
 
@@ -41,19 +41,21 @@ fn small_sorted_arrays() -> Vec<Vec<i32>> {
 
 #[test]
 fn returns_zero_for_empty_slice() {
-    let found = partition_point(&[0; 0], |_| {
-        panic!("is_before must not be called for an empty slice")
-    });
-    assert_eq!(found, 0, "partition_point of an empty slice");
+    let is_before = |_: &i32| panic!("is_before must not be called for an empty slice");
+    expect!(
+        partition_point(&[], is_before),
+        0,
+        "partition_point of an empty slice"
+    );
 }
 
 #[test]
 fn finds_boundary_at_every_index() {
     for len in 0..=130 {
         for boundary in 0..=len {
-            let (found, _) = search(len, boundary);
-            assert_eq!(
-                found, boundary,
+            expect!(
+                search(len, boundary).0,
+                boundary,
                 "partition_point of {len} elements, with is_before true for the first {boundary}"
             );
         }
@@ -65,11 +67,11 @@ fn each_call_halves_the_search_range() {
     for len in (0..=130_usize).chain([1_000, 4_095, 4_096]) {
         let some = [0, 1, len / 3, len / 2, len.saturating_sub(1), len];
         for boundary in some.into_iter().chain(0..len.min(130)) {
-            let (calls, most) = (search(len, boundary).1, most_calls(len));
-            assert!(
-                calls <= most,
-                "{calls} calls to is_before for {len} elements with the boundary at {boundary}; \
-                 the limit is {most}"
+            expect_at_most!(
+                search(len, boundary).1,
+                most_calls(len),
+                "calls to is_before",
+                "partition_point of {len} elements, with is_before true for the first {boundary}"
             );
         }
     }
@@ -82,8 +84,11 @@ fn assert_bounds(name: &str, bound: Bound, comes_before: fn(i32, i32) -> bool) {
         for x in 0..=10 {
             let expected = xs.iter().filter(|&&y| comes_before(y, x)).count();
             let probes: Vec<_> = xs.iter().copied().map(Probe::new).collect();
-            let found = at_most(100, || bound(&probes, &Probe::new(x)));
-            assert_eq!(found, expected, "{name}({xs:?}, {x})");
+            expect!(
+                at_most(100, || bound(&probes, &Probe::new(x))),
+                expected,
+                "{name}({xs:?}, {x})"
+            );
         }
     }
 }
@@ -102,9 +107,12 @@ fn assert_between(xs: &[i32], from: i32, to: i32) {
     let expected: Vec<_> = xs.iter().filter(|&&y| from <= y && y < to).collect();
     let probes: Vec<_> = xs.iter().copied().map(Probe::new).collect();
     let (from, to) = (Probe::new(from), Probe::new(to));
-    let found = at_most(200, || between(&probes, &from, &to));
-    let found: Vec<_> = found.iter().map(Probe::inner).collect();
-    assert_eq!(found, expected, "between({xs:?}, {from:?}, {to:?})");
+    let search = || at_most(200, || between(&probes, &from, &to));
+    expect!(
+        Vec::from_iter(search().iter().map(Probe::inner)),
+        expected,
+        "between({xs:?}, {from:?}, {to:?})"
+    );
 }
 
 #[test]
@@ -132,11 +140,11 @@ fn bounds_stay_within_comparison_limit() {
         for (kind, xs) in [("different", different), ("equal", equal)] {
             for x in [0, 1, 499, 500, 501, 999, 1_000] {
                 let search = || at_most(5_000, || bound(&xs, &Probe::new(x)));
-                let (compared, most) = (counts(search).1.comparisons, most_calls(1_000));
-                assert!(
-                    compared <= most,
-                    "{name} of {x} in 1000 {kind} elements made {compared} comparisons; the \
-                     limit is {most}"
+                expect_at_most!(
+                    counts(search).1.comparisons,
+                    most_calls(1_000),
+                    "comparisons",
+                    "{name} of {x} in 1000 {kind} elements"
                 );
             }
         }
@@ -146,10 +154,11 @@ fn bounds_stay_within_comparison_limit() {
             let xs: Vec<_> = (0..len).map(Probe::new).collect();
             for x in -1..=len {
                 let search = || at_most(5_000, || bound(&xs, &Probe::new(x)));
-                let (compared, most) = (counts(search).1.comparisons, most_calls(xs.len()));
-                assert!(
-                    compared <= most,
-                    "{name}({xs:?}, {x}) made {compared} comparisons; the limit is {most}"
+                expect_at_most!(
+                    counts(search).1.comparisons,
+                    most_calls(xs.len()),
+                    "comparisons",
+                    "{name}({xs:?}, {x})"
                 );
             }
         }
@@ -174,11 +183,11 @@ fn between_stays_within_comparison_limit() {
                     between(&xs, &Probe::new(from), &Probe::new(to)).len()
                 })
             };
-            let (compared, most) = (counts(search).1.comparisons, 2 * most_calls(1_000) + 1);
-            assert!(
-                compared <= most,
-                "between {from} and {to} in 1000 {kind} elements made {compared} comparisons; \
-                 the limit is {most}"
+            expect_at_most!(
+                counts(search).1.comparisons,
+                2 * most_calls(1_000) + 1,
+                "comparisons",
+                "between {from} and {to} in 1000 {kind} elements"
             );
         }
     }
@@ -211,14 +220,23 @@ impl PartialOrd for Witness {
 
 #[test]
 fn does_not_use_standard_library_search() {
-    partition_point(&[5], |_| {
+    let is_before = |_: &i32| {
         refuse_other_searches();
         false
-    });
+    };
+    expect!(
+        partition_point(&[5], is_before),
+        0,
+        "partition_point([5], |_| false)"
+    );
     let xs = [Witness(5)];
-    lower_bound(&xs, &Witness(2));
-    upper_bound(&xs, &Witness(2));
-    between(&xs, &Witness(2), &Witness(3));
+    expect!(lower_bound(&xs, &Witness(2)), 0, "lower_bound([5], 2)");
+    expect!(upper_bound(&xs, &Witness(2)), 0, "upper_bound([5], 2)");
+    expect!(
+        between(&xs, &Witness(2), &Witness(3)),
+        [],
+        "between([5], 2, 3)"
+    );
 }
 
 #[test]
@@ -226,13 +244,14 @@ fn handles_maximum_length_slice() {
     let xs = vec![(); usize::MAX];
     for (before, expected) in [(true, usize::MAX), (false, 0)] {
         let budget = Budget::new(1_000, "calls to is_before in one search");
-        let found = partition_point(&xs, |()| {
+        let is_before = |_: &()| {
             budget.spend();
             before
-        });
-        assert_eq!(
-            found, expected,
-            "usize::MAX elements, is_before always {before}"
+        };
+        expect!(
+            partition_point(&xs, is_before),
+            expected,
+            "partition_point of usize::MAX elements, with is_before always {before}"
         );
     }
 }
@@ -241,11 +260,14 @@ fn handles_maximum_length_slice() {
 fn finds_bounds_in_maximum_length_slice() {
     let x = Probe::new(());
     let equal = [x; usize::MAX];
-    let lower = at_most(5_000, || lower_bound(&equal, &x));
-    let upper = at_most(5_000, || upper_bound(&equal, &x));
-    assert_eq!(
-        (lower, upper),
-        (0, usize::MAX),
-        "lower and upper bound of usize::MAX equal elements"
+    expect!(
+        at_most(5_000, || lower_bound(&equal, &x)),
+        0,
+        "lower_bound in usize::MAX equal elements"
+    );
+    expect!(
+        at_most(5_000, || upper_bound(&equal, &x)),
+        usize::MAX,
+        "upper_bound in usize::MAX equal elements"
     );
 }

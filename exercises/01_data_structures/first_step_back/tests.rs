@@ -1,5 +1,5 @@
 use super::first_step_back;
-use counted::{Probe, at_most, counts};
+use counted::{Probe, at_most, counts, expect, expect_at_most};
 
 /// Returns your result and the number of comparisons it took. Stops an infinite loop with an error
 /// message.
@@ -12,11 +12,7 @@ fn ask(times: &[i32]) -> (Option<usize>, u64) {
 
 #[track_caller]
 fn check(times: &[i32], expected: Option<usize>) {
-    let (answer, _) = ask(times);
-    assert!(
-        answer == expected,
-        "first_step_back of {times:?}\n  expected: {expected:?}\n  got:      {answer:?}"
-    );
+    expect!(ask(times).0, expected, "first_step_back({times:?})");
 }
 
 #[test]
@@ -44,10 +40,11 @@ fn equal_timestamps_are_in_order() {
 fn returns_first_out_of_order_index() {
     check(&[10, 12, 12, 11, 15, 14], Some(3));
     check(&[9, 8, 7], Some(1));
-    let (answer, _) = ask(&(0..300).chain([0]).collect::<Vec<_>>());
-    assert!(
-        answer == Some(300),
-        "timestamps 0 to 299 followed by 0: expected Some(300), got {answer:?}"
+    let times: Vec<i32> = (0..300).chain([0]).collect();
+    expect!(
+        ask(&times).0,
+        Some(300),
+        "timestamps 0 to 299 followed by 0"
     );
 }
 
@@ -71,43 +68,34 @@ fn matches_reference_on_all_short_lists() {
 
 #[test]
 fn compares_each_adjacent_pair_at_most_once() {
-    let comparisons = |n: i32| ask(&(0..n).collect::<Vec<_>>()).1;
     for n in [0, 1, 2, 3, 10, 100] {
-        let (once, twice) = (comparisons(n), comparisons(2 * n));
-        let allowed = n.saturating_sub(1).max(0) as u64;
-        let grows = if twice > 3 * once {
-            "O(n^2): each value is compared with many others"
-        } else {
-            "O(n), but adjacent pairs are compared more than once"
-        };
-        assert!(
-            once <= allowed,
-            "{n} sorted timestamps took {once} comparisons, but the limit is {allowed}. {} \
-             timestamps took {twice}. The growth is {grows}",
-            2 * n
+        let times: Vec<i32> = (0..n).collect();
+        let allowed = times.len().saturating_sub(1) as u64;
+        expect_at_most!(
+            ask(&times).1,
+            allowed,
+            "comparisons",
+            "{n} sorted timestamps"
         );
     }
-    let (_, equal) = ask(&[4; 10]);
-    assert!(
-        equal <= 9,
-        "10 equal timestamps: expected at most 9 comparisons, got {equal}"
-    );
+    expect_at_most!(ask(&[4; 10]).1, 9, "comparisons", "10 equal timestamps");
 }
 
 #[test]
 fn stops_comparing_once_answer_is_found() {
     for at in [1, 2, 10, 50, 99] {
         let times: Vec<i32> = (0..100).map(|i| if i < at { i } else { i - 100 }).collect();
-        let (_, comparisons) = ask(&times);
-        assert!(
-            comparisons <= at as u64,
-            "100 timestamps, out of order at index {at}: made {comparisons} comparisons, but \
-             only {at} are needed"
+        expect_at_most!(
+            ask(&times).1,
+            at as u64,
+            "comparisons",
+            "100 timestamps, out of order at index {at}"
         );
     }
-    let (answer, _) = ask(&(0..70_000).chain([0]).collect::<Vec<_>>());
-    assert!(
-        answer == Some(70_000),
-        "timestamps 0 to 69,999 followed by 0: expected Some(70000), got {answer:?}"
+    let times: Vec<i32> = (0..70_000).chain([0]).collect();
+    expect!(
+        ask(&times).0,
+        Some(70_000),
+        "timestamps 0 to 69,999 followed by 0"
     );
 }

@@ -1,4 +1,5 @@
 use super::max_sum_run;
+use counted::{allocations, expect, expect_at_most};
 use std::ops::Range;
 
 #[global_allocator]
@@ -6,10 +7,10 @@ static ALLOC: counted::Alloc = counted::Alloc;
 
 #[track_caller]
 fn assert_run(values: &[i64], expected: Option<(Range<usize>, i128)>) {
-    assert_eq!(
+    expect!(
         max_sum_run(values.iter().copied()),
         expected,
-        "values {values:?}: left is your result, right is the expected result"
+        "max_sum_run({values:?})"
     );
 }
 
@@ -24,10 +25,10 @@ fn finds_subarray_with_largest_sum() {
     assert_run(&[2, -5, 3, 1], Some((2..4, 4)));
     assert_run(&[2, -5, 3, 1, -1, 4, -2], Some((2..6, 7)));
     let mut values = [2, -5, 3, 1].into_iter();
-    assert_eq!(
+    expect!(
         max_sum_run(std::iter::from_fn(|| values.next())),
         Some((2..4, 4)),
-        "[2, -5, 3, 1] without a `size_hint`: left is your result, right is the expected result"
+        "[2, -5, 3, 1] without a `size_hint`"
     );
 }
 
@@ -123,19 +124,16 @@ fn best_of_all_runs(values: &[i64]) -> Option<(Range<usize>, i128)> {
 #[test]
 fn nothing_is_allocated() {
     let values = seeded::Rng::new(1).vec(1_000, |rng| rng.range(-9..=9));
-    let (_, heap) = counted::allocations(|| max_sum_run(values.iter().copied()));
-    assert!(
-        heap.calls == 0,
-        "1,000 values: made {} allocations totaling {} bytes, but none are allowed. Don't store \
-         the values",
-        heap.calls,
-        heap.bytes
+    expect_at_most!(
+        allocations(|| max_sum_run(values.iter().copied())).1.calls,
+        0,
+        "allocations",
+        "1,000 random values"
     );
     let values = (0..140_000).map(|i| if i < 70_000 { -1 } else { 1 });
-    assert_eq!(
+    expect!(
         max_sum_run(values),
         Some((70_000..140_000, 70_000)),
-        "-1 repeated 70,000 times, then 1 repeated 70,000 times: left is your result, right is \
-         the expected result"
+        "-1 repeated 70,000 times, then 1 repeated 70,000 times"
     );
 }

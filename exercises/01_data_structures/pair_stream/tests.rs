@@ -1,5 +1,5 @@
 use super::{Amount, PairStream};
-use counted::{Probe, allocations, counts};
+use counted::{Probe, allocations, at_most, counts, expect, expect_at_most};
 use std::ops::Sub;
 
 #[global_allocator]
@@ -11,11 +11,10 @@ fn assert_stream(target: i64, pushes: &[(i64, Option<usize>)]) {
     let mut stream = PairStream::new(target);
     for (position, &(amount, expected)) in pushes.iter().enumerate() {
         let amounts: Vec<i64> = pushes[..=position].iter().map(|push| push.0).collect();
-        assert_eq!(
+        expect!(
             stream.push(amount),
             expected,
-            "target {target}, after pushing {amounts:?}: left is the result of your last push, \
-             right is the expected result"
+            "target {target}, the last push of {amounts:?}"
         );
     }
 }
@@ -41,15 +40,20 @@ fn an_amount_is_not_paired_with_itself() {
 #[test]
 fn equal_amounts_can_all_be_open() {
     let mut stream = PairStream::new(0);
-    let first = [5, 5, 5].map(|amount| stream.push(amount));
-    let mut second = [-5, -5, -5, -5].map(|amount| stream.push(amount));
-    second.sort();
-    assert_eq!(first, [None; 3], "5, 5, 5 with target 0");
-    assert_eq!(
-        second,
+    expect!(
+        [5, 5, 5].map(|amount| stream.push(amount)),
+        [None; 3],
+        "target 0, push 5, 5, 5"
+    );
+    let mut sorted_results = || {
+        let mut results = [-5; 4].map(|amount| stream.push(amount));
+        results.sort();
+        results
+    };
+    expect!(
+        sorted_results(),
         [None, Some(0), Some(1), Some(2)],
-        "pushed 5, 5, 5, then -5 four times: left is your results (sorted), right is the \
-         expected results"
+        "target 0, push 5, 5, 5, then -5 four times: the sorted results"
     );
 }
 
@@ -99,11 +103,10 @@ fn random_streams_agree_with_a_list_of_open_amounts() {
                 open.push(position);
             }
             pushed.push(amount);
-            assert_eq!(
+            expect!(
                 stream.push(amount),
                 expected,
-                "target {target}, after pushing {pushed:?}: left is the result of your last \
-                 push, right is the expected result"
+                "target {target}, the last push of {pushed:?}"
             );
         }
     });
@@ -115,39 +118,35 @@ fn push_uses_constant_operations() {
     // Push all the amounts, then their negatives in the same order, so up to 2,000 are open.
     let amounts = (1..=OPEN).chain((1..=OPEN).map(|amount| -amount));
     let mut stream = PairStream::new(metered(0));
-    let (paired, did) = counts(|| {
-        amounts
-            .filter_map(|amount| stream.push(metered(amount)))
-            .count()
-    });
-    assert_eq!(
-        paired as i64, OPEN,
-        "pairs among 1, 2, ... {OPEN}, -1, -2, ..."
-    );
+    let input = format!("target 0, push 1 to {OPEN}, then -1 to -{OPEN}");
+    let pairs = amounts.filter_map(|amount| stream.push(metered(amount)));
+    let (_, did) = counts(|| expect!(pairs.count() as i64, OPEN, "{input}: the number of pairs"));
     let per_push = (did.reads + did.comparisons + did.hashes) / (2 * OPEN as u64);
-    assert!(
-        per_push <= 100,
-        "with up to {OPEN} open amounts, a push averaged {per_push} operations; the limit is \
-         100. Total for all pushes: {} subtractions, {} comparisons and {} hashes",
-        did.reads,
-        did.comparisons,
-        did.hashes
+    expect_at_most!(
+        per_push,
+        100,
+        "subtractions, comparisons and hashes per push",
+        "{input}"
     );
 
     let mut stream = PairStream::new(metered(0));
-    counted::at_most(100 * 132_000, || {
+    at_most(100 * 132_000, || {
         for amount in (1..=66_000_i64).map(|amount| amount.min(65_000)) {
-            stream.push(metered(amount));
+            expect!(
+                stream.push(metered(amount)),
+                None,
+                "target 0, after only positive amounts: push({amount})"
+            );
         }
         for (position, amount) in (1..=66_000_i64)
             .map(|amount| -amount.min(65_000))
             .enumerate()
         {
-            assert_eq!(
+            expect!(
                 stream.push(metered(amount)),
                 Some(position),
                 "pushing 66,000 amounts and then their negatives in the same order, at \
-                 {amount}: left is your result, right is the expected result"
+                 {amount}"
             );
         }
     });
@@ -158,19 +157,19 @@ fn paired_amounts_are_not_retained() {
     // 20,000 pairs with distinct amounts. The second half of each pair arrives ten pushes after the
     // first.
     let mut stream = PairStream::new(0);
-    let (_, heap) = allocations(|| {
+    let run = || {
         for amount in 1..=20_000 {
             stream.push(amount);
             if amount > 10 {
                 stream.push(10 - amount);
             }
         }
-    });
-    assert!(
-        heap.peak <= 16 * 1024,
-        "40,000 pushes with at most 11 amounts open at a time: peak heap usage was {} bytes, \
-         but the limit is 16 KiB. What do you still store for amounts that have been paired?",
-        heap.peak
+    };
+    expect_at_most!(
+        allocations(run).1.peak,
+        16 * 1024,
+        "bytes in use",
+        "40,000 pushes with at most 11 amounts open at a time"
     );
 }
 
@@ -178,7 +177,7 @@ fn paired_amounts_are_not_retained() {
 fn paired_duplicates_are_not_retained() {
     // Some copies of this amount are always open, while thousands of others are added and paired.
     let mut stream = PairStream::new(0);
-    let (_, heap) = allocations(|| {
+    let run = || {
         for _ in 0..10 {
             stream.push(7);
         }
@@ -186,12 +185,12 @@ fn paired_duplicates_are_not_retained() {
             stream.push(7);
             stream.push(-7);
         }
-    });
-    assert!(
-        heap.peak <= 16 * 1024,
-        "40,000 pushes of 7 and -7 with at most 11 amounts open at a time: peak heap usage was \
-         {} bytes, but the limit is 16 KiB",
-        heap.peak
+    };
+    expect_at_most!(
+        allocations(run).1.peak,
+        16 * 1024,
+        "bytes in use",
+        "40,000 pushes of 7 and -7 with at most 11 amounts open at a time"
     );
 }
 

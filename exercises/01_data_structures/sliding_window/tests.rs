@@ -1,5 +1,5 @@
 use super::longest_within;
-use counted::Budget;
+use counted::{Budget, allocations, expect, expect_at_most};
 use std::ops::Range;
 
 #[global_allocator]
@@ -18,10 +18,10 @@ fn search(costs: &[u64], budget: u64) -> (Range<usize>, u64) {
 
 #[track_caller]
 fn assert_run(costs: &[u64], budget: u64, expected: Range<usize>) {
-    assert_eq!(
+    expect!(
         search(costs, budget).0,
         expected,
-        "costs {costs:?}, budget {budget}: left is your result, right is the expected result"
+        "costs {costs:?}, budget {budget}"
     );
 }
 
@@ -117,18 +117,18 @@ fn long_lists() -> Vec<(Vec<u64>, u64, &'static str)> {
 #[test]
 fn cost_is_called_at_most_twice_for_each_request() {
     for (costs, budget, what) in long_lists() {
-        let (_, calls) = search(&costs, budget);
-        assert!(
-            calls <= 2_000,
-            "1,000 requests, {what}: `cost` was called {calls} times, but the limit is 2,000"
+        expect_at_most!(
+            search(&costs, budget).1,
+            2_000,
+            "calls to `cost`",
+            "1,000 requests, {what}"
         );
     }
     let costs = [vec![1; 66_000], vec![66_000, 1], vec![0; 66_000]].concat();
-    assert_eq!(
+    expect!(
         search(&costs, 66_000).0,
         66_001..132_002,
-        "66,000 ones, 66000, 1, 66,000 zeros, budget 66000: left is your result, right is the \
-         expected result"
+        "66,000 ones, 66000, 1, 66,000 zeros, budget 66000"
     );
 }
 
@@ -140,12 +140,11 @@ fn nothing_is_allocated() {
             calls.spend();
             cost
         };
-        let (_, heap) = counted::allocations(|| longest_within(&costs, cost, budget));
-        assert!(
-            heap.calls == 0,
-            "1,000 requests, {what}: made {} allocations totaling {} bytes, but none are allowed",
-            heap.calls,
-            heap.bytes
+        expect_at_most!(
+            allocations(|| longest_within(&costs, cost, budget)).1.calls,
+            0,
+            "allocations",
+            "1,000 requests, {what}"
         );
     }
 }

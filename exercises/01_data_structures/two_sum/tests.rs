@@ -1,13 +1,13 @@
 use super::{Amount, two_sum};
-use counted::Probe;
+use counted::{Probe, at_most, counts, expect, expect_at_most};
 use std::ops::Sub;
 
 #[track_caller]
 fn assert_pair(amounts: &[i64], target: i64, expected: Option<(usize, usize)>) {
-    assert_eq!(
+    expect!(
         two_sum(amounts, target),
         expected,
-        "two_sum(&{amounts:?}, {target}): left is your result, right is the expected result"
+        "two_sum(&{amounts:?}, {target})"
     );
 }
 
@@ -86,11 +86,14 @@ fn nested_loops(amounts: &[i64], target: i64) -> Option<(usize, usize)> {
 fn uses_constant_operations_per_amount() {
     assert_linear(500);
     let amounts = vec![metered(4); 500];
-    let (_, did) = counted::counts(|| two_sum(&amounts, metered(1)));
-    let used = did.reads + did.comparisons + did.hashes;
-    assert!(
-        used <= 6_000,
-        "{used} operations for 500 equal amounts; the limit is 12 per amount"
+    let input = "500 amounts of 4, target 1";
+    let call = || two_sum(&amounts, metered(1));
+    let (_, did) = counts(|| expect!(call(), None, "{input}"));
+    expect_at_most!(
+        did.reads + did.comparisons + did.hashes,
+        6_000,
+        "subtractions, comparisons and hashes",
+        "{input}"
     );
 }
 
@@ -99,11 +102,11 @@ fn operations_per_amount_stay_constant_for_large_inputs() {
     assert_linear(20_000);
     let amounts: Vec<Metered> = (0..66_000).map(|i| 2 * i).chain([1]).map(metered).collect();
     for (target, first) in [(1, 0), (131_999, 65_999)] {
-        let found = counted::at_most(2_500_000, || two_sum(&amounts, metered(target)));
-        assert_eq!(
-            found,
+        let call = || at_most(2_500_000, || two_sum(&amounts, metered(target)));
+        expect!(
+            call(),
             Some((first, 66_000)),
-            "0, 2, .., 131998, 1, target {target}: left is your result, right is the expected result"
+            "0, 2, .., 131998, 1, target {target}"
         );
     }
 }
@@ -114,21 +117,15 @@ fn assert_linear(count: u64) {
     let mut amounts: Vec<Metered> = (0..count as i64).map(|i| metered(4 * i)).collect();
     seeded::Rng::new(20).shuffle(&mut amounts);
 
-    let allowed = 12 * count;
-    let (found, did) = counted::counts(|| {
-        counted::at_most(2_500_000, || {
-            two_sum(&amounts, metered(2 * count as i64 + 1))
-        })
-    });
-    let used = did.reads + did.comparisons + did.hashes;
-    assert_eq!(found, None, "among multiples of 4, with an odd target");
-    assert!(
-        used <= allowed,
-        "{used} operations for {count} amounts ({} subtractions, {} comparisons and {} hashes); \
-         the limit is 12 per amount",
-        did.reads,
-        did.comparisons,
-        did.hashes
+    let target = 2 * count as i64 + 1;
+    let input = format!("{count} multiples of 4, target {target}");
+    let call = || at_most(2_500_000, || two_sum(&amounts, metered(target)));
+    let (_, did) = counts(|| expect!(call(), None, "{input}"));
+    expect_at_most!(
+        did.reads + did.comparisons + did.hashes,
+        12 * count,
+        "subtractions, comparisons and hashes",
+        "{input}"
     );
 }
 

@@ -1,5 +1,5 @@
 use super::two_sum_sorted;
-use counted::Budget;
+use counted::{Budget, Case, allocations, expect, expect_at_most};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -19,29 +19,21 @@ fn search(amounts: &[i64], target: i64) -> (Option<(usize, usize)>, u64) {
 #[track_caller]
 fn check(amounts: &[i64], target: i64) {
     assert!(amounts.is_sorted(), "the test is wrong: {amounts:?}");
-    let (answer, _) = search(amounts, target);
-    match (answer, a_pair(amounts, target)) {
-        (None, None) => {}
-        (None, Some((i, j))) => panic!(
-            "amounts {amounts:?}, target {target}: you returned None, but indices {i} and {j} \
-             hold {} and {}",
-            amounts[i], amounts[j]
-        ),
-        (Some((i, j)), _) => {
-            assert!(
-                i < j && j < amounts.len(),
-                "amounts {amounts:?}, target {target}: Some(({i}, {j})) must be two distinct, \
-                 valid indices with the smaller one first"
-            );
-            let sum = i128::from(amounts[i]) + i128::from(amounts[j]);
-            assert!(
-                sum == i128::from(target),
-                "amounts {amounts:?}, target {target}: you returned Some(({i}, {j})), but {} \
-                 and {} add up to {sum}",
-                amounts[i],
-                amounts[j]
-            );
-        }
+    let input = format_args!("amounts {amounts:?}, target {target}");
+    let Some(pair) = a_pair(amounts, target) else {
+        expect!(search(amounts, target).0, None, "{input}");
+        return;
+    };
+    let case = Case {
+        input,
+        expected: format_args!("Some({pair:?}), or other indices i < j with the same sum"),
+    };
+    let is_valid = |(i, j): (usize, usize)| {
+        i < j && j < amounts.len() && amounts[i].checked_add(amounts[j]) == Some(target)
+    };
+    let answer = case.run(|| search(amounts, target).0);
+    if !answer.is_some_and(is_valid) {
+        case.fail(format_args!("{answer:?}"));
     }
 }
 
@@ -121,12 +113,11 @@ fn amount_is_called_at_most_twice_for_each_invoice() {
         // sum.
         let invoices: Vec<i64> = (0..len).map(|i| 2 * i).collect();
         for target in [-1, 1, 2, 2 * len - 1, 4 * len - 6, 4 * len] {
-            let (_, calls) = search(&invoices, target);
-            assert!(
-                calls <= 2 * len as u64,
-                "target {target} in {len} invoices with amounts 0, 2, 4, ...: `amount` was \
-                 called {calls} times, but the limit is {}",
-                2 * len
+            expect_at_most!(
+                search(&invoices, target).1,
+                2 * len as u64,
+                "calls to `amount`",
+                "{len} amounts 0, 2, 4, ..., target {target}"
             );
         }
     }
@@ -137,11 +128,11 @@ fn amount_is_called_at_most_twice_for_each_invoice() {
         [i64::MIN; 8],
     ] {
         for target in [0, 6, 7, 20] {
-            let (_, calls) = search(&amounts, target);
-            assert!(
-                calls <= 16,
-                "amounts {amounts:?}, target {target}: `amount` was called {calls} times, but \
-                 the limit is 16"
+            expect_at_most!(
+                search(&amounts, target).1,
+                16,
+                "calls to `amount`",
+                "amounts {amounts:?}, target {target}"
             );
         }
     }
@@ -152,10 +143,10 @@ fn amount_is_called_at_most_twice_for_each_invoice() {
             calls.spend();
             amount
         };
-        assert_eq!(
+        expect!(
             two_sum_sorted(&invoices, amount, target),
             Some(pair),
-            "amounts 0 to 69,999, target {target}: left is your result, right is the expected result"
+            "amounts 0 to 69,999, target {target}"
         );
     }
 }
@@ -169,13 +160,13 @@ fn nothing_is_allocated() {
             calls.spend();
             amount
         };
-        let (_, heap) = counted::allocations(|| two_sum_sorted(&invoices, amount, target));
-        assert!(
-            heap.calls == 0,
-            "target {target} in 1,000 invoices: made {} allocations totaling {} bytes, but none \
-             are allowed",
-            heap.calls,
-            heap.bytes
+        expect_at_most!(
+            allocations(|| two_sum_sorted(&invoices, amount, target))
+                .1
+                .calls,
+            0,
+            "allocations",
+            "1,000 amounts 0, 2, 4, ..., target {target}"
         );
     }
 }

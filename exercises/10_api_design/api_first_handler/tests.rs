@@ -1,4 +1,5 @@
 use super::app;
+use counted::{Case, expect};
 use serde_json::json;
 use std::sync::Arc;
 use webcall::Api;
@@ -19,27 +20,43 @@ fn shop() -> Api {
     Api::new(app(Arc::new(prices)))
 }
 
+#[track_caller]
+fn check_status(method: &str, path: &str, expected: u16) {
+    expect!(
+        shop().call(method, path).send().status,
+        expected,
+        "the status of {method} {path}"
+    );
+}
+
 #[test]
 fn returns_price_of_known_item() {
     for (item, cents) in PRICES {
         let path = format!("/prices/{}", item.replace(' ', "%20").replace('"', "%22"));
-        let answer = shop().get(&path).send().expect_status(200);
+        check_status("GET", &path, 200);
         let expected = json!({ "item": item, "cents": cents });
-        assert!(
-            answer.json() == expected,
-            "expected {expected}, but {answer}"
-        );
+        let case = Case {
+            input: format_args!("the body of GET {path}"),
+            expected: format_args!("{expected}"),
+        };
+        let body = case.run(|| shop().get(&path).send().json());
+        if body != expected {
+            case.fail(body);
+        }
     }
 }
 
 #[test]
 fn response_has_json_content_type() {
-    let answer = shop().get("/prices/tea").send();
-    let got = answer.header("content-type").unwrap_or("none");
-    assert!(
-        got.starts_with("application/json"),
-        "GET /prices/tea: expected the Content-Type application/json, got {got}"
-    );
+    let case = Case {
+        input: format_args!("the Content-Type of GET /prices/tea"),
+        expected: format_args!("application/json"),
+    };
+    let response = case.run(|| shop().get("/prices/tea").send());
+    let actual = response.header("content-type").unwrap_or("none");
+    if !actual.starts_with("application/json") {
+        case.fail(actual);
+    }
 }
 
 #[test]
@@ -57,10 +74,7 @@ fn unknown_item_returns_404() {
         "green-tea",
         "green_tea",
     ] {
-        shop()
-            .get(&format!("/prices/{item}"))
-            .send()
-            .expect_status(404);
+        check_status("GET", &format!("/prices/{item}"), 404);
     }
 }
 
@@ -76,10 +90,10 @@ fn rejects_other_paths_and_methods() {
         "/prices/tea/1",
     ] {
         for method in ["GET", "POST"] {
-            shop().call(method, path).send().expect_status(404);
+            check_status(method, path, 404);
         }
     }
     for method in ["POST", "PUT", "PATCH", "DELETE"] {
-        shop().call(method, "/prices/tea").send().expect_status(405);
+        check_status(method, "/prices/tea", 405);
     }
 }

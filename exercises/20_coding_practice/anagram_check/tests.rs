@@ -1,12 +1,9 @@
 use super::is_anagram;
+use counted::expect;
 
 #[track_caller]
 fn check(a: &str, b: &str, expected: bool) {
-    assert_eq!(
-        is_anagram(a, b),
-        expected,
-        "is_anagram({a:?}, {b:?}) (left is yours)"
-    );
+    expect!(is_anagram(a, b), expected, "is_anagram({a:?}, {b:?})");
 }
 
 #[test]
@@ -108,22 +105,21 @@ fn many_distinct_characters_are_not_quadratic() {
         let a = String::from_iter(&chars);
         seeded::Rng::new(1).shuffle(&mut chars);
         let b = String::from_iter(&chars);
-        assert!(
+        expect!(
             is_anagram(&a, &b),
+            true,
             "120,000 distinct characters and a shuffled copy"
         );
     });
     counted::ends(|doing| {
         doing.note(|| "strings that repeat one letter 65,536 times".into());
         let (a, b) = ("a".repeat(65_536), "b".repeat(65_536));
-        assert!(
-            !is_anagram(&a, &b),
-            "65,536 a's versus 65,536 b's: expected false, got true"
-        );
+        expect!(is_anagram(&a, &b), false, "65,536 a's versus 65,536 b's");
         let both = a + &b;
-        assert!(
-            !is_anagram(&format!("{both}a"), &format!("{both}b")),
-            "65,536 each of a and b, then an a or a b: expected false, got true"
+        expect!(
+            is_anagram(&format!("{both}a"), &format!("{both}b")),
+            false,
+            "65,536 each of a and b, then an a or a b"
         );
     });
 }

@@ -1,5 +1,5 @@
 use super::same_after_edits;
-use counted::allocations;
+use counted::{allocations, expect, expect_at_most};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -20,10 +20,10 @@ fn replay(text: &[u8]) -> Vec<u8> {
 #[track_caller]
 fn check(a: &str, b: &str) {
     let (left, right) = (replay(a.as_bytes()), replay(b.as_bytes()));
-    assert_eq!(
+    expect!(
         same_after_edits(a.as_bytes(), b.as_bytes()),
         left == right,
-        "same_after_edits({a:?}, {b:?}): they leave {:?} and {:?} (left is your answer)",
+        "same_after_edits({a:?}, {b:?}): they leave {:?} and {:?}",
         String::from_utf8_lossy(&left),
         String::from_utf8_lossy(&right)
     );
@@ -82,10 +82,10 @@ fn every_other_byte_is_just_a_byte() {
             (&[byte], &[byte ^ 0x80]),
             (&[byte], &[byte ^ 0x20]),
         ] {
-            let (got, expected) = (same_after_edits(a, b), replay(a) == replay(b));
-            assert!(
-                got == expected,
-                "same_after_edits(b\"{}\", b\"{}\"): expected {expected}, got {got}",
+            expect!(
+                same_after_edits(a, b),
+                replay(a) == replay(b),
+                "same_after_edits(b\"{}\", b\"{}\")",
                 a.escape_ascii(),
                 b.escape_ascii()
             );
@@ -109,9 +109,13 @@ fn all_short_pairs_match_replay() {
     let screens: Vec<Vec<u8>> = texts.iter().map(|text| replay(text)).collect();
     for (a, left) in texts.iter().zip(&screens) {
         for (b, right) in texts.iter().zip(&screens) {
-            if same_after_edits(a, b) != (left == right) {
-                check(&String::from_utf8_lossy(a), &String::from_utf8_lossy(b));
-            }
+            expect!(
+                same_after_edits(a, b),
+                left == right,
+                "same_after_edits(\"{}\", \"{}\")",
+                a.escape_ascii(),
+                b.escape_ascii()
+            );
         }
     }
 }
@@ -133,14 +137,19 @@ fn many_bytes_take_one_pass_and_no_memory() {
     counted::ends(move |doing| {
         for (what, text, expected) in &cases {
             doing.note(|| format!("{what}, compared with itself and with empty text"));
-            let (answers, heap) =
-                allocations(|| (same_after_edits(text, text), same_after_edits(text, b"#")));
-            assert_eq!(
-                answers,
-                (true, *expected),
-                "{what}: your results when compared with itself and with \"#\" (left)"
-            );
-            assert_eq!(heap.calls, 0, "{what}: your allocations (left)");
+            let (_, heap) = allocations(|| {
+                expect!(
+                    same_after_edits(text, text),
+                    true,
+                    "{what}, compared with itself"
+                );
+                expect!(
+                    same_after_edits(text, b"#"),
+                    *expected,
+                    "{what}, compared with \"#\""
+                );
+            });
+            expect_at_most!(heap.calls, 0, "allocations", "{what}");
         }
     });
 }

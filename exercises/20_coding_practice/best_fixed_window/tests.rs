@@ -1,4 +1,5 @@
 use super::best_window_sum;
+use counted::expect;
 
 #[track_caller]
 fn check(xs: &[i32], k: usize) {
@@ -7,10 +8,10 @@ fn check(xs: &[i32], k: usize) {
             .map(|window| window.iter().copied().map(i64::from).sum::<i64>())
     });
     let expected = sums.and_then(Iterator::max);
-    assert_eq!(
+    expect!(
         best_window_sum(xs, k),
         expected,
-        "best_window_sum({xs:?}, {k}) (left is yours)"
+        "best_window_sum({xs:?}, {k})"
     );
 }
 
@@ -85,7 +86,7 @@ fn a_long_window_costs_no_more_than_a_short_one() {
         doing.note(|| "a million numbers with a k of 500,000".into());
         let xs: Vec<i32> = (0..1_000_000).collect();
         let expected = (500_000..1_000_000).sum::<i64>();
-        assert_eq!(
+        expect!(
             best_window_sum(&xs, 500_000),
             Some(expected),
             "the numbers 0 to 999,999 with a k of 500,000"

@@ -1,11 +1,12 @@
 use super::best_single_trade;
+use counted::expect;
 
 #[track_caller]
 fn check(prices: &[u32], expected: u32) {
-    assert_eq!(
+    expect!(
         best_single_trade(prices),
         expected,
-        "the best trade in {prices:?} (left is yours)"
+        "best_single_trade({prices:?})"
     );
 }
 
@@ -68,13 +69,13 @@ fn a_million_prices_are_read_once() {
     counted::ends(|doing| {
         doing.note(|| "a million falling prices".into());
         let prices: Vec<u32> = (0..1_000_000).rev().collect();
-        assert_eq!(best_single_trade(&prices), 0, "a million falling prices");
+        expect!(best_single_trade(&prices), 0, "a million falling prices");
         doing.note(|| "a million rising prices".into());
         let prices: Vec<u32> = (0..1_000_000).collect();
-        assert_eq!(
+        expect!(
             best_single_trade(&prices),
             999_999,
-            "the prices 0 to 999,999 (left is yours)"
+            "the prices 0 to 999,999"
         );
     });
 }

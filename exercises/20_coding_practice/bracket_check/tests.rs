@@ -1,12 +1,9 @@
 use super::check_brackets;
+use counted::expect;
 
 #[track_caller]
 fn check(text: &str, expected: Result<(), usize>) {
-    assert_eq!(
-        check_brackets(text),
-        expected,
-        "check_brackets({text:?}) (left is yours)"
-    );
+    expect!(check_brackets(text), expected, "check_brackets({text:?})");
 }
 
 #[test]
@@ -95,10 +92,10 @@ fn reports_first_unclosed_bracket() {
 fn reports_large_offsets() {
     for (end, what) in [("(", "an opening bracket"), (")", "a closing bracket")] {
         let text = "()".repeat(50_000) + end;
-        assert_eq!(
+        expect!(
             check_brackets(&text),
             Err(100_000),
-            "\"()\" repeated 50,000 times, then {what} (left is yours)"
+            "\"()\" repeated 50,000 times, then {what}"
         );
     }
 }
@@ -164,15 +161,15 @@ fn checks_a_million_nested_brackets_in_one_pass() {
     counted::ends(|doing| {
         doing.note(|| "a million nested brackets".into());
         let text = "(".repeat(500_000) + &")".repeat(500_000);
-        assert_eq!(
+        expect!(
             check_brackets(&text),
             Ok(()),
             "500,000 opening brackets, then 500,000 closing brackets"
         );
-        assert_eq!(
+        expect!(
             check_brackets(&text[..999_999]),
             Err(0),
-            "the same string without the last bracket"
+            "500,000 opening brackets, then 499,999 closing brackets"
         );
     });
 }

@@ -1,5 +1,5 @@
 use super::first_bad;
-use counted::Budget;
+use counted::{Budget, expect, expect_at_most};
 
 /// Returns your result and the number of builds tested when builds `first` and later are bad.
 #[track_caller]
@@ -9,7 +9,7 @@ fn search(builds: u64, first: Option<u64>) -> (Option<u64>, u64) {
         tests.spend();
         assert!(
             (1..=builds).contains(&build),
-            "{builds} builds: you tested build {build}, which does not exist"
+            "you tested build {build}, which does not exist"
         );
         first.is_some_and(|first| first <= build)
     };
@@ -18,15 +18,12 @@ fn search(builds: u64, first: Option<u64>) -> (Option<u64>, u64) {
 
 #[track_caller]
 fn check(builds: u64, first: Option<u64>) {
-    let (answer, tests) = search(builds, first);
-    assert_eq!(
-        answer, first,
-        "{builds} builds: the first bad one (left is yours)"
-    );
-    assert!(
-        tests <= 65,
-        "{builds} builds, the first bad one is {first:?}: {tests} tests, but the limit is 65"
-    );
+    let input = match first {
+        Some(first) => format!("{builds} builds, where build {first} is the first bad one"),
+        None => format!("{builds} builds, all good"),
+    };
+    expect!(search(builds, first).0, first, "{input}");
+    expect_at_most!(search(builds, first).1, 65, "calls to `is_bad`", "{input}");
 }
 
 #[test]
@@ -79,6 +76,8 @@ fn builds_are_not_tested_one_by_one() {
 
 #[test]
 fn needs_at_most_65_tests() {
+    // Here, only the midpoint can overflow.
+    check(u64::MAX - 2, Some(u64::MAX - 3));
     let middle = u64::MAX / 2;
     for first in [
         1,

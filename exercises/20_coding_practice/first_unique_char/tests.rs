@@ -1,12 +1,9 @@
 use super::first_unique;
+use counted::expect;
 
 #[track_caller]
 fn check(s: &str, expected: Option<(usize, char)>) {
-    assert_eq!(
-        first_unique(s),
-        expected,
-        "first_unique({s:?}) (left is yours)"
-    );
+    expect!(first_unique(s), expected, "first_unique({s:?})");
 }
 
 #[test]
@@ -89,7 +86,7 @@ fn many_distinct_characters_are_not_quadratic() {
         doing.note(|| "60,000 distinct characters repeated twice, then a unique one".into());
         let once = String::from_iter(('\u{10000}'..).take(60_000));
         let s = format!("{once}{once}x");
-        assert_eq!(
+        expect!(
             first_unique(&s),
             Some((s.len() - 1, 'x')),
             "60,000 distinct characters repeated twice, then one x"
@@ -97,10 +94,10 @@ fn many_distinct_characters_are_not_quadratic() {
     });
     counted::ends(|doing| {
         doing.note(|| "'a' repeated 65,537 times".into());
-        assert_eq!(
+        expect!(
             first_unique(&"a".repeat(65_537)),
             None,
-            "'a' repeated 65,537 times (left is yours)"
+            "'a' repeated 65,537 times"
         );
     });
 }

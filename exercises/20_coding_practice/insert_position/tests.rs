@@ -1,5 +1,5 @@
 use super::lower_bound;
-use counted::{Probe, at_most, counts};
+use counted::{Probe, at_most, counts, expect, expect_at_most};
 
 /// Returns your result. Fails with a message if the search doesn't terminate.
 #[track_caller]
@@ -11,11 +11,7 @@ fn search(xs: &[i64], x: i64) -> usize {
 #[track_caller]
 fn check(xs: &[i64], x: i64) {
     let expected = xs.iter().take_while(|item| **item < x).count();
-    assert_eq!(
-        search(xs, x),
-        expected,
-        "lower_bound({xs:?}, {x}) (left is yours)"
-    );
+    expect!(search(xs, x), expected, "lower_bound({xs:?}, {x})");
 }
 
 #[test]
@@ -49,11 +45,8 @@ fn largest_value_goes_at_the_end() {
 #[test]
 fn returns_zero_for_empty_slice() {
     check(&[], 5);
-    let (_, did) = counts(|| lower_bound(&[], &Probe::new(5)));
-    assert_eq!(
-        did.comparisons, 0,
-        "an empty slice: your comparisons (left)"
-    );
+    let comparisons = || counts(|| lower_bound(&[], &Probe::new(5))).1.comparisons;
+    expect_at_most!(comparisons(), 0, "comparisons", "lower_bound([], 5)");
 }
 
 #[test]
@@ -81,16 +74,10 @@ fn handles_all_short_sorted_slices() {
 fn does_not_scan_linearly() {
     let xs: Vec<Probe<u32>> = (0..1_000).map(Probe::new).collect();
     for x in [500, 999] {
-        let (answer, did) = counts(|| at_most(10_000, || lower_bound(&xs, &Probe::new(x))));
-        assert_eq!(
-            answer, x as usize,
-            "1,000 consecutive numbers starting at 0: the index of {x} (left is yours)"
-        );
-        assert!(
-            did.comparisons <= 100,
-            "1,000 consecutive numbers starting at 0: {} comparisons for {x}, but the limit is 100",
-            did.comparisons
-        );
+        let input = format!("searching for {x} in 1,000 consecutive numbers from 0");
+        let call = || at_most(10_000, || lower_bound(&xs, &Probe::new(x)));
+        let (_, did) = counts(|| expect!(call(), x as usize, "{input}"));
+        expect_at_most!(did.comparisons, 100, "comparisons", "{input}");
     }
 }
 
@@ -101,17 +88,10 @@ fn uses_logarithmic_comparisons() {
         let allowed = u64::from(len.next_power_of_two().ilog2()) + 1;
         for place in [0, 1, len / 3, len / 2, len - 1, len] {
             let x = Probe::new(place as u32);
-            let (answer, did) = counts(|| at_most(10_000, || lower_bound(&all[..len], &x)));
-            assert_eq!(
-                answer, place,
-                "{len} consecutive numbers starting at 0: the index of {place} (left is yours)"
-            );
-            assert!(
-                did.comparisons <= allowed,
-                "{len} consecutive numbers starting at 0: {} comparisons for {place}, but the \
-                 limit is {allowed}",
-                did.comparisons
-            );
+            let input = format!("searching for {place} in {len} consecutive numbers from 0");
+            let call = || at_most(10_000, || lower_bound(&all[..len], &x));
+            let (_, did) = counts(|| expect!(call(), place, "{input}"));
+            expect_at_most!(did.comparisons, allowed, "comparisons", "{input}");
         }
     }
 }
@@ -122,18 +102,10 @@ fn duplicates_need_no_extra_comparisons() {
     for run in [2, 1_000, len / 2, len] {
         let xs: Vec<Probe<usize>> = (0..len).map(|i| Probe::new(i / run)).collect();
         for x in [0, len / run / 2, (len - 1) / run] {
-            let (answer, did) = counts(|| at_most(2_000_000, || lower_bound(&xs, &Probe::new(x))));
-            assert_eq!(
-                answer,
-                x * run,
-                "{len} elements, each number repeated {run} times: the index of {x} (left is yours)"
-            );
-            assert!(
-                did.comparisons <= 21,
-                "{len} elements, each number repeated {run} times: {} comparisons for {x}, but \
-                 the limit is 21",
-                did.comparisons
-            );
+            let input = format!("searching for {x} in {len} numbers, each repeated {run} times");
+            let call = || at_most(2_000_000, || lower_bound(&xs, &Probe::new(x)));
+            let (_, did) = counts(|| expect!(call(), x * run, "{input}"));
+            expect_at_most!(did.comparisons, 21, "comparisons", "{input}");
         }
     }
 }

@@ -1,13 +1,9 @@
 use super::longest_built;
-use counted::ends;
+use counted::{ends, expect};
 
 #[track_caller]
 fn check(words: &[&str], expected: Option<&str>) {
-    assert_eq!(
-        longest_built(words),
-        expected,
-        "longest_built({words:?}) (left is yours)"
-    );
+    expect!(longest_built(words), expected, "longest_built({words:?})");
 }
 
 #[test]
@@ -21,16 +17,16 @@ fn finds_longest_buildable_word() {
     check(&["go", "gold", "g", "gol", "god", "silver"], Some("gold"));
     let long = "a".repeat(300);
     let mut words: Vec<&str> = (1..=300).map(|end| &long[..end]).collect();
-    assert_eq!(
+    expect!(
         longest_built(&words).map(str::len),
         Some(300),
-        "words of 1 to 300 a's: the length of the result (left is yours)"
+        "words of 1 to 300 a's: the length of the result"
     );
     words.remove(279);
-    assert_eq!(
+    expect!(
         longest_built(&words).map(str::len),
         Some(279),
-        "words of 1 to 300 a's, except 280: the length of the result (left is yours)"
+        "words of 1 to 300 a's, except 280: the length of the result"
     );
 }
 
@@ -109,10 +105,10 @@ fn handles_thirty_thousand_words() {
             .flat_map(|word| (1..=20).map(move |end| &word[..end]))
             .collect();
         rng.shuffle(&mut words);
-        assert_eq!(
+        expect!(
             longest_built(&words),
             longest.iter().min().map(String::as_str),
-            "all prefixes of 1,500 words of 20 letters (left is yours)"
+            "all prefixes of 1,500 words of 20 letters"
         );
     });
 }
@@ -125,10 +121,10 @@ fn handles_many_unbuildable_words() {
         let alone = rng.vec(60_000, |rng| rng.word(20));
         let mut words: Vec<&str> = alone.iter().map(String::as_str).collect();
         words.push("a");
-        assert_eq!(
+        expect!(
             longest_built(&words),
             Some("a"),
-            "60,000 words of 20 letters without their prefixes, and \"a\" (left is yours)"
+            "60,000 words of 20 letters without their prefixes, and \"a\""
         );
     });
 }

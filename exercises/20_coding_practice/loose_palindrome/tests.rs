@@ -1,14 +1,15 @@
 use super::is_loose_palindrome;
+use counted::{allocations, expect, expect_at_most};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
 #[track_caller]
 fn check(s: &str, expected: bool) {
-    assert_eq!(
+    expect!(
         is_loose_palindrome(s),
         expected,
-        "is_loose_palindrome({s:?}) (left is yours)"
+        "is_loose_palindrome({s:?})"
     );
 }
 
@@ -112,27 +113,17 @@ fn handles_a_million_characters_without_allocating() {
         doing.note(|| "a million characters".into());
         let half = "Some, words é".repeat(38_461);
         let s: String = half.chars().chain(half.chars().rev()).collect();
-        let (answer, heap) = counted::allocations(|| is_loose_palindrome(&s));
-        assert!(
-            answer,
-            "a string of a million characters followed by its reverse"
-        );
-        assert_eq!(
-            heap.calls, 0,
-            "a string of a million characters: your allocations (left)"
-        );
+        let input = "half a million characters followed by their reverse";
+        let (_, heap) = allocations(|| expect!(is_loose_palindrome(&s), true, "{input}"));
+        expect_at_most!(heap.calls, 0, "allocations", "{input}");
     });
     counted::ends(|doing| {
         for (side, times) in [("a", 0), ("a", 100_000), (".", 100_000)] {
             let what = format!("\"Xy\" with {times} repetitions of {side:?} on each side");
             doing.note(|| what.clone());
             let s = format!("{0}Xy{0}", side.repeat(times));
-            let (answer, heap) = counted::allocations(|| is_loose_palindrome(&s));
-            assert_eq!(
-                (answer, heap.calls),
-                (false, 0),
-                "{what}: your answer and allocations (left)"
-            );
+            let (_, heap) = allocations(|| expect!(is_loose_palindrome(&s), false, "{what}"));
+            expect_at_most!(heap.calls, 0, "allocations", "{what}");
         }
     });
 }

@@ -1,5 +1,5 @@
 use super::majority;
-use counted::{Probe, allocations, at_most, counts};
+use counted::{Probe, allocations, at_most, counts, expect, expect_at_most};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -11,18 +11,17 @@ struct Vote(u8);
 #[track_caller]
 fn check(votes: &[u8], expected: Option<u8>) {
     let items: Vec<Vote> = votes.iter().map(|&vote| Vote(vote)).collect();
-    let answer = majority(&items).map(|vote| vote.0);
-    assert_eq!(
-        answer, expected,
-        "the majority of {votes:?} (left is yours)"
+    expect!(
+        majority(&items).map(|vote| vote.0),
+        expected,
+        "majority({votes:?})"
     );
     let items: Vec<Probe<u8>> = votes.iter().copied().map(Probe::new).collect();
-    let (_, did) = counts(|| majority(&items));
-    assert!(
-        did.comparisons <= 2 * votes.len() as u64,
-        "{votes:?}: {} comparisons, but the limit is {}",
-        did.comparisons,
-        2 * votes.len()
+    expect_at_most!(
+        counts(|| majority(&items)).1.comparisons,
+        2 * votes.len() as u64,
+        "comparisons",
+        "majority({votes:?})"
     );
 }
 
@@ -92,11 +91,13 @@ fn uses_at_most_two_comparisons_per_element() {
     ];
     for (order, values) in orders {
         let items: Vec<Probe<u32>> = values.into_iter().map(Probe::new).collect();
-        let (_, did) = counts(|| at_most(1_000_000, || majority(&items)));
-        assert!(
-            did.comparisons <= 40_000,
-            "20,000 items, {order}: {} comparisons, but the limit is 40,000",
-            did.comparisons
+        expect_at_most!(
+            counts(|| at_most(1_000_000, || majority(&items)))
+                .1
+                .comparisons,
+            40_000,
+            "comparisons",
+            "20,000 items, {order}"
         );
     }
 }
@@ -104,16 +105,16 @@ fn uses_at_most_two_comparisons_per_element() {
 #[test]
 fn nothing_is_allocated() {
     let items: Vec<Vote> = (0..=100).map(|i| Vote(i % 2)).collect();
-    let (answer, heap) = allocations(|| majority(&items));
-    assert_eq!(
-        answer,
-        Some(&Vote(0)),
-        "0, 1, 0, 1, ... 0: 51 of 101 items are 0"
-    );
-    assert_eq!(heap.calls, 0, "101 items: your allocations (left)");
+    let input = "0, 1, 0, 1, ... 0, where 51 of 101 items are 0";
+    let (_, heap) = allocations(|| expect!(majority(&items), Some(&Vote(0)), "{input}"));
+    expect_at_most!(heap.calls, 0, "allocations", "{input}");
     for len in [0, 1, 2, 100] {
-        let (_, heap) = allocations(|| majority(&items[..len]));
-        assert_eq!(heap.calls, 0, "{len} items: your allocations (left)");
+        expect_at_most!(
+            allocations(|| majority(&items[..len])).1.calls,
+            0,
+            "allocations",
+            "{len} items that alternate between 0 and 1"
+        );
     }
 }
 
@@ -121,10 +122,10 @@ fn nothing_is_allocated() {
 fn one_vote_decides_a_large_election() {
     for (twos, expected) in [(69_999, Some(1)), (70_000, None), (70_001, Some(2))] {
         let items = [vec![Probe::new(1_u8); 70_000], vec![Probe::new(2); twos]].concat();
-        let answer = at_most(1_000_000, || majority(&items)).map(|item| *item.inner());
-        assert_eq!(
-            answer, expected,
-            "70000 ones, then {twos} twos (left is yours)"
+        expect!(
+            at_most(1_000_000, || majority(&items)).map(|item| *item.inner()),
+            expected,
+            "70000 ones, then {twos} twos"
         );
     }
 }

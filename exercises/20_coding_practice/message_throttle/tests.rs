@@ -1,4 +1,5 @@
 use super::Throttle;
+use counted::{allocations, expect, expect_at_most};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -9,10 +10,10 @@ fn check(window: u64, script: &[(u64, &str, bool)]) {
     let mut throttle = Throttle::new(window);
     for (i, &(now, message, expected)) in script.iter().enumerate() {
         let before: Vec<(u64, &str)> = script[..i].iter().map(|call| (call.0, call.1)).collect();
-        assert_eq!(
+        expect!(
             throttle.allow(now, message),
             expected,
-            "window {window}, after the calls {before:?}: allow({now}, {message:?}) (left is yours)"
+            "window {window}, after the calls {before:?}: allow({now}, {message:?})"
         );
     }
 }
@@ -86,11 +87,10 @@ fn messages_are_independent() {
     }
     let (mut throttle, long) = (Throttle::new(10), "é".repeat(2_500));
     for (middle, expected) in [(1, true), (2, true), (1, false)] {
-        assert_eq!(
+        expect!(
             throttle.allow(1, &format!("{long}{middle}{long}")),
             expected,
-            "messages of 5,000 é's with 1, 2 and 1 in the middle: the one with {middle} (left \
-             is yours)"
+            "messages of 5,000 é's with 1, 2 and 1 in the middle: the one with {middle}"
         );
     }
 }
@@ -133,11 +133,10 @@ fn random_sequences_match_reference() {
             let message = *rng.pick(&["a", "b", "c", "d"]);
             let last = passed.iter().rev().find(|(_, text)| *text == message);
             let expected = last.is_none_or(|(at, _)| now - at >= window);
-            assert_eq!(
+            expect!(
                 throttle.allow(now, message),
                 expected,
-                "window {window}, call {call}: allow({now}, {message:?}), last allowed at {:?} \
-                 (left is yours)",
+                "window {window}, call {call}: allow({now}, {message:?}), last allowed at {:?}",
                 last.map(|(at, _)| at)
             );
             if expected {
@@ -149,39 +148,39 @@ fn random_sequences_match_reference() {
 
 #[test]
 fn evicts_expired_messages() {
-    let (throttle, heap) = counted::allocations(|| {
+    let run = || {
         let mut throttle = Throttle::new(100);
         for now in 0..20_000 {
-            assert!(
+            expect!(
                 throttle.allow(now, &format!("request {now} failed")),
+                true,
                 "a new message at {now}"
             );
         }
         throttle
-    });
-    assert!(
-        heap.left <= 64 * 1024,
-        "20,000 distinct messages, one per second, with a window of 100: the throttle holds {} \
-         bytes, but the limit is 65,536",
-        heap.left
+    };
+    expect_at_most!(
+        allocations(run).1.left,
+        64 * 1024,
+        "bytes in use",
+        "20,000 distinct messages, one per second, window 100"
     );
-    drop(throttle);
     for (window, each_second) in [(0, 5_000), (1, 10)] {
-        let (_throttle, heap) = counted::allocations(|| {
+        let run = || {
             let mut throttle = Throttle::new(window);
             for i in 0..5_000 {
                 throttle.allow(i / each_second, &format!("request {i} failed"));
             }
             throttle
-        });
-        assert!(
-            heap.left <= 64 * 1024,
-            "5,000 messages, {each_second} per second, window {window}: the throttle holds {} \
-             bytes, but the limit is 65,536",
-            heap.left
+        };
+        expect_at_most!(
+            allocations(run).1.left,
+            64 * 1024,
+            "bytes in use",
+            "5,000 messages, {each_second} per second, window {window}"
         );
     }
-    let (_throttle, heap) = counted::allocations(|| {
+    let run = || {
         let mut throttle = Throttle::new(100);
         for i in 0..50 {
             throttle.allow(0, &format!("{i:4000}"));
@@ -190,35 +189,34 @@ fn evicts_expired_messages() {
             throttle.allow(now, "a");
         }
         throttle
-    });
-    assert!(
-        heap.left <= 64 * 1024,
-        "50 long messages, then only \"a\" for ten windows: the throttle holds {} bytes, but \
-         the limit is 65,536",
-        heap.left
+    };
+    expect_at_most!(
+        allocations(run).1.left,
+        64 * 1024,
+        "bytes in use",
+        "50 long messages, then only \"a\" for ten windows"
     );
 }
 
 #[test]
 fn rejected_attempts_use_no_memory() {
-    let (throttle, heap) = counted::allocations(|| {
+    let run = || {
         let mut throttle = Throttle::new(100);
         for call in 0..20_000 {
-            assert_eq!(
+            expect!(
                 throttle.allow(7, "the database is down"),
                 call == 0,
-                "call {call} with the same message at the same time (left is yours)"
+                "call {call} with the same message at the same time"
             );
         }
         throttle
-    });
-    assert!(
-        heap.left <= 64 * 1024,
-        "the same message 20,000 times in one second: the throttle holds {} bytes, but the \
-         limit is 65,536",
-        heap.left
+    };
+    expect_at_most!(
+        allocations(run).1.left,
+        64 * 1024,
+        "bytes in use",
+        "the same message 20,000 times in one second"
     );
-    drop(throttle);
 }
 
 #[test]
@@ -227,13 +225,15 @@ fn allow_does_not_scan_all_messages() {
         doing.note(|| "60,000 distinct messages in one window".into());
         let mut throttle = Throttle::new(1_000);
         for i in 0..60_000 {
-            assert!(
+            expect!(
                 throttle.allow(7, &i.to_string()),
+                true,
                 "the message \"{i}\" for the first time"
             );
         }
-        assert!(
-            !throttle.allow(1_006, "5"),
+        expect!(
+            throttle.allow(1_006, "5"),
+            false,
             "the message \"5\" for the second time, 999 seconds later"
         );
     });
@@ -244,8 +244,11 @@ fn allow_does_not_scan_all_messages() {
         let mut throttle = Throttle::new(20_000);
         for now in 0..40_000 {
             let text = now.to_string();
-            let got = [throttle.allow(now, &text), throttle.allow(now, &text)];
-            assert_eq!(got, [true, false], "twice at {now} (left is yours)");
+            expect!(
+                [throttle.allow(now, &text), throttle.allow(now, &text)],
+                [true, false],
+                "window 20,000, with a new message every second: allow({now}, {text:?}) twice"
+            );
         }
     });
 }

@@ -1,5 +1,5 @@
 use super::next_greater;
-use counted::{Probe, at_most, counts};
+use counted::{Case, Probe, at_most, counts, expect, expect_at_most};
 
 #[track_caller]
 fn check(xs: &[u8]) {
@@ -10,11 +10,7 @@ fn check(xs: &[u8]) {
             .map(|steps| at + steps)
     };
     let expected: Vec<Option<usize>> = (0..xs.len()).map(ahead).collect();
-    assert_eq!(
-        next_greater(xs),
-        expected,
-        "next_greater({xs:?}) (left is yours)"
-    );
+    expect!(next_greater(xs), expected, "next_greater({xs:?})");
 }
 
 #[test]
@@ -79,19 +75,15 @@ fn uses_at_most_two_comparisons_per_element() {
     ];
     for (order, values) in orders {
         let xs: Vec<Probe<u32>> = values.into_iter().map(Probe::new).collect();
-        let (answer, did) = counts(|| at_most(1_000_000, || next_greater(&xs)));
-        assert_eq!(
-            answer.len(),
-            xs.len(),
-            "{} items, {order}: the length of the answer (left)",
-            xs.len()
-        );
-        assert!(
-            did.comparisons <= 2 * xs.len() as u64,
-            "{} items, {order}: {} comparisons, but the limit is {}",
-            xs.len(),
+        let len = xs.len();
+        let call = || at_most(1_000_000, || next_greater(&xs)).len();
+        let (_, did) =
+            counts(|| expect!(call(), len, "the result's length for {len} items, {order}"));
+        expect_at_most!(
             did.comparisons,
-            2 * xs.len()
+            2 * len as u64,
+            "comparisons",
+            "{len} items, {order}"
         );
     }
 }
@@ -100,12 +92,16 @@ fn uses_at_most_two_comparisons_per_element() {
 fn the_greater_item_may_be_far_away() {
     let values = (0..70_000).rev().chain([77_777]);
     let xs: Vec<Probe<u32>> = values.map(Probe::new).collect();
-    let answer = at_most(1_000_000, || next_greater(&xs));
+    let case = Case {
+        input: format_args!("70,000 decreasing elements, then the maximum"),
+        expected: format_args!("Some(70000) for every element but the last"),
+    };
+    let answer = case.run(|| at_most(1_000_000, || next_greater(&xs)));
     for (at, got) in answer.into_iter().enumerate() {
-        assert_eq!(
+        expect!(
             got,
             (at < 70_000).then_some(70_000),
-            "70,000 decreasing elements, then the maximum: entry {at} (left is yours)"
+            "70,000 decreasing elements, then the maximum: entry {at}"
         );
     }
 }

@@ -1,4 +1,5 @@
 use super::RecentRequests;
+use counted::{allocations, expect, expect_at_most};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -9,10 +10,10 @@ fn check(window: u64, script: &[(u64, usize)]) {
     let mut requests = RecentRequests::new(window);
     for (i, &(at, expected)) in script.iter().enumerate() {
         let before: Vec<u64> = script[..i].iter().map(|hit| hit.0).collect();
-        assert_eq!(
+        expect!(
             requests.hit(at),
             expected,
-            "window {window}, after hits at {before:?}: hit({at}) (left is yours)"
+            "window {window}, after hits at {before:?}: hit({at})"
         );
     }
 }
@@ -76,10 +77,10 @@ fn random_sequences_match_reference() {
             hits.push(now);
             let expected = hits.iter().filter(|hit| now - **hit <= window).count();
             let last = &hits[hits.len().saturating_sub(15)..];
-            assert_eq!(
+            expect!(
                 requests.hit(now),
                 expected,
-                "window {window}, the last hits were at {last:?} (left is your last answer)"
+                "window {window}, the last hits were at {last:?}, ending with hit({now})"
             );
         }
     });
@@ -87,36 +88,37 @@ fn random_sequences_match_reference() {
 
 #[test]
 fn drops_expired_requests() {
-    let (requests, heap) = counted::allocations(|| {
+    let run = || {
         let mut requests = RecentRequests::new(9);
         for at in 0..100_000 {
             let expected = 10.min(at as usize + 1);
-            assert_eq!(
+            expect!(
                 requests.hit(at),
                 expected,
                 "window 9, one hit per millisecond starting at 0: hit({at})"
             );
         }
         requests
-    });
-    assert!(
-        heap.left <= 4 * 1024,
-        "100,000 hits with ten per window: {} bytes in use, but the limit is 4,096",
-        heap.left
+    };
+    expect_at_most!(
+        allocations(run).1.left,
+        4 * 1024,
+        "bytes in use",
+        "100,000 hits with ten per window"
     );
-    drop(requests);
     for window in [0, 9_000] {
-        let (_requests, heap) = counted::allocations(|| {
+        let run = || {
             let mut requests = RecentRequests::new(window);
             for second in 0..3_000 {
                 requests.hit(second * 1_000);
             }
             requests
-        });
-        assert!(
-            heap.left <= 4 * 1024,
-            "window {window}, 3,000 hits one second apart: {} bytes in use, but the limit is 4,096",
-            heap.left
+        };
+        expect_at_most!(
+            allocations(run).1.left,
+            4 * 1024,
+            "bytes in use",
+            "window {window}, 3,000 hits one second apart"
         );
     }
 }
@@ -127,14 +129,14 @@ fn hit_does_not_scan_the_window() {
         doing.note(|| "300,000 hits in one window, then 300,000 that expire them".into());
         let mut requests = RecentRequests::new(300_000);
         for at in 0..300_000 {
-            assert_eq!(
+            expect!(
                 requests.hit(at),
                 at as usize + 1,
                 "window 300,000, one hit per millisecond starting at 0: hit({at})"
             );
         }
         for at in 300_001..600_000 {
-            assert_eq!(
+            expect!(
                 requests.hit(at),
                 300_000,
                 "window 300,000, one hit per millisecond except at 300,000: hit({at})"
@@ -145,9 +147,17 @@ fn hit_does_not_scan_the_window() {
         doing.note(|| "window 10: 70,000 hits at 5, one at 15 and one at 16".into());
         let mut requests = RecentRequests::new(10);
         for count in 1..=70_000 {
-            assert_eq!(requests.hit(5), count, "hit(5) (left is yours)");
+            expect!(requests.hit(5), count, "window 10: hit(5), {count} times");
         }
-        assert_eq!(requests.hit(15), 70_001, "hit(15) (left is yours)");
-        assert_eq!(requests.hit(16), 2, "hit(16) (left is yours)");
+        expect!(
+            requests.hit(15),
+            70_001,
+            "window 10, after 70,000 hits at 5: hit(15)"
+        );
+        expect!(
+            requests.hit(16),
+            2,
+            "window 10, after 70,000 hits at 5 and one at 15: hit(16)"
+        );
     });
 }

@@ -1,5 +1,5 @@
 use super::{from_roman, to_roman};
-use counted::{allocations, ends};
+use counted::{allocations, ends, expect, expect_at_most};
 use std::collections::HashMap;
 
 #[global_allocator]
@@ -20,11 +20,7 @@ fn standard(n: u16) -> String {
 
 #[track_caller]
 fn check_reads(text: &str, expected: Option<u16>) {
-    assert_eq!(
-        from_roman(text),
-        expected,
-        "from_roman({text:?}) (left is yours)"
-    );
+    expect!(from_roman(text), expected, "from_roman({text:?})");
 }
 
 #[test]
@@ -37,11 +33,7 @@ fn formats_small_numbers() {
         (8, "VIII"),
         (17, "XVII"),
     ] {
-        assert_eq!(
-            to_roman(n).as_deref(),
-            Some(text),
-            "to_roman({n}) (left is yours)"
-        );
+        expect!(to_roman(n), Some(text.to_string()), "to_roman({n})");
     }
 }
 
@@ -55,23 +47,19 @@ fn fours_and_nines_are_subtractions() {
         (400, "CD"),
         (1994, "MCMXCIV"),
     ] {
-        assert_eq!(
-            to_roman(n).as_deref(),
-            Some(text),
-            "to_roman({n}) (left is yours)"
-        );
+        expect!(to_roman(n), Some(text.to_string()), "to_roman({n})");
     }
 }
 
 #[test]
 fn formats_only_1_to_3999() {
-    assert_eq!(
-        to_roman(3999).as_deref(),
-        Some("MMMCMXCIX"),
-        "to_roman(3999) (left is yours)"
+    expect!(
+        to_roman(3999),
+        Some("MMMCMXCIX".to_string()),
+        "to_roman(3999)"
     );
     for n in [0, 4000, 4001, 10_000, u16::MAX] {
-        assert_eq!(to_roman(n), None, "to_roman({n}) (left is yours)");
+        expect!(to_roman(n), None, "to_roman({n})");
     }
 }
 
@@ -136,10 +124,10 @@ fn rejects_very_long_strings() {
         ("CM", 1_000),
         ("é", 100),
     ] {
-        assert_eq!(
+        expect!(
             from_roman(&piece.repeat(times)),
             None,
-            "from_roman of {times} repetitions of {piece:?} (left is yours)"
+            "from_roman of {times} repetitions of {piece:?}"
         );
     }
 }
@@ -147,11 +135,7 @@ fn rejects_very_long_strings() {
 #[test]
 fn formats_all_numbers_in_standard_form() {
     for n in 1..=3999 {
-        assert_eq!(
-            to_roman(n),
-            Some(standard(n)),
-            "to_roman({n}) (left is yours)"
-        );
+        expect!(to_roman(n), Some(standard(n)), "to_roman({n})");
     }
 }
 
@@ -178,24 +162,24 @@ fn accepts_exactly_the_standard_forms() {
 #[test]
 fn a_call_makes_at_most_eight_allocations() {
     for text in ["MMMDCCCLXXXVIII", "MCMXCIV", "IIII", "I"] {
-        let (_, heap) = allocations(|| from_roman(text));
-        assert!(
-            heap.calls <= 8,
-            "from_roman({text:?}): {} allocations, but the limit is 8",
-            heap.calls
+        expect_at_most!(
+            allocations(|| from_roman(text)).1.calls,
+            8,
+            "allocations",
+            "from_roman({text:?})"
         );
     }
-    let (_, heap) = allocations(|| to_roman(3888));
-    assert!(
-        heap.calls <= 8,
-        "to_roman(3888): {} allocations, but the limit is 8",
-        heap.calls
+    expect_at_most!(
+        allocations(|| to_roman(3888)).1.calls,
+        8,
+        "allocations",
+        "to_roman(3888)"
     );
     let long = "I".repeat(100_000);
-    let (_, heap) = allocations(|| from_roman(&long));
-    assert!(
-        heap.calls <= 8,
-        "from_roman of 100,000 I's: {} allocations, but the limit is 8",
-        heap.calls
+    expect_at_most!(
+        allocations(|| from_roman(&long)).1.calls,
+        8,
+        "allocations",
+        "from_roman of 100,000 I's"
     );
 }

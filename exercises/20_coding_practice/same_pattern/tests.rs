@@ -1,12 +1,12 @@
 use super::same_pattern;
-use counted::{Probe, at_most, counts};
+use counted::{Probe, at_most, counts, expect, expect_at_most};
 
 #[track_caller]
 fn check(a: &str, b: &str, expected: bool) {
-    assert_eq!(
+    expect!(
         same_pattern(a.as_bytes(), b.as_bytes()),
         expected,
-        "same_pattern({a:?}, {b:?}) (left is yours)"
+        "same_pattern({a:?}, {b:?})"
     );
 }
 
@@ -52,12 +52,14 @@ fn the_order_matters_and_not_only_the_counts() {
 #[test]
 fn the_two_sides_may_have_different_types() {
     let users = ["ann".to_string(), "bob".to_string(), "ann".to_string()];
-    assert!(
+    expect!(
         same_pattern(&users, &[1, 2, 1]),
+        true,
         "ann, bob, ann and 1, 2, 1"
     );
-    assert!(
-        !same_pattern(&users, &[1, 2, 2]),
+    expect!(
+        same_pattern(&users, &[1, 2, 2]),
+        false,
         "ann, bob, ann and 1, 2, 2"
     );
 }
@@ -67,23 +69,27 @@ fn handles_more_than_256_distinct_values() {
     let different: Vec<u32> = (0..300).collect();
     let renamed: Vec<u32> = (0..300).map(|i| 3 * i + 7).collect();
     let reused: Vec<u32> = (0..300).map(|i| i % 256).collect();
-    assert!(
+    expect!(
         same_pattern(&different, &renamed),
+        true,
         "the numbers 0 to 299, and each of them times 3 plus 7"
     );
-    assert!(
-        !same_pattern(&different, &reused),
+    expect!(
+        same_pattern(&different, &reused),
+        false,
         "the numbers 0 to 299, and 0 to 255 followed by 0 to 43"
     );
-    assert!(
-        !same_pattern(&reused, &different),
+    expect!(
+        same_pattern(&reused, &different),
+        false,
         "the numbers 0 to 255 followed by 0 to 43, and 0 to 299"
     );
     let different: Vec<Probe<u32>> = (0..=65_536).map(Probe::new).collect();
     let reused = [&different[..65_536], &different[..1]].concat();
-    assert!(
-        !at_most(16 * 65_537, || same_pattern(&different, &reused)),
-        "0 to 65,536, and 0 to 65,535 followed by 0: expected false, got true"
+    expect!(
+        at_most(16 * 65_537, || same_pattern(&different, &reused)),
+        false,
+        "0 to 65,536, and 0 to 65,535 followed by 0"
     );
 }
 
@@ -121,14 +127,14 @@ fn runs_in_linear_time() {
     ] {
         let a: Vec<Probe<u32>> = (0..10_000).map(|i| Probe::new(i % modulus)).collect();
         let b: Vec<Probe<u32>> = (0..10_000).map(|i| Probe::new(i % modulus + 7)).collect();
-        let (answer, did) = counts(|| at_most(1_000_000, || same_pattern(&a, &b)));
-        assert!(answer, "10,000 numbers and each of them plus 7, {what}");
-        let steps = did.comparisons + did.hashes;
-        assert!(
-            steps <= 160_000,
-            "10,000 elements, {what}: {} comparisons and {} hashes, but the combined limit is 160,000",
-            did.comparisons,
-            did.hashes
+        let input = format!("10,000 numbers and each of them plus 7, {what}");
+        let call = || at_most(1_000_000, || same_pattern(&a, &b));
+        let (_, did) = counts(|| expect!(call(), true, "{input}"));
+        expect_at_most!(
+            did.comparisons + did.hashes,
+            160_000,
+            "comparisons and hashes",
+            "{input}"
         );
     }
 }
@@ -150,10 +156,10 @@ fn handles_hash_collisions() {
         ([1, 1], [3, 4], false),
         ([1, 2], [3, 4], true),
     ] {
-        assert_eq!(
+        expect!(
             same_pattern(&a.map(Clash), &b.map(Clash)),
             expected,
-            "{a:?} and {b:?}, where all hashes are equal (left is yours)"
+            "{a:?} and {b:?}, where all hashes are equal"
         );
     }
 }

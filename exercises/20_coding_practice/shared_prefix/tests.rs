@@ -1,15 +1,12 @@
 use super::shared_prefix;
+use counted::{allocations, expect, expect_at_most};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
 #[track_caller]
 fn check(words: &[&str], expected: &str) {
-    assert_eq!(
-        shared_prefix(words),
-        expected,
-        "the common prefix of {words:?} (left is yours)"
-    );
+    expect!(shared_prefix(words), expected, "shared_prefix({words:?})");
 }
 
 #[test]
@@ -46,10 +43,10 @@ fn a_later_word_never_makes_the_prefix_longer() {
     for at in [3, 150, 1_098, 1_099] {
         let mut words = vec!["abc"; 1_100];
         words[at] = "axc";
-        assert_eq!(
+        expect!(
             shared_prefix(&words),
             "a",
-            "1,100 copies of abc, except axc at index {at} (left is yours)"
+            "1,100 copies of abc, except axc at index {at}"
         );
     }
 }
@@ -95,8 +92,12 @@ fn nothing_is_allocated() {
         vec!["né", "nè", "n", ""],
         vec!["a"],
     ] {
-        let (_, heap) = counted::allocations(|| shared_prefix(&words));
-        assert_eq!(heap.calls, 0, "{words:?}: your allocations (left)");
+        expect_at_most!(
+            allocations(|| shared_prefix(&words)).1.calls,
+            0,
+            "allocations",
+            "shared_prefix({words:?})"
+        );
     }
 }
 
@@ -107,11 +108,10 @@ fn check_long_words(equal: usize) {
         doing.note(|| what.clone());
         let word = |rest: &str| "s".repeat(equal) + &rest.repeat(2_000_000 - equal);
         let (one, other) = (word("a"), word("b"));
-        let prefix = shared_prefix(&[&one, &other]);
-        assert_eq!(
-            prefix.len(),
+        expect!(
+            shared_prefix(&[&one, &other]).len(),
             equal,
-            "{what}: the prefix's length (left is yours)"
+            "{what}: the prefix's length"
         );
     });
 }

@@ -1,13 +1,13 @@
 use super::is_subsequence;
-use counted::{Counted, at_most, counts};
+use counted::{Counted, at_most, counts, expect, expect_at_most};
 use std::collections::HashSet;
 
 #[track_caller]
 fn check(needle: &str, hay: &str, expected: bool) {
-    assert_eq!(
+    expect!(
         is_subsequence(needle.as_bytes(), hay.as_bytes()),
         expected,
-        "is {needle:?} a subsequence of {hay:?}? (left is yours)"
+        "is_subsequence({needle:?}, {hay:?})"
     );
 }
 
@@ -77,13 +77,10 @@ fn all_short_strings_match_brute_force() {
 fn does_not_backtrack_over_equal_elements() {
     let hay: Vec<Counted<char>> = (0..1_000).map(|_| Counted::new('a')).collect();
     let needle = ['a', 'a', 'a', 'b'].map(Counted::new);
-    let (answer, did) = counts(|| at_most(100_000, || is_subsequence(&needle, &hay)));
-    assert!(!answer, "is \"aaab\" a subsequence of 1,000 a's?");
-    assert!(
-        did.comparisons <= 1_000,
-        "\"aaab\" in 1,000 a's: {} comparisons, but the limit is 1,000",
-        did.comparisons
-    );
+    let input = "the needle \"aaab\" in a haystack of 1,000 a's";
+    let call = || at_most(100_000, || is_subsequence(&needle, &hay));
+    let (_, did) = counts(|| expect!(call(), false, "{input}"));
+    expect_at_most!(did.comparisons, 1_000, "comparisons", "{input}");
 }
 
 #[test]
@@ -111,34 +108,27 @@ fn uses_at_most_one_comparison_per_haystack_element() {
     ];
     for (what, needle, expected) in cases {
         let (needle, hay) = (items(needle), items(&hay));
-        let (answer, did) = counts(|| at_most(1_000_000, || is_subsequence(&needle, &hay)));
-        assert_eq!(
-            answer, expected,
-            "a haystack of 10,000 distinct items, where the needle is {what} (left is yours)"
-        );
-        assert!(
-            did.comparisons <= 10_000,
-            "a haystack of 10,000 distinct items, where the needle is {what}: {} comparisons, \
-             but the limit is 10,000",
-            did.comparisons
-        );
+        let input = format!("a haystack of 10,000 distinct items, where the needle is {what}");
+        let call = || at_most(1_000_000, || is_subsequence(&needle, &hay));
+        let (_, did) = counts(|| expect!(call(), expected, "{input}"));
+        expect_at_most!(did.comparisons, 10_000, "comparisons", "{input}");
     }
     for hay in (0..=4).flat_map(|len| (0..1 << len).map(move |code| text(len, code))) {
         for needle in ["", "a", "aa", "ab", "aba"] {
             let [wanted, given] = [needle, &hay]
                 .map(|text| Vec::from_iter(text.chars().map(|c| Counted::new(u32::from(c)))));
-            let (_, did) = counts(|| is_subsequence(&wanted, &given));
-            assert!(
-                did.comparisons <= hay.len() as u64,
-                "{needle:?} in {hay:?}: {} comparisons, but the limit is {}",
-                did.comparisons,
-                hay.len()
+            expect_at_most!(
+                counts(|| is_subsequence(&wanted, &given)).1.comparisons,
+                hay.len() as u64,
+                "comparisons",
+                "is_subsequence({needle:?}, {hay:?})"
             );
         }
     }
     let hay = items(&Vec::from_iter(0..70_000));
-    assert!(
+    expect!(
         at_most(70_000, || is_subsequence(&hay[69_998..], &hay)),
-        "the needle is the last two of 70,000 items: expected true, got false"
+        true,
+        "the needle is the last two of 70,000 items"
     );
 }

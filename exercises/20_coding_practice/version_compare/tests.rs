@@ -1,4 +1,5 @@
 use super::compare_versions;
+use counted::expect;
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
 #[track_caller]
@@ -7,17 +8,16 @@ fn check(a: &str, b: &str, expected: Option<Ordering>) {
         0..100 => format!("{text:?}"),
         len => format!("{:?}... of {len} bytes", &text[..20]),
     };
-    let pair = format!("({}, {})", show(a), show(b));
-    assert_eq!(
+    let (first, second) = (show(a), show(b));
+    expect!(
         compare_versions(a, b),
         expected,
-        "compare_versions{pair} (left is yours)"
+        "compare_versions({first}, {second})"
     );
-    let turned = expected.map(Ordering::reverse);
-    assert_eq!(
+    expect!(
         compare_versions(b, a),
-        turned,
-        "compare_versions{pair}, with the arguments swapped (left is yours)"
+        expected.map(Ordering::reverse),
+        "compare_versions({second}, {first})"
     );
 }
 
@@ -148,21 +148,21 @@ fn runs_in_linear_time() {
     counted::ends(|doing| {
         doing.note(|| "two numbers of a million digits".into());
         let (a, b) = ("7".repeat(1_000_000), "7".repeat(999_999) + "8");
-        assert_eq!(
+        expect!(
             compare_versions(&a, &b),
             Some(Less),
             "a million sevens, and the same with an eight at the end"
         );
         doing.note(|| "two million zeros in front of a 1".into());
         let a = "0".repeat(2_000_000) + "1";
-        assert_eq!(
+        expect!(
             compare_versions(&a, "1"),
             Some(Equal),
             "two million zeros and a 1, compared with 1"
         );
         doing.note(|| "100,000 numbers".into());
         let a = "0.".repeat(100_000) + "1";
-        assert_eq!(
+        expect!(
             compare_versions(&a, "0"),
             Some(Greater),
             "100,000 zero components followed by a 1, compared with 0"

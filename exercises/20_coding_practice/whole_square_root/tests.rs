@@ -1,22 +1,9 @@
 use super::whole_root;
-use counted::ends;
+use counted::{ends, expect};
 
-/// Checks one result against the definition of the integer square root.
 #[track_caller]
 fn check(x: u64) {
-    let root = whole_root(x);
-    let square = |r: u64| u128::from(r) * u128::from(r);
-    assert!(
-        square(root) <= u128::from(x),
-        "whole_root({x}) is {root}, but {root} * {root} = {} is larger than {x}",
-        square(root)
-    );
-    assert!(
-        u128::from(x) < (u128::from(root) + 1).pow(2),
-        "whole_root({x}) is {root}, but {} * {} is also at most {x}",
-        root + 1,
-        root + 1
-    );
+    expect!(whole_root(x), x.isqrt(), "whole_root({x})");
 }
 
 #[test]
@@ -24,12 +11,7 @@ fn returns_root_of_perfect_square() {
     ends(|doing| {
         for root in [2, 3, 4, 5, 10, 1_000] {
             doing.note(|| format!("whole_root({})", root * root));
-            assert_eq!(
-                whole_root(root * root),
-                root,
-                "whole_root({}) (left is yours)",
-                root * root
-            );
+            expect!(whole_root(root * root), root, "whole_root({})", root * root);
         }
     });
 }
@@ -39,7 +21,7 @@ fn rounds_down_between_squares() {
     ends(|doing| {
         for (x, root) in [(2, 1), (3, 1), (5, 2), (8, 2), (15, 3), (17, 4), (99, 9)] {
             doing.note(|| format!("whole_root({x})"));
-            assert_eq!(whole_root(x), root, "whole_root({x}) (left is yours)");
+            expect!(whole_root(x), root, "whole_root({x})");
         }
     });
 }
@@ -49,7 +31,7 @@ fn zero_and_one_are_their_own_roots() {
     ends(|doing| {
         for x in [0, 1] {
             doing.note(|| format!("whole_root({x})"));
-            assert_eq!(whole_root(x), x, "whole_root({x}) (left is yours)");
+            expect!(whole_root(x), x, "whole_root({x})");
         }
     });
 }
@@ -63,7 +45,7 @@ fn small_numbers_match_linear_search() {
             if (root + 1) * (root + 1) <= x {
                 root += 1;
             }
-            assert_eq!(whole_root(x), root, "whole_root({x}) (left is yours)");
+            expect!(whole_root(x), root, "whole_root({x})");
         }
     });
 }
@@ -84,10 +66,10 @@ fn intermediate_values_do_not_overflow() {
 fn just_below_a_large_square_the_root_is_not_rounded_up() {
     ends(|doing| {
         doing.note(|| "whole_root(2^62 - 1)".into());
-        assert_eq!(
+        expect!(
             whole_root((1 << 62) - 1),
             (1 << 31) - 1,
-            "whole_root(2^62 - 1) (left is yours)"
+            "whole_root(2^62 - 1)"
         );
     });
 }

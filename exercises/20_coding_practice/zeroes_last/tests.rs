@@ -1,5 +1,5 @@
 use super::zeroes_last;
-use counted::{Probe, allocations, at_most, counts};
+use counted::{Probe, allocations, at_most, counts, expect, expect_at_most};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -11,14 +11,18 @@ fn two_lists(xs: &[u8]) -> Vec<u8> {
     stay
 }
 
+/// Returns the items as your function leaves them.
+fn rearranged<T: Default + PartialEq + std::fmt::Debug>(mut xs: Vec<T>) -> Vec<T> {
+    zeroes_last(&mut xs);
+    xs
+}
+
 #[track_caller]
 fn check(xs: &[u8]) {
-    let mut answer = xs.to_vec();
-    zeroes_last(&mut answer);
-    assert_eq!(
-        answer,
+    expect!(
+        rearranged(xs.to_vec()),
         two_lists(xs),
-        "zeroes_last of {xs:?} (left is yours)"
+        "zeroes_last({xs:?})"
     );
 }
 
@@ -62,12 +66,12 @@ struct Order {
 #[test]
 fn records_are_moved_and_equal_amounts_keep_their_order() {
     let order = |(amount, id)| Order { amount, id };
-    let mut orders = [(7, 1), (0, 0), (7, 2), (0, 0), (5, 3), (7, 4), (0, 5)].map(order);
-    zeroes_last(&mut orders);
-    let expected = [(7, 1), (7, 2), (5, 3), (7, 4), (0, 5), (0, 0), (0, 0)].map(order);
-    assert_eq!(
-        orders, expected,
-        "an order is empty when amount and id are 0 (left is yours)"
+    let pairs = [(7, 1), (0, 0), (7, 2), (0, 0), (5, 3), (7, 4), (0, 5)];
+    let orders = Vec::from(pairs.map(order));
+    expect!(
+        Vec::from_iter(rearranged(orders).iter().map(|it| (it.amount, it.id))),
+        [(7, 1), (7, 2), (5, 3), (7, 4), (0, 5), (0, 0), (0, 0)],
+        "orders as (amount, id), where (0, 0) is empty: {pairs:?}"
     );
 }
 
@@ -86,20 +90,22 @@ fn all_short_slices_match_reference() {
 #[test]
 fn each_item_is_compared_once() {
     let mut xs: Vec<Probe<u32>> = (0..10_000).map(|i| Probe::new(i % 2)).collect();
-    let (_, did) = counts(|| at_most(100_000, || zeroes_last(&mut xs)));
-    assert!(
-        did.comparisons <= 10_000,
-        "10,000 items, every other one zero: {} comparisons, but the limit is 10,000",
-        did.comparisons
+    expect_at_most!(
+        counts(|| at_most(100_000, || zeroes_last(&mut xs)))
+            .1
+            .comparisons,
+        10_000,
+        "comparisons",
+        "10,000 items, every other one zero"
     );
     for code in 0..16 {
         let values = [0, 1, 2, 3].map(|i| code >> i & 1_u32);
         let mut xs = values.map(Probe::new);
-        let (_, did) = counts(|| zeroes_last(&mut xs));
-        assert!(
-            did.comparisons <= 4,
-            "{values:?}: {} comparisons, but the limit is 4",
-            did.comparisons
+        expect_at_most!(
+            counts(|| zeroes_last(&mut xs)).1.comparisons,
+            4,
+            "comparisons",
+            "zeroes_last({values:?})"
         );
     }
 }
@@ -111,31 +117,35 @@ fn handles_a_million_numbers_without_allocating() {
         let mut xs: Vec<u64> = (0..1_000_000)
             .map(|i| if i < 500_000 { 0 } else { i })
             .collect();
-        let (_, heap) = allocations(|| zeroes_last(&mut xs));
-        assert!(
-            xs[..500_000].iter().copied().eq(500_000..1_000_000),
-            "the nonzero numbers should come first, in their original order"
+        let input = "500,000 zeros, then 500,000 to 999,999";
+        expect_at_most!(
+            allocations(|| zeroes_last(&mut xs)).1.calls,
+            0,
+            "allocations",
+            "{input}"
         );
-        assert!(
-            xs[500_000..].iter().all(|x| *x == 0),
-            "the zeros should come last"
-        );
-        assert_eq!(
-            heap.calls, 0,
-            "a million numbers, the first half zero: your allocations (left)"
-        );
+        let expected = |i| if i < 500_000 { 500_000 + i as u64 } else { 0 };
+        if let Some(i) = (0..xs.len()).find(|&i| xs[i] != expected(i)) {
+            expect!(
+                xs[i],
+                expected(i),
+                "{input}: the number at index {i} afterward"
+            );
+        }
     });
     counted::ends(|doing| {
         doing.note(|| "a million numbers, every other one zero".into());
-        let mut xs = [0_u64, 1].repeat(500_000);
-        zeroes_last(&mut xs);
-        let first = xs.iter().position(|x| *x == 0);
-        assert_eq!(
-            first,
+        let xs = [0_u64, 1].repeat(500_000);
+        expect!(
+            rearranged(xs).iter().position(|x| *x == 0),
             Some(500_000),
-            "the index of the first zero (left is yours)"
+            "a million numbers, every other one zero: the index of the first zero afterward"
         );
     });
-    let (_, heap) = allocations(|| zeroes_last(&mut [1_u8, 0, 2]));
-    assert_eq!(heap.calls, 0, "[1, 0, 2]: your allocations (left)");
+    expect_at_most!(
+        allocations(|| zeroes_last(&mut [1_u8, 0, 2])).1.calls,
+        0,
+        "allocations",
+        "zeroes_last([1, 0, 2])"
+    );
 }

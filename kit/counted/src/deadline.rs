@@ -10,6 +10,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use crate::expect::is_case;
+
 /// The CPU time limit for a test. Correct solutions need far less, and CPU time does not depend on
 /// machine load.
 const LIMIT: Duration = Duration::from_secs(2);
@@ -112,7 +114,7 @@ fn ends_within(mut limit: Duration, still: Duration, test: impl FnOnce(&Doing) +
             if let Err(panic) = worker.join() {
                 let doing = doing.text();
                 let message = panic.downcast_ref::<String>().map_or("", String::as_str);
-                if !message.contains(doing.as_str()) {
+                if !is_case(message) && !message.contains(doing.as_str()) {
                     eprintln!("while testing: {doing}");
                 }
                 resume_unwind(panic);

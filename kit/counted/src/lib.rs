@@ -13,6 +13,7 @@
 //! * [`Alloc`] is a global allocator that counts calls and bytes. Read it with [`allocations`].
 //! * [`at_most`] and [`Budget`] turn an infinite loop into a failure message.
 //! * [`ends`] does the same for a loop that performs no counted operations.
+//! * [`expect!`] and [`expect_at_most!`] show the input of a failure, even after a panic.
 //! * [`small_stack`] runs code on a stack that deep recursion will overflow, and [`big_stack`]
 //!   provides enough room for it.
 //!
@@ -38,6 +39,7 @@ mod budget;
 mod counts;
 mod deadline;
 mod element;
+mod expect;
 mod lifo;
 mod slots;
 mod stack;
@@ -51,6 +53,7 @@ pub use budget::Budget;
 pub use counts::{Counts, at_most, counts};
 pub use deadline::{Doing, ends};
 pub use element::{Counted, Probe};
+pub use expect::Case;
 pub use lifo::Stack;
 pub use slots::Slots;
 pub use stack::{big_stack, small_stack};

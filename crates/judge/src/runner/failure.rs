@@ -218,11 +218,19 @@ pub fn panic(text: &str) -> Option<Panic> {
         let later = &all[index + 1..];
         !later.iter().any(|found| found.thread == all[*index].thread)
     };
-    let found = &all[(0..all.len()).find(last)?];
+    let index = (0..all.len()).find(last)?;
+    let found = &all[index];
+    let message = |panic: &Found<'_>| text[panic.message.clone()].trim_end();
+    // `counted::expect!` catches a panic, and repeats it along with the test's input.
+    let is_repeated = |caught: &&Found<'_>| {
+        let first_line = message(caught).lines().next().unwrap_or_default();
+        message(found).contains(&format!("\nactual:   panicked: {first_line}"))
+    };
+    let cause = all[..index].last().filter(is_repeated).unwrap_or(found);
     Some(Panic {
-        message: text[found.message.clone()].trim_end().to_string(),
-        location: found.location.replace('\\', "/"),
-        rest: format!("{}{}", &text[..found.start], &text[found.end..])
+        message: message(found).to_string(),
+        location: cause.location.replace('\\', "/"),
+        rest: format!("{}{}", &text[..cause.start], &text[found.end..])
             .trim()
             .to_string(),
     })

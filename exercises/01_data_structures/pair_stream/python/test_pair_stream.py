@@ -1,7 +1,7 @@
 import tracemalloc
 from collections import defaultdict
 
-from practice import Design, OverBudget, Rejected, TestCase, TopLevel, Valid, cases
+from practice import Design, OverBudget, TestCase, TopLevel, Valid, cases
 
 NONE = Valid("None", lambda actual: actual is None)
 
@@ -37,9 +37,7 @@ def push_equal_amounts(stream_class, target):
     stream = stream_class(target)
     for _ in range(200_000):
         stream.push(70)
-    for position in range(200_000):
-        if (actual := stream.push(target - 70)) != position:
-            raise Rejected(f"after 200,000 pushes of 70, expected {position}, but got {actual}")
+    return [stream.push(target - 70) for _ in range(200_000)]
 
 
 design = Design(__file__, "PairStream", Model)
@@ -75,7 +73,7 @@ class Tests(TestCase):
 
     def test_many_equal_amounts_are_fast_enough(self):
         problem = TopLevel(__file__, "PairStream", call=push_equal_amounts)
-        problem.check(0, expected=None, seconds=1.5)
+        problem.check(0, expected=list(range(200_000)), seconds=1.5)
 
     def test_forgets_paired_amounts(self):
         problem = TopLevel(__file__, "PairStream", call=push_pairs_with_memory_limit)

@@ -61,7 +61,7 @@ def returns_the_root(sets, method, *args):
     result = getattr(sets, method)(*args)
     roots = [path(sets.parent, x)[-1] for x in args]
     if method == "find" and result != roots[0]:
-        raise Rejected(f"expected: the root, {roots[0]}\nactual:   {show(result)}")
+        raise Rejected(f"{show(result)} instead of the root, {roots[0]}")
     if len(set(roots)) > 1:
         raise Rejected(f"the two elements still have different roots: parent = {show(sets.parent)}")
     return result

@@ -1,0 +1,103 @@
+//! Assertions that show the input, the expected result and the actual result, even after a panic.
+//!
+//! ```text
+//! first_step_back([])
+//! expected: None
+//! actual:   panicked: attempt to subtract with overflow
+//! ```
+//!
+//! The Python exercises use the same format. Call the learner's code inside the macro's first
+//! argument, so that a panic is caught. A passing assertion doesn't allocate.
+
+use std::fmt::{Arguments, Display};
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+
+const ACTUAL: &str = "\nactual:   ";
+
+/// One input to the learner's code. The macros cover the usual comparisons.
+pub struct Case<'a> {
+    /// The call, or a description of its input.
+    pub input: Arguments<'a>,
+    /// The expected result.
+    pub expected: Arguments<'a>,
+}
+
+impl Case<'_> {
+    /// Returns the result of `call`.
+    ///
+    /// # Panics
+    /// Fails the case if `call` panics. A `todo!` or a nested case's failure passes through.
+    #[track_caller]
+    pub fn run<T>(&self, call: impl FnOnce() -> T) -> T {
+        let panic = match catch_unwind(AssertUnwindSafe(call)) {
+            Ok(result) => return result,
+            Err(panic) => panic,
+        };
+        let formatted = panic.downcast_ref::<String>().map(String::as_str);
+        match formatted.or(panic.downcast_ref::<&str>().copied()) {
+            Some(message) if !is_case(message) && !message.starts_with("not yet implemented") => {
+                self.fail(format_args!("panicked: {message}"))
+            }
+            _ => resume_unwind(panic),
+        }
+    }
+
+    /// Fails the test.
+    ///
+    /// # Panics
+    /// Always panics.
+    #[track_caller]
+    pub fn fail(&self, actual: impl Display) -> ! {
+        let Self { input, expected } = self;
+        panic!("{input}\nexpected: {expected}{ACTUAL}{actual}")
+    }
+}
+
+/// Returns whether a panic message comes from [`Case::fail`].
+pub(crate) fn is_case(message: &str) -> bool {
+    message.contains(ACTUAL)
+}
+
+/// Checks that a call returns the expected value. The remaining arguments describe the input.
+///
+/// ```
+/// let word = "four";
+/// counted::expect!(word.len(), 4, "len({word:?})");
+/// ```
+#[macro_export]
+macro_rules! expect {
+    ($actual:expr, $expected:expr, $($input:tt)+) => {
+        match &$expected {
+            expected => {
+                let case = $crate::Case {
+                    input: format_args!($($input)+),
+                    expected: format_args!("{expected:?}"),
+                };
+                let actual = case.run(|| $actual);
+                if actual != *expected {
+                    case.fail(format_args!("{actual:?}"));
+                }
+            }
+        }
+    };
+}
+
+/// Checks that a count is within a limit. The unit is followed by a description of the input.
+///
+/// ```
+/// counted::expect_at_most!("four".len(), 8, "bytes", "a short word");
+/// ```
+#[macro_export]
+macro_rules! expect_at_most {
+    ($used:expr, $limit:expr, $unit:literal, $($input:tt)+) => {{
+        let limit = $limit;
+        let case = $crate::Case {
+            input: format_args!($($input)+),
+            expected: format_args!("{}{limit} {}", if limit == 0 { "" } else { "at most " }, $unit),
+        };
+        let used = case.run(|| $used);
+        if used > limit {
+            case.fail(used);
+        }
+    }};
+}
