@@ -19,10 +19,11 @@ fn every_statement_shows_its_example() {
         let statement = course.problem_markdown(exercise).unwrap();
         let lines = preview::lines(&statement, 80, ROWS, "more", &Style::plain());
         assert!(lines.len() <= ROWS, "{lines:#?}");
-        let has_example = ["\n\nExample", "# Example"]
-            .iter()
-            .any(|it| statement.contains(it));
-        if has_example && !lines.iter().any(|it| it.starts_with("Example")) {
+        let is_labeled = statement.contains("\n\nExample") || statement.contains("# Example");
+        let has_code = statement.contains("\n1. ") && statement.contains("\n```text");
+        let shows = |start| lines.iter().any(|it| it.starts_with(start));
+        let is_shown = shows("Example") || !is_labeled && (shows("For example") || shows("    "));
+        if (is_labeled || has_code) && !is_shown {
             hidden.push(exercise.version_key());
         }
     }

@@ -190,17 +190,11 @@ fn blocks(markdown: &str) -> Vec<Block<'_>> {
 
 /// Marks the paragraph or heading that introduces the example, and the code or list that follows.
 fn mark_example(blocks: &mut [Block<'_>]) {
-    let opens_with = |opening| {
-        blocks.iter().position(|it| {
-            it.source
-                .trim_start_matches(['#', '*', ' '])
-                .starts_with(opening)
-        })
-    };
-    let Some(start) = ["Example", "For example"].into_iter().find_map(opens_with) else {
+    let Some(start) = example_start(blocks) else {
         return;
     };
     blocks[start].role = Role::Example;
+    let follows_rules = blocks[..start].iter().any(|it| it.role == Role::Rule);
     let mut rest = start + 1;
     if blocks[start].kind == Kind::Heading {
         // The prose of such a section only says how to run its commands.
@@ -216,8 +210,34 @@ fn mark_example(blocks: &mut [Block<'_>]) {
     }
     let shown = blocks[rest..]
         .iter_mut()
-        .take_while(|it| matches!(it.kind, Kind::Verbatim | Kind::Item));
+        .take_while(|it| it.kind == Kind::Verbatim || it.kind == Kind::Item && follows_rules);
     shown.for_each(|it| it.role = Role::Example);
+}
+
+/// Finds the example by its label. Without one, it is the first code or table, preferably below
+/// the rules.
+fn example_start(blocks: &[Block<'_>]) -> Option<usize> {
+    let opens_with = |label| {
+        blocks.iter().position(|it| {
+            it.source
+                .trim_start_matches(['#', '*', ' '])
+                .starts_with(label)
+        })
+    };
+    ["Example", "For example"]
+        .into_iter()
+        .find_map(opens_with)
+        .or_else(|| {
+            let rules = blocks.iter().rposition(|it| it.role == Role::Rule)?;
+            let is_example =
+                |it: &Block<'_>| it.kind == Kind::Verbatim || it.source.contains("Example:");
+            let Some(offset) = blocks[rules..].iter().position(is_example) else {
+                return blocks.iter().position(is_example);
+            };
+            let start = rules + offset;
+            let is_introduced = offset > 0 && blocks[start - 1].source.trim_end().ends_with(':');
+            Some(start - usize::from(is_introduced))
+        })
 }
 
 /// Divides the introduction into the task and the story. If no sentence reads like a task, the
@@ -253,14 +273,13 @@ fn mark_task(blocks: &mut Vec<Block<'_>>) {
     );
 }
 
-/// Returns the offset of the first sentence that reads like a task.
+/// Returns the offset of the first sentence that reads like a task. If that sentence names no code,
+/// as in "Write its codec", it needs the one before it.
 fn task_start(paragraph: &str) -> Option<usize> {
-    let text = paragraph.replace('\n', " ");
-    let later = text
-        .match_indices(['.', '?'])
-        .map(|(at, _)| at + ". ".len());
-    let is_task = |sentence: &str| TASK_OPENINGS.iter().any(|it| sentence.starts_with(it));
-    std::iter::once(0)
-        .chain(later)
-        .find(|&at| text.get(at..).is_some_and(is_task))
+    let text = paragraph.replace('\n', " ").replace('?', ".");
+    let sentences = Vec::from_iter(text.split_inclusive(". "));
+    let is_task = |sentence: &&str| TASK_OPENINGS.iter().any(|it| sentence.starts_with(it));
+    let task = sentences.iter().position(is_task)?;
+    let first = task.saturating_sub(usize::from(!sentences[task].contains('`')));
+    Some(sentences[..first].iter().map(|it| it.len()).sum())
 }
