@@ -109,7 +109,10 @@ def release_steps() -> list[Step]:
         "kit_api": ".ci/kit-api",
         "publish_dry_run": f"{publish} --package 'backlings*' --target-dir target/publish",
         **{f"install_from_{it}": f".ci/install {it}" for it in ("path", "git", "package")},
-        "wheel": "python3 .ci/wheel/build.py && cargo build --locked && python3 .ci/wheel/check.py",
+        "wheel": (
+            "python3 .ci/wheel/build.py && python3 .ci/wheel/smoke.py target/wheel/dist/*.whl"
+            " && cargo build --locked && python3 .ci/wheel/check.py"
+        ),
     }
     return [
         *course_steps(),

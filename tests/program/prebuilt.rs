@@ -63,11 +63,11 @@ pub fn pad() {
 }
 "#;
 
-const EXPLICIT: &str = r#"mod learner_files;
-
-#[test]
+/// Reads the answer as `kit/learner-files` does.
+const EXPLICIT: &str = r#"#[test]
 fn matches() {
-    assert_eq!(learner_files::read("answer.txt"), "42\n");
+    let dir = std::env::var("BACKLINGS_ANSWER_DIR").unwrap();
+    assert_eq!(std::fs::read_to_string(dir + "/answer.txt").unwrap(), "42\n");
 }
 "#;
 
@@ -88,7 +88,10 @@ fn files_exercise(name: &'static str, provided: &[(&str, &str)]) -> Exercise {
 fn prebuild(project: &TestProject, dir: &Path) -> String {
     let mut command = project.command(&["dev", "prebuild", "--track"]);
     command.arg(project.course_dir()).arg(dir);
-    command.env("PATH", crate::environment::newer_rust(project.path()));
+    command.env(
+        "PATH",
+        crate::environment::newer_rust(&project.path().join("rust")),
+    );
     let output = command.output().unwrap();
     assert!(output.status.success(), "{}", stderr(&output));
     stdout(&output)
@@ -110,13 +113,7 @@ impl Installation {
                 ("helper.rs", HELPER),
             ],
         );
-        // As a module, the kit's crate doesn't need a dependency group to be built.
-        let library = include_str!("../../kit/learner-files/src/lib.rs");
-        let library = library.split("#[cfg(test)]").next().unwrap();
-        let explicit = files_exercise(
-            "explicit",
-            &[("tests.rs", EXPLICIT), ("learner_files.rs", library)],
-        );
+        let explicit = files_exercise("explicit", &[("tests.rs", EXPLICIT)]);
         let restarts = files_exercise(
             "restarts",
             &[(
@@ -210,7 +207,7 @@ fn prebuilt_tests_read_the_answer_and_give_the_same_verdicts() {
         serde_json::from_slice::<Value>(&output.stdout).unwrap()["passed"],
         1
     );
-    let serve = installed.without_rust(&["serve", "number"]);
+    let serve = installed.without_rust(&["serve", "number", "--port=0"]);
     Terminal::run(&installed.project.workspace(), serve)
         .wait_for_text("no server in Some(\"serve_until_stopped\")");
 
