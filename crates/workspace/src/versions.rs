@@ -34,9 +34,8 @@ impl Workspace {
         }
         self.save_layout(&languages)?;
         let (layout, renamed) = (Layout::Minimal(languages), self.renamed(course));
-        for version in course.exercises() {
-            if layout.includes(version.language())
-                && !self.is_installed(&layout, version)
+        for version in &self.versions(course) {
+            if !self.is_installed(&layout, version)
                 && renamed.iter().all(|(_, it)| it.name != version.name)
             {
                 self.add_files(version, self.course_files(course, version)?)?;

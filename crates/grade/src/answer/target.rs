@@ -53,8 +53,8 @@ impl<'a> Target<'a> {
         let mut others = self.exercise.separate_versions().skip(1);
         let name = split(path).1;
         let has_it_at_the_top = |version: &Exercise| {
-            version.subdirectory().is_none()
-                && version.files.iter().any(|it| it.eq_ignore_ascii_case(name))
+            let mut names = version.files.iter().chain(&version.given);
+            version.subdirectory().is_none() && names.any(|it| it.eq_ignore_ascii_case(name))
         };
         match pairs.find(|(_, above)| self.is_named(above)) {
             Some((dir, _)) if own == Some(dir) => false,
