@@ -48,7 +48,8 @@ pub(super) fn teaching_order<'c>(
                 // An easier problem is a stepping stone, so it never follows a harder one.
                 let leads_in = (0..first_pass)
                     .any(|at| groups[at] == group && ranked[at].difficulty > exercise.difficulty);
-                let is_later = rank(exercise) >= first_pass && !leads_in;
+                let is_essential = plan.coding.exercises.contains(&exercise.name);
+                let is_later = rank(exercise) >= first_pass && !leads_in && !is_essential;
                 let is_later = is_later || exercise.difficulty == Difficulty::Hard;
                 // Among equals, a classic comes before its variants.
                 let is_classic = [&plan.coding.exercises, &plan.coding.classics]
@@ -77,5 +78,14 @@ pub(super) fn teaching_order<'c>(
         }),
         _ => ordered.sort_by_key(|exercise| position(exercise)),
     }
+    // Another round's exercise can take hours, which suits neither the first days nor the last.
+    let rounds = guide
+        .plan
+        .iter()
+        .flat_map(|it| it.coding.rounds.iter().chain(&it.design.rounds));
+    let is_round = |it: &&Exercise| rounds.clone().any(|round| round.contains(&it.name));
+    let (others, mut ordered): (Vec<_>, Vec<_>) = ordered.into_iter().partition(is_round);
+    let middle = (ordered.len() * 2).div_ceil(3);
+    ordered.splice(middle..middle, others);
     ordered
 }

@@ -198,7 +198,7 @@ fn with_hard_problems<'c>(
 ) -> Vec<&'c Exercise> {
     let stretch = match level {
         Level::Junior => return ranked,
-        Level::Mid => 8,
+        Level::Mid => 6,
         Level::Senior => 5,
     };
     let is_hard = |exercise: &Exercise| exercise.difficulty == Difficulty::Hard;

@@ -25,6 +25,8 @@ const EXERCISE_PERCENT: u32 = 40;
 const MAX_BEHAVIORAL_PERCENT: u32 = 25;
 /// The largest share of the plan for the rounds besides coding and system design, such as SQL.
 const MAX_ROUNDS_PERCENT: u32 = 40;
+/// The share of the plan that one round's exercise should stay within.
+const ROUND_PERCENT: u32 = 5;
 /// A plan that has this much time left has run out of exercises, and gets further reading.
 const MIN_SPARE_MINUTES: u32 = 120;
 /// A plan of this length has a second practical problem.
@@ -301,7 +303,12 @@ impl Selection<'_> {
                     !(progress.is_done(name) || progress.is_skipped(name))
                         && ranked.iter().any(|it| it.name == **name)
                 };
-                if let Some(name) = round.iter().find(is_open)
+                // The first one that is short enough for this plan, or else the shortest.
+                let length = |name: &&String| {
+                    let exercise = self.planner.course.exercise(name);
+                    exercise.map(|it| it.minutes.max(limit * ROUND_PERCENT / MAX_ROUNDS_PERCENT))
+                };
+                if let Some(name) = round.iter().filter(is_open).min_by_key(length)
                     && !round.iter().any(is_planned)
                 {
                     self.fill(kind, &[name], self.spent(kind) + self.left - floor);
