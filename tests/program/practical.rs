@@ -15,14 +15,14 @@ fn code(results: [&str; 3]) -> String {
     Vec::from_iter(functions).join("\n")
 }
 
-const TODO: &str = "todo!(\"step 3: see parts.md\")";
+const TODO: &str = "todo!(\"step 3: write it\")";
 
 fn project() -> TestProject {
     let tests = "#[test]\nfn part_1_counts() { assert_eq!(crate::one(), 1); }\n\
                  #[test]\nfn part_2_doubles() { assert_eq!(crate::two(), 2); }\n\
                  #[test]\nfn part_3_halves() { assert_eq!(crate::three(), 3); }\n";
     let sums = Exercise::rust("sums", &code([TODO; 3]), &code(["1", "2", "3"]), tests);
-    let mut sums = sums.with_toml("given = [\"parts.md\"]\n");
+    let mut sums = sums.with_toml("given = [\"parts.md\"]\nhint_steps = [[1], [2]]\n");
     sums.files.push(("parts.md".into(), PARTS.into()));
     TestProject::new(&[sums, Exercise::answer("plain")])
 }
@@ -35,6 +35,7 @@ fn judge(project: &TestProject, results: [&str; 3]) {
 #[test]
 fn show_reveals_a_part_once_the_parts_before_it_pass() {
     let project = project();
+    assert!(!project.folder("sums").join("parts.md").exists());
     let shown = || {
         let text = run(&project, &["show", "sums"]);
         ["Double it", "part 2 doubles", "Halve it"].map(|it| text.contains(it))
@@ -84,4 +85,11 @@ fn watch_mode_shows_the_next_part_when_one_passes() {
         screen.contains("Part 1 passed") && !screen.contains("Halve it."),
         "{screen}"
     );
+}
+
+#[test]
+fn hints_skip_the_parts_that_pass() {
+    let project = project();
+    judge(&project, ["1", TODO, TODO]);
+    assert!(run(&project, &["hint", "sums"]).contains("It is a number."));
 }
