@@ -81,3 +81,20 @@ fn a_formatted_stub_is_not_started() {
     let said = crate::support::stdout(&project.run(&["run", "config"]));
     assert!(said.contains("Not started"), "{said}");
 }
+
+#[cfg(unix)]
+#[test]
+fn a_misspelled_project_language_gets_a_note() {
+    let project = TestProject::course(&[]);
+    project.write_project_course_with(Vec::new());
+    assert!(project.init(&[]).status.success());
+    let config = project.workspace().join("projects/counter/backlings.toml");
+    for (name, is_typo) in [("Pyton", true), ("golang", true), ("ruby", false)] {
+        write(
+            &config,
+            &format!("language = '{name}'\nbuild = ['false']\nstart = ['true']"),
+        );
+        let said = project.verdict("one").1.to_string();
+        assert_eq!(said.contains("unknown language"), is_typo, "{said}");
+    }
+}

@@ -6,7 +6,8 @@
 use std::collections::BTreeSet;
 
 use backlings_base::invisible;
-use backlings_course::{Exercise, ExerciseKind, File};
+use backlings_course::project::config::{CONFIG, ProjectConfig};
+use backlings_course::{Exercise, ExerciseKind, File, Language, did_you_mean};
 
 use crate::{Sources, Verdict, VerdictKind};
 
@@ -21,7 +22,7 @@ pub(crate) fn add(exercise: &Exercise, sources: &Sources, verdict: &mut Verdict)
     if matches!(verdict.kind, VerdictKind::Environment { .. }) {
         return;
     }
-    let mut notes = Vec::new();
+    let mut notes = Vec::from_iter(misspelled_language(&sources.files));
     for file in &sources.files {
         let is_among = |formats: &str| formats.split(' ').any(|it| it == format_of(&file.name));
         if is_among(CODE) {
@@ -41,6 +42,18 @@ pub(crate) fn add(exercise: &Exercise, sources: &Sources, verdict: &mut Verdict)
         }
     }
     verdict.notes.extend(notes.into_iter().take(MAX_NOTES));
+}
+
+/// A project can name any language, so a typo isn't an error, but it selects the wrong reference.
+fn misspelled_language(files: &[File]) -> Option<String> {
+    let Language::Other(name) = ProjectConfig::among(files).ok()?.language? else {
+        return None;
+    };
+    let lowercase = name.to_lowercase();
+    let known = did_you_mean(&lowercase, Language::KNOWN.map(Language::name))?;
+    // Groovy resembles Go, but a typo rarely changes how a name starts.
+    (known.get(..2) == lowercase.get(..2))
+        .then(|| format!("{CONFIG} has the unknown language {name:?}. Did you mean {known:?}?"))
 }
 
 fn format_of(path: &str) -> &str {

@@ -62,7 +62,7 @@ impl Manifest {
         let bytes = include_bytes!("deployment.ini").iter().copied();
         let ascii = bytes.filter(|byte| (1..128).contains(byte));
         let text = ascii.map(char::from).collect::<String>().to_lowercase();
-        let mut manifest = Self::DEPLOYED;
+        let (mut manifest, mut seen) = (Self::DEPLOYED, Vec::new());
         for (line, number) in text.lines().zip(1..) {
             let line = line.split(['#', ';']).next().unwrap_or_default().trim();
             if line.is_empty() || line.starts_with('[') {
@@ -78,6 +78,13 @@ impl Manifest {
                 "max_ejection_percent" => (&mut manifest.max_ejection_percent, 0, 100),
                 key => panic!("deployment.ini, line {number}: RUNBOOK.md lists no key {key:?}"),
             };
+            let key = key.trim();
+            if seen.contains(&key) {
+                learner_files::note(&format!(
+                    "deployment.ini:{number}: `{key}` is set twice, and only the last value counts."
+                ));
+            }
+            seen.push(key);
             *field = match value.trim().parse() {
                 Ok(value) if (min..=max).contains(&value) => value,
                 _ => panic!("deployment.ini, line {number}: write a number from {min} to {max}"),

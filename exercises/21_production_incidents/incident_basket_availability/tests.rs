@@ -290,6 +290,11 @@ impl Manifest {
             let Some(path) = probe["httpGet"]["path"].as_str() else {
                 panic!("deployment.json: {name} needs httpGet.path");
             };
+            if probe["httpGet"].as_object().is_some_and(|it| it.len() > 1) {
+                learner_files::note(&format!(
+                    "deployment.json: The simulator ignores everything in {name}.httpGet but `path`."
+                ));
+            }
             Some(Probe {
                 path: path.into(),
                 period: Duration::from_secs(number(probe, "periodSeconds", 10, 3600)),
