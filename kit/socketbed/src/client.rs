@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use seeded::Rng;
 use socket2::{Domain, SockRef, Socket, Type};
-use subprocess::{Log, record_timeout};
+use subprocess::record_timeout;
 
 use crate::patience::{eventually, patience};
 use crate::receive::Inbox;
@@ -188,10 +188,12 @@ impl Client {
         panic!("{message}")
     }
 
-    pub(crate) fn server_log(&self) -> Log {
+    /// Returns how many bytes and lines the server has logged.
+    pub(crate) fn log_size(&self) -> (u64, usize) {
         let transcript = self.recorder.transcript();
         let server = transcript.clients[self.index].server;
-        transcript.servers[server].log.clone()
+        let log = &transcript.servers[server].log;
+        (log.bytes_written(), log.position())
     }
 
     pub(crate) fn record(&self, action: Action) {

@@ -25,6 +25,7 @@ const SLOW_PARSE: Duration = Duration::from_millis(10);
 
 /// A server that logs this much in the second half of a read that times out is stuck in a loop.
 const LOG_FLOOD_BYTES: u64 = 256 * 1024;
+const LOG_FLOOD_LINES: usize = 2_000;
 
 // backlings recognizes the wording of these two and stops the run.
 const ENDLESS_RESPONSE: &str = "the server doesn't stop sending";
@@ -89,8 +90,8 @@ impl Inbox {
 /// What the server did after half of [`PATIENCE`] had passed in a read.
 #[derive(Default)]
 struct LateActivity {
-    /// The size of its log at that time.
-    log_start: Option<u64>,
+    /// The size of its log at that time, in bytes and in lines.
+    log_start: Option<(u64, usize)>,
     /// Whether it added to a response that it had already begun.
     has_sent: bool,
 }
@@ -101,8 +102,9 @@ impl LateActivity {
         if self.has_sent {
             return Some(ENDLESS_RESPONSE);
         }
-        let flood = self.log_start? + LOG_FLOOD_BYTES;
-        (client.server_log().bytes_written() >= flood).then_some(ENDLESS_LOG)
+        let (start, (bytes, lines)) = (self.log_start?, client.log_size());
+        (bytes - start.0 >= LOG_FLOOD_BYTES || lines - start.1 >= LOG_FLOOD_LINES)
+            .then_some(ENDLESS_LOG)
     }
 }
 
@@ -279,9 +281,7 @@ impl Client {
                     }));
                 }
                 if start.elapsed() >= PATIENCE / 2 {
-                    activity
-                        .log_start
-                        .get_or_insert_with(|| self.server_log().bytes_written());
+                    activity.log_start.get_or_insert_with(|| self.log_size());
                 }
                 // Read the clock first, so that the last attempt happens after the deadline.
                 is_last = start.elapsed() >= limit.unwrap_or_else(|| self.longest_read());
