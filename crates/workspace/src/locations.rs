@@ -25,8 +25,9 @@ impl Workspace {
         })
     }
 
-    /// Prepares a failure for display. A wrong result points to the function that returned it, and
-    /// a line that is of no use to the learner is left out. JSON keeps the original location.
+    /// Prepares a failure for display. A wrong result points to the function that returned it, a
+    /// stage's test points to its rules, and a line that is of no use to the learner is left out.
+    /// JSON keeps the original location.
     pub fn relocate(
         &self,
         course: &Course,
@@ -34,6 +35,10 @@ impl Workspace {
         sources: &Sources,
         failure: &mut Failure,
     ) {
+        if let Some(rules) = broken_rules(course, exercise, &failure.test) {
+            let details = failure.details.trim_end().lines().chain([rules.as_str()]);
+            failure.details = Vec::from_iter(details).join("\n");
+        }
         let Some(location) = &failure.location else {
             return;
         };
@@ -62,10 +67,27 @@ impl Workspace {
     }
 }
 
+/// Refers to the rules that a test checks. A regression test is named `STAGE::TEST`.
+fn broken_rules(course: &Course, exercise: &Exercise, test: &str) -> Option<String> {
+    let earlier = test
+        .split_once("::")
+        .and_then(|(stage, test)| Some((course.exercise(stage)?, test)));
+    let (exercise, test) = earlier.unwrap_or((exercise, test));
+    let numbers = Vec::from_iter(exercise.rules.get(test)?.iter().map(u32::to_string));
+    let rules = match numbers.split_last()? {
+        (only, []) => format!("rule {only}"),
+        (last, others) => format!("rules {} and {last}", others.join(", ")),
+    };
+    Some(format!("See {rules} in {}", exercise.main_path()))
+}
+
 /// Recognizes the gaps in a project's starter and in a mock interview's stub.
 fn is_unnumbered_step(line: &str) -> bool {
     let code = line.trim_start_matches([' ', '\t', '/', '#', '-']);
-    code.starts_with("TODO") || code.starts_with("raise NotImplementedError")
+    ["TODO", "raise NotImplementedError"]
+        .iter()
+        .any(|marker| code.starts_with(marker))
+        || code.contains(" starts here.")
 }
 
 /// Returns the `path:line` of the learner's function that a test called with `input`. That is the

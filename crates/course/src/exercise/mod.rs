@@ -91,6 +91,8 @@ pub struct Exercise {
     pub hints: Vec<String>,
     /// For each hint, the steps that it is about. If empty, they are inferred from the hints' text.
     pub hint_steps: Vec<Vec<u32>>,
+    /// The numbers of the statement's rules that each test checks.
+    pub rules: BTreeMap<String, Vec<u32>>,
     /// The parts that the learner works through in order, if it is long.
     pub parts: Parts,
     /// The compiler errors that it teaches, as codes such as `E0382`.

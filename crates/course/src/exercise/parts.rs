@@ -32,6 +32,9 @@ impl Deref for Parts {
 }
 
 impl Parts {
+    /// The paragraph that introduces the [outline](Self::outline).
+    pub const INTRODUCTION: &str = "The tests take you through these parts, in order:";
+
     /// Returns the number of the part that has one of the exercise's own tests.
     pub fn of_test(&self, test: &str) -> Option<usize> {
         self.best_match(test).map(|(number, _)| number)
@@ -44,7 +47,7 @@ impl Parts {
 
     /// Lists the parts as Markdown, for the problem statement.
     pub fn outline(&self) -> String {
-        let mut text = String::from("\n\nThe tests take you through these parts, in order:\n\n");
+        let mut text = format!("\n\n{}\n\n", Self::INTRODUCTION);
         for (part, number) in self.iter().zip(1..) {
             text += &format!("{number}. {}\n", part.title);
         }

@@ -61,6 +61,8 @@ pub(super) struct Spec {
     #[serde(default)]
     part: Parts,
     #[serde(default)]
+    rules: BTreeMap<String, Vec<u32>>,
+    #[serde(default)]
     teaches_errors: Vec<String>,
     #[serde(default)]
     limits: ExerciseLimits,
@@ -131,6 +133,7 @@ impl Spec {
             features: self.features,
             hints: self.hints,
             hint_steps: self.hint_steps,
+            rules: self.rules,
             parts: self.part,
             teaches_errors: self.teaches_errors,
             limits: self.limits,

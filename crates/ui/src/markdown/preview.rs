@@ -2,6 +2,7 @@
 //! and the story only if there is room.
 
 use backlings_base::text::count;
+use backlings_course::Parts;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
 use crate::style::{Mark, Style, Tone};
@@ -161,15 +162,16 @@ fn join(passages: &[Passage], mark_cut: impl Fn(&str) -> String) -> Vec<String> 
 }
 
 fn blocks(markdown: &str) -> Vec<Block<'_>> {
-    let (mut blocks, mut end, mut is_numbered) = (Vec::new(), 0, false);
+    let (mut blocks, mut end, mut is_rule) = (Vec::new(), 0, false);
     for (event, range) in Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter() {
         let (kind, role) = match event {
             _ if range.start < end => continue,
             Event::Start(Tag::List(first)) => {
-                is_numbered = first.is_some();
+                let is_outline = |it: &Block<'_>| it.source.trim() == Parts::INTRODUCTION;
+                is_rule = first.is_some() && !blocks.last().is_some_and(is_outline);
                 continue;
             }
-            Event::Start(Tag::Item) if is_numbered => (Kind::Item, Role::Rule),
+            Event::Start(Tag::Item) if is_rule => (Kind::Item, Role::Rule),
             Event::Start(Tag::Item) => (Kind::Item, Role::Other),
             Event::Start(Tag::Heading { .. }) => (Kind::Heading, Role::Other),
             Event::Start(Tag::Paragraph) => (Kind::Paragraph, Role::Other),

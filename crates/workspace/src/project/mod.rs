@@ -120,8 +120,13 @@ impl Workspace {
             .edits_project()
             .then(|| self.project_files(exercise));
         let files = files.and_then(Result::ok).unwrap_or_default();
-        let is_main = |file: &&File| Path::new(&file.name).file_stem() == Some("main".as_ref());
-        match files.iter().find(is_main) {
+        let find = |stem: &str| {
+            files
+                .iter()
+                .find(|it| Path::new(&it.name).file_stem() == Some(stem.as_ref()))
+        };
+        // Raft's `main` is complete, and Flask has none.
+        match ["node", "main", "app"].into_iter().find_map(find) {
             Some(main) => format!("{}/{}", exercise.code_dir(), main.name),
             None => exercise.main_path(),
         }

@@ -58,6 +58,7 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         }
     }
     found.extend(parts(course, exercise));
+    found.extend(rules(course, exercise));
     found
 }
 
@@ -70,6 +71,30 @@ fn parts(course: &Course, exercise: &Exercise) -> impl Iterator<Item = Finding> 
         .errors(&tests, has_regression_tests)
         .into_iter();
     errors.map(move |error| Finding::new(Rule::Metadata, &place, error))
+}
+
+/// Checks that `[rules]` refers to tests and rules that exist.
+fn rules(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+    if exercise.rules.is_empty() {
+        return Vec::new();
+    }
+    let place = format!("{}/exercise.toml", exercise.dir());
+    let tests = course.apparent_tests(exercise).unwrap_or_default();
+    let statement = course.problem_markdown(exercise).unwrap_or_default();
+    let errors = exercise.rules.iter().filter_map(|(test, rules)| {
+        if !tests.contains(test) {
+            return Some(format!("`[rules]` names {test}, but there is no such test"));
+        }
+        let rule = rules
+            .iter()
+            .find(|it| !statement.contains(&format!("\n{it}. ")))?;
+        Some(format!(
+            "`[rules]` has {rule} for {test}, but the statement has no such rule"
+        ))
+    });
+    errors
+        .map(|error| Finding::new(Rule::Metadata, &place, error))
+        .collect()
 }
 
 fn by_house_rules(exercise: &Exercise, place: &str) -> Vec<Finding> {
