@@ -3,6 +3,7 @@
 
 use std::fs;
 
+#[cfg(unix)]
 use backlings_base::text::one_line;
 use serde_json::{Value, json};
 
@@ -81,7 +82,26 @@ fn work_that_a_finished_block_gains_is_postponed_if_needed_and_otherwise_optiona
             ["later"]
         ])
     );
-    assert!(one_line(&run(&project, &["roadmap"])).contains("had finished: added."));
+    assert!(run(&project, &["roadmap"]).contains("had finished: added."));
+}
+
+#[test]
+fn a_lab_without_its_server_stays_in_its_finished_block() {
+    let lab = Exercise::answer("lab").with_toml("server = 'redis'\n");
+    let project = TestProject::new(&[Exercise::answer("one"), lab, Exercise::answer("two")]);
+    arrange(&project, &[&["one"], &["two", "lab"]]);
+    write(
+        &project.course_dir().join("former_roadmaps.toml"),
+        "revision = 1\nblock = [{ roadmap = 'short', weeks = '1', exercises = ['one', 'lab'] },\n\
+         { roadmap = 'short', weeks = '2', exercises = ['two'] }]",
+    );
+    write_old_progress(&project, "short", "two", &["one", "two"]);
+    let mut first = project.command(&["progress"]);
+    first
+        .env("BACKLINGS_SERVER_PATH", project.path())
+        .output()
+        .unwrap();
+    assert_eq!(blocks(&project)[0]["exercises"], json!(["one", "lab"]));
 }
 
 #[test]
@@ -147,11 +167,8 @@ fn a_readiness_line_that_needs_another_language_says_so() {
     write(&project.course_dir().join("guide.toml"), &guide);
     assert!(project.init(&["--language=python"]).status.success());
     let text = run(&project, &["checklist", "readiness"]);
-    assert!(
-        text.contains("0 of 2 done, can't be met without Rust"),
-        "{text}"
-    );
-    assert!(text.contains("0 of 1 done, omits 1 in Rust"), "{text}");
+    assert!(text.contains("ready can't be met without Rust"), "{text}");
+    assert!(text.contains("0 of 1 done, 1 more in Rust"), "{text}");
     run(&project, &["roadmap", "--rust"]);
     assert!(!run(&project, &["checklist", "readiness"]).contains("Rust"));
 }

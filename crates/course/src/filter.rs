@@ -151,7 +151,7 @@ impl Filter {
         Ok(Self { conditions })
     }
 
-    /// Makes `roadmap=` select what the roadmap has for a learner whose first language is or isn't Rust.
+    /// Makes `roadmap=` select what the roadmap has for a learner who does or doesn't prefer Rust.
     #[must_use]
     pub fn for_learner(mut self, prefers_rust: bool) -> Self {
         for condition in self.conditions.iter_mut().filter(|_| !prefers_rust) {

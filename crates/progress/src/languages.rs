@@ -97,6 +97,11 @@ impl Languages {
         self.exercises.get(exercise).copied()
     }
 
+    /// Returns whether the learner chose Rust for the coding problems, rather than adding it later.
+    pub fn prefers_rust(&self) -> bool {
+        Language::for_problems(&self.chosen()) == Some(Language::Rust)
+    }
+
     /// Returns whether the learner accepts Rust.
     pub fn writes_rust(&self) -> bool {
         self.accepts(Language::Rust)

@@ -150,9 +150,10 @@ impl<'a> ItemJson<'a> {
             state += " in your plan";
         }
         if self.optional {
-            state += &format!(", can't be met without {}", self.other_languages);
-        } else if let lacking @ 1.. = self.in_other_languages.len() {
-            state += &format!(", omits {lacking} in {}", self.other_languages);
+            return format!("can't be met without {}", self.other_languages);
+        }
+        if let lacking @ 1.. = self.in_other_languages.len() {
+            state += &format!(", {lacking} more in {}", self.other_languages);
         }
         if self.skipped > 0 {
             state += &format!(", {} skipped", self.skipped);

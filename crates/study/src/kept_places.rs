@@ -62,8 +62,13 @@ fn compare(
         let is_skipped = |it: &&Exercise| progress.is_skipped(&it.name);
         done == total && (done > 0 || block.exercises.iter().any(is_skipped))
     };
-    let is_reached =
-        |it: &Exercise| progress.is_done(&it.name) || progress.current.as_ref() == Some(&it.name);
+    // What the learner passed over in a finished block, such as a stage without its server, stays there.
+    let behind = old
+        .iter()
+        .filter(|it| is_finished(it))
+        .flat_map(|it| &it.exercises);
+    let behind: HashSet<&String> = behind.map(|it| &it.name).chain(&progress.current).collect();
+    let is_reached = |it: &Exercise| progress.is_done(&it.name) || behind.contains(&it.name);
     let ahead = old.iter().zip(new).filter(|(old, _)| !is_finished(old));
     let ahead = ahead.flat_map(|(old, new)| old.exercises.iter().chain(&new.exercises));
     let needed = with_prerequisites(course, progress, ahead.copied().collect());
@@ -78,11 +83,10 @@ fn compare(
                 .map_or(jiff::Timestamp::MAX, |done| done.at)
         });
         if is_finished(old) {
-            let is_new = |it: &Exercise| old.exercises.iter().all(|known| known.name != it.name);
             let added = new
                 .exercises
                 .iter()
-                .filter(|it| is_new(it) && !is_reached(it) && !is_optional(progress, it));
+                .filter(|it| !is_reached(it) && !is_optional(progress, it));
             for &exercise in added {
                 if needed.contains(&exercise.name) {
                     postponed.push(exercise);

@@ -148,7 +148,7 @@ pub(crate) fn offered_blocks<'c>(
     progress: &Progress,
     roadmap: &str,
 ) -> Vec<BlockExercises<'c>> {
-    let mut blocks = if progress.languages.first().is_rust() {
+    let mut blocks = if progress.languages.prefers_rust() {
         course.exercises_by_block(roadmap)
     } else {
         course.all_exercises_by_block(roadmap)

@@ -170,7 +170,7 @@ impl Context {
     }
 
     pub fn prefers_rust(&self) -> bool {
-        self.store.progress().languages.first().is_rust()
+        self.store.progress().languages.prefers_rust()
     }
 
     pub fn is_optional(&self, exercise: &Exercise) -> bool {

@@ -195,7 +195,9 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
         .bundle()
         .dir()
         .map_or_else(|| "official".to_string(), |dir| dir.display().to_string());
+    let revision = course.former_roadmaps()?.revision;
     store.update(|progress| {
+        progress.roadmap_revision = (revision > 0).then_some(revision);
         progress.course = source.clone();
         progress.languages = languages.clone();
         progress.set_roadmap(&options.roadmap);

@@ -133,13 +133,12 @@ fn the_second_project_is_on_the_roadmap_of_everyone_else() {
     assert_eq!(roadmap["optional"], json!([]));
     assert_has(&project.succeed(&["roadmap"]), "0/6");
     assert_eq!(listed(&project, "roadmap=short").len(), 6);
-    assert_eq!(project.json(&["roadmap", "--rust"]).1["total"], 4);
+    assert_eq!(project.json(&["roadmap", "--rust"]).1["total"], 6);
 }
 
 #[test]
 fn tab_puts_the_current_project_first_and_the_flag_still_means_the_main_one() {
-    let project = workspace(&["--language", "sh"]);
-    project.succeed(&["roadmap", "--rust"]);
+    let project = workspace(&["--language", "sh", "--problem-language", "rust"]);
     project.succeed(&["solution", "ping", "--spoil", "--take"]);
     let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "ping"]));
     terminal.wait_for_text("Press Tab to continue this project with pong");

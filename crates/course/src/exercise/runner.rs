@@ -1,6 +1,5 @@
 //! The toolchains that can run an exercise's tests, and each one's conventions.
 
-use super::python;
 use crate::Language;
 
 /// The toolchain that runs an exercise's tests. That isn't always the language that the learner
@@ -16,7 +15,6 @@ pub enum Runner {
 
 struct Conventions {
     language: Language,
-    subdirectory: Option<&'static str>,
     extension: &'static str,
     /// `NAME` stands for the exercise's name.
     tests_file: &'static str,
@@ -29,7 +27,6 @@ struct Conventions {
 
 const RUST: Conventions = Conventions {
     language: Language::Rust,
-    subdirectory: None,
     extension: "rs",
     tests_file: "tests.rs",
     test_prefix: "tests::",
@@ -41,7 +38,6 @@ const RUST: Conventions = Conventions {
 
 const PYTHON: Conventions = Conventions {
     language: Language::Python,
-    subdirectory: Some(python::DIR),
     extension: "py",
     tests_file: "test_NAME.py",
     test_prefix: "test_",
@@ -74,12 +70,6 @@ impl Runner {
     /// Returns the language of the tests.
     pub const fn language(self) -> Language {
         self.conventions().language
-    }
-
-    /// Returns the subdirectory of an exercise, and of its solution, that holds this runner's
-    /// version.
-    pub fn subdirectory(self) -> Option<&'static str> {
-        self.conventions().subdirectory
     }
 
     /// Returns the extension of source files.
