@@ -45,6 +45,8 @@ enum Kind {
 struct Block<'a> {
     source: &'a str,
     kind: Kind,
+    /// An item's number, which Markdown counts regardless of the digits in the source.
+    number: Option<u64>,
     role: Role,
 }
 
@@ -75,7 +77,17 @@ pub fn lines(
     mark_example(&mut blocks);
     mark_task(&mut blocks);
     let render = |block: &Block<'_>| {
-        let mut lines = super::lines(block.source, columns, style);
+        let source = match block.number {
+            Some(number) => format!(
+                "{number}{}",
+                block
+                    .source
+                    .trim_start()
+                    .trim_start_matches(char::is_numeric)
+            ),
+            None => block.source.into(),
+        };
+        let mut lines = super::lines(&source, columns, style);
         lines.retain(|line| !line.trim().is_empty());
         Passage {
             role: block.role,
@@ -163,12 +175,14 @@ fn join(passages: &[Passage], mark_cut: impl Fn(&str) -> String) -> Vec<String> 
 
 fn blocks(markdown: &str) -> Vec<Block<'_>> {
     let (mut blocks, mut end, mut is_rule) = (Vec::new(), 0, false);
+    let mut numbers = None;
     for (event, range) in Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter() {
         let (kind, role) = match event {
             _ if range.start < end => continue,
             Event::Start(Tag::List(first)) => {
                 let is_outline = |it: &Block<'_>| it.source.trim() == Parts::INTRODUCTION;
                 is_rule = first.is_some() && !blocks.last().is_some_and(is_outline);
+                numbers = first.map(|first| first..);
                 continue;
             }
             Event::Start(Tag::Item) if is_rule => (Kind::Item, Role::Rule),
@@ -184,6 +198,10 @@ fn blocks(markdown: &str) -> Vec<Block<'_>> {
         blocks.push(Block {
             source: &markdown[start..end],
             kind,
+            number: numbers
+                .as_mut()
+                .filter(|_| kind == Kind::Item)
+                .and_then(Iterator::next),
             role,
         });
     }
@@ -270,6 +288,7 @@ fn mark_task(blocks: &mut Vec<Block<'_>>) {
         Block {
             source,
             kind: Kind::Paragraph,
+            number: None,
             role: Role::Task,
         },
     );
