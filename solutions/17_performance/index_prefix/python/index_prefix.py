@@ -1,0 +1,7 @@
+def useful(index: list[str], equal: list[str], ranges: list[str]) -> int:
+    for count, column in enumerate(index):
+        if column in ranges:
+            return count + 1
+        if column not in equal:
+            return count
+    return len(index)
