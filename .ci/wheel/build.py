@@ -83,7 +83,7 @@ def main() -> None:
     extract_programs(wheel, PROJECT / "programs")
     size = wheel.stat().st_size
     print(f"{wheel.relative_to(ROOT)}: {size / 1e6:.1f} MB")
-    if size > MAX_BYTES:
+    if size > MAX_BYTES and profile != "dev":
         sys.exit(f"The wheel is larger than {MAX_BYTES / 1e6:.0f} MB.")
 
 

@@ -148,8 +148,8 @@ def break_solution(solution: Path, directory: Path) -> None:
 def check(exercise: Json, wheel: Backlings, cargo: Backlings) -> None:
     started, name = time.monotonic(), exercise["name"]
     [solution] = ROOT.glob(f"solutions/*/{name}")
-    if (solution / "python").is_dir():
-        solution /= "python"
+    versions = (solution / "python", solution / "any")
+    solution = next(filter(Path.is_dir, versions), solution)
     kind = exercise["kind"] if exercise["project"] or exercise["kind"] == "files" else "python"
 
     def solve() -> None:

@@ -125,8 +125,9 @@ def main() -> None:
         backlings = Backlings(program, env, root / "workspace")
         run(program, *INIT, backlings.workspace, env=env, cwd=root)
         solve_exercises(backlings)
-        check_installers(wheel, root, backlings)
+        # This comes first, because uvx reuses a tool that is installed.
         check_launchers(wheel, root, backlings)
+        check_installers(wheel, root, backlings)
         check_missing_tests(backlings)
     print(f"{wheel.name} works without Rust.")
 
