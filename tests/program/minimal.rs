@@ -45,6 +45,7 @@ fn assert_up_to_date(project: &TestProject) {
 fn the_official_course_has_no_rust_for_go_and_python_and_every_link_leads_to_a_file() {
     let project = official(&["--minimal", "--language", "go,python"]);
     assert_up_to_date(&project);
+    assert!(!run(&project, &["show", "openapi_contract"]).contains(".rs"));
     assert_eq!(rust_files(&project), [""; 0]);
     assert!(files(&project.workspace()).len() <= 3000);
     let index = read(&project, "ROADMAP.md");
@@ -57,6 +58,11 @@ fn the_official_course_has_no_rust_for_go_and_python_and_every_link_leads_to_a_f
         read(&project, ".vscode/extensions.json") + &read(&project, ".vscode/settings.json");
     assert!(editor.contains("golang.go") && editor.contains(r#"".backlings": true"#));
     assert!(!editor.contains("rust-analyzer"), "{editor}");
+}
+
+#[test]
+fn a_full_workspace_recommends_the_go_extension() {
+    assert!(read(&workspace(&[]), ".vscode/extensions.json").contains("golang.go"));
 }
 
 #[test]

@@ -56,7 +56,7 @@ impl Layout {
     /// Returns whether the workspace has the settings and shared files for a language.
     pub(super) fn is_configured_for(&self, language: Language) -> bool {
         match self {
-            Self::Full => matches!(language, Language::Rust | Language::Python),
+            Self::Full => true,
             Self::Minimal(it) => it.configured.contains(&language),
         }
     }

@@ -45,28 +45,13 @@ impl Workspace {
     }
 
     /// Installs a version that the learner has asked for, if the workspace was created without it.
-    /// That includes any omitted file that its problem statement refers to.
     ///
     /// # Errors
     /// Fails if a course file is unreadable or the workspace isn't writable.
     pub fn install_version(&self, course: &Course, version: &Exercise) -> anyhow::Result<()> {
         let is_renamed = || (self.renamed(course).iter()).any(|(_, it)| it.name == version.name);
-        if self.is_left_out(version) {
-            if is_renamed() {
-                return Ok(());
-            }
+        if self.is_left_out(version) && !is_renamed() {
             self.install(course, &[version])?;
-        }
-        // A ticket only names such a file to warn that it has spoilers.
-        if version.edits_project() {
-            return Ok(());
-        }
-        let layout = self.layout();
-        for name in version.given.iter().filter(|it| layout.omits(version, it)) {
-            let stub = course.bundle().text(&version.main_path())?;
-            if stub.contains(&format!("`{name}`")) {
-                self.add_files(version, vec![course.given(version, name)?])?;
-            }
         }
         Ok(())
     }

@@ -1,11 +1,35 @@
 # Write an OpenAPI spec that passes contract tests
 #
-# A partner wants to generate a client for your orders API, but all you have is the source code.
-# Read `api.rs` and describe the service in OpenAPI 3.1. `GET /health` is already done as an
-# example. Delete each TODO line when you finish its step.
+# A partner wants to generate a client for your orders API, but all you have is the team's notes
+# below. Describe the service in OpenAPI 3.1. `GET /health` is already done as an example. Delete
+# each TODO line when you finish its step.
+#
+# ```text
+# Operation          Success                          Errors
+# GET  /health       200 {"up": true}                 none
+# GET  /orders/{id}  200 an order                     400, 401, 404
+# GET  /orders       200 a page                       400, 401
+# POST /orders       201 an order, Location header    400, 401, 422
+#
+# order    {"id": 2, "item": "cup", "count": 1, "status": "paid", "note": "a gift"}
+# page     {"orders": [an order, ...], "next": 2}
+# problem  {"type": "about:blank", "title": "Not Found", "status": 404}
+# ```
+#
+# - Every operation except `GET /health` needs a bearer token.
+# - An error's body is a problem, sent as `application/problem+json`. Every other body is
+#   `application/json`. All numbers are integers.
+# - A response always has all the properties shown. An order's `status` is `open`, `paid` or
+#   `shipped`, and its `note` is null if it has none. On the last page, `next` is null.
+# - The path parameter `id` is at least 1. `GET /orders` has two optional query parameters: `limit`
+#   (1 to 100) and `after` (at least 0).
+# - `POST /orders` needs an object with `item` (1 to 40 characters) and `count` (1 to 99). The only
+#   other property that it accepts is an optional `note`, which must be a string.
+#
+# Your document must follow these rules:
 #
 # 1. The document contains exactly the service's four operations. Each operation individually lists
-#    exactly the status codes that `api.rs` specifies for it. Each response has a `description`.
+#    exactly the status codes that the table shows for it. Each response has a `description`.
 # 2. Each response with a body declares its single media type and a schema that matches the actual
 #    responses. The 201 response also declares its `Location` header, with a schema.
 # 3. Response schemas are strict. They reject a missing property, an extra property, a wrong type
