@@ -3,13 +3,13 @@
 use backlings_base::supervise::Supervisor;
 use backlings_base::text::count;
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Exercise, LabServer, Language, escape_controls};
-use backlings_judge::labs::find_server;
+use backlings_course::{Exercise, Language, escape_controls};
 use backlings_judge::project::Go;
 use backlings_study::roadmap_exercises;
+use backlings_study::servers::Waiting;
 use backlings_workspace::Context;
 
-use super::{Finding, LAB_SERVERS, State, python};
+use super::{Finding, State, python};
 
 /// Requires the toolchains of the learner's projects, and marks the servers that their roadmap needs.
 pub(crate) fn add_needs(context: &Context, findings: &mut Vec<Finding>) {
@@ -108,23 +108,18 @@ fn other_language(context: &Context, stage: &Exercise, language: Language) -> Op
 /// Returns the missing servers that pending exercises on the learner's roadmap need.
 fn needed_servers(context: &Context) -> impl Iterator<Item = Finding> {
     let progress = context.store.progress();
-    let mut pending = roadmap_exercises(&context.course, progress);
-    pending.retain(|it| !progress.is_done(&it.name) && !progress.is_skipped(&it.name));
-    LAB_SERVERS.into_iter().filter_map(move |server| {
-        let is_same = |it: &LabServer| it.product() == server.product();
-        let waiting = pending
-            .iter()
-            .filter(|it| it.needs().servers.iter().any(is_same));
-        let number = Some(waiting.count()).filter(|it| *it > 0)?;
-        let error = find_server(server).err()?;
+    let waiting = Waiting::among(progress, &roadmap_exercises(&context.course, progress));
+    let servers = waiting.into_iter().flat_map(|it| it.servers());
+    servers.map(|server| {
+        let (number, error) = (server.exercises.len(), server.error);
         let detail = format!(
             "for {} on your roadmap: {}",
             count(number, "exercise"),
             escape_controls(&error.what)
         );
-        Some(Finding {
+        Finding {
             needed_by: Some(number),
-            ..Finding::problem(server.product(), State::Optional, detail, error.help)
-        })
+            ..Finding::problem(server.product, State::Optional, detail, error.help)
+        }
     })
 }

@@ -149,6 +149,13 @@ fn setup_and_watch_mode_say_which_server_is_missing() {
             "{text}"
         );
     }
+    let doctor = one_line(&crate::support::stdout(
+        &command(&["doctor"]).output().unwrap(),
+    ));
+    assert!(
+        doctor.contains("for 1 exercise on your roadmap: Redis"),
+        "{doctor}"
+    );
     let terminal = Terminal::run(&project.workspace(), command(&["watch"]));
     terminal.wait_for_text(summary);
     project.solve("one");

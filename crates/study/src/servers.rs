@@ -2,6 +2,7 @@
 
 use backlings_base::text::count;
 use backlings_course::{Course, Exercise, FULL_ROADMAP, LabServer};
+use backlings_judge::EnvironmentError;
 use backlings_judge::labs::find_server;
 use backlings_judge::needs::missing_server;
 use backlings_progress::Progress;
@@ -10,6 +11,13 @@ use super::{roadmap_exercises, today};
 
 /// The pending exercises that need a server which this machine doesn't have.
 pub struct Waiting<'c>(Vec<&'c Exercise>);
+
+/// A server that this machine doesn't have, and the pending exercises that need it.
+pub struct MissingServer<'c> {
+    pub product: &'static str,
+    pub error: EnvironmentError,
+    pub exercises: Vec<&'c Exercise>,
+}
 
 impl<'c> Waiting<'c> {
     /// Returns `None` if none of the exercises is waiting.
@@ -25,7 +33,7 @@ impl<'c> Waiting<'c> {
 
     /// Says how much work is left out, and for which servers.
     pub fn summary(&self) -> String {
-        let mut products = Vec::from_iter(self.servers().into_iter().map(LabServer::product));
+        let mut products = Vec::from_iter(self.servers().into_iter().map(|it| it.product));
         let last = products.pop().unwrap_or_default();
         let and = if products.is_empty() { "" } else { " and " };
         format!(
@@ -37,35 +45,31 @@ impl<'c> Waiting<'c> {
 
     /// Says for each server what is wrong, how much depends on it and how to install it.
     pub fn instructions(&self) -> Vec<String> {
-        let each = self.servers().into_iter().filter_map(|server| {
-            let error = find_server(server).err()?;
-            let mut own = self.0.clone();
-            own.retain(|it| {
-                it.needs()
-                    .servers
-                    .iter()
-                    .any(|its| its.product() == server.product())
-            });
-            Some(format!(
-                "{}. It is needed for {}. {}",
-                error.what,
-                amount(&own),
-                error.help
-            ))
+        let each = self.servers().into_iter().map(|server| {
+            let (error, amount) = (server.error, amount(&server.exercises));
+            format!("{}. It is needed for {amount}. {}", error.what, error.help)
         });
         each.collect()
     }
 
     /// Returns one server for each missing product, in the order in which they are needed.
-    fn servers(&self) -> Vec<LabServer> {
+    pub fn servers(&self) -> Vec<MissingServer<'c>> {
         let mut servers: Vec<LabServer> = Vec::new();
         for server in self.0.iter().flat_map(|it| it.needs().servers) {
             if servers.iter().all(|it| it.product() != server.product()) {
                 servers.push(*server);
             }
         }
-        servers.retain(|it| find_server(*it).is_err());
-        servers
+        let missing = servers.into_iter().filter_map(|server| {
+            let (product, mut exercises) = (server.product(), self.0.clone());
+            exercises.retain(|it| it.needs().servers.iter().any(|it| it.product() == product));
+            Some(MissingServer {
+                product,
+                error: find_server(server).err()?,
+                exercises,
+            })
+        });
+        missing.collect()
     }
 }
 
