@@ -152,6 +152,10 @@ fn unbounded_growth_is_out_of_memory_and_its_test_is_identified() {
     assert_eq!(verdict["verdict"], "out_of_memory", "{verdict:#}");
     assert_mentions(&verdict, "the_answer_is_known");
     assert_mentions(&verdict, "512 MiB");
+
+    // libtest keeps what a test prints in memory, so endless printing reaches the same limit.
+    let verdict = judge(&project, r#"loop { println!("{}", "x".repeat(4096)); }"#);
+    assert_eq!(verdict["verdict"], "too_much_output", "{verdict:#}");
 }
 
 #[test]

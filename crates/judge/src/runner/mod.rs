@@ -94,10 +94,10 @@ impl Budget {
         (!left.is_zero() && !self.processor.is_zero()).then_some(left)
     }
 
-    /// Deducts a run's CPU time. A run that timed out uses up the whole budget.
+    /// Deducts a run's CPU time. A run that timed out or printed too much uses up the whole budget.
     fn take(&mut self, outcome: &Outcome, abnormal_exit: Option<&AbnormalExit>) {
         self.processor = match abnormal_exit {
-            Some(AbnormalExit::TimedOut(..)) => Duration::ZERO,
+            Some(AbnormalExit::TimedOut(..) | AbnormalExit::TooMuchOutput) => Duration::ZERO,
             _ => self.processor.saturating_sub(outcome.cpu),
         };
     }

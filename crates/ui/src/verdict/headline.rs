@@ -65,7 +65,7 @@ let what = match (verdict.runner, errors(verdict)) {
                 ),
                 TimeLimit::Cpu => (
                     " of CPU time",
-                    "Look for an infinite loop or an algorithm that is too slow.",
+                    "Look for an infinite loop, an algorithm that is too slow, or endless printing.",
                 ),
                 TimeLimit::Idle => (
                     " of inactivity",
