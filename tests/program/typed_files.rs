@@ -59,6 +59,7 @@ fn invisible_characters_and_the_encoding_are_named() {
 fn a_repeated_key_and_an_unread_file_get_notes_but_still_pass() {
     let project = project();
     write(&project.folder("config").join("b.json"), "{}");
+    write(&project.folder("config").join(".dockerignore"), ".git");
     let said = judge(
         &project,
         "{\"a\": {\"b\": \"}\"}, \"b\": \"a\",\n\"a\": 42}",
@@ -69,6 +70,29 @@ fn a_repeated_key_and_an_unread_file_get_notes_but_still_pass() {
         "{said}"
     );
     assert!(said.contains("The tests ignore b.json"), "{said}");
+    assert!(said.contains("The tests ignore .dockerignore"), "{said}");
+}
+
+#[test]
+fn a_query_in_a_schema_gets_a_note() {
+    let schema = "-- It's a comment; SELECT 1;
+        CREATE VIEW é AS SELECT '; SELECT' /* ; SELECT */;
+        CREATE TRIGGER t INSTEAD OF INSERT ON é BEGIN SELECT CASE WHEN 1 THEN 2 END; SELECT 3; END;
+        BEGIN; -- Try it.
+        select * from é";
+    let toml = "kind = 'files'\nfiles = ['schema.sql']\n";
+    let mut exercise = Exercise::answer("tables").with_toml(toml);
+    let files = [
+        ("schema.sql", schema),
+        ("tests.rs", "#[test]\nfn runs() {}"),
+    ];
+    exercise.files = Vec::from(files.map(|(name, text)| (name.into(), text.into())));
+    exercise.solution = exercise.files[..1].into();
+    let said = TestProject::new(&[exercise])
+        .verdict("tables")
+        .1
+        .to_string();
+    assert!(said.contains("ignore the query at schema.sql:5."), "{said}");
 }
 
 #[test]

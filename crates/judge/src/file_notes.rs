@@ -1,9 +1,10 @@
 //! Points out what neither the learner nor the tests would notice in a file: invisible characters,
-//! its encoding, a repeated JSON key, or that nothing reads it.
+//! its encoding, a repeated JSON key, a query in a schema, or that nothing reads it.
 //!
 //! Whatever depends on a file's meaning, such as an unknown key, is left to the exercise's tests.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use backlings_base::invisible;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
@@ -16,13 +17,20 @@ const MAX_NOTES: usize = 4;
 const CONFIGURATION: &str = "Dockerfile dockerignore env ini json sql tf tfvars toml yaml";
 /// Source code can have a reason for any character, so it is only checked if it fails.
 const CODE: &str = "go py rs";
+/// Real tools read these paths, but an exercise's sources never include hidden files.
+const HIDDEN: [&str; 4] = [".dockerignore", ".env", ".github", ".gitlab-ci.yml"];
 
 /// Adds the notes about `sources` to their verdict.
-pub(crate) fn add(exercise: &Exercise, sources: &Sources, verdict: &mut Verdict) {
+pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verdict: &mut Verdict) {
     if matches!(verdict.kind, VerdictKind::Environment { .. }) {
         return;
     }
     let mut notes = Vec::from_iter(misspelled_language(&sources.files));
+    let dir = workspace.join(exercise.dir());
+    let mut unread = Vec::from_iter(HIDDEN.into_iter().filter(|name| {
+        let mut known = exercise.files.iter().chain(&exercise.given);
+        dir.join(name).exists() && !known.any(|it| Path::new(it).starts_with(name))
+    }));
     for file in &sources.files {
         let is_among = |formats: &str| formats.split(' ').any(|it| it == format_of(&file.name));
         if is_among(CODE) {
@@ -33,11 +41,13 @@ pub(crate) fn add(exercise: &Exercise, sources: &Sources, verdict: &mut Verdict)
             || exercise.edits_project() && is_among(CONFIGURATION)
         {
             notes.extend(about_contents(file));
-        } else if matches!(exercise.kind, ExerciseKind::Files)
-            && exercise.data.is_empty()
-            && is_among(CONFIGURATION)
-        {
-            let (name, read) = (&file.name, exercise.files.join(", "));
+        } else if is_among(CONFIGURATION) {
+            unread.push(&file.name);
+        }
+    }
+    if matches!(exercise.kind, ExerciseKind::Files) && exercise.data.is_empty() {
+        let read = exercise.files.join(", ");
+        for name in unread {
             notes.push(format!("The tests ignore {name}. They only read {read}."));
         }
     }
@@ -82,7 +92,39 @@ fn about_contents(File { name, bytes }: &File) -> Vec<String> {
             "{name}:{line} has the key {key:?} twice in one object. Only the last value counts."
         ));
     }
+    if matches!(name.as_str(), "schema.sql" | "indexes.sql")
+        && let Some(line) = first_query(text)
+    {
+        notes.push(format!("The tests ignore the query at {name}:{line}."));
+    }
     notes
+}
+
+/// Returns the line of the first `SELECT` or `EXPLAIN` statement that isn't in a trigger's body.
+fn first_query(sql: &str) -> Option<usize> {
+    let (mut rest, mut is_start, mut in_trigger) =
+        (sql.trim_start_matches('\u{feff}'), true, false);
+    loop {
+        rest = rest.trim_start();
+        let mut words = rest.split(|it: char| !it.is_alphanumeric() && it != '_');
+        let (token, after) = rest.split_at(match rest.chars().next()? {
+            '-' if rest.starts_with("--") => rest.find('\n')?,
+            '/' if rest.starts_with("/*") => rest.find("*/")? + 2,
+            quote @ ('\'' | '"' | '`') => rest[1..].find(quote)? + 2,
+            other => words.next()?.len().max(other.len_utf8()),
+        });
+        rest = after;
+        match token.to_uppercase().as_str() {
+            "SELECT" | "EXPLAIN" if is_start && !in_trigger => {
+                return Some(sql[..sql.len() - rest.len()].lines().count());
+            }
+            "BEGIN" if !is_start => in_trigger = true,
+            "END" if is_start => in_trigger = false,
+            _ if token.starts_with("--") || token.starts_with("/*") => continue,
+            _ => {}
+        }
+        is_start = token == ";";
+    }
 }
 
 /// Returns the first key that its object already has, and its line.

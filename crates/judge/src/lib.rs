@@ -304,7 +304,7 @@ impl Judge {
     ) -> Result<Vec<Verdict>, Cancelled> {
         let mut verdicts = self.run_pipeline(course, exercise, sources, times, cancel, on)?;
         for verdict in &mut verdicts {
-            file_notes::add(exercise, sources, verdict);
+            file_notes::add(&self.dir, exercise, sources, verdict);
         }
         Ok(verdicts)
     }

@@ -237,3 +237,37 @@ class Tests(TestCase):
     let report = stderr(&python.current_dir(&dir).output().unwrap());
     assert!(report.contains("exceeded the CPU time limit"), "{report}");
 }
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_python_notes_only_accidental_redefinitions() {
+    const CODE: &str = "class Solution: pass
+class Solution:
+    def double(self, n): return 0
+    def double(self, n): return 2 * n
+    @property
+    def size(self): return 0
+    @size.setter
+    def size(self, value): pass
+import functools, typing
+@typing.overload
+def parse(n: int): ...
+@functools.singledispatch
+def parse(n): pass
+@parse.register(int)
+def _(n): pass
+@parse.register(str)
+def _(n): pass
+def helper(): pass
+if True:
+    def helper(): pass
+";
+    let project = workspace();
+    write(&own_file(&project), CODE);
+    let (code, verdict) = project.verdict("double");
+    let notes = serde_json::json!([
+        "double.py:2 defines `Solution` again, which replaces the one on line 1.",
+        "double.py:4 defines `double` again, which replaces the one on line 3.",
+    ]);
+    assert_eq!((code, &verdict["messages"]), (0, &notes), "{verdict}");
+}

@@ -22,6 +22,9 @@ enum Event {
         location: String,
         code: String,
     },
+    Notes {
+        notes: Vec<String>,
+    },
     Listed {
         names: Vec<String>,
         selected: usize,
@@ -53,6 +56,7 @@ pub(super) struct Report {
     pub(super) is_ready: bool,
     pub(super) is_finished: bool,
     pub(super) load_error: Option<Diagnostic>,
+    pub(super) notes: Vec<String>,
     /// All of the file's tests, whether or not the filter selects them.
     pub(super) listed: Vec<String>,
     selected: usize,
@@ -89,6 +93,7 @@ impl Report {
                     location: Some(location),
                 });
             }
+            Event::Notes { notes } => self.notes = notes,
             Event::Listed { names, selected } => (self.listed, self.selected) = (names, selected),
             Event::Started { name } => {
                 self.running = Some(name);

@@ -145,6 +145,7 @@ fn fill(
     judge: &Judge,
     exercise: &Exercise,
 ) {
+    verdict.notes.extend(report.notes);
     if let Some(error) = report.load_error {
         verdict.kind = VerdictKind::CompileFailed;
         verdict.diagnostics.push(error);

@@ -6,6 +6,7 @@ or `exact` followed by a filter. `events.rs` reads the events.
 
 from __future__ import annotations
 
+import ast
 import codecs
 import importlib
 import io
@@ -26,6 +27,8 @@ DIRECTORY, ANSWER, TESTS, *FILTER = sys.argv[1:]
 HELPER = "practice.py"
 MAX_TEXT = 32_000
 MAX_FRAMES = 4
+MAX_NOTES = 4
+DEFINITIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef)
 
 # Only events go to the original stdout. Anything else that writes there ends up on stderr.
 EVENTS = os.fdopen(os.dup(1), "wb")
@@ -202,13 +205,33 @@ def report_load_error(error: BaseException) -> None:
     send("load_error", title=title, location=location, code="\n".join(code)[:MAX_TEXT])
 
 
-def check_syntax() -> None:
+def redefinitions(body: list[ast.stmt]) -> Iterator[str]:
+    """Describes each definition that a later one replaces before anything has used it."""
+    unused: dict[str, int] = {}
+    for node in body:
+        # A property's setter uses the earlier definition in its decorator.
+        evaluated = node.decorator_list if isinstance(node, DEFINITIONS) else [node]
+        parts = [part for it in [*evaluated, *getattr(node, "bases", [])] for part in ast.walk(it)]
+        for part in parts:
+            if isinstance(part, ast.Name):
+                unused.pop(part.id, None)
+        if isinstance(node, DEFINITIONS):
+            if line := unused.pop(node.name, None):
+                place = f"{ANSWER}:{node.lineno}"
+                yield f"{place} defines `{node.name}` again, which replaces the one on line {line}."
+            if not any(ast.unparse(it).endswith(("overload", "register")) for it in parts):
+                unused[node.name] = node.lineno
+            yield from redefinitions(node.body)
+
+
+def check_source() -> None:
     path = os.path.join(DIRECTORY, ANSWER)
     with open(path, "rb") as file:
         source = file.read()
     if b"\0" in source:
         raise SyntaxError("the file is not UTF-8 (is it UTF-16?); save it as UTF-8")
     compile(source, path, "exec", dont_inherit=True)
+    send("notes", notes=list(redefinitions(ast.parse(source).body))[:MAX_NOTES])
 
 
 def flatten(suite: unittest.TestSuite) -> Iterator[unittest.TestCase]:
@@ -297,7 +320,7 @@ def main() -> None:
     # The judge blames the environment for anything that goes wrong before this event.
     send("ready")
     try:
-        check_syntax()
+        check_source()
         tests = load_tests()
     except BaseException as error:
         report_load_error(error)
