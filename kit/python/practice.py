@@ -308,6 +308,39 @@ def cases(count: int, max_size: int, min_size: int = 1) -> Iterator[tuple[random
         yield rng, min_size + i * (max_size - min_size + 1) // count
 
 
+# Python shares the integers up to 256, so only larger ones tell `is` from `==`. See `fresh`.
+LARGE_IDS = (257, 1_000, 2**53 + 1)
+
+
+def fresh(value: Any) -> Any:
+    """Returns an equal value made of new objects, as if it had arrived over the network.
+
+    Python always shares small integers and one-letter strings. Objects other than numbers,
+    strings and the built-in collections are returned as they are.
+    """
+    kind = type(value)
+    if kind is str:
+        return (value + " ")[:-1]
+    if kind is int:
+        return value + 1 - 1
+    if kind in (list, tuple, set):
+        return kind(map(fresh, value))
+    return dict(map(fresh, value.items())) if kind is dict else value
+
+
+def similar_names(name: str) -> list[str]:
+    """Returns `name` and others that a match by prefix, suffix or letter case confuses with it.
+
+    The one with a space also sorts differently once a separator is appended to each name.
+    """
+    return [name, f"{name}1", f"{name}10", f"{name} 2", f"re{name}", name.swapcase()]
+
+
+def batch_boundaries(size: int) -> list[int]:
+    """Returns the item counts that exactly fill one or two batches, and their neighbors."""
+    return [batches * size + extra for batches in (1, 2) for extra in (-1, 0, 1)]
+
+
 def random_tree(rng: random.Random, values: Sequence[int]) -> list[Any]:
     """Arranges `values` in a tree of random shape and returns it in level order."""
     top = TreeNode()
@@ -455,12 +488,33 @@ class TestCase(unittest.TestCase):
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()
-        names = [name for name in vars(cls) if name.startswith("test")]
-        for name in names:
+        module = getattr(sys.modules.get(cls.__module__), "__dict__", {})
+        file = os.path.basename(module.get("__file__", ""))
+        if cls.__module__ == "__main__" and file.startswith("test_"):
+            # The rest of the script hasn't run yet, so this imports it by name, and then exits.
+            # An exit handler wouldn't do, because it can't start threads or set the exit code.
+            unittest.main(file.removesuffix(".py"))
+        module.setdefault("load_tests", partial(_classes_in_order, module))
+        for name in [name for name in vars(cls) if name.startswith("test")]:
             setattr(cls, name, _supervised(getattr(cls, name)))
-        rank = {name: i for i, name in enumerate(names)}
-        loader: Any = unittest.TestLoader
-        loader.sortTestMethodsUsing = staticmethod(lambda a, b: rank.get(a, 0) - rank.get(b, 0))
+
+
+def _classes_in_order(module: dict[str, Any], loader: Any, suites: Any, pattern: object) -> Any:
+    """Implements unittest's `load_tests` protocol. There is one suite for each class."""
+    classes = [value for value in module.values() if isinstance(value, type)]
+    ordered = sorted(suites, key=lambda suite: [classes.index(type(test)) for test in suite])
+    return loader.suiteClass(ordered)
+
+
+def _methods_in_order(loader: unittest.TestLoader, cls: type[unittest.TestCase]) -> Sequence[str]:
+    names = _methods_by_name(loader, cls)
+    written = [name for base in reversed(cls.__mro__) for name in vars(base)]
+    return sorted(names, key=written.index) if issubclass(cls, TestCase) else names
+
+
+# pytest lists a class's tests with this method too.
+_methods_by_name = unittest.TestLoader.getTestCaseNames
+setattr(unittest.TestLoader, "getTestCaseNames", _methods_in_order)  # noqa: B010
 
 
 def _attempt(function: Callable[[], Any], describe: Callable[[bool], str]) -> Any:
@@ -624,7 +678,9 @@ class Problem(_Answer):
         if expected != actual:
             note = "\nthe first argument after the call:" if self.in_place else ""
             shown = _show_call(self.method, args)
-            raise AssertionError(_expecting(shown + note, expected) + _show_actual(actual, expected))
+            raise AssertionError(
+                _expecting(shown + note, expected) + _show_actual(actual, expected)
+            )
         return actual
 
 
