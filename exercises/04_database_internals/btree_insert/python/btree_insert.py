@@ -9,21 +9,18 @@ Implement `get`, `scan` and `insert`. The tests read and replace `root`, so keep
 the `Leaf` and `Internal` nodes. You may use the `bisect` module.
 
 1. Child `i` of an internal node holds the keys from `keys[i - 1]` (inclusive) to `keys[i]`
-   (exclusive). A key equal to a separator therefore belongs in the child to its right.
-2. `get` returns the key's value, and `insert` returns its previous value. Both return None if the
-   key was missing. Inserting an existing key replaces its value and never causes a split. A value
-   can be anything, including None.
-3. No node holds more than `max_keys` keys. A node splits in half, but only when it overflows: a
-   leaf copies the separator up to its parent, and an internal node moves it up. When the root
-   splits, a new root is added above it, so all leaves stay at the same depth. Except for the root,
-   every leaf holds at least half of `max_keys` rounded up, and every internal node at least half
-   rounded down.
-4. Each leaf's `next` is the leaf on its right, or None in the last leaf.
-5. `scan(lo, hi)` yields the (key, value) pairs from `lo` (inclusive) to `hi` (exclusive) in key
-   order, or nothing if `lo >= hi`. It descends the tree once and then follows `next`. It may read
-   one node per level, every leaf that holds an entry in the range, and one more leaf.
-6. `get` and `insert` use binary search within a node. In a tree with two levels and up to 500 keys
+   (exclusive), so a key equal to a separator belongs in the child to its right.
+2. A node splits in half when it has more than `max_keys` keys, and only then.
+3. Except for the root, every leaf holds at least half of `max_keys` rounded up, and every internal
+   node at least half rounded down.
+4. In a split, a leaf copies the separator up to its parent, whereas an internal node moves it up.
+5. When the root splits, a new root is added above it, so all leaves stay at the same depth.
+6. Each leaf's `next` is the leaf on its right, or None in the last leaf.
+7. `scan` descends the tree once and then follows `next`.
+8. `get` and `insert` use binary search within a node. In a tree with two levels and up to 500 keys
    per node, each may make at most 80 key comparisons, even if a leaf splits.
+
+The docstrings in the code specify the rest.
 
 Example with `max_keys` 3, inserting 1 to 10 in order:
 
@@ -69,12 +66,23 @@ class BPlusTree:
         self.root: Leaf | Internal = Leaf([], [])
 
     def get(self, key: int) -> Any:
+        """Returns the key's value, or None if the key is missing."""
         raise NotImplementedError("step 1: descend to the key's leaf, and search its keys")
 
     def scan(self, lo: int, hi: int) -> Iterator[tuple[int, Any]]:
+        """Yields the (key, value) pairs from `lo` (inclusive) to `hi` (exclusive) in key order.
+
+        Yields nothing if `lo >= hi`. A scan may read one node per level, every leaf that holds an
+        entry in the range, and one more leaf.
+        """
         raise NotImplementedError("step 2: find the first leaf, and then follow `next`")
 
     def insert(self, key: int, value: Any) -> Any:
+        """Returns the key's previous value, or None if the key was missing.
+
+        Inserting an existing key replaces its value and never causes a split. A value can be
+        anything, including None.
+        """
         raise NotImplementedError(
             "step 3: insert into the leaf, and split each node that overflows"
         )

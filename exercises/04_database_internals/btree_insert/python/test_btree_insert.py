@@ -6,7 +6,7 @@ from unittest.mock import patch
 
 from btree_insert import BPlusTree, Internal, Leaf
 
-from practice import TestCase
+from practice import LARGE_IDS, TestCase, fresh
 
 
 def draw(node):
@@ -46,7 +46,7 @@ def violations(node, max_keys, leaves, lo=-inf, hi=inf, depth=0):
     keys, is_leaf = list(node.keys), isinstance(node, Leaf)
     fewest = (max_keys + is_leaf) // 2 if depth else 1
     if not fewest <= len(keys) <= max_keys:
-        yield f"the node with the keys {keys} must have {fewest} to {max_keys} keys (rule 3)"
+        yield f"the node with the keys {keys} must have {fewest} to {max_keys} keys (rules 2 and 3)"
     if keys != sorted(set(keys)) or not lo <= keys[0] <= keys[-1] < hi:
         yield f"the keys {keys} must be ascending, at least {lo} and less than {hi} (rule 1)"
     if len(node.values if is_leaf else node.children) != len(keys) + (not is_leaf):
@@ -69,7 +69,7 @@ def check_inserts(max_keys, keys):
         splits = [*reversed(full), False].index(False)
 
         what = f"max_keys {max_keys}, insert({key}, {value})\nbefore: {before}"
-        previous, leaves = attempt(what, tree.insert, key, value), []
+        previous, leaves = attempt(what, tree.insert, fresh(key), value), []
         after = draw(tree.root)
         what += f"\nafter:  {after}"
         same(f"{what}\nthe return value", model.get(key), previous)
@@ -88,8 +88,8 @@ def check_inserts(max_keys, keys):
                     f"{what}\n{draw(leaf)}.next is {actual}, not the leaf {wanted}"
                 )
     what = f"on {draw(tree.root)}"
-    same(f"get for each key {what}", list(model.values()), [tree.get(key) for key in model])
-    same(f"scan(-99, 99) {what}", sorted(model.items()), list(tree.scan(-99, 99)))
+    same(f"get for each key {what}", list(model.values()), [tree.get(fresh(k)) for k in model])
+    same(f"scan(-99, 999) {what}", sorted(model.items()), list(tree.scan(-99, 999)))
 
 
 class CountedKey(int):
@@ -169,6 +169,7 @@ class Tests(TestCase):
 
     def test_internal_node_splits_when_it_overflows(self):
         check_inserts(3, range(1, 11))
+        check_inserts(3, [LARGE_IDS[0] + n for n in range(10)] * 2)
 
     def test_invariants_hold_for_any_insertion_order(self):
         rng = Random(1)

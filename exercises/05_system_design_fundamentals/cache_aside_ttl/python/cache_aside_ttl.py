@@ -4,17 +4,20 @@ The database is overloaded, so you add a cache. The cache and the database (the 
 other machines, both can fail, and other servers use them concurrently. Their interfaces are in
 `cache_aside_backends.py`. Implement `get` and `put`. All times are in seconds.
 
-1. An entry is fresh while `clock()` is less than its `expires`. If the cache has a fresh entry,
-   `get` returns its value without querying the source or modifying the entry.
-2. Otherwise `get` reads from the source once, caches the result and returns it. A value expires
-   after `TTL` plus jitter. Pick a new jitter every time, uniformly between 0 and `JITTER`, using
-   `rng`. A negative entry ("no such row") expires after exactly `NEGATIVE_TTL`.
-3. If the read fails, `get` caches nothing and lets the `SourceError` propagate.
-4. `put` writes to the source once and then deletes the key's cache entry. It never stores an entry.
-5. If the write fails, `put` lets the `SourceError` propagate. It still deletes the entry, because
-   the write may have succeeded and only the response was lost.
-6. A `CacheError` never reaches the caller. Treat a failed lookup as a miss, and don't retry a
-   failed call.
+1. An entry is fresh while `clock()` is less than its `expires`.
+2. If the cache has a fresh entry, `get` returns its value without querying the source or modifying
+   the entry.
+3. Otherwise `get` reads from the source once, caches the result and returns it.
+4. A value expires after `TTL` plus jitter, which you pick with `rng` every time, uniformly between
+   0 and `JITTER`.
+5. A negative entry ("no such row") expires after exactly `NEGATIVE_TTL`.
+6. A `CacheError` never reaches the caller, so treat a failed lookup as a miss.
+7. A failed call is never retried.
+8. `put` writes to the source once and then deletes the key's cache entry.
+9. `put` deletes the entry even if the write fails, because the write may have succeeded and only
+   the response was lost.
+
+The docstrings in the code specify the rest.
 
 Example: at 50, a `get` for "8" finds no row and caches `None` until 55. At 53, `put` writes "cake"
 and deletes that entry. The next `get` reads "cake" from the source.
@@ -49,8 +52,12 @@ class CacheAside:
         self.rng = rng
 
     def get(self, key: str) -> str | None:
-        """Returns the key's value, or None if there is no such row."""
+        """Returns the key's value, or None if there is no such row.
+
+        If the read fails, this caches nothing and lets the `SourceError` propagate.
+        """
         raise NotImplementedError("step 1: try the cache, then the source, and fill the cache")
 
     def put(self, key: str, value: str) -> None:
+        """Never stores a cache entry. If the write fails, the `SourceError` propagates."""
         raise NotImplementedError("step 2: write and invalidate, in the safe order")

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 from cache_aside_backends import CacheError, Entry, SourceError
 from cache_aside_ttl import CacheAside
 
-from practice import TestCase, Valid
+from practice import TestCase, Valid, fresh
 
 MISS = ["cache.get", "source.read", "cache.set"]
 
@@ -49,7 +49,7 @@ class World:
         self.log.append(f"at {self.now}: {method}({', '.join(map(repr, args))})")
         self.calls.clear()
         try:
-            return getattr(self.server, method)(*args)
+            return getattr(self.server, method)(*fresh(args))
         except (CacheError, SourceError) as error:
             return type(error)
 
@@ -127,6 +127,12 @@ class Tests(TestCase):
             else:
                 world.get("7", value, MISS)
             world.put("7", "coffee", SourceError if "source.write" in failing else None)
+
+    def test_jitter_comes_from_rng(self):
+        world, rng = World({"7": "tea"}), Random(1)
+        world.server = CacheAside(world.cache, world.source, lambda: world.now, rng)
+        world.get("7", "tea", MISS)
+        world.expect("`rng` was used:", rng.getstate() != Random(1).getstate(), True)
 
     def test_jitter_is_uniform_and_new_every_time(self):
         world, ttls = World({"7": "tea"}, now=1_700_000_000), []

@@ -1,10 +1,12 @@
 import hashlib
+import timeit
 import tracemalloc
+from functools import partial
 from itertools import permutations
 
 from hash_ring_virtual_nodes import HashRing
 
-from practice import TestCase, cases
+from practice import TestCase, cases, fresh, similar_names
 
 
 def sha256(text):
@@ -36,8 +38,8 @@ def check(steps, hash_fn=sha256, keys=KEYS, counts=()):
     """Runs steps such as ("add", "a", 1), and compares lookups with a linear scan after each."""
     ring, weights, log = HashRing(hash_fn), {}, [f"HashRing({hash_fn.__name__})"]
     for method, node, *weight in steps:
-        getattr(ring, method)(node, *weight)
-        weights[node] = weight[0] if weight else 0
+        getattr(ring, method)(fresh(node), *weight)
+        weights[node] = weight[0] if weight else int(method == "add")
         log.append(f"{method}({', '.join(map(repr, [node, *weight]))})")
         points = sorted((hash_fn(f"{n}#{i}"), n) for n in weights for i in range(100 * weights[n]))
         for key in keys:
@@ -60,6 +62,19 @@ def adding(nodes):
     return [("add", node, 1) for node in nodes]
 
 
+def lookup_time_varies():
+    """Detects a scan that compares and allocates nothing, by timing both ends of a ring."""
+    ring = HashRing(lambda text: 2 * int(text[2:]) if "#" in text else int(text))
+    ring.add("a", 200)
+    times = {1: [], 39_001: []}
+    for offset in range(0, 100, 2):
+        for start, samples in times.items():
+            samples.append(timeit.timeit(partial(ring.owner, str(start + offset)), number=1))
+    # Other processes can only slow a call down, so the fastest one is a stable measure.
+    fast, slow = sorted(map(min, times.values()))
+    return slow > 5 * fast > 0
+
+
 class Tests(TestCase):
     def test_key_belongs_to_the_next_point(self):
         check(adding("abc"), example_hash, ["0", "15", "70", "10", "20", "60", "90", "91"])
@@ -74,12 +89,16 @@ class Tests(TestCase):
     def test_ring_without_points_has_no_owner(self):
         check([("remove", "a"), ("add", "a", 0), ("add", "a", 1), ("remove", "a")])
 
+    def test_weight_defaults_to_1(self):
+        check([("add", "a"), ("add", "b", 1)])
+
     def test_adding_a_node_again_replaces_its_weight(self):
         check([("add", "a", 3), ("add", "b", 1), ("add", "a", 1), ("add", "b", 2), ("add", "b", 0)])
 
     def test_insertion_order_does_not_matter_when_points_collide(self):
         for nodes in permutations(["n10", "n9", "Z"]):
             check(adding(nodes), sha256_mod_64)
+        check(adding(similar_names("node")), sha256_mod_64)
 
     def test_removing_a_node_keeps_the_points_of_other_nodes(self):
         nodes = ["n1", "n10", "n1#2"]
@@ -160,3 +179,5 @@ class Tests(TestCase):
                         self.fail(
                             f"{call} on 10,000 points: too many {what} (the limit is {limit:,})"
                         )
+        if lookup_time_varies():
+            self.fail("owner on 20,000 points: over 5 times slower at one end of the ring")

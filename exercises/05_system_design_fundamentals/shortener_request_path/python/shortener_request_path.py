@@ -5,23 +5,24 @@ shards, each with a leader and a follower. The `services` argument gives you acc
 so read `shortener_services.py` first. Any server may receive the next request, so your functions
 must keep no state of their own.
 
-1. A new link's code is `encode(services.next_id())`. `encode` writes a number of at least 0 in
-   base 62, using `DIGITS` and no padding. A link is stored on `shard_of(code)` and cached on
-   `owner(services.cache_nodes(), code)`.
+1. A link is stored on `shard_of(code)` and cached on `owner(services.cache_nodes(), code)`.
 2. `resolve` tries the cache, then the follower, then the leader, and stops as soon as it knows the
-   result. A follower may be lagging or down, so only the leader can establish that a link doesn't
-   exist. A result from the database is cached: a URL for `TTL`, and "no such link" for
-   `NEGATIVE_TTL`. A cache hit is not written back.
-3. Neither function retries a call. If a call to a leader fails, they raise `Unavailable` and cache
-   nothing. A failed cache call never causes an error, and neither does an empty list of nodes.
-4. The client sends an idempotency key with `create`. An idempotency record on `shard_of(key)` maps
-   that client and key to a link. If there is no record yet, the request takes one rate-limit token
-   and gets a new code. If no token is available, it raises `RateLimited` and stores nothing.
-5. A request that finds a record takes no token and returns the record's code. If the record has a
-   different URL, it raises `KeyReused` instead. The same client and key must never store two
-   links, even if a call fails partway through or two servers handle the key concurrently.
-6. Whenever `create` returns a code, it has stored the link and then deleted the code's cache entry,
-   because someone may have requested the code before it existed.
+   result.
+3. Only the leader can establish that a link doesn't exist, because a follower may be lagging or
+   down.
+4. `resolve` caches a result from the database: a URL for `TTL`, and "no such link" for
+   `NEGATIVE_TTL`.
+5. Neither `resolve` nor `create` retries a call.
+6. If a call to a leader fails, they raise `Unavailable` without caching anything.
+7. A failed cache call never causes an error, and neither does an empty list of nodes.
+8. An idempotency record on `shard_of(key)` maps a client and the idempotency key that it sent with
+   `create` to a link.
+9. The same client and key must never store two links, even if a call fails partway through or two
+   servers handle the key concurrently.
+10. Whenever `create` returns a code, it has stored the link and then deleted the code's cache
+    entry, because someone may have requested the code before it existed.
+
+The docstrings in the code specify the rest.
 
 Example: `create` with the key "k1" gets ID 100,000 and stores a record that maps k1 to "Q0u". The
 leader of the link's shard is down, so it raises `Unavailable`. The retry finds the record, stores
@@ -56,14 +57,26 @@ class Unavailable(Exception):
 
 
 def encode(number: int) -> str:
+    """Writes a number of at least 0 in base 62, using `DIGITS` and no padding."""
     raise NotImplementedError("step 1: write the number in base 62")
 
 
 def resolve(services: Services, code: str) -> str | None:
-    """Returns the URL for a code, or None if there is no such link."""
+    """Returns the URL for a code, or None if there is no such link.
+
+    A cache hit is not written back.
+    """
     raise NotImplementedError("step 2: try the cache, then the follower, then the leader")
 
 
 def create(services: Services, client: str, key: str, url: str) -> str:
-    """Creates a link to `url` and returns its code."""
+    """Creates a link to `url` and returns its code.
+
+    If there is no idempotency record yet, the request takes one rate-limit token and gets the new
+    code `encode(services.next_id())`. If no token is available, it raises `RateLimited` and stores
+    nothing.
+
+    A request that finds a record takes no token and returns the record's code. If the record has a
+    different URL, it raises `KeyReused` instead.
+    """
     raise NotImplementedError("step 3: find or create the record, then store the link")

@@ -1,7 +1,7 @@
 from shortener_request_path import KeyReused, RateLimited, Unavailable, create, encode, resolve
 from shortener_services import Cached, Down, Link, Services
 
-from practice import TestCase, cases
+from practice import TestCase, cases, fresh
 
 URL, OTHER = "https://shop.test/tea", "https://shop.test/Gâteau/?a#b "
 FULL_PATH = ["cache_get", "read_follower", "read_leader", "cache_set"]
@@ -40,7 +40,7 @@ class World(Services):
         self.log.append(f"at {self.now} s{failing}{nodes}: {call}")
         self.calls.clear()
         try:
-            actual = function(self, *args)
+            actual = function(self, *fresh(args))
         except (Down, KeyReused, RateLimited, Unavailable) as error:
             actual = type(error).__name__
         self.expect("the result or exception:", actual, expected)

@@ -7,17 +7,18 @@ succeed.
 Implement `TokenBucket`. `clock` returns the time in whole nanoseconds, like `time.time_ns`.
 `capacity`, `per_sec` and `n` are integers of at least 0.
 
-1. The bucket starts full, with `capacity` tokens. It refills continuously at `per_sec` tokens per
-   second, and never holds more than `capacity` tokens. Fractional tokens are tracked exactly.
-2. `take` removes `n` tokens if the bucket has at least that many. Otherwise it removes none and
-   raises `RateLimited`.
-3. The exception's `retry_after` is the shortest wait, in whole nanoseconds, after which the same
+1. The bucket starts full, with `capacity` tokens.
+2. It refills continuously at `per_sec` tokens per second, tracking fractional tokens exactly.
+3. It never holds more than `capacity` tokens.
+4. `take` removes `n` tokens if the bucket has at least that many.
+5. Otherwise, `take` raises `RateLimited` without removing any.
+6. The exception's `retry_after` is the shortest wait, in whole nanoseconds, after which the same
    call would succeed.
-4. If waiting can't help, `retry_after` is `None`. That happens when `n` exceeds the capacity, or
-   when there aren't enough tokens and `per_sec` is 0.
-5. The clock may jump backward. The bucket then stops refilling until the clock passes the latest
-   time at which the bucket was created or `take` was called, even by a call that was rejected.
-   `retry_after` includes that pause.
+7. `retry_after` is `None` if waiting can't help: either `n` exceeds the capacity, or there aren't
+   enough tokens and `per_sec` is 0.
+8. If the clock jumps backward, the bucket stops refilling until the clock passes the latest time at
+   which the bucket was created or `take` was called, even by a call that was rejected.
+9. `retry_after` includes that pause.
 
 Example: the bucket refills at 3 tokens per second and is empty at time 0. `take(1)` at time 0
 raises `RateLimited` with a `retry_after` of 333,333,334. One nanosecond before that, the bucket

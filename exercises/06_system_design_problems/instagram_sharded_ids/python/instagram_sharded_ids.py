@@ -4,18 +4,17 @@ Photos are sharded across many databases, and there is no central counter to ass
 still have to be unique, sort by time, and identify the shard that stores the photo.
 
 1. Starting from the most significant bit, a 64-bit ID consists of a 41-bit timestamp in
-   milliseconds, a 13-bit logical shard and a 10-bit sequence number. `compose` raises `ValueError`
-   if a value is negative or too large for its field. `split` extracts the three values again.
+   milliseconds, a 13-bit logical shard and a 10-bit sequence number.
 2. If the clock is later than the timestamp of the shard's last ID, or if there is no last ID,
    `next_id` uses the clock's time and sequence number 0.
-3. Otherwise, the clock has either not advanced or jumped backward. In that case, `next_id` keeps
-   the last ID's timestamp and uses the next sequence number. If the sequence numbers are exhausted,
-   it doesn't wait. It changes nothing and raises `SequenceExhausted`, whose `retry_at` is the
-   earliest time at which a retry will succeed.
-4. A restarted generator is given its shard's last ID and continues as if it had never stopped.
-5. A user's logical shard is the user ID modulo the number of logical shards. Initially, shard `s`
-   is on server `s % servers`. `move_shard` moves one shard, possibly to a new server. `server_of`
-   finds a photo's server from its ID alone.
+3. If the clock has not advanced or has jumped backward, `next_id` uses the last ID's timestamp and
+   the next sequence number.
+4. If the sequence numbers are exhausted, `next_id` raises `SequenceExhausted` instead of waiting.
+5. A restarted generator is given its shard's last ID and continues as if it had never stopped.
+6. A user's logical shard is the user ID modulo the number of logical shards.
+7. Initially, shard `s` is on server `s % servers`.
+
+The docstrings in the code specify the rest.
 
 Example, from "Sharding & IDs at Instagram": user 31341 is on shard 1341 of 2000. With timestamp
 1387263000 and sequence number 905, the ID is 11637205501278089.
@@ -40,6 +39,7 @@ class SequenceExhausted(Exception):
 
 
 def compose(ms: int, shard: int, sequence: int) -> int:
+    """Returns the ID. Raises `ValueError` if a value is negative or too large for its field."""
     raise NotImplementedError("step 1: pack the three fields into an ID")
 
 
@@ -55,6 +55,11 @@ class IdGenerator:
         raise NotImplementedError("step 3: resume from the last ID")
 
     def next_id(self) -> int:
+        """Returns the shard's next ID.
+
+        A call that raises `SequenceExhausted` changes nothing. The exception's `retry_at` is the
+        earliest time at which a retry will succeed.
+        """
         raise NotImplementedError("step 4: return a greater ID, regardless of the clock")
 
 
@@ -68,7 +73,9 @@ class ShardMap:
         raise NotImplementedError("step 6: find the shard for this user's photos")
 
     def server_of(self, photo_id: int) -> int:
+        """Finds a photo's server from its ID alone."""
         raise NotImplementedError("step 7: find the server that stores this photo")
 
     def move_shard(self, shard: int, server: int) -> None:
+        """Moves one shard, possibly to a new server."""
         raise NotImplementedError("step 8: move one shard")

@@ -5,7 +5,7 @@ import edge_scheduler as scheduler
 from edge_http import OriginError, RangeNotSatisfiable, Request, Response, parse_range
 from netflix_edge_range_cache import Edge
 
-from practice import TestCase, cases
+from practice import TestCase, cases, fresh
 
 VERSIONS = {"v1": b"ABCDEFGHIJ", "v2": b"klmnopqrstuvw", "v3": b"0123456"}
 
@@ -42,7 +42,7 @@ class World:
 
     def head(self, path):
         scheduler.pause()
-        return self.etag, len(content(path, self.etag))
+        return fresh(self.etag), len(content(path, self.etag))
 
     def fetch(self, path, start, length):
         self.fetches.append((path, start))
@@ -59,7 +59,7 @@ class World:
         if event == "fail":
             raise OriginError
         self.etag = event or self.etag
-        return self.etag, content(path, self.etag)[start : start + length]
+        return fresh(self.etag), content(path, self.etag)[start : start + length]
 
     def fail(self, message):
         raise AssertionError("\n".join([*self.log, message]))
@@ -121,6 +121,9 @@ class Tests(TestCase):
         for spec, fetches in [("10-", []), ("2-5", [0, 4]), ("4-7", []), ("-3", [8])]:
             world.get(part(spec), fetches)
         world.get(part("4-7", "/b"), [4])
+        for chunk_size in range(1, 12):  # Some of these divide the file's 10 bytes exactly.
+            for request in [Request("/a"), part("0-"), part("0-99")]:
+                World(chunk_size).get(request, list(range(0, 10, chunk_size)))
 
     def test_evicts_the_least_recently_used_chunks(self):
         for rng, size in cases(40, 10):

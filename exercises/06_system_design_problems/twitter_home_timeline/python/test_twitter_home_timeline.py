@@ -3,7 +3,7 @@ from itertools import product
 from timeline_store import Store
 from twitter_home_timeline import Page, follow, home, post
 
-from practice import TestCase, cases
+from practice import TestCase, cases, fresh
 
 
 class World:
@@ -14,7 +14,7 @@ class World:
         self.store, self.truth, self.log, self.posts = Store(cap, 3), Store(cap, 3), [], 0
         for store, fan in product([self.store, self.truth], ["fan1", "fan2", "fan3"]):
             store.add_follow(fan, "star")
-        for name, *args in script:
+        for name, *args in map(fresh, script):
             self.log.append(f"{name}({', '.join(map(str, args))})")
             self.store.writes = self.store.largest_count = 0
             if name == "post":

@@ -3,7 +3,7 @@ from random import Random
 from driver_grid import Grid, Place, cell_of, meters, nearest_possible, work
 from uber_nearest_drivers import Dispatch, geohash
 
-from practice import TestCase, cases
+from practice import LARGE_IDS, TestCase, cases, fresh
 
 HERE, NEAR, FAR = Place(0.005, 0.005), Place(0.005, 0.006), Place(0.005, 0.025)
 
@@ -65,7 +65,7 @@ def check(places, steps):
         old = model.reports.get(args[0]) if name == "update" else None
         expected = getattr(model, name)(*args)
         work.clear()
-        actual = getattr(dispatch, name)(*args)
+        actual = getattr(dispatch, name)(*fresh(args))
         if name in ("nearest", "offer", "accept"):
             expect(log, actual, expected)
         if name == "update":
@@ -167,8 +167,8 @@ class Tests(TestCase):
             steps = []
             for _ in range(size):
                 trip, driver, place = (
-                    rng.randrange(3),
-                    rng.randrange(4),
+                    rng.choice([0, *LARGE_IDS[:2]]),
+                    rng.choice([0, 1, 2, LARGE_IDS[0]]),
                     rng.choice([HERE, NEAR, FAR]),
                 )
                 calls = [

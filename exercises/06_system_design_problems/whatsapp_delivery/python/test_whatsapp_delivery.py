@@ -95,6 +95,11 @@ class Tests(TestCase):
         steps = [("send", frame.text, frame) for frame in (a, b, c)]
         steps += [("on_frame", Stored(1, 1), None)] * 2 + [("on_connect", [Resume(0, 0), a, c])] * 2
         check_phone([*steps, ("on_frame", Stored(2, 2), None), ("send", "x", Send(3, "x"))])
+        frames, lost = [frame for _, frame in sends(300)], [5, 10, 64, 257, 299]
+        stored = [n for n in range(300) if n not in lost]
+        steps = [("send", frame.text, frame) for frame in frames]
+        steps += [("on_frame", Stored(n, seq), None) for seq, n in enumerate(stored, 1)]
+        check_phone([*steps, ("on_connect", [Resume(0, 0), *(frames[n] for n in lost)])])
 
     def test_phone_shows_messages_once_and_without_gaps(self):
         one, two, nine = Message(1, 0, "ok"), Message(2, 0, "ok"), Message(9, 1, "late")
@@ -102,9 +107,11 @@ class Tests(TestCase):
         steps += [("on_frame", message, Ack(2, 1)) for message in (two, one, two, nine)]
         phone, log = check_phone([*steps, ("on_connect", [Resume(2, 1)]), ("read", Ack(2, 2))])
         expect([*log, "shown:"], phone.shown, [one, two])
+        check_phone([("on_frame", Message(n, 0, "ok"), Ack(n, 0)) for n in range(1, 300)])
 
     def test_status_is_the_furthest_progress_reported(self):
         steps = [("send", "a", Send(0, "a")), ("send", "b", Send(1, "b"))]
+        check_phone([*steps, ("on_frame", Stored(0, 1), None), ("status", 0, Status.SENT)])
         for frame, first, second in [
             (Stored(0, 4), Status.SENT, Status.PENDING),
             (Receipt(3, 3), Status.SENT, Status.PENDING),

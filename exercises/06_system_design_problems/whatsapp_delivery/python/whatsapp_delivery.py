@@ -8,24 +8,27 @@ the server like any other message. The frames are in `chat_frames.py`.
 Each member has two watermarks, which start at 0: the sequence numbers up to which messages have
 been delivered and read. The server:
 
-1. A new `Send` is assigned the next sequence number, starting at 1, and is sent to all members as a
-   `Message`. The server replies to every `Send`, new or duplicate, with `Stored`.
-2. `Ack` and `Resume` move each of the member's watermarks forward, never backward. A message stays
-   in `disk.queue` until all members have acknowledged its delivery, and is then removed at once.
-3. After an `Ack` or a `Resume`, every member is sent a `Receipt` with the lowest `delivered` and
-   the lowest `read` among the other members. The server also replies to `Resume` with the messages
-   after the member's updated `delivered` watermark, in order. All other frames may be in any order.
+1. A new `Send` is sent to all members as a `Message` with the next sequence number, starting at 1.
+2. The server replies to every `Send`, new or duplicate, with `Stored`.
+3. `Ack` and `Resume` move each of the member's watermarks forward, never backward.
+4. A message stays in `disk.queue` until all members have acknowledged its delivery, and is then
+   removed at once.
+5. After an `Ack` or a `Resume`, every member is sent a `Receipt` with the lowest `delivered` and
+   the lowest `read` among the other members.
+6. The server also replies to `Resume` with the messages after the member's updated `delivered`
+   watermark, in order.
 
 The phone:
 
-4. `send` gives its messages local IDs, starting at 0. `on_connect` returns a `Resume`, followed by
-   a `Send` for each message whose `Stored` hasn't arrived, oldest first.
-5. A `Message` is displayed as soon as it arrives if all earlier ones have been. One that arrives
-   too early may be dropped. The phone replies to every `Message` with an `Ack`, and to other frames
-   with None. `read` marks all displayed messages as read and returns an `Ack`.
-6. A message's status is `PENDING` until its `Stored` arrives. After that, it is `SENT`, `DELIVERED`
-   or `READ`, according to the furthest progress reported by any `Receipt`, including one that
-   arrived before the `Stored`.
+7. `on_connect` returns a `Resume`, followed by a `Send` for each message whose `Stored` hasn't
+   arrived, oldest first.
+8. A `Message` is displayed as soon as it arrives if all earlier ones have been. One that arrives
+   too early may be dropped.
+9. A message's status is `PENDING` until its `Stored` arrives.
+10. After that, it is `SENT`, `DELIVERED` or `READ`, according to the furthest progress reported by
+    any `Receipt`, including one that arrived before the `Stored`.
+
+The docstrings in the code specify the rest.
 
 Example: in a group of three, Ann's message gets sequence number 1. After Ben acknowledges it, it is
 still `SENT`. After Cleo also acknowledges it, it is `DELIVERED`.
@@ -67,7 +70,10 @@ class Server:
         self.disk = disk
 
     def on_frame(self, sender: int, frame: ToServer) -> list[tuple[int, ToPhone]]:
-        """Returns the frames to send, as (recipient, frame) pairs."""
+        """Returns the frames to send, as (recipient, frame) pairs.
+
+        Apart from the messages in rule 6, the frames may be in any order.
+        """
         raise NotImplementedError("step 1: number new messages, advance watermarks and reply")
 
 
@@ -79,6 +85,7 @@ class Phone:
         # Which messages has this phone sent, and what are its own and the others' watermarks?
 
     def send(self, text: str) -> Send:
+        """Gives the message the next local ID, starting at 0."""
         raise NotImplementedError("step 2: keep the message until the server has stored it")
 
     def on_connect(self) -> list[ToServer]:
@@ -86,9 +93,11 @@ class Phone:
         raise NotImplementedError("step 3: resume, and resend unacknowledged messages")
 
     def on_frame(self, frame: ToPhone) -> Ack | None:
+        """Replies to every `Message` with an `Ack`, and to other frames with None."""
         raise NotImplementedError("step 4: display the next message, and record status updates")
 
     def read(self) -> Ack:
+        """Marks all displayed messages as read."""
         raise NotImplementedError("step 5: mark the displayed messages as read")
 
     def status(self, local_id: int) -> Status:

@@ -10,13 +10,15 @@ the dictionary may also contain an explicit 0.
 1. `increment` adds 1 to one node's counter.
 2. `merge` keeps the larger of the two counters for each node.
 3. `receive` is an event on `node`: it merges the message's clock and then increments.
-4. `a.compare(b)` returns `EQUAL` if all counters are equal. It returns `BEFORE` if only `b` is
-   ahead in some counter, `AFTER` if only `a` is, and `CONCURRENT` if each is ahead in some counter.
-5. `maximal` takes (clock, value) pairs and drops every version that is `BEFORE` another one. Among
-   `EQUAL` versions, it keeps the first. The remaining versions keep their original order.
-   Only the clocks matter: a value can be any object, and values may repeat.
-6. The first three methods change `self` in place. Nothing else changes a clock or a list that you
-   were passed, not even by adding a 0, and two clocks never end up sharing a dictionary.
+4. Clock `a` is `BEFORE` clock `b` if only `b` is ahead in some counter, `AFTER` if only `a` is,
+   `CONCURRENT` if each is, and `EQUAL` if neither is.
+5. `maximal` drops every version that is `BEFORE` another one.
+6. Among `EQUAL` versions, `maximal` keeps the first.
+7. `increment`, `merge` and `receive` change `self` in place.
+8. Nothing else changes a clock or a list that you were passed, not even by adding a 0.
+9. Two clocks never end up sharing a dictionary.
+
+The docstrings in the code specify the rest.
 
 Example: {"a": 2} is `BEFORE` {"a": 2, "b": 1}, which is `CONCURRENT` with {"a": 3}. Given these
 three, `maximal` keeps the last two. Merging those two produces {"a": 3, "b": 1}.
@@ -57,8 +59,13 @@ class VectorClock:
         raise NotImplementedError("step 3: merge the message's clock and count the event")
 
     def compare(self, other: VectorClock) -> Causality:
+        """Applies rule 4, with `self` as `a` and `other` as `b`."""
         raise NotImplementedError("step 4: determine which clocks are ahead in some counter")
 
 
 def maximal(versions: list[tuple[VectorClock, T]]) -> list[tuple[VectorClock, T]]:
+    """Takes (clock, value) pairs, and returns the remaining ones in their original order.
+
+    Only the clocks matter: a value can be any object, and values may repeat.
+    """
     raise NotImplementedError("step 5: drop the superseded versions")

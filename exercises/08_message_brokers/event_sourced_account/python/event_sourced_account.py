@@ -3,24 +3,19 @@
 Several servers handle commands for the same account, and clients retry requests when a response is
 lost. The account must never be overdrawn, and no deposit may be applied twice.
 
-1. `apply` returns the account after one event. It does no validation, because old events were
-   written under older rules. "deposited" and "received" add their amount to the balance, and
-   "withdrew", "sent" and "fee_charged" subtract it. "opened", "froze" and "closed" change only the
-   status, to "active", "frozen" and "closed".
-2. `decide` returns a list with the event that corresponds to the command's type, with the same
-   amount. "transfer_in" produces "received", and "transfer_out" produces "sent" followed by
-   `Event("fee_charged", FEE)`.
-3. `decide` checks the status first (`WrongStatus`). "open" requires "new". "deposit" and
-   "transfer_in" require "active" or "frozen". All other commands require "active".
-4. Next, the amount of a deposit, withdrawal or transfer must be greater than 0 (`BadAmount`). An
-   outgoing amount, including any fee, must not exceed the balance (`InsufficientFunds`). "close"
-   requires a balance of exactly 0 (`BalanceNotZero`).
-5. `handle` loads the stream. If any event has this command's ID, the command has already been
-   handled, and nothing is appended. Otherwise, `handle` calls `decide` and appends all the new
-   events in a single call. It returns the account with the loaded events and any new ones applied,
-   without loading the stream again.
-6. After a `Conflict`, `handle` starts again from the beginning. It lets the third `Conflict`
-   propagate, and any other exception immediately.
+1. `apply` does no validation, because old events were written under older rules.
+2. `decide` first checks that the account's status allows the command (`WrongStatus`).
+3. Next, the amount of a deposit, withdrawal or transfer must be greater than 0 (`BadAmount`).
+4. An outgoing amount, including any fee, must not exceed the balance (`InsufficientFunds`).
+5. "close" requires a balance of exactly 0 (`BalanceNotZero`).
+6. `handle` appends nothing if any event in the stream has this command's ID, because the command
+   has already been handled.
+7. Otherwise, `handle` appends all the events from `decide` in a single call.
+8. After a `Conflict`, `handle` starts again from the beginning, but it lets the third one
+   propagate.
+9. Any other exception propagates immediately.
+
+The docstrings in the code specify the rest.
 
 Example: two concurrent withdrawals of 25 both see a balance of 30. One is stored. The other gets a
 conflict, reloads the stream and raises `InsufficientFunds`.
@@ -95,12 +90,32 @@ class Stream(Protocol):
 
 
 def apply(account: Account, event: Event) -> Account:
+    """Returns the account after one event.
+
+    - "deposited" and "received" add their amount to the balance.
+    - "withdrew", "sent" and "fee_charged" subtract it.
+    - "opened", "froze" and "closed" change only the status, to "active", "frozen" and "closed".
+    """
     raise NotImplementedError("step 1: change the balance or the status")
 
 
 def decide(account: Account, command: Command) -> list[Event]:
+    """Returns a list with the event that corresponds to the command's type, with the same amount.
+
+    "transfer_in" produces "received", and "transfer_out" produces "sent" followed by
+    `Event("fee_charged", FEE)`.
+
+    - "open" requires the status "new".
+    - "deposit" and "transfer_in" require "active" or "frozen".
+    - All other commands require "active".
+    """
     raise NotImplementedError("step 2: validate the command, checking the rules in order")
 
 
 def handle(stream: Stream, command_id: int, command: Command) -> Account:
+    """Loads the stream and handles the command.
+
+    Returns the account with the loaded events and any new ones applied, without loading the stream
+    again.
+    """
     raise NotImplementedError("step 3: load, replay, decide and append")

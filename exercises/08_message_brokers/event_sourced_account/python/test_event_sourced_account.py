@@ -1,3 +1,4 @@
+from dataclasses import replace
 from itertools import product
 
 from event_sourced_account import (
@@ -14,16 +15,22 @@ from event_sourced_account import (
     handle,
 )
 
-from practice import Rejected, TestCase, expect, show
+from practice import LARGE_IDS, Rejected, TestCase, expect, fresh, show
 
 STATUSES = ("new", "active", "frozen", "closed")
 ERRORS = (WrongStatus, BadAmount, InsufficientFunds, BalanceNotZero, Conflict, ConnectionError)
 HISTORY = [(1, Event("opened")), (2, Event("deposited", 50)), (3, Event("withdrew", 20))]
 
 
+def received(value):
+    if isinstance(value, (Account, Command, Event)):
+        return replace(value, **fresh(vars(value)))
+    return fresh(value)
+
+
 def outcome(function, *args):
     try:
-        return function(*args)
+        return function(*map(received, args))
     except ERRORS as error:
         return f"raises {type(error).__name__}"
 
@@ -134,10 +141,10 @@ class Tests(TestCase):
         for command_id, command in enumerate(retries, 1):
             what = "the stream has the IDs 1, 2 and 3"
             check_handle(what, Stream(), command_id, command, Account("active", 30), [], 0)
-        stream = Stream([(0, Event("opened"))])
-        check_handle(
-            "the stream has the ID 0", stream, 0, Command("open"), Account("active"), [], 0
-        )
+        for command_id in (0, *LARGE_IDS):
+            stream = Stream([(command_id, Event("opened"))])
+            what = f"the stream has the ID {command_id}"
+            check_handle(what, stream, command_id, Command("open"), Account("active"), [], 0)
 
     def test_a_conflict_leads_to_a_new_decision(self):
         command, rival = Command("withdraw", 25), (8, Event("withdrew", 25))

@@ -4,30 +4,26 @@ Consumers join, crash, pause and come back. Write a group coordinator that gives
 single owner despite these failures. The group leader is the member whose name currently sorts
 first, and the others are followers. Time never goes backward, and only `tick` enforces timeouts.
 
-1. `join` adds a member or replaces its subscribed topics, which may be an empty set. If the group
-   isn't "preparing", this starts a rebalance: the state becomes "preparing", and so far only this
-   member has joined. As an exception, an existing follower whose topics are unchanged doesn't start
-   a rebalance.
-2. "preparing" ends as soon as every member has joined since it began. The generation is then
-   incremented, and the state becomes "completing".
-3. `heartbeat`, `sync` and `commit` first raise `UnknownMember` for a stranger, and then
-   `IllegalGeneration` for any generation other than the current one. After those checks,
-   `heartbeat` and `sync` raise `RebalanceInProgress` during "preparing", and `commit` raises it
-   during "completing". Any other commit overwrites the stored offset, whoever owns the partition.
-4. During "completing", a follower's `sync` returns `None`, which means "try again." The leader's
-   `sync` replaces the old assignment plan with its own and makes the group "stable". All other
-   plans are ignored. Once the group is "stable", `sync` returns the caller's assignment, which is
-   an empty set if the plan omits the caller. That includes the leader's own `sync`.
-5. `leave` removes a member or raises `UnknownMember`. If a removal leaves no members, the group
-   becomes "empty" and keeps its generation and offsets. After any other removal, a rebalance
-   starts, or continues if the group is already "preparing".
-6. `tick` removes, in a single step, all members that were last seen at least `session_timeout` ago.
-   If the current state has lasted at least `rebalance_timeout`, it also removes the members that
-   are blocking it: those that haven't joined during "preparing", or the leader during "completing".
-   During "preparing", it never removes a member that has joined.
+1. A rebalance starts by making the state "preparing", with no member counted as joined yet.
+2. `join` starts a rebalance, unless the group is already "preparing" or the caller is an existing
+   follower whose topics are unchanged.
+3. As soon as every member has joined since "preparing" began, the group moves to "completing" with
+   the next generation.
+4. During "completing", the leader's `sync` makes the group "stable".
+5. `heartbeat`, `sync` and `commit` first raise `UnknownMember` for a stranger, and then
+   `IllegalGeneration` for any generation other than the current one.
+6. If a removal leaves no members, the group becomes "empty", keeping its generation and offsets.
+7. After any other removal, a rebalance starts, or continues if the group is already "preparing".
+8. `tick` removes the members that were last seen at least `session_timeout` ago.
+9. If the current state has lasted at least `rebalance_timeout`, `tick` also removes the members
+   that are blocking it: those that haven't joined during "preparing", or the leader during
+   "completing".
+10. During "preparing", `tick` never removes a member that has joined.
 
-A member counts as seen when it calls `join` and when it passes the first two checks in rule 3. All
+A member counts as seen when it calls `join` and when it passes both of the checks in rule 5. All
 members count as seen when "preparing" ends.
+
+The docstrings in the code specify the rest.
 
 Example: member a joins (generation 1) and syncs. Then b joins, so a's next heartbeat raises
 `RebalanceInProgress`. Member a commits and rejoins (generation 2). From then on, commits for
@@ -68,6 +64,10 @@ class Coordinator:
         # Add the attributes that you need.
 
     def join(self, name: str, topics: set[str], now: int) -> None:
+        """Adds a member or replaces its subscribed topics, which may be an empty set.
+
+        If this starts a rebalance, the caller is the only member that has joined so far.
+        """
         raise NotImplementedError("step 1: record the member, then start or advance a rebalance")
 
     def members(self) -> dict[str, set[str]]:
@@ -75,20 +75,38 @@ class Coordinator:
         raise NotImplementedError("step 2: list the members")
 
     def heartbeat(self, name: str, generation: int, now: int) -> None:
+        """After the checks in rule 5, raises `RebalanceInProgress` during "preparing"."""
         raise NotImplementedError("step 3: perform the three checks")
 
     def sync(self, name: str, generation: int, plan: Plan, now: int) -> set[Partition] | None:
+        """Returns the caller's assignment, which is an empty set if the stored plan omits it.
+
+        After the checks in rule 5, the result depends on the state:
+
+        - "preparing": raises `RebalanceInProgress`.
+        - "completing": a follower gets `None`, which means "try again." The leader replaces the
+          stored plan with its own, and gets its assignment.
+        - "stable": every member gets its assignment.
+
+        `plan` is ignored unless it comes from the leader during "completing".
+        """
         raise NotImplementedError("step 4: store the leader's plan, and return an assignment")
 
     def commit(
         self, name: str, generation: int, partition: Partition, offset: int, now: int
     ) -> None:
+        """After the checks in rule 5, raises `RebalanceInProgress` during "completing".
+
+        Any other commit overwrites the stored offset, whoever owns the partition.
+        """
         raise NotImplementedError("step 5: check, then store the offset")
 
     def leave(self, name: str, now: int) -> None:
+        """Removes a member or raises `UnknownMember`."""
         raise NotImplementedError("step 6: remove the member")
 
     def tick(self, now: int) -> None:
+        """Removes all the members that have timed out in a single step."""
         raise NotImplementedError("step 7: remove the members that have timed out")
 
 

@@ -1,4 +1,3 @@
-from copy import deepcopy
 from functools import partial
 
 from kafka_consumer_group import (
@@ -9,7 +8,7 @@ from kafka_consumer_group import (
     range_assign,
 )
 
-from practice import Rejected, TestCase, cases
+from practice import Rejected, TestCase, cases, fresh, similar_names
 
 T, U, P = {"t"}, {"t", "u"}, ("t", 0)
 PLAN = {"a": {P}, "b": {("t", 1)}}
@@ -87,7 +86,7 @@ def check(*steps, model=None):
         history.append((method, args))
         wanted = model.call(method, *args)
         try:
-            result = getattr(group, method)(*deepcopy(args))
+            result = getattr(group, method)(*fresh(args))
         except (UnknownMember, IllegalGeneration, RebalanceInProgress) as error:
             result = f"raises {type(error).__name__}"
         pairs = [("the result", result, wanted), ("members()", group.members(), model.topics)]
@@ -160,12 +159,13 @@ class Tests(TestCase):
         def step(rng):
             nonlocal now
             now += rng.choice([0, 0, 1, 2])
-            name, generation = rng.choice("abc"), model.generation - (rng.random() < 0.1)
+            name, generation = rng.choice(names), model.generation - (rng.random() < 0.1)
             steps = [("join", name, rng.choice([T, T, U]), now)] * 3 + [("tick", now)] * 3
             steps += [("heartbeat", name, generation, now), ("leave", name, now)]
             steps += [("sync", name, generation, {name: {("t", now)}}, now)] * 2
             return rng.choice([*steps, ("commit", name, generation, P, 2_000 - now, now)])
 
+        names = similar_names("app")[:3]
         for rng, size in cases(150, 30, 5):
             now, model = 1_000, Model(rng.randint(2, 8), rng.randint(2, 8))
             check(*[partial(step, rng)] * size, model=model)
@@ -180,7 +180,7 @@ class Tests(TestCase):
                 readers = sorted(name for name in names if topic in members[name])
                 for number, name in enumerate(sorted((readers * count)[:count])):
                     wanted[name].add((topic, number))
-            plan = range_assign(deepcopy(members), dict(counts))
+            plan = range_assign(fresh(members), dict(counts))
             if plan != wanted:
                 call = f"range_assign({show(members)}, {show(counts)}) (in the order {names})"
                 raise Rejected(f"{call}\nexpected: {show(wanted)}\nactual:   {show(plan)}")

@@ -8,25 +8,25 @@ partition has one worker. The types and the `Client` are in order_broker.py.
                            +--> "charges" --> totals      "payment-changelog", "stock-changelog"
                            +--> "dead"                    and "totals-changelog".
 
-1. Each topic has 4 to 16 partitions, and a changelog has as many partitions as its stage's input.
-   A topic's cleanup can run at any time and must not lose unread events, dead letters or state.
-2. One seller accounts for 60% of the orders, while customers and items are evenly distributed. No
-   partition of "orders", "sales" or "charges" may receive more than twice the mean. The events for
-   any one order must stay in sequence.
-3. The payment stage ignores a placed order that is already paid. Otherwise, it calls `authorize`
-   until that returns true, at most three times. On success, the order is paid, and the event goes
-   to "sales" and "charges". After three failures, the event goes to "dead", the order stays unpaid,
-   and the worker moves on. It is safe to call `authorize` again after a failed commit.
-4. When a paid order is canceled, it is no longer paid, and the cancellation also goes to "sales"
-   and "charges". Any other cancellation is ignored. An order that isn't paid can be placed again.
-5. The stock stage sums `quantity` per item, and the totals stage sums `cents` per customer.
-   Cancellations are subtracted. The tests read each sum from the latest changelog record whose key
-   is the item or customer ID, and such records must all be in one partition.
-6. `poll` fetches once, then processes and commits everything it fetched, which may be nothing. If
-   `commit` raises an exception, `poll` lets it propagate. Each event must take effect exactly once,
-   no matter which commits fail or when a worker is replaced.
+1. A topic's cleanup can run at any time and must not lose unread events, dead letters or state.
+2. No partition of "orders", "sales" or "charges" may receive more than twice the mean. One seller
+   accounts for 60% of the orders, while customers and items are evenly distributed.
+3. The events for any one order must stay in sequence.
+4. The payment stage ignores a placed order that is already paid, and the cancellation of one that
+   isn't.
+5. For any other placed order, it calls `authorize` until that returns true, at most three times.
+6. On success, the order is paid, and the event goes to "sales" and "charges".
+7. After three failures, the event goes to "dead", and the worker moves on with the order unpaid.
+8. When a paid order is canceled, it is no longer paid, and the cancellation also goes to "sales"
+   and "charges".
+9. The stock stage sums `quantity` per item, and the totals stage sums `cents` per customer, with
+   cancellations subtracted.
+10. Each event must take effect exactly once, no matter which commits fail or when a worker is
+    replaced.
 
-Any ID can be 0, and an order can cost 0 cents.
+Any ID can be 0, and an order can cost 0 cents. An order that isn't paid can be placed again.
+
+The docstrings in the code specify the rest.
 
 Example: order 1 is placed for 30 cents, placed again, and then canceled. "charges" receives two
 events, and the customer's total goes to 30 and back to 0.
@@ -45,6 +45,7 @@ from order_broker import Client, Event, Stage, TopicConfig, Transaction  # noqa:
 
 
 def topic_config(topic: str) -> TopicConfig:
+    """Each topic has 4 to 16 partitions, and a changelog has as many as its stage's input."""
     raise NotImplementedError("step 1: choose the partition count and the cleanup policy")
 
 
@@ -61,4 +62,12 @@ class Worker:
         raise NotImplementedError("step 3: restore the state")
 
     def poll(self, client: Client) -> None:
+        """Fetches once, then processes and commits everything it fetched, which may be nothing.
+
+        If `commit` raises an exception, it propagates. It is safe to call `authorize` again after a
+        failed commit.
+
+        The tests read each sum from the latest changelog record whose key is the item or customer
+        ID, and such records must all be in one partition.
+        """
         raise NotImplementedError("step 4: fetch, process and commit")

@@ -6,7 +6,7 @@ from itertools import count
 from async_framework import Cancelled, Deadlock, Loop
 from loop_poller import Poller
 
-from practice import Rejected, TestCase, expect
+from practice import Rejected, TestCase, cases, expect
 
 
 class FakePoller(Poller):
@@ -186,6 +186,12 @@ class Tests(Harness):
         expect("the timeouts other than 0", {wait[2] for wait in self.poller.waits}, {None})
 
     @on_loop
+    async def test_waiting_only_for_io_is_not_a_deadlock(self):
+        for direction, time in (("read", 5), ("write", 9)):
+            await self.io(3, direction, time)
+            expect(f"the only task waits to {direction} until {time}", self.poller.time, time)
+
+    @on_loop
     async def test_busy_tasks_do_not_starve_io(self):
         self.spawn(self.io(3, "read", 1), "read")
         await self.spawn("start")
@@ -220,6 +226,24 @@ class Tests(Harness):
         expect(
             "wait(readers, writers, timeout)", self.poller.waits[1:], [([], [], 39), ([], [], 10)]
         )
+
+    def test_cancel_leaves_the_other_timers_in_order(self):
+        async def main(delays, canceled):
+            tasks = [self.spawn(delay, f"t{n}") for n, delay in enumerate(delays)]
+            await self.loop.sleep(1)
+            for n in canceled:
+                tasks[n].cancel()
+            await self.loop.sleep(20)
+
+        for rng, size in cases(60, 12, 2):
+            delays = [rng.randint(2, 9) for _ in range(size)]
+            canceled = rng.sample(range(size), size // 2)
+            self.setUp()
+            self.loop = Loop(self.poller)
+            self.run_loop(main(delays, canceled))
+            left = sorted((delay, n) for n, delay in enumerate(delays) if n not in canceled)
+            what = f"t0, t1, ... sleep for {delays}, and the tasks {canceled} are canceled at 1"
+            expect(what, self.log, [f"t{n}@{delay}" for delay, n in left])
 
     @on_loop
     async def test_a_task_can_catch_cancellation(self):

@@ -7,25 +7,21 @@ machine. A request looks like this, and both `get` and `read` can raise `Connect
     async with web.get(url) as response:  # It has `status`, `location` and `retry_after`.
         chunk = await response.read()     # The next part of the body, or b"" at the end.
 
-1. Visit the seed URL and everything reachable from it. Resolve each link against the URL of the
-   page it appears on, and strip the fragment from every URL, including the seed. Don't normalize
-   URLs any further. Skip links that `urllib.parse` rejects with `ValueError`, and any URL, even the
-   seed, that isn't an `http` or `https` URL on one of `hosts`. The port is not part of the host.
-2. Visit each URL once, and at most `max_pages` URLs in total. Return a dict with one `Page` for
-   each visited URL.
-3. At most `total` requests may be in flight, and at most `per_host` to any one host, whatever the
-   scheme or port. A request is in flight until its `async with` block ends. Start each request as
-   soon as these limits allow.
-4. For a 200, read the body. The result is `Page("read", size=...)`, and `links(body)` returns its
-   links. Stop with `Page("too_large")` as soon as you have more than `max_bytes`. A
-   `ConnectionError` results in `Page("broken")`. Only follow links from a body that was read
-   completely. A 301, 302, 303, 307 or 308 with a location results in `Page("redirect")`, and the
-   location counts as a link. Any other response results in `Page("status", status=...)`.
-5. Retry only on 503, making up to `attempts` requests in total. Use exponential backoff: wait
-   `backoff` after the first request, twice as long after the second, then four times as long, and
-   so on. A `retry_after` that isn't `None` replaces the delay for that one retry. Don't wait after
-   the last attempt. A URL that is waiting to retry doesn't count toward the limits in rule 3.
-6. If `scrape` is canceled, it cancels all of its tasks and lets `CancelledError` propagate.
+1. Visit the seed URL and everything reachable from it, each URL once.
+2. Skip any URL, even the seed, that isn't an `http` or `https` URL on one of `hosts`. The port is
+   not part of the host.
+3. Visit at most `max_pages` URLs in total.
+4. Follow a body's links only if it was read completely.
+5. At most `total` requests may be in flight, and at most `per_host` to any one host, whatever the
+   scheme or port. A request is in flight until its `async with` block ends.
+6. Start each request as soon as these limits allow.
+7. Retry only on 503, making up to `attempts` requests in total.
+8. Use exponential backoff: wait `backoff` after the first request, twice as long after the second,
+   then four times as long, and so on.
+9. A URL that is waiting to retry doesn't count toward the limits in rule 5.
+10. If `scrape` is canceled, it cancels all of its tasks and lets `CancelledError` propagate.
+
+The docstrings in the code specify the rest.
 
 Example: `/a/b` links to `../c#top` and `/c`, which results in a single request for `/c`.
 
@@ -63,4 +59,21 @@ class Page:
 
 
 async def scrape(web: Web, seed: str, config: Config) -> dict[str, Page]:
+    """Returns one `Page` for each visited URL.
+
+    - A 200 results in `Page("read", size=...)`. Read its body, and call `links(body)` for its
+      links.
+    - Stop with `Page("too_large")` as soon as you have read more than `max_bytes`.
+    - A `ConnectionError` results in `Page("broken")`.
+    - A 301, 302, 303, 307 or 308 with a location results in `Page("redirect")`, and the location
+      counts as a link.
+    - Any other response results in `Page("status", status=...)`.
+
+    Resolve each link against the URL of the page it appears on, and strip the fragment from every
+    URL, including the seed. Don't normalize URLs any further. Skip links that `urllib.parse`
+    rejects with `ValueError`.
+
+    A `retry_after` that isn't `None` replaces the backoff delay for that one retry. Don't wait
+    after the last attempt.
+    """
     raise NotImplementedError("step 1: start a task for each new URL until no tasks remain")

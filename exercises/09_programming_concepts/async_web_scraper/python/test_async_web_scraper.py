@@ -51,6 +51,8 @@ class Tests(TestCase):
         good = ["http://a.test:8080/", "https://b.test/"]
         bad = ["ftp://a.test/", "mailto:x@a.test", "http://[", "//a.test.example/", "//ba.test/"]
         expect(f"the links are {bad + good}", crawl({A: page(*bad, *good)}).urls, [A, *good])
+        for link in ["http://a.test:x@c.test/", "http://a.test@c.test/", "http://c.test/a.test"]:
+            expect(f"a link to {link}, whose host is c.test", crawl({A: page(link)}).urls, [A])
         expect("the seed is http://c.test/", crawl({}, "http://c.test/").report, {})
 
     def test_reports_each_kind_of_response(self):

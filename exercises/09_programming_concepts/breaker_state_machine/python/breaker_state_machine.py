@@ -5,26 +5,22 @@ tracks the outcomes of recent calls and fails fast while the provider is unhealt
 permit from `acquire`, and later passes it to `report` at most once. A permit can be any value that
 you like. `clock()` returns the time in seconds, which never decreases.
 
-1. The breaker starts out closed and gives every caller a permit. It records each success and
-   failure with the time it was reported, and an outcome expires when it is `window` seconds old.
-   After each success or failure, the breaker opens if there are at least `min_calls` unexpired
+1. The breaker starts out closed, which means that every caller gets a permit.
+2. Each success and failure is recorded until it expires, `window` seconds after it was reported.
+3. After each success or failure, the breaker opens if there are at least `min_calls` unexpired
    outcomes and at least `percent` percent of them are failures.
-2. It stays open for `pause` seconds, during which `acquire` raises `BreakerOpen(retry_at)`. From
-   `retry_at` on, it is half-open: at most `trials` permits can be outstanding at once, and
+4. It stays open for `pause` seconds, during which `acquire` raises `BreakerOpen(retry_at)`.
+5. From `retry_at` on, it is half-open: at most `trials` permits can be outstanding at once, and
    additional callers get `BreakerBusy`.
-3. The first trial call that succeeds or fails decides the next state. A success closes the breaker
-   and resets it completely, with no recorded outcomes. A failure reopens it for twice as long as
-   the previous time, up to `max_pause`. In any state, `IGNORED` only frees the permit's trial slot,
-   if it has one.
-4. A permit becomes stale once the breaker has opened, reopened or closed since issuing it. A stale
+6. A successful trial call closes the breaker and resets it completely, with no recorded outcomes.
+7. A failed trial call reopens it for twice as long as the previous time, up to `max_pause`.
+8. A permit becomes stale once the breaker has opened, reopened or closed since issuing it. A stale
    permit occupies no trial slot, and reporting it has no effect.
-5. `call` acquires a permit, runs `function` and reports the outcome. It returns the function's
-   result or lets its exception propagate. Any return value is a success. An `Exception` is a
-   failure unless it is an instance of a class in `ignore`. Those exceptions are `IGNORED`, and so
-   is any other `BaseException`, such as `KeyboardInterrupt`.
-6. Many threads share one breaker, so `acquire` and `report` must each be atomic, including their
-   calls to `clock`. Keep a `threading.Lock` in an attribute of the breaker, and don't hold it while
-   `function` runs.
+9. Many threads share one breaker, so `acquire` and `report` must each be atomic, including their
+   calls to `clock`. Keep a `threading.Lock` in an attribute of the breaker.
+10. `call` doesn't hold the lock while `function` runs.
+
+The docstrings in the code specify the rest.
 
 Example: `min_calls` is 4, `percent` is 50 and `pause` is 10. A success, a failure, a success and a
 failure in seconds 1 to 4 open the breaker until second 14. The trial call at second 14 fails, so
@@ -83,7 +79,20 @@ class Breaker:
         raise NotImplementedError("step 2: reject the call or return a permit")
 
     def report(self, permit: Any, outcome: Outcome) -> None:
+        """Reports how the call with this permit ended.
+
+        The first trial call that succeeds or fails decides the next state. In any state, `IGNORED`
+        only frees the permit's trial slot, if it has one.
+        """
         raise NotImplementedError("step 3: record the outcome, and open or close if needed")
 
     def call(self, function: Callable[[], T], ignore: tuple[type[Exception], ...] = ()) -> T:
+        """Acquires a permit, runs `function` and reports the outcome.
+
+        Returns the function's result or lets its exception propagate. The outcome is:
+
+        - `SUCCESS` for any return value.
+        - `FAILURE` for an `Exception` that isn't an instance of a class in `ignore`.
+        - `IGNORED` for any other `BaseException`, including `KeyboardInterrupt`.
+        """
         raise NotImplementedError("step 4: acquire a permit, run the function, report the outcome")

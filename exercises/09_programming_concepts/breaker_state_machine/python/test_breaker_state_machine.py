@@ -284,6 +284,23 @@ class Tests(TestCase):
             for script, _ in races(partial(prepare, letters)):
                 script.acquire()
 
+    def test_permit_from_a_race_with_opening_is_stale(self):
+        def prepare(order):
+            script = Script().run("FFF").acquire()
+            script.record("F")
+            script.steps.append("one thread calls acquire() while another reports FAILURE for p3")
+            report = partial(script.breaker.report, script.permits[3], Outcome.FAILURE)
+            return script, *[partial(try_acquire, script.breaker), report][::order]
+
+        for order in (1, -1):
+            for script, results in races(partial(prepare, order)):
+                result, permit = results[::order][0]
+                if result == "a permit":
+                    script.steps.append("the first thread gets p4")
+                    script.permits.append(permit)
+                    script.at(10).report(4, "F")
+                script.acquire()
+
     def test_report_reads_the_clock_under_the_lock(self):
         def prepare():
             script = Script().run("FF").acquire().acquire()

@@ -8,8 +8,10 @@ from threading import Event, Thread, current_thread
 import worker_pool_bounded
 from worker_pool_bounded import Discarded, Pool, PoolFull, PoolShutDown, Report
 
-from practice import TestCase, expect
+from practice import Rejected, TestCase, expect
 from thread_scheduler import settle
+
+RECHECK = "The slot may be gone when `wait` returns, so wait in a `while` loop, not under an `if`."
 
 
 def schedules(count):
@@ -38,6 +40,13 @@ class Call:
     def state(self):
         settle()
         return "a ticket" if hasattr(self.result, "wait") else self.result
+
+
+def submit_states(calls):
+    states = [call.state() for call in calls]
+    if "raises PoolFull" in states:
+        raise Rejected(f"a blocked submit raised PoolFull instead of waiting for room\n{RECHECK}")
+    return states
 
 
 def busy_pool(workers, capacity):
@@ -98,7 +107,7 @@ class Tests(TestCase):
         calls = [Call(pool.submit, int) for _ in range(3)]
         expect("3 calls to submit on a full queue", [c.state() for c in calls], ["blocked"] * 3)
         gate.set()
-        expect("the calls once the jobs finish", [c.state() for c in calls], ["a ticket"] * 3)
+        expect("the calls once the jobs finish", submit_states(calls), ["a ticket"] * 3)
         expect("try_submit on an idle pool", pool.try_submit(lambda: 5).wait(), 5)
         expect("the report", pool.shutdown(drain=True), Report(done=9))
 
@@ -110,12 +119,28 @@ class Tests(TestCase):
         calls = [Call(pool.submit, second.wait) for _ in range(2)]
         settle()
         first.set()
-        accepted = [call.state() for call in calls].count("a ticket")
+        accepted = submit_states(calls).count("a ticket")
         barged = tried != ["raises PoolFull"]
+        if accepted + barged > 1:
+            raise Rejected(f"3 callers raced for 1 free slot, and more than one got it\n{RECHECK}")
         expect("the jobs accepted when 3 callers race for 1 free slot", accepted + barged, 1)
         second.set()
-        settle()
+        expect("the 2 submit calls once the jobs finish", submit_states(calls), ["a ticket"] * 2)
         expect("the report", pool.shutdown(drain=True), Report(done=4 + barged))
+
+    @schedules(12)
+    def test_a_worker_that_wakes_to_an_empty_queue_keeps_waiting(self):
+        pool, gate, started = Pool(2, 2), Event(), []
+        for _ in range(2):
+            settle()
+            pool.submit(lambda: pool.submit(int))  # Either worker can take the inner job.
+        settle()
+        for _ in range(2):
+            pool.submit(lambda: started.append(True) or gate.wait())
+        settle()
+        expect("2 workers have competed for jobs; the jobs they now run at once", len(started), 2)
+        gate.set()
+        pool.shutdown(drain=True)
 
     @schedules(4)
     def test_a_job_can_submit_another_job(self):

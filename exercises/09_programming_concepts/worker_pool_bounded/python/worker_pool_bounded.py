@@ -5,18 +5,21 @@ must not kill a worker, and shutdown must not leave any caller blocked. Build th
 `threading`, and without `ThreadPoolExecutor`. Any thread may call its methods, and a job may submit
 another job.
 
-1. `workers` threads run the jobs in FIFO order, and up to `capacity` additional jobs can wait in
-   the queue. Both numbers are at least 1. Idle workers block instead of polling.
-2. When the queue is full, `submit` blocks until there is room, and `try_submit` raises `PoolFull`.
-3. `Ticket.wait` blocks until the job finishes. It returns the job's value or raises the job's
-   exception, as often as it is called and on any thread. A worker survives every `BaseException`,
-   even `SystemExit`. A job that raises counts as failed, whatever the exception.
-4. Once `shutdown` has started, both submit methods raise `PoolShutDown`, whether or not the queue
-   is full. A blocked `submit` raises it immediately.
-5. With `drain=True`, the queued jobs still run. With `drain=False`, they don't, and their tickets
-   raise `Discarded` without waiting for the jobs that are running.
-6. `shutdown` returns after all workers have exited. It is called exactly once, and never by a job.
-   Its report counts every job that the pool ever accepted.
+1. `workers` threads run the jobs in FIFO order.
+2. Idle workers block instead of polling.
+3. Up to `capacity` additional jobs can wait in the queue.
+4. When the queue is full, `submit` blocks until there is room, whereas `try_submit` raises
+   `PoolFull`.
+5. A worker survives every `BaseException`, even `SystemExit`.
+6. Once `shutdown` has started, both submit methods raise `PoolShutDown`, whether or not the queue
+   is full.
+7. A `submit` that is already blocked raises it immediately.
+8. With `drain=True`, the queued jobs still run.
+9. With `drain=False`, they don't, and their tickets raise `Discarded` without waiting for the jobs
+   that are running.
+10. `shutdown` returns after all workers have exited.
+
+The docstrings in the code specify the rest.
 
 Example: there is one worker, and the capacity is 1. Job a is running, b is queued, and
 `try_submit(c)` raises `PoolFull`. `shutdown(drain=False)` waits for a and returns
@@ -58,6 +61,7 @@ class Report:
 
 class Pool:
     def __init__(self, workers: int, capacity: int) -> None:
+        """Both numbers are at least 1."""
         raise NotImplementedError("step 1: start the workers, each with a loop that takes jobs")
 
     def submit(self, job: Callable[[], T]) -> Ticket[T]:
@@ -67,6 +71,11 @@ class Pool:
         raise NotImplementedError("step 3: enqueue the job without blocking")
 
     def shutdown(self, drain: bool) -> Report:
+        """Returns a report that counts every job that the pool ever accepted.
+
+        A job that raises counts as failed, whatever the exception. This method is called exactly
+        once, and never by a job.
+        """
         raise NotImplementedError("step 4: stop accepting jobs, wake all waiters, join the workers")
 
 
@@ -74,4 +83,8 @@ class Ticket(Generic[T]):
     """The handle for one job. Only your pool creates tickets, so choose your own constructor."""
 
     def wait(self) -> T:
+        """Blocks until the job finishes, and then returns its value or raises its exception.
+
+        This works as often as it is called, and on any thread.
+        """
         raise NotImplementedError("step 5: wait for the outcome, then return or raise it")

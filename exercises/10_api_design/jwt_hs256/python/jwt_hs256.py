@@ -6,21 +6,22 @@ Write `sign` and `verify` for HS256 (RFC 7515) with the `hmac` and `json` module
 provided.
 
 1. A token consists of a header, claims and a signature, each base64url-encoded and separated by
-   dots. The header and the claims are JSON objects in UTF-8. `sign` writes a header with three
-   fields: "alg" is "HS256", "typ" is "JWT", and "kid" is the key ID. The signature is the 32-byte
-   HMAC-SHA256 of everything before the second dot.
+   dots.
+2. The header and the claims are JSON objects in UTF-8.
+3. The signature is the 32-byte HMAC-SHA256 of everything before the second dot.
+4. Signatures are compared in constant time, with `hmac.compare_digest`.
 
 `verify` performs the following checks in order, and raises the exception for the first that fails:
 
-2. `MalformedToken`: the token must have exactly three parts, and `decode` must accept each of them
-   (it accepts an empty part). The header must be a JSON object in UTF-8. Be careful: if you pass
-   bytes to `json.loads`, it also accepts UTF-16. JSON that is nested so deeply that parsing it
-   raises `RecursionError` is malformed too, here and in rule 5.
-3. `WrongAlgorithm`: the header must have an "alg" of exactly "HS256". Other fields are ignored.
-4. `WrongSignature`: the signature must be the HMAC of everything before the second dot, exactly as
-   received. Compare the two in constant time, with `hmac.compare_digest`.
-5. `MalformedToken`: the claims must be a JSON object in UTF-8. `verify` returns them as a
-   dictionary without validating them, so it doesn't check "exp", for example.
+5. `MalformedToken`: the token must have exactly three parts that `decode` accepts (it accepts an
+   empty part).
+6. `MalformedToken`: the header must be a JSON object in UTF-8.
+7. `WrongAlgorithm`: the header must have an "alg" of exactly "HS256".
+8. `WrongSignature`: the signature must be the HMAC of everything before the second dot, exactly as
+   received.
+9. `MalformedToken`: the claims must be a JSON object in UTF-8.
+
+The docstrings in the code specify the rest.
 
 Example:
 
@@ -70,8 +71,20 @@ def decode(text: str) -> bytes:
 
 
 def sign(claims: dict[str, Any], key: bytes, kid: str) -> str:
+    """Returns a signed token.
+
+    Its header has three fields: "alg" is "HS256", "typ" is "JWT", and "kid" is the key ID.
+    """
     raise NotImplementedError("step 1: encode the header and claims, then append their signature")
 
 
 def verify(token: str, key: bytes) -> dict[str, Any]:
-    raise NotImplementedError("step 2: check rules 2 to 5 in order")
+    """Returns the claims without validating them, so it doesn't check "exp", for example.
+
+    Header fields other than "alg" are ignored.
+
+    Be careful with both the header and the claims: if you pass bytes to `json.loads`, it also
+    accepts UTF-16. JSON that is nested so deeply that parsing it raises `RecursionError` is
+    malformed too.
+    """
+    raise NotImplementedError("step 2: check rules 5 to 9 in order")

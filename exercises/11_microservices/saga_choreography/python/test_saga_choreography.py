@@ -6,7 +6,7 @@ from itertools import product
 import saga_messages as m
 from saga_choreography import Inventory, Orders, Payments, Shipping, consume
 
-from practice import TestCase, cases, expect
+from practice import LARGE_IDS, TestCase, cases, expect
 
 EVENTS = [m.Placed(30, 2), m.Tipped(5), m.Paid(2), m.CancelRequested(), m.Declined(), m.Refunded()]
 EVENTS += [m.Reserved(), m.OutOfStock(), m.Released(), m.Confirmed(), m.Cancelled(), m.Shipped()]
@@ -113,7 +113,7 @@ class Tests(TestCase):
             expect(f"the outbox after consume({message_id}, {message})", db.outbox, wanted)
 
     def test_duplicates_are_detected_by_message_id(self):
-        db, ids = Database(Payments(), range(100, 3_000)), [8, 8, 0, 9, 8, 0, 100]
+        db, ids = Database(Payments(), range(100, 3_000)), [8, 8, 0, 9, 8, 0, 100, LARGE_IDS[0]]
         for message_id in ids:
             consume(message_id, m.Message(7, m.Tipped(5), 90), db)
         what = f"the IDs 100 to 2,999 are processed, and tips of 5 arrive with the IDs {ids}"

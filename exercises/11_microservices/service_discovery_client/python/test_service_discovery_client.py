@@ -3,7 +3,7 @@ from random import Random
 
 from service_discovery_client import NoInstances, Resolver
 
-from practice import TestCase
+from practice import TestCase, fresh, similar_names
 
 
 class Canceled(BaseException):
@@ -30,7 +30,7 @@ class Scenario:
         return self.note(f"at second {now}")
 
     def update(self, index, addresses):
-        self.resolver.on_update(index, list(addresses))
+        self.resolver.on_update(index, fresh(list(addresses)))
         return self.note(f"on_update({index}, {list(addresses)})")
 
     def exit(self, block, kind):
@@ -119,6 +119,11 @@ class Tests(TestCase):
         Scenario("ab").run("a", 4).uses("ab").run("a", 1, ValueError).uses("b")
         Scenario("ab").run("a", 4).run("a", 1, None).run("a", 4).uses("ab").run("a", 1).uses("b")
         Scenario("ab").run("a", 4).run("b", 1).run("b", 1, None).run("a", 1).uses("b")
+
+    def test_similar_addresses_keep_separate_state(self):
+        names = sorted(similar_names("host"))
+        others = [name for name in names if name != "host1"]
+        Scenario(names).run("host1", 5).update(1, names).uses(others)
 
     def test_canceled_call_is_neither_a_success_nor_a_failure(self):
         for kind in [Canceled, KeyboardInterrupt]:

@@ -4,23 +4,20 @@ Instances start and stop all the time, and hundreds of clients cache the list. W
 that tells them what has changed. `clock()` returns the time in seconds, which never decreases.
 `ttl` and `history` are at least 1. Times and `ttl` can include fractions of a second.
 
-1. `register` returns a lease ID that this registry has never issued before. The lease expires `ttl`
-   seconds after the registration or its last heartbeat. Every method treats it as expired once the
-   clock reaches that time.
-2. `heartbeat` renews a lease, and `deregister` ends it and removes its instance. Both return True
-   if the lease was active. For any other ID, they return False and have no effect.
-3. An instance is identified by a service name and an address. If a listed instance registers again,
-   it has restarted, and the new lease replaces the old one. The list stays the same, so this
-   doesn't count as a change.
-4. Each instance that is added to or removed from the list is one `Change`. The index starts at 0
-   and counts changes across all services. Leases expire in order of expiration time, with ties
-   broken by the order in which they were issued.
-5. `lookup` returns a sorted list of a service's addresses. `changes_since` returns a list of a
-   service's changes after `index`, oldest first. Both also return the current index. For an unknown
-   service, the list is empty.
-6. The registry keeps only the last `history` changes across all services. If any change after
-   `index` has been discarded, `changes_since` raises `ResyncRequired`. It also does so for an index
-   greater than the current one.
+1. A lease expires `ttl` seconds after the registration or its last heartbeat.
+2. Every method treats a lease as expired once the clock reaches that time.
+3. An instance is identified by a service name and an address.
+4. If a listed instance registers again, it has restarted, so the new lease replaces the old one.
+5. Each instance that is added to or removed from the list is one `Change`. A restart isn't one,
+   because the list stays the same.
+6. The index starts at 0 and counts changes across all services.
+7. Leases expire in order of expiration time, with ties broken by the order in which they were
+   issued.
+8. The registry keeps only the last `history` changes across all services.
+9. `changes_since` raises `ResyncRequired` if any change after `index` has been discarded, or if
+   `index` is greater than the current one.
+
+The docstrings in the code specify the rest.
 
 Example with a `ttl` of 10: "a" registers for "pay" at second 0, and "b" at second 2. "a" sends a
 heartbeat at 8. At 12, `lookup("pay")` returns `(["a"], 3)`, and `changes_since("pay", 2)` returns
@@ -56,16 +53,33 @@ class Registry:
         raise NotImplementedError("step 1: store the leases, the index and the recent changes")
 
     def register(self, service: str, address: str, ttl: float) -> int:
+        """Returns a lease ID that this registry has never issued before."""
         raise NotImplementedError("step 2: issue a new lease, replacing any existing one")
 
     def lookup(self, service: str) -> tuple[list[str], int]:
+        """Returns a service's sorted addresses, and the current index.
+
+        For an unknown service, the list is empty.
+        """
         raise NotImplementedError("step 3: list the live instances")
 
     def heartbeat(self, lease_id: int) -> bool:
+        """Renews an active lease and returns True.
+
+        For any other ID, returns False and has no effect.
+        """
         raise NotImplementedError("step 4: renew an active lease")
 
     def deregister(self, lease_id: int) -> bool:
+        """Ends an active lease, removes its instance and returns True.
+
+        For any other ID, returns False and has no effect.
+        """
         raise NotImplementedError("step 5: end an active lease")
 
     def changes_since(self, service: str, index: int) -> tuple[list[Change], int]:
+        """Returns a service's changes after `index`, oldest first, and the current index.
+
+        For an unknown service, the list is empty.
+        """
         raise NotImplementedError("step 6: return the changes that the caller has missed")

@@ -1,6 +1,6 @@
 from service_registry import Change, Registry, ResyncRequired
 
-from practice import TestCase, cases
+from practice import TestCase, cases, fresh, similar_names
 
 
 class Script:
@@ -26,7 +26,7 @@ class Script:
     def call(self, method, *args, shown=None):
         self.calls.append(f"{method}({shown or ', '.join(map(repr, args))})")
         try:
-            return getattr(self.registry, method)(*args)
+            return getattr(self.registry, method)(*fresh(args))
         except ResyncRequired:
             return "raises ResyncRequired"
         except NotImplementedError:
@@ -118,6 +118,15 @@ class Tests(TestCase):
     def test_watch_returns_the_missed_changes(self):
         script = Script().changes(0).register("a").at(2).register("b").at(8).heartbeat(0)
         script.at(12).changes(2).register("c", service="mail").changes(0).changes(4)
+
+    def test_similar_names_are_different_services_and_addresses(self):
+        script, names = Script(), similar_names("pay")
+        for name in names:
+            script.register("a", service=name)
+        for name in names:
+            script.lookup(name).changes(0, name)
+        for address in similar_names("host"):
+            script.register(address).lookup()
 
     def test_leases_expire_by_time_and_then_by_issue_order(self):
         Script().register("a", 9).register("c", 5).register("b", 5).at(20).changes(3)

@@ -4,7 +4,7 @@ from itertools import product
 
 from sec_sql_injection import NotAllowed, by_ids, filter_by, list_page, offers_of, search
 
-from practice import TestCase, cases, show
+from practice import TestCase, batch_boundaries, cases, fresh, show
 
 TRICKY = ["O'Brien", "' OR 1=1 --", "x' OR '1'='1", "'; DROP TABLE users; --", '"', "50%", "%"]
 TRICKY += ["a_b", "_", "\\", "\\%", "!", "!%", "^", "#", "$", "|", "/", "~", "?", ":name", "[a]*"]
@@ -83,7 +83,7 @@ class Tests(TestCase):
     def check(self, function, *args, expected, spare_rows=1):
         call, self.db.rows = describe(function, args), []
         try:
-            actual = function(self.db, *args)
+            actual = function(self.db, *fresh(args))
         except NotAllowed:
             actual = "NotAllowed"
         except sqlite3.Error as error:
@@ -133,10 +133,16 @@ class Tests(TestCase):
             self.check(by_ids, ids, expected=[k for k in PRODUCTS if k in ids])
 
     def test_by_ids_handles_more_ids_than_the_parameter_limit(self):
-        lists = [range(1, 1000), range(1, 1001), [2100, *range(3000, 0, -1), 2100]]
+        lists = [range(1, count + 1) for count in batch_boundaries(999)]
+        lists += [[2100, *range(3000, 0, -1), 2100]]
         lists += [[*range(-size, 0), *PRODUCTS, *range(9000, 9500)] for size in [490, 980, 1980]]
         for ids in lists:
             self.check(by_ids, list(ids), expected=[k for k in PRODUCTS if k in ids], spare_rows=2)
+
+    def test_by_ids_sorts_widely_spaced_ids(self):
+        ids = [n * 1_000_003 for n in range(1, 1_201)]  # A set doesn't keep these in order.
+        self.db.executemany("INSERT INTO products (id) VALUES (?)", [(n,) for n in ids[::100]])
+        self.check(by_ids, ids, expected=ids[::100])
 
     def test_filter_by_requires_all_conditions(self):
         values = {"name": NAMES, "seller": ["bob", *TRICKY], "price": [0, 6, 7, 12, 24]}

@@ -4,15 +4,18 @@ A feed shows posts from several authors. It calls `load_one` for each author, an
 two more queries for each post. Read it and the schema in `feed_database.py`, and then implement
 `Loader.load_many` to replace this loop.
 
-1. The result is a list with one entry per name, in the order of `names`, and each entry equals what
-   `load_one` returns. Names may repeat. Names and tags may contain any letters or punctuation.
+1. Each entry of the result equals what `load_one` returns for that name.
 2. Each loader caches its results for later calls, including the fact that an author doesn't exist.
-   Nothing is ever evicted. A call with no new names runs no statements.
-3. A call runs at most 3 statements per 100 distinct new names (rounded up), regardless of the
-   number of posts. The database rejects a statement with more than `MAX_PARAMETERS` parameters.
-4. It doesn't read other authors' rows. `EXPLAIN QUERY PLAN` shows whether a query would.
-5. A `sqlite3.Error` propagates to the caller. Incomplete results are never cached, and the results
-   of earlier calls stay cached.
+3. Nothing is ever evicted, even when a later call fails.
+4. A call with no new names runs no statements.
+5. A call runs at most 3 statements per 100 distinct new names (rounded up), regardless of the
+   number of posts.
+6. The database rejects a statement with more than `MAX_PARAMETERS` parameters.
+7. A call doesn't read other authors' rows. `EXPLAIN QUERY PLAN` shows whether a query would.
+8. A `sqlite3.Error` propagates to the caller.
+9. Incomplete results are never cached.
+
+The docstrings in the code specify the rest.
 
 Example: ["bo", "ann", "bo"] takes up to 3 statements. After that, ["ann"] takes none, and 101 new
 names take up to 6.
@@ -36,4 +39,8 @@ class Loader:
         raise NotImplementedError("step 1: keep the connection, and create an empty cache")
 
     def load_many(self, names: list[str]) -> list[list[Post] | None]:
+        """Returns one entry per name, in the order of `names`.
+
+        Names may repeat. Names and tags may contain any letters or punctuation.
+        """
         raise NotImplementedError("step 2: load the new names in batches, and build the result")

@@ -1,10 +1,11 @@
+import math
 import sqlite3
 from random import Random
 
 from batch_n_plus_one import Loader
 from feed_database import SCHEMA, load_one
 
-from practice import TestCase, cases, show
+from practice import TestCase, batch_boundaries, cases, fresh, show
 
 NAMES = ["ann", "bo", "Ann", "O'Brien", 'a,"b"', "Zoë", "%", "?", " ann", "007"]
 USERS = [f"user{i}" for i in range(230)]
@@ -58,7 +59,7 @@ class Tests(TestCase):
         self.calls.append(f"load_many({show(names)})")
         self.db.statements, self.db.fail_at = 0, None
         try:
-            feeds = self.loader.load_many(list(names))
+            feeds = self.loader.load_many(fresh(list(names)))
         except sqlite3.Error as error:
             raise AssertionError("\n".join([*self.calls, "raised a database error"])) from error
         if not isinstance(feeds, list) or len(feeds) != len(names):
@@ -106,7 +107,8 @@ class Tests(TestCase):
         self.load(["newcomer"])
 
     def test_batches_have_100_distinct_new_names(self):
-        for count, limit in [(100, 3), (101, 6), (200, 6), (201, 9)]:
+        for count in batch_boundaries(100):
+            limit = 3 * math.ceil(count / 100)
             self.start()
             self.load(USERS[:count] * 2, limit)
         self.start()
@@ -137,7 +139,7 @@ class Tests(TestCase):
                 self.db.statements, self.db.fail_at = 0, failing
                 self.calls.append(f"load_many({show(names)}), whose statement {failing} fails")
                 try:
-                    self.loader.load_many(list(names))
+                    self.loader.load_many(fresh(list(names)))
                 except sqlite3.Error:
                     self.load(["ann"], limit=0)
                     self.load(["Zoë"])

@@ -3,7 +3,7 @@ from itertools import product
 from aws_multi_region import Router, design, merge
 from region_simulator import REGIONS, Version, cost, simulate_traffic, simulate_writes, write_time
 
-from practice import TestCase, cases
+from practice import TestCase, cases, fresh
 
 FALLBACKS = [dict(zip(REGIONS, row)) for row in product(["us", "ap"], ["eu", "ap"], ["eu", "us"])]
 
@@ -23,7 +23,7 @@ def check_router(fallback, threshold, checks):
     for done in range(len(checks) + 1):
         if done:
             region, ok = checks[done - 1]
-            router.on_check(region, ok)
+            router.on_check(fresh(region), ok)
             if [it for name, it in checks[:done] if name == region][-threshold:] == [
                 ok
             ] * threshold:
@@ -32,7 +32,7 @@ def check_router(fallback, threshold, checks):
         for own in REGIONS:
             expected = next((it for it in [own, fallback[own], *REGIONS] if healthy[it]), own)
             what = f"Router({fallback}, {threshold})\nchecks: {log or 'none'}\nresolve({own!r})"
-            same(what, expected, router.resolve(own))
+            same(what, expected, router.resolve(fresh(own)))
 
 
 def traffic(region, is_down):

@@ -1,9 +1,8 @@
-from copy import copy
 from functools import partial
 
 from practical_feature_flags import Flags
 
-from practice import TestCase, cases, show
+from practice import TestCase, cases, fresh, show
 
 METHODS = {
     1: ["create", "set_default", "set_override", "clear_override", "is_on"],
@@ -29,13 +28,14 @@ class Checked:
     def __getattr__(self, name):
         return partial(self.call, name)
 
-    def call(self, name, *args, returns=...):
+    def call(self, name, *args, returns=..., passed=()):
+        """The method gets copies of `args`, or else the very objects in `passed`."""
         if not hasattr(self.subject, name):
             part = next(n for n, names in METHODS.items() if name in names)
             raise NotImplementedError(f"step {part}: add the method `{name}`")
         self.calls.append((name, args))
         try:
-            actual = getattr(self.subject, name)(*map(copy, args))
+            actual = getattr(self.subject, name)(*passed or fresh(args))
         except NotImplementedError as error:
             error.args = error.args or (f"step 1: write `{name}`",)
             raise
@@ -229,6 +229,14 @@ class Tests(TestCase):
         flags.version("search", returns=5)
         flags.version("chat", returns=1)
 
+    def test_part_3_passing_the_same_list_with_another_rule_is_a_change(self):
+        flags, rules = Checked(part=3), []
+        flags.create("search", False)
+        for version, segment in enumerate(["beta", "staff"], 2):
+            rules.append((segment, True))
+            flags.set_rules("search", rules[:], passed=("search", rules))
+            flags.version("search", returns=version)
+
     def test_part_3_call_that_changes_nothing_is_not_a_version(self):
         flags = Checked(part=3)
         flags.create("search", False)
@@ -258,6 +266,7 @@ class Tests(TestCase):
         flags.save("search", 1, True, [], [], returns=False)
         flags.create("search", False)
         flags.save("search", 0, True, [], [], returns=False)
+        flags.save("search", 0, False, [], [], returns=False)
         flags.save("search", 2, True, [], [], returns=False)
         flags.version("search", returns=1)
 

@@ -1,7 +1,8 @@
 from bisect import bisect_left
 from collections import defaultdict
+from contextlib import suppress
 
-from practice import Design, TestCase, cases
+from practice import Design, OverBudget, TestCase, cases, with_memory_limit
 
 
 class Model:
@@ -16,8 +17,20 @@ class Model:
         return versions[bisect_left(versions, (timestamp + 1,)) - 1][1]
 
 
-check = Design(__file__, "TimeMap", Model).check
+design = Design(__file__, "TimeMap", Model)
+check = design.check
 VALUES = ["0", "a", "on", "off", "z", "zzz"]
+
+
+def set_copies_the_history():
+    store = design.find("TimeMap")()
+    for time in range(1, 3_001):
+        store.set("a", "on", time)
+    for time in range(3_001, 3_011):  # A list that grows is reallocated, but only now and then.
+        with suppress(OverBudget):
+            with_memory_limit(16)(store.set, "a", str(time), time)
+            return False
+    return True
 
 
 class Tests(TestCase):
@@ -40,6 +53,9 @@ class Tests(TestCase):
         steps = []
         for i in range(1, 25_001):
             steps += [("set", "a", str(i), i * 10), ("get", "a", i * 5 if i % 100 else 10**7 - i)]
+        check([], steps[:100])
+        if set_copies_the_history():
+            self.fail("with 3,000 versions of a key, every set copies the history, which is O(n)")
         check([], steps, seconds=2)
 
     def test_many_keys_are_fast_enough(self):
