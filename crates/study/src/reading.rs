@@ -66,14 +66,18 @@ pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<
             }
         };
         let mut steps = Vec::from_iter(entry.exercises.iter().filter_map(step));
-        if let Some(block) = entry.block.filter(|it| !it.except.is_empty()) {
+        if let Some(block) = entry.block {
             let left_out = block.except.iter().filter(|it| !progress.is_done(it));
             let sections = left_out.filter_map(|it| course.section_of(course.exercise(it)?));
-            steps.extend(sections.filter_map(|it| reading(&it.id)));
-            steps.sort_by_cached_key(|step| {
+            let position = |step: &Step<'c>| {
                 let section = step.section(course)?;
                 block.sections.iter().position(|id| *id == section.id)
-            });
+            };
+            for chapter in sections.filter_map(|it| reading(&it.id)) {
+                let own = position(&chapter);
+                let before = steps.iter().rposition(|it| position(it) < own);
+                steps.insert(before.map_or(0, |index| index + 1), chapter);
+            }
         }
         BlockSteps {
             block: entry.block,
