@@ -118,6 +118,28 @@ fn a_rust_learners_roadmap_has_everything_and_no_marks() {
 }
 
 #[test]
+fn a_go_learner_reads_go_unless_the_chapters_exercises_are_in_python() {
+    let project = workspace("go");
+    let two = "# Title\n\n```rust\nin_rust\n```\n```python\nin_python\n```\n";
+    let three = &format!("{two}```go\nin_go\n```\n");
+    for (id, text, expected) in [
+        ("hashing", &**three, "in_go"),
+        ("hashing", two, "in_python"),
+        ("sums", three, "in_python"),
+    ] {
+        write(
+            &project
+                .course_dir()
+                .join(format!("exercises/01_basics/{id}.md")),
+            text,
+        );
+        let chapter = run(&project, &["read", id]);
+        let shown = chapter.split(' ').filter(|it| it.starts_with("in_"));
+        assert_eq!(Vec::from_iter(shown), [expected], "{id}");
+    }
+}
+
+#[test]
 fn a_chapter_about_rust_itself_is_left_out() {
     let project = workspace("python");
     let path = project.course_dir().join("info.toml");

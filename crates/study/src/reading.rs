@@ -4,6 +4,7 @@
 use std::collections::HashSet;
 use std::mem;
 
+use backlings_course::language_tabs::{Passage, passages};
 use backlings_course::{Block, Course, Exercise, Language, Section};
 use backlings_progress::{InterviewPlan, Progress, Task, TaskKind};
 
@@ -188,10 +189,21 @@ pub fn language(
     {
         return Some(language);
     }
-    let own = progress.languages.problems();
-    let exercises = section.core.iter().filter_map(|name| course.exercise(name));
-    let mut versions = exercises.filter_map(|it| it.pick_version(&progress.languages.accepted()));
-    versions
-        .all(|it| it == own || it == Language::Any)
-        .then_some(own)
+    let accepted = progress.languages.accepted();
+    let has_exercises_only_in = |language: Language| {
+        let exercises = section.core.iter().filter_map(|name| course.exercise(name));
+        let mut versions = exercises.filter_map(|it| it.pick_version(&accepted));
+        versions.all(|it| it == language || it == Language::Any)
+    };
+    let first = Some(progress.languages.first()).filter(|it| has_passage_in(course, section, *it));
+    let mut candidates = first.into_iter().chain([progress.languages.problems()]);
+    candidates.find(|it| has_exercises_only_in(*it))
+}
+
+fn has_passage_in(course: &Course, section: &Section, language: Language) -> bool {
+    let found = course.section(&section.id);
+    let chapter = found.and_then(|(topic, _)| course.chapter(topic, section).ok()?);
+    passages(&chapter.unwrap_or_default()).iter().any(|passage| {
+        matches!(passage, Passage::Tabs(tabs) if tabs.iter().any(|it| it.language == language))
+    })
 }
