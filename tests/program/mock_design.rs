@@ -472,10 +472,21 @@ fn a_terminal_leads_from_the_steps_to_the_self_score() {
 }
 
 #[test]
-fn each_step_is_revealed_when_it_begins() {
+fn a_script_gets_every_file_at_the_start() {
     let (project, _) = official_designs();
     let first_screen = run(&project, &["mock", "design", "ticket_sales"], 0);
     assert_contains(&first_screen, "`backlings mock practice`");
+    let dir = project.workspace().join("interviews/ticket_sales-1");
+    assert!(dir.join("capacity.ini").exists() && dir.join("4-deep_dive.md").exists());
+}
+
+#[cfg(unix)]
+#[test]
+fn each_step_is_revealed_when_it_begins() {
+    let (project, _) = official_designs();
+    let args = ["mock", "design", "ticket_sales"];
+    let terminal = crate::pty::Terminal::spawn(&project.workspace(), &args);
+    terminal.wait_for_text("Step 1 of 5");
     let dir = project.workspace().join("interviews/ticket_sales-1");
     let files = || fs::read_dir(&dir).unwrap().count();
     assert_eq!(files(), 1);

@@ -33,9 +33,18 @@ fn judge(project: &TestProject, results: [&str; 3]) {
 }
 
 #[test]
+fn only_a_full_workspace_has_the_later_parts() {
+    let project = project();
+    let parts = project.folder("sums").join("parts.md");
+    assert!(parts.exists());
+    std::fs::remove_dir_all(project.workspace()).unwrap();
+    assert!(project.init(&["--minimal"]).status.success());
+    assert!(project.file("sums").exists() && !parts.exists());
+}
+
+#[test]
 fn show_reveals_a_part_once_the_parts_before_it_pass() {
     let project = project();
-    assert!(!project.folder("sums").join("parts.md").exists());
     let shown = || {
         let text = run(&project, &["show", "sums"]);
         ["Double it", "part 2 doubles", "Halve it"].map(|it| text.contains(it))

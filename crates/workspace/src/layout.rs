@@ -104,8 +104,8 @@ impl Workspace {
     ) -> Result<Vec<File>, CourseError> {
         let (mut files, layout) = (course.original_files(version)?, self.layout());
         files.retain(|file| {
-            let is_omitted =
-                layout.omits(version, &file.name) || course.withholds(version, &file.name);
+            let is_omitted = layout.omits(version, &file.name)
+                || layout != Layout::Full && course.withholds(version, &file.name);
             !is_omitted || self.has_base_version(version, &file.name)
         });
         for file in &mut files {

@@ -17,8 +17,8 @@ impl Exercise {
 }
 
 impl Course {
-    /// Returns whether a provided file stays out of workspaces, because it shows what is coming. A
-    /// stub that refers to the file needs it.
+    /// Returns whether a provided file stays out of minimal workspaces, because it shows what is
+    /// coming. A stub that refers to the file needs it.
     pub fn withholds(&self, exercise: &Exercise, name: &str) -> bool {
         let stub = || self.bundle().text(&exercise.main_path());
         name == FILE && exercise.is_practical() && stub().is_ok_and(|it| !it.contains(FILE))

@@ -91,6 +91,8 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
     }
     output::lines(lines)?;
     if !prompt::possible() {
+        // Scripts expect every file from the start.
+        context.reveal_steps(&mock, &problem, problem.steps.len())?;
         output::lines(schedule(context, &mock, &problem))?;
         return Ok(Exit::Passed);
     }
@@ -188,9 +190,11 @@ fn schedule(context: &Context, mock: &Mock, problem: &DesignProblem) -> Vec<Stri
         format!("{:>3} min  {}  {file}", step.minutes, step.title)
     }));
     lines.push("Write your answers in these files in order, then run `backlings mock end`.".into());
-    lines.extend(paragraph("After each step, run `backlings mock ask` for the interviewer's answers and the next file."));
     if problem.material.is_some() {
         let sheet = shown_path(context, mock, SHEET);
+        lines.push(
+            "After the first step, get the interviewer's answers with `backlings mock ask`.".into(),
+        );
         lines.push(format!("Put your estimates and architecture in {sheet}."));
         lines.push("You can check them at any time with `backlings mock check`.".into());
     }
