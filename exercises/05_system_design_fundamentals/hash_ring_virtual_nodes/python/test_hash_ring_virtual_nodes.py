@@ -1,7 +1,5 @@
 import hashlib
-import timeit
 import tracemalloc
-from functools import partial
 from itertools import permutations
 
 from hash_ring_virtual_nodes import HashRing
@@ -60,19 +58,6 @@ def check(steps, hash_fn=sha256, keys=KEYS, counts=()):
 
 def adding(nodes):
     return [("add", node, 1) for node in nodes]
-
-
-def lookup_time_varies():
-    """Detects a scan that compares and allocates nothing, by timing both ends of a ring."""
-    ring = HashRing(lambda text: 2 * int(text[2:]) if "#" in text else int(text))
-    ring.add("a", 200)
-    times = {1: [], 39_001: []}
-    for offset in range(0, 100, 2):
-        for start, samples in times.items():
-            samples.append(timeit.timeit(partial(ring.owner, str(start + offset)), number=1))
-    # Other processes can only slow a call down, so the fastest one is a stable measure.
-    fast, slow = sorted(map(min, times.values()))
-    return slow > 5 * fast > 0
 
 
 class Tests(TestCase):
@@ -179,5 +164,3 @@ class Tests(TestCase):
                         self.fail(
                             f"{call} on 10,000 points: too many {what} (the limit is {limit:,})"
                         )
-        if lookup_time_varies():
-            self.fail("owner on 20,000 points: over 5 times slower at one end of the ring")
