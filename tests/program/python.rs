@@ -142,6 +142,17 @@ fn python_files_are_added_on_request_and_updated_in_either_language() {
 }
 
 #[test]
+fn a_started_answer_keeps_a_statement_whose_details_move_to_docstrings() {
+    let project = workspace();
+    let own = STATEMENT.to_string() + &answer("return 1");
+    write(&own_file(&project), &own);
+    let stub = STATEMENT.replace("twice", "as documented") + &answer(r#""""Returns 2n.""""#);
+    write(&project.course_dir().join(DIR).join("double.py"), &stub);
+    succeed(&project, &["update"]);
+    assert_eq!(fs::read_to_string(own_file(&project)).unwrap(), own);
+}
+
+#[test]
 fn a_rename_moves_both_versions_and_keeps_the_cargo_package_valid() {
     let project = workspace();
     write(&own_file(&project), "mine = 1\n");

@@ -42,6 +42,11 @@ pub(crate) fn merge_exercise(
         let [old_text, new_text] = [&base, &new].map(|it| problem_text::header(name, &it.lf));
         let skipped_code =
             python_code(&base.lf[old_text.len()..]).ne(python_code(&new.lf[new_text.len()..]));
+        // The new statement may leave details to docstrings that the learner's file won't get.
+        let mut docstrings = new.lf[new_text.len()..].split("\"\"\"").skip(1).step_by(2);
+        if docstrings.any(|it| !base.lf.contains(it)) {
+            return result(&learner.lf, skipped_code);
+        }
         // The learner may have pasted an answer over the statement, or edited it.
         return result(&learner.lf.replacen(old_text, new_text, 1), skipped_code);
     }
