@@ -109,6 +109,8 @@ fn declining_a_second_language_says_what_is_left_out_and_how_to_get_it() {
         text.contains("roadmap --language go,python` adds 2"),
         "{text}"
     );
+    let mock = crate::support::stderr(&project.run(&["mock", "coding"]));
+    assert!(mock.contains("no coding problems in Go"), "{mock}");
     run(&project, &["roadmap", "--language", "go,python"]);
     assert_eq!(versions(&project), "python - python any go any");
 }

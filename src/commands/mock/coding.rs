@@ -23,7 +23,7 @@ pub(super) fn run(
     minutes: Option<u32>,
 ) -> anyhow::Result<Exit> {
     let minutes = minutes.unwrap_or(DEFAULT_MINUTES);
-    ensure_none_running(&context)?;
+    ensure_can_start(&context)?;
     let activity = context.activity()?;
     let progress = context.store.progress();
     let draw = |company: Option<&str>| draw(&context.course, progress, &activity, company, minutes);
@@ -50,7 +50,7 @@ pub(super) fn run_practical(
     context: Context,
     minutes: Option<u32>,
 ) -> anyhow::Result<Exit> {
-    ensure_none_running(&context)?;
+    ensure_can_start(&context)?;
     let drawn = draw_practical(
         &context.course,
         context.store.progress(),
@@ -61,6 +61,18 @@ pub(super) fn run_practical(
     };
     let minutes = minutes.unwrap_or(exercise.minutes);
     start(global, context, &[exercise], minutes, None)
+}
+
+fn ensure_can_start(context: &Context) -> anyhow::Result<()> {
+    let language = context.store.progress().languages.problems();
+    if !language.has_coding_problems() {
+        bail_usage!(
+            "there are no coding problems in {language}; add a second language, as in \
+             `backlings roadmap --language {},python`",
+            language.name()
+        );
+    }
+    ensure_none_running(context)
 }
 
 fn start(
