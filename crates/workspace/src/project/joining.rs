@@ -42,7 +42,8 @@ impl StartingCode {
 
 impl Workspace {
     /// Returns the language of the reference to use for a stage: that of the learner's project, or
-    /// else the first one that they accept, or else any that has a reference.
+    /// else the first one that they accept, or else any that has a reference. A project in a language
+    /// that the course doesn't have gets the default one.
     pub fn reference_language(
         &self,
         course: &Course,
@@ -55,8 +56,12 @@ impl Workspace {
         let mut others = project.languages.clone();
         // Someone who has declined Rust may not have its toolchain.
         others.sort_by_key(|it| it.is_rust());
-        let own = self.project_language(stage).into_iter();
-        own.chain(progress.languages.accepted())
+        let own = self
+            .project_language(stage)
+            .filter(|it| project.languages.contains(it));
+        [own.unwrap_or_else(|| project.default_language())]
+            .into_iter()
+            .chain(progress.languages.accepted())
             .chain(others)
             .find(|it| project.languages.contains(it) && course.has_reference(stage, *it))
             .unwrap_or_else(|| project.default_language())

@@ -147,7 +147,10 @@ fn show_step(mut response: &[String], instructions: &[String]) -> anyhow::Result
     let rows = usize::from(console::Term::stdout().size().0)
         .saturating_sub(2)
         .max(1);
-    while !response.is_empty() && response.len() + instructions.len() > rows {
+    while !backlings_ui::terminal::is_dumb()
+        && !response.is_empty()
+        && response.len() + instructions.len() > rows
+    {
         let is_blank = |at: &usize| response.get(*at).is_none_or(String::is_empty);
         let end = (1..=rows.min(response.len()))
             .rfind(is_blank)
