@@ -66,6 +66,12 @@ fn a_five_week_plan_has_the_classics_and_its_mocks_follow_the_company() {
     let (_, list) = project.json(&["mock"]);
     assert_eq!(list["mocks"][0]["company"], "amazon");
     assert_eq!(list["mocks"][1]["company"], Value::Null);
+
+    // A practical interview doesn't use up the problems that the plan has for later.
+    run(&project, &["mock", "coding", "--practical"]);
+    let (_, list) = project.json(&["mock"]);
+    let drawn = list["mocks"][2]["problems"][0]["name"].as_str().unwrap();
+    assert!(drawn.starts_with("practical_") && !has(drawn), "{drawn}");
 }
 
 #[test]

@@ -20,9 +20,12 @@ fn minimal(language: &str) -> TestProject {
 
 fn files(dir: &Path) -> Vec<String> {
     let paths = fs::read_dir(dir).unwrap().map(|it| it.unwrap().path());
-    let below = |path: std::path::PathBuf| match path.is_dir() {
-        true => files(&path),
-        false => vec![path.display().to_string()],
+    let below = |path: std::path::PathBuf| {
+        if path.is_dir() {
+            files(&path)
+        } else {
+            vec![path.display().to_string()]
+        }
     };
     paths.flat_map(below).collect()
 }

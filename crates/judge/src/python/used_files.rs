@@ -71,7 +71,10 @@ fn references(file: &File) -> Vec<String> {
     });
     let components = code.split(['"', '\'', '/', '\\']);
     let names = modules.chain(components.filter(|it| !it.contains('\n')));
-    names.map(String::from).collect()
+    names
+        .filter(|it| !it.is_empty())
+        .map(String::from)
+        .collect()
 }
 
 #[cfg(test)]

@@ -286,9 +286,4 @@ fn five_weeks_have_early_practical_problems_and_only_essential_reading() {
     for task in plan.tasks.iter().filter(|it| it.kind == TaskKind::Reading) {
         assert!(essential.contains(task.name.as_ref().unwrap()), "{task:?}");
     }
-
-    learner.progress.interview_plan = Some(plan.clone());
-    let drawn =
-        crate::interview::draw_practical(&learner.course, &learner.progress, &Default::default());
-    assert!(!plan.includes(&drawn.unwrap().name));
 }
