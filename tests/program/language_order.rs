@@ -186,3 +186,13 @@ fn versions_share_their_tests_and_have_their_own_records() {
     let record = fs::read_to_string(dir.join("solutions/01_basics/go_only/verification.toml"));
     assert!(record.unwrap().contains("[go"));
 }
+
+#[cfg(unix)]
+#[test]
+fn watch_mode_moves_on_to_the_learners_version() {
+    let project = workspace(&["--language=python"]);
+    let terminal = crate::pty::Terminal::spawn(&project.workspace(), &["watch", "package"]);
+    terminal.wait_for_text("package/python/tool.txt");
+    terminal.send("n");
+    terminal.wait_for_text("config/any/tool.txt");
+}

@@ -200,8 +200,11 @@ impl Context {
             .course
             .exercise(name)
             .map(|it| self.working_version(it).language());
-        self.course
-            .select_languages(|it| language.filter(|_| it.name == name));
+        self.course.select_languages(|it| {
+            language
+                .filter(|_| it.name == name)
+                .unwrap_or(it.language())
+        });
     }
 
     /// Like [`Self::working_version`], but also installs the version if the workspace lacks it.

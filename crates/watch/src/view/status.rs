@@ -36,7 +36,7 @@ fn describe_step(item: &Item, step: Option<&JudgeStep>) -> String {
             done, total, name, ..
         }) => {
             let name = sanitize::one_line(name, &Style::plain());
-            let message = "Building the tests' dependencies (first time only)";
+            let message = "Building dependencies (first time only)";
             match total {
                 0 => message.into(),
                 total => format!("{message}: {done} of {total} {name}"),

@@ -91,7 +91,7 @@ fn keys_work_during_a_run() {
     play.event(Event::Step(1, step));
     assert!(
         play.screen()
-            .contains("Building the tests' dependencies (first time only): 12 of 26 rusqlite")
+            .contains("Building dependencies (first time only): 12 of 26 rusqlite")
     );
     assert_eq!(play.keys("h"), ["ShowHint(0, 1)"]);
     assert!(play.screen().contains("12 of 26 rusqlite"));
