@@ -4,6 +4,7 @@ from itertools import product
 from practice import Argument, TestCase, TopLevel
 
 read = TopLevel(__file__, "read").check
+layers_after = TopLevel(__file__, "read", in_place=True).check
 IMAGE = [
     {"/etc/os": "debian", "/app/run": "old"},
     {"/app/run": "new", "/app/key": "s3cret"},
@@ -13,6 +14,7 @@ IMAGE = [
 
 def check(layers, path, expected):
     read(Argument(layers, deepcopy), Argument(path, "".join), expected=expected)
+    layers_after(Argument(layers, deepcopy), Argument(path, "".join), expected=layers)
 
 
 class Tests(TestCase):
@@ -35,8 +37,8 @@ class Tests(TestCase):
         check([*IMAGE, {"/etc": None}], "/etc/os", "debian")
 
     def test_does_not_modify_the_layers(self):
-        layers_after = TopLevel(__file__, "read", in_place=True).check
-        layers_after(Argument(IMAGE, deepcopy), "/etc/os", expected=IMAGE)
+        for path in ["/etc/os", "/app/key", "/missing"]:
+            layers_after(Argument(IMAGE, deepcopy), path, expected=IMAGE)
 
     def test_matches_the_model_on_all_small_stacks(self):
         choices = [{}, {"/ab": "other"}, *({"/a": entry} for entry in [None, "", "one", "two"])]

@@ -1,6 +1,12 @@
 from practice import TestCase, TopLevel, cases
 
-check = TopLevel(__file__, "percentile").check
+percentile = TopLevel(__file__, "percentile").check
+values_after = TopLevel(__file__, "percentile", in_place=True).check
+
+
+def check(values, percent, expected):
+    percentile(values, percent, expected=expected)
+    values_after(values, percent, expected=values)
 
 
 def model(values, percent):
@@ -25,8 +31,8 @@ class Tests(TestCase):
             check(list(range(1, 101)), percent, expected=percent)
 
     def test_does_not_modify_the_list(self):
-        values_after = TopLevel(__file__, "percentile", in_place=True).check
-        values_after([20, 10, 30], 50, expected=[20, 10, 30])
+        for percent in [50, 0, 100]:
+            values_after([20, 10, 30], percent, expected=[20, 10, 30])
 
     def test_matches_the_model_on_random_lists(self):
         for rng, size in cases(300, 30):
