@@ -49,7 +49,7 @@ fn every_change_is_linted_and_tested_with_both_databases() {
                         .iter()
                         .any(|job| job.has_commit
                             && job.commands.iter().any(|call| is(call) && call.ok)),
-                    "{event:?}, commit {commit}: expected a passing {what} for this commit, \
+                    "{event}, commit {commit}: expected a passing {what} for this commit, \
                      got:{run}\nThe checks are `{}` and `{}`.",
                     PROJECT.lint(),
                     PROJECT.test()
@@ -86,7 +86,7 @@ fn other_pushes_trigger_nothing() {
         let run = on(event);
         assert!(
             run.jobs.iter().all(|job| job.status == Status::Skipped),
-            "{event:?}: expected no job to run, got:{run}"
+            "{event}: expected no job to run, got:{run}"
         );
     }
 }
@@ -106,7 +106,7 @@ fn cached(event: Event) {
         });
         let key = |job| match PROJECT.cache_key(job) {
             Ok(key) => key.to_string(),
-            Err(cache) => panic!("{event:?}: expected {cache}, got none"),
+            Err(cache) => panic!("{event}: expected {cache}, got none"),
         };
         let tests = run.calls(PROJECT.test());
         tests.into_iter().map(|(job, _)| key(job)).collect()
@@ -149,7 +149,7 @@ fn nothing_is_built_after_a_failed_check() {
             });
             assert!(
                 !run.green() && scripts(&run) == 0,
-                "{event:?}, the {what} fails: expected a failed run that calls no scripts, got:{run}"
+                "{event}, the {what} fails: expected a failed run that calls no scripts, got:{run}"
             );
         }
     }
@@ -194,7 +194,7 @@ fn proposed_change_only_runs_checks() {
             run.green()
                 && scripts(&run) == 0
                 && run.jobs.iter().all(|job| job.environment.is_empty()),
-            "{event:?}: expected a passing run with no scripts or environments, got:{run}"
+            "{event}: expected a passing run with no scripts or environments, got:{run}"
         );
     }
 }
@@ -275,8 +275,8 @@ fn a_new_commit_cancels_only_the_checks_of_its_pull_request() {
                 );
                 assert!(
                     expected == got,
-                    "`{}` is running for {before:?},\nand then a commit arrives for \
-                     {event:?}.\nIs the job canceled? Expected {expected}, got {got}",
+                    "`{}` is running for {before},\nand then a commit arrives for \
+                     {event}.\nIs the job canceled? Expected {expected}, got {got}",
                     job.name
                 );
             }
@@ -332,7 +332,7 @@ fn a_rollback_deploys_the_given_digest_and_nothing_else() {
         let run = rollback(event);
         assert!(
             run.jobs.is_empty(),
-            "{event:?}: expected no rollback, got:{run}"
+            "{event}: expected no rollback, got:{run}"
         );
     }
 }
@@ -371,7 +371,8 @@ fn rollback_is_serialized_with_other_deployments() {
             .collect();
         assert!(
             !cancels(newer, &held),
-            "expected a running deployment to finish, but it was canceled through {held:?}"
+            "expected a running deployment to finish, but it was canceled through {}",
+            describe_groups(&held)
         );
     }
 }
@@ -456,9 +457,20 @@ fn take_turns(first: &Run, second: &Run, command: &str) {
     let (a, b) = (groups(first, command), groups(second, command));
     assert!(
         a.iter().any(|group| !group.cancels && b.contains(group)),
-        "two runs call `{command}`: expected a shared group that makes one of them wait, \
-         got\n{a:?} and\n{b:?}"
+        "two runs call `{command}`: expected a shared `concurrency` group so that one of them \
+         waits, got:\n  first run: {}\n  second run: {}",
+        describe_groups(&a),
+        describe_groups(&b)
     );
+}
+
+fn describe_groups(groups: &[Group]) -> String {
+    if groups.is_empty() {
+        return "no group".into();
+    }
+    let describe =
+        |Group { name, cancels }: &Group| format!("`{name}` (cancel-in-progress: {cancels})");
+    groups.iter().map(describe).collect::<Vec<_>>().join(", ")
 }
 
 fn play(scenario: Scenario) -> Run {

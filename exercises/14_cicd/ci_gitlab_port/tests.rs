@@ -48,8 +48,9 @@ fn every_change_is_linted_and_tested_with_both_databases() {
                         .iter()
                         .any(|job| job.has_commit
                             && job.commands.iter().any(|call| is(call) && call.ok)),
-                    "{event:?}, commit {commit}: expected a passing {what} for this commit, \
+                    "{}, commit {commit}: expected a passing {what} for this commit, \
                      got:{run}\nThe checks are `{}` and `{}`.",
+                    describe(event),
                     PROJECT.lint(),
                     PROJECT.test()
                 );
@@ -85,7 +86,8 @@ fn other_pushes_trigger_nothing() {
         let run = on(event);
         assert!(
             run.jobs.iter().all(|job| job.status == Status::Skipped),
-            "{event:?}: expected no job to run, got:{run}"
+            "{}: expected no job to run, got:{run}",
+            describe(event)
         );
     }
 }
@@ -125,7 +127,7 @@ fn cached(event: Event) {
         });
         let key = |job| match PROJECT.cache_key(job) {
             Ok(key) => key.to_string(),
-            Err(cache) => panic!("{event:?}: expected {cache}, got none"),
+            Err(cache) => panic!("{}: expected {cache}, got none", describe(event)),
         };
         let tests = run.calls(PROJECT.test());
         tests.into_iter().map(|(job, _)| key(job)).collect()
@@ -168,7 +170,8 @@ fn nothing_is_built_after_a_failed_check() {
             });
             assert!(
                 !run.green() && scripts(&run) == 0,
-                "{event:?}, the {what} fails: expected a failed run that calls no scripts, got:{run}"
+                "{}, the {what} fails: expected a failed run that calls no scripts, got:{run}",
+                describe(event)
             );
         }
     }
@@ -213,7 +216,8 @@ fn proposed_change_only_runs_checks() {
             run.green()
                 && scripts(&run) == 0
                 && run.jobs.iter().all(|job| job.environment.is_empty()),
-            "{event:?}: expected a passing run with no scripts or environments, got:{run}"
+            "{}: expected a passing run with no scripts or environments, got:{run}",
+            describe(event)
         );
     }
 }
@@ -271,8 +275,13 @@ fn a_release_is_announced_once() {
     });
     assert!(
         !run.green(),
-        "the announcement fails: expected the pipeline to fail, but it passed:{run}"
+        "the announcement fails: expected the pipeline to fail, got:{run}"
     );
+}
+
+/// Describes an event in GitLab's terms.
+fn describe(event: Event) -> String {
+    event.to_string().replace("pull request", "merge request")
 }
 
 /// Returns the number of calls to the project scripts.
@@ -298,9 +307,17 @@ fn take_turns(first: &Run, second: &Run, command: &str) {
     let (a, b) = (groups(first, command), groups(second, command));
     assert!(
         a.iter().any(|group| !group.cancels && b.contains(group)),
-        "two runs call `{command}`: expected a shared group that makes one of them wait, \
-         got\n{a:?} and\n{b:?}"
+        "two runs call `{command}`: expected the same `resource_group` so that one of them \
+         waits, got:\n  first run: {}\n  second run: {}",
+        describe_groups(&a),
+        describe_groups(&b)
     );
+}
+
+fn describe_groups(groups: &[Group]) -> String {
+    groups
+        .first()
+        .map_or("no group".into(), |group| format!("`{}`", group.name))
 }
 
 fn play(scenario: Scenario) -> Run {

@@ -53,7 +53,7 @@ fn other_pushes_trigger_nothing() {
         let run = on(event);
         assert!(
             run.jobs.iter().all(|job| job.status == Status::Skipped),
-            "{event:?}: expected no job to run, got:{run}"
+            "{event}: expected no job to run, got:{run}"
         );
     }
 }
@@ -67,7 +67,7 @@ fn failing_test_fails_the_run() {
         });
         assert!(
             !run.green(),
-            "{event:?} with a failing test: expected the run to fail, but it passed:{run}"
+            "{event} with a failing test: expected a failed run, got:{run}"
         );
     }
 }
@@ -102,7 +102,7 @@ fn tested(event: Event) {
                     .calls(PROJECT.test())
                     .iter()
                     .any(|(job, call)| job.has_commit && call.ok),
-            "{event:?}, commit {commit}: expected a passing `{}` for this commit, got:{run}",
+            "{event}, commit {commit}: expected a passing `{}` for this commit, got:{run}",
             PROJECT.test()
         );
     }

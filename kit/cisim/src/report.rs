@@ -152,17 +152,30 @@ impl Run {
 impl fmt::Display for Run {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.jobs.is_empty() {
-            return write!(f, "\n  no jobs");
+            return write!(f, "\n  no jobs were triggered by this event");
         }
         for job in &self.jobs {
             write!(f, "\n  {}: {:?}", job.name, job.status)?;
             for command in &job.commands {
-                write!(f, ", `{:.40}`", command.words.join(" "))?;
+                let words: Vec<_> = command
+                    .words
+                    .iter()
+                    .map(|word| shorten_digest(word))
+                    .collect();
+                write!(f, ", `{}`", words.join(" "))?;
             }
             if !job.reason.is_empty() {
                 write!(f, " ({})", job.reason)?;
             }
         }
         Ok(())
+    }
+}
+
+/// Abbreviates an image digest, and returns any other word unchanged.
+fn shorten_digest(word: &str) -> String {
+    match word.strip_prefix("sha256:") {
+        Some(hash) if hash.len() == 64 => format!("sha256:{hash:.12}…"),
+        _ => word.into(),
     }
 }

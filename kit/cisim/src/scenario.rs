@@ -1,5 +1,6 @@
 //! Test scenarios: a repository event and the conditions under which it happens.
 
+use std::fmt;
 use std::ops::Deref;
 
 use crate::{Command, Project};
@@ -22,6 +23,20 @@ pub enum Event {
     },
     /// A manual run on `main`, with the name and value of one input.
     Manual(&'static str, &'static str),
+}
+
+impl fmt::Display for Event {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Push(branch) => write!(f, "a push to {branch}"),
+            Self::Tag(tag) => write!(f, "a push of the tag {tag}"),
+            Self::PullRequest { number, base, fork } => {
+                let source = if *fork { " from a fork" } else { "" };
+                write!(f, "pull request {number}{source} into {base}")
+            }
+            Self::Manual(input, value) => write!(f, "a manual run with {input}={value}"),
+        }
+    }
 }
 
 /// An event and the conditions under which it happens.

@@ -416,3 +416,14 @@ fn a_misspelled_project_script_is_a_failure_and_not_a_limitation() {
         assert!(failure_reason(&format!("run: {script}")).contains("No such file"));
     }
 }
+
+#[test]
+fn a_run_shows_whole_commands_and_short_digests() {
+    let test = "cargo test --workspace --all-features --locked --release";
+    let digest = "0a".repeat(32);
+    let source =
+        format!("a: {{image: rust, script: [{test}, 'ci/deploy.sh staging sha256:{digest}']}}");
+    let shown = lab(&source, MAIN).unwrap().to_string();
+    assert!(shown.contains(test), "{shown}");
+    assert!(shown.contains("staging sha256:0a0a0a0a0a0a…`"), "{shown}");
+}
