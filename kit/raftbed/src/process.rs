@@ -53,7 +53,8 @@ impl fmt::Display for StepError {
                 "a node doesn't stop writing to standard output. Is it stuck in a loop?"
             }
             Self::EndlessLog => {
-                "a node doesn't stop writing to standard error. Is it stuck in a loop?"
+                "a node doesn't stop writing to standard error. Is it stuck in a loop, or is \
+                 `start` still compiling?"
             }
         })
     }

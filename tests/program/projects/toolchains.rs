@@ -129,6 +129,18 @@ fn a_runtime_that_cannot_start_is_named_with_its_settings() {
 }
 
 #[test]
+fn a_setting_that_the_tests_remove_does_not_hide_the_learners_mistake() {
+    let project = TestProject::with_script_project();
+    write(&project.own("backlings.toml"), "start = ['python3']");
+    let path = mock(&project, "python3", "[ -z \"$PYTHONIOENCODING\" ]");
+    run_with(
+        &project,
+        &[("PATH", &path), ("PYTHONIOENCODING", "wrong")],
+        1,
+    );
+}
+
+#[test]
 fn a_surrounding_package_json_is_named_if_it_disables_require() {
     let project = TestProject::with_script_project();
     let path = mock(&project, "node", "");

@@ -16,7 +16,7 @@ const LOOPBACK: &str = "127.0.0.1,localhost,::1";
 
 /// Variables that change how a correct program behaves. For example, `PYTHONSAFEPATH` hides its
 /// modules, and `GODEBUG` can turn off the router's patterns.
-const RUNTIME_SWITCHES: [&str; 10] = [
+pub(super) const RUNTIME_SWITCHES: [&str; 10] = [
     "GODEBUG",
     "GOGC",
     "GOMEMLIMIT",

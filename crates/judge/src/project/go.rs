@@ -167,7 +167,11 @@ impl<'a> Go<'a> {
     fn imports(&self, packages: &[&str]) -> bool {
         let sources = self.files.iter().filter(|it| it.name.ends_with(".go"));
         let sources = sources.filter_map(|it| str::from_utf8(&it.bytes).ok());
-        let lines = sources.flat_map(str::lines);
+        let built = sources.filter(|it| !it.contains("//go:build"));
+        let uncommented = built
+            .flat_map(|it| it.split("*/"))
+            .filter_map(|it| it.split("/*").next());
+        let lines = uncommented.flat_map(str::lines);
         let mut code = lines.filter_map(|it| it.split("//").next());
         code.any(|line| packages.iter().any(|it| line.contains(it)))
     }

@@ -54,9 +54,21 @@ impl Repetition {
         if self.bytes >= FLOOD_BYTES {
             return now - self.since >= FLOOD_LIMIT;
         }
-        let shows_progress = text.contains('%') || text.contains("download");
-        !shows_progress && now - self.since >= LIMIT
+        !shows_progress(&text) && now - self.since >= LIMIT
     }
+}
+
+/// Recognizes a percentage, a counter such as `[3/52]`, a download, dots or a spinner.
+fn shows_progress(text: &str) -> bool {
+    let is_counter = |word: &str| {
+        let (done, total) = word.split_once('/').unwrap_or_default();
+        done.parse::<u32>().is_ok() && total.parse::<u32>().is_ok()
+    };
+    text.split(|it: char| !it.is_ascii_digit() && it != '/')
+        .any(is_counter)
+        || text.contains('%')
+        || text.contains("download")
+        || !text.trim().is_empty() && !text.contains(char::is_alphanumeric)
 }
 
 #[cfg(test)]
@@ -74,7 +86,7 @@ mod tests {
 
     #[test]
     fn a_loop_is_stopped_at_any_speed() {
-        assert_eq!(stopped_after(1, |_| ".".into()), Some(45));
+        assert_eq!(stopped_after(1, |_| "2027/01/04 waiting".into()), Some(45));
         assert_eq!(stopped_after(5, |it| format!("attempt {it}\n")), Some(45));
         assert_eq!(stopped_after(1, |_| "100%\n".repeat(50_000)), Some(15));
     }
@@ -83,6 +95,8 @@ mod tests {
     fn a_slow_build_continues() {
         let crates = |it| format!("Compiling {}\n", char::from(b'a' + (it / 10) as u8));
         assert_eq!(stopped_after(1, crates), None);
+        assert_eq!(stopped_after(1, |it| format!("[{it}/200] module\n")), None);
+        assert_eq!(stopped_after(1, |_| ".".into()), None);
         assert_eq!(stopped_after(1, |it| format!("downloaded {it}\n")), None);
         assert_eq!(stopped_after(10, |_| "still linking\n".into()), None);
     }

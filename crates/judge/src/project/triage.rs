@@ -7,13 +7,15 @@ use backlings_base::fs_util;
 use backlings_base::supervise::Cancel;
 
 use super::build::{Build, Place};
+use super::environment::RUNTIME_SWITCHES;
 use super::go::{self, Go};
 use super::sample::{Sample, shell_settings};
+use crate::toolchain::Overrides;
 use crate::{Diagnostic, EnvironmentError, JudgeError, Level, Verdict, VerdictKind, set_env};
 
 /// The working directory is left out of the path, because the learner may have a `json.py`.
-const PYTHON_SAMPLE: &str = "import sys
-sys.path[:] = filter(None, sys.path)
+const PYTHON_SAMPLE: &str = "import os, sys
+sys.path[:] = [it for it in sys.path if os.path.realpath(it) != os.getcwd()]
 import json, socket
 if sys.version_info < (3, 9):
     sys.exit('Python %d.%d is too old; install 3.9 or later' % sys.version_info[:2])";
@@ -37,6 +39,8 @@ pub(super) fn failed_build(
             Ok(go) => check_go(&go, build, !is_in_code, cancel),
             // A script can run a Go that isn't on the `PATH`.
             Err(_) if is_in_code || first.location.is_some() => Ok(()),
+            // `go.mod` may be left over from the starter.
+            Err(_) if !first.rendered.contains("go: ") => Ok(()),
             Err(missing) => Err(missing.into()),
         };
     }
@@ -53,7 +57,7 @@ pub(super) fn failed_build(
     }
     let name = build.config.build.first();
     match name.and_then(|it| which::which_in(it, std::env::var_os("PATH"), &build.dir).ok()) {
-        Some(program) => check_runtime(build, program, cancel),
+        Some(program) => check_runtime(build, program, build.environment(), cancel),
         None => Ok(()),
     }
 }
@@ -93,7 +97,9 @@ pub(super) fn failed_tests(
     if program.ends_with("cargo") || build.config.uses_cargo() && !is_native {
         return check_cargo(build, cancel);
     }
-    check_runtime(build, program.into(), cancel)?;
+    let mut env = build.environment();
+    env.extend(RUNTIME_SWITCHES.map(|name| (name.into(), None)));
+    check_runtime(build, program.into(), env, cancel)?;
     Ok(check_module_type(build, program)?)
 }
 
@@ -141,7 +147,12 @@ fn check_cargo(build: &Build, cancel: &Cancel) -> Result<(), JudgeError> {
 }
 
 /// Checks `program` if it is a known interpreter or package manager.
-fn check_runtime(build: &Build, program: PathBuf, cancel: &Cancel) -> Result<(), JudgeError> {
+fn check_runtime(
+    build: &Build,
+    program: PathBuf,
+    env: Overrides,
+    cancel: &Cancel,
+) -> Result<(), JudgeError> {
     if build
         .files
         .iter()
@@ -172,7 +183,7 @@ fn check_runtime(build: &Build, program: PathBuf, cancel: &Cancel) -> Result<(),
         language,
         program,
         args,
-        env: build.environment(),
+        env,
         help,
     };
     sample.run(&build.supervisor, &build.dir, cancel)
