@@ -147,7 +147,13 @@ impl Learner<'_> {
                 assert!(self.workspace.root().join(file).is_file(), "{file}");
             }
             for needed in &exercise.prerequisites {
-                let is_met = self.store.progress().is_done(needed)
+                // Another language's version doesn't build on an exercise that is only in Rust.
+                let progress = self.store.progress();
+                let is_met = progress.is_done(needed)
+                    || backlings_study::is_optional(
+                        progress,
+                        self.course.exercise(needed).unwrap(),
+                    )
                     || all.iter().all(|it| it.name != *needed) && self.is_assumed(name, needed);
                 assert!(is_met, "{} needs {needed}", exercise.name);
             }

@@ -104,10 +104,16 @@ impl Page<'_> {
     fn subject(&mut self) {
         let exercise = self.exercise;
         let spoilers = self.context.spoilers(exercise);
+        let mut prerequisites = exercise.prerequisites.clone();
+        prerequisites.retain(|name| {
+            let needed = self.context.course.exercise(name);
+            self.context.is_optional(exercise)
+                || !needed.is_some_and(|it| self.context.is_optional(it))
+        });
         for (name, values, is_hidden) in [
             ("aliases", &exercise.other_titles, false),
             ("concepts", &exercise.concepts, spoilers.concepts),
-            ("builds on", &exercise.prerequisites, spoilers.concepts),
+            ("builds on", &prerequisites, spoilers.concepts),
         ] {
             if !values.is_empty() && !is_hidden {
                 self.row(name, &values.join(", "));
