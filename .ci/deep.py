@@ -130,7 +130,7 @@ OPTIONAL = (
         nearby=("src/*", "crates/*", "tests/*"),
     ),
     Check("deep_package", 250, paths=("Cargo.*", "crates/*/Cargo.toml", "build.rs", ".package/*")),
-    Check("deep_roadmaps", 180, paths=("info.toml", "crates/study/*", "*/roadmap_walk.rs")),
+    Check("deep_roadmaps", 220, paths=("info.toml", "crates/study/*", "*/roadmap_walk.rs")),
     Check("deep_labs_start", 10, paths=LABS),
     Check("deep_labs_are_private", 10, paths=LABS),
     Check("deep_labs_leak", 10, paths=LABS),

@@ -89,7 +89,9 @@ def versions(pattern, language):
 
 
 class StaleRecords(unittest.TestCase):
-    python = tuple((it.parent, "python") for it, _ in versions("exercises/*/*/python", ""))
+    python = tuple(
+        (it.parents[1], "python") for it in sorted(deep.ROOT.glob("exercises/*/*/python/test_*.py"))
+    )
     projects = tuple(versions("exercises/2[23]_*/*", "rust"))
     everything = (*versions("exercises/*/*", "rust"), *python)
 
