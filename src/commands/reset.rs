@@ -60,6 +60,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         workspace.reopen_stage(stage, store)?;
     }
     for exercise in exercises {
+        let exercise = &workspace.version_to_judge(course, exercise, store.progress());
         workspace.install_version(course, exercise)?;
         let (name, dir) = (&exercise.name, exercise.code_dir());
         let (saved, what) = match &options.language {

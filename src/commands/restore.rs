@@ -9,7 +9,7 @@ use super::shared::options::Global;
 
 pub(crate) fn list(global: &Global, word: &str) -> anyhow::Result<Exit> {
     let context = open::for_editing(global)?;
-    let exercise = context.exercise(Some(word))?;
+    let exercise = &context.version_to_restore(context.exercise(Some(word))?);
 
     let versions = context
         .workspace
@@ -47,7 +47,7 @@ pub(crate) fn list(global: &Global, word: &str) -> anyhow::Result<Exit> {
 
 pub(crate) fn run(global: &Global, word: &str, version: u32) -> anyhow::Result<Exit> {
     let mut context = open::for_editing(global)?;
-    let exercise = context.exercise(Some(word))?.clone();
+    let exercise = context.version_to_restore(context.exercise(Some(word))?);
 
     let restored = context
         .workspace

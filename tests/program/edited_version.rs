@@ -33,6 +33,22 @@ fn the_edited_version_is_judged_until_the_default_one_is_edited() {
 }
 
 #[test]
+fn the_edited_version_can_be_reset_and_restored() {
+    let project = workspace(&["--language", "go"]);
+    let code = || fs::read_to_string(project.file("both")).unwrap();
+    let stub = code();
+    edit(&project, 7);
+    let own = code();
+    // Repeating the choice isn't a switch.
+    run(&project, &["roadmap", "--language", "go"]);
+    run(&project, &["reset", "both"]);
+    assert_eq!(code(), stub);
+    run(&project, &["restore", "both"]);
+    assert_eq!(code(), own);
+    assert!(is_in_rust(&project));
+}
+
+#[test]
 fn only_an_edit_after_the_last_switch_or_reset_counts() {
     let project = workspace(&[]);
     edit(&project, 0);

@@ -194,6 +194,20 @@ impl Context {
         (self.workspace).version_to_judge(&self.course, exercise, self.store.progress())
     }
 
+    /// Returns the working version, unless it is untouched and only another one has code to restore.
+    pub fn version_to_restore(&self, exercise: &Exercise) -> Exercise {
+        let has_snapshots = |version: &Exercise| {
+            let snapshots = self.workspace.restorable_snapshots(version, &self.store);
+            snapshots.is_ok_and(|all| !all.is_empty())
+        };
+        let own = self.working_version(exercise);
+        if has_snapshots(&own) || self.workspace.is_started(&self.course, &own) {
+            return own;
+        }
+        let other = other_versions(&own).find(has_snapshots);
+        other.unwrap_or(own)
+    }
+
     /// Selects an exercise's [working version](Self::working_version) without saving that choice.
     pub fn select_working_version(&mut self, name: &str) {
         let language = self

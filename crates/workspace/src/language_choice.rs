@@ -167,8 +167,8 @@ impl Context {
         self.require_no_coding_mock()?;
         let project = choice.project;
         let is_switch = choice.problems != self.store.progress().languages.problems();
+        let before = self.store.progress().languages.accepted();
         self.store.update(|progress| {
-            let before = progress.languages.accepted();
             progress.languages.choose(&choice.accepted, project);
             if before.iter().any(|it| !progress.languages.accepts(*it)) {
                 follow_languages(&self.course, progress);
@@ -179,7 +179,9 @@ impl Context {
         }
         self.decide_on_rust(false)?;
         self.follow_languages()?;
-        self.workspace.mark_unselected_as_old(&self.course)?;
+        if before != self.store.progress().languages.accepted() {
+            self.workspace.mark_unselected_as_old(&self.course)?;
+        }
         let (course, workspace) = (&self.course, &self.workspace);
         let (mut switched, mut notes) = (Vec::new(), Vec::new());
         for first in first_stages(course) {
