@@ -42,9 +42,13 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
         return Err(no_match(filters).into());
     }
-    labs::remove_unless_requested(&mut selected, filters, |it| {
+    let absent = labs::remove_unless_requested(&mut selected, filters, |it| {
         context.workspace.is_left_out(it)
     });
+    if !absent.is_empty() {
+        let absent = count(absent.len(), "exercise");
+        output::note(format!("not checked: {absent} outside your languages"));
+    }
     // A project is built only on request, because that can take minutes and need the network.
     let mut stages = labs::remove_unless_requested(&mut selected, filters, Exercise::edits_project);
     // Opening a ticket would replace the one that the learner is working on.

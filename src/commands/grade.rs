@@ -181,7 +181,30 @@ fn assigned<'a>(
         "project stage",
         why,
     )?;
+    separate_shared_tests(&mut exercises, filters, language);
     Ok(exercises)
+}
+
+/// Handles the exercises whose versions all have tests in Rust, such as a Dockerfile for each
+/// language. Grading a class in Python only needs Rust if the filters ask for one.
+fn separate_shared_tests(exercises: &mut Vec<&Exercise>, filters: &[String], language: Language) {
+    let shares_tests = |exercise: &Exercise| {
+        let mut others = exercise.separate_versions().skip(1);
+        others.any(|it| it.runner() == exercise.runner())
+    };
+    if language == Language::Python {
+        for Exercise { name, .. } in labs::remove_unless_requested(exercises, filters, shares_tests)
+        {
+            output::note(format!(
+                "not graded: {name}, whose tests need Rust; name it to grade it"
+            ));
+        }
+    }
+    for Exercise { name, .. } in exercises.iter().filter(|it| shares_tests(it)) {
+        output::note(format!(
+            "{name} is graded for {language} learners; use `--language` for the others"
+        ));
+    }
 }
 
 /// Removes the exercises that have no version in `language`, and says so. Fails if the filters name

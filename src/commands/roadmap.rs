@@ -96,7 +96,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 fn apply_rust(context: &mut Context, options: &Options) -> anyhow::Result<()> {
     let (course, store) = (&context.course, &mut context.store);
     let languages = &store.progress().languages;
-    if options.no_rust && languages.first().is_rust() {
+    if options.no_rust && languages.prefers_rust() {
         bail_usage!(
             "your exercises are in Rust; to switch, run `backlings roadmap --language python \
              --no-rust`"

@@ -196,3 +196,25 @@ fn watch_mode_moves_on_to_the_learners_version() {
     terminal.send("n");
     terminal.wait_for_text("config/any/tool.txt");
 }
+
+#[test]
+fn grading_in_python_only_uses_rust_tests_on_request() {
+    let project = workspace(&["--language=python"]);
+    let (class, course) = (project.path().join("class"), project.course_dir());
+    write(&class.join("student/both.py"), "x = 1\n");
+    let notes = |filter| {
+        let mut grade = project.command(&["grade", "--dry-run", "--language=python", "--track"]);
+        stderr(&grade.args([&course, &class]).arg(filter).output().unwrap())
+    };
+    assert!(notes("topic=basics").contains("not graded: package"));
+    assert!(notes("package").contains("package is graded for Python"));
+}
+
+#[test]
+fn rust_cannot_be_dropped_while_the_problems_are_in_it() {
+    let project = workspace(&["--language=go", "--problem-language=rust"]);
+    assert_eq!(
+        project.run(&["roadmap", "--no-rust"]).status.code(),
+        Some(2)
+    );
+}
