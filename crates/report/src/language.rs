@@ -78,7 +78,7 @@ fn left_out(accepted: &[Language], optional: &[&Exercise]) -> Option<String> {
             .count()
         {
             0 => return None,
-            number if number == optional.len() => "them".into(),
+            number if number == optional.len() => "them all".into(),
             number => format!("{number} of them"),
         };
         Some(format!(
