@@ -19,6 +19,8 @@ mod keys;
 mod notes;
 mod openapi;
 mod queries;
+mod sql;
+mod table;
 
 use std::collections::BTreeMap;
 use std::panic::Location;
@@ -27,9 +29,11 @@ use std::sync::{Mutex, PoisonError};
 use std::{env, fs};
 
 pub use keys::Layout;
-pub use notes::note;
+pub use notes::{note, note_table};
 pub use openapi::OPENAPI;
-pub use queries::read_queries;
+pub use queries::{Queries, SCRATCH, read_queries};
+pub use sql::{Sql, Token};
+pub use table::table;
 
 /// Returns the text of one of the learner's files, without a byte order mark.
 ///
