@@ -200,11 +200,6 @@ fn separate_shared_tests(exercises: &mut Vec<&Exercise>, filters: &[String], lan
             ));
         }
     }
-    for Exercise { name, .. } in exercises.iter().filter(|it| shares_tests(it)) {
-        output::note(format!(
-            "{name} is graded for {language} learners; use `--language` for the others"
-        ));
-    }
 }
 
 /// Removes the exercises that have no version in `language`, and says so. Fails if the filters name

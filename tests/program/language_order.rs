@@ -207,7 +207,7 @@ fn grading_in_python_only_uses_rust_tests_on_request() {
         stderr(&grade.args([&course, &class]).arg(filter).output().unwrap())
     };
     assert!(notes("topic=basics").contains("not graded: package"));
-    assert!(notes("package").contains("package is graded for Python"));
+    assert!(!notes("package").contains("not graded"));
 }
 
 #[test]
@@ -217,4 +217,25 @@ fn rust_cannot_be_dropped_while_the_problems_are_in_it() {
         project.run(&["roadmap", "--no-rust"]).status.code(),
         Some(2)
     );
+}
+
+#[test]
+fn grading_uses_the_version_that_each_student_edited() {
+    let project = workspace(&[]);
+    let (class, course) = (project.path().join("class"), project.course_dir());
+    let answers = [
+        ("cargo", "pip?"),
+        ("TODO", "pip"),
+        ("TODO", "cargo"),
+        ("TODO", "TODO"),
+    ];
+    for (student, (rust, python)) in answers.into_iter().enumerate() {
+        let dir = class.join(format!("student{student}/exercises/01_basics/package"));
+        write(&dir.join("tool.txt"), rust);
+        write(&dir.join("python/tool.txt"), python);
+    }
+    let [course, class] = [&course, &class].map(|it| it.to_str().unwrap());
+    let (_, report) = project.json(&["grade", "--track", course, class, "package"]);
+    let verdicts = [0, 1, 2, 3].map(|it| &report["submissions"][it]["results"][0]["verdict"]);
+    assert_eq!(verdicts, ["passed", "passed", "tests_failed", "not_begun"]);
 }

@@ -10,6 +10,7 @@ use backlings_base::sync::lock;
 use backlings_course::{ContentHash, Course, Exercise};
 use backlings_judge::{Confirmed, Fingerprints, Judge, Sources, fingerprint, untrusted};
 
+use super::answer::equivalents;
 use super::journal::Header;
 use super::verdict::GradeVerdict;
 use super::{Class, Finder, Finding, Grade, Journal, Record, Submission};
@@ -40,6 +41,7 @@ struct Task<'a> {
     fingerprint: ContentHash,
     /// Judged when first needed. `None` if the course has no reference solution.
     control: OnceLock<Option<Control>>,
+    equivalents: Vec<Self>,
 }
 
 /// The result of the reference solution on this machine.
@@ -59,7 +61,7 @@ impl Grader<'_> {
         mut journal: Journal,
         on: &(dyn Fn(&str) + Sync),
     ) -> Result<usize> {
-        let tasks = &self.tasks()?;
+        let tasks = &self.tasks(self.exercises.to_vec())?;
         // The hash excludes the compiler version, so that partitions graded on different machines
         // can be merged.
         let course = tasks
@@ -107,13 +109,14 @@ impl Grader<'_> {
         Ok(judged.into_inner())
     }
 
-    fn tasks(&self) -> Result<Vec<Task<'_>>> {
-        let tasks = self.exercises.iter().map(|&exercise| {
+    fn tasks<'e>(&self, exercises: Vec<&'e Exercise>) -> Result<Vec<Task<'e>>> {
+        let tasks = exercises.into_iter().map(|exercise| {
             let fingerprint = self.fingerprints.exercise(exercise)?;
             Ok(Task {
                 exercise,
                 fingerprint: fingerprint::hash(&format!("{fingerprint} {PROTECTION_VERSION}"), []),
                 control: OnceLock::new(),
+                equivalents: self.tasks(equivalents(exercise).collect())?,
             })
         });
         tasks.collect()
@@ -142,7 +145,11 @@ impl Grader<'_> {
         };
         let grade = |(task, finding): (&Task<'_>, Finding)| {
             let grade = match &finding.answer {
-                Ok(answer) => judge(task, &answer.sources),
+                Ok(answer) => {
+                    let mut others = task.equivalents.iter();
+                    let other = others.find(|it| it.exercise.language() == answer.version);
+                    judge(other.unwrap_or(task), &answer.sources)
+                }
                 Err((verdict, reason)) => Grade::new(task.exercise, *verdict, reason),
             };
             grade.annotated(&finding.notes, finding.doubt)

@@ -70,6 +70,12 @@ impl<'f> Attempt<'f> {
         let mut finding = self
             .set_aside(target, &named)
             .or_else(|| self.choose(target, &named))
+            .or_else(|| {
+                target
+                    .equivalents
+                    .iter()
+                    .find_map(|it| self.in_equivalent(it))
+            })
             .or_else(|| self.choose(target, &similar))
             .unwrap_or_else(|| self.unattempted(index, &named));
         if let Ok(answer) = &finding.answer
@@ -90,6 +96,18 @@ impl<'f> Attempt<'f> {
             finding.note(Doubt::None, hidden);
         }
         finding
+    }
+
+    /// Finds an answer to an equivalent version, which only its directory can identify.
+    fn in_equivalent(&self, version: &Target<'_>) -> Option<Finding> {
+        let files = self.contents.found.iter().filter(|file| {
+            split(&file.path).1.eq_ignore_ascii_case(version.main())
+                && version.is_in_subdirectory(&file.path)
+        });
+        let evidence = Evidence::ExactName;
+        let named = Vec::from_iter(files.map(|file| Candidate { file, evidence }));
+        self.set_aside(version, &named)
+            .or_else(|| self.choose(version, &named))
     }
 
     /// Lists the files in an answer's directory that were left out because of their names.
@@ -224,6 +242,7 @@ impl<'f> Attempt<'f> {
         let mut finding = match sources {
             Ok(sources) => Finding::new(Ok(Answer {
                 path: path.clone(),
+                version: target.exercise.language(),
                 sources,
             })),
             Err(reason) => return Some(Finding::unreadable(reason)),

@@ -12,13 +12,14 @@ mod text;
 use std::collections::{HashMap, HashSet};
 
 use backlings_base::supervise::Supervisor;
-use backlings_course::{Course, CourseError, Exercise, Runner};
+use backlings_course::{Course, CourseError, Exercise, Language, Runner};
 use backlings_judge::Sources;
 use backlings_workspace::{PYTHON_KIT, STATE};
 
 use self::choice::Attempt;
 use self::names::{canonical, directories, extension, is_topic, is_under_topic, names, split};
 use self::target::Target;
+pub(crate) use self::target::equivalents;
 use self::text::normalize;
 use super::Submission;
 use super::extract::{self, Contents, Need, PROGRESS, Part};
@@ -28,6 +29,7 @@ use super::verdict::GradeVerdict;
 pub struct Answer {
     /// The path of the main file in the submission.
     pub path: String,
+    pub(super) version: Language,
     pub(super) sources: Sources,
 }
 
@@ -206,7 +208,11 @@ impl<'a> Finder<'a> {
                 .any(|&it| !self.targets[it].may_be_stray(&path))
             {
                 Need::Required
-            } else if !owners.is_empty() || is_state || self.is_unclaimed_source(&path) {
+            } else if !owners.is_empty()
+                || is_state
+                || self.is_in_an_equivalent(&path)
+                || self.is_unclaimed_source(&path)
+            {
                 Need::Optional
             } else {
                 Need::No
@@ -247,7 +253,16 @@ impl<'a> Finder<'a> {
     fn has_snapshots_in(&self, dir: &str) -> bool {
         let name = dir.split('-').next().unwrap_or(dir);
         let target = self.by_name.get(name).map(|&index| &self.targets[index]);
-        target.is_some_and(|target| target.exercise.version_key_for(name) == dir)
+        let others = target.into_iter().flat_map(|it| &it.equivalents);
+        others
+            .chain(target)
+            .any(|it| it.exercise.version_key_for(name) == dir)
+    }
+
+    fn is_in_an_equivalent(&self, path: &str) -> bool {
+        let assigned = directories(path).filter_map(|dir| self.by_name.get(dir));
+        let mut versions = assigned.flat_map(|&index| &self.targets[index].equivalents);
+        versions.any(|it| it.is_in_subdirectory(path)) && !is_not_student_work(path)
     }
 
     fn is_in_an_exercise(&self, path: &str) -> bool {

@@ -82,6 +82,7 @@ pub(super) fn last_pass(target: &Target<'_>, path: &str, all: &[Found]) -> Optio
     });
     Some(Answer {
         path: format!("{dir}{}", target.main()),
+        version: target.exercise.language(),
         sources: target.check(stub.chain(saved).collect()).ok()?,
     })
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use backlings_course::{Course, CourseError, Exercise, File, Language};
+use backlings_course::{Course, CourseError, Exercise, ExerciseKind, File, Language};
 use backlings_judge::{Sources, added_files};
 
 use super::names::{canonical, directories, extension, is_portable, is_under_topic, names, split};
@@ -14,6 +14,17 @@ pub(super) struct Target<'a> {
     /// The starting code of the files that students edit.
     pub(super) stub: Vec<File>,
     pub(super) signature: Signature,
+    pub(super) equivalents: Vec<Self>,
+}
+
+/// Returns the versions that count in place of the original one, because they set the same task for
+/// another language's service. A Dockerfile for Python is an example.
+pub(crate) fn equivalents(exercise: &Exercise) -> impl Iterator<Item = &Exercise> {
+    let has_any = exercise.subdirectory().is_none() && matches!(exercise.kind, ExerciseKind::Files);
+    exercise
+        .separate_versions()
+        .skip(1)
+        .filter(move |_| has_any)
 }
 
 impl<'a> Target<'a> {
@@ -26,7 +37,9 @@ impl<'a> Target<'a> {
         let main = stub.iter().find(|file| file.name == exercise.files[0]);
         let main = String::from_utf8_lossy(main.map_or(&[][..], |file| &file.bytes));
         let signature = Signature::of(&exercise.files[0], &main);
+        let equivalents = equivalents(exercise).map(|it| Self::new(course, it));
         Ok(Self {
+            equivalents: equivalents.collect::<Result<_, _>>()?,
             exercise,
             stub,
             signature,
@@ -74,6 +87,12 @@ impl<'a> Target<'a> {
         let mut dirs = directories(path).peekable();
         dirs.next_if(|dir| self.exercise.subdirectory() == Some(dir));
         dirs.next().is_some_and(|dir| self.is_named(dir))
+    }
+
+    /// Returns whether `path` is below this version's subdirectory.
+    pub(super) fn is_in_subdirectory(&self, path: &str) -> bool {
+        let mut pairs = directories(path).zip(directories(path).skip(1));
+        pairs.any(|(dir, above)| self.exercise.subdirectory() == Some(dir) && self.is_named(above))
     }
 
     /// Returns the current and former names of the main file.
