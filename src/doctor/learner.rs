@@ -23,7 +23,7 @@ pub(crate) fn add_needs(context: &Context, findings: &mut Vec<Finding>) {
         .iter()
         .filter(|it| matches!(it.1, Language::Other(_)));
     own.extend(others.filter_map(|(stage, language)| other_language(context, stage, *language)));
-    for finding in own.into_iter().chain(needed_servers(context)) {
+    for finding in own.into_iter().chain(needed_products(context)) {
         match findings.iter_mut().find(|it| it.name == finding.name) {
             Some(general) => *general = finding,
             None => findings.push(finding),
@@ -105,13 +105,13 @@ fn other_language(context: &Context, stage: &Exercise, language: Language) -> Op
     })
 }
 
-/// Returns the missing servers that pending exercises on the learner's roadmap need.
-fn needed_servers(context: &Context) -> impl Iterator<Item = Finding> {
+/// Returns the missing servers and programs that pending exercises on the learner's roadmap need.
+fn needed_products(context: &Context) -> impl Iterator<Item = Finding> {
     let progress = context.store.progress();
     let waiting = Waiting::among(progress, &roadmap_exercises(&context.course, progress));
-    let servers = waiting.into_iter().flat_map(|it| it.servers());
-    servers.map(|server| {
-        let (number, error) = (server.exercises.len(), server.error);
+    let products = waiting.into_iter().flat_map(|it| it.products());
+    products.map(|missing| {
+        let (number, error) = (missing.exercises.len(), missing.error);
         let detail = format!(
             "for {} on your roadmap: {}",
             count(number, "exercise"),
@@ -119,7 +119,7 @@ fn needed_servers(context: &Context) -> impl Iterator<Item = Finding> {
         );
         Finding {
             needed_by: Some(number),
-            ..Finding::problem(server.product, State::Optional, detail, error.help)
+            ..Finding::problem(missing.product, State::Optional, detail, error.help)
         }
     })
 }

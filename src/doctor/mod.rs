@@ -2,12 +2,14 @@
 
 pub(crate) mod learner;
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use backlings_base::supervise::Supervisor;
 use backlings_base::text::count;
-use backlings_course::{Course, LabServer, Runner, escape_controls};
+use backlings_course::{Course, LabServer, Runner, Utility, escape_controls};
 use backlings_judge::labs::find_server;
+use backlings_judge::needs::find_program;
 use backlings_judge::{
     EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Python, Toolchain, disk_use, prebuilt,
     real_tools, self_test,
@@ -29,7 +31,7 @@ pub(crate) struct Finding {
     pub(crate) detail: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) remedy: Option<String>,
-    /// How many exercises on the learner's roadmap are skipped without this server.
+    /// How many exercises on the learner's roadmap are skipped without this server or program.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) needed_by: Option<usize>,
 }
@@ -107,6 +109,13 @@ pub(crate) fn tools(
     ));
     findings.extend(real_tools::inventory().into_iter().map(real_tool));
     findings.extend(LAB_SERVERS.map(lab_server));
+    let needs = course
+        .into_iter()
+        .flat_map(Course::exercises)
+        .map(|it| it.needs());
+    let supported = needs.filter(|it| cfg!(unix) || !it.signals);
+    let programs = BTreeSet::from_iter(supported.flat_map(|it| it.programs));
+    findings.extend(programs.into_iter().copied().map(program));
     findings
 }
 
@@ -150,6 +159,16 @@ fn real_tool((name, found): (&'static str, Result<String, EnvironmentError>)) ->
         Err(error) => {
             let detail = format!("for `run --real`: {}", escape_controls(&error.what));
             Finding::problem(name, State::Optional, detail, error.help)
+        }
+    }
+}
+
+fn program(program: Utility) -> Finding {
+    match find_program(program) {
+        Ok(path) => Finding::good(program.name(), path.display().to_string()),
+        Err(error) => {
+            let detail = format!("for the shell exercises: {}", error.what);
+            Finding::problem(program.name(), State::Optional, detail, error.help)
         }
     }
 }

@@ -8,6 +8,29 @@ fn python_workspace() -> TestProject {
     official(&["--language", "python"])
 }
 
+#[cfg(unix)]
+#[test]
+fn an_exercise_waits_for_a_missing_program() {
+    use crate::support::Exercise;
+
+    let first = Exercise::answer("first").with_toml("programs = [\"jq\"]");
+    let project = TestProject::new(&[first, Exercise::answer("second")]);
+    let run = |args: &[&str]| {
+        let mut command = project.command(args);
+        let output = command.env("PATH", project.path()).output().unwrap();
+        let text = stdout(&output) + &stderr(&output);
+        let words = Vec::from_iter(text.split_whitespace());
+        (output.status.code(), words.join(" "))
+    };
+    for args in [&["run", "first"][..], &["doctor"], &["roadmap"]] {
+        let (_, text) = run(args);
+        assert!(text.contains("`apt install jq`"), "{args:?}: {text}");
+    }
+    assert_eq!(run(&["run", "first"]).0, Some(3));
+    let (_, text) = run(&["list"]);
+    assert!(text.contains("0 done, 1 skipped"), "{text}");
+}
+
 #[test]
 fn serving_a_python_problem_is_a_usage_error() {
     let output = python_workspace().run(&["serve", "two_sum"]);

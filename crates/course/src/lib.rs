@@ -47,7 +47,7 @@ pub(crate) use exercise::wrong_answer::NamedWrongAnswer;
 pub use exercise::wrong_answer::{WrongAnswer, WrongAnswerError};
 pub use exercise::{
     Difficulty, Exercise, ExerciseKind, ExerciseLimits, Needs, Part, Parts, ProjectTests, Runner,
-    Stage, Ticket, causes, hint_steps, incident, problem_text, python, steps,
+    Stage, Ticket, Utility, causes, hint_steps, incident, problem_text, python, steps,
 };
 pub use figure::Figure;
 pub use filter::{COMPANIES, Filter, FilterError, Status, no_match};

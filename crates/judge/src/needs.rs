@@ -1,9 +1,10 @@
 //! Finds out whether this machine has what an exercise [needs](backlings_course::Needs).
 
+use std::path::PathBuf;
 use std::sync::LazyLock;
 
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Exercise, LabServer};
+use backlings_course::{Exercise, LabServer, Utility};
 
 use crate::labs::find_server;
 use crate::{EnvironmentError, Sources};
@@ -11,24 +12,56 @@ use crate::{EnvironmentError, Sources};
 /// Returns the reason that an optional exercise can't run on this machine. A missing toolchain
 /// isn't such a reason, because the learner is expected to install it: see [`crate::Judge::compiler`].
 pub fn unavailable(exercise: &Exercise) -> Option<EnvironmentError> {
-    unsupported(exercise).or_else(|| missing_server(exercise))
+    unsupported(exercise).or_else(|| missing_software(exercise))
 }
 
-/// Returns the reason that `exercise` can't run, if a server that it needs isn't usable.
-pub fn missing_server(exercise: &Exercise) -> Option<EnvironmentError> {
-    let mut servers = exercise.needs().servers.iter();
-    servers.find_map(|server| find_server(*server).err())
+/// Returns the reason that `exercise` can't run, if it needs a server or a program that isn't usable.
+pub fn missing_software(exercise: &Exercise) -> Option<EnvironmentError> {
+    missing_products(exercise).next().map(|(_, error)| error)
 }
 
-/// Returns the reason that `exercise` can't run, if it needs signals or Git and there are none.
+/// Returns the name of each server or program to install for `exercise`, and what is wrong with it.
+pub fn missing_products(
+    exercise: &Exercise,
+) -> impl Iterator<Item = (&'static str, EnvironmentError)> {
+    let needs = exercise.needs();
+    let servers = needs.servers.iter();
+    let servers = servers.filter_map(|it| Some((it.product(), find_server(*it).err()?)));
+    // Installing a program doesn't help if the tests can't run on this system.
+    let programs = (needs.programs.iter()).filter(move |_| cfg!(unix) || !needs.signals);
+    servers.chain(programs.filter_map(|it| Some((it.name(), find_program(*it).err()?))))
+}
+
+/// Looks for a program on the `PATH`.
+///
+/// # Errors
+/// Fails with installation instructions if it isn't there.
+pub fn find_program(program: Utility) -> Result<PathBuf, EnvironmentError> {
+    let name = program.name();
+    which::which(name).map_err(|_| {
+        let help = match program {
+            Utility::Ps => {
+                "Install it with `apt install procps` or `dnf install procps-ng`.".into()
+            }
+            _ => format!("Install it with `apt install {name}` or `brew install {name}`."),
+        };
+        EnvironmentError::new(format!("`{name}` was not found on your PATH"), help)
+    })
+}
+
+/// Returns the reason that `exercise` can't run, if it needs signals, a program or Git that this
+/// machine doesn't have.
 pub(crate) fn unsupported(exercise: &Exercise) -> Option<EnvironmentError> {
     static HAS_GIT: LazyLock<bool> = LazyLock::new(|| which::which("git").is_ok());
     let needs = exercise.needs();
     if needs.signals && cfg!(windows) {
         return Some(EnvironmentError::new(
-            "a project's tests send Unix signals, which Windows doesn't have",
-            "Run backlings in WSL to do the project.",
+            "the tests send Unix signals, which Windows doesn't have",
+            "Run backlings in WSL to do the projects and the shell exercises.",
         ));
+    }
+    if let Some(error) = needs.programs.iter().find_map(|it| find_program(*it).err()) {
+        return Some(error);
     }
     (needs.git && !*HAS_GIT).then(|| {
         EnvironmentError::new(

@@ -5,6 +5,7 @@ use backlings_course::{Course, Exercise};
 
 use crate::compile::{self, BuildError};
 use crate::labs::with_servers;
+use crate::needs::unsupported;
 use crate::runner::binary::{self, TestBinary};
 use crate::{Judge, JudgeStep, Sources, Verdict, VerdictKind, mistakes};
 
@@ -20,6 +21,10 @@ pub(crate) fn attempt(
 ) -> Result<Vec<Verdict>, Cancelled> {
     let mut verdict = Verdict::new(exercise, sources);
     verdict.filter.clone_from(&judge.plan.filter);
+    if let Some(error) = unsupported(exercise) {
+        verdict.kind = error.into();
+        return Ok(vec![verdict]);
+    }
     // A lab's server starts while the code is being compiled.
     let mut leases = match judge.servers.lease_all(exercise.needs().servers) {
         Ok(leases) => leases,

@@ -2,7 +2,7 @@
 
 use backlings_base::text::{self, count};
 use backlings_course::{CourseError, Exercise, Resource, Status};
-use backlings_judge::needs::missing_server;
+use backlings_judge::needs::missing_software;
 use backlings_ui::{Mark, Style, Tone, markdown, output};
 use backlings_workspace::{Context, revealed_parts};
 
@@ -81,10 +81,14 @@ impl Page<'_> {
         let exercise = self.exercise;
         if let Some(server) = exercise.lab_server() {
             let mut value = format!("optional; runs against a real {} server.", server.product());
-            if let Some(error) = missing_server(exercise) {
+            if let Some(error) = missing_software(exercise) {
                 value += &format!(" It can't run yet: {}. {}", error.what, error.help);
             }
             self.wrapped_row("lab", &value);
+        } else if let Some(error) =
+            missing_software(exercise).filter(|_| exercise.is_self_contained())
+        {
+            self.wrapped_row("skipped", &format!("{}. {}", error.what, error.help));
         }
         if exercise.edits_project() {
             self.row("project", &exercise.code_dir());

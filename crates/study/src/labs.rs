@@ -108,8 +108,10 @@ pub fn require_server(exercise: &Exercise) -> Result<(), EnvironmentError> {
     unavailable(exercise).map_or(Ok(()), |EnvironmentError { what, help }| {
         let kind = if exercise.edits_project() {
             exercise.kind.name()
-        } else {
+        } else if exercise.lab_server().is_some() {
             "lab"
+        } else {
+            "exercise"
         };
         let what = format!("the {kind} {} can't run: {what}", exercise.name);
         Err(EnvironmentError { what, help })

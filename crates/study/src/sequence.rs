@@ -1,7 +1,7 @@
 //! The learner's sequence: the exercises that watch mode steps through.
 
 use backlings_course::{BlockExercises, Course, Exercise, ExerciseKind};
-use backlings_judge::needs::missing_server;
+use backlings_judge::needs::missing_software;
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
 
@@ -86,8 +86,9 @@ pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<String> {
     let all = course.exercises().iter();
     let next = all.skip_while(|it| it.name != passed.name).nth(1)?;
     let is_for_learner = next.pick_version(&[passed.language()]).is_some();
-    let error = missing_server(next).filter(|_| is_for_learner)?;
+    let error = missing_software(next).filter(|_| is_for_learner)?;
     let kind = match next.kind {
+        _ if next.is_self_contained() => "exercise",
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => "optional lab",
         ExerciseKind::Stage(_) => "project's stage",
         ExerciseKind::Ticket(_) => "ticket",

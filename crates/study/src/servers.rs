@@ -1,19 +1,18 @@
-//! Says which servers a learner's roadmap is waiting for, and how much work depends on them.
+//! Says which servers and programs a learner's roadmap is waiting for, and how much depends on them.
 
 use backlings_base::text::count;
-use backlings_course::{Course, Exercise, FULL_ROADMAP, LabServer};
+use backlings_course::{Course, Exercise, FULL_ROADMAP};
 use backlings_judge::EnvironmentError;
-use backlings_judge::labs::find_server;
-use backlings_judge::needs::missing_server;
+use backlings_judge::needs::{missing_products, missing_software};
 use backlings_progress::Progress;
 
 use super::{roadmap_exercises, today};
 
-/// The pending exercises that need a server which this machine doesn't have.
+/// The pending exercises that need a server or a program which this machine doesn't have.
 pub struct Waiting<'c>(Vec<&'c Exercise>);
 
-/// A server that this machine doesn't have, and the pending exercises that need it.
-pub struct MissingServer<'c> {
+/// A server or a program that this machine doesn't have, and the pending exercises that need it.
+pub struct MissingProduct<'c> {
     pub product: &'static str,
     pub error: EnvironmentError,
     pub exercises: Vec<&'c Exercise>,
@@ -31,9 +30,9 @@ impl<'c> Waiting<'c> {
         (!waiting.is_empty()).then_some(Self(waiting))
     }
 
-    /// Says how much work is left out, and for which servers.
+    /// Says how much work is left out, and what to install.
     pub fn summary(&self) -> String {
-        let mut products = Vec::from_iter(self.servers().into_iter().map(|it| it.product));
+        let mut products = Vec::from_iter(self.products().into_iter().map(|it| it.product));
         let last = products.pop().unwrap_or_default();
         let and = if products.is_empty() { "" } else { " and " };
         format!(
@@ -43,39 +42,37 @@ impl<'c> Waiting<'c> {
         )
     }
 
-    /// Says for each server what is wrong, how much depends on it and how to install it.
+    /// Says for each product what is wrong, how much depends on it and how to install it.
     pub fn instructions(&self) -> Vec<String> {
-        let each = self.servers().into_iter().map(|server| {
-            let (error, amount) = (server.error, amount(&server.exercises));
+        let each = self.products().into_iter().map(|missing| {
+            let (error, amount) = (missing.error, amount(&missing.exercises));
             format!("{}. It is needed for {amount}. {}", error.what, error.help)
         });
         each.collect()
     }
 
-    /// Returns one server for each missing product, in the order in which they are needed.
-    pub fn servers(&self) -> Vec<MissingServer<'c>> {
-        let mut servers: Vec<LabServer> = Vec::new();
-        for server in self.0.iter().flat_map(|it| it.needs().servers) {
-            if servers.iter().all(|it| it.product() != server.product()) {
-                servers.push(*server);
+    /// Returns the missing servers and programs, in the order in which they are needed.
+    pub fn products(&self) -> Vec<MissingProduct<'c>> {
+        let mut missing: Vec<MissingProduct<'c>> = Vec::new();
+        for &exercise in &self.0 {
+            for (product, error) in missing_products(exercise) {
+                match missing.iter_mut().find(|it| it.product == product) {
+                    Some(known) => known.exercises.push(exercise),
+                    None => missing.push(MissingProduct {
+                        product,
+                        error,
+                        exercises: vec![exercise],
+                    }),
+                }
             }
         }
-        let missing = servers.into_iter().filter_map(|server| {
-            let (product, mut exercises) = (server.product(), self.0.clone());
-            exercises.retain(|it| it.needs().servers.iter().any(|it| it.product() == product));
-            Some(MissingServer {
-                product,
-                error: find_server(server).err()?,
-                exercises,
-            })
-        });
-        missing.collect()
+        missing
     }
 }
 
 fn is_waiting(progress: &Progress, exercise: &Exercise) -> bool {
     let name = &exercise.name;
-    !progress.is_done(name) && !progress.is_skipped(name) && missing_server(exercise).is_some()
+    !progress.is_done(name) && !progress.is_skipped(name) && missing_software(exercise).is_some()
 }
 
 fn amount(exercises: &[&Exercise]) -> String {
@@ -121,7 +118,7 @@ pub(crate) fn passed_over_note(
     let before = exercises[..position].iter().rev();
     let before = before.filter(|it| !progress.is_skipped(&it.name));
     let first = before.take_while(|it| is_waiting(progress, it)).last()?;
-    let error = missing_server(first)?;
+    let error = missing_software(first)?;
     Some(format!(
         "{} would come first, but {}. {} You can also continue here. {}",
         first.name,

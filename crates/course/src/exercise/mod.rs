@@ -35,7 +35,7 @@ use serde::Deserialize;
 pub use difficulty::Difficulty;
 pub use kind::{ExerciseKind, ProjectTests, Stage, Ticket};
 pub use limits::ExerciseLimits;
-pub use needs::Needs;
+pub use needs::{Needs, Utility};
 pub use parts::{Part, Parts};
 pub use runner::Runner;
 
@@ -116,6 +116,8 @@ pub struct Exercise {
     pub real: Option<RealCheck>,
     /// Every server that the tests need: a lab's, or those of a stage and the stages before it.
     pub(crate) servers: Vec<LabServer>,
+    /// See [`Needs::programs`].
+    programs: Vec<Utility>,
     /// See [`Self::language`].
     pub(crate) language: Language,
     /// See [`Self::subdirectory`].

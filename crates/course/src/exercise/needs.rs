@@ -1,8 +1,34 @@
 //! Derives what an exercise needs from the learner and from their machine. `judge::needs` finds out
 //! whether the machine has it.
 
+use serde::Deserialize;
+
 use super::{Exercise, ExerciseKind, Runner};
 use crate::{LabServer, Language};
+
+/// A command-line program that an exercise's tests run from the `PATH`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Utility {
+    Bash,
+    Curl,
+    Jq,
+    Lsof,
+    Ps,
+}
+
+impl Utility {
+    /// Returns the name of the executable.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Bash => "bash",
+            Self::Curl => "curl",
+            Self::Jq => "jq",
+            Self::Lsof => "lsof",
+            Self::Ps => "ps",
+        }
+    }
+}
 
 /// What one version of an exercise needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,6 +40,8 @@ pub struct Needs<'e> {
     pub runner: Runner,
     /// The servers that the tests connect to.
     pub servers: &'e [LabServer],
+    /// The programs that the tests or the learner's scripts run.
+    pub programs: &'e [Utility],
     /// Whether Git has to be installed.
     pub git: bool,
     /// Whether the tests send Unix signals.
@@ -51,8 +79,9 @@ impl Exercise {
             writes,
             runner,
             servers: &self.servers,
+            programs: &self.programs,
             git: self.has_repository(),
-            signals: self.edits_project(),
+            signals: self.edits_project() || self.programs.contains(&Utility::Bash),
         }
     }
 

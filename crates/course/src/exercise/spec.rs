@@ -7,7 +7,7 @@ use serde::Deserialize;
 use super::causes::{self, Causes};
 use super::{
     Difficulty, EquivalentMutant, Exercise, ExerciseKind, ExerciseLimits, Parts, ProjectTests,
-    Runner, Stage, Ticket, is_error_code,
+    Runner, Stage, Ticket, Utility, is_error_code,
 };
 use crate::manifest::Manifest;
 use crate::project::STATEMENT;
@@ -79,6 +79,8 @@ pub(super) struct Spec {
     complexity: Option<Complexity>,
     real: Option<RealCheck>,
     server: Option<LabServer>,
+    #[serde(default)]
+    programs: Vec<Utility>,
     project: Option<String>,
     #[serde(default)]
     side: bool,
@@ -145,6 +147,7 @@ impl Spec {
             complexity: self.complexity,
             real: self.real,
             servers: self.server.into_iter().collect(),
+            programs: self.programs,
             other_versions: BTreeMap::new(),
         })
     }

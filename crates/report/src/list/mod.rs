@@ -19,7 +19,7 @@ pub use weeks::by_week;
 /// their place in the course would reveal the pattern.
 const MOCK_INTERVIEW: &str = "Mock interview";
 
-const MISSING_SERVER: &str = "A lab or project stage is skipped until its servers are installed. \
+const MISSING_SERVER: &str = "An exercise is skipped until its servers and tools are installed. \
                               `backlings doctor` shows the install commands.";
 
 /// The rows that the notes below a table and the shell's prompt may need.

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use backlings_base::text::{self, count};
 use backlings_course::{Course, Exercise, Language, Level, Status};
-use backlings_judge::needs::missing_server;
+use backlings_judge::needs::missing_software;
 use backlings_study::plan::rank;
 use backlings_study::today;
 use backlings_ui::{Style, Tone, output};
@@ -54,7 +54,7 @@ pub fn search_results(
         summary += &format!(", {} optional (in {languages})", optional.len());
     }
     lines.push(summary);
-    if required.iter().any(|it| missing_server(it).is_some()) {
+    if required.iter().any(|it| missing_software(it).is_some()) {
         lines.extend(text::wrap(MISSING_SERVER, output::page(), "", ""));
     }
     if headings.is_some() {

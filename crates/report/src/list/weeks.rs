@@ -1,7 +1,7 @@
 //! Lists the learner's roadmap by week.
 
 use backlings_course::Block;
-use backlings_judge::needs::missing_server;
+use backlings_judge::needs::missing_software;
 use backlings_study::reading::{Step, steps};
 use backlings_study::{Completion, roadmap_exercises, today};
 use backlings_ui::output;
@@ -41,7 +41,7 @@ pub fn by_week(context: &Context) -> Option<Vec<String>> {
     let Completion { done, total } = Completion::of_roadmap(course, progress);
     let current = listing.current.map(|name| format!(" You're on {name}."));
     let needs_server =
-        (roadmap_exercises(course, progress).iter()).any(|it| missing_server(it).is_some());
+        (roadmap_exercises(course, progress).iter()).any(|it| missing_software(it).is_some());
     let notes = [
         Some(format!(
             "The {name} roadmap: {done} of {total} done.{}",

@@ -184,7 +184,7 @@ fn statistics(progress: &Progress<'_>) -> String {
     }
     if progress.without_server > 0 {
         parts.push(format!(
-            "{} waiting for a server that isn't installed",
+            "{} waiting for a server or a tool that isn't installed",
             count(progress.without_server, "exercise")
         ));
     }

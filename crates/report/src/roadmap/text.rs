@@ -1,7 +1,7 @@
 //! Renders a roadmap as text.
 
 use backlings_base::text;
-use backlings_judge::needs::missing_server;
+use backlings_judge::needs::missing_software;
 use backlings_study::labs::SkippedLabs;
 use backlings_study::plan::example_command;
 use backlings_study::servers::Waiting;
@@ -147,7 +147,7 @@ fn notes(context: &Context, roadmap: &RoadmapJson<'_>) -> Vec<String> {
         notes.extend(waiting.instructions());
     }
     let mut others = exercises;
-    others.retain(|it| context.is_skipped(it) && missing_server(it).is_none());
+    others.retain(|it| context.is_skipped(it) && missing_software(it).is_none());
     notes.extend(SkippedLabs::among(&others).iter().map(SkippedLabs::note));
     let kept = progress.kept_places.get(roadmap.name);
     let mut added = kept.map(|it| it.optional.clone()).unwrap_or_default();
