@@ -1,0 +1,142 @@
+package meter_test
+
+import (
+	"math"
+	"testing"
+
+	. "exercises/09_programming_concepts/go_data_race/go"
+	"kit/check"
+	"kit/turns"
+)
+
+func quotaOfTen(string) int { return 10 }
+
+func searches(total int) Usage {
+	return Usage{Total: total, ByEndpoint: map[string]int{"/search": total}}
+}
+
+func TestSequentialChargesRespectEachQuota(t *testing.T) {
+	turns.Explore(t, 1, func(t *testing.T) {
+		quotas := map[string]int{"ada": 10, "bob": 3, "eve": 0}
+		for rng, size := range check.Cases(30, 15) {
+			var history check.History
+			history.Add("New with the quotas %s", check.Show(quotas))
+			queries, rejected := map[string]int{}, 0
+			m := New(func(key string) int {
+				queries[key]++
+				return quotas[key]
+			})
+			model := map[string]*Usage{}
+			for key := range quotas {
+				model[key] = &Usage{ByEndpoint: map[string]int{}}
+			}
+			for range size {
+				key, endpoint := check.Pick(rng, "ada", "bob", "eve"), check.Pick(rng, "/a", "/b")
+				cost, usage := check.Pick(rng, 1, 2, 3, 7, math.MaxInt), model[key]
+				fits := cost <= quotas[key]-usage.Total
+				if fits {
+					usage.Total += cost
+					usage.ByEndpoint[endpoint] += cost
+				} else {
+					rejected++
+				}
+				what := history.Add("Charge(%q, %q, %d)", key, endpoint, cost)
+				check.Equal(t, what, m.Charge(key, endpoint, cost), fits)
+				check.Equal(t, "Usage after "+what, m.Usage(key), *usage)
+				check.Equal(t, "Rejected after "+what, m.Rejected(), rejected)
+				check.Equal(t, "the queries for the key after "+what, queries[key], 1)
+			}
+			check.Equal(t, "Usage of an unknown key", m.Usage("nobody"), Usage{})
+		}
+	})
+}
+
+func TestConcurrentRejectionsAreAllCounted(t *testing.T) {
+	turns.Explore(t, 200, func(t *testing.T) {
+		m := New(quotaOfTen)
+		ada, bob := func() { m.Charge("ada", "/export", 11) }, func() { m.Charge("bob", "/export", 11) }
+		turns.Together(ada, bob, ada, bob, func() { m.Rejected() })
+		check.Equal(t, "Rejected after four concurrent charges above the quota", m.Rejected(), 4)
+	})
+}
+
+func TestUsageIsConsistentDuringCharges(t *testing.T) {
+	turns.Explore(t, 300, func(t *testing.T) {
+		m := New(quotaOfTen)
+		charge := func() { m.Charge("ada", "/search", 1) }
+		charge()
+		var total, sum int
+		turns.Together(charge, charge, func() {
+			usage := m.Usage("ada")
+			turns.Yield()
+			total, sum = usage.Total, usage.ByEndpoint["/search"]
+		})
+		check.Equal(t, "Total minus the sum of ByEndpoint, in a snapshot taken during charges", total-sum, 0)
+	})
+}
+
+func TestASnapshotBelongsToItsCaller(t *testing.T) {
+	turns.Explore(t, 1, func(t *testing.T) {
+		m := New(quotaOfTen)
+		m.Charge("ada", "/search", 1)
+		before := m.Usage("ada")
+		m.Charge("ada", "/search", 2)
+		check.Equal(t, "a snapshot of one charge, after a second charge", before, searches(1))
+		clear(m.Usage("ada").ByEndpoint)
+		check.Equal(t, "Usage after a caller cleared its snapshot", m.Usage("ada"), searches(3))
+	})
+}
+
+func TestConcurrentChargesStayWithinTheQuota(t *testing.T) {
+	turns.Explore(t, 300, func(t *testing.T) {
+		m := New(quotaOfTen)
+		m.Charge("ada", "/search", 6)
+		var a, b bool
+		turns.Together(func() { a = m.Charge("ada", "/search", 3) }, func() { b = m.Charge("ada", "/search", 3) })
+		check.Equal(t, "Usage after two concurrent charges of 3, with 6 of 10 used", m.Usage("ada"), searches(9))
+		check.Equal(t, "whether exactly one of the two charges returned true", a != b, true)
+		turns.Together(func() { m.Charge("ada", "/search", 5) }, func() { m.Charge("ada", "/search", 1) })
+		check.Equal(t, "Usage after concurrent charges of 5 and 1, with 9 of 10 used", m.Usage("ada"), searches(10))
+		check.Equal(t, "Rejected after both rounds", m.Rejected(), 2)
+	})
+}
+
+func TestAKeysFirstChargesAreAllRecorded(t *testing.T) {
+	turns.Explore(t, 300, func(t *testing.T) {
+		m := New(func(string) int {
+			turns.Yield()
+			return 10
+		})
+		ada, bob := func() { m.Charge("ada", "/search", 1) }, func() { m.Charge("bob", "/search", 1) }
+		turns.Together(ada, bob, ada, func() { m.Usage("ada") })
+		check.Equal(t, "Usage after two concurrent charges of 1 to a new key", m.Usage("ada"), searches(2))
+		check.Equal(t, "Usage of another key that was charged meanwhile", m.Usage("bob"), searches(1))
+	})
+}
+
+func TestASlowQueryDoesNotDelayOtherKeys(t *testing.T) {
+	turns.Explore(t, 5, func(t *testing.T) {
+		var database turns.Gates[string]
+		database.Open("known", "new")
+		m := New(func(key string) int {
+			database.Pass(key)
+			return 10
+		})
+		m.Charge("known", "/search", 1)
+		go m.Charge("slow", "/search", 1)
+		go m.Charge("slow", "/search", 1)
+		turns.Settle()
+		go m.Usage("slow")
+		turns.Settle()
+		for _, key := range []string{"known", "new"} {
+			turns.Go(func() {
+				m.Charge(key, "/search", 1)
+				m.Charge(key, "/search", 11)
+				m.Usage(key)
+			}).Returns(t, "charging a "+key+" key while another key's quota is being queried")
+		}
+		database.Open("slow")
+		turns.Settle()
+		check.Equal(t, "Usage after two charges of 1 that waited for the query", m.Usage("slow"), searches(2))
+	})
+}
