@@ -43,6 +43,12 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             exercise.code_dir()
         );
     }
+    if exercise.is_on_call() {
+        bail_usage!(
+            "an incident's on-call version has no code to export; your handover is in {}",
+            exercise.dir()
+        );
+    }
     let sources = context.sources(exercise)?;
     let (name, done) = (&exercise.name, Style::stdout().sign(Mark::Passed));
     if exercise.edits_project() {

@@ -163,11 +163,12 @@ fn stage_for_prebuilt(
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Built, TryBuildError> {
     let original_files = course.original_files(exercise)?;
+    let visible = original_files.iter().filter(|it| !exercise.hides(&it.name));
     let stage = Stage::create(
         &judge.cache,
         exercise,
         &sources.files,
-        &original_files,
+        &Vec::from_iter(visible.cloned()),
         cancel,
         &mut || on(JudgeStep::Waiting),
     )?;

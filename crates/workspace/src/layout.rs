@@ -68,6 +68,9 @@ impl Layout {
     /// Returns whether a file is test code in a language that the learner doesn't use, such as the
     /// `tests.rs` of a SQL exercise. The judge reads its own copy, so nothing needs such a file.
     pub(super) fn omits(&self, version: &Exercise, name: &str) -> bool {
+        if version.hides(name) {
+            return true;
+        }
         let tests = version.runner().language();
         tests != version.language()
             && !self.includes(tests)

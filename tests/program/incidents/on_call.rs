@@ -241,3 +241,62 @@ fn inspect_replays_the_chosen_scenario_with_the_learners_actions() {
     stage(&project, "response.json", r#"{"error": "no such pod"}"#);
     assert_fails(&inspect(&project, &args), 2, "no such pod");
 }
+
+/// Calls the Rust version's test, and adds one for the handover.
+const ON_CALL_TESTS: &str = r#"include!("scenarios.rs");
+
+#[test]
+fn is_handed_over() {
+    the_incident_is_mitigated();
+    assert!(include_bytes!("handover.txt").ends_with(b"found\n"));
+}
+
+#[test]
+#[ignore]
+fn collect_evidence() {
+    rust_evidence();
+}
+"#;
+
+#[test]
+fn the_on_call_version_has_the_causes_but_not_the_code() {
+    let project = course_with_causes();
+    let own = |file: &str| course_file(&project, "exercises", &format!("any/{file}"));
+    let keys = "kind = 'incident'\nfiles = ['handover.txt', 'mitigation.txt']\n";
+    write(&own("exercise.toml"), keys);
+    write(&own("tests.rs"), ON_CALL_TESTS);
+    write(&own("handover.txt"), "# An outage\n");
+    write(&own("mitigation.txt"), "nothing\n");
+    for cause in CAUSES {
+        let path = course_file(&project, "solutions", &format!("any/{cause}/handover.txt"));
+        write(&path, &format!("{cause} found\n"));
+    }
+    let project = start(project);
+    let dir = project.folder(NAME).join("any");
+    assert!(!dir.exists(), "Rust stays the default");
+    let reset = project.run(&["reset", NAME, "--language", "any"]);
+    assert!(reset.status.success(), "{}", stderr(&reset));
+    let mut files = Vec::from_iter(dir.read_dir().unwrap().map(|it| it.unwrap().file_name()));
+    files.sort();
+    assert_eq!(
+        files,
+        ["RUNBOOK.md", "handover.txt", "mitigation.txt", "seed.txt"]
+    );
+
+    write(&project.folder(NAME).join("checkout.rs"), "doesn't compile");
+    write(&dir.join("seed.txt"), "1\n");
+    write(&dir.join("mitigation.txt"), "rollback\n");
+    write(&dir.join("handover.txt"), "found\n");
+    let (_, verdict) = project.verdict(NAME);
+    assert_eq!(verdict["passed"], 1, "{verdict}");
+    let solution = stdout(&project.run(&["solution", NAME]));
+    assert_mentions(
+        &solution,
+        &["config_push found", "The cause was config_push."],
+    );
+    assert_fails(
+        &project.run(&["export", NAME, "out"]),
+        2,
+        "no code to export",
+    );
+}

@@ -45,11 +45,18 @@ pub(super) fn version(
     if !bundle.contains(&path) {
         return Ok(None);
     }
-    let own: Table = bundle.toml(&path)?;
+    let mut own: Table = bundle.toml(&path)?;
+    let is_on_call = base.is_incident() && own.get("kind") == Some(&base.kind.name().into());
+    if is_on_call {
+        own.remove("kind");
+    }
     let shared: Table = bundle.toml(&format!("{}/exercise.toml", base.dir()))?;
-    let version = merge(shared, own)
+    let mut version = merge(shared, own)
         .and_then(|spec| spec.into_exercise(bundle, manifest, base.topic_index, &base.name, &dir))
         .map_err(|what| bundle.wrong(&path, what))?;
+    if is_on_call {
+        version.take_service_from(base);
+    }
     Ok(Some(Exercise {
         language,
         has_subdirectory: true,
@@ -79,8 +86,10 @@ impl Course {
     /// workspace, all of them are in the version's own directory.
     pub fn source_dir(&self, version: &Exercise, file: &str) -> String {
         let is_in = |dir: String| self.bundle.contains(&format!("{dir}/{file}"));
-        let may_share = version.has_subdirectory && !version.kind.has_own_root();
-        if may_share && !is_in(version.dir()) && is_in(version.shared_dir()) {
+        let may_share =
+            version.has_subdirectory && !version.kind.has_own_root() || version.is_on_call();
+        let is_shared = may_share && !is_in(version.dir()) && is_in(version.shared_dir());
+        if is_shared || version.is_scenarios(file) {
             version.shared_dir()
         } else {
             version.dir()

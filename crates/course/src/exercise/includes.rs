@@ -11,6 +11,7 @@ impl Course {
     /// Reads one of an exercise's provided files and expands its includes.
     pub fn given(&self, exercise: &Exercise, name: &str) -> Result<File, CourseError> {
         match exercise.runner() {
+            Runner::Rust if exercise.is_scenarios(name) => self.scenarios(exercise),
             Runner::Rust => self.with_includes(exercise, name),
             Runner::Python if exercise.is_from_python_kit(name) => {
                 self.bundle.file(python::KIT, name)

@@ -66,7 +66,7 @@ impl ExerciseKind {
     }
 
     /// Returns whether the learner's main file is the root of the code under test. Otherwise,
-    /// `tests.rs` is.
+    /// `tests.rs` is. In an incident's on-call version, the course provides that file.
     pub fn has_own_root(&self) -> bool {
         match self {
             Self::Code(_) | Self::Incident(_) => true,
@@ -154,7 +154,7 @@ impl Exercise {
 
     /// Returns whether the learner's file includes the tests, with `mod tests;`.
     pub fn declares_tests(&self) -> bool {
-        self.kind.has_own_root() && self.runner().uses_cargo()
+        self.kind.has_own_root() && self.runner().uses_cargo() && !self.is_on_call()
     }
 
     /// Returns whether plain `cargo test` can run the tests. It can't for a project, because

@@ -71,7 +71,7 @@ impl Exercise {
                 self.files.iter().any(is_rust).then_some(rust.language()),
                 rust,
             ),
-            ExerciseKind::Incident(_) => (Some(rust.language()), rust),
+            ExerciseKind::Incident(_) => ((!self.is_on_call()).then_some(rust.language()), rust),
             ExerciseKind::Stage(_) => (None, rust),
             ExerciseKind::Ticket(ticket) => (Some(ticket.language), rust),
         };

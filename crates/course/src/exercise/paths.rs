@@ -51,8 +51,15 @@ impl Exercise {
     /// that has [one](Self::subdirectory) in the exercise.
     pub fn solution_dir(&self) -> String {
         let ticket = self.ticket().map(|it| it.language.name());
-        let variant = self.cause_name().or(self.subdirectory());
-        self.in_solution_root(variant.or(ticket))
+        match self.cause_name() {
+            Some(cause) => self.solution_dir_for(cause),
+            None => self.in_solution_root(self.subdirectory().or(ticket)),
+        }
+    }
+
+    /// Returns this version's solution directory for one of an incident's causes.
+    pub fn solution_dir_for(&self, cause: &str) -> String {
+        format!("{}/{cause}", self.in_solution_root(self.subdirectory()))
     }
 
     /// Returns the directory that contains the solutions for all causes and languages.
@@ -109,7 +116,9 @@ impl Exercise {
 
     /// Returns the name of the crate root within the exercise's directory.
     pub fn root_file(&self) -> &str {
-        if self.kind.has_own_root() {
+        if self.is_on_call() {
+            &self.given[0]
+        } else if self.kind.has_own_root() {
             &self.files[0]
         } else {
             "tests.rs"

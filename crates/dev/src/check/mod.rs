@@ -292,7 +292,7 @@ impl Checker<'_> {
             TargetKind::Names => expectations::names(exercise, first).into_iter().collect(),
             TargetKind::Wrong(name) => {
                 let place = match name.strip_prefix(OTHER_FIX) {
-                    Some(cause) => format!("{}/{cause}", exercise.solution_root()),
+                    Some(cause) => exercise.solution_dir_for(cause),
                     None if name == UNTESTED_FIX => {
                         format!("{} (the fix without its test)", exercise.solution_dir())
                     }

@@ -55,7 +55,10 @@ impl Adapter<'_> {
                     self.replace(token, format!("crate::{}", self.module));
                 }
                 // The new macros' names are as long as the old ones, which preserves the columns.
-                call if self.is_include(call) => self.replace(token, "read_answer"),
+                call if self.is_include(call) => match token.to_string().as_str() {
+                    "include_str" => self.replace(token, "read_answer"),
+                    _ => self.replace(token, "read_as_bytes"),
+                },
                 [TokenTree::Ident(word), bang, TokenTree::Group(parts), ..]
                     if word == "concat"
                         && is_punct(bang, '!')
@@ -93,13 +96,13 @@ impl Adapter<'_> {
         })
     }
 
-    /// Returns whether `tokens` start with an `include_str!` of one of the answer's files.
+    /// Returns whether `tokens` start with a macro that embeds one of the answer's files.
     fn is_include(&self, tokens: &[TokenTree]) -> bool {
         let [TokenTree::Ident(name), _, TokenTree::Group(path), ..] = tokens else {
             return false;
         };
         let is_path = |file| path.stream().to_string() == format!("{file:?}");
-        name == "include_str" && self.answer.iter().any(is_path)
+        (name == "include_str" || name == "include_bytes") && self.answer.iter().any(is_path)
     }
 
     fn replace(&mut self, token: &TokenTree, text: impl Into<String>) {

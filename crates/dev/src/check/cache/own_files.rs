@@ -51,8 +51,12 @@ pub(super) fn fingerprint(
 fn sources(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
     let mut dirs = vec![exercise.dir(), exercise.solution_dir()];
     // The fixes for an incident's other causes are among its wrong answers.
-    let root = exercise.solution_root();
-    dirs.extend(exercise.causes().iter().map(|it| format!("{root}/{it}")));
+    dirs.extend(
+        exercise
+            .causes()
+            .iter()
+            .map(|it| exercise.solution_dir_for(it)),
+    );
     let mut files = course.original_files(exercise)?;
     files.retain(|file| !(exercise.edits_project() && file.name == STATEMENT));
     let paths = files

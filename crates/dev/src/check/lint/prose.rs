@@ -93,8 +93,10 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         ));
     }
     if exercise.is_incident() {
-        found.extend(ending(&place, &stub));
-        found.extend(ending(&solved, &solution).filter(|_| solved != place));
+        if exercise.declares_tests() {
+            found.extend(ending(&place, &stub));
+            found.extend(ending(&solved, &solution).filter(|_| solved != place));
+        }
         found.extend(incident::exercise(course, exercise));
         return found;
     }
