@@ -8,7 +8,7 @@ use std::time::Duration;
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::{Course, Exercise, File};
 
-use crate::deps::artifacts::Artifacts;
+use crate::artifacts::Artifacts;
 use crate::prebuilt::{self, Executable};
 use crate::rustc::{self, Compilation, Compiled, Output};
 use crate::sources::staging::Stage;

@@ -10,7 +10,7 @@ use backlings_base::supervise::{
 };
 use serde::Deserialize;
 
-use super::deps::artifacts::Artifacts;
+use super::artifacts::Artifacts;
 use super::environment_error::{INSTALL_C_TOOLCHAIN, remedy};
 use super::line_buffer::{Line, LineBuffer};
 use super::toolchain::{clean_env, set_env};

@@ -10,7 +10,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::state::Done;
+use super::done::Done;
 use super::storage::atomic_write;
 use super::storage::disk::Disk;
 

@@ -20,6 +20,7 @@
 //!
 //! This module identifies exercises only by name and directory. It never loads the course.
 
+mod done;
 mod storage;
 
 mod activity;

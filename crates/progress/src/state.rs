@@ -8,6 +8,7 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use super::done::Done;
 use super::history::{Entry, Event};
 use super::interview_plan::InterviewPlan;
 use super::languages::Languages;
@@ -107,28 +108,6 @@ impl Plan {
             whole: self.hours?,
             extra_minutes: self.extra_minutes.unwrap_or(0),
         })
-    }
-}
-
-/// The record of a pass.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct Done {
-    /// The time of the pass.
-    pub at: Timestamp,
-    /// The hash of the files that passed, in hexadecimal.
-    pub hash: String,
-    /// Unknown keys from other releases, preserved on write.
-    #[serde(flatten)]
-    pub(super) other: toml::Table,
-}
-
-impl Done {
-    pub(super) fn new(at: Timestamp, hash: &str) -> Self {
-        Self {
-            at,
-            hash: hash.to_string(),
-            other: toml::Table::new(),
-        }
     }
 }
 

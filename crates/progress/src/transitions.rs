@@ -3,9 +3,10 @@
 
 use jiff::Timestamp;
 
+use super::done::Done;
 use super::error::StateError;
 use super::history::{Entry, Event, Names};
-use super::state::{Done, Progress, Replay};
+use super::state::{Progress, Replay};
 use super::store::Store;
 
 impl Store {

@@ -8,7 +8,7 @@ use backlings_study::agenda::{Agenda, MockChoice};
 use backlings_ui::prompt;
 
 use super::effects::EffectRunner;
-use super::interview::Following;
+use super::following::Following;
 use super::session::{End, Event, Notice, Practice, Purpose};
 
 impl EffectRunner {

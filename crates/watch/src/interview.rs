@@ -2,30 +2,13 @@
 
 use std::time::Duration;
 
-use backlings_study::interview::{Help, Mock, Problem, Stopwatch};
+use backlings_study::interview::{Help, Mock, Problem};
 use jiff::SignedDuration;
 
 use super::effects::EffectRunner;
 use super::exercise_list::ExerciseList;
+use super::following::Following;
 use super::session::{End, Event, Interview, InterviewProblem, Item, Notice};
-
-/// What watch mode checks on disk in order to follow interviews.
-pub(super) enum Following {
-    /// The session runs this interview.
-    Interview(Box<Mock>, Stopwatch),
-    /// The session runs the course, and has already looked at this many stored interviews.
-    Course { mocks_seen: usize },
-}
-
-impl Following {
-    /// Starts timing the interview, if there is one.
-    pub(super) fn new(interview: Option<&Mock>) -> Self {
-        match interview {
-            Some(mock) => Self::Interview(Box::new(mock.clone()), Stopwatch::start(mock)),
-            None => Self::Course { mocks_seen: 0 },
-        }
-    }
-}
 
 /// Returns the session's state for a new or resumed interview.
 pub(super) fn state(mock: &Mock, list: &ExerciseList, items: &[Item]) -> Interview {

@@ -6,7 +6,7 @@ use backlings_ui::diff::stage_caption;
 use backlings_workspace::{Workspace, revealed_parts};
 
 use super::effects::EffectRunner;
-use super::interview::Following;
+use super::following::Following;
 use super::session::{Chapter, Event, Notice};
 
 impl EffectRunner {

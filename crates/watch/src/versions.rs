@@ -4,7 +4,7 @@ use backlings_course::Language;
 use backlings_workspace::ignored_version_note;
 
 use super::effects::EffectRunner;
-use super::interview::Following;
+use super::following::Following;
 use super::session::{End, Event, Notice};
 
 impl EffectRunner {

@@ -4,7 +4,7 @@
 use backlings_course::{File, Language};
 
 use super::Workspace;
-use super::files::Contents;
+use super::contents::Contents;
 use super::update::merge::merge_config;
 
 const MANIFEST: &str = concat!(

@@ -4,59 +4,17 @@
 //! stored in `.backlings/laid` and let us distinguish the learner's changes from the course's.
 
 use std::convert::Infallible;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::{fs, io};
 
 use backlings_base::fs_util::write;
 use backlings_course::{Exercise, File};
 use backlings_judge::{Sources, added_files, all_files};
-use backlings_progress::{Snapshot, StateError, Store, locks_work};
+use backlings_progress::{StateError, Store, locks_work};
 
 use super::formatting::is_equivalent;
 use super::overwrite::{Overwrite, Saved};
 use super::{STATE, Workspace};
-
-/// What is at a path in the workspace.
-pub(super) enum Contents {
-    /// Nothing, or a broken symbolic link.
-    Missing,
-    /// A file with these contents.
-    Bytes(Vec<u8>),
-    /// Something that can't or mustn't be read: a large or unreadable file, a directory or a pipe.
-    Opaque,
-}
-
-impl Contents {
-    /// Reads a file that the learner may have replaced with anything.
-    pub(super) fn of(path: &Path) -> Self {
-        let absent = [io::ErrorKind::NotFound, io::ErrorKind::NotADirectory];
-        match fs::metadata(path) {
-            Ok(found) if found.is_file() && found.len() <= Snapshot::MAX_FILE_BYTES => {
-                fs::read(path).map_or(Self::Opaque, Self::Bytes)
-            }
-            Err(error) if absent.contains(&error.kind()) => Self::Missing,
-            _ => Self::Opaque,
-        }
-    }
-
-    /// Returns the contents of a file that could be read.
-    pub(super) fn bytes(&self) -> Option<&[u8]> {
-        match self {
-            Self::Bytes(bytes) => Some(bytes),
-            Self::Missing | Self::Opaque => None,
-        }
-    }
-
-    /// Returns whether this is a file with exactly these contents.
-    pub(super) fn is(&self, bytes: &[u8]) -> bool {
-        self.bytes() == Some(bytes)
-    }
-
-    /// Returns the contents of a UTF-8 file.
-    pub(super) fn text(&self) -> Option<String> {
-        String::from_utf8(self.bytes()?.into()).ok()
-    }
-}
 
 impl Workspace {
     /// Returns an exercise's directory.
@@ -172,14 +130,4 @@ impl Workspace {
                 .into(),
         )
     }
-}
-
-/// Converts files to the `(name, contents)` pairs that a snapshot stores.
-pub(super) fn snapshot_entries(files: &[File]) -> Vec<(&str, &[u8])> {
-    // Skipping a reserved name is safe, because such a file is moved before it is replaced.
-    files
-        .iter()
-        .filter(|file| !Snapshot::reserves(&file.name))
-        .map(|file| (file.name.as_str(), file.bytes.as_slice()))
-        .collect()
 }

@@ -12,7 +12,7 @@ use backlings_course::{ContentHash, File};
 use backlings_progress::{Snapshot, StateError, Store};
 
 use super::Workspace;
-use super::files::Contents;
+use super::contents::Contents;
 use super::overwrite::{IsUntouched, Overwrite};
 
 /// The snapshot directory for files that belong to no exercise. Its snapshots have the same layout

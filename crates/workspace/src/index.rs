@@ -9,7 +9,7 @@ use backlings_course::{Block, Course, Exercise, File};
 use backlings_progress::Progress;
 
 use super::Workspace;
-use super::files::Contents;
+use super::contents::Contents;
 
 pub(super) const README: &str = "README.md";
 pub(super) const INDEX: &str = "ROADMAP.md";

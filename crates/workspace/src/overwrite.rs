@@ -12,7 +12,7 @@ use backlings_progress::{Snapshot, StateError, Store, write_atomically};
 use jiff::Timestamp;
 
 use super::Workspace;
-use super::files::{Contents, snapshot_entries};
+use super::contents::Contents;
 
 /// How many bytes one overwrite may copy into its snapshot. Any further files are moved instead.
 const MAX_COPIED_BYTES: u64 = 4 * Snapshot::MAX_FILE_BYTES;
@@ -301,4 +301,14 @@ mod tests {
         assert_eq!(read(root.path().join("app/a")), "mine");
         assert_eq!(read(root.path().join("app/b")), "mine");
     }
+}
+
+/// Converts files to the `(name, contents)` pairs that a snapshot stores.
+pub(super) fn snapshot_entries(files: &[File]) -> Vec<(&str, &[u8])> {
+    // Skipping a reserved name is safe, because such a file is moved before it is replaced.
+    files
+        .iter()
+        .filter(|file| !Snapshot::reserves(&file.name))
+        .map(|file| (file.name.as_str(), file.bytes.as_slice()))
+        .collect()
 }

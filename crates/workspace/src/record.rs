@@ -2,11 +2,11 @@
 
 use backlings_course::{Course, Exercise, File};
 use backlings_judge::{Sources, Verdict, VerdictKind};
-use backlings_progress::{Entry, Passed, Progress, SnapshotContents, StateError, Store};
+use backlings_progress::{Entry, Event, Passed, Progress, SnapshotContents, StateError, Store};
 use jiff::Timestamp;
 
 use super::Workspace;
-use super::files::snapshot_entries;
+use super::overwrite::snapshot_entries;
 use super::project::snapshot;
 use super::update::renames::{current_names, hashes};
 
@@ -176,4 +176,22 @@ impl Workspace {
         }
         Ok(self.write_generated(&files, "solution")?)
     }
+}
+
+/// Records the reset of code that had the hash `before`.
+pub(super) fn record_reset(
+    exercise: &Exercise,
+    before: String,
+    store: &mut Store,
+) -> Result<(), StateError> {
+    let now = Timestamp::now();
+    let mut reset = Entry::event(now, &exercise.name, Event::Reset);
+    reset.hash = before.into();
+    store.record(&reset)?;
+    let progress = store.progress();
+    // A reset during a review only restarts the review, so the exercise stays done.
+    if progress.is_done(&exercise.name) && !progress.in_review(&exercise.name) {
+        store.reopen(&exercise.name, now)?;
+    }
+    Ok(())
 }

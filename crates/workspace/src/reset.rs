@@ -2,42 +2,22 @@
 //! that would be lost.
 
 use backlings_base::exit::bail_usage;
-use backlings_course::{Course, CourseError, Exercise};
-use backlings_judge::{Sources, Unreadable};
-use backlings_progress::{Entry, Event, StateError, Store};
+use backlings_course::{Course, Exercise};
+use backlings_judge::Sources;
+use backlings_progress::{StateError, Store};
 use jiff::Timestamp;
 
-use super::files::Contents;
+use super::contents::Contents;
+use super::error::ResetError;
 use super::formatting::is_equivalent;
 use super::overwrite::Saved;
-use super::project::error::ReplaceError;
 use super::project::replace::Replacement;
+use super::record::record_reset;
 use super::update::course_version::{StartingFiles, older_course_warning};
 use super::{Context, Workspace};
 
 /// The reason stored in a snapshot of edited tests. Existing snapshots contain this exact string.
 pub(super) const EDITED_TESTS: &str = "edited tests";
-
-/// Why a reset failed.
-#[derive(Debug, thiserror::Error)]
-pub enum ResetError {
-    /// The progress or one of the learner's files couldn't be written. No file was replaced without
-    /// a snapshot.
-    #[error(transparent)]
-    State(#[from] StateError),
-    /// The course couldn't be read.
-    #[error(transparent)]
-    Course(#[from] CourseError),
-    /// The learner's project couldn't be read, so it couldn't be saved.
-    #[error(transparent)]
-    Project(#[from] Unreadable),
-    /// The learner's project couldn't be replaced.
-    #[error(transparent)]
-    Replace(#[from] ReplaceError),
-    /// A ticket couldn't be opened, or its repository couldn't be replaced.
-    #[error("{0:#}")]
-    Ticket(anyhow::Error),
-}
 
 impl Workspace {
     /// Restores an exercise's tests and provided files if they were changed or deleted, and returns
@@ -200,24 +180,6 @@ impl Workspace {
         }
         Ok(saved)
     }
-}
-
-/// Records the reset of code that had the hash `before`.
-pub(super) fn record_reset(
-    exercise: &Exercise,
-    before: String,
-    store: &mut Store,
-) -> Result<(), StateError> {
-    let now = Timestamp::now();
-    let mut reset = Entry::event(now, &exercise.name, Event::Reset);
-    reset.hash = before.into();
-    store.record(&reset)?;
-    let progress = store.progress();
-    // A reset during a review only restarts the review, so the exercise stays done.
-    if progress.is_done(&exercise.name) && !progress.in_review(&exercise.name) {
-        store.reopen(&exercise.name, now)?;
-    }
-    Ok(())
 }
 
 impl Context {

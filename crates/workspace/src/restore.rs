@@ -6,12 +6,13 @@ use backlings_progress::{Snapshot, StateError, Store};
 use jiff::Timestamp;
 
 use super::Workspace;
-use super::files::Contents;
+use super::contents::Contents;
+use super::error::ResetError;
 use super::overwrite::Saved;
 use super::project::changes::Current;
 use super::project::replace::Replacement;
 use super::project::snapshot::load as load_project;
-use super::reset::{EDITED_TESTS, ResetError};
+use super::reset::EDITED_TESTS;
 use super::update::renames::{current_file_name, current_names};
 
 /// Why a restore failed.

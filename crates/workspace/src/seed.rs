@@ -5,7 +5,7 @@ use backlings_course::{Exercise, File};
 use backlings_progress::Progress;
 
 use super::Workspace;
-use super::files::Contents;
+use super::contents::Contents;
 
 /// The seed doesn't select a cause.
 #[derive(Debug, thiserror::Error)]

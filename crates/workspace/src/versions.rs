@@ -9,7 +9,7 @@ use backlings_course::{Course, Exercise, File, Runner};
 use backlings_judge::Sources;
 use backlings_progress::Progress;
 
-use super::files::Contents;
+use super::contents::Contents;
 use super::layout::Layout;
 use super::{Workspace, is_clutter};
 

@@ -9,9 +9,9 @@ use backlings_base::supervise::{
 };
 use serde::Deserialize;
 
-use super::artifacts::Artifacts;
 use super::cargo_config;
 use super::cargo_config::Place;
+use crate::artifacts::Artifacts;
 use crate::environment_error::{INSTALL_C_TOOLCHAIN, is_offline, remedy};
 use crate::line_buffer::LineBuffer;
 use crate::{EnvironmentError, Toolchain};

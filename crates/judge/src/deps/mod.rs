@@ -1,7 +1,6 @@
 //! Dependency groups: sets of crates that exercises share. Cargo builds each group once, in the
 //! background.
 
-pub(super) mod artifacts;
 mod cargo;
 pub(super) mod cargo_config;
 
@@ -18,10 +17,10 @@ use backlings_base::sync::lock;
 use backlings_course::{Bundle, ContentHash, CourseError, Group};
 use serde::{Deserialize, Serialize};
 
+use super::artifacts::Artifacts;
 use super::self_test::canary::Canary;
 use super::self_test::workarounds::Workarounds;
 use super::{EnvironmentError, JudgeError, JudgeStep, Toolchain};
-use artifacts::Artifacts;
 use cargo::Build;
 
 /// Builds and caches the dependency groups of one course.

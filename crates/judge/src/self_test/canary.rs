@@ -8,7 +8,7 @@ use std::time::Duration;
 use backlings_base::supervise::{Cancel, Job, Limits, Stream, Supervisor, Termination};
 
 use super::workarounds::{Workarounds, configured_linkers};
-use crate::deps::artifacts::Artifacts;
+use crate::artifacts::Artifacts;
 use crate::environment_error::{INSTALL_C_TOOLCHAIN, remedy};
 use crate::runner::libtest::{self, Format, Reader, Report, TestResult};
 use crate::rustc::{Compilation, Compiled, Output};

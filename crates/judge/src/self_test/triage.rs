@@ -6,7 +6,7 @@ use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::{Course, Exercise};
 
 use super::workarounds::Workarounds;
-use crate::deps::artifacts::Artifacts;
+use crate::artifacts::Artifacts;
 use crate::{EnvironmentError, Judge, JudgeError, Level, Verdict, VerdictKind};
 
 /// The result of double-checking a verdict.

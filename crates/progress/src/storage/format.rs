@@ -5,7 +5,8 @@ use serde::{Deserialize, Serialize};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
 
-use crate::state::{Done, Progress};
+use crate::done::Done;
+use crate::state::Progress;
 
 /// The format version that is written, and the newest one that can be read.
 const VERSION: i64 = 1;

@@ -11,7 +11,7 @@ use backlings_study::interview::ComplexityAnswers;
 use backlings_ui::Size;
 
 use super::Notice;
-use crate::input::keybindings::Key;
+use crate::keybindings::Key;
 
 /// The display data for a chapter.
 #[derive(Clone, Debug, PartialEq, Eq)]

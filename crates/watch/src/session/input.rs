@@ -6,8 +6,8 @@ use super::{
     AgendaPanel, Effect, End, List, Notice, Overlay, Picked, Practice, Purpose, Question, Session,
     Source, Work,
 };
-use crate::input::keybindings;
-use crate::input::keybindings::{Action, Key};
+use crate::keybindings;
+use crate::keybindings::{Action, Key};
 
 impl Session {
     pub(super) fn key(&mut self, key: Key) -> Vec<Effect> {

@@ -6,7 +6,7 @@ use backlings_course::{Complexity, MAX_COMPLEXITY_LENGTH, NotationError, Resourc
 use backlings_study::interview::{ComplexityAnswer, ComplexityAnswers};
 
 use super::{Effect, End, Session};
-use crate::input::keybindings::Key;
+use crate::keybindings::Key;
 
 /// A mock interview in progress.
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! The searchable list of exercises.
 
 use super::Item;
-use crate::input::keybindings::Key;
+use crate::keybindings::Key;
 
 /// The session's items, and the rest of the course, which only appears in search results.
 type Searchable<'a> = [&'a [Item]; 2];

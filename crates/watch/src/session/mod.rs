@@ -502,7 +502,7 @@ impl Session {
     fn pager_lines(&self, source: &Source) -> Vec<String> {
         let width = self.size.width;
         let lines = match source {
-            Source::Help => crate::input::keybindings::help(&self.style),
+            Source::Help => crate::keybindings::help(&self.style),
             Source::Chapter(text) | Source::Map(text) | Source::Statement(text) => {
                 markdown::lines(text, width, &self.style)
             }

@@ -3,7 +3,7 @@
 use backlings_judge::real_tools::Report;
 use backlings_ui::{Style, Tone, sanitize};
 
-use crate::input::keybindings::Key;
+use crate::keybindings::Key;
 
 /// The pager's content, which is kept so that it can be rendered again after a resize.
 #[derive(Clone, Debug, PartialEq)]

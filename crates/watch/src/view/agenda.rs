@@ -6,7 +6,7 @@ use backlings_ui::agenda::DueKind;
 use backlings_ui::{Mark, Tone, agenda as words};
 
 use super::justify;
-use crate::input::keybindings::{Action, Key, key_name, name};
+use crate::keybindings::{Action, Key, key_name, name};
 use crate::session::{AgendaPanel, Session};
 
 /// Returns at most `rows` lines, so that the agenda never crowds out the verdict.

@@ -10,7 +10,7 @@ use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
 use super::pass;
 use super::status::status;
-use crate::input::keybindings::{self, Action};
+use crate::keybindings::{self, Action};
 use crate::session::{AgendaPanel, Chapter, Kind, Notice, Overlay, Question, Session, Work};
 
 /// Returns the number of rows that show the first failure in full, along with whatever is below it.

@@ -13,7 +13,7 @@ use std::time::Duration;
 use backlings_base::text;
 use backlings_ui::{Mark, Style, Tone, bar};
 
-use super::input::keybindings::{self, Action, FOOTER};
+use super::keybindings::{self, Action, FOOTER};
 use super::session::{Notice, Overlay, Question, Session};
 
 /// An interview's clock changes color when this much time is left.

@@ -4,7 +4,7 @@ use backlings_judge::{JudgeStep, VerdictKind};
 use backlings_ui::Size;
 
 use super::*;
-use crate::input::keybindings::Key;
+use crate::keybindings::Key;
 use crate::session::tests::{TestSession, broken, chapter, hash, verdict};
 use crate::session::{Event, Kind, Notice, Work};
 

@@ -23,7 +23,7 @@ use backlings_base::fs_util::{entries, write};
 use backlings_course::{Course, Exercise, File, Group};
 
 use super::Workspace;
-use super::files::Contents;
+use super::contents::Contents;
 use super::layout::Layout;
 use super::update::renames::move_to;
 use packages::{GENERATED, LOCAL, Package, header, needs_registry, packages};

@@ -15,8 +15,8 @@ use backlings_progress::{Disk, RealDisk, sync_tree};
 use serde::{Deserialize, Serialize};
 
 use super::changes::Changes;
-use super::error::ReplaceError;
-use crate::files::Contents;
+use crate::contents::Contents;
+use crate::error::ReplaceError;
 
 /// What remains to be done, apart from moving the staged files into place.
 #[derive(Serialize, Deserialize)]

@@ -2,7 +2,6 @@
 
 pub(crate) mod build_script;
 pub(crate) mod changes;
-pub(crate) mod error;
 mod ignored;
 pub(crate) mod joining;
 mod journal;
@@ -22,9 +21,10 @@ use backlings_judge::{ProjectTree, Sources, Unreadable, list_project, read_proje
 use backlings_progress::Store;
 
 use super::Workspace;
+use super::error::ResetError;
 use super::formatting::is_equivalent;
 use super::overwrite::Saved;
-use super::reset::{ResetError, record_reset};
+use super::record::record_reset;
 use replace::Replacement;
 
 /// The code with which a project is created.

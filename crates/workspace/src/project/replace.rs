@@ -8,11 +8,10 @@ use backlings_progress::{Lock, Store};
 use jiff::Timestamp;
 
 use super::changes::{Changes, Current};
-use super::error::ReplaceError;
 use super::journal::Journal;
 use super::snapshot;
 use super::starts::Starts;
-use crate::reset::ResetError;
+use crate::error::{ReplaceError, ResetError};
 use crate::{Saved, Workspace};
 
 /// New code for a project.

@@ -7,7 +7,7 @@ use backlings_progress::{StateError, Store};
 
 use super::provenance::record_take;
 use super::replace::{Replacement, has_work};
-use crate::reset::ResetError;
+use crate::error::ResetError;
 use crate::{Saved, Workspace};
 
 impl Workspace {

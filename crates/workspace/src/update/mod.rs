@@ -12,7 +12,7 @@ use backlings_course::{Course, Exercise, File, Language};
 use backlings_progress::{Entry, Event, Progress, Store};
 use jiff::Timestamp;
 
-use super::files::Contents;
+use super::contents::Contents;
 use super::formatting::is_equivalent;
 use super::{STATE, Workspace, config_files};
 use merge::{Merged, encode_like, merge_exercise};

@@ -10,7 +10,7 @@ use backlings_judge::Sources;
 use backlings_progress::{Names, Store};
 
 use crate::Workspace;
-use crate::files::Contents;
+use crate::contents::Contents;
 
 /// Returns a map from former exercise names to current ones.
 pub fn current_names(course: &Course) -> Names {

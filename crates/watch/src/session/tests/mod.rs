@@ -12,7 +12,7 @@ use backlings_course::{ContentHash, Difficulty, File};
 use backlings_judge::{Diagnostic, Failure, Level, Sources, Verdict, VerdictKind};
 
 use super::*;
-use crate::input::keybindings::Key;
+use crate::keybindings::Key;
 
 /// Drives a session and formats its effects as strings.
 pub struct TestSession {

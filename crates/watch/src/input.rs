@@ -1,7 +1,5 @@
 //! Reads keys and signals, each on its own thread.
 
-pub mod keybindings;
-
 use std::io;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Sender, channel};

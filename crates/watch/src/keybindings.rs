@@ -244,7 +244,7 @@ mod tests {
 
     #[test]
     fn the_docs_mention_every_key() {
-        let docs = include_str!("../../../../docs/reference/commands.md");
+        let docs = include_str!("../../../docs/reference/commands.md");
         let main = bindings().flat_map(|binding| binding.keys);
         let others = OTHERS
             .iter()

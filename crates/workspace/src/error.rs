@@ -1,7 +1,11 @@
-//! The reasons why a project can't be replaced.
+//! The reasons why an exercise can't be reset, or a project replaced.
 
 use std::io;
 use std::path::PathBuf;
+
+use backlings_course::CourseError;
+use backlings_judge::Unreadable;
+use backlings_progress::StateError;
 
 /// Why a project wasn't replaced. Each message says what state the project is in.
 #[derive(Debug, thiserror::Error)]
@@ -39,4 +43,25 @@ impl ReplaceError {
             cause,
         }
     }
+}
+
+/// Why a reset failed.
+#[derive(Debug, thiserror::Error)]
+pub enum ResetError {
+    /// The progress or one of the learner's files couldn't be written. No file was replaced without
+    /// a snapshot.
+    #[error(transparent)]
+    State(#[from] StateError),
+    /// The course couldn't be read.
+    #[error(transparent)]
+    Course(#[from] CourseError),
+    /// The learner's project couldn't be read, so it couldn't be saved.
+    #[error(transparent)]
+    Project(#[from] Unreadable),
+    /// The learner's project couldn't be replaced.
+    #[error(transparent)]
+    Replace(#[from] ReplaceError),
+    /// A ticket couldn't be opened, or its repository couldn't be replaced.
+    #[error("{0:#}")]
+    Ticket(anyhow::Error),
 }

@@ -1,0 +1,48 @@
+//! Reads a path that the learner may have replaced with anything.
+
+use std::path::Path;
+use std::{fs, io};
+
+use backlings_progress::Snapshot;
+
+/// What is at a path in the workspace.
+pub(super) enum Contents {
+    /// Nothing, or a broken symbolic link.
+    Missing,
+    /// A file with these contents.
+    Bytes(Vec<u8>),
+    /// Something that can't or mustn't be read: a large or unreadable file, a directory or a pipe.
+    Opaque,
+}
+
+impl Contents {
+    /// Reads a file that the learner may have replaced with anything.
+    pub(super) fn of(path: &Path) -> Self {
+        let absent = [io::ErrorKind::NotFound, io::ErrorKind::NotADirectory];
+        match fs::metadata(path) {
+            Ok(found) if found.is_file() && found.len() <= Snapshot::MAX_FILE_BYTES => {
+                fs::read(path).map_or(Self::Opaque, Self::Bytes)
+            }
+            Err(error) if absent.contains(&error.kind()) => Self::Missing,
+            _ => Self::Opaque,
+        }
+    }
+
+    /// Returns the contents of a file that could be read.
+    pub(super) fn bytes(&self) -> Option<&[u8]> {
+        match self {
+            Self::Bytes(bytes) => Some(bytes),
+            Self::Missing | Self::Opaque => None,
+        }
+    }
+
+    /// Returns whether this is a file with exactly these contents.
+    pub(super) fn is(&self, bytes: &[u8]) -> bool {
+        self.bytes() == Some(bytes)
+    }
+
+    /// Returns the contents of a UTF-8 file.
+    pub(super) fn text(&self) -> Option<String> {
+        String::from_utf8(self.bytes()?.into()).ok()
+    }
+}
