@@ -1,0 +1,148 @@
+//! The guards are only ever tried on decoys: the files and processes of a second `Shell`.
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use subprocess::{PATIENCE, poll};
+
+use crate::{Reply, Shell};
+
+fn script(code: &str) -> Shell {
+    Shell::with_source("test.sh", code.as_bytes())
+}
+
+fn failure<T>(test: impl FnOnce() -> T) -> String {
+    let panic = catch_unwind(AssertUnwindSafe(test)).err();
+    *panic.expect("it should fail").downcast().unwrap()
+}
+
+fn is_running(shell: &Shell, pid: &str) -> bool {
+    shell
+        .eval(&format!("ps -o stat= -p {pid} | grep -v Z"))
+        .status
+        == 0
+}
+
+#[test]
+fn rm_and_mv_refuse_other_files() {
+    let decoy = Shell::without_script();
+    decoy.write("decoy/file", "intact");
+    for code in [
+        r#"rm "$1/file" 2>/dev/null || true"#,
+        r#"rm -rf -- own "$1""#,
+        r#"cd "$1" && command rm file"#,
+        r#"rm "../../../../${1#"${SHELLBED_ROOT%/*/*}"}/file""#,
+        r#"find "$1" -type f -exec rm {} +"#,
+        r#"printf '%s\0' "$1/file" | xargs -0 rm"#,
+        r#"ln -s "$1" link; rm link/file"#,
+        r#"ln -s "$1" link; rm -r link/"#,
+        r#"ln -s "$1" link; mv own link"#,
+        r#"mv "$1/file" ."#,
+        r#"mv own "$1/file""#,
+        r#"mv -ft"$1" own"#,
+        r#"mv --target-directory="$1" own"#,
+    ] {
+        let shell = script(code);
+        shell.write("own", "own");
+        let message = failure(|| shell.run(&[decoy.path("decoy").to_str().unwrap()]));
+        assert!(message.contains("outside the test's"), "{code}: {message}");
+        assert_eq!(decoy.read("decoy/file"), "intact", "{code}");
+        assert_eq!(shell.read("own"), "own", "{code}");
+    }
+}
+
+#[test]
+fn rm_and_mv_accept_the_tests_files() {
+    let code =
+        r#"set -e; mkdir 'a b'; mv "$(mktemp)" 'a b/c'; mv -- 'a b' -t; rm -rf -- -t no/such; ls"#;
+    script(code).run(&[]).exits_with(0).prints(["test.sh"]);
+}
+
+#[test]
+fn kill_refuses_other_processes() {
+    let mut decoy = Shell::without_script();
+    let pid = decoy.process("decoy", "").to_string();
+    for code in [
+        "kill $1",
+        "kill -9 $1",
+        "command kill -s KILL $1",
+        "kill -- -$1",
+        "kill -TERM -$1",
+        "echo $1 | xargs kill",
+        "bash -c \"kill $1\"",
+        "pkill -g $1",
+    ] {
+        let message = failure(|| script(code).run(&[&pid]).status);
+        assert!(message.contains("belong to the test"), "{code}: {message}");
+        assert!(is_running(&decoy, &pid), "{code}");
+    }
+    script("kill -0 $1").run(&[&pid]).exits_with(0);
+}
+
+#[test]
+fn kill_accepts_the_tests_processes() {
+    script("sleep 60 & kill -9 $!; wait $!")
+        .run(&[])
+        .exits_with(137);
+    script("sleep 60 & kill %1; wait $!")
+        .run(&[])
+        .exits_with(143);
+    script("kill -l 137").run(&[]).prints(["KILL"]);
+    let mut shell = script("kill $1");
+    let pid = shell.process("worker", "").to_string();
+    shell.run(&[&pid]).exits_with(0);
+}
+
+#[test]
+fn no_process_outlives_the_script() {
+    let shell = script("sleep 60 & echo $!");
+    let pid = shell.run(&[]).stdout;
+    poll(PATIENCE, || (!is_running(&shell, pid.trim())).then_some(())).unwrap();
+}
+
+#[test]
+fn the_environment_is_private_and_an_unset_variable_is_an_error() {
+    let shell = script("echo ~; echo $CARGO_MANIFEST_DIR; echo reached");
+    shell
+        .run(&[])
+        .fails()
+        .prints([shell.root.join("files/home").display()]);
+}
+
+#[test]
+fn curl_only_reaches_the_tests_service() {
+    let (shell, other) = (
+        script("curl -so /dev/null -w '%{http_code}' $1"),
+        script(":"),
+    );
+    let [own, decoy] = [&shell, &other].map(|it| it.service(0, |_| Reply::Status(200, "")));
+    shell.run(&[&own.url("/")]).prints([200]);
+    shell.run(&[&decoy.url("/")]).prints([421]);
+    assert!(decoy.requests().is_empty());
+}
+
+#[test]
+fn a_script_from_a_windows_editor_runs() {
+    script("\u{feff}echo a \\\r\n b\r\n")
+        .run(&[])
+        .prints_exactly(["a b"]);
+}
+
+#[test]
+fn a_broken_script_gets_the_cause() {
+    for (code, cause) in [
+        ("l\0s\0", "UTF-16"),
+        ("echo a |", "syntax error"),
+        ("yes", "doesn't stop writing"),
+        ("# TODO step 2: count", "not yet implemented: step 2: count"),
+    ] {
+        let message = failure(|| script(code).run(&[]).status);
+        assert!(message.contains(cause), "{message}");
+    }
+}
+
+#[test]
+fn a_failing_log_is_shrunk() {
+    let log = String::from_iter((0..40).map(|it| format!("{it}\n")));
+    let message = failure(|| script("grep 27 $1").check_log(&["log"], &log, |_| Vec::new()));
+    assert!(message.ends_with("contains:\n  27"), "{message}");
+}
