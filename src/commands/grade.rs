@@ -181,6 +181,10 @@ fn assigned<'a>(
         "project stage",
         why,
     )?;
+    labs::require_requested(&exercises, filters)?;
+    for skipped in labs::SkippedLabs::remove(&mut exercises, filters) {
+        output::note(skipped.note());
+    }
     separate_shared_tests(&mut exercises, filters, language);
     Ok(exercises)
 }

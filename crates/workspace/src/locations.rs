@@ -1,6 +1,6 @@
 //! Finds the line of the learner's code to show with a failure, or to open in the editor.
 
-use backlings_course::{Course, Exercise, steps};
+use backlings_course::{Course, Exercise, problem_text, steps};
 use backlings_judge::{Failure, Sources};
 
 use crate::Workspace;
@@ -51,6 +51,8 @@ impl Workspace {
         if let Some(function) = input.and_then(|it| called_function(course, exercise, sources, it))
         {
             failure.location = Some(function);
+        } else if let Some(script) = failed_script(exercise, sources, &failure.message) {
+            failure.location = Some(script);
         } else if !self.is_useful(location, exercise, sources) {
             failure.location = None;
         }
@@ -65,6 +67,17 @@ impl Workspace {
         let is_beside_answer = stem.starts_with(&exercise.code_dir());
         (is_in_rust || is_beside_answer) && self.root().join(format!("{stem}.rs")).is_file()
     }
+}
+
+/// Returns where the code starts in the shell script that a failure names.
+fn failed_script(exercise: &Exercise, sources: &Sources, message: &str) -> Option<String> {
+    let words = message.split([' ', '`', '\n']);
+    let mut names = words.filter(|it| it.ends_with(".sh") && !exercise.edits_project());
+    let script = names.find_map(|name| sources.files.iter().find(|it| it.name == name))?;
+    let text = String::from_utf8_lossy(&script.bytes);
+    let header = problem_text::header(&script.name, &text);
+    let line = header.lines().count() + if header.is_empty() { 1 } else { 2 };
+    Some(format!("{}/{}:{line}", exercise.dir(), script.name))
 }
 
 /// Refers to the rules that a test checks. A regression test is named `STAGE::TEST`.

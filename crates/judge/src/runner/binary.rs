@@ -46,7 +46,7 @@ pub(crate) fn test(
     let data = binary.built.and_then(|built| built.stage.data.as_deref());
     cancel.with_child(|stop| {
         let tests = TestRunner {
-            supervisor: &untrusted::test_supervisor(judge, data).with_launch(Launch {
+            supervisor: &untrusted::test_supervisor(judge, exercise, data).with_launch(Launch {
                 free_startups: exercise.edits_project(),
                 ..Launch::default()
             }),

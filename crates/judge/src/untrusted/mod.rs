@@ -16,6 +16,7 @@ use backlings_course::{Course, Exercise, File, Runner};
 
 use super::sources::staging::Stage;
 use super::{EnvironmentError, Judge, Python, Sources, Verdict};
+use crate::needs::find_program;
 
 /// Code appended to `tests.rs` to detect redefined assertions. A `macro_rules!` above `mod tests;`
 /// would silently shadow these macros, but this import makes the name ambiguous (E0659). The
@@ -99,7 +100,11 @@ pub(crate) fn supervisor_for(judge: &Judge, write: Option<&Path>) -> Supervisor 
 
 /// Returns the supervisor for running the tests. In the sandbox, they can also write receipts,
 /// and they have no network if the system allows that.
-pub(crate) fn test_supervisor(judge: &Judge, write: Option<&Path>) -> Supervisor {
+pub(crate) fn test_supervisor(
+    judge: &Judge,
+    exercise: &Exercise,
+    write: Option<&Path>,
+) -> Supervisor {
     let Trust::Untrusted {
         sandboxed: true,
         receipts,
@@ -108,6 +113,11 @@ pub(crate) fn test_supervisor(judge: &Judge, write: Option<&Path>) -> Supervisor
         return judge.supervisor.clone();
     };
     let mut sandbox = sandbox(judge, write);
+    // A program from conda or in the teacher's home directory isn't among the system's files.
+    let programs = exercise.needs().programs.iter();
+    for path in programs.filter_map(|it| find_program(*it).ok()?.canonicalize().ok()) {
+        sandbox.read.extend([path.with_file_name("../lib"), path]);
+    }
     sandbox.write.push(receipts.dir.clone());
     sandbox.offline = Sandbox::network_gap().is_none();
     judge.supervisor.sandboxed(sandbox)
