@@ -27,7 +27,7 @@ func diagnose(now snapshot) string {
 			return "the test's goroutines are still waiting for your code to send, receive or close a channel"
 		}
 		return "goroutine leak: the test is over, but these goroutines haven't exited" + where
-	case some(goroutine.waitsForLock) && some(goroutine.waitsForClock):
+	case some(goroutine.waitsForLock) && some(goroutine.waitsForClock) && some(goroutine.mayUnlockLater):
 		return "broken rule: " + lockRule + where +
 			"\nThe tests' clock can't advance while a goroutine waits for a lock, so unlock before you wait." +
 			"\nIf you already do, look for a missing Unlock, or for two locks taken in opposite orders."
@@ -47,6 +47,8 @@ func (g goroutine) runsScenario() bool {
 }
 
 func (g goroutine) waitsForLock() bool { return strings.Contains(g.state, "Mutex.") }
+
+func (g goroutine) mayUnlockLater() bool { return len(g.calls()) > 0 && !g.waitsForLock() }
 
 func (g goroutine) waitsForChannel() bool {
 	return (g.state == "select" || g.state == "chan receive") && len(g.calls()) > 0

@@ -104,6 +104,10 @@ func TestADeadlockShowsTheBlockedLine(t *testing.T) {
 	const heading = "deadlock: every goroutine is blocked\n  "
 	check.Equal(t, "a channel", reportOf(t, answer.SendToNobody), heading+"<send>: sending on a channel")
 	check.Equal(t, "a mutex", reportOf(t, answer.LockTwice), heading+"<relock>: waiting for a mutex")
+	check.Equal(t, "a mutex, while the test sleeps", reportOf(t, func() {
+		go answer.LockTwice()
+		Advance(time.Hour)
+	}), heading+"<relock>: waiting for a mutex")
 	check.Equal(t, "the next scenario", reportOf(t, func() { Advance(time.Hour) }), "")
 	expectParts(t, reportOf(t, func() { <-make(chan int) }), "none of your code is running")
 }
