@@ -1,8 +1,8 @@
 //! Idle processes for a script to find. They last as long as their [`Shell`].
 
 use std::io::{BufRead, BufReader, Write};
-use std::net::{Ipv4Addr, TcpListener};
-use std::process::Stdio;
+use std::net::TcpListener;
+use std::process::{Command, Stdio};
 
 use subprocess::{PATIENCE, poll};
 
@@ -10,7 +10,11 @@ use crate::group::Group;
 use crate::shell::write;
 use crate::{Shell, system};
 
-const CLOSE_INHERITED: &str = r#"for fd in {3..254}; do eval "exec $fd>&-"; done"#;
+/// Moves the descriptors in the arguments to 3 and up, and closes any others that were inherited.
+const ARRANGE_DESCRIPTORS: &str = r#"
+for ((i = 1; i <= $#; i++)); do eval "exec $((240 + i))<&${!i}"; done
+for ((i = 1; i <= $#; i++)); do eval "exec $((2 + i))<&$((240 + i))"; done
+for fd in /dev/fd/*; do ((${fd##*/} <= 2 + $#)) || eval "exec ${fd##*/}>&-"; done"#;
 /// Echoing a line shows that the setup is complete. The loop ends if the tests die.
 const ECHO: &str = r#"while read -r line; do echo "$line"; done"#;
 
@@ -18,20 +22,30 @@ impl Shell {
     /// Starts a process that runs the bash code in `setup`, such as `exec 3>>app.log`, and returns
     /// its PID. It starts out with the descriptors 0, 1 and 2.
     pub fn process(&mut self, name: &str, setup: &str) -> u32 {
-        self.start(name, setup, Stdio::null).0
+        self.start(name, setup, |_| {}).0
     }
 
     /// Like [`Self::process`], but descriptor 3 listens on a loopback port. Returns the PID and the
     /// port.
     pub fn listener(&mut self, name: &str, setup: &str) -> (u32, u16) {
-        let mut port = 0;
-        let (pid, _) = self.start(name, &format!("exec 3<&2 2>/dev/null\n{setup}"), || {
-            let socket = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a port is free");
-            port = socket.local_addr().expect("the socket is bound").port();
-            system::to_stdio(socket)
+        let (pid, ports) = self.listener_on(name, &["127.0.0.1:0"], setup);
+        (pid, *ports.first().expect("a loopback port is free"))
+    }
+
+    /// Like [`Self::listener`], but with a descriptor for each address that this machine can bind.
+    pub fn listener_on(&mut self, name: &str, addresses: &[&str], setup: &str) -> (u32, Vec<u16>) {
+        let mut ports = Vec::new();
+        let (pid, _) = self.start(name, setup, |command| {
+            for socket in addresses.iter().flat_map(TcpListener::bind) {
+                ports.push(socket.local_addr().expect("the socket is bound").port());
+                system::pass_socket(command, socket);
+            }
         });
-        self.label(port, &format!("port of {name}"));
-        (pid, port)
+        for (index, port) in ports.iter().enumerate() {
+            let other = if index == 0 { "" } else { "other " };
+            self.label(port, &format!("{other}port of {name}"));
+        }
+        (pid, ports)
     }
 
     /// Starts a process that has one running child, and `zombies` children that it never reaps.
@@ -39,7 +53,7 @@ impl Shell {
     pub fn parent_of_zombies(&mut self, name: &str, zombies: usize) -> (u32, Vec<u32>) {
         // bash reaps its children, so they have to outlive its replacement by `cat`.
         let setup = "sleep 86400 & echo $!\n".repeat(zombies + 1) + "exec cat -u";
-        let (pid, printed) = self.start(name, &setup, Stdio::null);
+        let (pid, printed) = self.start(name, &setup, |_| {});
         let mut children = printed.iter().map(|it| it.parse().expect("$! is a PID"));
         let running = children.next().expect("there is a child");
         self.label(running, &format!("PID of {name}'s running child"));
@@ -59,11 +73,11 @@ impl Shell {
         &mut self,
         name: &str,
         setup: &str,
-        stderr: impl FnOnce() -> Stdio,
+        prepare: impl FnOnce(&mut Command),
     ) -> (u32, Vec<String>) {
-        let code = [CLOSE_INHERITED, setup, ECHO].join("\n");
+        let code = [ARRANGE_DESCRIPTORS, setup, ECHO].join("\n");
         let mut group = Group::spawn(self.bash(&["-ec", &code, name]), |command| {
-            command.stdin(Stdio::piped()).stderr(stderr());
+            prepare(command.stdin(Stdio::piped()).stderr(Stdio::null()));
         });
         let stdin = group.0.stdin.as_mut().expect("stdin is piped");
         writeln!(stdin, "ready").ok();

@@ -53,12 +53,13 @@ impl Shell {
     /// From now on, the script's curl connects to this service whatever the URL is, and gets a 421
     /// response if it named another host. `sleep` returns at once, and advances the service's clock.
     pub fn service(
-        &self,
+        &mut self,
         port: u16,
         mut reply: impl FnMut(&Request) -> Reply + Send + 'static,
     ) -> Service {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).expect("the port is free");
         let address = listener.local_addr().expect("the socket is bound");
+        self.label(address.port(), "port");
         write(
             &self.root.join("files/home/.curlrc"),
             format!("connect-to = \"::{address}\"\n"),

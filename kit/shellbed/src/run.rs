@@ -15,7 +15,7 @@ const GRACE_PERIOD: Duration = Duration::from_millis(300);
 const SHOWN_LINES: usize = 6;
 const SHOWN_COLUMNS: usize = 200;
 
-/// A script that has finished. The assertions panic with the command, both results and stderr.
+/// A script that has finished. A failed assertion shows the command, both results and stderr.
 pub struct Run<'s> {
     /// The standard output.
     pub stdout: String,
@@ -192,11 +192,19 @@ impl Run<'_> {
         if condition {
             return self;
         }
-        let mut message = format!("`{}` {problem}\n", self.command);
+        // Errors are worded differently on each system, so they stay out of the message that
+        // identifies a known mistake.
         if !self.stderr.trim().is_empty() {
-            let lines = Vec::from_iter(self.stderr.trim().lines().take(3));
-            message += &format!("{}\n", excerpt(&lines, 0, "stderr:   "));
+            println!(
+                "{}",
+                excerpt(
+                    &lines_of(&self.shell.with_labels(self.stderr.trim())),
+                    0,
+                    "stderr: "
+                )
+            );
         }
+        let message = format!("`{}` {problem}\n", self.command);
         panic!(
             "{}",
             (self.shell.with_labels(&message) + &self.shell.situation).trim_end()
@@ -209,7 +217,7 @@ impl Run<'_> {
 
     fn sorted(&self, items: impl IntoIterator<Item: Display>) -> Vec<String> {
         let mut items = Vec::from_iter(items.into_iter().map(|it| it.to_string()));
-        items.sort_by_cached_key(|it| self.shell.with_labels(it));
+        items.sort_by_cached_key(|it| (self.shell.with_labels(it), it.clone()));
         items
     }
 

@@ -7,11 +7,11 @@ mod platform {
     use std::fs::{self, Permissions};
     use std::io;
     use std::net::TcpListener;
-    use std::os::fd::OwnedFd;
+    use std::os::fd::AsRawFd;
     use std::os::unix::fs::PermissionsExt;
     use std::os::unix::process::{CommandExt, ExitStatusExt};
     use std::path::Path;
-    use std::process::{Child, Command, ExitStatus, Stdio};
+    use std::process::{Child, Command, ExitStatus};
 
     pub(crate) fn spawn_group(command: &mut Command) -> io::Result<Child> {
         command.process_group(0).spawn()
@@ -35,8 +35,16 @@ mod platform {
         fs::set_permissions(path, Permissions::from_mode(0o755))
     }
 
-    pub(crate) fn to_stdio(listener: TcpListener) -> Stdio {
-        OwnedFd::from(listener).into()
+    /// Lets the command inherit a socket, and adds the descriptor's number to its arguments.
+    pub(crate) fn pass_socket(command: &mut Command, socket: TcpListener) {
+        command.arg(socket.as_raw_fd().to_string());
+        // SAFETY: `fcntl` is async-signal-safe, so it may be called between `fork` and `exec`.
+        unsafe {
+            command.pre_exec(move || {
+                libc::fcntl(socket.as_raw_fd(), libc::F_SETFD, 0);
+                Ok(())
+            });
+        }
     }
 }
 
@@ -45,7 +53,7 @@ mod platform {
     use std::io;
     use std::net::TcpListener;
     use std::path::Path;
-    use std::process::{Child, Command, ExitStatus, Stdio};
+    use std::process::{Child, Command, ExitStatus};
 
     pub(crate) fn spawn_group(_command: &mut Command) -> io::Result<Child> {
         Err(io::Error::other("on Windows, the shell exercises need WSL"))
@@ -63,7 +71,5 @@ mod platform {
         Ok(())
     }
 
-    pub(crate) fn to_stdio(_listener: TcpListener) -> Stdio {
-        Stdio::null()
-    }
+    pub(crate) fn pass_socket(_command: &mut Command, _socket: TcpListener) {}
 }

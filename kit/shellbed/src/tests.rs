@@ -110,11 +110,11 @@ fn the_environment_is_private_and_an_unset_variable_is_an_error() {
 
 #[test]
 fn curl_only_reaches_the_tests_service() {
-    let (shell, other) = (
+    let (mut shell, mut other) = (
         script("curl -so /dev/null -w '%{http_code}' $1"),
         script(":"),
     );
-    let [own, decoy] = [&shell, &other].map(|it| it.service(0, |_| Reply::Status(200, "")));
+    let [own, decoy] = [&mut shell, &mut other].map(|it| it.service(0, |_| Reply::Status(200, "")));
     shell.run(&[&own.url("/")]).prints([200]);
     shell.run(&[&decoy.url("/")]).prints([421]);
     assert!(decoy.requests().is_empty());

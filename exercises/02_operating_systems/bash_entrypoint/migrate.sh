@@ -1,0 +1,3 @@
+# Stands in for a database migration.
+
+echo migrated

@@ -1,0 +1,1 @@
+curl -fsSL --max-time "$2" "$1"

@@ -1,0 +1,1 @@
+curl -sS -o /dev/null -w '%{http_code}\n' "$1"

@@ -1,0 +1,2 @@
+echo starting >&2
+exec "$@"

@@ -1,0 +1,1 @@
+jq -r 'select(.level == "error") | .msg' "$1"

@@ -1,0 +1,1 @@
+jq -r 'select(.http.ms != null) | "\(.http.ms) \(.req)"' "$1" | sort -rn | head -n "$2"

@@ -1,0 +1,1 @@
+lsof -nP -t -iTCP:"$1" -sTCP:LISTEN

@@ -1,0 +1,3 @@
+ulimit -S -n "$1" || exit
+shift
+exec "$@"

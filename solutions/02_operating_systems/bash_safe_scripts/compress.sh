@@ -1,0 +1,6 @@
+set -euo pipefail
+
+archive=$1
+shift
+"$@" | gzip >"$archive"
+echo saved
