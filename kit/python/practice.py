@@ -14,7 +14,7 @@ import threading
 import time
 import unittest
 from collections import deque
-from collections.abc import Callable, Iterator, MappingView, Sequence
+from collections.abc import Callable, Iterable, Iterator, MappingView, Sequence
 from contextlib import redirect_stderr, redirect_stdout, suppress
 from functools import cached_property, partial, wraps
 from types import BuiltinFunctionType, FrameType, ModuleType
@@ -315,8 +315,8 @@ LARGE_IDS = (257, 1_000, 2**53 + 1)
 def fresh(value: Any) -> Any:
     """Returns an equal value made of new objects, as if it had arrived over the network.
 
-    Python always shares small integers and one-letter strings. Objects other than numbers,
-    strings and the built-in collections are returned as they are.
+    Python always shares small integers and one-letter strings. Objects other than integers,
+    strings, built-in collections and frozen dataclasses are returned as they are.
     """
     kind = type(value)
     if kind is str:
@@ -325,7 +325,19 @@ def fresh(value: Any) -> Any:
         return value + 1 - 1
     if kind in (list, tuple, set):
         return kind(map(fresh, value))
-    return dict(map(fresh, value.items())) if kind is dict else value
+    if kind is dict:
+        return {fresh(key): fresh(item) for key, item in value.items()}
+    if hasattr(kind, "__dataclass_params__") and kind.__dataclass_params__.frozen:
+        fields = [name for name, field in kind.__dataclass_fields__.items() if field.init]
+        return kind(**{name: fresh(getattr(value, name)) for name in fields})
+    return value
+
+
+def _fresh_if_small(value: Any) -> Any:
+    """Like `fresh`, but skips long lists, because those test speed and are slow to copy."""
+    if type(value) in (list, tuple) and len(value) <= 16:
+        return type(value)(map(_fresh_if_small, value))
+    return fresh(value) if type(value) in _SCALARS else value
 
 
 def similar_names(name: str) -> list[str]:
@@ -339,6 +351,44 @@ def similar_names(name: str) -> list[str]:
 def batch_boundaries(size: int) -> list[int]:
     """Returns the item counts that exactly fill one or two batches, and their neighbors."""
     return [batches * size + extra for batches in (1, 2) for extra in (-1, 0, 1)]
+
+
+def random_calls(rng: random.Random, count: int, *methods: Sequence[Any]) -> Iterator[Any]:
+    """Yields up to `count` calls such as `("put", "a", 1)`, given `("put", keys, values)`.
+
+    Each argument is drawn from a sequence, or from a function that returns the values that are
+    valid at that point. If there are none, the call is skipped. Repeat a method to favor it.
+    """
+    for name, *arguments in rng.choices(methods, k=count):
+        choices = [values() if callable(values) else values for values in arguments]
+        if all(choices):
+            yield (name, *map(rng.choice, choices))
+
+
+def check_calls(
+    what: str, subject: Any, model: Any, calls: Iterable[Sequence[Any]], state: Sequence[str] = ()
+) -> None:
+    """Makes each call on `model` and, with fresh arguments, on `subject`, which `what` describes.
+
+    The results must be equal, and so must the attributes that `state` names. Where the model
+    returns `...`, any result passes. An iterator is compared as a list.
+    """
+    history: list[Sequence[Any]] = []
+
+    def describe(timed_out: bool) -> str:
+        return ", ".join([what, *(_show_call(name, args) for name, *args in history)]) + "\n"
+
+    def run() -> None:
+        for name, *args in calls:
+            history.append((name, *args))
+            expected, actual = getattr(model, name)(*args), getattr(subject, name)(*fresh(args))
+            if expected is not ...:
+                result = list(actual) if isinstance(actual, Iterator) else actual
+                expect("the result of the last call", result, expected)
+            for attribute in state:
+                expect(attribute, getattr(subject, attribute), getattr(model, attribute))
+
+    _attempt(run, describe)
 
 
 def random_tree(rng: random.Random, values: Sequence[int]) -> list[Any]:
@@ -664,7 +714,7 @@ class Problem(_Answer):
 
     def _check(self, args: Sequence[Any], expected: Any, seconds: float) -> Any:
         solution = self.find(self.class_name, self.method)
-        copies = [_copy(arg) for arg in args]
+        copies = [_copy(_fresh_if_small(arg)) for arg in args]
 
         def call() -> Any:
             result = self.call(getattr(solution(), self.method), *copies)
@@ -712,7 +762,7 @@ class Design(_Answer):
         model = self.model(*map(_copy, args))
         flat = {type(arg) for step in steps for arg in step} <= _SCALARS
         wanted = [getattr(model, s[0])(*(s[1:] if flat else _copy(s[1:]))) for s in steps]
-        copies, calls, done = _copy(args), steps if flat else _copy(steps), 0
+        copies, calls, done = _copy(args), _fresh_if_small(steps if flat else _copy(steps)), 0
 
         def run() -> None:
             nonlocal done

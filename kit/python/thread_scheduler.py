@@ -16,14 +16,15 @@ import sys
 import threading
 import time
 import traceback
-from collections.abc import Callable
-from functools import cache
+from collections.abc import Callable, Iterator
+from functools import cache, partial
 from types import FrameType, ModuleType
 from typing import Any
 
 from practice import Rejected
 
 _MAX_STEPS = 20_000
+_MAX_RACES = 200
 _start, _join, _is_alive = threading.Thread.start, threading.Thread.join, threading.Thread.is_alive
 _sleep = time.sleep
 _local = threading.local()
@@ -46,8 +47,8 @@ def _switch_points(answer: ModuleType) -> set[int]:
 class _Schedule:
     """One run of a scenario. The runnable thread with the highest priority always goes next."""
 
-    def __init__(self, seed: int, answer: ModuleType) -> None:
-        self.rng = random.Random(seed)
+    def __init__(self, seed: int, answer: ModuleType, timeouts: bool) -> None:
+        self.rng, self.timeouts = random.Random(seed), timeouts
         self.answer, self.switch_points = answer.__file__, _switch_points(answer)
         self.change_rate = (0.0, 0.05, 0.2, 0.2)[seed % 4]
         self.threads: list[_Managed] = []
@@ -69,9 +70,11 @@ class _Schedule:
 
     def pick(self) -> _Managed:
         for thread in self.threads:
-            if thread.can_run():
+            if thread.can_run() and not thread.is_held():
                 return thread
         if self.settling is None:
+            if timed := [thread for thread in self.threads if thread.can_time_out]:
+                return self.rng.choice(timed)
             self.fail(Rejected(f"deadlock: every thread is blocked{self.describe()}"))
         assert self.settling
         return self.settling
@@ -98,6 +101,9 @@ class _Managed:
     def __init__(self, schedule: _Schedule, thread: threading.Thread, is_test: bool) -> None:
         self.schedule, self.is_test, self.done = schedule, is_test, False
         self.can_run: Callable[[], bool] = lambda: True
+        self.can_time_out = False
+        self.is_held: Callable[[], bool] = lambda: False  # See `races`.
+        self.switches = 0
         self.turn, self.body = _closed_gate(), thread.run
         schedule.threads.append(self)
         self.change_priority()
@@ -148,8 +154,11 @@ class _Managed:
 
         return trace_line
 
-    def wait_until(self, condition: Callable[[], bool]) -> None:
+    def wait_until(self, condition: Callable[[], bool], timed: bool = False) -> None:
         schedule = self.schedule
+        schedule.uses_time |= timed and not schedule.timeouts
+        self.can_time_out = timed and schedule.timeouts
+        self.switches += 1
         schedule.count_step()
         if schedule.rng.random() < schedule.change_rate:
             self.change_priority()
@@ -172,8 +181,8 @@ class _Lock:
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if me := _me():
-            me.schedule.uses_time |= timeout > 0
-            me.wait_until(lambda: not (blocking and timeout != 0 and self._real.locked()))
+            waits = blocking and timeout != 0
+            me.wait_until(lambda: not (waits and self._real.locked()), timed=timeout > 0)
             return self._real.acquire(False)
         return self._real.acquire(blocking, timeout)
 
@@ -207,8 +216,7 @@ def _managed_is_alive(thread: threading.Thread) -> bool:
 
 def _managed_sleep(seconds: float) -> None:
     if me := _me():
-        me.schedule.uses_time |= seconds > 0
-        me.wait_until(lambda: seconds <= 0)
+        me.wait_until(lambda: seconds <= 0, timed=seconds > 0)
     else:
         _sleep(seconds)
 
@@ -229,14 +237,96 @@ def settle() -> None:
     me.schedule.settling = None
 
 
-def explore(scenario: Callable[[], None], answer: ModuleType, schedules: int) -> None:
+def pause(until: Callable[[], bool] = lambda: True) -> None:
+    """Lets other threads run, as a slow call would, and returns once `until()` is true."""
+    if me := _me():
+        me.wait_until(until)
+
+
+def uninterrupted(function: Callable[..., Any], *args: Any) -> Any:
+    """Makes a call that doesn't race with anything, without the cost of tracing its statements."""
+    me, trace = _me(), sys.gettrace()
+    assert me and me.is_test
+    me.schedule.steps = 0
+    if trace == me.trace:
+        sys.settrace(None)
+    try:
+        return function(*args)
+    finally:
+        sys.settrace(trace)
+
+
+def concurrently(*functions: Callable[[], Any]) -> list[Any]:
+    """Calls each function on its own thread, and returns the results."""
+    return [result() for result in list(map(_spawn, functions))]
+
+
+def _spawn(function: Callable[[], Any]) -> Callable[[], Any]:
+    """Starts a thread, and returns a function that waits for its result."""
+    results: list[Any] = []
+    threading.Thread(target=lambda: results.append(function())).start()
+
+    def result() -> Any:
+        pause(lambda: bool(results))
+        return results[0]
+
+    return result
+
+
+def races() -> Iterator[Callable[..., list[Any]]]:
+    """Interrupts one call with another at every possible point. Use it inside `explore`:
+
+        for race in races():
+            cache = Cache()
+            value, _ = race(cache.get, cache.clear)
+
+    Each round suspends the first call one statement later, until the second has returned or is
+    blocked. A lock that covers too little is found this way with a single schedule.
+    """
+    was_interrupted = False
+
+    def race(point: int, first: Callable[[], Any], second: Callable[[], Any]) -> list[Any]:
+        nonlocal was_interrupted
+        holding, held = True, []
+
+        def run_first() -> Any:
+            me = _me()
+            assert me
+            me.schedule.steps = 0
+            me.is_held = lambda: holding and me.switches == point
+            held.append(me)
+            return first()
+
+        results = [_spawn(run_first)]
+        settle()
+        was_interrupted = held[0].is_held()
+        results.append(_spawn(second))
+        settle()
+        holding = False
+        return [result() for result in results]
+
+    for point in range(1, _MAX_RACES):
+        yield partial(race, point)
+        if not was_interrupted:
+            return
+
+
+def explore(
+    scenario: Callable[[], None], answer: ModuleType, schedules: int, timeouts: bool = False
+) -> None:
     """Runs `scenario` under several schedules, switching threads between statements of `answer`.
 
-    An exception that escapes from any thread is raised here.
+    An exception that escapes from any thread is raised here. With `timeouts`, a sleep or a timed
+    wait on a lock ends when no thread can run. Otherwise, it never does.
     """
     for seed in range(schedules):
-        schedule = _Schedule(seed, answer)
+        schedule = _Schedule(seed, answer, timeouts)
         _Managed(schedule, threading.Thread(target=scenario), is_test=True).turn.release()
         schedule.over.acquire()
         if schedule.error:
             raise schedule.error
+
+
+def explored(answer: ModuleType, schedules: int, timeouts: bool = False) -> Callable[..., Any]:
+    """Returns a decorator that runs a test method inside `explore`."""
+    return lambda test: lambda self: explore(partial(test, self), answer, schedules, timeouts)
