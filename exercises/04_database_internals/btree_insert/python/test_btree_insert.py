@@ -6,7 +6,7 @@ from unittest.mock import patch
 
 from btree_insert import BPlusTree, Internal, Leaf
 
-from practice import LARGE_IDS, TestCase, fresh
+from practice import LARGE_IDS, TestCase, cases, check_calls, fresh, random_calls
 
 
 def draw(node):
@@ -112,6 +112,15 @@ ROWS = [[key, key + 2] for key in range(0, 36, 4)]
 KEYS = range(0, 36, 2)
 
 
+class Model(dict):
+    def insert(self, key, value):
+        previous, self[key] = self.get(key), value
+        return previous
+
+    def scan(self, lo, hi):
+        return [(key, self[key]) for key in sorted(self) if lo <= key < hi]
+
+
 class Tests(TestCase):
     def test_get_finds_only_the_keys_that_exist(self):
         same("get(1) on an empty tree", None, BPlusTree(3).get(1))
@@ -177,6 +186,13 @@ class Tests(TestCase):
             keys = range(-20, max_keys * 6 + 10)
             for order in [keys, keys[::-1], rng.sample(keys, len(keys)), rng.choices(keys, k=70)]:
                 check_inserts(max_keys, order)
+
+    def test_matches_the_model_on_random_calls(self):
+        keys = [base + n for base in (0, *LARGE_IDS) for n in range(-2, 2)]
+        insert = ("insert", keys, [None, 0, "", "tea", (1, 2)])
+        for rng, size in cases(30, 50):
+            calls = random_calls(rng, size, insert, insert, ("get", keys), ("scan", keys, keys))
+            check_calls("BPlusTree(3)", BPlusTree(3), Model(), calls)
 
     def test_nodes_are_searched_with_binary_search(self):
         tree = build(500, [range(start, start + 800, 2) for start in range(0, 200_000, 800)], 501)

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 from cache_aside_backends import CacheError, Entry, SourceError
 from cache_aside_ttl import CacheAside
 
-from practice import TestCase, Valid, fresh
+from practice import TestCase, Valid, cases, fresh, random_calls, similar_names
 
 MISS = ["cache.get", "source.read", "cache.set"]
 
@@ -127,6 +127,21 @@ class Tests(TestCase):
             else:
                 world.get("7", value, MISS)
             world.put("7", "coffee", SourceError if "source.write" in failing else None)
+
+    def test_matches_the_model_on_random_calls(self):
+        for rng, size in cases(30, 20):
+            world, keys = World({}), rng.sample(similar_names("key"), 3)
+            get, put = ("get", keys), ("put", keys, ["", "tea", "None"])
+            for method, key, *value in random_calls(rng, size, get, get, put):
+                world.now += rng.choice([0, 0, 2.5, 30])
+                world.failing = rng.choice([[], [], [], ["cache.get"], ["cache.set"]])
+                world.log += [f"{name} fails in the next call" for name in world.failing]
+                entry = None if "cache.get" in world.failing else world.entries.get(key)
+                if method == "put":
+                    world.put(key, *value)
+                else:
+                    is_hit = entry is not None and world.now < entry.expires
+                    world.get(key, world.rows.get(key), MISS[:1] if is_hit else MISS)
 
     def test_jitter_comes_from_rng(self):
         world, rng = World({"7": "tea"}), Random(1)

@@ -4,7 +4,7 @@ from itertools import permutations
 
 from hash_ring_virtual_nodes import HashRing
 
-from practice import TestCase, cases, fresh, similar_names
+from practice import OverBudget, TestCase, cases, counted, fresh, random_calls, similar_names
 
 
 def sha256(text):
@@ -44,9 +44,9 @@ def check(steps, hash_fn=sha256, keys=KEYS, counts=()):
             start = hash_fn(key)
             order = [n for at, n in points if at >= start] + [n for _, n in points]
             order = list(dict.fromkeys(order))
-            results = [(f"owner({key!r})", ring.owner(key), order[0] if order else None)]
+            results = [(f"owner({key!r})", ring.owner(fresh(key)), order[0] if order else None)]
             results += [
-                (f"replicas({key!r}, {n})", ring.replicas(key, n), order[:n]) for n in counts
+                (f"replicas({key!r}, {n})", ring.replicas(fresh(key), n), order[:n]) for n in counts
             ]
             for call, actual, expected in results:
                 if actual != expected:
@@ -58,6 +58,14 @@ def check(steps, hash_fn=sha256, keys=KEYS, counts=()):
 
 def adding(nodes):
     return [("add", node, 1) for node in nodes]
+
+
+def limit_reads(ring, limit):
+    """Makes the ring's long lists count their reads, because a scan needn't compare anything."""
+    for name in [*getattr(ring, "__dict__", ()), *getattr(ring, "__slots__", ())]:
+        points = getattr(ring, name, None)
+        if type(points) in (list, tuple) and len(points) > limit:
+            setattr(ring, name, counted(points, limit).build(points))
 
 
 class Tests(TestCase):
@@ -114,10 +122,10 @@ class Tests(TestCase):
 
     def test_matches_the_model_on_random_changes(self):
         for rng, size in cases(16, 8):
-            steps = [
-                rng.choice([("add", node, 1), ("add", node, rng.randint(0, 2)), ("remove", node)])
-                for node in rng.choices("abcd", k=size)
-            ]
+            nodes = rng.sample(similar_names("node"), 4)
+            steps = random_calls(
+                rng, size, ("add", nodes), ("add", nodes, range(3)), ("remove", nodes)
+            )
             check(steps, rng.choice([sha256, sha256_mod_64]), rng.sample(KEYS, 5), [2, 4])
 
     def test_lookup_does_not_scan_or_copy_the_ring(self):
@@ -164,3 +172,19 @@ class Tests(TestCase):
                         self.fail(
                             f"{call} on 10,000 points: too many {what} (the limit is {limit:,})"
                         )
+
+    def test_lookup_reaches_its_first_point_by_index(self):
+        ring = HashRing(
+            lambda text: int(text[2:]) * 10 + int(text[0]) if "#" in text else int(text)
+        )
+        for node in "1234":
+            ring.add(node, 25)
+        ring.owner("0"), ring.replicas("0", 3)
+        limit_reads(ring, 2 * 250)
+        try:
+            ring.owner("12345"), ring.replicas("12355", 3)
+        except OverBudget:
+            raise AssertionError(
+                "owner and replicas on 10,000 points: over 250 list items read per lookup\n"
+                "Access the points by index. Even `islice` reads every item that it skips."
+            ) from None

@@ -1,7 +1,7 @@
 from shortener_request_path import KeyReused, RateLimited, Unavailable, create, encode, resolve
 from shortener_services import Cached, Down, Link, Services
 
-from practice import TestCase, cases, fresh
+from practice import TestCase, cases, fresh, similar_names
 
 URL, OTHER = "https://shop.test/tea", "https://shop.test/Gâteau/?a#b "
 FULL_PATH = ["cache_get", "read_follower", "read_leader", "cache_set"]
@@ -126,6 +126,9 @@ class Tests(TestCase):
         for url in [OTHER, URL.upper(), URL + "/", URL[:-1]]:
             world.create("k1", url, "KeyReused")
         world.resolve("Q0u", URL)
+        world = World()
+        for key, code in [*zip(similar_names("key"), ["Q0u", "Q0v", "Q0w"])] * 2:
+            world.create(key, f"{URL}/{key}", code)
 
     def test_retry_finishes_a_create_that_failed_at_any_call(self):
         writes = ["insert_record", "insert_link"]
@@ -144,6 +147,9 @@ class Tests(TestCase):
             world = World()
             world.rival = Link("won", URL)
             world.create("k1", url, expected)
+        world = World()
+        world.rival, world.failing = Link("won", URL), ["insert_link"]
+        world.create("k1", URL, "Unavailable")
 
     def test_links_resolve_while_machines_fail_and_recover(self):
         for rng, size in cases(12, 8):

@@ -3,7 +3,7 @@ from math import ceil
 
 from token_bucket_exact import RateLimited, TokenBucket
 
-from practice import TestCase, cases, expect
+from practice import TestCase, cases, expect, fresh
 
 SECOND = 10**9
 YEAR = 365 * 86_400 * SECOND
@@ -30,13 +30,13 @@ def describe(outcome):
 def check(capacity, per_sec, calls, start=0):
     """Each call is a time and the number of tokens to take."""
     now = start
-    bucket = TokenBucket(capacity, per_sec, lambda: now)
+    bucket = TokenBucket(capacity, per_sec, lambda: fresh(now))
     log = [f"at {now:,} ns: TokenBucket(capacity={capacity}, per_sec={per_sec})"]
     for call, expected in zip(calls, model(capacity, per_sec, start, calls)):
         now, n = call
         log.append(f"at {now:,} ns: take({n})")
         try:
-            bucket.take(n)
+            bucket.take(fresh(n))
             actual = "allowed"
         except RateLimited as error:
             actual = error.retry_after
@@ -106,8 +106,9 @@ class Tests(TestCase):
 
     def test_matches_the_model_on_random_calls(self):
         for rng, size in cases(300, 14):
-            now, calls = 100 * SECOND, []
+            now, calls, unit = 100 * SECOND, [], rng.choice([1, 1, 1_000])
             for _ in range(size):
                 now += rng.choice([0, 1, SECOND // 3, SECOND, rng.randint(-SECOND, SECOND)])
-                calls.append((now, rng.randint(0, 4)))
-            check(rng.randint(0, 6), rng.choice([0, 1, 3, 7]), calls, start=100 * SECOND)
+                calls.append((now, unit * rng.randint(0, 4)))
+            capacity, per_sec = unit * rng.randint(0, 6), unit * rng.choice([0, 1, 3, 7])
+            check(capacity, per_sec, calls, start=100 * SECOND)

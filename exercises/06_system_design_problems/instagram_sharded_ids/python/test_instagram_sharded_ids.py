@@ -2,7 +2,7 @@ from itertools import cycle, groupby
 
 from instagram_sharded_ids import IdGenerator, SequenceExhausted, ShardMap, compose, split
 
-from practice import TestCase, cases
+from practice import LARGE_IDS, TestCase, cases, check_calls, fresh, random_calls
 
 RESTART = "restart"
 
@@ -31,14 +31,14 @@ def check(steps, shard=5, last=None):
         reads += 1
         if reads > 100:
             raise AssertionError("next_id keeps reading the clock, but it must not wait")
-        return now
+        return fresh(now)
 
-    generator = IdGenerator(shard, clock, last)
+    generator = IdGenerator(shard, clock, fresh(last))
     start = f"shard {shard}, last ID: {describe(last)}"
     for i, step in enumerate(steps):
         reads = 0
         if step == RESTART:
-            generator = IdGenerator(shard, clock, last)
+            generator = IdGenerator(shard, clock, fresh(last))
             continue
         now = step
         if last is None or now > last >> 23:
@@ -58,6 +58,24 @@ def check(steps, shard=5, last=None):
             raise AssertionError(
                 f"{call}\nexpected: {describe(expected)}\nactual:   {describe(actual)}"
             )
+
+
+class ShardModel:
+    """Has 2,000 shards on 300 servers."""
+
+    def __init__(self):
+        self.moved = {}
+
+    def shard_of_user(self, user_id):
+        return user_id % 2000
+
+    def server_of(self, photo_id):
+        shard = photo_id >> 10 & 8191
+        return self.moved.get(shard, shard % 300)
+
+    def move_shard(self, shard, server):
+        self.moved[shard] = server
+        return ...
 
 
 class Tests(TestCase):
@@ -82,6 +100,7 @@ class Tests(TestCase):
 
     def test_millisecond_has_1024_ids(self):
         check([7] * 1026 + [8, 8])
+        check([7] * 1024 + [8] * 1025 + [9])
 
     def test_no_duplicate_ids_when_the_clock_jumps_backward(self):
         check([9, 9, 4, 5, 9, 10, 0])
@@ -129,3 +148,11 @@ class Tests(TestCase):
                     photo_id = pack(1387263001, shard, 905)
                     call = f"{', '.join(log)}\nserver_of({photo_id}), an ID from shard {shard}"
                     expect(call, shard_map.server_of(photo_id), moved.get(shard, shard % 3))
+
+    def test_shard_map_matches_the_model_on_random_calls(self):
+        shards = [0, 299, 300, 1999]
+        methods = [("move_shard", shards, [0, 299, 300]), ("shard_of_user", [0, 2000, *LARGE_IDS])]
+        methods += [("server_of", [pack(2**41 - 1, shard, 1023) for shard in shards])]
+        for rng, size in cases(20, 30):
+            calls = random_calls(rng, size, *methods)
+            check_calls("ShardMap(2000, 300)", ShardMap(2000, 300), ShardModel(), calls)

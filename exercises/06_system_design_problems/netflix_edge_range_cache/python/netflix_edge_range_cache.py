@@ -25,9 +25,8 @@ returns 206, "bytes 2-5/10" and CDEF. A subsequent request for "bytes=4-7" fetch
 
 How it's tested: responses and fetches are compared with a model. The tests also inject origin
 failures and replace the file in the middle of a request. Concurrent viewers run in many
-interleavings, which a scheduler chooses whenever a thread takes a lock or calls the origin. Wait
-with the classes in `threading`, such as `Condition`, `Lock` or `Event`. Don't sleep or start
-threads of your own, because the scheduler can't control either.
+interleavings, chosen by a scheduler that may switch threads at any statement. Wait with the classes
+in `threading`, such as `Condition`, `Lock` or `Event`. Don't sleep or start threads of your own.
 """
 
 from __future__ import annotations

@@ -1,11 +1,14 @@
+import thread_scheduler  # This patches `threading`, so it has to come before the answer.
+
+# isort: split
 from functools import partial
 
-# This must be imported before the answer, because it replaces the locks in `threading`.
-import edge_scheduler as scheduler
+import netflix_edge_range_cache
 from edge_http import OriginError, RangeNotSatisfiable, Request, Response, parse_range
 from netflix_edge_range_cache import Edge
 
-from practice import TestCase, cases, fresh
+from practice import Rejected, TestCase, cases, fresh
+from thread_scheduler import concurrently, pause, races, uninterrupted
 
 VERSIONS = {"v1": b"ABCDEFGHIJ", "v2": b"klmnopqrstuvw", "v3": b"0123456"}
 
@@ -31,6 +34,8 @@ def model(request, etag):
 class World:
     """The origin. `events` maps a fetch's number to "fail", or to a new version of the files."""
 
+    latest = None
+
     def __init__(self, chunk_size=4, capacity=99, events=()):
         self.etag, self.events, self.fetches, self.in_flight = "v1", dict(events), [], set()
         self.chunk_size, self.responses, self.gate = chunk_size, {}, lambda path, start: True
@@ -38,10 +43,11 @@ class World:
         for number, event in self.events.items():
             what = "fails" if event == "fail" else f"finds the files replaced with {event}"
             self.log.append(f"fetch number {number} {what}")
+        World.latest = self
         self.edge = Edge(self, chunk_size, capacity)
 
     def head(self, path):
-        scheduler.pause()
+        pause()
         return fresh(self.etag), len(content(path, self.etag))
 
     def fetch(self, path, start, length):
@@ -54,7 +60,7 @@ class World:
             self.fail(f"a fetch asked for {length} bytes, which is more than one chunk")
         event = self.events.get(len(self.fetches))
         self.in_flight.add((path, start))
-        scheduler.pause(lambda: self.gate(path, start))
+        pause(lambda: self.gate(path, start))
         self.in_flight.discard((path, start))
         if event == "fail":
             raise OriginError
@@ -68,32 +74,29 @@ class World:
         if actual != expected:
             self.fail(f"{what}\nexpected: {expected}\nactual:   {actual}")
 
-    def run(self, requests, seed=0):
-        """Handles the requests concurrently, and returns the responses."""
+    def run(self, requests, together):
+        """Handles the requests with `concurrently` or in a race, and returns the responses."""
 
         def view(i):
-            self.responses[i] = self.edge.handle(requests[i])
+            self.responses[i] = self.edge.handle(fresh(requests[i]))
+            return self.responses[i]
 
         self.responses.clear()
-        try:
-            scheduler.run_threads([partial(view, i) for i in range(len(requests))], seed)
-        except scheduler.Stuck as error:
-            raise AssertionError("\n".join([*self.log, str(error)])) from None
-        return [self.responses[i] for i in range(len(requests))]
+        return together(*(partial(view, i) for i in range(len(requests))))
 
     def get(self, request, fetches=None, expected=None):
         self.log.append(repr(request))
         before = len(self.fetches)
-        [actual] = self.run([request])
+        actual = uninterrupted(self.edge.handle, fresh(request))
         self.expect("the response:", actual, expected or model(request, self.etag)[0])
         if fetches is not None:
             self.expect(
                 "the offsets fetched:", [start for _, start in self.fetches[before:]], fetches
             )
 
-    def view_together(self, requests, seed, failures=0):
+    def view_together(self, requests, together=concurrently, failures=0):
         self.log += ["at the same time:", *(f"  {request}" for request in requests)]
-        responses = self.run(requests, seed)
+        responses = self.run(requests, together)
         self.expect("the number of 502 responses:", responses.count(Response(502)), failures)
         for request, response in zip(requests, responses):
             if response != Response(502):
@@ -105,17 +108,32 @@ def part(spec, path="/a", if_range=None):
     return Request(path, f"bytes={spec}", if_range)
 
 
+def schedules(count):
+    """Runs a test under `count` schedules, and adds the requests to the report of a deadlock."""
+
+    def run(test):
+        try:
+            thread_scheduler.explore(test, netflix_edge_range_cache, count, timeouts=True)
+        except Rejected as error:
+            raise Rejected("\n".join([*World.latest.log, str(error)])) from None
+
+    return lambda test: lambda self: run(partial(test, self))
+
+
 class Tests(TestCase):
+    @schedules(1)
     def test_responds_with_200_206_or_416(self):
         for spec in ["2-5", "4-7", "0-0", "-3", "8-99", "0-", "10-", "-0", "5-2"]:
             World().get(part(spec))
         World().get(Request("/a"))
 
+    @schedules(1)
     def test_range_applies_only_when_if_range_matches(self):
         for if_range in ["v1", "v2", ""]:
             for request in [part("2-5"), part("10-"), Request("/a")]:
                 World().get(Request("/a", request.range, if_range))
 
+    @schedules(1)
     def test_fetches_only_missing_chunks(self):
         world = World()
         for spec, fetches in [("10-", []), ("2-5", [0, 4]), ("4-7", []), ("-3", [8])]:
@@ -125,6 +143,7 @@ class Tests(TestCase):
             for request in [Request("/a"), part("0-"), part("0-99")]:
                 World(chunk_size).get(request, list(range(0, 10, chunk_size)))
 
+    @schedules(1)
     def test_evicts_the_least_recently_used_chunks(self):
         for rng, size in cases(40, 10):
             chunk_size = rng.randint(1, 4)
@@ -133,7 +152,7 @@ class Tests(TestCase):
             for _ in range(size):
                 first, fetches = rng.randrange(10), []
                 request = part(
-                    f"{first}-{first + rng.choice([0, 2, 9])}", rng.choice(["/a", "/a", "/b"])
+                    f"{first}-{first + rng.choice([0, 2, 9])}", rng.choice(["/a", "/a", "/a1"])
                 )
                 for start in model(request, "v1")[1]:
                     key = (request.path, start - start % chunk_size)
@@ -143,11 +162,13 @@ class Tests(TestCase):
                         del cached[next(iter(cached))]
                 world.get(request, fetches)
 
+    @schedules(1)
     def test_failed_fetch_caches_and_evicts_nothing(self):
         world = World(4, 4, {2: "fail"})
         world.get(Request("/a"), [0, 4], Response(502))
         world.get(part("0-7"), [4])
 
+    @schedules(1)
     def test_replaced_file_is_not_served_from_old_chunks(self):
         world = World()
         for world.etag in ["v1", "v2", "v3"]:
@@ -155,42 +176,60 @@ class Tests(TestCase):
             world.get(Request("/a"))
             world.get(part("2-5"), [])
 
+    @schedules(1)
     def test_request_restarts_when_the_file_is_replaced_midway(self):
         flapping = {i: "v2" if i % 2 else "v3" for i in range(1, 13)}
         for events in [{1: "v2"}, {2: "v3"}, {2: "v2", 3: "v1"}, flapping]:
             for request in [Request("/a"), part("-7"), part("7-"), part("2-5", if_range="v1")]:
                 World(events=events).get(request)
 
+    @schedules(20)
     def test_concurrent_viewers_cause_one_fetch_per_chunk(self):
-        for seed in range(20):
-            world = World()
-            world.view_together([Request("/a"), part("2-5"), part("4-")], seed)
-            world.expect(
-                "the offsets fetched:", sorted(start for _, start in world.fetches), [0, 4, 8]
-            )
+        world = World()
+        world.view_together([Request("/a"), part("2-5"), part("4-")])
+        world.expect("the offsets fetched:", sorted(start for _, start in world.fetches), [0, 4, 8])
 
+    @schedules(10)
     def test_fetch_does_not_block_other_chunks(self):
-        for seed in range(10):
-            world = World()
-            world.get(part("8-9"))
-            world.log.append("the first chunk of /a doesn't arrive until the other requests finish")
-            world.gate = lambda *chunk, w=world: chunk != ("/a", 0) or len(w.responses) >= 2
-            world.view_together([part("0-3"), part("0-1"), part("4-7"), part("8-9")], seed)
+        world = World()
+        world.get(part("8-9"))
+        world.log.append("the first chunk of /a doesn't arrive until the other requests finish")
+        world.gate = lambda *chunk: chunk != ("/a", 0) or len(world.responses) >= 2
+        world.view_together([part("0-3"), part("0-1"), part("4-7"), part("8-9")])
 
+    @schedules(10)
     def test_fetch_does_not_block_other_files(self):
-        for seed in range(10):
-            world = World()
-            world.log.append("the first chunk of /a doesn't arrive until the other request ends")
-            world.gate = lambda *chunk, w=world: chunk != ("/a", 0) or len(w.responses) >= 1
-            world.view_together([part("0-3"), part("0-3", "/b")], seed)
+        world = World()
+        world.log.append("the first chunk of /a doesn't arrive until the other request ends")
+        world.gate = lambda *chunk: chunk != ("/a", 0) or len(world.responses) >= 1
+        world.view_together([part("0-3"), part("0-3", "/b")])
 
+    @schedules(20)
     def test_waiters_continue_after_a_failed_fetch(self):
-        for seed in range(20):
-            world = World(events={1: "fail", 2: "fail"})
-            world.view_together([part("0-3")] * 4, seed, failures=2)
-            world.expect("the number of fetches:", len(world.fetches), 3)
+        world = World(events={1: "fail", 2: "fail"})
+        world.view_together([part("0-3")] * 4, failures=2)
+        world.expect("the number of fetches:", len(world.fetches), 3)
 
+    @schedules(8)
     def test_waiters_continue_when_their_chunk_is_evicted_or_replaced(self):
-        for seed in range(20):
-            world = World(4, 4, {seed % 3 + 1: "v2"} if seed % 2 else {})
-            world.view_together([part("0-7"), part("0-7"), part("4-9")], seed)
+        for events in [{}, {1: "v2"}, {2: "v2"}, {3: "v2"}]:
+            World(4, 4, events).view_together([part("0-7"), part("0-7"), part("4-9")])
+
+    @schedules(1)
+    def test_racing_misses_cause_one_fetch(self):
+        for race in races():
+            world = World()
+            world.view_together([part("0-3")] * 2, race)
+            world.expect("the number of fetches:", len(world.fetches), 1)
+
+    @schedules(1)
+    def test_hit_or_miss_races_with_an_eviction(self):
+        for spec in ["0-1", "2-3"]:
+            for race in races():
+                world = World(2, 2)
+                world.get(part("0-1"))
+                world.view_together([part(spec), part("4-5")], race)
+                world.events = dict.fromkeys(range(9), "fail")
+                responses = [world.edge.handle(part(each)) for each in (spec, "4-5")]
+                cached = 2 - responses.count(Response(502))
+                world.expect("how many of these two chunks are cached afterward:", cached, 1)

@@ -28,6 +28,8 @@ class World:
                 follow(self.store, *args)
                 self.at_most("timeline writes", self.store.writes, 1)
                 self.at_most("IDs requested at a time", self.store.largest_count, cap + 1)
+            elif name == "home":
+                self.page(*args)
             else:
                 getattr(self.truth, name)(*args)
                 getattr(self.store, name)(*args)
@@ -47,7 +49,8 @@ class World:
         feed.sort(reverse=True)
         expected = Page(feed[:limit], feed[limit - 1] if len(feed) > limit else None)
         self.store.reads = self.store.largest_count = 0
-        actual, call = home(self.store, reader, before, limit), f"home({reader}, {before}, {limit})"
+        actual = home(self.store, fresh(reader), fresh(before), limit)
+        call = f"home({reader}, {before}, {limit})"
         if actual != expected:
             self.fail(f"{call}\nexpected: {expected}\nactual:   {actual}")
         self.at_most(f"{call}, IDs requested at a time", self.store.largest_count, limit + 1)
@@ -123,10 +126,11 @@ class Tests(TestCase):
     def test_matches_the_model_on_random_histories(self):
         for rng, size in cases(120, 24, min_size=4):
             script = []
-            for i in range(1, size):
+            for i in range(990, 989 + size):
                 reader = rng.choice(["zed", "zed", "yan", "cy"])
-                author = rng.choice(["ann", "bob", "star"])
+                author = rng.choice(["ann", "anna", "star"])
                 calls = [("post", author, i), ("follow", reader, author)]
-                calls += [("unfollow", reader, author), ("delete", rng.randint(1, i))]
-                script += rng.choices(calls, [5, 4, 1, 2])
+                calls += [("unfollow", reader, author), ("delete", rng.randint(990, i))]
+                calls += [("home", reader, None, 2)]
+                script += rng.choices(calls, [5, 4, 1, 2, 1])
             check(rng.randint(1, 4), script)

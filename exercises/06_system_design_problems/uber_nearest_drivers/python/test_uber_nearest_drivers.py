@@ -3,7 +3,7 @@ from random import Random
 from driver_grid import Grid, Place, cell_of, meters, nearest_possible, work
 from uber_nearest_drivers import Dispatch, geohash
 
-from practice import LARGE_IDS, TestCase, cases, fresh
+from practice import LARGE_IDS, TestCase, cases, fresh, random_calls
 
 HERE, NEAR, FAR = Place(0.005, 0.005), Place(0.005, 0.006), Place(0.005, 0.025)
 
@@ -161,21 +161,21 @@ class Tests(TestCase):
             [offer, accept, accept, ("decline", 1, 0), 20, ALL, offer, finish, ALL, offer],
         )
         check([HERE, NEAR], [offer, finish, ALL, ("accept", 1, 1), accept, finish, ALL, accept])
+        for report in ([], [("update", 0, FAR)]):  # Only `update` counts as a report.
+            check([HERE], [10, offer, accept, *report, ALL, 20, finish, ALL])
 
     def test_matches_the_model_on_random_calls(self):
-        for rng, size in cases(400, 30):
-            steps = []
-            for _ in range(size):
-                trip, driver, place = (
-                    rng.choice([0, *LARGE_IDS[:2]]),
-                    rng.choice([0, 1, 2, LARGE_IDS[0]]),
-                    rng.choice([HERE, NEAR, FAR]),
-                )
-                calls = [
-                    ("offer", trip, place),
-                    ("accept", trip, driver),
-                    ("decline", trip, driver),
-                ]
-                calls += [("finish", driver), ("update", driver, place), ("nearest", place, 2), 5]
-                steps += rng.choices(calls, [3, 4, 3, 1, 2, 1, 3])
-            check([HERE, NEAR, FAR], [*steps, ALL])
+        trips, drivers, places = [0, *LARGE_IDS[:2]], [0, 1, 2, LARGE_IDS[0]], [HERE, NEAR, FAR]
+        methods = [
+            ("offer", trips, places),
+            ("accept", trips, drivers),
+            ("decline", trips, drivers),
+            ("wait",),
+        ] * 3
+        methods += [("update", drivers, places)] * 2 + [
+            ("finish", drivers),
+            ("nearest", places, [2]),
+        ]
+        for rng, size in cases(300, 36):
+            steps = [5 if call == ("wait",) else call for call in random_calls(rng, size, *methods)]
+            check(places, [*steps, ALL])

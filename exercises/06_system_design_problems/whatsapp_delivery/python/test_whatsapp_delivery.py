@@ -3,7 +3,7 @@ from copy import deepcopy
 from chat_frames import Ack, Message, Receipt, Resume, Send, Status, Stored
 from whatsapp_delivery import Disk, Phone, Server
 
-from practice import TestCase, cases
+from practice import TestCase, cases, check_calls, fresh, random_calls
 
 RESTART = "the server restarts"
 
@@ -38,7 +38,7 @@ def check_server(members, steps):
             expected = [(to, Receipt(*lowest[to])) for to in everyone]
             if isinstance(frame, Resume):
                 expected += [(sender, m) for m in history.values() if m.seq > delivered[sender]]
-        actual = server.on_frame(sender, frame)
+        actual = server.on_frame(fresh(sender), fresh(frame))
         frames = (
             sorted(out, key=lambda p: (p[0], type(p[1]).__name__)) for out in (actual, expected)
         )
@@ -51,12 +51,58 @@ def check_phone(steps):
     phone, log = Phone(), []
     for method, *args, expected in steps:
         log.append(f"{method}({', '.join(map(repr, args))})")
-        expect(log, getattr(phone, method)(*args), expected)
+        expect(log, getattr(phone, method)(*fresh(args)), expected)
     return phone, log
 
 
 def sends(count, sender=0):
     return [(sender, Send(i, f"m{i}")) for i in range(count)]
+
+
+class PhoneModel:
+    def __init__(self):
+        self.shown, self.sent, self.seqs, self.receipts, self.seen = [], [], {}, [], 0
+
+    def send(self, text):
+        self.sent.append(Send(len(self.sent), text))
+        return self.sent[-1]
+
+    def on_connect(self):
+        pending = [frame for frame in self.sent if frame.local_id not in self.seqs]
+        return [Resume(len(self.shown), self.seen), *pending]
+
+    def on_frame(self, frame):
+        if isinstance(frame, Message):
+            self.shown += [] if frame in self.shown else [frame]
+            return Ack(len(self.shown), self.seen)
+        if isinstance(frame, Stored):
+            self.seqs[frame.local_id] = frame.seq
+        else:
+            self.receipts.append(frame)
+
+    def read(self):
+        self.seen = len(self.shown)
+        return Ack(self.seen, self.seen)
+
+    def status(self, local_id):
+        if (seq := self.seqs.get(local_id)) is None:
+            return Status.PENDING
+        if any(receipt.read >= seq for receipt in self.receipts):
+            return Status.READ
+        is_delivered = any(receipt.delivered >= seq for receipt in self.receipts)
+        return Status.DELIVERED if is_delivered else Status.SENT
+
+    def methods(self):
+        """Lists the possible calls. The server stores this phone's messages out of order."""
+        return [
+            ("send", ["", "ok"]),
+            ("on_connect",),
+            ("read",),
+            ("on_frame", lambda: [*self.shown[-2:], Message(len(self.shown) + 1, 1, "ok")]),
+            ("on_frame", lambda: [Stored(n, 1_000 + (n ^ 1)) for n in range(len(self.sent))]),
+            ("on_frame", [Receipt(1_000 + n, 1_000 + n - lag) for n in range(3) for lag in (0, 3)]),
+            *[("status", lambda: range(len(self.sent)))] * 2,
+        ]
 
 
 class Tests(TestCase):
@@ -68,6 +114,7 @@ class Tests(TestCase):
         check_server(
             2, [second, first, (1, Send(0, "ok")), second, (0, Ack(3, 0)), (1, Ack(3, 0)), first]
         )
+        check_server(12, [(1, Send(10, "ok")), (11, Send(0, "ok"))])
 
     def test_message_is_kept_until_all_have_acknowledged_it(self):
         acks = [
@@ -89,6 +136,17 @@ class Tests(TestCase):
 
     def test_long_offline_period_loses_nothing(self):
         check_server(2, [*sends(300), (0, Send(0, "m0")), (1, Resume(0, 0))])
+
+    def test_server_matches_the_model_on_random_frames(self):
+        for rng, size in cases(25, 24):
+            steps, stored = [], set()
+            for sender in rng.choices(range(3), k=size):
+                read, delivered = sorted(rng.choices(range(len(stored) + 1), k=2))
+                send = Send(rng.choice([0, 1, 10, 1_000]), "ok")
+                frame = rng.choice([send, Ack(delivered, read), Resume(delivered, read)])
+                stored |= {(sender, send)} if frame == send else set()
+                steps += [(sender, frame)] + [RESTART] * (rng.random() < 0.1)
+            check_server(3, steps)
 
     def test_phone_resends_only_unstored_messages(self):
         a, b, c = Send(0, "ok"), Send(1, "ok"), Send(2, "")
@@ -123,6 +181,12 @@ class Tests(TestCase):
         ]:
             steps += [("on_frame", frame, None), ("status", 0, first), ("status", 1, second)]
         check_phone([*steps, ("on_connect", [Resume(0, 0)])])
+
+    def test_phone_matches_the_model_on_random_calls(self):
+        for rng, size in cases(40, 40):
+            model = PhoneModel()
+            calls = random_calls(rng, size, *model.methods())
+            check_calls("Phone()", Phone(), model, calls, state=["shown"])
 
     def test_all_phones_converge_after_the_network_recovers(self):
         for rng, size in cases(60, 100):

@@ -2,17 +2,18 @@ from itertools import product
 
 from vector_clock import Causality, VectorClock, maximal
 
-from practice import TestCase, cases
+from practice import TestCase, cases, fresh
 
 SMALL = [
     {node: count for node, count in zip("abc", counts) if count is not None}
     for counts in product([None, 0, 1, 3], repeat=3)
 ]
 SMALL += [{"b": 1, "a": 3}, {"eu-1": 999, "a": 10}, {"a": 9, "eu-1": 1000}]
+SMALL += [{"eu-10": 1000}, {"eu-1": 1000, "EU-1": 2**53}, {"eu-1": 1000, "EU-1": 2**53 + 1}]
 
 
 def clock(counters):
-    return VectorClock(dict(counters))
+    return VectorClock(fresh(counters))
 
 
 def nonzero(counters):
@@ -41,6 +42,7 @@ def check_update(method, a, b, expected, *node):
     getattr(ours, method)(*node, theirs)
     call = f"{a}.{method}({', '.join(map(repr, [*node, b]))})"
     same(f"the counters after {call}", nonzero(expected), nonzero(ours.counters))
+    same(f"the clocks share a dictionary after {call}", False, ours.counters is theirs.counters)
     ours.increment("a")
     same(f"the argument after {call} and increment('a')", b, theirs.counters)
 
@@ -56,24 +58,26 @@ def check_maximal(clocks, values=None):
     ]
     call = f"maximal({list(zip(clocks, values))})"
     same(call, expected, [(nonzero(c.counters), value) for c, value in maximal(versions)])
-    same(f"the list after {call}", before, [(nonzero(c.counters), value) for c, value in versions])
+    after = [(c.counters, value) for c, value in versions]
+    same(f"the list after {call}", list(zip(clocks, values)), after)
 
 
 class Tests(TestCase):
     def test_increment_changes_one_counter(self):
         for a, node in product(SMALL, ["a", "c", "eu-1"]):
             ours = clock(a)
-            ours.increment(node)
+            ours.increment(fresh(node))
             expected = nonzero(incremented(a, node))
             same(f"the counters after {a}.increment({node!r})", expected, nonzero(ours.counters))
 
     def test_merge_keeps_the_larger_counters(self):
-        for a, b in product(SMALL, repeat=2):
+        for a, b in product(SMALL[::3], SMALL):
             check_update("merge", a, b, merged(a, b))
 
     def test_receive_merges_and_then_increments(self):
-        for a, b in product(SMALL[::2], SMALL):
+        for a, b in product(SMALL[::3], SMALL):
             check_update("receive", a, b, incremented(merged(a, b), "b"), "b")
+        check_update("receive", {"eu-1": 5}, {"eu-1": 999}, {"eu-1": 1000}, fresh("eu-1"))
 
     def test_compare_distinguishes_the_four_cases(self):
         orders = [[Causality.CONCURRENT, Causality.BEFORE], [Causality.AFTER, Causality.EQUAL]]
@@ -91,6 +95,7 @@ class Tests(TestCase):
     def test_maximal_keeps_the_first_of_equal_versions(self):
         check_maximal([{"a": 1}, {"b": 1}, {"a": 1}])
         check_maximal([{"a": 1, "b": 0}, {"a": 1}])
+        check_maximal([{"eu-1": 1000}, {"eu-10": 1000}, {"eu-1": 1000}])
 
     def test_maximal_ignores_the_values(self):
         clocks = [{"a": 1}, {"b": 1}, {"c": 1}, {"a": 2}]

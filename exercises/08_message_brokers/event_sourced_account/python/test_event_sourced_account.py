@@ -1,4 +1,4 @@
-from dataclasses import replace
+from functools import reduce
 from itertools import product
 
 from event_sourced_account import (
@@ -15,22 +15,16 @@ from event_sourced_account import (
     handle,
 )
 
-from practice import LARGE_IDS, Rejected, TestCase, expect, fresh, show
+from practice import LARGE_IDS, Rejected, TestCase, cases, expect, fresh, random_calls, show
 
 STATUSES = ("new", "active", "frozen", "closed")
 ERRORS = (WrongStatus, BadAmount, InsufficientFunds, BalanceNotZero, Conflict, ConnectionError)
 HISTORY = [(1, Event("opened")), (2, Event("deposited", 50)), (3, Event("withdrew", 20))]
 
 
-def received(value):
-    if isinstance(value, (Account, Command, Event)):
-        return replace(value, **fresh(vars(value)))
-    return fresh(value)
-
-
 def outcome(function, *args):
     try:
-        return function(*map(received, args))
+        return function(*fresh(args))
     except ERRORS as error:
         return f"raises {type(error).__name__}"
 
@@ -56,7 +50,7 @@ class Stream:
 
     def load(self):
         self.step("load")
-        return list(self.records)
+        return fresh(self.records)
 
     def append(self, expected_version, command_id, events):
         self.step("append")
@@ -123,6 +117,12 @@ class Tests(TestCase):
         for account in (Account("active", 1), Account("active", -9)):
             check(decide, account, Command("close"), expected="raises BalanceNotZero")
             check(decide, account, Command("deposit", 1), expected=[Event("deposited", 1)])
+        for cents in LARGE_IDS:
+            command = Command("withdraw", cents)
+            check(decide, Account("active", cents), command, expected=[Event("withdrew", cents)])
+            check(
+                decide, Account("active", cents - 1), command, expected="raises InsufficientFunds"
+            )
 
     def test_handle_appends_all_events_at_once(self):
         opened = [(0, Event("opened"))]
@@ -145,6 +145,9 @@ class Tests(TestCase):
             stream = Stream([(command_id, Event("opened"))])
             what = f"the stream has the ID {command_id}"
             check_handle(what, stream, command_id, Command("open"), Account("active"), [], 0)
+        stream = Stream([*HISTORY, *((n, Event("withdrew", 1)) for n in range(4, 304))])
+        what = "ID 2 is followed by 301 withdrawals, which overdrew the account under older rules"
+        check_handle(what, stream, 2, retries[1], Account("active", -270), [], 0)
 
     def test_a_conflict_leads_to_a_new_decision(self):
         command, rival = Command("withdraw", 25), (8, Event("withdrew", 25))
@@ -166,3 +169,18 @@ class Tests(TestCase):
             stream, command = Stream(fault=fault), Command("deposit", 1)
             check_handle(f"{fault} fails", stream, 9, command, "raises ConnectionError", [])
             expect(f"the calls to {fault} when it fails", stream.calls.count(fault), 1)
+
+    def test_handle_agrees_with_decide_and_apply_on_random_commands(self):
+        ids = [0, 1, 10, 11, 100, *LARGE_IDS, 2**53]
+        kinds = ["deposit", "withdraw", "transfer_in", "transfer_out"] * 2
+        commands = [(kind, [10, 1_000], ids) for kind in kinds]
+        commands += [(kind, [0], ids) for kind in ("open", "freeze", "close")]
+        for rng, size in cases(25, 14):
+            stream, account = Stream(HISTORY[:1]), Account("active")
+            for kind, amount, command_id in random_calls(rng, size, *commands):
+                command, is_retry = Command(kind, amount), command_id in dict(stream.records)
+                result, new = [] if is_retry else outcome(decide, account, command), []
+                if not isinstance(result, str):
+                    new = [(command_id, event) for event in result]
+                    result = account = reduce(apply, result, account)
+                check_handle(f"after {stream.records}", stream, command_id, command, result, new)

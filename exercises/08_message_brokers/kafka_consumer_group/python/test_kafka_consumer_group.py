@@ -95,7 +95,8 @@ def check(*steps, model=None):
         ]
         for what, actual, expected in pairs:
             if actual != expected:
-                calls = ", ".join(f"{m}({', '.join(map(show, a))})" for m, a in history)
+                calls = ", ".join(f"{m}({', '.join(map(show, a))})" for m, a in history[-40:])
+                calls = f"..., {calls}" if len(history) > 40 else calls
                 what = f"Coordinator{model.timeouts}, {calls}\n{what}"
                 raise Rejected(f"{what}\nexpected: {show(expected)}\nactual:   {show(actual)}")
 
@@ -133,6 +134,10 @@ class Tests(TestCase):
                 check(*start, ("heartbeat", name, generation, 1))
                 check(*start, ("sync", name, generation, {}, 1))
                 check(*start, ("commit", name, generation, P, 9, 1), ("commit", "a", 2, P, 0, 1))
+
+    def test_a_large_generation_is_compared_by_value(self):
+        requests = [("sync", "a", 257, PLAN, 0), ("heartbeat", "a", 257, 0)]
+        check(*[("join", "a", T, 0)] * 257, *requests, ("commit", "a", 257, P, 9, 0))
 
     def test_leaving_starts_or_completes_a_rebalance(self):
         steps = [
@@ -172,15 +177,18 @@ class Tests(TestCase):
 
     def test_each_topic_is_divided_among_its_subscribers(self):
         for rng, size in cases(100, 4, 0):
-            names = rng.sample(["m1", "m10", "m2", "z"], size)
-            members = {name: set(rng.sample("tuvw", rng.randint(1, 3))) for name in names}
-            counts = {topic: rng.randint(0, 7) for topic in "tuv"}
+            names = rng.sample(["m1", "m10", "m2", "Z"], size)
+            members = {
+                name: set(rng.sample(["log", "log1", "blog", "other"], rng.randint(1, 3)))
+                for name in names
+            }
+            counts = {topic: rng.choice([*range(8), 12, 13]) for topic in ("log", "log1", "blog")}
             wanted = {name: set() for name in names}
             for topic, count in counts.items():
                 readers = sorted(name for name in names if topic in members[name])
                 for number, name in enumerate(sorted((readers * count)[:count])):
                     wanted[name].add((topic, number))
-            plan = range_assign(fresh(members), dict(counts))
+            plan = range_assign(fresh(members), fresh(counts))
             if plan != wanted:
                 call = f"range_assign({show(members)}, {show(counts)}) (in the order {names})"
                 raise Rejected(f"{call}\nexpected: {show(wanted)}\nactual:   {show(plan)}")

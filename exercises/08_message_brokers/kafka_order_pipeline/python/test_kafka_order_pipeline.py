@@ -5,7 +5,7 @@ from random import Random
 from kafka_order_pipeline import Worker, key_of, topic_config
 from order_broker import INPUTS, TOPICS, Aborted, Client, Cluster, Event, Fenced
 
-from practice import Rejected, TestCase, cases, expect
+from practice import Rejected, TestCase, cases, expect, fresh
 
 FAULTS = ["aborted", "fenced before the commit", "fenced after the commit"]
 
@@ -13,7 +13,9 @@ FAULTS = ["aborted", "fenced before the commit", "fenced after the commit"]
 def events_of(story):
     """Converts "+1 -1" to the events that place and cancel order 1."""
     numbers = [(abs(int(word)), word[0] == "-") for word in story.split()]
-    return [Event(n, n % 3, 1, n % 2, n + 1, 30 * n, cancelled) for n, cancelled in numbers]
+    return [
+        Event(n, n % 3 * 257, 1, n % 2 * 257, n + 1, 30 * n, cancelled) for n, cancelled in numbers
+    ]
 
 
 def model(events):
@@ -35,7 +37,7 @@ def model(events):
 
 class Pipeline(Cluster):
     def __init__(self):
-        super().__init__({topic: topic_config(topic) for topic in TOPICS}, key_of)
+        super().__init__({topic: topic_config(fresh(topic)) for topic in TOPICS}, key_of)
         self.sent = {topic: [] for topic in TOPICS}
         self.workers, self.calls, self.declined = {}, Counter(), Counter()
 
@@ -43,7 +45,7 @@ class Pipeline(Cluster):
         if topic not in TOPICS[:4]:
             raise Rejected(f"a transaction has an event for the topic {topic!r}")
         self.sent[topic].append(event)
-        super().produce(topic, event)
+        super().produce(fresh(topic), fresh(event))
 
     def authorize(self, event):
         self.calls[event.order] += 1
@@ -60,7 +62,7 @@ class Pipeline(Cluster):
         """Polls a worker. If there is a `fault`, one of the commits in this poll gets it."""
         if (stage, number) not in self.workers:
             changelog = [(r.key, r.value) for r in self.logs[f"{stage}-changelog"][number]]
-            self.workers[stage, number] = Worker(stage, changelog, self.authorize)
+            self.workers[stage, number] = Worker(fresh(stage), fresh(changelog), self.authorize)
         client, plan = Client(self, stage, number), fault[:]
         fetched, self.next_fault = client.fetch(), lambda: plan.pop(0) if plan else None
         self.declined.clear()
@@ -119,14 +121,15 @@ def check(story, faults=(), crashes=False, cleanup=False, rng=None):
 
 
 def check_random(**options):
+    orders = [1, 2, 3, 4, 1_001, 1_002, 1_003, 1_004]
     for rng, size in cases(12, 30, 3):
-        story = " ".join(f"{rng.choice('++-')}{rng.randint(1, 8)}" for _ in range(size))
+        story = " ".join(f"{rng.choice('++-')}{rng.choice(orders)}" for _ in range(size))
         check(story, rng=rng, **options)
 
 
 class Tests(TestCase):
     def test_topics_have_valid_settings(self):
-        configs = {topic: topic_config(topic) for topic in TOPICS}
+        configs = {topic: topic_config(fresh(topic)) for topic in TOPICS}
         for topic, config in configs.items():
             valid = 4 <= config.partitions <= 16 and config.cleanup in ("delete", "compact")
             expect(f"{config} is valid for {topic}", valid, True)

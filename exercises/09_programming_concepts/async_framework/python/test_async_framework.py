@@ -1,12 +1,12 @@
 import socket
 from contextlib import ExitStack
 from functools import partial
-from itertools import count
+from itertools import count, permutations, product
 
 from async_framework import Cancelled, Deadlock, Loop
 from loop_poller import Poller
 
-from practice import Rejected, TestCase, cases, expect
+from practice import Rejected, TestCase, cases, expect, fresh
 
 
 class FakePoller(Poller):
@@ -36,7 +36,7 @@ class FakePoller(Poller):
         if timeout != 0:
             self.waits.append((sorted(readers), sorted(writers), timeout))
             self.time = max(self.time, min(times) + (self.drift.pop(0) if self.drift else 0))
-        ready = [key for key in keys if self.ready_at.get(key, self.time + 1) <= self.time]
+        ready = [fresh(key) for key in keys if self.ready_at.get(key, self.time + 1) <= self.time]
         return [fd for fd, d in ready if d == "read"], [fd for fd, d in ready if d == "write"]
 
 
@@ -73,7 +73,7 @@ class Harness(TestCase):
                 if isinstance(step, str):
                     self.log.append(f"{step}@{self.poller.time:g}")
                 else:
-                    await (self.loop.sleep(step) if isinstance(step, int) else step)
+                    await (self.loop.sleep(step) if isinstance(step, (int, float)) else step)
         except Exception as error:
             self.errors += [] if isinstance(error, Expected) else [error]
             raise
@@ -89,7 +89,7 @@ class Harness(TestCase):
                     self.poller.ready_at[fd, direction] = time
                     raise BlockingIOError
 
-        return self.loop.io(fd, direction, operation)
+        return self.loop.io(fresh(fd), fresh(direction), operation)
 
     def run_loop(self, main):
         try:
@@ -144,6 +144,14 @@ class Tests(Harness):
         results = [await waiter for waiter in waiters] + [await outcome(bad)]
         expect("several waiters on two tasks", results, ["value", "Expected"] * 3 + ["Expected"])
 
+        async def returning(value):
+            return value
+
+        for value in (0, None, Expected("returned, not raised")):
+            task = self.loop.spawn(returning(value))
+            results = [await outcome(task), await outcome(task)]
+            expect(f"awaiting a task that returns {value!r}, twice", results, [value] * 2)
+
     @on_loop
     async def test_timers_fire_in_order(self):
         for steps in [(5, "a"), (2, 3, "d"), (5, "b"), (1, "e"), (5, "c"), (0, "g"), ("f",)]:
@@ -153,6 +161,13 @@ class Tests(Harness):
         what = "a, b and c sleep for 5, d for 2 and then 3, e for 1, g for 0, and f doesn't"
         expect(what, self.log, ["f@0", "g@0", "e@1", "a@5", "b@5", "c@5", "d@5"])
         expect("the timeouts other than 0", [wait[2] for wait in self.poller.waits], [1, 1, 3, 4])
+
+    @on_loop
+    async def test_fractions_of_a_second_count(self):
+        self.spawn(0.75, "b")
+        self.spawn(0.25, "a")
+        await self.loop.sleep(1.5)
+        expect("b sleeps for 0.75, and a for 0.25", self.log, ["a@0.25", "b@0.75"])
 
     @on_loop
     async def test_the_poller_may_return_early_or_late(self):
@@ -226,6 +241,22 @@ class Tests(Harness):
         expect(
             "wait(readers, writers, timeout)", self.poller.waits[1:], [([], [], 39), ([], [], 10)]
         )
+
+    def test_cancel_leaves_the_other_direction_of_a_descriptor(self):
+        async def main(fd, canceled):
+            tasks = {way: self.spawn(self.io(fd, way, 5), way) for way in ("read", "write")}
+            await self.loop.sleep(1)
+            tasks[canceled].cancel()
+            await self.loop.sleep(9)
+
+        for fd, (canceled, other) in product([0, 1_000], permutations(["read", "write"])):
+            self.setUp()
+            self.loop = Loop(self.poller)
+            self.run_loop(main(fd, canceled))
+            what = f"a read and a write wait for descriptor {fd}, and the {canceled} is canceled"
+            expect(what, self.log, [f"{other}@5"])
+            waits = [([fd], [], 9) if other == "read" else ([], [fd], 9), ([], [], 5)]
+            expect(f"{what}: wait(readers, writers, timeout)", self.poller.waits[1:], waits)
 
     def test_cancel_leaves_the_other_timers_in_order(self):
         async def main(delays, canceled):

@@ -5,7 +5,7 @@ import fake_web
 from async_web_scraper import Config, Page, scrape
 from fake_web import Reply, Stuck, Web
 
-from practice import Rejected, TestCase, cases, expect
+from practice import Rejected, TestCase, cases, expect, fresh
 
 A, B = "http://a.test/", "http://b.test/"
 CONFIG = Config(["a.test", "b.test"], 50, total=9, per_host=9, max_bytes=999, attempts=1, backoff=2)
@@ -20,7 +20,7 @@ def crawl(site, seed=A, driver=lambda scraping: scraping, **options):
     web = Web({url: r[:] if isinstance(r, list) else [r] for url, r in site.items()})
 
     async def main():
-        web.report = await driver(scrape(web, seed, replace(CONFIG, **options)))
+        web.report = await driver(scrape(web, fresh(seed), fresh(replace(CONFIG, **options))))
         web.ended = asyncio.get_running_loop().time()
 
     try:
@@ -39,6 +39,8 @@ class Tests(TestCase):
         expect(f"{what}: the requests", web.urls, wanted)
         expect(f"{what}: the report's keys", sorted(web.report), wanted)
         expect(f"{what}: the times of the requests", web.times, [0, 1, 1, 6])
+        site = {A: Reply(301, location=B), B: Reply(301, location=A)}
+        expect("two URLs redirect to each other: the requests", crawl(site).urls, [A, B])
 
     def test_resolves_links_and_strips_fragments(self):
         site = {A + "a/b": page("../c#top", "/c", "#x", "//b.test/d/e?q=1")}
@@ -47,9 +49,15 @@ class Tests(TestCase):
         what = "the seed /a/b#s links to ../c#top, /c, #x and //b.test/d/e?q=1, which links to"
         expect(f"{what} f and ?q=2", crawl(site, A + "a/b#s").urls, wanted)
 
+    def test_similar_urls_are_different_pages(self):
+        links = ["doc", "doc/", "doc1", "DOC", "d%6Fc", "doc?a=1&b=2", "doc?b=2&a=1"]
+        wanted = sorted([A, *(A + link for link in links)])
+        expect(f"the links are {links}", crawl({A: page(*links)}).urls, wanted)
+
     def test_stays_on_the_allowed_hosts(self):
         good = ["http://a.test:8080/", "https://b.test/"]
         bad = ["ftp://a.test/", "mailto:x@a.test", "http://[", "//a.test.example/", "//ba.test/"]
+        bad += ["//www.a.test/", "httpx://a.test/"]
         expect(f"the links are {bad + good}", crawl({A: page(*bad, *good)}).urls, [A, *good])
         for link in ["http://a.test:x@c.test/", "http://a.test@c.test/", "http://c.test/a.test"]:
             expect(f"a link to {link}, whose host is c.test", crawl({A: page(link)}).urls, [A])
@@ -84,6 +92,8 @@ class Tests(TestCase):
             web = crawl(site, max_pages=limit, attempts=2)
             what = f"7 pages, max_pages={limit}: the URLs requested and the report's entries"
             expect(what, (len(set(web.urls)), len(web.report)), (count, count))
+        web = crawl({A: Reply(301, location=B)}, max_pages=1)
+        expect("max_pages=1, and the seed redirects: the requests", web.urls, [A])
 
     def test_uses_both_limits_fully(self):
         links = [A + "1", "//a.test:81/", "//a.test:82/", "https://a.test/", B + "1", B + "2"]
@@ -109,6 +119,8 @@ class Tests(TestCase):
         replies = [Reply(503, retry_after=10), busy, Reply(503, retry_after=0), page("x")]
         web, what = crawl({A: replies}, attempts=9), f"{what}; retry_after is 10, None, 0"
         expect(f"{what}; then a page with a link: request times", web.times, [0, 11, 16, 17, 18])
+        web = crawl({A: busy}, attempts=4, backoff=0.25)
+        expect("backoff=0.25, and each request takes 1 s: times", web.times, [0, 1.25, 2.75, 4.75])
 
     def test_a_waiting_retry_holds_no_permit(self):
         site = {A: page("1", "2"), A + "1": Reply(503), A + "2": Reply(503)}

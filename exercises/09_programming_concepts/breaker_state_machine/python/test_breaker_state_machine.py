@@ -1,17 +1,20 @@
-import sys
-import threading
-from concurrent.futures import Future
+import thread_scheduler  # This patches `threading`, so it has to come before the answer.
+
+# isort: split
 from dataclasses import replace
 from functools import partial
-from itertools import count
+from itertools import permutations
+from threading import Thread
 
+import breaker_state_machine
 from breaker_state_machine import Breaker, BreakerBusy, BreakerOpen, Config, Outcome
 
 from practice import TestCase, cases
+from thread_scheduler import races, settle
 
 CONFIG = Config(window=60, min_calls=4, percent=50, pause=10, max_pause=35, trials=1)
 OUTCOMES = {"S": Outcome.SUCCESS, "F": Outcome.FAILURE, "I": Outcome.IGNORED}
-LOCKS = type(threading.Lock()), type(threading.RLock())
+with_threads = thread_scheduler.explored(breaker_state_machine, schedules=1)
 
 
 def try_acquire(breaker):
@@ -112,75 +115,15 @@ class Script:
         return self
 
 
-class WatchedLock:
-    """Calls `on_wait` before a thread has to wait for the lock."""
+def action(script, name, permit):
+    """Returns a function that calls `acquire`, or reports the outcome `name` for a permit."""
+    if name == "acquire":
+        return lambda: try_acquire(script.breaker)[0]
 
-    def __init__(self, lock, on_wait):
-        self.lock, self.on_wait = lock, on_wait
+    def report():
+        script.breaker.report(script.permits[permit], Outcome[name])
 
-    def __getattr__(self, name):
-        return getattr(self.lock, name)
-
-    def acquire(self, blocking=True, timeout=-1):
-        if self.lock.acquire(False):
-            return True
-        self.on_wait()
-        return self.lock.acquire(blocking, timeout)
-
-    __enter__ = acquire
-
-    def __exit__(self, *error):
-        self.release()
-
-
-def watch_locks(breaker):
-    """Returns an event that is set when a thread waits for one of the breaker's locks."""
-    stopped = threading.Event()
-    for name in dir(breaker):
-        if isinstance(getattr(breaker, name, None), LOCKS):
-            setattr(breaker, name, WatchedLock(getattr(breaker, name), stopped.set))
-    return stopped
-
-
-def spawn(function, finished=None):
-    def run():
-        try:
-            future.set_result(function())
-        except BaseException as error:
-            future.set_exception(error)
-        if finished:
-            finished.set()
-
-    future = Future()
-    threading.Thread(target=run, daemon=True).start()
-    return future
-
-
-def races(prepare):
-    """Pauses one action at each of its lines in turn, until the other finishes or has to wait."""
-    patience = 2  # Runs out only if the second thread waits for a lock that isn't watched.
-
-    def trace(frame, event, _):
-        nonlocal patience
-        if frame.f_globals.get("__name__") != Breaker.__module__:
-            return None
-        if event == "line" and next(lines) == pause_at:
-            others.append(spawn(second, stopped))
-            if not stopped.wait(patience):
-                patience = 0.01
-        return trace
-
-    def traced():
-        sys.settrace(trace)
-        return first()
-
-    for pause_at in range(200):  # noqa: B007
-        script, first, second = prepare()
-        stopped, lines, others = watch_locks(script.breaker), count(), []
-        result = spawn(traced).result(10)
-        if not others:
-            return
-        yield script, [result, others[0].result(10)]
+    return report
 
 
 class Tests(TestCase):
@@ -234,7 +177,7 @@ class Tests(TestCase):
             for _ in range(size):
                 held = [number for number in range(len(script.permits)) if number not in reported]
                 if rng.random() < 0.2:
-                    script.at(script.now + rng.randint(1, 4))
+                    script.at(script.now + rng.choice([0.5, 1, 2, 3, 4]))
                 elif held and rng.random() < 0.5:
                     reported.add(number := rng.choice(held))
                     script.report(number, rng.choice("SFFI"))
@@ -252,69 +195,86 @@ class Tests(TestCase):
         script = Script().run("FFFF").call(42, "BreakerOpen").at(10).acquire()
         script.call(42, "BreakerBusy").acquire()
 
+    @with_threads
     def test_lock_is_not_held_while_the_function_runs(self):
         def function():
-            other = spawn(lambda: script.breaker.call(lambda: None), stopped)
-            stopped.wait(10)
-            return "it finishes" if other.done() else "it has to wait"
+            other = Thread(target=script.breaker.call, args=[int])
+            other.start()
+            settle()
+            return "it has to wait" if other.is_alive() else "it finishes"
 
         script = Script()
-        stopped = watch_locks(script.breaker)
         script.steps.append("a second thread makes a call while the first one's function runs")
-        script.expect("it finishes", spawn(lambda: script.breaker.call(function)).result(20))
+        script.expect("it finishes", script.breaker.call(function))
 
+    @with_threads
+    def test_call_that_outlasts_an_opening_has_no_effect(self):
+        script = Script()
+        script.steps.append("call() starts")
+        script.breaker.call(lambda: script.run("FFFF").at(10))
+        script.steps.append("its function returns")
+        script.acquire().acquire()
+
+    @with_threads
     def test_racing_callers_do_not_exceed_the_trial_limit(self):
-        def prepare():
+        for race in races():
             script = Script().run("FFFF").at(10)
             script.steps.append("two threads call acquire()")
-            return script, *[lambda: try_acquire(script.breaker)[0]] * 2
+            results = race(*[partial(try_acquire, script.breaker)] * 2)
+            script.expect(["BreakerBusy", "a permit"], sorted(result for result, _ in results))
 
-        for script, results in races(prepare):
-            script.expect(["BreakerBusy", "a permit"], sorted(results))
-
+    @with_threads
     def test_racing_failures_open_the_breaker_once(self):
-        def prepare(letters):
-            script = Script(trials=2).run(letters).at(10).acquire().acquire()
-            script.record("F")
-            script.steps.append("two threads report FAILURE for these permits")
-            report = partial(script.breaker.report, outcome=Outcome.FAILURE)
-            return script, *[partial(report, permit) for permit in script.permits[-2:]]
-
         for letters in ["FFF", "FFFF"]:
-            for script, _ in races(partial(prepare, letters)):
+            for race in races():
+                script = Script(trials=2).run(letters).at(10).acquire().acquire()
+                script.record("F")
+                script.steps.append("two threads report FAILURE for these permits")
+                race(action(script, "FAILURE", -2), action(script, "FAILURE", -1))
                 script.acquire()
 
+    @with_threads
     def test_permit_from_a_race_with_opening_is_stale(self):
-        def prepare(order):
-            script = Script().run("FFF").acquire()
-            script.record("F")
-            script.steps.append("one thread calls acquire() while another reports FAILURE for p3")
-            report = partial(script.breaker.report, script.permits[3], Outcome.FAILURE)
-            return script, *[partial(try_acquire, script.breaker), report][::order]
-
         for order in (1, -1):
-            for script, results in races(partial(prepare, order)):
-                result, permit = results[::order][0]
+            for race in races():
+                script = Script().run("FFF").acquire()
+                script.record("F")
+                script.steps.append(
+                    "one thread calls acquire() while another reports FAILURE for p3"
+                )
+                calls = partial(try_acquire, script.breaker), action(script, "FAILURE", 3)
+                result, permit = race(*calls[::order])[::order][0]
                 if result == "a permit":
                     script.steps.append("the first thread gets p4")
                     script.permits.append(permit)
                     script.at(10).report(4, "F")
                 script.acquire()
 
+    @with_threads
+    def test_racing_calls_take_effect_one_after_the_other(self):
+        def run(names, race):
+            script = Script(min_calls=1, trials=2).run("F").at(10).acquire().acquire()
+            script.steps.append(f"{' races with '.join(names)}, then acquire() runs 3 times")
+            results = race(action(script, names[0], 1), action(script, names[1], 2))
+            return script, results + [try_acquire(script.breaker)[0] for _ in range(3)]
+
+        orders = [lambda a, b: [a(), b()], lambda a, b: [b(), a()][::-1]]
+        for names in permutations(["acquire", "SUCCESS", "FAILURE", "IGNORED"], 2):
+            allowed = [run(names, order)[1] for order in orders]
+            for race in races():
+                script, results = run(names, race)
+                if results not in allowed:
+                    script.expect(" or ".join(dict.fromkeys(map(str, allowed))), results)
+
+    @with_threads
     def test_report_reads_the_clock_under_the_lock(self):
-        def prepare():
+        def report_later():
+            script.at(5).steps.append("another thread reports FAILURE for p3")
+            script.breaker.report(script.permits[3], Outcome.FAILURE)
+
+        for race in races():
             script = Script().run("FF").acquire().acquire()
             script.steps.append("one thread starts to report FAILURE for p2")
-
-            def report(number):
-                script.breaker.report(script.permits[number], Outcome.FAILURE)
-
-            def report_later():
-                script.at(5).steps.append("another thread reports FAILURE for p3")
-                report(3)
-
-            return script, partial(report, 2), report_later
-
-        for script, _ in races(prepare):
+            race(action(script, "FAILURE", 2), report_later)
             script.steps.append("acquire()")
             script.expect("BreakerOpen(15)", try_acquire(script.breaker)[0])

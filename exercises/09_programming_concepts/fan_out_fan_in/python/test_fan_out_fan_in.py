@@ -13,10 +13,7 @@ from pipeline_channel import Cancelled, Channel
 from practice import TestCase, expect
 from thread_scheduler import settle
 
-
-def schedules(number):
-    explore = partial(thread_scheduler.explore, answer=fan_out_fan_in, schedules=number)
-    return lambda test: lambda self: explore(partial(test, self))
+schedules = partial(thread_scheduler.explored, fan_out_fan_in)
 
 
 class Source(Channel):

@@ -3,20 +3,17 @@ import thread_scheduler  # This patches `threading`, so it has to come before th
 # isort: split
 import traceback
 from functools import partial
+from itertools import product
 from threading import Event, Thread, current_thread
 
 import worker_pool_bounded
 from worker_pool_bounded import Discarded, Pool, PoolFull, PoolShutDown, Report
 
 from practice import Rejected, TestCase, expect
-from thread_scheduler import settle
+from thread_scheduler import races, settle
 
 RECHECK = "The slot may be gone when `wait` returns, so wait in a `while` loop, not under an `if`."
-
-
-def schedules(count):
-    explore = partial(thread_scheduler.explore, answer=worker_pool_bounded, schedules=count)
-    return lambda test: lambda self: explore(partial(test, self))
+schedules = partial(thread_scheduler.explored, worker_pool_bounded)
 
 
 class Canceled(BaseException):
@@ -187,3 +184,30 @@ class Tests(TestCase):
             expect(what + "a caller or a ticket stays blocked", stuck, False)
             wanted = Report(results.count(0), 0, 0 if drain else results.count("raises Discarded"))
             expect(what + "the report matches the tickets", report == wanted, True)
+
+    @schedules(1)
+    def test_try_submit_races_with_another_call_for_the_last_slot(self):
+        for name in ("submit", "try_submit"):
+            for race in races():
+                pool, gate = Pool(1, 1), Event()
+                pool.submit(gate.wait)
+                settle()
+                rival = partial(Call, getattr(pool, name), int)
+                result, call = race(partial(outcome, pool.try_submit, int), rival)
+                accepted = (result != "raises PoolFull") + (call.state() == "a ticket")
+                expect(f"try_submit and {name} race for 1 slot: the jobs accepted", accepted, 1)
+                gate.set()
+                pool.shutdown(drain=True)
+
+    @schedules(1)
+    def test_shutdown_can_interrupt_a_submission_and_vice_versa(self):
+        for name, order in product(["submit", "try_submit"], [1, -1]):
+            for race in races():
+                pool = Pool(1, 1)
+                calls = partial(outcome, getattr(pool, name), int), partial(pool.shutdown, False)
+                ticket, report = race(*calls[::order])[::order]
+                result = ticket if ticket == "raises PoolShutDown" else Call(ticket.wait).state()
+                what = f"{name} races with shutdown(drain=False)"
+                expect(f"{what}: the ticket stays blocked", result == "blocked", False)
+                wanted = Report(done=int(result == 0), discarded=int(result == "raises Discarded"))
+                expect(f"{what}: the report", report, wanted)

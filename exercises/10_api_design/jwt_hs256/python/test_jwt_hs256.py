@@ -9,7 +9,7 @@ from unittest.mock import patch
 import jwt_hs256
 from jwt_hs256 import InvalidToken, sign, verify
 
-from practice import TestCase
+from practice import TestCase, fresh
 
 KEY = bytes(range(224, 256))
 HEADER, ANN, BOB = b'{"alg":"HS256"}', b'{"sub":"ann"}', b'{"sub":"bob"}'
@@ -61,7 +61,7 @@ def check(what, text, expected, key=KEY):
 class Tests(TestCase):
     def test_sign_encodes_the_header_claims_and_signature(self):
         for claims, key, kid in zip(SAMPLES, [KEY, b"k1", KEY * 3], ["k1", "", 'a"\\é']):
-            call, text = f"sign({claims}, key, {kid!r})", sign(dict(claims), key, kid)
+            call, text = f"sign({claims}, key, {kid!r})", sign(fresh(claims), key, fresh(kid))
             same(f"the number of dots in {call}", 2, text.count("."))
             parts = text.split(".")
             same(f"the base64url parts of {call}", [encode(decode(p)) for p in parts], parts)
@@ -80,6 +80,8 @@ class Tests(TestCase):
             check("a token from sign", sign(claims, b"k2", "k2"), claims, b"k2")
         header = b'{"typ": "other", "kid": 7, "x": [], "alg" : "HS256"}'
         check(f"the header is {header}", token(header), {"sub": "ann"})
+        for key in [b" key\n", KEY * 2, KEY * 2 + b"x"]:  # SHA-256 has blocks of 64 bytes.
+            check(f"a valid token, with the key {key}", token(key=key), {"sub": "ann"}, key)
 
     def test_handles_the_examples_from_the_rfc(self):
         key = (
@@ -108,6 +110,7 @@ class Tests(TestCase):
 
     def test_accepts_only_hs256(self):
         algorithms = ["none", "None", "hs256", "HS256 ", "HS512", "RS256", "", None, ["HS256"]]
+        algorithms += ["HS25", "HS2560", 256, {"HS256": 1}]
         for fields in [{"alg": alg} for alg in algorithms] + [{}, {"ALG": "HS256"}]:
             text = token(json.dumps(fields).encode())
             check(f"the header is {fields}", text, "WrongAlgorithm")

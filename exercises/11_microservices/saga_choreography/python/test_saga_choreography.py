@@ -6,7 +6,7 @@ from itertools import product
 import saga_messages as m
 from saga_choreography import Inventory, Orders, Payments, Shipping, consume
 
-from practice import LARGE_IDS, TestCase, cases, expect
+from practice import LARGE_IDS, TestCase, cases, check_calls, expect, fresh, random_calls
 
 EVENTS = [m.Placed(30, 2), m.Tipped(5), m.Paid(2), m.CancelRequested(), m.Declined(), m.Refunded()]
 EVENTS += [m.Reserved(), m.OutOfStock(), m.Released(), m.Confirmed(), m.Cancelled(), m.Shipped()]
@@ -17,7 +17,7 @@ def check(service, attribute, *steps):
     what = type(service).__name__
     for order, event, published, *value in steps:
         what += f"\nhandle({order}, {event})"
-        expect(what, service.handle(order, event), published)
+        expect(what, service.handle(fresh(order), fresh(event)), published)
         if attribute:
             expect(f"{what}\n{attribute}", getattr(service, attribute), *value)
 
@@ -37,6 +37,31 @@ class Database:
             self.outbox += [] if outgoing is None else [outgoing]
         if crash:
             raise m.Crash
+
+
+class Model:
+    """Models `Payments` if `trigger` is `Placed`, and `Inventory(1_000)` if it is `Paid`."""
+
+    def __init__(self, trigger):
+        self.trigger, self.balance, self.stock = trigger, 0, 1_000
+        self.taken, self.canceled = {}, set()
+
+    def handle(self, order, event):
+        is_payment, result = self.trigger is m.Placed, None
+        if isinstance(event, m.Cancelled):
+            self.canceled.add(order)
+            if self.taken.pop(order, None):
+                result = m.Refunded() if is_payment else m.Released()
+        elif isinstance(event, self.trigger) and order not in self.canceled:
+            if is_payment:
+                self.taken[order], result = event.cents, m.Paid(event.quantity)
+            elif event.quantity <= self.stock:
+                self.taken[order], result = event.quantity, m.Reserved()
+            else:
+                result = m.OutOfStock()
+        self.balance = sum(self.taken.values())
+        self.stock = 1_000 - self.balance
+        return result
 
 
 class Tests(TestCase):
@@ -67,15 +92,15 @@ class Tests(TestCase):
 
     def test_a_cancellation_is_remembered_after_the_compensation(self):
         steps = [(0, m.Placed(30, 2), m.Paid(2), 30), (0, m.Cancelled(), m.Refunded(), 0)]
-        check(Payments(), "balance", *steps, (0, m.Placed(30, 2), None, 0))
+        check(Payments(), "balance", *steps, *[(0, m.Placed(30, 2), None, 0)] * 2)
         steps = [(0, m.Paid(2), m.Reserved(), 3), (0, m.Cancelled(), m.Released(), 5)]
-        check(Inventory(5), "stock", *steps, (0, m.Paid(2), None, 5))
+        check(Inventory(5), "stock", *steps, *[(0, m.Paid(2), None, 5)] * 2)
 
     def test_an_order_is_decided_once_and_shipped_when_confirmed(self):
         causes = [m.Reserved(), m.Declined(), m.OutOfStock(), m.CancelRequested()]
         for first, second in product(causes, repeat=2):
             decision = m.Confirmed() if first == m.Reserved() else m.Cancelled()
-            steps = [(1, first, decision), (2, m.Reserved(), m.Confirmed()), (1, second, None)]
+            steps = [(257, first, decision), (0, m.Reserved(), m.Confirmed()), (257, second, None)]
             check(Orders(), None, *steps)
         steps = [(7, m.Confirmed(), m.Shipped(), [7]), (3, m.Confirmed(), m.Shipped(), [7, 3])]
         check(Shipping(), "parcels", *steps)
@@ -97,6 +122,14 @@ class Tests(TestCase):
             if not isinstance(event, m.Confirmed):
                 check(Shipping(), "parcels", (1, event, None, []))
 
+    def test_services_match_the_model_on_random_events(self):
+        events = [m.Placed(10_000, 500), m.Paid(500), m.Cancelled()]
+        for rng, size in cases(30, 24):
+            # `consume` filters out duplicates, so each call appears once.
+            calls = dict.fromkeys(random_calls(rng, size, ("handle", [0, *LARGE_IDS], events)))
+            check_calls("Payments()", Payments(), Model(m.Placed), calls, ["balance"])
+            check_calls("Inventory(1000)", Inventory(1_000), Model(m.Paid), calls, ["stock"])
+
     def test_an_outgoing_message_names_its_cause(self):
         db, message = Database(Inventory(5)), m.Message(7, m.Paid(2), correlation=90, causation=3)
         consume(4, message, db)
@@ -115,7 +148,7 @@ class Tests(TestCase):
     def test_duplicates_are_detected_by_message_id(self):
         db, ids = Database(Payments(), range(100, 3_000)), [8, 8, 0, 9, 8, 0, 100, LARGE_IDS[0]]
         for message_id in ids:
-            consume(message_id, m.Message(7, m.Tipped(5), 90), db)
+            consume(fresh(message_id), m.Message(7, m.Tipped(5), 90), db)
         what = f"the IDs 100 to 2,999 are processed, and tips of 5 arrive with the IDs {ids}"
         expect(f"{what}: the balance and the outbox", (db.service.balance, db.outbox), (15, []))
         expect(f"{what}: the number of stored IDs", len(db.processed), 2_903)

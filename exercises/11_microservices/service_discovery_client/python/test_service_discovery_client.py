@@ -1,9 +1,9 @@
 from collections import Counter
-from random import Random
+from random import Random, getstate
 
 from service_discovery_client import NoInstances, Resolver
 
-from practice import TestCase, fresh, similar_names
+from practice import TestCase, cases, fresh, random_calls, similar_names
 
 
 class Canceled(BaseException):
@@ -15,7 +15,8 @@ class Scenario:
 
     def __init__(self, addresses):
         self.now, self.steps, self.held = 0, [], []
-        self.resolver = Resolver(lambda: self.now, Random(1))
+        self.rng = Random(1)
+        self.resolver = Resolver(lambda: self.now, self.rng)
         self.update(0, addresses)
 
     def note(self, step):
@@ -30,7 +31,7 @@ class Scenario:
         return self.note(f"at second {now}")
 
     def update(self, index, addresses):
-        self.resolver.on_update(index, fresh(list(addresses)))
+        self.resolver.on_update(fresh(index), fresh(list(addresses)))
         return self.note(f"on_update({index}, {list(addresses)})")
 
     def exit(self, block, kind):
@@ -86,6 +87,36 @@ class Scenario:
             self.reject(f"about these percentages of the picks: {percent}", actual)
 
 
+class Model:
+    """Drives a scenario, and tracks which instances are candidates."""
+
+    def __init__(self, addresses):
+        self.scenario, self.index = Scenario(addresses), 0
+        self.states = dict.fromkeys(addresses, (0, 0, 0))  # Failures, ejections and ejected until.
+
+    def candidates(self):
+        healthy = [name for name, state in self.states.items() if state[2] <= self.scenario.now]
+        return sorted(healthy if 2 * len(healthy) >= len(self.states) else self.states)
+
+    def wait(self, seconds):
+        self.scenario.at(self.scenario.now + seconds)
+
+    def update(self, addresses):
+        self.index += 1
+        self.scenario.update(self.index, addresses)
+        self.states = {name: self.states.get(name, (0, 0, 0)) for name in addresses}
+
+    def run(self, address, times, kind):
+        failures, ejections, until = self.states[address]
+        times = min(times, 5 - failures)
+        self.scenario.run(address, times, kind)
+        if until <= self.scenario.now:
+            failures = failures + times if kind else 0
+        if failures == 5:
+            failures, ejections, until = 0, ejections + 1, self.scenario.now + 30 * (ejections + 1)
+        self.states[address] = failures, ejections, until
+
+
 class Tests(TestCase):
     def test_raises_until_there_is_a_list(self):
         scenario = Scenario("")
@@ -102,9 +133,16 @@ class Tests(TestCase):
         scenario.update(3, "d").update(4, "d").update(5, "d").uses("bc")
         scenario.update(9, "").uses("bc").update(6, "e").uses("e")
         scenario.update(8, "e").update(7, "f").uses("e")
+        scenario.update(1_000, "g").update(1_000, "h").update(999, "h").uses("g")
 
     def test_idle_instances_share_the_calls(self):
         Scenario("abcd").shares(a=25, b=25, c=25, d=25)
+
+    def test_random_choices_come_from_rng(self):
+        scenario, state = Scenario("abcd"), getstate()
+        scenario.uses("abcd").start("a").uses("bcd")
+        if getstate() != state or scenario.rng.getstate() == Random(1).getstate():
+            scenario.reject("all random choices use `rng`", "some or all of them don't")
 
     def test_busiest_instance_is_avoided_until_its_call_ends(self):
         for kind in [None, OSError, Canceled]:
@@ -175,3 +213,13 @@ class Tests(TestCase):
         scenario.end(OSError).uses("ab")
         scenario = Scenario("a").start("a").update(1, "b").update(2, "ab").run("a", 4)
         scenario.end(None).run("a", 1).uses("b")
+
+    def test_matches_the_model_on_random_calls(self):
+        names = similar_names("host")[:3]
+        others = [("wait", [15, 30]), ("update", [names, names[::-1], names[1:], names[:2]])]
+        for rng, size in cases(25, 24, 4):
+            model = Model(names)
+            run = ("run", model.candidates, [2, 5], [OSError, OSError, OSError, None])
+            for method, *args in random_calls(rng, size, run, run, run, *others):
+                getattr(model, method)(*args)
+            model.scenario.uses(model.candidates(), picks=60)

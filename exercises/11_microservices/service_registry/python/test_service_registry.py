@@ -141,12 +141,20 @@ class Tests(TestCase):
         script = Script(history=2).register("a", service="mail").register("b").changes(0)
         script.register("c").changes(1).changes(0).changes(4).changes(3).at(10).changes(3)
 
+    def test_large_indexes_and_lease_ids_are_compared_by_value(self):
+        script = Script(history=2)
+        for lease in range(260):
+            script.register("a").deregister(lease)
+        script.calls[1:] = ["[260 registrations, each followed by deregister]"]
+        script.register("a").heartbeat(260).changes(521).changes(519).changes(518).deregister(260)
+
     def test_matches_the_model_on_random_scripts(self):
+        hosts = similar_names("host")[:3]
         for rng, size in cases(300, 30):
             script = Script(rng.choice([1, 3, 8]))
             for _ in range(size):
-                service, lease = rng.choice(["pay", "mail"]), rng.randint(0, len(script.ids))
-                register = script.register, rng.choice("abc"), rng.randint(1, 6), service
+                service, lease = rng.choice(["pay", "pay1"]), rng.randint(0, len(script.ids))
+                register = script.register, rng.choice(hosts), rng.randint(1, 6), service
                 watch = script.changes, max(0, len(script.log) - rng.randint(-1, 5)), service
                 others = [(script.heartbeat, lease), (script.deregister, lease)]
                 others += [(script.lookup, service), (script.at, script.now + rng.randint(1, 4))]

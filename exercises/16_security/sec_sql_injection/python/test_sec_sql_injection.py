@@ -136,6 +136,7 @@ class Tests(TestCase):
         lists = [range(1, count + 1) for count in batch_boundaries(999)]
         lists += [[2100, *range(3000, 0, -1), 2100]]
         lists += [[*range(-size, 0), *PRODUCTS, *range(9000, 9500)] for size in [490, 980, 1980]]
+        lists += [[70] * 1_000]  # Even after sorting, this ID would be in two chunks.
         for ids in lists:
             self.check(by_ids, list(ids), expected=[k for k in PRODUCTS if k in ids], spare_rows=2)
 

@@ -19,7 +19,7 @@ def at_most(what, limit, actual):
 
 
 def check_router(fallback, threshold, checks):
-    router, healthy = Router(dict(fallback), threshold), dict.fromkeys(REGIONS, True)
+    router, healthy = Router(fresh(fallback), threshold), dict.fromkeys(REGIONS, True)
     for done in range(len(checks) + 1):
         if done:
             region, ok = checks[done - 1]
@@ -57,10 +57,10 @@ class Tests(TestCase):
             check_router(rng.choice(FALLBACKS), rng.randint(1, 4), checks)
 
     def test_merge_compares_time_then_region_then_value(self):
-        fields = product([0, 9, 10], ["ap", "eu", "us"], ["", "Z", "aa", "b"])
+        fields = product([0, 999, 1_000], ["ap", "eu", "us"], ["", "Z", "aa", "b"])
         ascending = [Version(value, region, time) for time, region, value in fields]
         for (i, a), (j, b) in product(enumerate(ascending), repeat=2):
-            same(f"merge({a}, {b})", ascending[max(i, j)], merge(a, b))
+            same(f"merge({a}, {b})", ascending[max(i, j)], merge(fresh(a), fresh(b)))
 
     def test_customers_fail_over_within_180_seconds(self):
         for region in REGIONS:

@@ -384,6 +384,13 @@ class Tests(TestCase):
         flags.is_on("search", "ben", returns=True)
         flags.is_on("search", "eve", returns=True)
 
+    def test_part_4_reverts_a_large_version_number(self):
+        flags = Checked(part=4)
+        flags.create("search", False)
+        for version in range(2, 258):
+            flags.set_default("search", version % 2 == 0)
+        flags.revert("search", 257, returns=1)
+
     def test_part_4_keeps_later_changes(self):
         flags = Checked(part=4)
         flags.create("search", False)

@@ -1,10 +1,9 @@
 from collections import Counter
-from copy import copy
 from functools import partial
 
 from practical_inventory import Inventory
 
-from practice import TestCase, cases, show
+from practice import TestCase, cases, fresh, show
 
 METHODS = {
     1: ["add_stock", "available", "reserve", "cancel", "ship"],
@@ -36,7 +35,7 @@ class Checked:
             raise NotImplementedError(f"step {part}: add the method `{name}`")
         self.calls.append((name, args))
         try:
-            actual = getattr(self.subject, name)(*map(copy, args))
+            actual = getattr(self.subject, name)(*fresh(args))
         except NotImplementedError as error:
             error.args = error.args or (f"step 1: write `{name}`",)
             raise

@@ -1,9 +1,8 @@
-from copy import copy
 from functools import partial
 
 from practical_job_scheduler import Scheduler
 
-from practice import TestCase, cases, show
+from practice import TestCase, cases, fresh, show
 
 METHODS = {
     1: ["submit", "start_next", "complete", "cancel", "status"],
@@ -35,7 +34,7 @@ class Checked:
             raise NotImplementedError(f"step {part}: add the method `{name}`")
         self.calls.append((name, args))
         try:
-            actual = getattr(self.subject, name)(*map(copy, args))
+            actual = getattr(self.subject, name)(*fresh(args))
         except NotImplementedError as error:
             error.args = error.args or (f"step 1: write `{name}`",)
             raise

@@ -1,10 +1,9 @@
 from collections import Counter, defaultdict
-from copy import copy
 from functools import partial
 
 from practical_usage_billing import Billing
 
-from practice import TestCase, cases, show
+from practice import TestCase, cases, fresh, show
 
 METHODS = {
     1: ["add_plan", "subscribe", "record", "amount"],
@@ -36,7 +35,7 @@ class Checked:
             raise NotImplementedError(f"step {part}: add the method `{name}`")
         self.calls.append((name, args))
         try:
-            actual = getattr(self.subject, name)(*map(copy, args))
+            actual = getattr(self.subject, name)(*fresh(args))
         except NotImplementedError as error:
             error.args = error.args or (f"step 1: write `{name}`",)
             raise
@@ -128,6 +127,15 @@ class Tests(TestCase):
         billing.add_tier("basic", 100, 10, returns=True)
         billing.breakdown("acme", 0, returns=[(0, 100), (4, 50), (10, 200)])
         billing.amount("acme", 0, returns=2700)
+
+    def test_part_2_large_thresholds_and_periods_are_compared_by_value(self):
+        billing = Checked(part=2)
+        billing.add_plan("basic", 0, 1)
+        billing.subscribe("acme", "basic")
+        billing.add_tier("basic", 1000, 2, returns=True)
+        billing.add_tier("basic", 1000, 3, returns=False)
+        billing.record("acme", "a", 257 * 30, 1001)
+        billing.amount("acme", 257, returns=1002)
 
     def test_part_2_tier_starts_after_its_threshold(self):
         billing = Checked(part=2)
