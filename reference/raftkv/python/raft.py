@@ -40,6 +40,8 @@ class Raft:
         self.commit_index = self.log.snapshot.last_index
         self.next_index: dict[str, int] = {}
         self.match_index: dict[str, int] = {}
+        # Where each peer's latest retransmission began, and when it counts as lost.
+        self.resent: dict[str, tuple[int, int]] = {}
 
     # Events
 
@@ -166,13 +168,18 @@ class Raft:
         prev_index = self.next_index[peer] - 1
         if prev_index < self.log.snapshot.last_index:
             self.send(peer, "install_snapshot", snapshot=self.log.snapshot)
+            self.next_index[peer] = self.log.snapshot.last_index + 1
             return
+        entries = self.log.entries_from(prev_index + 1, MAX_ENTRIES_PER_MESSAGE)
+        # Pipelining: each entry is sent once, without waiting for a response. If it
+        # is lost, the peer rejects the next message.
+        self.next_index[peer] += len(entries)
         self.send(
             peer,
             "append_entries",
             prev_log_index=prev_index,
             prev_log_term=self.log.term_at(prev_index),
-            entries=self.log.entries_from(prev_index + 1, MAX_ENTRIES_PER_MESSAGE),
+            entries=entries,
             leader_commit=self.commit_index,
         )
 
@@ -182,15 +189,20 @@ class Raft:
         if index <= self.match_index[peer]:
             return
         self.match_index[peer] = index
-        self.next_index[peer] = index + 1
+        self.next_index[peer] = max(self.next_index[peer], index + 1)
         self.advance_commit_index()
-        # A peer that is this far behind shouldn't wait a heartbeat for each batch.
-        if self.log.last_index - index >= MAX_ENTRIES_PER_MESSAGE:
+        # A peer that is far behind shouldn't wait a heartbeat for each batch.
+        if self.next_index[peer] <= self.log.last_index:
             self.replicate_to(peer)
 
     def on_rejected(self, peer: str, message: Json) -> None:
         index = max(message["retry_from"], self.match_index[peer] + 1)
+        # One loss makes the peer reject every message in flight. Resend only once.
+        resent_from, until = self.resent.get(peer, (0, 0))
+        if index == resent_from and self.host.now < until:
+            return
         if index < self.next_index[peer]:
+            self.resent[peer] = (index, self.host.now + HEARTBEAT_INTERVAL_MS)
             self.next_index[peer] = index
             self.replicate_to(peer)
 

@@ -37,16 +37,21 @@ impl Raft {
     pub(super) fn broadcast(&mut self, cx: &mut Context) {
         self.deadline = cx.now + HEARTBEAT_INTERVAL_MS;
         if let State::Leader { followers } = &self.state {
-            for (peer, progress) in followers {
-                self.replicate(cx, peer, progress.next_index);
+            for (peer, progress) in followers.clone() {
+                self.replicate(cx, &peer, progress.next_index);
             }
         }
         // A single node is its own majority, and gets no responses.
         self.advance_commit_index();
     }
 
-    fn replicate(&self, cx: &mut Context, peer: &str, next_index: usize) {
-        if next_index <= self.log.base().index {
+    fn replicate(&mut self, cx: &mut Context, peer: &str, next_index: usize) {
+        let base = self.log.base().index;
+        if next_index <= base {
+            // Send the snapshot once. If it is lost, the follower rejects the next entries.
+            if let Some(progress) = self.progress(peer) {
+                progress.next_index = base + 1;
+            }
             return self.send(cx, peer, Rpc::InstallSnapshot(self.log.snapshot().clone()));
         }
         let entries = self.log.entries_from(next_index).iter();
