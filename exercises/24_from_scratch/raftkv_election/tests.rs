@@ -1,251 +1,86 @@
-//! The simulator checks rules 1 to 3 after every event, and rule 4 at the end of each test. Most tests
-//! therefore only set up a situation. `?` ends a test if your nodes avoid that situation.
+//! Each test runs the scenario of the same name in the kit's `raftbed/src/scenarios/election.rs`, usually in
+//! several variations. The simulator checks the safety rules after every event.
 
-use raftbed::{N1, N2, N3, N4, N5, Op, Role, Stage};
-
-const STAGE: Stage = Stage::Election;
+use raftbed::scenarios::election;
 
 #[test]
 fn a_single_node_elects_itself() {
-    STAGE.run(1, |sim| {
-        sim.expect_leader(&[N1]);
-        sim.expect_result(1, Op::append("x", "a"), Some("a"));
-        Some(())
-    });
+    election::a_single_node_elects_itself();
 }
 
 #[test]
 fn a_healthy_cluster_elects_a_leader_and_keeps_it() {
-    for nodes in [3, 5] {
-        STAGE.run(nodes, |sim| {
-            let leader = sim.expect_leader(&sim.nodes());
-            let term = sim.term(leader);
-            let has_changed = sim.run_until(5_000, |sim| {
-                sim.role(leader) != Role::Leader
-                    || sim.nodes().iter().any(|&node| sim.term(node) != term)
-            });
-            if has_changed.is_some() {
-                let detail = format!("n{} was the leader of term {term}", leader + 1);
-                sim.fail(
-                    "the leader or the term changed although nothing failed",
-                    &detail,
-                );
-            }
-            Some(())
-        });
-    }
+    election::a_healthy_cluster_elects_a_leader_and_keeps_it();
 }
 
 #[test]
 fn an_idle_cluster_sends_few_messages() {
-    STAGE.run(3, |sim| {
-        sim.expect_leader(&sim.nodes());
-        sim.run_for(500);
-        let start = sim.mark();
-        sim.run_for(2_000);
-        for from in sim.nodes() {
-            for to in sim.others(from) {
-                let count = sim.count_messages(from, to, start..sim.mark());
-                if count > 101 {
-                    let detail = format!(
-                        "n{} sent n{} {count} messages in 2 seconds",
-                        from + 1,
-                        to + 1
-                    );
-                    sim.fail(
-                        "an idle node sends more than 50 messages per second to another",
-                        &detail,
-                    );
-                }
-            }
-        }
-        Some(())
-    });
+    election::an_idle_cluster_sends_few_messages();
 }
 
 #[test]
 fn the_majority_replaces_an_unreachable_leader() {
-    for nodes in [3, 5] {
-        STAGE.run(nodes, |sim| {
-            for _ in 0..5 {
-                let leader = sim.expect_leader(&sim.nodes());
-                let majority = &sim.others(leader)[..nodes / 2 + 1];
-                sim.partition(majority);
-                sim.expect_leader(majority);
-                sim.heal();
-            }
-            Some(())
-        });
-    }
+    election::the_majority_replaces_an_unreachable_leader();
 }
 
 #[test]
 fn a_deposed_leader_can_be_elected_again() {
-    STAGE.run(3, |sim| {
-        sim.establish(N1, &[N2, N3])?;
-        sim.nominate(N2, &[N3])?;
-        sim.only(&[N1, N2]);
-        sim.expect_leader(&[N1, N2]);
-        // N3 can only win once it has any no-op entry of that leader.
-        sim.heal();
-        sim.expect_leader(&sim.nodes());
-        sim.establish(N3, &[N1])?;
-        sim.establish(N1, &[N2])
-    });
+    election::a_deposed_leader_can_be_elected_again();
 }
 
 #[test]
 fn a_minority_elects_no_leader() {
-    STAGE.run(5, |sim| {
-        sim.partition(&[N1, N2]);
-        sim.run_for(3_000);
-        sim.expect_leader(&[N3, N4, N5]);
-        Some(())
-    });
+    election::a_minority_elects_no_leader();
 }
 
 #[test]
 fn a_node_votes_once_per_term() {
-    STAGE.run(3, |sim| {
-        let start = sim.mark();
-        sim.nominate(N1, &[N3])?;
-        sim.nominate(N2, &[N3])?;
-        let requests = start..sim.mark();
-        sim.round_trip(N1, N3, requests.clone());
-        sim.round_trip(N2, N3, requests.clone());
-        // The winner's heartbeat doesn't free the vote, and the winner has no vote to give.
-        sim.only(&[N1]);
-        sim.run_for(110);
-        sim.redeliver(N1, N3, requests.end..sim.mark());
-        sim.round_trip(N2, N3, requests.clone());
-        sim.round_trip(N2, N1, requests);
-        Some(())
-    });
+    election::a_node_votes_once_per_term();
 }
 
 #[test]
 fn a_timeout_does_not_free_the_vote() {
-    STAGE.run(3, |sim| {
-        let start = sim.mark();
-        sim.nominate(N1, &[N3])?;
-        sim.nominate(N2, &[N3])?;
-        let requests = start..sim.mark();
-        sim.round_trip(N1, N3, requests.clone());
-        // With pre-vote, N3 times out and stays in the term in which it has voted.
-        sim.only(&[N3]);
-        sim.run_for(1_100);
-        sim.round_trip(N2, N3, requests);
-        Some(())
-    });
+    election::a_timeout_does_not_free_the_vote();
 }
 
 #[test]
 fn a_candidate_has_voted_for_itself() {
-    STAGE.run(3, |sim| {
-        let start = sim.mark();
-        sim.nominate(N1, &[N3])?;
-        sim.nominate(N2, &[N3])?;
-        let requests = start..sim.mark();
-        sim.redeliver(N1, N2, requests.clone());
-        sim.round_trip(N2, N1, requests.clone());
-        sim.redeliver(N2, N1, requests.end..sim.mark());
-        sim.round_trip(N1, N3, requests);
-        Some(())
-    });
+    election::a_candidate_has_voted_for_itself();
 }
 
 #[test]
 fn a_candidate_follows_the_winner_of_its_term() {
-    STAGE.run(3, |sim| {
-        let start = sim.mark();
-        sim.nominate(N1, &[N3])?;
-        sim.nominate(N2, &[N3])?;
-        sim.round_trip(N1, N3, start..sim.mark());
-        sim.only(&[N1]);
-        sim.run_for(110);
-        (sim.role(N1) == Role::Leader && sim.term(N1) == sim.term(N2)).then_some(())?;
-        sim.redeliver(N1, N2, start..sim.mark());
-        if sim.role(N2) != Role::Follower {
-            sim.fail(
-                "a candidate didn't follow the leader of its term",
-                "n2 has received the heartbeats of n1",
-            );
-        }
-        Some(())
-    });
+    election::a_candidate_follows_the_winner_of_its_term();
 }
 
 #[test]
 fn a_duplicated_vote_counts_once() {
-    STAGE.run(5, |sim| {
-        let start = sim.mark();
-        sim.nominate(N1, &[N2, N3])?;
-        sim.redeliver(N1, N2, start..sim.mark());
-        for _ in 0..3 {
-            sim.redeliver(N2, N1, start..sim.mark());
-        }
-        Some(())
-    });
+    election::a_duplicated_vote_counts_once();
 }
 
 #[test]
 fn a_vote_only_counts_in_its_own_term() {
-    STAGE.run(5, |sim| {
-        let first = sim.mark();
-        sim.nominate(N1, &[N2, N3, N4, N5])?;
-        sim.round_trip(N1, N2, first..sim.mark());
-        sim.redeliver(N1, N3, first..sim.mark());
-        let second = sim.mark();
-        sim.nominate(N1, &[N4, N5])?;
-        // In the new term, only N4 votes. The vote of N2 was counted before, and that of N3 is late.
-        sim.round_trip(N1, N4, second..sim.mark());
-        sim.redeliver(N3, N1, first..second);
-        Some(())
-    });
+    election::a_vote_only_counts_in_its_own_term();
 }
 
 #[test]
 fn a_late_vote_does_not_revive_a_candidacy() {
-    STAGE.run(3, |sim| {
-        let start = sim.mark();
-        sim.nominate(N1, &[N2])?;
-        sim.redeliver(N1, N2, start..sim.mark());
-        let votes = start..sim.mark();
-        sim.establish(N2, &[N1, N3])?;
-        sim.redeliver(N2, N1, votes);
-        Some(())
-    });
+    election::a_late_vote_does_not_revive_a_candidacy();
 }
 
 #[test]
 fn old_messages_do_no_harm() {
-    STAGE.run(3, |sim| {
-        let start = sim.mark();
-        for leader in [N1, N2, N3, N1] {
-            sim.establish(leader, &sim.others(leader))?;
-        }
-        let old = start..sim.mark();
-        for from in sim.nodes() {
-            for to in sim.others(from) {
-                sim.round_trip(from, to, old.clone());
-            }
-        }
-        Some(())
-    });
+    election::old_messages_do_no_harm();
 }
 
 #[test]
 fn random_elections_are_safe() {
-    STAGE.run(5, |sim| {
-        sim.run_random_elections(60);
-        Some(())
-    });
+    election::random_elections_are_safe();
 }
 
 #[test]
 fn elections_survive_random_faults() {
-    STAGE.run_random_faults(3, 2);
-    STAGE.run_random_faults(5, 2);
+    election::elections_survive_random_faults();
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::process::Command;
 use std::sync::LazyLock;
 use std::{env, fs, iter};
 
-use subprocess::{project_dir, start_command};
+use subprocess::{project_dir, replay, start_command};
 
 /// The launchers whose messages can't be told from a node's, and the option that turns those off.
 const NOISY: [(&str, &str); 6] = [
@@ -75,6 +75,23 @@ pub(crate) fn advice(command: &Command, line: &str) -> Option<String> {
     ))
 }
 
+/// Recognizes the first line that Python's `breakpoint()` prints.
+pub(crate) fn is_debugger(line: &str) -> bool {
+    let is_location = line.starts_with("> ") && line.contains(".py(");
+    is_location
+        || ["--Return--", "--Call--", "(Pdb)"]
+            .iter()
+            .any(|it| line.starts_with(it))
+}
+
+/// Returns the shell command that runs a node on the events in the file `input`.
+pub(crate) fn replay_command(input: &Path) -> String {
+    let mut command = start_command();
+    command.arg(input);
+    let words = iter::once(command.get_program()).chain(command.get_args());
+    Vec::from_iter(words.map(|word| replay::quote(&word.to_string_lossy()))).join(" ")
+}
+
 /// Returns the words of a command and of the shell scripts that it names, without their directories.
 fn words(command: &Command) -> Vec<String> {
     let dir = command.get_current_dir().unwrap_or(Path::new(""));
@@ -99,6 +116,12 @@ fn words(command: &Command) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_breakpoint_is_not_a_log_line() {
+        assert!(is_debugger("> /raftkv/node.py(24)handle()") && is_debugger("--Return--"));
+        assert!(!is_debugger("> got a vote"));
+    }
 
     #[test]
     fn a_launcher_is_found_in_a_wrapper_script() {

@@ -1,6 +1,8 @@
 //! Takes the projects that start from a socket through their stages in Go and Rust. `dev check`
 //! covers their Python references.
 
+use std::process::Command;
+
 use backlings::course::Course;
 
 use super::deep::{Learner, go_env};
@@ -23,4 +25,15 @@ fn deep_from_scratch_references_pass_in_go() {
 #[ignore = "deep tier"]
 fn deep_from_scratch_references_pass_in_rust() {
     assert_references_pass("rust", &[]);
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_raft_scenarios_reach_their_setup_with_three_designs() {
+    let mut check = Command::new("python3");
+    check
+        .arg("tests/common/raft_references.py")
+        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .envs(go_env());
+    assert!(check.status().unwrap().success());
 }

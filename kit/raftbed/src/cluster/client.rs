@@ -17,6 +17,10 @@ pub(super) enum Failure {
     NoLeader,
     /// A node accepted the request, so a write may have taken effect, or still may.
     NoReply,
+    /// The only node that was asked is down.
+    Down,
+    /// The only node that was asked replied with `not_leader`, and named this leader.
+    Redirected(Option<Node>),
 }
 
 pub(super) struct Client {
@@ -68,6 +72,23 @@ impl Client {
         Err(failure)
     }
 
+    /// Like [`Client::call`], but only asks `node`, once.
+    pub fn call_node(
+        &mut self,
+        cluster: &Cluster,
+        node: Node,
+        op: &Op,
+    ) -> Result<(Node, Option<String>), Failure> {
+        self.id.seq += 1;
+        self.node = node;
+        match self.attempt(cluster, op) {
+            (Some(Reply::Value(value)), _) => Ok((node, value)),
+            (Some(Reply::NotLeader(leader)), _) => Err(Failure::Redirected(leader)),
+            (None, true) => Err(Failure::NoReply),
+            (None, false) => Err(Failure::Down),
+        }
+    }
+
     /// Returns the reply, if any, and whether the node went to work instead of replying at once.
     fn attempt(&self, cluster: &Cluster, op: &Op) -> (Option<Reply>, bool) {
         let (node, id, op) = (self.node, self.id.clone(), op.clone());
@@ -103,6 +124,16 @@ mod tests {
         let mut command = Command::new("sh");
         command.args(["-c", script]);
         command
+    }
+
+    #[test]
+    fn a_request_for_one_node_does_not_follow_the_leader() {
+        let cluster = Cluster::start(3, redirecting_node);
+        cluster.with(|nodes| nodes.kill(2));
+        let ask = |node| Client::new(1, true).call_node(&cluster, node, &Op::get("x"));
+        assert_eq!(ask(0), Err(Failure::Redirected(Some(2))));
+        assert_eq!(ask(1), Ok((1, Some("1".into()))));
+        assert_eq!(ask(2), Err(Failure::Down));
     }
 
     #[test]

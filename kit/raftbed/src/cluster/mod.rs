@@ -62,6 +62,9 @@ fn print_usage(stage: Stage, address: &str) {
             ("kill a node", "-X POST ", "/nodes/n1/kill"),
         ]);
     }
+    if stage >= Stage::Replication {
+        commands.push(("ask one node", "", "/nodes/n1/kv/x"));
+    }
     if stage >= Stage::Recovery {
         commands.push(("restart it", "-X POST ", "/nodes/n1/restart"));
     }

@@ -188,6 +188,9 @@ impl Nodes {
     fn explain_invalid(&self, line: &str, error: &str) -> String {
         let advice = match launcher::advice(&(self.command)(), line) {
             Some(advice) => format!(". {advice}"),
+            None if launcher::is_debugger(line) => {
+                ". A breakpoint only works when you replay a failed test's events".into()
+            }
             None if is_prose(line) => ". Logs go to standard error".into(),
             None => String::new(),
         };

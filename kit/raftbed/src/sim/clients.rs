@@ -12,6 +12,7 @@ use crate::protocol::{Event, Node, Op, Reply, RequestId, name};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Call(usize);
 
+#[derive(Clone)]
 pub(super) struct Record {
     pub id: RequestId,
     pub client: usize,
@@ -39,6 +40,17 @@ pub(super) struct Clients {
 impl Clients {
     pub fn find(&self, id: &RequestId) -> Option<Call> {
         self.calls.get(id).copied()
+    }
+
+    /// Returns the latest request of each of the first clients, except `c0`, which is the simulator's own.
+    pub fn latest_calls(&self) -> Vec<Call> {
+        let find = |(client, &seq)| {
+            self.find(&RequestId {
+                client: format!("c{client}"),
+                seq,
+            })
+        };
+        self.latest.range(1..10).filter_map(find).collect()
     }
 
     pub fn arrived(&mut self, id: &RequestId, moment: Moment) {
@@ -77,7 +89,7 @@ pub(super) fn quote(value: Option<&str>) -> String {
 
 impl Simulation {
     /// Returns an `append` of a value that no other request has.
-    pub(super) fn append(&mut self, key: &str) -> Op {
+    pub(crate) fn append(&mut self, key: &str) -> Op {
         Op::Append(key.into(), self.unique_value(0))
     }
 
@@ -158,7 +170,7 @@ impl Simulation {
         self.members[node].applied.contains(&self.clients[call].id)
     }
 
-    pub(super) fn has_succeeded(&self, call: Call) -> bool {
+    pub(crate) fn has_succeeded(&self, call: Call) -> bool {
         matches!(self.reply(call), Some(Reply::Value(_)))
     }
 
@@ -196,6 +208,14 @@ impl Simulation {
                     "exactly once: one write got two different results",
                     evidence,
                 );
+            } else if first != value {
+                // A retried read may see a later value, so the history gets it as a read of its own.
+                let result = Some((value.clone(), step));
+                let retry = Record {
+                    result,
+                    ..record.clone()
+                };
+                self.clients.records.push(retry);
             }
             return;
         }

@@ -1,5 +1,6 @@
 //! The faults that a test can inject: partitions, stalled clocks, crashes and old messages.
 
+use std::collections::VecDeque;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -7,9 +8,12 @@ use super::timeline::names;
 use super::{Message, Simulation};
 use crate::protocol::{Node, name};
 
+/// Delivering a message by hand takes no time, so a deadline alone might never be reached.
+const MAX_TRICKLED: usize = 3_000;
+
 /// A point in the sequence of all messages that nodes have sent.
 #[derive(Clone, Copy, Debug)]
-pub struct Mark(usize);
+pub struct Mark(pub(super) usize);
 
 impl Simulation {
     /// Connects the nodes of `group` and runs their clocks. Every other node is cut off, and its clock
@@ -29,6 +33,12 @@ impl Simulation {
         });
         self.set_links(|from, to| group.contains(&from) && group.contains(&to));
         self.set_clocks(group);
+    }
+
+    /// Stalls every clock, and loses the messages that are in flight.
+    pub(crate) fn freeze(&mut self) {
+        self.only(&[]);
+        self.run_for(10);
     }
 
     /// Separates `group` from the other nodes. All clocks run.
@@ -108,7 +118,54 @@ impl Simulation {
         self.redeliver(to, from, before..self.mark());
     }
 
-    fn messages_on(&self, from: Node, to: Node, sent: Range<Mark>) -> Vec<Rc<Message>> {
+    /// Delivers the messages between `leader` and `followers` one at a time, from `start` on, until
+    /// `condition` holds or `ms` have passed. Responses go first, so even if the leader pipelines, a
+    /// follower has nothing but what the leader has seen acknowledged. Afterward, all links are down.
+    pub(crate) fn trickle(
+        &mut self,
+        leader: Node,
+        followers: &[Node],
+        start: Mark,
+        ms: u64,
+        condition: impl Fn(&Self) -> bool,
+    ) -> Option<()> {
+        self.note(format!(
+            "{} only reaches {}, one message at a time",
+            name(leader),
+            names(followers)
+        ));
+        self.set_links(|_, _| false);
+        self.set_clocks(&[leader]);
+        let (deadline, mut seen) = (self.network.now() + ms, start.0);
+        let (mut requests, mut responses) = (VecDeque::new(), VecDeque::new());
+        for _ in 0..MAX_TRICKLED {
+            if condition(self) {
+                return Some(());
+            }
+            for message in &self.messages[seen..] {
+                if message.from == leader && followers.contains(&message.to) {
+                    requests.push_back(message.clone());
+                } else if message.to == leader && followers.contains(&message.from) {
+                    responses.push_back(message.clone());
+                }
+            }
+            seen = self.messages.len();
+            if let Some(message) = responses.pop_front().or_else(|| requests.pop_front()) {
+                self.deliver(&message);
+                // A follower may respond from a timer. Before this, it could have started an election.
+                self.members[message.to]
+                    .clock
+                    .set_running(true, self.network.now());
+                self.arm_timer(message.to);
+            } else {
+                let left = deadline.checked_sub(self.network.now())?;
+                self.run_until(left, |sim| sim.messages.len() > seen || condition(sim))?;
+            }
+        }
+        None
+    }
+
+    pub(super) fn messages_on(&self, from: Node, to: Node, sent: Range<Mark>) -> Vec<Rc<Message>> {
         let messages = self.messages[sent.start.0..sent.end.0].iter();
         messages
             .filter(|it| (it.from, it.to) == (from, to))
@@ -116,7 +173,7 @@ impl Simulation {
             .collect()
     }
 
-    fn deliver_late(&mut self, messages: &[Rc<Message>]) {
+    pub(super) fn deliver_late(&mut self, messages: &[Rc<Message>]) {
         if let Some(first) = messages.first() {
             let (count, from, to) = (messages.len(), name(first.from), name(first.to));
             self.note(match count {

@@ -138,10 +138,11 @@ impl Simulation {
                 .map_or("no reply".into(), |(value, step)| {
                     let step = &self.timeline.steps[*step];
                     format!(
-                        "{} from {} at {} ms",
+                        "{} from {} at {} ms ({})",
                         quote(value.as_deref()),
                         name(step.node),
-                        step.time
+                        step.time,
+                        step.place()
                     )
                 });
             let request = self.clients.describe(&record.id);
@@ -157,7 +158,7 @@ impl Simulation {
             .max();
         let guarantee = "linearizability: a result is stale, or a write was lost or applied twice";
         Some(Failure {
-            step: last.unwrap_or_default(),
+            step: last.map_or(0, |step| step + 1),
             ..self.failure(guarantee, evidence)
         })
     }

@@ -2,11 +2,14 @@
 
 mod causality;
 mod clients;
+mod ending;
+mod family;
 mod faults;
 mod history;
 mod invariants;
 mod member;
 mod network;
+mod picture;
 mod progress;
 mod random;
 mod report;
@@ -22,6 +25,8 @@ use netsim::Faults;
 use seeded::Rng;
 
 pub use clients::Call;
+pub(crate) use ending::Ending;
+pub(crate) use family::product;
 pub use faults::Mark;
 pub use runner::Stage;
 
@@ -126,6 +131,16 @@ impl Simulation {
         storage.map(|(key, value)| key.len() + value.len()).sum()
     }
 
+    /// Returns the highest index that any node has applied.
+    pub(crate) fn highest_applied(&self) -> u64 {
+        self.log.last_key_value().map_or(0, |(&index, _)| index)
+    }
+
+    /// Returns the highest index that a node's current process has listed in `applied`.
+    pub(crate) fn last_applied(&self, node: Node) -> Option<u64> {
+        self.members[node].last_applied.map(|(index, _)| index)
+    }
+
     /// Lets `ms` pass.
     pub fn run_for(&mut self, ms: u64) {
         self.run_until(ms, |_| false);
@@ -214,13 +229,7 @@ impl Simulation {
             self.timeline.steps[message.step].remarks[number] = remark;
         }
         self.knowledge[to].receive(to, from, &message.knowledge);
-        let step = self.timeline.steps.len();
-        self.step(to, &Event::Message { from, body });
-        let sent = self.timeline.steps[message.step].time;
-        if self.network.now() > sent + network::LATENCY.as_millis() as u64 {
-            let remark = format!("this is a delayed or duplicated message from {sent} ms");
-            self.timeline.steps[step].remarks.push(remark);
-        }
+        self.step_from(Some(message.step), to, &Event::Message { from, body });
     }
 
     fn remark_lost(&mut self, message: &Message) {
@@ -232,11 +241,16 @@ impl Simulation {
 
     /// Gives an event to a node that is up, and carries out its output.
     fn step(&mut self, node: Node, event: &Event) {
+        self.step_from(None, node, event);
+    }
+
+    /// Like [`Simulation::step`]. For a message, `source` is the step that sent it.
+    fn step_from(&mut self, source: Option<usize>, node: Node, event: &Event) {
         let moment = self.knowledge[node].tick(node);
         if let Event::Request(id, _) = event {
             self.clients.arrived(id, moment);
         }
-        let mut output = self.exchange(node, event);
+        let mut output = self.exchange(source, node, event);
         let step = self.timeline.steps.len() - 1;
         self.check_limits();
 
@@ -277,8 +291,12 @@ impl Simulation {
     }
 
     /// Writes an event to a node's process, and records and parses the response.
-    fn exchange(&mut self, node: Node, event: &Event) -> Output {
-        let time = self.network.now();
+    fn exchange(&mut self, source: Option<usize>, node: Node, event: &Event) -> Output {
+        let (time, conditions) = (self.network.now(), self.conditions());
+        let delay = source
+            .map(|step| self.timeline.steps[step].time)
+            .filter(|sent| time > sent + network::LATENCY.as_millis() as u64)
+            .map(|sent| format!("this is a delayed or duplicated message from {sent} ms"));
         let member = &mut self.members[node];
         let input = event.to_line(member.clock.read(time), member.rng.range(..));
         let process = member.process.as_mut().expect("the node is up");
@@ -294,7 +312,9 @@ impl Simulation {
                 .as_ref()
                 .map_or(String::new(), |line| line.trim_end().into()),
             log: process.take_log(),
-            remarks: Vec::new(),
+            remarks: Vec::from_iter(delay),
+            source,
+            conditions,
         });
         if process.total_log_bytes() > MAX_LOG_BYTES_PER_PROCESS {
             self.fail_to_respond(&StepError::EndlessLog);

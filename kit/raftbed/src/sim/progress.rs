@@ -245,13 +245,13 @@ impl Simulation {
         self.find_leader(&nodes);
         if self.stage >= Stage::Replication {
             self.expect_progress(&nodes);
-            self.read_all_keys(&nodes);
+            self.audit_leader(&nodes);
             // A node's store is only visible while it leads.
             let leader = self.find_leader(&nodes);
             for node in self.others(leader) {
                 if self.elect(node, &self.others(node)).is_some() {
                     self.heal();
-                    self.read_all_keys(&nodes);
+                    self.audit_leader(&nodes);
                 }
             }
         }

@@ -175,6 +175,11 @@ impl Simulation {
                 for &leader in &leaders {
                     self.send_random_requests(leader, &mut calls);
                 }
+                // A follower may forward requests, or serve reads.
+                if self.rng.chance(0.3) {
+                    let node = *self.rng.pick(&nodes);
+                    self.send_random_requests(node, &mut calls);
+                }
                 let ms = *self.rng.pick(&[6, 11, 21, 120]);
                 self.run_for(ms);
                 self.deliver_random_old_messages();

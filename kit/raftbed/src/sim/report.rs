@@ -24,6 +24,8 @@ const MAX_SAVED_BYTES: usize = 64 << 20;
 const LOOKAHEAD: usize = 10;
 
 const README: &str = "\
+timeline.html draws the run up to the violation, with a lane for each node. Open it in a browser.
+
 timeline.txt has every event of the failed run, in order. `in` is the event, `log` is what the node wrote to
 standard error while handling it, `out` is its output, and `net` is what the network did. Lines with `==` are
 faults and changes of leader. The times on the left are the simulator's. A node's `now` falls behind when its
@@ -39,6 +41,8 @@ in a debugger, run one of these in your project, with the full path of the file:
 The starters read the file that their argument names. Any program can also read it from standard input. To
 stop at one event, make a breakpoint conditional on that event's `random`, which is practically unique.
 
+Once the test passes, look for rarer bugs with more seeds: RAFTBED_SEEDS=10 backlings run STAGE
+
 If a run has many megabytes of events, timeline.txt only has the last ones, and the other files the first.
 ";
 
@@ -46,7 +50,7 @@ pub(super) struct Failure {
     /// The panic message, which doesn't depend on the implementation or the seed.
     pub guarantee: String,
     pub evidence: Vec<String>,
-    /// The step in which it happened.
+    /// The number of steps up to and including the one in which it happened.
     pub step: usize,
 }
 
@@ -128,6 +132,9 @@ impl Simulation {
         {
             self.fail_at_last_step(&advice, Some(error));
         }
+        if launcher::is_debugger(line) {
+            self.fail_in_debugger();
+        }
         // A structured log line is recognized by the response that follows it.
         let (nodes, process) = (self.members.len(), &mut self.members[node].process);
         let mut later = iter::from_fn(|| process.as_mut()?.surplus_line()).take(LOOKAHEAD);
@@ -140,6 +147,20 @@ impl Simulation {
             );
         }
         self.fail_at_last_step("a node's line doesn't follow the protocol", Some(error))
+    }
+
+    /// Fails with the command that replays the input of the process that has reached a breakpoint.
+    fn fail_in_debugger(&self) -> ! {
+        let mut evidence = self.describe_last_step(None);
+        if let Some((root, step)) = replay::dir().zip(self.timeline.steps.last()) {
+            let input = root.join(&self.label).join(step.file());
+            evidence
+                .push("To stop at the breakpoint, run this in your project's directory:".into());
+            evidence.push(launcher::replay_command(&input));
+        }
+        let guarantee = "a node stopped at a breakpoint, but the simulator has its standard input. Replay \
+                         its events instead";
+        self.print_and_panic(&self.failure(guarantee, evidence))
     }
 
     fn describe_last_step(&self, detail: Option<String>) -> Vec<String> {
@@ -204,6 +225,9 @@ impl Simulation {
 
     fn print_and_panic(&self, failure: &Failure) -> ! {
         let mut text = String::new();
+        if let Some(title) = self.timeline.schedule(failure.step) {
+            text += &format!("{title}\n");
+        }
         let room = LINES.saturating_sub(failure.evidence.len()).max(4);
         let notes = self.timeline.notes_before(failure.step, room);
         if !notes.is_empty() {
@@ -213,8 +237,14 @@ impl Simulation {
         print!("{text}");
         if let Some(root) = replay::dir() {
             let dir = root.join(&self.label);
-            match self.save(&dir, &format!("{}\n{text}", failure.guarantee)) {
-                Ok(()) => println!("Timeline and debugger input: {}", replay::shell_path(&dir)),
+            match self.save(&dir, failure, &format!("{}\n{text}", failure.guarantee)) {
+                Ok(()) => {
+                    println!(
+                        "Diagram for a browser: {}",
+                        replay::shell_path(&dir.join("timeline.html"))
+                    );
+                    println!("Timeline and debugger input: {}", replay::shell_path(&dir));
+                }
                 Err(error) => println!(
                     "The timeline can't be written to {}: {error}",
                     dir.display()
@@ -224,7 +254,7 @@ impl Simulation {
         panic!("{}", failure.guarantee)
     }
 
-    fn save(&self, dir: &Path, summary: &str) -> io::Result<()> {
+    fn save(&self, dir: &Path, failure: &Failure, summary: &str) -> io::Result<()> {
         // An earlier failure may have had more processes.
         fs::remove_dir_all(dir).ok();
         fs::create_dir_all(dir)?;
@@ -232,13 +262,14 @@ impl Simulation {
         // A failure takes at most a quarter of the room that is left, so that later ones get some too.
         static ROOM: Mutex<usize> = Mutex::new(MAX_SAVED_BYTES);
         let mut room = lock(&ROOM);
-        let (share, processes) = (*room / 8, self.timeline.processes());
+        let (share, processes) = (*room / 12, self.timeline.processes());
         let mut write = |file: &str, text: String| {
             *room = room.saturating_sub(text.len());
             fs::write(dir.join(file), text)
         };
         let heading = format!("Seed {}: {summary}\nThe whole run:\n", self.rng.seed());
         write("timeline.txt", heading + &self.timeline.render(share))?;
+        write("timeline.html", self.picture(failure, share))?;
         let has_room = self
             .timeline
             .steps
@@ -258,7 +289,7 @@ impl Simulation {
         Ok(())
     }
 
-    fn parse(&self, line: &str) -> Option<Output> {
+    pub(super) fn parse(&self, line: &str) -> Option<Output> {
         Output::parse(line, self.members.len()).ok()
     }
 

@@ -13,7 +13,7 @@ use subprocess::replay;
 use super::network::LATENCY;
 use super::{Simulation, random};
 
-const RELIABLE: Faults = Faults {
+pub(super) const RELIABLE: Faults = Faults {
     latency: LATENCY,
     ..Faults::NONE
 };
@@ -43,11 +43,10 @@ impl Stage {
     pub fn run(self, nodes: usize, scenario: impl Fn(&mut Simulation) -> Option<()>) {
         each_seed(1, |rng| {
             let mut sim = self.start(nodes, rng, &RELIABLE);
-            if scenario(&mut sim).is_none() {
-                sim.note("the scenario ends early, because the nodes avoided its setup".into());
-            }
+            let missed = (!sim.set_up(&scenario)).then(test_name);
             sim.finish();
             sim.save_trace();
+            require_setup(missed.as_slice());
         });
     }
 
@@ -78,7 +77,7 @@ impl Stage {
         });
     }
 
-    fn start(self, nodes: usize, rng: &Rng, faults: &Faults) -> Simulation {
+    pub(super) fn start(self, nodes: usize, rng: &Rng, faults: &Faults) -> Simulation {
         let label = replay::file_stem(&test_name());
         Simulation::start(self, label, nodes, rng.clone(), faults)
     }
@@ -89,7 +88,17 @@ fn test_name() -> String {
     path.rsplit("::").next().unwrap_or_default().into()
 }
 
-fn each_seed(runs: usize, run: impl Fn(&mut Rng)) {
+/// Fails if `RAFTBED_REQUIRE_SETUP` is set and any schedules have `missed` their setup.
+pub(super) fn require_setup(missed: &[String]) {
+    let is_required = env::var_os("RAFTBED_REQUIRE_SETUP").is_some();
+    assert!(
+        missed.is_empty() || !is_required,
+        "the setup wasn't reached:\n{}",
+        missed.join("\n")
+    );
+}
+
+pub(super) fn each_seed(runs: usize, run: impl Fn(&mut Rng)) {
     match env::var("RAFTBED_SEEDS") {
         Ok(count) => {
             let count = count.parse().expect("RAFTBED_SEEDS must be a number");
@@ -100,7 +109,16 @@ fn each_seed(runs: usize, run: impl Fn(&mut Rng)) {
 }
 
 impl Simulation {
-    fn save_trace(&self) {
+    /// Runs a scenario, and returns whether it reached its setup.
+    pub(super) fn set_up(&mut self, scenario: impl FnOnce(&mut Self) -> Option<()>) -> bool {
+        let is_reached = scenario(self).is_some();
+        if !is_reached {
+            self.note("the scenario ends early, because the nodes avoided its setup".into());
+        }
+        is_reached
+    }
+
+    pub(super) fn save_trace(&self) {
         thread_local! {
             static RUNS: Cell<usize> = const { Cell::new(0) };
         }

@@ -54,10 +54,65 @@ impl Simulation {
         }
         let op = self.put("sync", 0);
         let call = self.commit(0, node, op)?;
-        self.run_until(APPLY_LIMIT, |sim| {
-            followers.iter().all(|&it| sim.has_applied(it, call))
-        });
+        self.await_applied(followers, call);
         (self.role(node) == Role::Leader).then_some(())
+    }
+
+    /// Gives `nodes` time to apply a committed write.
+    pub(crate) fn await_applied(&mut self, nodes: &[Node], call: Call) {
+        self.run_until(APPLY_LIMIT, |sim| {
+            nodes.iter().all(|&it| sim.has_applied(it, call))
+        });
+    }
+
+    /// [Nominates](Simulation::nominate) two nodes until they are candidates in the same new term.
+    pub(crate) fn nominate_both(&mut self, [a, b]: [Node; 2], voters: &[Node]) -> Option<()> {
+        for _ in 0..8 {
+            self.nominate(if self.term(a) <= self.term(b) { a } else { b }, voters)?;
+            let is_ahead = voters.iter().all(|&it| self.term(it) < self.term(a));
+            let are_candidates = [a, b].iter().all(|&it| self.role(it) == Role::Candidate);
+            if is_ahead && are_candidates && self.term(a) == self.term(b) {
+                return Some(());
+            }
+        }
+        None
+    }
+
+    /// Moves `group` to a term that has no leader. Afterward, all links are down and all clocks stall.
+    pub(crate) fn depose(&mut self, group: &[Node]) -> Option<()> {
+        let leader = self.latest_leader(group)?;
+        let candidate = *group.iter().rfind(|&&it| it != leader)?;
+        let voters: Vec<_> = group
+            .iter()
+            .copied()
+            .filter(|&it| it != candidate)
+            .collect();
+        let start = self.mark();
+        self.nominate(candidate, &voters)?;
+        for voter in voters {
+            let request = self.messages_on(candidate, voter, start..self.mark()).pop();
+            self.deliver_late(request.as_slice());
+        }
+        if self.role(leader) == Role::Leader {
+            self.unseat(leader, candidate);
+        }
+        self.freeze();
+        (self.role(leader) != Role::Leader).then_some(())
+    }
+
+    /// Sends `count` writes to a leader that can't commit them, in stages that have writes.
+    pub(crate) fn leave_pending(&mut self, leader: Node, count: usize) {
+        if self.stage >= Stage::Replication {
+            for number in 0..count {
+                let op = if number < 6 {
+                    self.append("x")
+                } else {
+                    self.put("burst", 0)
+                };
+                self.send(4 + number % 3, leader, op);
+            }
+        }
+        self.run_for(110);
     }
 
     /// Sends a request, and returns at the moment when it succeeds.
@@ -91,8 +146,25 @@ impl Simulation {
                 names(voters)
             ));
             voters.iter().for_each(|&voter| self.expire(voter));
+            if let Some(leader) = self.latest_leader(voters) {
+                self.unseat(leader, node);
+            }
             self.campaign(node, voters, &goal)
         })
+    }
+
+    /// Makes a leader that ignores candidates and never checks its quorum learn a later term from `node`.
+    fn unseat(&mut self, leader: Node, node: Node) {
+        let is_ahead = |sim: &Self| sim.term(node) > sim.term(leader);
+        if !is_ahead(self) {
+            // It needs the pre-votes of the other nodes.
+            self.campaign(node, &self.others(leader), is_ahead);
+        }
+        if is_ahead(self) {
+            self.trickle(leader, &[node], self.mark(), 110, |sim| {
+                sim.role(leader) != Role::Leader
+            });
+        }
     }
 
     /// Lets `node` time out until `goal` is reached, or it has lost two elections.

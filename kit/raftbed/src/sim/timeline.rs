@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use super::picture::Conditions;
 use crate::protocol::{Node, name};
 
 /// The oldest steps lose their logs to stay below this size.
@@ -23,6 +24,9 @@ pub(super) struct Step {
     pub log: String,
     /// What the network did to the input or the output.
     pub remarks: Vec<String>,
+    /// For a message, the step that sent it.
+    pub source: Option<usize>,
+    pub conditions: Conditions,
 }
 
 impl Step {
@@ -32,27 +36,29 @@ impl Step {
     }
 
     /// Returns about how many bytes the step takes in a rendered timeline.
-    fn size(&self) -> usize {
+    pub fn size(&self) -> usize {
         let rows = self.log.lines().chain([&*self.input, &self.output]);
         rows.map(|row| MARGIN + row.len() + 1).sum()
     }
 
-    fn place(&self) -> String {
+    pub fn place(&self) -> String {
         format!("{}.{}:{}", name(self.node), self.life, self.line)
     }
 }
 
-struct Note {
-    time: u64,
+pub(super) struct Note {
+    pub time: u64,
     /// The number of steps that precede it.
-    after: usize,
-    text: String,
+    pub after: usize,
+    pub text: String,
 }
 
 #[derive(Default)]
 pub(super) struct Timeline {
     pub steps: Vec<Step>,
-    notes: Vec<Note>,
+    pub notes: Vec<Note>,
+    /// The numbers of the notes that begin a schedule.
+    schedules: Vec<usize>,
     /// The first step that still has its log, and the size of the logs from there on.
     first_logged: usize,
     log_bytes: usize,
@@ -75,6 +81,17 @@ impl Timeline {
     pub fn note(&mut self, time: u64, text: String) {
         let after = self.steps.len();
         self.notes.push(Note { time, after, text });
+    }
+
+    pub fn begin_schedule(&mut self, time: u64, title: String) {
+        self.schedules.push(self.notes.len());
+        self.note(time, title);
+    }
+
+    /// Returns the title of the latest schedule that began within the first `steps` steps.
+    pub fn schedule(&self, steps: usize) -> Option<&str> {
+        let mut titles = self.schedules.iter().map(|&number| &self.notes[number]);
+        Some(&titles.rfind(|note| note.after < steps)?.text)
     }
 
     /// Returns a line of evidence that refers to a step.
@@ -181,6 +198,8 @@ mod tests {
                 output: String::new(),
                 log: "x".repeat(MAX_LOG_BYTES / 10),
                 remarks: Vec::new(),
+                source: None,
+                conditions: Conditions::default(),
             });
         }
         assert_eq!(timeline.render(usize::MAX).matches("log  x").count(), 10);
