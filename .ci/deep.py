@@ -29,6 +29,7 @@ STALE_PER_SORT = 3
 EXERCISE_COST = {"rust": 2, "files": 3, "incident": 15}
 LAB_COST = 10
 PYTHON_COST = 4
+GO_COST = 8
 # For each of its languages.
 TICKET_COST = 75
 # A stage's cost by the part of the project, including the earlier stages' tests.
@@ -217,10 +218,14 @@ def exercise_check(directory: Path, language: str = "") -> Check:
         cost = TICKET_COST * (1 if language else 2)
     elif language == "python":
         builds, cost = [], PYTHON_COST
+    elif language == "go" and kind == "rust":
+        builds, cost = [], GO_COST
     else:
         cost = LAB_COST if has_server else EXERCISE_COST[kind]
         if not language and (directory / "python").is_dir():
             cost += PYTHON_COST
+        if not language and any(directory.glob("go/*_test.go")):
+            cost += GO_COST
     return Check(directory.name, cost, tuple(builds), language=language)
 
 

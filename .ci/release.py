@@ -253,6 +253,10 @@ def main() -> int:
         os.environ.update(
             BACKLINGS_SERVER_PATH=servers, BACKLINGS_NO_SKIPS="1", BACKLINGS_GROUPS="all"
         )
+        install_go = (ROOT / "tests/common/go_env.py", ROOT / "target/tmp/go", "reference")
+        for line in subprocess.check_output(install_go, text=True).splitlines():
+            name, value = line.split("=", 1)
+            os.environ[name] = value
         release.run(steps, force=bool(options.prefix))
     return 0 if release.summarize(steps, is_everything=steps == everything) else 1
 

@@ -12,7 +12,6 @@ use backlings_grade::{Class, Finder, Grader, Journal, Layout, Partition, Results
 use backlings_judge::{Fingerprints, Judge};
 use backlings_study::labs;
 use backlings_ui::output;
-use clap::builder::{PossibleValuesParser, TypedValueParser};
 use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
@@ -32,7 +31,7 @@ pub struct Options {
     #[command(flatten)]
     filters: Filters,
     /// Language of the answers to grade; only exercises that have such a version are graded
-    #[arg(long, default_value = Language::default().name(), conflicts_with = "merge", value_parser = languages())]
+    #[arg(long, value_enum, default_value_t, conflicts_with = "merge")]
     language: Language,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
@@ -89,11 +88,6 @@ fn parse_due(text: &str) -> Result<Timestamp, &'static str> {
     let local = local.and_then(|time| TimeZone::system().to_timestamp(time));
     let due = text.parse::<Timestamp>().or(local);
     due.map_err(|_| "expected YYYY-MM-DD or \"YYYY-MM-DD HH:MM\"")
-}
-
-fn languages() -> impl TypedValueParser<Value = Language> {
-    PossibleValuesParser::new(Language::KNOWN.map(Language::name))
-        .map(|it| Language::from_name(&it))
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {

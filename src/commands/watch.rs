@@ -74,13 +74,15 @@ pub(crate) fn start(
         session.notice = Some("Resumed your mock interview. Press q to leave or end it.".into());
         return run_interview(global, context, mock, current, session);
     }
-    session.notice = end_expired_interview(&context).or_else(|| {
-        let (course, progress) = (&context.course, context.store.progress());
-        // Watch mode has a more specific note for some exercises.
-        let has_note =
-            named.is_some_and(|it| backlings_study::arrival_note(course, progress, it).is_some());
-        backlings_study::servers::reminder(course, progress).filter(|_| !has_note)
-    });
+    session.notice = end_expired_interview(&context)
+        .or_else(|| new_go_offer(&context))
+        .or_else(|| {
+            let (course, progress) = (&context.course, context.store.progress());
+            // Watch mode has a more specific note for some exercises.
+            let has_note = named
+                .is_some_and(|it| backlings_study::arrival_note(course, progress, it).is_some());
+            backlings_study::servers::reminder(course, progress).filter(|_| !has_note)
+        });
     let (workspace, mut context) = (context.workspace.clone(), context);
     loop {
         let summary = run_session(global, context, session)?;
@@ -121,6 +123,14 @@ pub(crate) fn start(
             }
         }
     }
+}
+
+/// Returns the offer of the Go exercises, unless watch mode has shown it before.
+fn new_go_offer(context: &Context) -> Option<String> {
+    const TIP: &str = "go_exercises";
+    let offer = backlings_report::language::go_offer(context)?;
+    let is_new = !context.workspace.seen_tips().contains(TIP);
+    (is_new && context.workspace.record_tip(TIP).is_ok()).then_some(offer)
 }
 
 /// Says why the exercises were loaded again.

@@ -3,7 +3,8 @@
 use backlings_base::supervise::Supervisor;
 use backlings_base::text::count;
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Exercise, Language, escape_controls};
+use backlings_course::{Exercise, Language, Runner, escape_controls};
+use backlings_judge::GoToolchain;
 use backlings_judge::project::Go;
 use backlings_study::roadmap_exercises;
 use backlings_study::servers::Waiting;
@@ -16,6 +17,7 @@ pub(crate) fn add_needs(context: &Context, findings: &mut Vec<Finding>) {
     let projects = projects(context);
     let stage_in = |language| projects.iter().find(|it| it.1 == language).map(|it| it.0);
     let mut own = Vec::from_iter(stage_in(Language::Go).and_then(|it| go(context, it)));
+    own.extend(go_exercises(context));
     own.extend(
         stage_in(Language::Python).map(|_| python(context.workspace.root(), State::Missing)),
     );
@@ -36,7 +38,12 @@ pub(crate) fn sort_by_relevance(context: &Context, findings: &mut [Finding]) {
     let mut languages = context.store.progress().languages.accepted();
     languages.splice(1..1, projects(context).into_iter().map(|it| it.1));
     findings.sort_by_key(|finding| {
-        let is_named = |it: &Language| finding.name.eq_ignore_ascii_case(it.name());
+        let is_named = |it: &Language| {
+            finding
+                .name
+                .trim_end_matches(" exercises")
+                .eq_ignore_ascii_case(it.name())
+        };
         let rank = languages.iter().position(is_named).unwrap_or(usize::MAX);
         (
             rank,
@@ -87,6 +94,21 @@ fn go(context: &Context, stage: &Exercise) -> Option<Finding> {
             ),
         },
     )
+}
+
+/// Checks Go for the learner's exercises, which need a newer release than the projects.
+fn go_exercises(context: &Context) -> Option<Finding> {
+    const NAME: &str = "Go exercises";
+    let mut exercises = context.course.exercises().iter();
+    exercises.find(|it| it.runner() == Runner::Go && !context.is_optional(it))?;
+    Some(match GoToolchain::find(context.workspace.root()) {
+        Ok(go) if go.c_compiler.is_none() && !cfg!(target_os = "macos") => {
+            let detail = "data races aren't checked without a C compiler";
+            Finding::problem(NAME, State::Optional, detail, GoToolchain::INSTALL_C)
+        }
+        Ok(go) => Finding::good(NAME, format!("{}, {}", go.version, go.path.display())),
+        Err(error) => Finding::problem(NAME, State::Missing, error.what, error.help),
+    })
 }
 
 /// Looks for the first program that a project runs, unless that is one of its own files.

@@ -142,7 +142,7 @@ def main() -> None:
 
     toolchain = prefix / "toolchain"
     env = {
-        "PATH": f"{os.environ['PATH']}:{toolchain}/bin",
+        "PATH": f"{toolchain}/bin:{os.environ['PATH']}",
         # go-nocgo doesn't bring a C compiler, but it can use the system's.
         "CC": "cc",
         "CGO_ENABLED": "1",
@@ -152,8 +152,9 @@ def main() -> None:
         "GOFLAGS": "-modcacherw",
         "GOTOOLCHAIN": "local",
     }
-    if not shutil.which("go", path=env["PATH"]):
-        run("micromamba", "create", "-y", "-p", toolchain, "-c", "conda-forge", "go-nocgo>=1.24")
+    go = shutil.which("go", path=env["PATH"])
+    if not go or "testing/synctest" not in run(go, "list", "std").split():
+        run("micromamba", "create", "-y", "-p", toolchain, "-c", "conda-forge", "go-nocgo>=1.25")
     if mirror := debian_mirror():
         env["GOPROXY"] = ",".join(ensure_proxy(mirror, it, prefix).as_uri() for it in args.groups)
         env["GOSUMDB"] = "off"

@@ -16,6 +16,7 @@ mod dev_rebase;
 mod edited_version;
 mod editor;
 mod export;
+mod go;
 mod grade;
 mod hints;
 mod incidents;

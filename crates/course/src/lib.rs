@@ -47,7 +47,7 @@ pub(crate) use exercise::wrong_answer::NamedWrongAnswer;
 pub use exercise::wrong_answer::{WrongAnswer, WrongAnswerError};
 pub use exercise::{
     Difficulty, Exercise, ExerciseKind, ExerciseLimits, Needs, Part, Parts, ProjectTests, Runner,
-    Stage, Ticket, Utility, causes, hint_steps, incident, problem_text, python, steps,
+    Stage, Ticket, Utility, causes, go, hint_steps, incident, problem_text, python, steps,
 };
 pub use figure::Figure;
 pub use filter::{COMPANIES, Filter, FilterError, Status, no_match};
@@ -323,6 +323,7 @@ impl Course {
         Ok(match exercise.runner() {
             Runner::Rust => apparent_tests(&escape_controls(&tests)),
             Runner::Python => python::apparent_tests(&escape_controls(&tests)),
+            Runner::Go => go::apparent_tests(&escape_controls(&tests)),
         })
     }
 

@@ -114,7 +114,7 @@ fn try_build(
             path,
             incremental: (judge.incremental && stage.is_locked).then_some(incremental),
         },
-        Trust::Untrusted { .. } | Trust::UntrustedPython { .. } => Output::Untrusted {
+        Trust::Untrusted { .. } | Trust::Unconfirmed { .. } => Output::Untrusted {
             path,
             scratch: judge.cache_dir("tmp")?,
         },

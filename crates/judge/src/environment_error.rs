@@ -74,6 +74,7 @@ pub(super) fn resource_remedy(text: &str) -> Option<&'static str> {
         (
             &[
                 "No space left",
+                "no space left",
                 "os error 28",
                 "Disk quota exceeded",
                 "not enough space",

@@ -6,11 +6,14 @@ pub mod clippy;
 mod compile;
 mod deps;
 pub mod disk_use;
+mod driver;
 mod environment_error;
 pub mod evidence;
 pub(crate) mod external;
 mod file_notes;
 pub mod fingerprint;
+mod first_builds;
+mod go;
 pub mod labs;
 mod line_buffer;
 mod mistakes;
@@ -37,6 +40,7 @@ pub use deps::cargo_config::group_env;
 pub use deps::install_kit;
 pub use environment_error::{INSTALL_C_TOOLCHAIN, JudgeError};
 pub use fingerprint::Fingerprints;
+pub use go::GoToolchain;
 pub use needs::{needed_servers, unavailable};
 pub use pass_cache::PassCache;
 pub use pass_cache::recheck::{Rechecked, recheck};
@@ -67,9 +71,9 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, OnceLock};
 
 use deps::Groups;
+use first_builds::FirstBuilds;
 use labs::Servers;
 use prebuilt::Executable;
-use project::FirstBuilds;
 
 use runner::plan::COMPLETE;
 use self_test::triage;
@@ -143,6 +147,7 @@ pub struct Judge {
     uses_prebuilt_tests: bool,
     toolchain: Arc<OnceLock<Toolchain>>,
     python: Arc<OnceLock<Python>>,
+    go: Arc<OnceLock<GoToolchain>>,
     /// The terminal width in columns, or 0 if there is no terminal.
     width: Arc<AtomicU16>,
     /// If set, randomized tests run only the case with this seed.
@@ -160,6 +165,7 @@ enum Pipeline {
     Standalone,
     Project,
     Python,
+    Go,
 }
 
 impl Pipeline {
@@ -168,6 +174,7 @@ impl Pipeline {
             Runner::Rust if exercise.edits_project() => Self::Project,
             Runner::Rust => Self::Standalone,
             Runner::Python => Self::Python,
+            Runner::Go => Self::Go,
         }
     }
 }
@@ -189,6 +196,7 @@ impl Judge {
             uses_prebuilt_tests: false,
             toolchain: Arc::default(),
             python: Arc::default(),
+            go: Arc::default(),
             width: Arc::default(),
             seed: None,
             trust: Trust::Trusted,
@@ -319,12 +327,17 @@ impl Judge {
         cancel: &Cancel,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Vec<Verdict>, Cancelled> {
+        let verdict = |run| driver::verdict(self, course, exercise, sources, run);
         let attempt = match Pipeline::of(exercise) {
             Pipeline::Standalone => standalone::attempt,
             Pipeline::Project => project::attempt,
             Pipeline::Python => {
-                let run = |_| python::attempt(self, course, exercise, sources, cancel, on);
-                return (0..times).map(run).collect();
+                let run = |_| python::run(self, course, exercise, sources, cancel, on);
+                return (0..times).map(run).map(verdict).collect();
+            }
+            Pipeline::Go => {
+                let run = |_| go::run(self, course, exercise, sources, cancel, on);
+                return (0..times).map(run).map(verdict).collect();
             }
         };
         let used = self.workarounds();
@@ -356,6 +369,7 @@ impl Judge {
             // A project takes much longer to build than its tests' crates, so both start at once.
             Pipeline::Project => group() & project::prepare(self, exercise),
             Pipeline::Python => true,
+            Pipeline::Go => go::prepare(self, course),
         }
     }
 
@@ -384,6 +398,15 @@ impl Judge {
         Ok(self.python.get_or_init(|| found))
     }
 
+    /// Returns the Go toolchain, or an error with installation instructions.
+    pub fn go(&self) -> Result<&GoToolchain, EnvironmentError> {
+        if let Some(found) = self.go.get() {
+            return Ok(found);
+        }
+        let found = GoToolchain::find(&self.dir)?;
+        Ok(self.go.get_or_init(|| found))
+    }
+
     /// Identifies the compiler or interpreter of a runner, for [`Fingerprints::verdict`].
     ///
     /// # Errors
@@ -392,6 +415,8 @@ impl Judge {
         Ok(match runner {
             Runner::Rust => self.toolchain()?.describe(),
             Runner::Python => format!("Python {}", self.python()?.version),
+            Runner::Go if self.go()?.c_compiler.is_some() => format!("Go {}", self.go()?.version),
+            Runner::Go => format!("Go {} without a C compiler", self.go()?.version),
         })
     }
 

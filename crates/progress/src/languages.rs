@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use backlings_course::{Exercise, Language};
+use backlings_course::{Exercise, Language, Runner};
 use serde::{Deserialize, Serialize};
 
 /// The learner's languages. Releases up to 0.12 don't know `order`, so the other keys are kept
@@ -23,6 +23,10 @@ pub struct Languages {
     /// Rust. It is unset until backlings has looked for their work on those.
     #[serde(skip_serializing_if = "Option::is_none")]
     rust_exercises: Option<bool>,
+    /// Whether the learner has chosen Go since it got coding exercises. In releases up to 0.12,
+    /// choosing it only applied to the projects.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    go_exercises: bool,
     /// The exercises that were switched individually, keyed by name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     exercises: BTreeMap<String, Language>,
@@ -89,7 +93,23 @@ impl Languages {
         let own = self
             .switched(&exercise.name)
             .filter(|it| exercise.has_version(*it));
-        own.or_else(|| exercise.pick_version(&self.accepted()))
+        let mut accepted = self.accepted();
+        if self.holds_back(exercise) {
+            accepted.retain(|it| *it != Language::Go);
+        }
+        own.or_else(|| exercise.pick_version(&accepted))
+    }
+
+    /// Returns whether an exercise has a Go version that this Go learner has yet to switch to.
+    pub fn holds_back(&self, exercise: &Exercise) -> bool {
+        !self.go_exercises
+            && exercise.versions().any(|it| it.runner() == Runner::Go)
+            && self.accepts(Language::Go)
+    }
+
+    /// Switches to the Go versions that were [held back](Self::holds_back).
+    pub fn accept_go_exercises(&mut self) {
+        self.go_exercises = true;
     }
 
     /// Returns the language that an exercise was individually switched to.
@@ -137,6 +157,7 @@ impl Languages {
             self.rust_exercises = Some(true);
         }
         self.order = order.to_vec();
+        self.go_exercises |= order.contains(&Language::Go);
         self.problems = Some(self.problems());
         self.project = Some(project);
     }
@@ -164,6 +185,7 @@ impl Languages {
         self.problems = later.problems.or(self.problems);
         self.project = later.project.or(self.project);
         self.rust_exercises = later.rust_exercises.or(self.rust_exercises);
+        self.go_exercises |= later.go_exercises;
         self.exercises.extend(later.exercises);
     }
 }

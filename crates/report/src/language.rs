@@ -66,7 +66,23 @@ pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
         ));
     }
     sentences.extend(left_out(&accepted, &optional));
+    sentences.extend(go_offer(context));
     Some(sentences.join(" "))
+}
+
+/// Offers the Go versions to a learner who chose Go before there were any.
+pub fn go_offer(context: &Context) -> Option<String> {
+    let languages = &context.store.progress().languages;
+    let exercises = context.course.exercises().iter();
+    let new = exercises.filter(|it| languages.holds_back(it)).count();
+    (new > 0).then(|| {
+        format!(
+            "You can now do {} in Go 1.25 or later. To switch, run `{}`. Work that you have \
+             started stays in its language.",
+            count(new, "more exercise"),
+            command_to_add(&languages.accepted(), Language::Go)
+        )
+    })
 }
 
 /// Says what the learner's languages leave out, and what each other language would add.
@@ -101,7 +117,8 @@ fn command_to_add(accepted: &[Language], language: Language) -> String {
     if language.is_rust() {
         return "backlings roadmap --rust".into();
     }
-    let names = Vec::from_iter(accepted.iter().chain([&language]).map(|it| it.name()));
+    let added = Some(&language).filter(|it| !accepted.contains(it));
+    let names = Vec::from_iter(accepted.iter().chain(added).map(|it| it.name()));
     format!("backlings roadmap --language {}", names.join(","))
 }
 

@@ -24,9 +24,9 @@ pub use schedule::{reschedule, schedule};
 use sequence::is_in_language;
 pub use sequence::{
     Completion, blocks, comes_first, first_project, follow_languages, follow_sequence,
-    is_in_roadmap, is_optional, is_skipped, main_project, next_pending, offered_exercises,
-    requires_switch_to_rust, restart_sequence, roadmap_exercises, roadmap_order, sequence,
-    set_rust_exercises, set_skipped, set_warm_up, skipped_lab_note,
+    is_for_go_learners, is_in_roadmap, is_optional, is_skipped, main_project, next_pending,
+    offered_exercises, requires_switch_to_rust, restart_sequence, roadmap_exercises, roadmap_order,
+    sequence, set_rust_exercises, set_skipped, set_warm_up, skipped_lab_note,
 };
 
 use backlings_course::{Course, Exercise};

@@ -9,7 +9,7 @@ use backlings_course::{Block, Course, Exercise, Language, Section};
 use backlings_progress::{InterviewPlan, Progress, Task, TaskKind};
 
 use super::sequence::offered_blocks;
-use super::{comes_first, is_optional, is_skipped, today};
+use super::{comes_first, is_for_go_learners, is_optional, is_skipped, today};
 
 /// Something to do on a roadmap.
 #[derive(Clone, Copy, Debug)]
@@ -69,7 +69,10 @@ pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<
         let mut steps = Vec::from_iter(entry.exercises.iter().filter_map(step));
         if let Some(block) = entry.block {
             let left_out = block.except.iter().filter(|it| !progress.is_done(it));
-            let sections = left_out.filter_map(|it| course.section_of(course.exercise(it)?));
+            let sections = left_out
+                .filter_map(|it| course.exercise(it))
+                .filter(|it| !is_for_go_learners(progress, it))
+                .filter_map(|it| course.section_of(it));
             let position = |step: &Step<'c>| {
                 let section = step.section(course)?;
                 block.sections.iter().position(|id| *id == section.id)

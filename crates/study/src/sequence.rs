@@ -1,6 +1,6 @@
 //! The learner's sequence: the exercises that watch mode steps through.
 
-use backlings_course::{BlockExercises, Course, Exercise, ExerciseKind};
+use backlings_course::{BlockExercises, Course, Exercise, ExerciseKind, Runner};
 use backlings_judge::needs::missing_software;
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
@@ -31,6 +31,12 @@ pub(crate) fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
 /// their languages. It counts again once they have passed it.
 pub fn is_optional(progress: &Progress, exercise: &Exercise) -> bool {
     progress.languages.version_of(exercise).is_none() && !progress.is_done(&exercise.name)
+}
+
+/// Returns whether an exercise teaches Go itself to someone who doesn't write it. Unlike other
+/// optional exercises, it doesn't even leave its chapter on their roadmap.
+pub fn is_for_go_learners(progress: &Progress, exercise: &Exercise) -> bool {
+    exercise.versions().all(|it| it.runner() == Runner::Go) && is_optional(progress, exercise)
 }
 
 /// Returns whether a learner whose language isn't Rust would write Rust in an exercise.
@@ -155,7 +161,9 @@ pub(crate) fn offered_blocks<'c>(
         course.all_exercises_by_block(roadmap)
     };
     for block in &mut blocks {
-        block.exercises.retain(|it| !course.is_warm_up(it));
+        block
+            .exercises
+            .retain(|it| !course.is_warm_up(it) && !is_for_go_learners(progress, it));
     }
     if let Some(kept) = progress.kept_places.get(roadmap) {
         super::kept_places::apply(course, kept, &mut blocks);

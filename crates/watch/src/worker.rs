@@ -289,7 +289,12 @@ impl WorkerThread {
             });
         // A learner may go straight from one stage to the next, however far apart the roadmap has them.
         let stages = iter::successors(course.next_stage(current), |it| course.next_stage(it));
-        for exercise in stages.take(PROJECT_AHEAD).chain(next) {
+        // All Go exercises share one build, which takes a minute if Go's cache is cold.
+        let go = (item..self.exercise_list.len())
+            .take(AHEAD)
+            .map(|next| self.exercise_list.exercise(next))
+            .find(|it| it.runner() == backlings_course::Runner::Go);
+        for exercise in stages.take(PROJECT_AHEAD).chain(next).chain(go) {
             // Build one group at a time, because a learner who jumps elsewhere has to wait for that
             // build.
             if !self.judge.prepare(course, exercise) {

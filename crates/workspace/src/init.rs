@@ -12,7 +12,7 @@ use backlings_progress::{Languages, Store};
 use super::cargo::parent_workspace::{self, InsideCargoWorkspace};
 use super::index::{INDEX, README};
 use super::layout::{InstalledLanguages, Layout};
-use super::{LanguageChoice, PYTHON_KIT, STATE, Workspace, resolved};
+use super::{GO_KIT, LanguageChoice, PYTHON_KIT, STATE, Workspace, resolved};
 
 /// Tells coding assistants to tutor. Only `init` writes it, so the learner can edit or delete it.
 const AGENTS_FILE: &str = "AGENTS.md";
@@ -132,6 +132,7 @@ fn clean_up(dir: &Path) {
         "solutions",
         PROJECTS,
         PYTHON_KIT,
+        GO_KIT,
         ".vscode",
     ] {
         let _ = fs::remove_dir_all(dir.join(name));

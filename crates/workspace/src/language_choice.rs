@@ -51,12 +51,17 @@ impl LanguageChoice {
             .collect()
     }
 
-    /// Returns the languages that a course has coding problems or starters in.
+    /// Returns the languages that a course has coding exercises or starters in.
     pub fn all(course: &Course) -> Vec<Language> {
         let mut all = Self::for_problems(course);
-        for language in course.projects().iter().flat_map(|it| &it.languages) {
-            if !all.contains(language) {
-                all.push(*language);
+        let versions = course.exercises().iter().flat_map(Exercise::versions);
+        let starters = course.projects().iter().flat_map(|it| &it.languages);
+        for language in starters
+            .copied()
+            .chain(versions.map(|it| it.runner().language()))
+        {
+            if !all.contains(&language) {
+                all.push(language);
             }
         }
         all
@@ -212,6 +217,13 @@ impl Context {
             _ => Some(format!("The other projects are in {project}.")),
         });
         Ok(notes)
+    }
+
+    /// Gives a Go learner from an earlier release the Go versions of what they haven't started.
+    pub fn accept_go_exercises(&mut self) -> anyhow::Result<()> {
+        self.require_no_coding_mock()?;
+        self.store.update(|it| it.languages.accept_go_exercises())?;
+        self.follow_languages()
     }
 
     /// Switches one exercise to its version in `language`.

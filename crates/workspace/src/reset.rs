@@ -2,7 +2,7 @@
 //! that would be lost.
 
 use backlings_base::exit::bail_usage;
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, Runner};
 use backlings_judge::Sources;
 use backlings_progress::{StateError, Store};
 use jiff::Timestamp;
@@ -53,6 +53,8 @@ impl Workspace {
         }
         if files.iter().any(|it| self.is_forwarder(exercise, &it.name)) {
             notes.extend(self.install_python_kit(course)?);
+        } else if exercise.runner() == Runner::Go {
+            notes.extend(self.install_go_module(course)?);
         }
         for file in files
             .iter()

@@ -74,6 +74,8 @@ impl Workspace {
             languages.configured.extend(written);
             self.save_layout(&languages)?;
             self.configure(course)?;
+        } else if versions.iter().any(|it| it.runner() == Runner::Go) {
+            self.install_go_module(course)?;
         }
         Ok(())
     }
@@ -111,6 +113,7 @@ impl Workspace {
                 }
                 Runner::Python if layout == Layout::Full => {}
                 Runner::Python => notes.extend(self.install_python_kit(course)?),
+                Runner::Go => notes.extend(self.install_go_module(course)?),
             }
         }
         Ok(notes)

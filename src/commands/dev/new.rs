@@ -42,7 +42,11 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         template: options.kind,
         after: options.after.as_deref(),
     };
-    print(&exercise::make(&dir, &new)?)?;
+    let mut written = exercise::make(&dir, &new)?;
+    if options.kind == Template::Go {
+        written.extend(exercise::add_go_kit(&dir, &crate::official::bundle())?);
+    }
+    print(&written)?;
     output::lines([format!(
         "Run `backlings dev check {}` to see what is left to write.",
         new.name

@@ -21,7 +21,7 @@ pub struct LanguageOptions {
     #[arg(long, value_name = "NAME", add = candidates(&Language::KNOWN))]
     language: Option<String>,
     /// With --language go, the language of the exercises that don't exist in Go: python, rust or none
-    #[arg(long, value_name = "NAME", requires = "language", add = candidates(&Language::FOR_EXERCISES))]
+    #[arg(long, value_name = "NAME", requires = "language", add = candidates(&[Language::Rust, Language::Python]))]
     problem_language: Option<String>,
 }
 

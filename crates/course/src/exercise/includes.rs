@@ -16,7 +16,7 @@ impl Course {
             Runner::Python if exercise.is_from_python_kit(name) => {
                 self.bundle.file(python::KIT, name)
             }
-            Runner::Python => self.bundle.file(&exercise.dir(), name),
+            Runner::Python | Runner::Go => self.bundle.file(&exercise.dir(), name),
         }
     }
 

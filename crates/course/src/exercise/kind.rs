@@ -149,7 +149,7 @@ impl Exercise {
 
     /// Returns whether a step is a statement that fails a test, rather than a comment.
     pub fn has_failing_steps(&self) -> bool {
-        self.has_steps() && self.kind.has_own_root()
+        self.has_steps() && self.kind.has_own_root() && !self.is_repair
     }
 
     /// Returns whether the learner's file includes the tests, with `mod tests;`.

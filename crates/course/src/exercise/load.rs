@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::spec::Spec;
-use super::{Exercise, ExerciseKind, Runner, files_version, practical, python};
+use super::{Exercise, ExerciseKind, Runner, code_version, files_version, practical};
 use crate::manifest::Manifest;
 use crate::project::ticket;
 use crate::{Bundle, CourseError, Language};
@@ -107,7 +107,9 @@ fn versions(
             versions.extend(files_version::version(bundle, manifest, &base, language)?);
         } else if !base.is_incident() {
             versions.extend(match Runner::of(language) {
-                Some(Runner::Python) => python::version(bundle, &base)?,
+                Some(runner @ (Runner::Python | Runner::Go)) => {
+                    code_version::version(bundle, &base, runner)?
+                }
                 Some(Runner::Rust) | None => None,
             });
         }

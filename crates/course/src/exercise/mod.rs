@@ -1,10 +1,12 @@
 //! An exercise: the metadata that every kind has, and its [kind](ExerciseKind).
 
 pub mod causes;
+mod code_version;
 pub(crate) mod container_check;
 mod difficulty;
 pub(super) mod expected_failures;
 mod files_version;
+pub mod go;
 pub mod hint_steps;
 pub mod incident;
 mod includes;
@@ -103,6 +105,8 @@ pub struct Exercise {
     pub isolate: bool,
     /// Whether the set of tests that a wrong answer fails depends on thread or network timing.
     pub varies: bool,
+    /// Whether the stub of a coding exercise is complete code to fix, so that it passes some tests.
+    pub is_repair: bool,
     /// Former names of the exercise.
     pub aliases: Vec<String>,
     /// Other names for the problem, such as "Valid Parentheses" (`also_known_as` in

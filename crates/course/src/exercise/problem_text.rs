@@ -7,6 +7,7 @@ use crate::File;
 pub fn markers(file: &str) -> &'static [&'static str] {
     match file.rsplit('.').next() {
         Some("rs") => &["//!"],
+        Some("go") => &["//"],
         Some("sql" | "lua") => &["--"],
         _ => &["#", "//", "--", ";"],
     }

@@ -1,13 +1,8 @@
-//! Loads an exercise's Python version.
+//! The conventions of Python versions, and their kit.
 
-use serde::Deserialize;
+use super::{Exercise, Runner};
+use crate::{Bundle, CourseError};
 
-use super::spec::{hint_steps_error, limits_error};
-use super::{Exercise, ExerciseKind, ExerciseLimits, Parts, Runner};
-use crate::{Bundle, Complexity, CourseError, names};
-
-/// The subdirectory of an exercise, and of its solution, that holds the Python version.
-pub const DIR: &str = "python";
 /// The name of the test helper. An exercise gets a copy if its tests import it.
 pub const HELPER: &str = "practice.py";
 /// The name of the module with the usual imports. An exercise gets a copy along with the helper, or
@@ -40,64 +35,11 @@ impl Exercise {
     }
 }
 
-/// The contents of `python/exercise.toml`. Everything else is shared with the Rust version.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Spec {
-    title: Option<String>,
-    #[serde(default)]
-    given: Vec<String>,
-    #[serde(default)]
-    hints: Vec<String>,
-    #[serde(default)]
-    hint_steps: Vec<Vec<u32>>,
-    part: Option<Parts>,
-    #[serde(default)]
-    limits: ExerciseLimits,
-    complexity: Option<Complexity>,
-}
-
-/// Returns the Python version of `exercise`, if it has one.
-pub(super) fn version(
-    bundle: &Bundle,
-    exercise: &Exercise,
-) -> Result<Option<Exercise>, CourseError> {
-    let dir = exercise.dir();
-    let path = format!("{dir}/{DIR}/exercise.toml");
-    if !bundle.contains(&path) {
-        return Ok(None);
-    }
-    let spec: Spec = bundle.toml(&path)?;
-    if let Some(what) = limits_error(exercise.minutes, spec.limits)
-        .or_else(|| hint_steps_error(&spec.hints, &spec.hint_steps))
-        .or_else(|| given_error(&exercise.name, &spec.given))
-    {
-        return Err(bundle.wrong(&path, what));
-    }
-    let mut python = Exercise {
-        kind: ExerciseKind::Code(Runner::Python),
-        language: Runner::Python.language(),
-        has_subdirectory: true,
-        title: spec.title.unwrap_or_else(|| exercise.title.clone()),
-        files: vec![format!("{}.py", exercise.name)],
-        given: spec.given,
-        data: Vec::new(),
-        features: Vec::new(),
-        hints: spec.hints,
-        hint_steps: spec.hint_steps,
-        parts: spec.part.unwrap_or_else(|| exercise.parts.clone()),
-        teaches_errors: Vec::new(),
-        limits: spec.limits,
-        isolate: false,
-        varies: false,
-        equivalent_mutants: Vec::new(),
-        complexity: spec.complexity.or_else(|| exercise.complexity.clone()),
-        real: None,
-        servers: Vec::new(),
-        ..exercise.clone()
-    };
+/// Adds the kit's modules that a version imports to its provided files.
+pub(super) fn add_kit(bundle: &Bundle, python: &mut Exercise) -> Result<(), CourseError> {
+    let dir = python.dir();
     let file_imports = |file: &str, module: &str| {
-        let source = bundle.text(&format!("{dir}/{DIR}/{file}"));
+        let source = bundle.text(&format!("{dir}/{file}"));
         source.map(|source| imports(&source, module))
     };
     let has_helper = file_imports(&python.tests_file(), HELPER)?;
@@ -113,20 +55,7 @@ pub(super) fn version(
     if file_imports(&python.tests_file(), SCHEDULER)? {
         python.given.push(SCHEDULER.into());
     }
-    Ok(Some(python))
-}
-
-fn given_error(exercise: &str, given: &[String]) -> Option<String> {
-    let is_taken = |name: &str| {
-        is_from_kit(name)
-            || name == "exercise.toml"
-            || name == format!("{exercise}.py")
-            || name == Runner::Python.tests_file(exercise)
-    };
-    let name = (given.iter()).find(|name| !names::is_file_name(name) || is_taken(name))?;
-    Some(format!(
-        "\"{name}\" is not allowed in `given`: list the additional files that are next to the stub"
-    ))
+    Ok(())
 }
 
 /// Returns the names of the test methods in a test file, without `test_`, for display only.

@@ -11,6 +11,8 @@ pub enum Runner {
     Rust,
     /// A Python interpreter and `unittest`.
     Python,
+    /// The `go` command and the `testing` package.
+    Go,
 }
 
 struct Conventions {
@@ -51,14 +53,24 @@ const PYTHON: Conventions = Conventions {
     ignores_unused_files: true,
 };
 
+const GO: Conventions = Conventions {
+    language: Language::Go,
+    extension: "go",
+    tests_file: "NAME_test.go",
+    test_prefix: "Test",
+    test_command: "go test",
+    ..PYTHON
+};
+
 impl Runner {
     /// All runners, starting with the default.
-    pub const ALL: [Self; 2] = [Self::Rust, Self::Python];
+    pub const ALL: [Self; 3] = [Self::Rust, Self::Python, Self::Go];
 
     const fn conventions(self) -> &'static Conventions {
         match self {
             Self::Rust => &RUST,
             Self::Python => &PYTHON,
+            Self::Go => &GO,
         }
     }
 

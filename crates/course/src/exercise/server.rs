@@ -57,7 +57,7 @@ impl Course {
     ) -> Result<Option<ServerTest>, CourseError> {
         match exercise.runner() {
             Runner::Rust => {}
-            Runner::Python => return Ok(None),
+            Runner::Python | Runner::Go => return Ok(None),
         }
         let provided = exercise
             .given

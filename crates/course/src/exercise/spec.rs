@@ -141,6 +141,7 @@ impl Spec {
             limits: self.limits,
             isolate: self.isolate,
             varies: self.varies,
+            is_repair: false,
             aliases: self.aliases,
             other_titles: self.also_known_as,
             equivalent_mutants: self.equivalent_mutants,

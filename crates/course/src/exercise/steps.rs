@@ -4,6 +4,9 @@ use std::ops::Range;
 
 use super::{Exercise, Runner};
 
+/// How a step starts in Go.
+pub const GO_STEP: &str = "panic(\"step ";
+
 /// A step in a stub, with its 1-based line number.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Step {
@@ -17,17 +20,27 @@ pub fn in_file(exercise: &Exercise, name: &str, source: &str) -> Vec<Step> {
     match exercise.runner() {
         Runner::Python => not_implemented(source),
         Runner::Rust if name.ends_with(".rs") => todos(source),
-        Runner::Rust => todo_lines(source),
+        Runner::Go if !exercise.is_repair => panics(source),
+        Runner::Rust | Runner::Go => todo_lines(source),
     }
 }
 
 /// Returns the `todo!` calls in Rust source, ignoring those in comments.
 pub fn todos(source: &str) -> Vec<Step> {
-    const MACRO: &str = "todo!(";
+    calls(source, "todo!(")
+}
+
+/// Returns the `panic` calls in Go source that are steps.
+fn panics(source: &str) -> Vec<Step> {
+    let calls = calls(source, "panic(").into_iter();
+    calls.filter(|it| it.step.is_some()).collect()
+}
+
+fn calls(source: &str, start: &str) -> Vec<Step> {
     let mut found = Vec::new();
     let mut from = 0;
-    while let Some(at) = source[from..].find(MACRO).map(|at| from + at) {
-        from = at + MACRO.len();
+    while let Some(at) = source[from..].find(start).map(|at| from + at) {
+        from = at + start.len();
         let line_start = source[..at].rfind('\n').map_or(0, |end| end + 1);
         if source[line_start..at].contains("//") {
             continue;

@@ -90,7 +90,7 @@ impl Exercise {
     /// version, or something that running the tests leaves behind.
     pub fn is_foreign(&self, path: &str) -> bool {
         let is_generated = match self.runner() {
-            Runner::Rust => false,
+            Runner::Rust | Runner::Go => false,
             Runner::Python => path.rsplit('/').next() == Some("__pycache__"),
         };
         let is_version = self.versions().any(|it| it.subdirectory() == Some(path));

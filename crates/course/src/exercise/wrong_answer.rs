@@ -130,11 +130,11 @@ impl WrongAnswer {
 
 /// Applies a patch, locating each hunk by its content if its lines have moved.
 fn apply_patch(file: &str, before: &str, patch: &diffy::Patch<'_, str>) -> Result<String, String> {
-    // A Python diff may count its lines from the start of the code, as in the course's own file.
-    let docstring = problem_text::docstring(file, before);
-    let code_start = docstring.map_or(0, |_| {
-        problem_text::header(file, before).lines().count() + 1
-    });
+    // A Python or Go diff may count its lines from the start of the code, as in the course's file.
+    let header = problem_text::header(file, before).lines().count();
+    let skips_header =
+        problem_text::docstring(file, before).is_some() || file.ends_with(".go") && header > 0;
+    let code_start = if skips_header { header + 1 } else { 0 };
     let before: Vec<&str> = before.split_inclusive('\n').collect();
     let mut after = String::new();
     let (mut done, mut shift) = (0, 0);
@@ -142,7 +142,7 @@ fn apply_patch(file: &str, before: &str, patch: &diffy::Patch<'_, str>) -> Resul
         // Ignore context lines from the problem statement, which may have been reworded.
         let is_text = |line: &diffy::Line<'_, str>| match line {
             diffy::Line::Context(line) => {
-                docstring.is_none() && !problem_text::header(file, line).is_empty()
+                !skips_header && !problem_text::header(file, line).is_empty()
             }
             _ => false,
         };

@@ -9,6 +9,7 @@ use std::time::Instant;
 
 use anyhow::{Context as _, ensure};
 use backlings_course::Language;
+use backlings_judge::GoToolchain;
 use backlings_workspace::Workspace;
 use serde::Deserialize;
 
@@ -20,6 +21,8 @@ pub(super) struct Contender {
     root: PathBuf,
     /// The paths of the files that the learner edits, by exercise name. The main file comes first.
     files: HashMap<String, Vec<String>>,
+    /// If set, `go test -race` is timed instead of the binary.
+    pub(super) go: Option<GoToolchain>,
 }
 
 /// The duration of one `backlings run`, in milliseconds.
@@ -76,6 +79,7 @@ impl Contender {
             program: program.into(),
             root: root.into(),
             files: HashMap::new(),
+            go: None,
         };
         let list = stdout(&mut contender.command(&["list", "--format", "json"]))?;
         let list: List = serde_json::from_str(&list)
@@ -111,6 +115,21 @@ impl Contender {
             run_ms: f64,
         }
         let start = Instant::now();
+        if let Some(go) = &self.go {
+            let dir = self.root.join(&self.files[exercise][0]).with_file_name("");
+            let mut command = Command::new(&go.path);
+            command.envs(
+                go.env()
+                    .into_iter()
+                    .filter_map(|(name, it)| Some((name, it?))),
+            );
+            stdout(command.args(["test", "-race"]).current_dir(dir))?;
+            return Ok(Timing {
+                total: millis(start.elapsed()),
+                compile: f64::NAN,
+                tests: f64::NAN,
+            });
+        }
         let printed = stdout(&mut self.command(&["run", exercise, "--format", "json"]))?;
         let total = millis(start.elapsed());
         let verdict: Verdict = serde_json::from_str(&printed)?;

@@ -3,7 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
-use backlings_course::{ContentHash, Course, Exercise, Language};
+use backlings_course::{ContentHash, Course, Exercise, Language, Runner};
+use backlings_judge::GoToolchain;
 use backlings_workspace::needs_registry;
 use serde::Serialize;
 
@@ -22,7 +23,7 @@ pub struct SamplePlan {
     pub runs: usize,
     /// Whether to skip the exercises that need crates from a registry.
     pub offline: bool,
-    /// Another backlings binary to compare with.
+    /// Another backlings binary to compare with. Without one, Go is compared with `go test -race`.
     pub against: Option<PathBuf>,
     /// Where to keep the workspaces, or `None` for a temporary directory.
     pub dir: Option<PathBuf>,
@@ -34,6 +35,9 @@ pub struct SampleReport {
     pub seed: u64,
     pub this: Measured,
     pub other: Option<Measured>,
+    /// Whether `other` is `go test -race`, which only has total times.
+    #[serde(skip)]
+    pub is_against_go: bool,
     /// `this.total_ms` divided by `other.total_ms`.
     pub ratio: Option<Distribution>,
 }
@@ -93,6 +97,9 @@ pub fn measure(
     let mut contenders = vec![contender(program, "bench-this")?];
     if let Some(other) = &plan.against {
         contenders.push(contender(other, "bench-other")?);
+    } else if plan.language == Language::Go {
+        contenders.push(contender(program, "bench-other")?);
+        contenders[1].go = Some(GoToolchain::find(&dir)?);
     }
 
     let sample = choose(course, plan, &contenders);
@@ -117,6 +124,7 @@ pub fn measure(
     let other = results.pop().map(Measured::of);
     Ok(SampleReport {
         seed: plan.seed,
+        is_against_go: contenders.iter().any(|it| it.go.is_some()),
         ratio: other
             .as_ref()
             .map(|other| this.total_ms.divided_by(other.total_ms)),
@@ -137,6 +145,7 @@ fn choose<'c>(
     sample.retain(|exercise| {
         exercise.is_self_contained() && exercise.listed_language() == plan.language
     });
+    sample.retain(|it| plan.language != Language::Go || it.runner() == Runner::Go);
     sample.retain(|exercise| !(plan.offline && needs_registry(course, exercise)));
     sample.retain(|exercise| contenders.iter().all(|each| each.has(&exercise.name)));
     let seed = plan.seed.to_le_bytes();
@@ -176,6 +185,11 @@ fn time(
 /// Returns a solution with an edit that is different for each `run`. In Rust, the edit is a
 /// statement in the first public function, so that rustc has to generate code again.
 fn edited(solution: &str, exercise: &Exercise, run: usize) -> String {
+    if exercise.runner() == Runner::Go {
+        // Go's cache outlives the benchmark, so an edit must never be repeated.
+        let now = jiff::Timestamp::now();
+        return format!("{solution}\nvar Edited = \"{now}\"\n");
+    }
     if !exercise.declares_tests() {
         // Blank lines are the only edit that is harmless in every file format.
         return solution.to_string() + &"\n".repeat(run);

@@ -100,8 +100,8 @@ impl<'a> ExerciseCheck<'a> {
             }
         }
         let mut stub = self.results.get(&TargetKind::Stub)?.outcome.clone();
-        // Only an incident or a ticket starts out like a wrong answer. Other stubs fail at a step.
-        if !self.exercise.starts_with_fault() {
+        // Only code to fix starts out like a wrong answer. Other stubs fail at a step.
+        if !self.exercise.starts_with_fault() && !self.exercise.is_repair {
             stub.messages.clear();
         }
         let judged = |outcome: &ExpectedFailure| outcome.verdict != "environment";
@@ -148,7 +148,7 @@ fn targets(
     }
     let has_style_check = match exercise.runner() {
         Runner::Rust => true,
-        Runner::Python => false,
+        Runner::Python | Runner::Go => false,
     };
     if course.enforces(HouseRule::Style) && has_style_check {
         add(TargetKind::Lints, sources);

@@ -26,7 +26,7 @@ pub use verify::shadowing::enabled_by_default as checks_shadowing_by_default;
 
 use std::cell::LazyCell;
 use std::path::Path;
-use verify::{calibration, expectations, run, unittest_parity};
+use verify::{calibration, command_parity, expectations, run};
 
 use cache::fingerprint::Keys;
 use exercise_check::ExerciseCheck;
@@ -37,9 +37,7 @@ use verify::run::{Item, RunOutput};
 use backlings_base::supervise::{Supervisor, run_parallel};
 use backlings_course::causes::OTHER_FIX;
 use backlings_course::project::ticket::UNTESTED_FIX;
-use backlings_course::{
-    BrokenExercise, Course, CourseError, Exercise, ExpectedFailure, Language, Runner,
-};
+use backlings_course::{BrokenExercise, Course, CourseError, Exercise, ExpectedFailure, Language};
 use backlings_judge::{EnvironmentError, Judge, unavailable};
 
 use verify::cpu_load::Load;
@@ -322,7 +320,7 @@ impl Checker<'_> {
         Some(result)
     }
 
-    /// Compares the targets that have no other findings with `cargo test` or `python -m unittest`.
+    /// Compares the targets that have no other findings with their language's own test command.
     fn check_parity(
         &self,
         checks: &mut [ExerciseCheck<'_>],
@@ -357,16 +355,12 @@ impl Checker<'_> {
             let name = command.into();
             on(Progress { done, total, name });
         };
-        let (python, rust): (Vec<_>, Vec<_>) =
-            parity_jobs
-                .into_iter()
-                .partition(|job| match job.exercise.runner() {
-                    Runner::Python => true,
-                    Runner::Rust => false,
-                });
-        let work = |_, job: &ParityJob<'_>| Some(unittest_parity::run(self, job));
-        run_parallel(&python, options.jobs, &work, &mut |_, it| {
-            apply("unittest", it)
+        let (rust, others): (Vec<_>, Vec<_>) = parity_jobs
+            .into_iter()
+            .partition(|job| job.exercise.runner().uses_cargo());
+        let work = |_, job: &ParityJob<'_>| Some(command_parity::run(self, job));
+        run_parallel(&others, options.jobs, &work, &mut |_, it| {
+            apply("plain tests", it)
         });
         if !rust.is_empty()
             && let Ok(toolchain) = self.judge.toolchain()

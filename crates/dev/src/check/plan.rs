@@ -1,6 +1,6 @@
 //! Decides which targets to judge and which to compare with `cargo test`.
 
-use backlings_course::ContentHash;
+use backlings_course::{ContentHash, Runner};
 
 use super::Options;
 use super::exercise_check::ExerciseCheck;
@@ -102,6 +102,8 @@ pub(super) fn parity_versions<'s>(check: &'s ExerciseCheck<'_>, scope: &Scope) -
         .targets
         .iter()
         .filter(|target| !matches!(target.kind, TargetKind::Lints | TargetKind::Names))
+        // `go test` stops at the first panic and has no yields, so only a pass is comparable.
+        .filter(|it| check.exercise.runner() != Runner::Go || it.kind == TargetKind::Solution)
         .filter_map(comparable)
         .partition(|(target, _)| matches!(target.kind, TargetKind::Wrong(_)));
     let reruns_all = scope.reruns_all() || scope.is_sample();

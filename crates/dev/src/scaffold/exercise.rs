@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::fs_util::save;
 use backlings_course::incident::RUNBOOK;
-use backlings_course::{Course, Section, Topic, is_name, names, python};
+use backlings_course::{Bundle, Course, Runner, Section, Topic, go, is_name, names};
 
 /// What a new exercise starts from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
@@ -16,6 +16,8 @@ pub enum Template {
     Rust,
     /// A Python source file
     Python,
+    /// A Go source file
+    Go,
     /// Other files, which the tests inspect
     Files,
     /// A running service with a fault to find
@@ -95,6 +97,19 @@ pub fn make(dir: &Path, new: &NewExercise<'_>) -> anyhow::Result<Vec<String>> {
     save(&manifest, &updated)?;
     written.push("info.toml".into());
     Ok(written)
+}
+
+/// Copies the Go kit from the `official` course, unless the course in `dir` has one. Returns what
+/// it wrote.
+pub fn add_go_kit(dir: &Path, official: &Bundle) -> anyhow::Result<Vec<String>> {
+    if dir.join(go::KIT).exists() {
+        return Ok(Vec::new());
+    }
+    for file in go::kit(official)? {
+        save(&dir.join(go::KIT).join(file.name), file.bytes)?;
+    }
+    save(&dir.join(go::MODULE), go::shared_module(go::KIT).bytes)?;
+    Ok(vec![go::KIT.into(), go::MODULE.into()])
 }
 
 /// Identifies a list of exercises in the manifest by its `key` and the `id` of the table that
@@ -244,7 +259,8 @@ fn list_contains(text: &str, list: &List<'_>, name: &str) -> bool {
 fn files(own: &str, solution: &str, name: &str, kind: Template) -> Vec<(String, String)> {
     let (file, keys, stub, solved, tests) = match kind {
         Template::Rust => ("NAME.rs", "", RUST_STUB, RUST_SOLUTION, RUST_TESTS),
-        Template::Python => return python_files(own, solution, name),
+        Template::Python => return version_files(own, solution, name, Runner::Python, PYTHON),
+        Template::Go => return version_files(own, solution, name, Runner::Go, GO),
         Template::Files => (
             "NAME.txt",
             FILES_KEYS,
@@ -282,17 +298,23 @@ fn files(own: &str, solution: &str, name: &str, kind: Template) -> Vec<(String, 
     filled.collect()
 }
 
-fn python_files(own: &str, solution: &str, name: &str) -> Vec<(String, String)> {
-    // The hints and the limits belong to the Python version, and the rest is shared.
+fn version_files(
+    own: &str,
+    solution: &str,
+    name: &str,
+    runner: Runner,
+    [stub, tests, solved]: [&str; 3],
+) -> Vec<(String, String)> {
+    // The hints and the limits belong to the version, and the rest is shared.
     let (shared, _) = SPEC.split_once("KIND\n").unwrap_or_default();
-    let spec = PYTHON_SPEC.replace("HINTS", HINTS);
-    let dir = python::DIR;
+    let spec = VERSION_SPEC.replace("HINTS", HINTS);
+    let (dir, extension) = (runner.language().name(), runner.extension());
     let files = [
-        (format!("{own}/{dir}/{name}.py"), PYTHON_STUB),
-        (format!("{own}/{dir}/test_{name}.py"), PYTHON_TESTS),
+        (format!("{own}/{dir}/{name}.{extension}"), stub),
+        (format!("{own}/{dir}/{}", runner.tests_file(name)), tests),
         (format!("{own}/{dir}/exercise.toml"), &spec),
         (format!("{own}/exercise.toml"), shared),
-        (format!("{solution}/{dir}/{name}.py"), PYTHON_SOLUTION),
+        (format!("{solution}/{dir}/{name}.{extension}"), solved),
         (format!("{solution}/after.md"), AFTER),
     ];
     files
@@ -300,10 +322,17 @@ fn python_files(own: &str, solution: &str, name: &str) -> Vec<(String, String)> 
         .into()
 }
 
-const PYTHON_STUB: &str = include_str!("templates/python/stub.py.txt");
-const PYTHON_SOLUTION: &str = include_str!("templates/python/solution.py.txt");
-const PYTHON_TESTS: &str = include_str!("templates/python/tests.py.txt");
-const PYTHON_SPEC: &str = include_str!("templates/python/exercise.toml.txt");
+const PYTHON: [&str; 3] = [
+    include_str!("templates/python/stub.py.txt"),
+    include_str!("templates/python/tests.py.txt"),
+    include_str!("templates/python/solution.py.txt"),
+];
+const GO: [&str; 3] = [
+    include_str!("templates/go/stub.go.txt"),
+    include_str!("templates/go/tests.go.txt"),
+    include_str!("templates/go/solution.go.txt"),
+];
+const VERSION_SPEC: &str = include_str!("templates/python/exercise.toml.txt");
 const RUST_STUB: &str = include_str!("templates/exercise/stub.rs.txt");
 const RUST_SOLUTION: &str = include_str!("templates/exercise/solution.rs.txt");
 const RUST_TESTS: &str = include_str!("templates/exercise/tests.rs.txt");

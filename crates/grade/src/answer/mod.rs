@@ -14,7 +14,7 @@ use std::collections::{HashMap, HashSet};
 use backlings_base::supervise::Supervisor;
 use backlings_course::{Course, CourseError, Exercise, Language, Runner};
 use backlings_judge::Sources;
-use backlings_workspace::{PYTHON_KIT, STATE};
+use backlings_workspace::{GO_KIT, PYTHON_KIT, STATE};
 
 use self::choice::Attempt;
 use self::names::{canonical, directories, extension, is_topic, is_under_topic, names, split};
@@ -302,7 +302,7 @@ fn provided_files(course: &Course) -> HashSet<Vec<u8>> {
     }
     let bundle = course.bundle();
     for path in bundle.list("kit").unwrap_or_default() {
-        if path.ends_with(".rs")
+        if (path.ends_with(".rs") || path.ends_with(".go"))
             && let Ok(bytes) = bundle.read(&path)
         {
             files.insert(normalize(&bytes));
@@ -311,9 +311,9 @@ fn provided_files(course: &Course) -> HashSet<Vec<u8>> {
     files
 }
 
-/// Returns whether `path` is in a workspace's state directory or Python kit, or is one of the
+/// Returns whether `path` is in a workspace's state directory or a kit, or is one of the
 /// reference solutions that a workspace contains for completed exercises.
 fn is_not_student_work(path: &str) -> bool {
     is_under_topic(path, "solutions")
-        || directories(path).any(|dir| [STATE, PYTHON_KIT].contains(&dir))
+        || directories(path).any(|dir| [STATE, PYTHON_KIT, GO_KIT].contains(&dir))
 }

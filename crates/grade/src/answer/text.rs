@@ -48,7 +48,7 @@ fn identifier(text: &str) -> &str {
 }
 
 /// The phrases of a stub that any answer is likely to keep: the public items of a Rust file, the
-/// functions of a Python file, or the first line of another file.
+/// declarations of a Python or Go file, or the first line of another file.
 pub(super) struct Signature(Vec<String>);
 
 impl Signature {
@@ -59,6 +59,15 @@ impl Signature {
                 .filter_map(|line| line.trim_start().strip_prefix("def "));
             let names = functions.map(identifier).filter(|name| *name != "__init__");
             return Self(names.map(|name| format!("def {name}")).collect());
+        }
+        if name.ends_with(".go") {
+            let items = stub.lines().filter_map(|line| {
+                let (keyword, rest) = line.split_once(' ')?;
+                let is_item =
+                    ["package", "func", "type"].contains(&keyword) && !rest.starts_with('(');
+                is_item.then(|| format!("{keyword} {}", identifier(rest)))
+            });
+            return Self(items.collect());
         }
         if !name.ends_with(".rs") {
             // A short line, such as `---` or `{`, could be in any file.

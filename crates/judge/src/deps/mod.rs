@@ -362,6 +362,7 @@ fn kit_files(bundle: &Bundle) -> Result<Vec<KitFile>, CourseError> {
         .list("kit")?
         .into_iter()
         .filter(|path| !backlings_course::python::is_in_kit(path))
+        .filter(|path| !Path::new(path).starts_with(backlings_course::go::KIT))
         .map(|path| bundle.read(&path).map(|bytes| (path, bytes)))
         .collect::<Result<Vec<KitFile>, _>>()?;
     if !files.is_empty() {

@@ -11,7 +11,7 @@ use std::sync::Mutex;
 
 use backlings_base::sync::lock;
 use backlings_course::project::STATEMENT;
-use backlings_course::{ContentHash, Course, CourseError, Exercise, Group, Runner};
+use backlings_course::{ContentHash, Course, CourseError, Exercise, Group, Runner, go};
 
 use super::Sources;
 use crate::rust_source::tokens;
@@ -61,6 +61,12 @@ impl<'a> Fingerprints<'a> {
                 limits.seconds,
                 limits.memory_mb
             ]),
+            // The kit contains the driver, so it takes the place of a version number.
+            Runner::Go => {
+                let kit = go::kit(self.course.bundle())?.into_iter();
+                let kit = hash("", kit.map(|file| (file.name, text(&file.bytes)))).to_string();
+                serde_json::json!([kit, exercise.name, limits.seconds, limits.memory_mb])
+            }
         };
         let given = self.course.original_files(exercise)?.into_iter();
         let given = given

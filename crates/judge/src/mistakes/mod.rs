@@ -15,7 +15,7 @@ pub(super) fn recognize_mistake(
     sources: &Sources,
     verdict: &Verdict,
 ) -> Option<KnownMistake> {
-    let is_unfinished = unfinished(sources, verdict);
+    let is_unfinished = !exercise.is_repair && unfinished(sources, verdict);
     if verdict.filter.is_some() || (is_unfinished && exercise.parts.is_empty()) {
         return None;
     }

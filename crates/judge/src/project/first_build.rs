@@ -1,12 +1,8 @@
-//! Builds a project's dependencies in the background. That takes a minute or more, so a save must
-//! not cancel it.
+//! Builds a project's dependencies.
 
-use std::collections::HashMap;
 use std::fs;
-use std::path::PathBuf;
-use std::sync::{Arc, Mutex};
-use std::thread::{self, JoinHandle};
-use std::time::Duration;
+use std::path::{Path, PathBuf};
+use std::sync::Mutex;
 
 use backlings_base::fs_util;
 use backlings_base::supervise::Cancel;
@@ -15,136 +11,8 @@ use backlings_course::{ContentHash, File};
 
 use super::build::{Build, Progress};
 use super::build_lock::BuildLock;
-use crate::{EnvironmentError, JudgeError, JudgeStep};
-
-/// The latest background build of each build directory. Dropping this value cancels them.
-#[derive(Default)]
-pub(crate) struct FirstBuilds {
-    builds: Mutex<HashMap<PathBuf, FirstBuild>>,
-    quit: Cancel,
-}
-
-struct FirstBuild {
-    key: String,
-    state: Arc<Mutex<State>>,
-    thread: JoinHandle<()>,
-}
-
-#[derive(Clone)]
-enum State {
-    Building {
-        done: usize,
-        total: usize,
-        name: String,
-    },
-    /// Another process holds cargo's lock.
-    Blocked,
-    Finished(Result<(), EnvironmentError>),
-}
-
-impl FirstBuilds {
-    /// Starts a build of dependencies that will be needed soon, unless one was already tried. Cargo
-    /// gets one core. Returns whether there is nothing left to do.
-    pub(super) fn prepare(&self, build: &Build) -> bool {
-        if is_built(build) {
-            return true;
-        }
-        let mut builds = lock(&self.builds);
-        if !builds.contains_key(&build.dir)
-            && let Ok(started) = self.spawn(build, &["--jobs=1"])
-        {
-            builds.insert(build.dir.clone(), started);
-        }
-        builds
-            .get(&build.dir)
-            .is_none_or(|it| it.thread.is_finished())
-    }
-
-    /// Waits until the dependencies are built. If the wait is canceled, the build continues. An
-    /// error in the learner's files is left for the regular build to report.
-    pub(super) fn wait(
-        &self,
-        build: &Build,
-        project: &str,
-        cancel: &Cancel,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<(), JudgeError> {
-        const POLL_INTERVAL: Duration = Duration::from_millis(20);
-        while !is_built(build) {
-            let (key, state) = self.running_or_new(build)?;
-            let result = loop {
-                let state = lock(&state).clone();
-                match state {
-                    State::Finished(result) => break result,
-                    _ if cancel.is_cancelled() => {
-                        return Err(JudgeError::Cancelled);
-                    }
-                    State::Blocked => on(JudgeStep::WaitingForCargo),
-                    State::Building { done, total, name } => on(JudgeStep::Dependencies {
-                        group: project.into(),
-                        done,
-                        total,
-                        name,
-                    }),
-                }
-                thread::sleep(POLL_INTERVAL);
-            };
-            // The manifest may have changed while an earlier version was being built.
-            if key == build.dependencies_key() {
-                return Ok(result?);
-            }
-        }
-        Ok(())
-    }
-
-    fn running_or_new(
-        &self,
-        build: &Build,
-    ) -> Result<(String, Arc<Mutex<State>>), EnvironmentError> {
-        let mut builds = lock(&self.builds);
-        let is_running = |it: &FirstBuild| !matches!(*lock(&it.state), State::Finished(_));
-        if !builds.get(&build.dir).is_some_and(is_running) {
-            builds.insert(build.dir.clone(), self.spawn(build, &[])?);
-        }
-        let current = &builds[&build.dir];
-        Ok((current.key.clone(), Arc::clone(&current.state)))
-    }
-
-    fn spawn(
-        &self,
-        build: &Build,
-        cargo_options: &'static [&str],
-    ) -> Result<FirstBuild, EnvironmentError> {
-        let state = Arc::new(Mutex::new(State::Building {
-            done: 0,
-            total: 0,
-            name: String::new(),
-        }));
-        let key = build.dependencies_key();
-        let (build, shared, quit) = (build.clone(), Arc::clone(&state), self.quit.clone());
-        let work = move || {
-            let result = run(&build, cargo_options, &quit, &shared).map_err(|error| match error {
-                JudgeError::Environment(error) => error,
-                JudgeError::Cancelled => {
-                    EnvironmentError::new("the build was canceled", "save again")
-                }
-            });
-            *lock(&shared) = State::Finished(result);
-        };
-        let thread = thread::Builder::new().name("project".into()).spawn(work);
-        let thread = thread.map_err(|error| EnvironmentError::no_thread(&error))?;
-        Ok(FirstBuild { key, state, thread })
-    }
-}
-
-impl Drop for FirstBuilds {
-    fn drop(&mut self) {
-        self.quit.cancel();
-        for (_, build) in lock(&self.builds).drain() {
-            let _ = build.thread.join();
-        }
-    }
-}
+use crate::JudgeError;
+use crate::first_builds::{Dependencies, State};
 
 impl Build {
     /// Returns the files that decide which dependencies the build installs, and how.
@@ -163,14 +31,6 @@ impl Build {
         })
     }
 
-    fn dependencies_key(&self) -> String {
-        let manifests = self.manifests();
-        let manifests = manifests.map(|file| (file.name.as_str(), file.bytes.as_slice()));
-        let toolchain = self.toolchain.as_ref().map_or("", |it| &it.id);
-        let settings = format!("{toolchain} {:?}", self.config.build);
-        ContentHash::of(manifests.chain([("", settings.as_bytes())])).to_string()
-    }
-
     /// Returns the file that says which dependencies have been built. Cargo's is in `target`, so
     /// that it disappears along with them.
     fn key_path(&self) -> PathBuf {
@@ -182,10 +42,33 @@ impl Build {
     }
 }
 
-fn is_built(build: &Build) -> bool {
-    build.config.build.is_empty()
-        || build.manifests().next().is_none()
-        || fs::read_to_string(build.key_path()).is_ok_and(|key| key == build.dependencies_key())
+impl Dependencies for Build {
+    fn dir(&self) -> &Path {
+        &self.dir
+    }
+
+    fn dependencies_key(&self) -> String {
+        let manifests = self.manifests();
+        let manifests = manifests.map(|file| (file.name.as_str(), file.bytes.as_slice()));
+        let toolchain = self.toolchain.as_ref().map_or("", |it| &it.id);
+        let settings = format!("{toolchain} {:?}", self.config.build);
+        ContentHash::of(manifests.chain([("", settings.as_bytes())])).to_string()
+    }
+
+    fn is_built(&self) -> bool {
+        self.config.build.is_empty()
+            || self.manifests().next().is_none()
+            || fs::read_to_string(self.key_path()).is_ok_and(|key| key == self.dependencies_key())
+    }
+
+    fn build(&self, is_early: bool, quit: &Cancel, state: &Mutex<State>) -> Result<(), JudgeError> {
+        run(
+            self,
+            if is_early { &["--jobs=1"] } else { &[] },
+            quit,
+            state,
+        )
+    }
 }
 
 fn run(
@@ -196,7 +79,7 @@ fn run(
 ) -> Result<(), JudgeError> {
     let build_lock = BuildLock::acquire(&build.state, quit, &mut || {})?;
     // Another process may have built them while we waited for the lock.
-    if is_built(build) {
+    if build.is_built() {
         return Ok(());
     }
     let (built, tracker) = build.on_current_files(&build_lock, &mut |build| {

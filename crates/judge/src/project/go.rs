@@ -17,7 +17,7 @@ use crate::external::tool::Version;
 use crate::toolchain::Overrides;
 use crate::{EnvironmentError, INSTALL_C_TOOLCHAIN, JudgeError, set_env};
 
-const INSTALL: &str = "install Go from https://go.dev/dl, and put it first on your PATH";
+pub(crate) const INSTALL: &str = "install Go from https://go.dev/dl, and put it first on your PATH";
 /// The first release with all the flags that are used here.
 const OLDEST: Version = Version(1, 20, 0);
 /// Flags in `GOFLAGS` with which Go doesn't build the project's executable or run all of its tests.
@@ -25,13 +25,13 @@ const DROPPED_FLAGS: [&str; 7] = ["n", "o", "buildmode", "modfile", "list", "run
 /// The imports that only work with cgo.
 const CGO_IMPORTS: [&str; 2] = ["import \"C\"", "\"github.com/mattn/go-sqlite3\""];
 /// Keeps a query from switching to another toolchain.
-const LOCAL: (&str, &str) = ("GOTOOLCHAIN", "local");
+pub(crate) const LOCAL: (&str, &str) = ("GOTOOLCHAIN", "local");
 /// Lets a query switch toolchains, but not download one.
-const OFFLINE: (&str, &str) = ("GOPROXY", "off");
+pub(crate) const OFFLINE: (&str, &str) = ("GOPROXY", "off");
 
 /// The `go` command, as one project uses it.
 pub struct Go<'a> {
-    program: PathBuf,
+    pub(crate) program: PathBuf,
     dir: &'a Path,
     files: &'a [File],
 }
@@ -217,7 +217,7 @@ impl<'a> Go<'a> {
     }
 
     /// Returns the output of a quick command, if it succeeds.
-    fn query(&self, args: &[&str], setting: (&str, &str)) -> Option<String> {
+    pub(crate) fn query(&self, args: &[&str], setting: (&str, &str)) -> Option<String> {
         let mut go = Command::new(&self.program);
         go.args(args).current_dir(self.dir).stdin(Stdio::null());
         let output = supervise::output(go.envs([setting, ("GO111MODULE", "on")])).ok()?;

@@ -14,7 +14,7 @@ mod command;
 mod environment;
 mod first_build;
 mod freshness;
-mod go;
+pub(crate) mod go;
 mod learner_tests;
 mod lock_files;
 mod packages;
@@ -33,7 +33,6 @@ mod triage;
 
 pub use changes::{Cause, cause_of_change, changed_data_file, only_tests_changed};
 pub use environment::overridden_variables;
-pub(super) use first_build::FirstBuilds;
 pub use go::Go;
 pub use lock_files::is_lock_file;
 pub(crate) use serve::{System, build_system};

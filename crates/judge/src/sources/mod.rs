@@ -158,6 +158,7 @@ pub fn added_files<E>(
     match exercise.runner() {
         Runner::Rust => read(&|_| false),
         Runner::Python => crate::python::used_files(exercise, own, read),
+        Runner::Go => crate::go::used_files(own, read),
     }
 }
 

@@ -15,7 +15,7 @@ use backlings_base::supervise::{Cancel, Sandbox, Supervisor, remove_dir};
 use backlings_course::{Course, Exercise, File, Runner};
 
 use super::sources::staging::Stage;
-use super::{EnvironmentError, Judge, Python, Sources, Verdict};
+use super::{EnvironmentError, Judge, Sources, Verdict};
 use crate::needs::find_program;
 
 /// Code appended to `tests.rs` to detect redefined assertions. A `macro_rules!` above `mod tests;`
@@ -42,8 +42,8 @@ pub(super) enum Trust {
         sandboxed: bool,
         receipts: Arc<Receipts>,
     },
-    /// Python code can read everything in its process, so a receipt would prove nothing.
-    UntrustedPython { sandboxed: bool },
+    /// Untrusted Python or Go code, whose tests write no receipts.
+    Unconfirmed { sandboxed: bool },
 }
 
 /// Judges a submission in the private directory of `worker`, which no concurrent call may
@@ -64,7 +64,7 @@ pub fn judge(
     let mut judge = judge.for_worker(worker);
     remove_dir(&judge.cache);
     judge.trust = match exercise.runner() {
-        Runner::Python => Trust::UntrustedPython { sandboxed },
+        Runner::Python | Runner::Go => Trust::Unconfirmed { sandboxed },
         Runner::Rust => {
             let tests = course.tests(exercise)?;
             let tests = String::from_utf8_lossy(&tests.bytes);
@@ -123,14 +123,13 @@ pub(crate) fn test_supervisor(
     judge.supervisor.sandboxed(sandbox)
 }
 
-/// Returns the supervisor for running Python tests. In the sandbox, they can write only to their
-/// temporary directory, and they have no network if the system allows that.
-pub(crate) fn python_supervisor(judge: &Judge, python: &Python) -> Supervisor {
-    if judge.trust != (Trust::UntrustedPython { sandboxed: true }) {
+/// Returns the supervisor for a driver that needs to `read` these paths. In the sandbox, it can
+/// write only to its temporary directory, and it has no network if the system allows that.
+pub(crate) fn driver_supervisor(judge: &Judge, mut read: Vec<PathBuf>) -> Supervisor {
+    if judge.trust != (Trust::Unconfirmed { sandboxed: true }) {
         return judge.supervisor.clone();
     }
-    let mut read = vec![judge.cache.clone(), python.path.clone()];
-    read.extend(["lib", "lib64"].map(|dir| python.prefix.join(dir)));
+    read.push(judge.cache.clone());
     judge.supervisor.sandboxed(Sandbox {
         read,
         write: Vec::new(),
@@ -166,7 +165,7 @@ impl Trust {
     /// Deletes the staged files that the compiler needed but untrusted code must not read.
     pub(super) fn remove_secrets(&self, stage: &Stage, exercise: &Exercise) -> io::Result<()> {
         match self {
-            Self::Trusted | Self::UntrustedPython { .. } => Ok(()),
+            Self::Trusted | Self::Unconfirmed { .. } => Ok(()),
             Self::Untrusted { receipts, .. } => {
                 receipts.remove_key_file(&stage.root.join(exercise.dir()))
             }

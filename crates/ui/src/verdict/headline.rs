@@ -51,8 +51,8 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
 VerdictKind::CompileFailed => {
 let what = match (verdict.runner, errors(verdict)) {
 (Runner::Python, _) => "Python can't load your code".into(),
-(Runner::Rust, 0) => "Compilation failed".into(),
-(Runner::Rust, errors) => format!("Compilation failed: {}", count(errors, "error")),
+(Runner::Rust | Runner::Go, 0) => "Compilation failed".into(),
+(Runner::Rust | Runner::Go, errors) => format!("Compilation failed: {}", count(errors, "error")),
 };
 (Mark::Failed, what, None)
 }

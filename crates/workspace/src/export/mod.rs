@@ -1,5 +1,5 @@
-//! Turns an exercise into a cargo project, or a directory of Python files, that works without
-//! backlings.
+//! Turns an exercise into a cargo project, or a directory of Python or Go files, that works
+//! without backlings.
 //!
 //! The exercise's files go into `src` unchanged, so `mod` and `include_str!` keep working. The kit
 //! crates that they use go into `kit`, and data files go where cargo runs the tests.
@@ -7,7 +7,7 @@
 mod dependencies;
 mod licenses;
 mod main_function;
-mod python;
+mod plain;
 mod readme;
 mod stage;
 
@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 
 use backlings_base::fs_util;
 use backlings_course::python::KIT;
-use backlings_course::{Bundle, Course, Exercise, File, Runner};
+use backlings_course::{Bundle, Course, Exercise, File, Runner, go};
 use backlings_judge::{Sources, Toolchain};
 
 use super::Workspace;
@@ -84,6 +84,12 @@ impl Project {
         match exercise.runner() {
             Runner::Rust => Self::for_cargo(course, official, exercise, code, sources),
             Runner::Python => Self::for_unittest(course, official, exercise, code),
+            Runner::Go => {
+                code.extend(go::own_module(course.bundle(), exercise)?);
+                let kit = go::test_helpers(course.bundle(), go::KIT)?;
+                let licenses = licenses::of(course, official, &kit)?;
+                Ok(plain::project(course, exercise, &plain::GO, code, licenses))
+            }
         }
     }
 
@@ -99,10 +105,13 @@ impl Project {
             bytes: Vec::new(),
         });
         let licenses = licenses::of(course, official, &Vec::from_iter(helper))?;
-        Ok(Self {
-            files: python::files(course, exercise, code, licenses),
-            is_server: false,
-        })
+        Ok(plain::project(
+            course,
+            exercise,
+            &plain::PYTHON,
+            code,
+            licenses,
+        ))
     }
 
     fn for_cargo(

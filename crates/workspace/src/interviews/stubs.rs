@@ -101,6 +101,8 @@ fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option
         Runner::Python => {
             (name == exercise.main_file()).then(|| neutral_python::neutral_stub(stub))
         }
+        // The coding problems, which interviews draw on, have no Go versions.
+        Runner::Go => None,
         Runner::Rust => {
             let applies = name.ends_with(".rs") && exercise.files.iter().any(|own| own == name);
             (applies && stub.contains("todo!(")).then(|| neutral_stub(stub, tests))

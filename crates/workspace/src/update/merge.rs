@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use backlings_course::{Language, problem_text};
+use backlings_course::{Language, problem_text, steps};
 use diffy::{DiffOptions, Line};
 
 /// An exercise file after a merge.
@@ -344,10 +344,12 @@ fn reword_todos(text: &str, old: &str, new: &str) -> String {
     text
 }
 
-/// Returns the byte range of each `todo!` message, without its quotes.
+/// Returns the byte range of the message of each `todo!` or Go step, without its quotes.
 fn todo_messages(text: &str) -> Vec<Range<usize>> {
     let (mut messages, mut from) = (Vec::new(), 0);
-    while let Some((_, rest)) = text[from..].split_once("todo!(") {
+    let is_go = text.contains(steps::GO_STEP);
+    let call = if is_go { "panic(" } else { "todo!(" };
+    while let Some((_, rest)) = text[from..].split_once(call) {
         from = text.len() - rest.len();
         let Some(rest) = rest.trim_start().strip_prefix('"') else {
             continue;
@@ -358,7 +360,7 @@ fn todo_messages(text: &str) -> Vec<Range<usize>> {
             escaped = character == '\\' && !escaped;
             end
         });
-        if let Some(length) = length {
+        if let Some(length) = length.filter(|_| !is_go || rest.starts_with("step ")) {
             let start = text.len() - rest.len();
             from = start + length;
             messages.push(start..from);

@@ -34,7 +34,7 @@ impl<'a> Keys<'a> {
                     let toolchain = judge.toolchain()?;
                     format!("{} {}", toolchain.version, toolchain.host)
                 }
-                Runner::Python => judge.compiler(runner).unwrap_or_default(),
+                Runner::Python | Runner::Go => judge.compiler(runner).unwrap_or_default(),
             };
             compilers.insert(runner, compiler);
         }

@@ -2,7 +2,7 @@
 
 use backlings_course::project::export::{FORMER_HASHES, README_TEMPLATE};
 use backlings_course::{
-    Course, Exercise, HouseRule, LEGACY_RECORD_FILES, RECORD_FILE, Topic, python,
+    Course, Exercise, HouseRule, LEGACY_RECORD_FILES, RECORD_FILE, Runner, Topic, go, python,
 };
 use backlings_study::interview::design::Material;
 
@@ -48,7 +48,7 @@ pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
             let (first, second, third) = (parts.next(), parts.next(), parts.next());
             let known = match (first, second, third) {
                 (Some(".keep"), None, None) => true,
-                _ if path == FULL_RUN || material.contains(&path) => true,
+                _ if path == FULL_RUN || path == go::MODULE || material.contains(&path) => true,
                 _ if web_clients.iter().any(|it| it.file_name(&path).is_some()) => true,
                 (Some(topic), Some("README.md"), None) if part == "exercises" => {
                     course.topics().iter().any(|known| known.dir() == topic)
@@ -142,7 +142,10 @@ fn around_subdirectory(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         .iter()
         .filter(|name| exercise.is_from_python_kit(name))
         .map(|name| format!("{}/{name}", python::KIT));
-    let missing = helper.filter(|path| !course.bundle().contains(path));
+    let go_kit = (exercise.runner() == Runner::Go).then(|| format!("{}/go.mod", go::KIT));
+    let missing = helper
+        .chain(go_kit)
+        .filter(|path| !course.bundle().contains(path));
     let what = "file is missing: the tests import it, so copy it from the backlings repository";
     let mut found: Vec<Finding> = missing
         .map(|path| Finding::new(Rule::Files, path, what))

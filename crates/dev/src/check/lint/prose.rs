@@ -11,7 +11,7 @@ use crate::check::verify::{expectations, shadowing};
 const MIN_AFTERWORD_WORDS: usize = 80;
 /// The minimum and maximum length of a problem statement, in lines.
 const STATEMENT_LINES: (usize, usize) = (15, 70);
-/// The minimum for a Python version, whose problems have fewer rules.
+/// The minimum for a Python or Go version, whose problems have fewer rules.
 const MIN_PYTHON_STATEMENT_LINES: usize = 8;
 const MAX_COLUMNS: usize = 110;
 /// The minimum number of wrong answers per exercise. Drills and added versions need fewer because
@@ -119,6 +119,7 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         let how = match exercise.runner() {
             _ if !exercise.has_failing_steps() => "a `TODO step 1: …` comment",
             Runner::Rust => "`todo!(\"step 1: …\")`",
+            Runner::Go => "`panic(\"step 1: …\")`",
             Runner::Python => "`raise NotImplementedError(\"step 1: …\")`",
         };
         found.push(Finding::new(
@@ -147,7 +148,7 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
 fn statement_length(exercise: &Exercise, place: &str, lines: usize) -> Vec<Finding> {
     let (fewest, most) = match exercise.runner() {
         Runner::Rust => STATEMENT_LINES,
-        Runner::Python => (MIN_PYTHON_STATEMENT_LINES, STATEMENT_LINES.1),
+        Runner::Python | Runner::Go => (MIN_PYTHON_STATEMENT_LINES, STATEMENT_LINES.1),
     };
     if (fewest..=most).contains(&lines) {
         return Vec::new();

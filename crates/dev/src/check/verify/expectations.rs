@@ -158,7 +158,7 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
                 }),
         );
     }
-    if !verdict.passed.is_empty() && has_steps {
+    if !verdict.passed.is_empty() && has_steps && !exercise.is_repair {
         found.push(
             finding(format!(
                 "these tests pass before the learner has written anything: {}",
@@ -175,6 +175,7 @@ pub(crate) fn a_step(exercise: &Exercise) -> &'static str {
     match exercise.runner() {
         Runner::Rust => "a `todo!`",
         Runner::Python => "a `NotImplementedError`",
+        Runner::Go => "a step's `panic`",
     }
 }
 

@@ -2,9 +2,9 @@
 
 pub(crate) mod calibration;
 pub(crate) mod cargo_parity;
+pub(super) mod command_parity;
 pub(crate) mod cpu_load;
 pub(crate) mod expectations;
 pub mod run;
 pub(crate) mod shadowing;
 pub(crate) mod style;
-pub(super) mod unittest_parity;

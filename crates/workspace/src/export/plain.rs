@@ -1,16 +1,37 @@
-//! The files of an exported Python version, which need no manifest.
+//! An exported Python or Go version, whose files stay in one directory.
 
 use backlings_course::{Course, Exercise, File};
 
+use super::Project;
 use super::readme::license_section;
 
+/// What the README and `.gitignore` say about a language.
+pub(super) struct Usage {
+    needs: &'static str,
+    command: &'static str,
+    ignored: &'static str,
+}
+
+pub(super) const PYTHON: Usage = Usage {
+    needs: "Python 3.9",
+    command: "python3 -m unittest",
+    ignored: "__pycache__\n",
+};
+
+pub(super) const GO: Usage = Usage {
+    needs: "Go 1.25",
+    command: "go test",
+    ignored: "*.test\n*.prof\n",
+};
+
 /// Adds a README and the licenses to `code`.
-pub(super) fn files(
+pub(super) fn project(
     course: &Course,
     exercise: &Exercise,
+    usage: &Usage,
     code: Vec<File>,
     licenses: Vec<File>,
-) -> Vec<File> {
+) -> Project {
     let Exercise { name, title, .. } = exercise;
     let main = exercise.main_file();
     let provided = exercise
@@ -22,16 +43,15 @@ pub(super) fn files(
         "# {title}\n\nThis is my solution to the `{name}` exercise from the {} course.\n\
          The requirements are at the top of [`{main}`]({main}).\n\
          The course provided the starter code and `{}`.\n\n\
-         ## Usage\n\nYou need Python 3.9 or newer. To run the tests:\n\n\
-         ```sh\npython3 -m unittest\n```\n{}",
+         ## Usage\n\nYou need {} or newer. To run the tests:\n\n\
+         ```sh\n{}\n```\n{}",
         course.name(),
         Vec::from_iter(provided).join("` and `"),
+        usage.needs,
+        usage.command,
         license_section(course, &licenses),
     );
-    let own = [
-        ("README.md", readme),
-        (".gitignore", "__pycache__\n".into()),
-    ];
+    let own = [("README.md", readme), (".gitignore", usage.ignored.into())];
     let own = own.map(|(name, text)| File {
         name: name.into(),
         bytes: text.into_bytes(),
@@ -40,5 +60,8 @@ pub(super) fn files(
     let own = own
         .into_iter()
         .filter(|file| code.iter().all(|it| it.name != file.name));
-    [own.collect(), licenses, code].concat()
+    Project {
+        files: [own.collect(), licenses, code].concat(),
+        is_server: false,
+    }
 }

@@ -1,11 +1,11 @@
-//! The counterpart of cargo parity for Python: `python -m unittest` in the exercise's directory
-//! must give the same result as the judge.
+//! The counterpart of cargo parity for Python and Go: `python -m unittest` or `go test` in the
+//! exercise's directory must give the same result as the judge.
 
 use std::path::Path;
 
 use backlings_base::fs_util;
 use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Termination};
-use backlings_course::Exercise;
+use backlings_course::{Exercise, Runner, go};
 use backlings_judge::Python;
 
 use super::cargo_parity::{ParityJob, ParityResult, PlainOutcome, Version, compare};
@@ -13,9 +13,9 @@ use crate::check::Checker;
 
 /// Compares each version of one exercise.
 pub fn run(checker: &Checker<'_>, job: &ParityJob<'_>) -> Vec<ParityResult> {
-    let dir = checker.state.join("unittest").join(&job.exercise.name);
+    let dir = checker.state.join("plain").join(job.exercise.dir());
     let results = job.versions.iter().map(|version| {
-        let outcome = unittest(checker, &dir, job.exercise, version);
+        let outcome = run_tests(checker, &dir, job.exercise, version);
         let outcome = outcome.map_err(|error| format!("{error:#}"));
         ParityResult {
             index: job.index,
@@ -26,23 +26,31 @@ pub fn run(checker: &Checker<'_>, job: &ParityJob<'_>) -> Vec<ParityResult> {
     results.collect()
 }
 
-fn unittest(
+fn run_tests(
     checker: &Checker<'_>,
     dir: &Path,
     exercise: &Exercise,
     version: &Version<'_>,
 ) -> anyhow::Result<PlainOutcome> {
     backlings_base::supervise::remove_dir(dir);
-    let original_files = checker.course.original_files(exercise)?;
+    let mut original_files = checker.course.original_files(exercise)?;
+    let is_go = exercise.runner() == Runner::Go;
+    let (program, args, env) = if is_go {
+        original_files.extend(go::own_module(checker.course.bundle(), exercise)?);
+        let go = checker.judge.go()?;
+        (&go.path, vec!["test"], go.env())
+    } else {
+        let args = [Python::OPTIONS, ["-m", "unittest"]].concat();
+        (&checker.judge.python()?.path, args, Python::env())
+    };
     for file in original_files.iter().chain(version.files) {
         fs_util::write(&dir.join(&file.name), &file.bytes)?;
     }
-    let args = Python::OPTIONS.into_iter().chain(["-m", "unittest"]);
     let job = Job {
-        program: checker.judge.python()?.path.clone(),
-        args: args.map(Into::into).collect(),
+        program: program.clone(),
+        args: args.into_iter().map(Into::into).collect(),
         dir: dir.into(),
-        env: Python::env(),
+        env,
         scratch: None,
         limits: Limits {
             memory: Some(exercise.limits.memory()),
@@ -54,8 +62,11 @@ fn unittest(
         .supervisor
         .run(&job, &Cancel::new(), &mut |_, _| {})?;
     let report = outcome.stderr.text();
-    let has_summary = report.lines().any(|line| line.starts_with("Ran "));
+    let has_summary = is_go || report.lines().any(|line| line.starts_with("Ran "));
     let succeeded = outcome.termination == Termination::Exited(ExitKind::Code(0));
+    if is_go && !succeeded {
+        anyhow::bail!("{report}{}", outcome.stdout.text());
+    }
     Ok(PlainOutcome {
         failed: failed_tests(&report),
         ok: has_summary.then_some(succeeded),

@@ -1,5 +1,7 @@
-//! Reads the events that `run_tests.py` sends. They have a pipe to themselves, so nothing that the
+//! Reads the events that a driver sends. They have a pipe to themselves, so nothing that the
 //! learner prints is mistaken for one.
+
+use std::time::Duration;
 
 use backlings_course::Exercise;
 use serde::Deserialize;
@@ -14,9 +16,11 @@ const KEEP_OUTPUT: usize = 32 << 10;
 #[derive(Deserialize)]
 #[serde(tag = "event", rename_all = "snake_case")]
 enum Event {
-    /// Python has started, and none of the learner's code has run yet.
+    /// The toolchain works, so any later failure is caused by the learner's code.
     Ready,
-    /// The code has a syntax error, or importing the tests failed.
+    /// The driver couldn't start a test after all.
+    Unready,
+    /// The code doesn't compile, or importing the tests failed.
     LoadError {
         title: String,
         location: String,
@@ -52,11 +56,13 @@ enum Event {
 
 /// Everything that one run has reported.
 #[derive(Default)]
-pub(super) struct Report {
+pub(crate) struct Report {
     pub(super) is_ready: bool,
     pub(super) is_finished: bool,
-    pub(super) load_error: Option<Diagnostic>,
-    pub(super) notes: Vec<String>,
+    pub(crate) load_errors: Vec<Diagnostic>,
+    /// How long the build took, if there was one.
+    pub(crate) compile: Duration,
+    pub(crate) notes: Vec<String>,
     /// All of the file's tests, whether or not the filter selects them.
     pub(super) listed: Vec<String>,
     selected: usize,
@@ -80,6 +86,7 @@ impl Report {
         let in_workspace = |location: String| format!("{}/{location}", exercise.dir());
         match event {
             Event::Ready => self.is_ready = true,
+            Event::Unready => self.is_ready = false,
             Event::Finished => self.is_finished = true,
             Event::LoadError {
                 title,
@@ -87,7 +94,7 @@ impl Report {
                 code,
             } => {
                 let location = in_workspace(location);
-                self.load_error = Some(Diagnostic {
+                self.load_errors.push(Diagnostic {
                     level: Level::Error,
                     rendered: format!("{title}\n  at {location}\n{code}"),
                     location: Some(location),

@@ -1,0 +1,153 @@
+//! Builds the driver, and the parts of the standard library that every exercise needs.
+
+use std::path::{Path, PathBuf};
+use std::sync::Mutex;
+use std::{env, fs};
+
+use backlings_base::fs_util;
+use backlings_base::supervise::{Cancel, ExitKind, Job, Stream, Supervisor, Termination};
+use backlings_base::sync::lock;
+use backlings_course::{ContentHash, Course, File, go};
+
+use super::{BUILD_LIMITS, GoToolchain};
+use crate::environment_error::remedy;
+use crate::first_builds::{Dependencies, State};
+use crate::sources::staging;
+use crate::{EnvironmentError, Judge, JudgeError, set_env};
+
+/// The kit, and the package that `go test` adds to every test binary.
+const PACKAGES: [&str; 2] = ["./...", "testing/internal/testdeps"];
+
+/// The course's Go kit, as one toolchain builds it.
+#[derive(Clone)]
+pub(super) struct Kit {
+    supervisor: Supervisor,
+    pub(super) go: GoToolchain,
+    files: Vec<File>,
+    dir: PathBuf,
+}
+
+impl Kit {
+    pub(super) fn new(judge: &Judge, course: &Course) -> Result<Self, EnvironmentError> {
+        Ok(Self {
+            supervisor: judge.supervisor.clone(),
+            go: judge.go()?.clone(),
+            files: go::kit(course.bundle())?,
+            dir: judge.groups.cache.join("go"),
+        })
+    }
+
+    pub(super) fn driver(&self) -> PathBuf {
+        self.dir.join(format!("driver{}", env::consts::EXE_SUFFIX))
+    }
+
+    /// Returns why the race detector can't be used, or an empty string if it can.
+    pub(super) fn race_problem(&self) -> String {
+        fs::read_to_string(self.dir.join("race")).unwrap_or_default()
+    }
+
+    /// Runs `go` in the kit, and passes the lines of its standard error to `on`. Returns its output.
+    fn run(
+        &self,
+        args: &[&str],
+        quit: &Cancel,
+        on: &mut dyn FnMut(&str),
+    ) -> Result<String, JudgeError> {
+        let mut job = Job {
+            program: self.go.path.clone(),
+            args: args.iter().map(Into::into).collect(),
+            dir: self.dir.clone(),
+            env: self.go.env(),
+            scratch: Some(self.dir.with_file_name("tmp")),
+            limits: BUILD_LIMITS,
+        };
+        if !args.contains(&"-race") {
+            set_env(&mut job.env, "CGO_ENABLED", "0");
+        }
+        let outcome = self.supervisor.run(&job, quit, &mut |stream, bytes| {
+            if stream == Stream::Err {
+                String::from_utf8_lossy(bytes).lines().for_each(&mut *on);
+            }
+        })?;
+        match outcome.termination {
+            Termination::Exited(ExitKind::Code(0)) => Ok(outcome.stdout.text()),
+            Termination::Cancelled => Err(JudgeError::Cancelled),
+            _ => {
+                let errors = outcome.stderr.text();
+                let cause = errors.lines().rfind(|it| it.contains(": "));
+                let what = format!(
+                    "`go {}` failed: {}",
+                    args[0],
+                    cause.unwrap_or(errors.trim())
+                );
+                let help = "check that you can write to `go env GOCACHE`, or reinstall Go";
+                Err(EnvironmentError::new(what, remedy(&errors).unwrap_or(help)).into())
+            }
+        }
+    }
+}
+
+impl Dependencies for Kit {
+    fn dir(&self) -> &Path {
+        &self.dir
+    }
+
+    fn dependencies_key(&self) -> String {
+        let files = self.files.iter().map(|it| (it.name.as_str(), &*it.bytes));
+        format!("{} {:?}", ContentHash::of(files), self.go)
+    }
+
+    fn is_built(&self) -> bool {
+        // Go evicts what hasn't been used for some days, so this checks a file in its cache too.
+        let record = fs::read_to_string(self.dir.join("built")).unwrap_or_default();
+        let archive = record.strip_prefix(&self.dependencies_key());
+        archive.is_some_and(|it| Path::new(it.trim()).exists()) && self.driver().exists()
+    }
+
+    fn build(&self, is_early: bool, quit: &Cancel, state: &Mutex<State>) -> Result<(), JudgeError> {
+        fs::create_dir_all(&self.dir)?;
+        let _lock = staging::lock(&self.dir.with_extension("lock"), quit, &mut || {})?;
+        if self.is_built() {
+            return Ok(());
+        }
+        staging::clean(&self.dir, "", &[])?;
+        for file in &self.files {
+            fs_util::write(&self.dir.join(&file.name), &file.bytes)?;
+        }
+        let query = |args: &[&str]| self.run(args, quit, &mut |_| {});
+        let listed = query(&[["list", "-deps"], PACKAGES].concat())?;
+        let (mut done, total) = (0, 2 * listed.lines().count());
+        let mut build = |race: &str| {
+            let mut args = vec!["build", "-v", race];
+            args.extend(is_early.then_some("-p=1").into_iter().chain(PACKAGES));
+            self.run(&args, quit, &mut |name| {
+                done = total.min(done + 1);
+                let name = name.into();
+                *lock(state) = State::Building { done, total, name };
+            })
+        };
+        build("-race=false")?;
+        let package = format!("./{}", go::DRIVER);
+        query(&["build", "-o", &self.driver().to_string_lossy(), &package])?;
+        let probe = |_| query(&["run", "-race", &format!("{package}/probe")]);
+        let problem = match build("-race").and_then(probe) {
+            Ok(_) => String::new(),
+            Err(JudgeError::Cancelled) => return Err(JudgeError::Cancelled),
+            Err(_) if self.go.c_compiler.is_none() => {
+                let help = GoToolchain::INSTALL_C;
+                format!("Go's race detector needs a C compiler: {help}")
+            }
+            Err(JudgeError::Environment(error)) => format!(
+                "Go's race detector doesn't work here ({}). To try again, delete {}",
+                error.what,
+                self.dir.display()
+            ),
+        };
+        fs::write(self.dir.join("race"), problem)?;
+        let archive = query(&["list", "-export", "-f={{.Export}}", "testing"])?;
+        Ok(fs::write(
+            self.dir.join("built"),
+            self.dependencies_key() + &archive,
+        )?)
+    }
+}

@@ -1,0 +1,112 @@
+//! Judges an exercise's Go version. The driver, `kit/go/runtests`, builds and runs the tests.
+
+mod kit;
+mod toolchain;
+
+pub use toolchain::GoToolchain;
+
+use std::ffi::OsString;
+use std::time::Duration;
+
+use backlings_base::supervise::{Cancel, Job, Limits, Outcome};
+use backlings_course::{Course, Exercise, File, Runner, go};
+
+use crate::driver::{self, Report};
+use crate::sources::staging::Stage;
+use crate::{Judge, JudgeError, JudgeStep, Sources, TestFilter, untrusted};
+use kit::Kit;
+
+/// Any build may have to compile more of the standard library.
+const BUILD_LIMITS: Limits = Limits {
+    memory: Some(4 << 30),
+    ..Limits::timeout(Duration::from_secs(15 * 60))
+};
+
+/// Starts building the kit in the background. Returns whether there is nothing left to do.
+pub(crate) fn prepare(judge: &Judge, course: &Course) -> bool {
+    let kit = Kit::new(judge, course).ok();
+    kit.is_none_or(|kit| judge.first_builds.prepare(&kit))
+}
+
+/// Builds the tests, and runs them once.
+pub(crate) fn run(
+    judge: &Judge,
+    course: &Course,
+    exercise: &Exercise,
+    sources: &Sources,
+    cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
+) -> Result<(Report, Outcome), JudgeError> {
+    let kit = Kit::new(judge, course)?;
+    judge
+        .first_builds
+        .wait(&kit, "the Go exercises", cancel, on)?;
+    let mut given = course.original_files(exercise)?;
+    given.extend(go::own_module(course.bundle(), exercise)?);
+    let (own, waiting) = (&sources.files, &mut || on(JudgeStep::Waiting));
+    let stage = Stage::create(&judge.cache, exercise, own, &given, cancel, waiting)?;
+    let dir = std::path::absolute(stage.root.join(exercise.dir()))?;
+    let output = tempfile::tempdir_in(&dir)?;
+    let mut options: Vec<(&str, OsString)> = vec![
+        ("-go", kit.go.path.clone().into()),
+        ("-dir", dir.into()),
+        ("-binary", output.path().join("tests.exe").into()),
+        ("-tests", exercise.tests_file().into()),
+        ("-no-race", kit.race_problem().into()),
+        (
+            "-reproduce",
+            (judge.invocation.command(&["run", &exercise.name]) + " --test").into(),
+        ),
+    ];
+    match &judge.plan.filter {
+        Some(TestFilter::Contains(part)) => options.push(("-contains", part.into())),
+        Some(TestFilter::Exact(name)) => options.push(("-exact", name.into())),
+        Some(TestFilter::Lacks { .. }) | None => {}
+    }
+    let job = |command: &str| {
+        let options = options
+            .iter()
+            .flat_map(|(name, it)| [name.into(), it.clone()]);
+        let files = own.iter().map(|file| OsString::from(&file.name));
+        let args = options.chain([command.into()]).chain(files).collect();
+        driver::job(judge, exercise, &kit.driver(), args, kit.go.env())
+    };
+    on(JudgeStep::Compiling);
+    // The driver rejects cgo, so a build runs none of the code and reads only its directory.
+    let build = Job {
+        limits: BUILD_LIMITS,
+        ..job("build")?
+    };
+    let (build_report, built) =
+        driver::listen(judge, &judge.supervisor, &build, exercise, cancel, on)?;
+    if !build_report.load_errors.is_empty() {
+        return Ok((build_report, built));
+    }
+    let (supervisor, run) = (
+        untrusted::driver_supervisor(judge, vec![kit.driver()]),
+        job("run")?,
+    );
+    let (mut report, outcome) = driver::listen(judge, &supervisor, &run, exercise, cancel, on)?;
+    report.compile = built.wall;
+    report.notes.extend(build_report.notes);
+    Ok((report, outcome))
+}
+
+/// Returns the added files that belong to the answer's package, and the README for an export.
+/// Profiles, test binaries and the learner's own tests don't count. See [`crate::added_files`].
+pub(crate) fn used_files<E>(
+    own: &[File],
+    read: impl Fn(&dyn Fn(&str) -> bool) -> Result<Vec<File>, E>,
+) -> Result<Vec<File>, E> {
+    let is_code = |path: &str| {
+        let is_ignored = path.contains('/') || path.starts_with(['.', '_']);
+        path.ends_with(".go") && !is_ignored && !Runner::Go.is_tests_file(path)
+    };
+    let mut files = read(&|path| !is_code(path) && path != "README.md")?;
+    let package = own.first().and_then(|it| go::package(&it.bytes));
+    // A file that isn't UTF-8 stays, so that the verdict can say so.
+    files.retain(|it| {
+        !is_code(&it.name) || it.bytes.contains(&0) || go::package(&it.bytes) == package
+    });
+    Ok(files)
+}

@@ -1,0 +1,145 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// setupSource is added to the tests. It leaves standard error to the runtime, so that nothing the
+// learner logs looks like a crash. With the default stack limit, infinite recursion takes seconds.
+const setupSource = `package %s
+
+import (
+	_log "log"
+	_os "os"
+	_debug "runtime/debug"
+)
+
+func init() {
+	_os.Stderr = _os.Stdout
+	_log.SetOutput(_os.Stdout)
+	_debug.SetMaxStack(64 << 20)
+}
+`
+
+// compilerError matches a message with its indented continuation lines.
+var compilerError = regexp.MustCompile(`(?m)^(?:.*?[/\\])??([^/\\:\t\n]+\.go):(\d+)(:\d+)?: (.*(?:\n\t.*)*)`)
+
+// build writes the test binary, or reports what is wrong with the learner's code. It only returns
+// an error for a problem with the environment.
+func (e *exercise) build() error {
+	plain := map[string][]byte{"backlings_setup_test.go": fmt.Appendf(nil, setupSource, e.testPackage)}
+	withYields := maps.Clone(plain)
+	packageName := strings.TrimSuffix(e.testPackage, "_test")
+	withYields["kit/inserted/backlings_inserted.go"] = []byte(insertedSource)
+	for _, name := range slices.Sorted(maps.Keys(e.own)) {
+		file, err := parse(name, e.own[name])
+		problem := ""
+		switch {
+		case bytes.Contains(e.own[name], []byte{0}):
+			problem = "the file is not UTF-8 (is it UTF-16?); save it as UTF-8"
+		case imports(file, "C"):
+			problem = "exercises can't use cgo"
+		case file.Name.Name != packageName:
+			problem = fmt.Sprintf("the code must start with `package %s`", packageName)
+		case err == nil:
+			withYields[name] = addYields(file, e.own[name])
+		}
+		if problem != "" {
+			reject(problem, name, "")
+			return nil
+		}
+	}
+	if e.concurrent {
+		if _, err := e.compile(withYields); err == nil {
+			send("ready", fields{})
+			return nil
+		}
+	}
+	// The errors have to come from the original code, because the yields move its columns.
+	output, err := e.compile(plain)
+	switch {
+	case err == nil && e.concurrent:
+		send("notes", fields{"notes": []string{"backlings couldn't add its yields to this code, " +
+			"so the tests tried fewer goroutine interleavings than usual."}})
+		fallthrough
+	case err == nil:
+		send("ready", fields{})
+	case !e.reportErrors(output):
+		return fmt.Errorf("%s (%w)", strings.Join(strings.Fields(output), " "), err)
+	}
+	return nil
+}
+
+// compile builds the tests as if the package also contained these files.
+func (e *exercise) compile(files map[string][]byte) (output string, err error) {
+	scratch, err := os.MkdirTemp("", "overlay")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(scratch)
+	replace := map[string]string{}
+	for name, source := range files {
+		replace[name] = filepath.Join(scratch, filepath.Base(name))
+		if err := os.WriteFile(replace[name], source, 0o600); err != nil {
+			return "", err
+		}
+	}
+	overlay, err := json.Marshal(fields{"Replace": replace})
+	if err != nil {
+		return "", err
+	}
+	path := filepath.Join(scratch, "overlay.json")
+	if err := os.WriteFile(path, overlay, 0o600); err != nil {
+		return "", err
+	}
+	command := exec.Command(*goCommand, "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", path, "-o", *binary)
+	command.Dir = *dir
+	if e.concurrent && *noRace == "" {
+		command.Args = append(command.Args, "-race")
+	} else {
+		command.Env = append(command.Environ(), "CGO_ENABLED=0")
+	}
+	printed, err := command.CombinedOutput()
+	return string(printed), err
+}
+
+// reportErrors reports the errors in the exercise's files, and returns whether there were any.
+func (e *exercise) reportErrors(output string) (found bool) {
+	for _, match := range compilerError.FindAllStringSubmatch(output, -1) {
+		file, line, column, message := match[1], match[2], match[3], match[4]
+		if _, err := os.Stat(filepath.Join(*dir, file)); err != nil {
+			continue
+		}
+		code := e.line(file, line)
+		if _, isOwn := e.own[file]; !isOwn {
+			code = "This provided file needs the names and signatures that the starter code had."
+		}
+		if strings.Contains(message, "provides package") || strings.Contains(message, "is not in std") {
+			message = "this package is not in the standard library, which is all that exercises can use"
+		}
+		reject(strings.ReplaceAll(message, "\t", "    "), file+":"+line+column, "    "+code)
+		found = true
+	}
+	for _, problem := range []string{"import cycle not allowed", "build constraints exclude all Go files"} {
+		if !found && strings.Contains(output, problem) {
+			reject(problem, flag.Arg(1), "")
+			found = true
+		}
+	}
+	return found
+}
+
+func reject(message, location, code string) {
+	send("ready", fields{})
+	send("load_error", fields{"title": "error: " + message, "location": location, "code": code})
+}

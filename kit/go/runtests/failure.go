@@ -1,0 +1,166 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+const maxFrames = 4
+
+var (
+	stepPanic   = regexp.MustCompile(`panic.*?\b(step \d+: )`)
+	varyingLine = regexp.MustCompile(`\n(?:Schedule |.*\.go:\d)`)
+	crashCause  = regexp.MustCompile(`(?m)^((?:panic|fatal error): .*?)(?: \[recovered.*)?$`)
+	stackFrame  = regexp.MustCompile(`(?m)^\s+(\S.*\.go):(\d+)(?: .*)?$`)
+	raceAccess  = regexp.MustCompile(`(?im)^(?:previous )?((?:atomic )?(?:read|write)) at 0x`)
+	mention     = regexp.MustCompile(`(\w+\.go):\d+`)
+)
+
+// A failure's message identifies known mistakes, so whatever varies between runs is in its details.
+type failure struct {
+	message, details, location string
+	isTodo, isRace             bool
+}
+
+// A frame is a line in one of the exercise's files. Only the learner's lines have code.
+type frame struct{ location, code string }
+
+func (f frame) String() string { return strings.TrimSuffix(f.location+": "+f.code, ": ") }
+
+// describe explains why a test didn't pass. The report is what the runtime printed.
+func (e *exercise) describe(output *transcript, report string, exit *os.ProcessState) failure {
+	logged := strings.TrimSpace(output.logged.String())
+	f, isTodo := e.reachedStep(report + logged)
+	if isTodo {
+		return f
+	}
+	if strings.Contains(report, "WARNING: DATA RACE") {
+		f = e.describeRace(report)
+	} else if cause := crashCause.FindStringSubmatch(report); cause != nil && exit.ExitCode() != 1 {
+		f = e.describeCrash(cause[1], report)
+		// A failed check often causes a crash later, for example by leaving goroutines blocked.
+		if logged != "" {
+			f = e.describeLog(logged, output.location)
+		}
+	} else if logged != "" {
+		f = e.describeLog(logged, output.location)
+	} else if output.ended && !output.passed {
+		f.message = "the test failed or was skipped without a message"
+	} else {
+		f.message = fmt.Sprintf("the process ended before the test did (%v); don't call os.Exit or log.Fatal", exit)
+	}
+	return f
+}
+
+// reachedStep returns a TODO if text quotes the panic of a placeholder in the learner's code.
+func (e *exercise) reachedStep(text string) (failure, bool) {
+	if step := stepPanic.FindStringSubmatch(text); step != nil {
+		for name, source := range e.own {
+			if before, rest, found := strings.Cut(string(source), `panic("`+step[1]); found {
+				quoted, _ := strconv.QuotedPrefix(`"` + step[1] + rest)
+				message, _ := strconv.Unquote(quoted)
+				location := fmt.Sprintf("%s:%d", name, strings.Count(before, "\n")+1)
+				return failure{message: message, location: location, isTodo: true}, true
+			}
+		}
+	}
+	return failure{}, false
+}
+
+// describeLog starts the details at the first line that names a schedule or a place in the code.
+func (e *exercise) describeLog(logged, loggedAt string) failure {
+	f := failure{message: logged, location: e.locate(logged, loggedAt)}
+	if at := varyingLine.FindStringIndex(logged); at != nil {
+		f.message, f.details = logged[:at[0]], logged[at[0]+1:]
+	}
+	return f
+}
+
+// locate returns the first of the learner's lines that a message mentions, or else the test's line.
+func (e *exercise) locate(message, loggedAt string) string {
+	for _, place := range mention.FindAllStringSubmatch(message+" "+loggedAt, -1) {
+		if e.own[place[1]] != nil {
+			return place[0]
+		}
+	}
+	if strings.HasPrefix(loggedAt, *testsFile) {
+		return loggedAt
+	}
+	return ""
+}
+
+func (e *exercise) describeCrash(cause, report string) failure {
+	f := failure{message: cause}
+	if strings.HasSuffix(cause, "stack overflow") {
+		f.message += " (infinite recursion?)"
+	}
+	for stack := range strings.SplitSeq(report, "\n\n") {
+		frames := e.frames(stack)
+		for _, frame := range frames[:min(len(frames), maxFrames)] {
+			f.location = cmp.Or(f.location, frame.location)
+			f.details += fmt.Sprintln(frame)
+		}
+		// Only a deadlock involves more than the first goroutine.
+		if len(frames) > 0 && !strings.Contains(cause, "deadlock") {
+			break
+		}
+	}
+	f.details = strings.TrimSpace(f.details)
+	return f
+}
+
+func (e *exercise) describeRace(report string) failure {
+	f := failure{message: "data race: two goroutines access the same memory without synchronization", isRace: true}
+	var accesses, starts []string
+	for section := range strings.SplitSeq(report, "\n\n") {
+		frames := e.frames(section)
+		if len(frames) == 0 {
+			continue
+		}
+		if frames[0].code != "" {
+			f.location = cmp.Or(f.location, frames[0].location)
+		}
+		if access := raceAccess.FindStringSubmatch(section); access != nil {
+			accesses = append(accesses, fmt.Sprintf("%s at %v", strings.ToLower(access[1]), frames[0]))
+		} else if frames[0].code != "" {
+			starts = append(starts, fmt.Sprintf("goroutine started at %v", frames[0]))
+		}
+	}
+	if len(accesses) != 2 {
+		f.details = strings.Trim(report, "=\n")
+		return f
+	}
+	// The report starts with the later access.
+	f.details = strings.Join(append([]string{accesses[1], accesses[0]}, slices.Compact(starts)...), "\n")
+	return f
+}
+
+// frames returns the learner's lines in a stack trace, innermost first. If there are none, it
+// returns the lines of the provided files.
+func (e *exercise) frames(stack string) []frame {
+	var own, provided []frame
+	// The start of the path may differ from the directory's, for example through a symbolic link.
+	suffix := path.Join(filepath.Base(filepath.Dir(*dir)), filepath.Base(*dir))
+	for _, match := range stackFrame.FindAllStringSubmatch(stack, -1) {
+		file, line := path.Base(match[1]), match[2]
+		if !strings.HasSuffix(path.Dir(match[1]), suffix) {
+			continue
+		}
+		if found := (frame{file + ":" + line, e.line(file, line)}); found.code != "" {
+			own = append(own, found)
+		} else {
+			provided = append(provided, found)
+		}
+	}
+	if own == nil {
+		return provided
+	}
+	return slices.Compact(own)
+}
