@@ -35,7 +35,7 @@ TICKET_COST = 75
 # A stage's cost by the part of the project, including the earlier stages' tests.
 STAGE_COST = {1: 20, 2: 90, 3: 150}
 # The same for a project that starts from a socket. Its reference is in Python, so nothing is built.
-SCRATCH_STAGE_COST = {"chat": 15, "httpd": 25, "respd": 30, "raftkv": 70}
+SCRATCH_STAGE_COST = {"chat": 15, "httpd": 25, "respd": 30, "raftkv": 120}
 # Builds are shared, so each one counts once. GROUP_COST is for the dependency groups not listed.
 GROUP_COST = 35
 BUILD_COST = {
@@ -151,6 +151,7 @@ OPTIONAL = (
         paths=(*PROJECTS, "solutions/22_conduit/*/go.diff", "tests/common/go_env.py"),
     ),
     Check("deep_go_settings", 40, paths=("crates/judge/src/project/*", "*/toolchains.rs")),
+    Check("deep_raft", 240, paths=("kit/raftbed/*", "reference/raftkv/*", "tests/common/raft_*")),
     Check("deep_from_scratch", 400, paths=FROM_SCRATCH),
     Check(
         "deep_output",
