@@ -46,7 +46,7 @@ func expectConcurrentCalls(t *testing.T, name string, run func(hosts []string, v
 			for i := range count {
 				hosts = append(hosts, fmt.Sprint("web", i%100))
 			}
-			const latency = time.Hour + time.Microsecond
+			const latency = 3007 * time.Millisecond
 			var visited turns.Log[string]
 			start := time.Now()
 			run(slices.Clone(hosts), func(host string) {
