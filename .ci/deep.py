@@ -56,7 +56,12 @@ BUILD_COST = {
 }
 RELEASE_ONLY = math.inf
 # The programs that deep tests need, each from the Debian package of the same name.
-PROGRAMS = {"deep_browser": "chromium", "deep_web_client": "chromium", "deep_no_proc": "lsof"}
+PROGRAMS = {
+    "deep_browser": "chromium",
+    "deep_web_client": "chromium",
+    "deep_no_proc": "lsof",
+    "deep_reference_servers": "npm",
+}
 
 # Patterns match whole paths, and `*` also matches a slash.
 # The other tiers cover prose and generated files.
@@ -152,6 +157,17 @@ OPTIONAL = (
     ),
     Check("deep_go_settings", 40, paths=("crates/judge/src/project/*", "*/toolchains.rs")),
     Check("deep_raft", 240, paths=("kit/raftbed/*", "reference/raftkv/*", "tests/common/raft_*")),
+    Check(
+        "deep_reference_servers",
+        40,
+        paths=(
+            "reference/chat/*",
+            "reference/httpd/*",
+            "reference/respd/*",
+            "tests/common/reference_servers.py",
+            "tests/common/redis_clients.mjs",
+        ),
+    ),
     Check("deep_from_scratch", 400, paths=FROM_SCRATCH),
     Check(
         "deep_output",

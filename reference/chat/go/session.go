@@ -3,12 +3,17 @@ package main
 import (
 	"bufio"
 	"errors"
+	"io"
 	"net"
 	"regexp"
 	"strings"
+	"time"
 )
 
-const maxLineBytes = 10_000
+const (
+	maxLineBytes = 10_000
+	lingerTime   = 2 * time.Second
+)
 
 var validName = regexp.MustCompile(`^[A-Za-z0-9_]{1,16}$`)
 
@@ -22,6 +27,7 @@ type session struct {
 // serve handles a client's lines until it disconnects.
 func serve(conn net.Conn, room *Room, maxOutboxBytes int) {
 	defer conn.Close()
+	defer linger(conn)
 	s := session{outbox: NewOutbox(conn, maxOutboxBytes), room: room}
 	defer s.outbox.Finish() // Deferred calls run in reverse order, so this follows leave.
 	defer s.leave()
@@ -39,6 +45,17 @@ func serve(conn net.Conn, room *Room, maxOutboxBytes int) {
 		}
 		s.handle(string(line))
 	}
+}
+
+// linger ends the stream, and discards input until the client closes or time runs out.
+// Closing a socket with unread input resets the connection, which destroys the lines
+// that are still on their way to the client.
+func linger(conn net.Conn) {
+	if tcp, ok := conn.(*net.TCPConn); ok {
+		tcp.CloseWrite()
+	}
+	conn.SetReadDeadline(time.Now().Add(lingerTime))
+	io.Copy(io.Discard, conn)
 }
 
 func (s *session) handle(line string) {

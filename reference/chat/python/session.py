@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import re
 import socket
+import time
 from collections.abc import Iterator
+from contextlib import suppress
 
 from outbox import Outbox
 from room import Room
 
 NAME = re.compile(rb"[A-Za-z0-9_]{1,16}")
 MAX_LINE_BYTES = 10_000
+LINGER_SECONDS = 2
 
 
 class LineTooLongError(Exception):
@@ -74,7 +77,23 @@ def serve(sock: socket.socket, room: Room, max_outbox_bytes: int) -> None:
     finally:
         session.leave()
         outbox.finish()
+        linger(sock)
         sock.close()
+
+
+def linger(sock: socket.socket) -> None:
+    """End the stream, and discard input until the client closes or time runs out.
+
+    Closing a socket with unread input resets the connection, which destroys the
+    lines that are still on their way to the client.
+    """
+    deadline = time.monotonic() + LINGER_SECONDS
+    with suppress(OSError):
+        sock.shutdown(socket.SHUT_WR)
+        while (remaining := deadline - time.monotonic()) > 0:
+            sock.settimeout(remaining)
+            if not sock.recv(64 * 1024):
+                return
 
 
 def read_lines(sock: socket.socket) -> Iterator[bytes]:

@@ -56,7 +56,11 @@ func readChunks(conn *connection, body *bytes.Buffer, limit int64) error {
 		if err != nil {
 			return err
 		}
-		digits, _, _ := strings.Cut(line, ";")
+		digits, _, hasExtension := strings.Cut(line, ";")
+		if hasExtension {
+			// Spaces and tabs may precede an extension (RFC 9112, section 7.1.1).
+			digits = strings.TrimRight(digits, " \t")
+		}
 		size, err := parseSize(digits, 16)
 		if err != nil {
 			return err

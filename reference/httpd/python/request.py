@@ -139,7 +139,11 @@ def read_chunks(connection: Connection, limit: int) -> bytes:
 
 
 def read_chunk_size(connection: Connection) -> int:
-    size = read_line(connection, MAX_HEAD_BYTES, too_long=400).partition(";")[0]
+    line = read_line(connection, MAX_HEAD_BYTES, too_long=400)
+    size, has_extension, _ = line.partition(";")
+    if has_extension:
+        # Spaces and tabs may precede an extension (RFC 9112, section 7.1.1).
+        size = size.rstrip(" \t")
     if not re.fullmatch("[0-9A-Fa-f]+", size):
         raise HttpError(400)
     return int(size, 16)

@@ -40,6 +40,11 @@ func (srv *server) handle(conn *net.TCPConn) {
 		case len(request) == 1 && request[0] == "SYNC" && !srv.readOnly:
 			srv.serveReplica(conn, out)
 			return
+		case len(request) > 0 && upper(request[0]) == "QUIT":
+			writeReply(out, simpleString("OK"), s.version)
+			out.Flush()
+			linger(conn)
+			return
 		case len(request) > 0:
 			result := srv.execute(s, request)
 			writeReply(out, result, s.version)

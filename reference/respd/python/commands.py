@@ -64,6 +64,11 @@ def echo(session: Session, args: list[bytes]) -> Reply:
     return args[0]
 
 
+def info(session: Session, args: list[bytes]) -> Reply:
+    """Says that the data is loaded, which ioredis checks before its first command."""
+    return b"# Persistence\r\nloading:0\r\n"
+
+
 def hello(session: Session, args: list[bytes]) -> Reply:
     if args:
         version = integer(args[0])
@@ -224,6 +229,7 @@ EVERY_OTHER = slice(None, None, 2)
 COMMANDS = {
     b"PING": Command(ping, range(2)),
     b"ECHO": Command(echo, exactly(1)),
+    b"INFO": Command(info, range(2)),
     b"HELLO": Command(hello, range(2)),
     b"GET": Command(get, exactly(1), FIRST),
     b"SET": Command(set_, at_least(2), FIRST, writes=True),

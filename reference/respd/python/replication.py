@@ -14,6 +14,7 @@ from resp import Parser, ProtocolError, encode
 from store import Change, Store
 
 MAX_PENDING_BYTES = 64 * 1024 * 1024
+KEYS_PER_TURN = 100
 HEARTBEAT_SECONDS = 1
 TIMEOUT_SECONDS = 60
 RETRY_SECONDS = 0.1
@@ -58,9 +59,12 @@ class Replicas:
         feed = Feed(writer)
         self.feeds.add(feed)
         try:
-            for change in snapshot:
+            for count, change in enumerate(snapshot, start=1):
                 writer.write(encode_record([change]))
                 await writer.drain()
+                # drain() only yields to other clients if the replica is behind.
+                if count % KEYS_PER_TURN == 0:
+                    await asyncio.sleep(0)
             del snapshot  # It would keep old values in memory.
             writer.write(encode_record([]))
             while True:

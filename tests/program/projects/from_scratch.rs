@@ -37,3 +37,20 @@ fn deep_raft_scenarios_reach_their_setup_with_three_designs() {
         .envs(go_env());
     assert!(check.status().unwrap().success());
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+#[ignore = "deep tier"]
+fn deep_reference_servers_handle_real_clients_and_rare_input() {
+    let config = tempfile::tempdir().unwrap();
+    crate::support::write(&config.path().join("go/telemetry/mode"), "off");
+    let output = Command::new("python3")
+        .arg("tests/common/reference_servers.py")
+        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .envs(go_env())
+        .env("XDG_CONFIG_HOME", config.path())
+        .output()
+        .unwrap();
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success(), "{errors}");
+}

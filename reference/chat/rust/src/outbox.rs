@@ -1,11 +1,14 @@
 //! The sending side of a connection.
 
-use std::io::Write;
+use std::io::{self, Read, Write};
 use std::net::{Shutdown, TcpStream};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{self, Receiver, Sender};
 use std::thread;
+use std::time::{Duration, Instant};
+
+const LINGER_TIME: Duration = Duration::from_secs(2);
 
 /// Queues lines for one client, and writes them on a thread of its own. After the outbox is
 /// dropped, that thread writes the remaining lines, and the connection closes when it ends.
@@ -54,4 +57,19 @@ fn write_lines(mut stream: &TcpStream, lines: Receiver<Vec<u8>>, queued_bytes: &
         }
         queued_bytes.fetch_sub(line.len(), Ordering::Relaxed);
     }
+    linger(stream).ok();
+}
+
+/// Ends the stream, and discards input until the client closes or time runs out. Closing a socket
+/// with unread input resets the connection, which destroys the lines that are still on their way.
+fn linger(mut stream: &TcpStream) -> io::Result<()> {
+    let deadline = Instant::now() + LINGER_TIME;
+    stream.shutdown(Shutdown::Write)?;
+    while let Some(remaining) = deadline.checked_duration_since(Instant::now()) {
+        stream.set_read_timeout(Some(remaining))?;
+        if stream.read(&mut [0; 8192])? == 0 {
+            break;
+        }
+    }
+    Ok(())
 }

@@ -48,7 +48,7 @@ fn framing(request: &Request) -> Result<Framing, Error> {
 fn read_chunks(connection: &mut Connection, body: &mut Vec<u8>, limit: u64) -> Result<(), Error> {
     loop {
         let line = connection.read_line(MAX_HEAD_BYTES, 400)?;
-        let size = parse_size(before(&line, b';'), 16)?;
+        let size = parse_size(without_extensions(&line), 16)?;
         if size == 0 {
             // Discard the trailers.
             Headers::read(connection, MAX_HEAD_BYTES)?;
@@ -69,4 +69,15 @@ fn parse_size(digits: &[u8], radix: u32) -> Result<u64, Error> {
         return Err(BAD_REQUEST);
     }
     u64::from_str_radix(&String::from_utf8_lossy(digits), radix).map_err(|_| BAD_REQUEST)
+}
+
+fn without_extensions(line: &[u8]) -> &[u8] {
+    let mut size = before(line, b';');
+    if size.len() < line.len() {
+        // Spaces and tabs may precede an extension (RFC 9112, section 7.1.1).
+        while let [rest @ .., b' ' | b'\t'] = size {
+            size = rest;
+        }
+    }
+    size
 }

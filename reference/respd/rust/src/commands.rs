@@ -78,6 +78,7 @@ pub fn find(name: &[u8], args: &[Bytes]) -> Result<Command, String> {
     let command = match name.as_slice() {
         b"PING" => Command::new(ping, 0..=1),
         b"ECHO" => Command::new(echo, 1..=1),
+        b"INFO" => Command::new(info, 0..=1),
         b"HELLO" => Command::new(hello, 0..=1),
         b"GET" => Command::new(get, 1..=1).on(Keys::First),
         b"SET" => Command::new(set, 2..=MANY).writing().on(Keys::First),
@@ -117,6 +118,11 @@ fn ping(_: &mut Context, args: &[Bytes]) -> Outcome {
 
 fn echo(_: &mut Context, args: &[Bytes]) -> Outcome {
     Ok(Reply::Bulk(args[0].clone()))
+}
+
+/// Says that the data is loaded, which ioredis checks before its first command.
+fn info(_: &mut Context, _: &[Bytes]) -> Outcome {
+    Ok(Reply::text("# Persistence\r\nloading:0\r\n"))
 }
 
 fn hello(context: &mut Context, args: &[Bytes]) -> Outcome {

@@ -32,6 +32,11 @@ pub fn serve(server: &Server, stream: &TcpStream) -> io::Result<()> {
                 let Some((name, args)) = request.split_first() else {
                     continue;
                 };
+                if name.eq_ignore_ascii_case(b"QUIT") {
+                    Reply::Simple("OK").write(output, version)?;
+                    output.flush()?;
+                    return linger(stream);
+                }
                 if **name == *b"SYNC" && args.is_empty() && !server.read_only {
                     return replication::serve_replica(server, output);
                 }
