@@ -12,8 +12,7 @@ use super::stages::assert_passes;
 const STAGES: [&str; 3] = ["respd_protocol", "respd_strings", "respd_expiry"];
 
 /// At its default frequency, Redis takes seconds to find a few expired keys among thousands.
-const SCRIPT: &str =
-    r#"exec "$1" --bind "$HOST" --port "$PORT" --dir "$DATA_DIR" --save '' --hz 500"#;
+const SCRIPT: &str = r#"exec "$1" --bind "${HOST:-127.0.0.1}" --port "$PORT" --dir "${DATA_DIR:-.}" --save '' --hz 500"#;
 
 #[test]
 #[ignore = "deep tier"]

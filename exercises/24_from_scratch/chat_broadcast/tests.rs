@@ -1,3 +1,4 @@
+use socketbed::room::check_busy_room;
 use socketbed::{Client, Server, show};
 
 #[track_caller]
@@ -144,12 +145,20 @@ fn a_name_is_1_to_16_letters_digits_or_underscores() {
     ] {
         request(&mut ann, &format!("/join {name}"), "! invalid name");
     }
-    ann.send(b"/join a\xff\n");
-    ann.expect("! invalid name\n");
+    for byte in (0..=u8::MAX).filter(|it| !it.is_ascii_alphanumeric() && !b"_\n".contains(it)) {
+        ann.send([&b"/join a"[..], &[byte], b"b\n"].concat());
+        ann.expect("! invalid name\n");
+    }
     request(&mut ann, "still a guest", "still a guest");
     join(
         &server,
-        ["a", "Sixteen_letters0", "constructor", "__proto__"],
+        [
+            "a",
+            "Sixteen_letters0",
+            "azAZ09",
+            "constructor",
+            "__proto__",
+        ],
     );
 }
 
@@ -339,4 +348,36 @@ fn a_random_conversation_matches_a_model() {
             }
         }
     });
+}
+
+#[test]
+fn fifty_members_can_share_the_room() {
+    let server = Server::start();
+    let names: [String; 50] = std::array::from_fn(|n| format!("member_number_{n:02}"));
+    let mut members = Vec::from_iter(names.iter().flat_map(|name| join(&server, [name])));
+    request(
+        &mut members[49],
+        "/who",
+        &format!("* online: {}", names.join(" ")),
+    );
+    members[49].send("hello\n");
+    for (index, member) in members[..49].iter_mut().enumerate() {
+        let joins = names[index + 1..]
+            .iter()
+            .map(|it| format!("* {it} joined\n"));
+        member.expect(String::from_iter(joins) + "member_number_49: hello\n");
+    }
+}
+
+#[test]
+fn concurrent_joins_messages_and_departures_have_one_order() {
+    let finish = |mut client: Client| {
+        client.half_close();
+        Some(client)
+    };
+    let reset = |client: Client| {
+        client.reset();
+        None
+    };
+    check_busy_room(&Server::start(), 25, &[finish, finish, reset]);
 }

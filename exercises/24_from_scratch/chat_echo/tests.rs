@@ -1,6 +1,7 @@
 use std::time::Duration;
 
-use socketbed::{Client, Launch, Server};
+use socketbed::load::check_concurrent_echoes;
+use socketbed::{Client, Launch, Server, expect_host};
 use subprocess::is_linux;
 
 #[track_caller]
@@ -173,6 +174,10 @@ fn clients_can_keep_coming_and_going() {
     let server = Server::shared();
     for _ in 0..150 {
         expect_echo(&mut server.connect("a client"), "hello\n");
+        let mut client = server.connect("a vanishing client");
+        client.send("hello\nunfinished");
+        client.expect("hello\n");
+        client.reset();
     }
 }
 
@@ -187,6 +192,7 @@ fn the_server_listens_only_on_host() {
             server.fail("expected the server to listen on HOST, but it listens on every address");
         }
     }
+    expect_host(None);
 }
 
 #[test]
@@ -196,4 +202,11 @@ fn a_restarted_server_can_listen_on_the_same_port() {
     expect_echo(&mut ann, "hello\n");
     server.restart();
     expect_echo(&mut server.connect("bob"), "hello again\n");
+}
+
+#[test]
+fn concurrent_clients_get_their_own_echoes() {
+    check_concurrent_echoes(&Server::shared(), |text| {
+        (format!("{text}\n"), format!("{text}\n"))
+    });
 }

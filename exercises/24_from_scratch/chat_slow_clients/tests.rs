@@ -1,6 +1,7 @@
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
-use socketbed::{Client, Launch, Server, eventually, patience, show};
+use socketbed::room::check_busy_room;
+use socketbed::{Client, Launch, Server, eventually, patience, show, sleep_since};
 use subprocess::poll;
 
 const MIB: usize = 1024 * 1024;
@@ -112,24 +113,25 @@ fn talk_until_they_leave(
     }
 }
 
-/// Returns whether the server still has a socket for `client`, or `None` if the system doesn't say.
-fn is_connected(server: &Server, client: &Client) -> Option<bool> {
-    let sockets = server.process().sockets()?;
-    Some(
-        sockets
-            .iter()
-            .any(|it| Some(it.remote.port()) == client.local_port()),
-    )
-}
-
 /// Checks that the server closes its end of the connection, although the client isn't reading.
 fn expect_disconnected(server: &Server, client: &mut Client) {
-    if eventually(|| (is_connected(server, client) != Some(true)).then_some(())).is_none() {
+    if eventually(|| (server.is_connected(client) != Some(true)).then_some(())).is_none() {
         client.fail(
             "expected the server to close a slow client's socket without waiting for it to read",
         );
     }
     client.read_to_end();
+}
+
+/// Sends `lines` without reading the responses, and checks that the server disconnects the client.
+fn flood_until_disconnected(server: &Server, client: &mut Client, lines: &str) {
+    let mut rest = lines.as_bytes();
+    // A sender isn't always told that the connection has been closed, so this checks between attempts.
+    poll(patience(), || {
+        rest = &rest[client.send_without_reading(rest, Duration::from_millis(100))..];
+        (rest.is_empty() || server.is_connected(client) == Some(false)).then_some(())
+    });
+    expect_disconnected(server, client);
 }
 
 #[test]
@@ -210,6 +212,7 @@ fn a_client_that_has_finished_sending_still_gets_its_outbox() {
         bob.expect("* slow left\n");
         ann.send("Too late for that one.\n");
         bob.expect("ann: Too late for that one.\n");
+        let [mut successor] = join(&server, ["slow"]);
         slow.expect_as("the messages that it had missed", backlog);
         slow.expect(if last_line.is_empty() {
             ""
@@ -217,6 +220,10 @@ fn a_client_that_has_finished_sending_still_gets_its_outbox() {
             "! line too long\n"
         });
         slow.expect_end();
+        drop(slow);
+        request(&mut successor, "/who", "* online: ann bob slow");
+        successor.send("I'm new.\n");
+        bob.expect("* slow joined\nslow: I'm new.\n");
     }
 }
 
@@ -269,12 +276,71 @@ fn a_guest_that_never_reads_its_echoes_is_disconnected() {
     let mut guest = server.connect_with_small_buffer("a guest");
     let lines = batch("", 0).repeat((2 * MIB + KERNEL_BYTES) / BATCH_BYTES + 2);
     request(&mut guest, "hello", "hello");
-    let mut rest = lines.as_bytes();
-    // A sender isn't always told that the connection has been closed, so this checks between attempts.
-    poll(patience(), || {
-        rest = &rest[guest.send_without_reading(rest, Duration::from_millis(100))..];
-        (rest.is_empty() || is_connected(&server, &guest) == Some(false)).then_some(())
-    });
-    expect_disconnected(&server, &mut guest);
+    flood_until_disconnected(&server, &mut guest, &lines);
     request(&mut ann, "/who", "* online: ann");
+}
+
+#[test]
+fn a_member_that_never_reads_its_responses_is_disconnected() {
+    let limit = 50_000;
+    let server = start_with_limit(limit);
+    // Many long names make the response to /who large.
+    let names = Vec::from_iter((0..40).map(|n| format!("member_number_{n:02}")));
+    let _members = Vec::from_iter(names.iter().map(|name| join(&server, [name])));
+    let [mut ann, mut slow] = join(&server, ["ann", "slow"]);
+    let online = format!("* online: ann {}", names.join(" "));
+    let commands = "/who\n".repeat((2 * limit + KERNEL_BYTES) / online.len());
+    flood_until_disconnected(&server, &mut slow, &commands);
+    ann.expect("* slow left\n");
+    request(&mut ann, "/who", &online);
+}
+
+#[test]
+fn an_outbox_holds_exactly_the_limit_and_frees_what_it_has_sent() {
+    let server = start_with_limit(4000);
+    let line = "x".repeat(3999);
+    request(&mut server.connect("ann"), &line, &line);
+    let (mut bob, lines) = (server.connect("bob"), ".\n".repeat(500));
+    for _ in 0..10 {
+        bob.send(&lines);
+        bob.expect(&lines);
+    }
+}
+
+#[test]
+fn a_member_can_fall_behind_by_the_default_limit() {
+    let server = Server::start();
+    let [mut ann, mut slow, mut bob] = join(&server, ["ann", "slow", "bob"]);
+    let backlog = talk(&mut ann, &mut bob, MIB);
+    slow.expect_as("the messages that it had missed", backlog);
+}
+
+#[test]
+fn a_client_within_the_limit_can_take_its_time() {
+    let server = start_with_limit(16 * MIB);
+    let lines = batch("", 0).repeat(6 * MIB / BATCH_BYTES);
+    let mut guests = ["ann", "bob"].map(|name| server.connect_with_small_buffer(name));
+    for guest in &mut guests {
+        if guest.send_without_reading(&lines, patience()) < lines.len() {
+            guest.fail(
+                "expected the server to keep handling the lines of a guest that isn't reading",
+            );
+        }
+    }
+    guests[1].half_close();
+    sleep_since(Instant::now(), Duration::from_millis(2300));
+    for guest in &mut guests {
+        guest.expect_as("all of its echoes after a pause", &lines);
+    }
+    guests[1].expect_end();
+}
+
+#[test]
+fn concurrent_departures_for_long_lines_have_one_order() {
+    let overflow = |mut client: Client| {
+        client.send("x".repeat(10_000));
+        client.half_close();
+        Some(client)
+    };
+    check_busy_room(&Server::start(), 12, &[overflow]);
 }

@@ -1,6 +1,9 @@
 use std::time::Duration;
 
-use httpd_api::{Expect, Http, binary, chunked, get, head, model, post, post_chunked};
+use httpd_api::{
+    Expect, Http, binary, check_concurrent_connections, chunked, get, head, model, post,
+    post_chunked,
+};
 use httpd_api::{check, check_on, check_unfinished};
 use socketbed::Server;
 
@@ -88,10 +91,15 @@ fn a_request_needs_exactly_one_host_header() {
         "GET /nowhere HTTP/1.1\r\nX-Host: a\r\n\r\n",
         "GET / HTTP/1.1\r\nHost: a\r\nHost: a\r\n\r\n",
         "GET / HTTP/1.1\r\nHost: a\r\nAccept: */*\r\nhost: b\r\n\r\n",
+        "GET / HTTP/1.1\r\nHost:\r\nHost: a\r\n\r\n",
         "GET / HTTP/1.0\r\nHost: a\r\nHost: b\r\n\r\n",
     ] {
         check(request, &Expect::status(400));
     }
+    check(
+        "GET /echo/a HTTP/1.1\r\nHost: a,b\r\n\r\n",
+        &Expect::ok("a"),
+    );
     check("GET /echo/a HTTP/1.0\r\n\r\n", &Expect::ok("a"));
     check("GET /echo/a HTTP/1.1\r\nHost:\r\n\r\n", &Expect::ok("a"));
 }
@@ -176,6 +184,8 @@ fn chunk_extensions_and_trailers_are_discarded() {
     let trailers = "2\r\nhi\r\n0\r\nA: 1\r\nContent-Type: text/html\r\nB: 2\r\n\r\n";
     let expect = Expect::ok("hi").content_type("application/octet-stream");
     check(post_chunked(trailers), &expect);
+    let many = "A: 1\r\n".repeat(300);
+    check(post_chunked(format!("2\r\nhi\r\n0\r\n{many}\r\n")), &expect);
 }
 
 #[test]
@@ -274,4 +284,60 @@ fn random_requests_match_the_model() {
             client.expect_response(&expect);
         }
     });
+}
+
+#[test]
+fn concurrent_clients_get_their_own_headers_and_bodies() {
+    check_concurrent_connections(&Server::shared(), 400, |number| {
+        let (body, kind) = (
+            format!("{number},").repeat(10 * number),
+            format!("text/x-{number}"),
+        );
+        let header = format!("Content-Type: {kind}");
+        match number % 3 {
+            0 => (
+                post(&[&header], &body),
+                Expect::ok(body).content_type(&kind),
+            ),
+            1 => (
+                post_chunked(chunked(body.as_bytes(), 1000)),
+                Expect::ok(body),
+            ),
+            _ => (
+                head("GET /headers/content-type", &[&header]).into(),
+                Expect::ok(kind),
+            ),
+        }
+    });
+}
+
+#[test]
+fn responses_that_are_read_late_keep_their_bodies() {
+    let server = Server::shared();
+    let clients = [("ann", 6 * MIB), ("bob", 6 * MIB - 1)].map(|(name, length)| {
+        let (mut client, body) = (server.connect_with_small_buffer(name), binary(length));
+        client.send(post(&[], &body));
+        client.half_close();
+        client.read_with("a response", |bytes| Ok(bytes.first().map(|_| ((), 0))));
+        (client, body)
+    });
+    for (mut client, body) in clients {
+        client.expect_response(&Expect::ok(body).about("after a half-close and a pause"));
+    }
+}
+
+#[test]
+fn every_method_and_path_gets_100_continue() {
+    let server = Server::shared();
+    for (start, status) in [
+        ("GET /echo/a", 200),
+        ("PUT /echo", 405),
+        ("POST /nowhere", 404),
+    ] {
+        let mut client = server.connect("the client");
+        client.send(head(start, &["Expect: 100-continue", "Content-Length: 2"]));
+        client.expect_response(&Expect::status(100).about(&format!("for {start}")));
+        client.send("hi");
+        client.expect_response(&Expect::status(status));
+    }
 }

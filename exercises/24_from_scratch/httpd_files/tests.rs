@@ -1,4 +1,4 @@
-use httpd_api::{Expect, Http, Site, check, check_on, get, head, post};
+use httpd_api::{Expect, Http, Site, check, check_concurrent_pipelines, check_on, get, head, post};
 use socketbed::{Launch, Server};
 
 /// The file that the tests edit, and the targets that lead to it. The last one is a symbolic link.
@@ -368,6 +368,16 @@ fn a_path_is_resolved_again_for_each_request() {
         check_on(&site, get("/moving.txt"), &expect.about(&about));
         site.remove("moving.txt");
     }
+    for (target, status) in [("docs", 200), ("../site-private", 404)] {
+        site.link("moving", target);
+        let about = format!("now that moving is a link to {target}");
+        check_on(
+            &site,
+            get("/moving/"),
+            &Expect::status(status).about(&about),
+        );
+        site.remove("moving");
+    }
 }
 
 #[test]
@@ -392,6 +402,113 @@ fn responses_without_a_body_work_in_a_pipeline() {
     for (_, expect) in &exchanges {
         client.expect_response(expect);
     }
+}
+
+#[test]
+fn head_gets_no_body_when_its_headers_are_rejected() {
+    for request in [
+        "HEAD / HTTP/1.1\r\n\r\n".into(),
+        head("HEAD /", &["No colon"]),
+        head("HEAD /%zz", &[]),
+    ] {
+        check_on(
+            &Site::shared(),
+            request,
+            &Expect::status(400).for_head().last(),
+        );
+    }
+}
+
+#[test]
+fn file_requests_follow_the_rules_for_bodies_and_connections() {
+    let site = Site::shared();
+    for (start, tags, expect) in [
+        (
+            "GET /noise.png",
+            "\"a\"",
+            Expect::ok(site.read("noise.png")),
+        ),
+        ("GET /empty.txt", "\"a\"", Expect::ok("")),
+        ("HEAD /hello.txt", "\"a\"", Expect::status(200).for_head()),
+        ("GET /hello.txt", "*", Expect::status(304)),
+        ("GET /leak.txt", "*", Expect::status(404)),
+        ("PUT /hello.txt", "*", Expect::status(405)),
+    ] {
+        let condition = format!("If-None-Match: {tags}");
+        let expect = expect.about(&format!("for {start} with {condition}"));
+        let mut client = site.connect("the client");
+        for (framing, body) in [
+            ("Content-Length: 2", "hi"),
+            ("Transfer-Encoding: chunked", "2\r\nhi\r\n0\r\n\r\n"),
+        ] {
+            client.send(head(start, &[&condition, "Expect: 100-continue", framing]));
+            client.expect_response(&Expect::status(100));
+            client.send(body.to_owned() + &get("/hello.txt"));
+            client.expect_response(&expect.clone().not_last());
+            client.expect_response(&Expect::ok("Hello\n"));
+        }
+        for request in [
+            head(start, &[&condition, "Connection: close"]),
+            format!("{start} HTTP/1.0\r\n{condition}\r\n\r\n"),
+        ] {
+            check_on(&site, request + &get("/"), &expect.clone().last());
+        }
+    }
+}
+
+#[test]
+fn a_stalled_download_does_not_affect_another() {
+    let site = Site::shared();
+    let expect = Expect::ok(site.read("large.bin")).about("for one of two downloads at once");
+    let mut slow = site.connect("a slow client");
+    slow.send(get("/large.bin") + &get("/hello.txt"));
+    slow.half_close();
+    slow.read_with("a response", |bytes| Ok(bytes.first().map(|_| ((), 0))));
+    check_on(
+        &site,
+        get("/noise.png"),
+        &Expect::ok(site.read("noise.png")),
+    );
+    check_on(&site, get("/large.bin"), &expect);
+    slow.expect_response(&expect);
+    slow.expect_response(&Expect::ok("Hello\n"));
+}
+
+#[test]
+fn concurrent_clients_get_their_own_files_and_tags() {
+    let site = Site::shared();
+    let files = ["hello.txt", "index.html", "style.css", "docs/up.txt"]
+        .map(|name| (name, site.read(name), etag(&site, &format!("/{name}"))));
+    check_concurrent_pipelines(&site, 2000, |number| {
+        let (name, contents, tag) = &files[number % files.len()];
+        let (request, expect) = match number % 3 {
+            0 => (get(&format!("/{name}")), Expect::ok(contents)),
+            1 => (
+                if_none_match(&format!("GET /{name}"), tag),
+                Expect::status(304),
+            ),
+            _ => (
+                head(&format!("HEAD /{name}"), &[]),
+                Expect::status(200)
+                    .for_head()
+                    .header("Content-Length", contents.len()),
+            ),
+        };
+        (request.into(), expect.header("ETag", tag))
+    });
+}
+
+#[test]
+fn an_edit_in_the_middle_of_a_large_file_changes_its_tag() {
+    let site = Site::shared();
+    let [old, new] = [("a", 2000), ("b", 1000)].map(|(middle, age_ms)| {
+        site.edit_padded("long.txt", middle, 1_100_000, age_ms);
+        etag(&site, "/long.txt")
+    });
+    if old == new {
+        site.fail("expected a new ETag after one byte in the middle of long.txt changed");
+    }
+    site.remove("long.txt");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-use httpd_api::{Expect, Http, check, check_rejected, get, head, post_chunked};
+use httpd_api::{Expect, Http, Site, check, check_on, check_rejected, get, head, post_chunked};
 use socketbed::{Server, show};
 
 /// A server may read a body that it needs differently from one that it discards.
@@ -15,6 +15,7 @@ fn check_headers(lines: &str, body: &str) {
     for start in STARTS {
         check_rejected(head(start, &[lines]) + body, invalid("the headers", lines));
     }
+    check_on_files(lines, body, invalid("the headers", lines));
 }
 
 /// Checks that this chunked body gets 400, whatever the method and the path.
@@ -23,6 +24,26 @@ fn check_chunks(encoded: &str) {
     for start in STARTS {
         let request = head(start, &["Transfer-Encoding: chunked"]) + encoded;
         check_rejected(request, invalid("the chunked body", encoded));
+    }
+    let expect = invalid("the chunked body", encoded);
+    check_rejected(post_chunked(format!("1\r\na\r\n{encoded}")), expect.clone());
+    check_on_files("Transfer-Encoding: chunked", encoded, expect);
+}
+
+/// Checks the requests for which a server might skip the body: `HEAD`, a 304 and a connection's last one.
+#[track_caller]
+fn check_on_files(lines: &str, body: &str, expect: Expect) {
+    for (request, expect) in [
+        (head("HEAD /hello.txt", &[lines]), expect.clone().for_head()),
+        (
+            head(
+                "GET /hello.txt",
+                &["If-None-Match: *", "Connection: close", lines],
+            ),
+            expect,
+        ),
+    ] {
+        check_on(&Site::shared(), request + body + &get("/"), &expect.last());
     }
 }
 
@@ -43,6 +64,7 @@ fn a_repeated_framing_header_is_400() {
     for lines in [
         "Content-Length: 5\r\nContent-Length: 0",
         "Content-Length: 5\r\ncontent-length: 5",
+        "Content-Length: 0\r\nX: a\r\nContent-Length: 0",
         "Content-Length:\r\nContent-Length: 5",
         "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked",
     ] {
@@ -81,6 +103,7 @@ fn the_only_transfer_encoding_is_chunked() {
         "",
         "xchunked",
         "chunkedx",
+        "chunked;a=1",
         "chunked, gzip",
         "\x0bchunked",
         "chun\u{212a}ed", // In Unicode, the lowercase form of the Kelvin sign is k.
@@ -141,6 +164,7 @@ fn nul_and_a_stray_cr_or_lf_in_a_size_line_are_400() {
 #[test]
 fn nul_and_a_stray_cr_or_lf_in_a_trailer_are_400() {
     for byte in ["\0", "\r", "\n"] {
+        check_chunks(&format!("0\r\nA: 1\r\nX{byte}Y: b\r\n\r\n"));
         check_chunks(&format!("0\r\nX: a{byte}Y: b\r\n\r\n"));
     }
     check_chunks("0\r\n\n");
@@ -155,6 +179,40 @@ fn the_requests_before_an_ambiguous_one_get_their_responses() {
     client.send(get("/echo/a") + &ambiguous + &get("/echo/smuggled"));
     client.expect_response(&Expect::ok("a").not_last());
     client.expect_response(&invalid("the headers", lines).last());
+}
+
+#[test]
+fn http_1_0_has_the_same_rules() {
+    for lines in [
+        "Content-Length: 2\r\nContent-Length: 2",
+        "Content-Length: +2",
+        "X: a\0b",
+    ] {
+        check_rejected(
+            format!("POST /echo HTTP/1.0\r\n{lines}\r\n\r\nhi"),
+            invalid("the headers", lines),
+        );
+    }
+}
+
+#[test]
+fn invalid_bytes_are_found_wherever_a_later_request_is_split() {
+    let server = Server::shared();
+    let chunks = head("POST /echo", &["Transfer-Encoding: chunked"]);
+    for (before, after) in [
+        ("GET / HTTP/1.1\r\nHost: a".into(), "b\r\n\r\n"),
+        (chunks.clone() + "2;a", "b\r\nhi\r\n0\r\n\r\n"),
+        (chunks.clone() + "2\r\nhi", "X0\r\n\r\n"),
+        (chunks + "0\r\nX: a", "b\r\n\r\n"),
+    ] {
+        for byte in ["\0", "\r", "\n"] {
+            let mut client = server.connect("the client");
+            client.send(get("/echo/a") + &before);
+            client.expect_response(&Expect::ok("a"));
+            client.send_fragments([byte, after]);
+            client.expect_response(&invalid("a request that is split around", byte).last());
+        }
+    }
 }
 
 #[test]

@@ -1,8 +1,11 @@
 use std::time::{Duration, Instant};
 
 use httpd_api::timing::{Seen, expect_lingering_close, pause, watch};
-use httpd_api::{Expect, Http, binary, check, check_on, get, head, model, post, post_chunked};
-use socketbed::{Server, patience};
+use httpd_api::{
+    Expect, Http, binary, check, check_concurrent_pipelines, check_on, chunked, get, head, model,
+    post, post_chunked,
+};
+use socketbed::{Server, eventually, patience};
 
 /// Sends the requests on one connection: first one at a time, and then all in a single write.
 #[track_caller]
@@ -151,6 +154,8 @@ fn connection_close_ends_the_connection() {
         &["Connection: close"][..],
         &["connection: CLOSE"],
         &["Connection: TE,close"],
+        &["Connection: TE,\tclose"],
+        &["Connection: close, keep-alive"],
         &["Connection: keep-alive, Close , TE"],
         &["Connection: TE", "Connection: close", "Connection: Upgrade"],
     ] {
@@ -222,11 +227,27 @@ fn the_last_response_survives_unread_data() {
 
 #[test]
 fn a_lingering_close_has_a_time_limit() {
-    let (server, start) = (Server::shared(), Instant::now());
-    let mut client = server.connect("the client");
-    client.send(head("GET /echo/a", &["Connection: close"]));
-    client.expect_response(&Expect::ok("a").last());
-    expect_lingering_close(&mut client, start);
+    let server = Server::shared();
+    // A busy machine can make one attempt late.
+    let is_in_time = (0..3).any(|_| {
+        let start = Instant::now();
+        let [silent, mut client] = ["a silent client", "the client"].map(|name| {
+            let mut client = server.connect(name);
+            client.send(head("GET /echo/a", &["Connection: close"]));
+            client.expect_response(&Expect::ok("a").last());
+            client
+        });
+        expect_lingering_close(&mut client, start);
+        let is_closed = || server.is_connected(&silent) != Some(true);
+        if eventually(|| is_closed().then_some(())).is_none() {
+            silent.fail("the lingering close never ends while the client is silent");
+        }
+        start.elapsed() < Duration::from_millis(3800)
+    });
+    if !is_in_time {
+        server
+            .fail("expected a lingering close to last about two seconds, but it took much longer");
+    }
 }
 
 #[test]
@@ -294,5 +315,45 @@ fn random_pipelines_match_the_model() {
             }
             client.expect_end();
         }
+    });
+}
+
+#[test]
+fn a_large_unused_body_is_read_in_full() {
+    let body = binary(1_100_000);
+    let with = |header, body: &[u8]| [head("PUT /nowhere", &[header]).as_bytes(), body].concat();
+    check_sequence(&[
+        (with("Content-Length: 1100000", &body), Expect::status(404)),
+        (
+            with("Transfer-Encoding: chunked", &chunked(&body, 70_000)),
+            Expect::status(404),
+        ),
+        echo("next"),
+    ]);
+}
+
+#[test]
+fn responses_keep_their_order_around_100_continue_and_a_large_body() {
+    let server = Server::shared();
+    for body in [binary(10), binary(5_000_000)] {
+        let mut client = server.connect_with_small_buffer("the client");
+        let waiting = head("POST /echo", &["Expect: 100-continue", "Content-Length: 2"]);
+        client.send([post(&[], &body), get("/echo/a").into(), waiting.into()].concat());
+        for expect in [Expect::ok(&body), Expect::ok("a"), Expect::status(100)] {
+            client.expect_response(&expect.about("in a pipeline"));
+        }
+        client.send([b"hi".into(), post(&[], &body), get("/echo/b").into()].concat());
+        client.half_close();
+        for expect in [Expect::ok("hi"), Expect::ok(&body), Expect::ok("b")] {
+            client.expect_response(&expect.about("after a half-close"));
+        }
+        client.expect_end();
+    }
+}
+
+#[test]
+fn concurrent_pipelines_match_the_model() {
+    seeded::cases(1, |rng| {
+        check_concurrent_pipelines(&Server::shared(), 3000, |_| model::any(rng))
     });
 }

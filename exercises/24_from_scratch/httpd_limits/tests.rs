@@ -5,7 +5,7 @@ use httpd_api::timing::{
 };
 use httpd_api::{Expect, Http, Site, binary, check, check_on, check_rejected, chunked};
 use httpd_api::{get, head, post, post_chunked};
-use socketbed::{Client, Launch, Server, patience};
+use socketbed::{Client, Launch, Server, eventually, patience};
 
 const HEAD_LIMIT: usize = 8192;
 const REQUEST_TIMEOUT: &str = "REQUEST_TIMEOUT_MS";
@@ -398,6 +398,126 @@ fn the_request_timeout_does_not_apply_to_the_response() {
     if (0..5).find_map(|_| survives_a_stall(&site, 350)) != Some(true) {
         site.fail(
             "expected a whole file, although the client paused for longer than REQUEST_TIMEOUT_MS",
+        );
+    }
+}
+
+#[test]
+fn the_head_limit_does_not_depend_on_how_the_bytes_arrive() {
+    let server = Server::shared();
+    for (length, status) in [(HEAD_LIMIT, 200), (HEAD_LIMIT + 1, 431)] {
+        let request = padded(&head("GET /", &["X: ~"]), length);
+        for size in [1000, HEAD_LIMIT - 2, HEAD_LIMIT - 1, HEAD_LIMIT] {
+            let mut client = server.connect("the client");
+            client.send_fragments(request.as_bytes().chunks(size));
+            client.expect_response(
+                &Expect::status(status)
+                    .about(&format!("for a head of {length} bytes in fragments")),
+            );
+        }
+    }
+}
+
+#[test]
+fn the_head_the_last_size_line_and_the_trailers_each_have_a_limit() {
+    for start in ["POST /echo", "GET /echo/a"] {
+        let request = |size_line, trailers| {
+            padded(
+                &head(start, &["Transfer-Encoding: chunked", "X: ~"]),
+                HEAD_LIMIT,
+            ) + &padded("0;~\r\n", size_line)
+                + &padded("X: ~\r\n", trailers)
+                + "\r\n"
+        };
+        check_accepted(
+            &Server::shared(),
+            &vec![request(HEAD_LIMIT, HEAD_LIMIT - 2).into(); 2],
+        );
+        for request in [request(HEAD_LIMIT + 1, 10), request(10, HEAD_LIMIT + 1)] {
+            check_rejected(request, Expect::status(400).or(413).or(431));
+        }
+    }
+}
+
+#[test]
+fn the_limits_apply_to_files_head_and_http_1_0() {
+    for (request, expect) in [
+        (
+            padded(&head("HEAD /hello.txt", &["X: ~"]), HEAD_LIMIT + 1),
+            Expect::status(431).for_head(),
+        ),
+        (
+            head(
+                "GET /hello.txt",
+                &["If-None-Match: *", "Content-Length: 10485761"],
+            ),
+            Expect::status(413),
+        ),
+        (
+            head("HEAD /hello.txt", &["Transfer-Encoding: chunked"]) + "a00001\r\n",
+            Expect::status(413).for_head(),
+        ),
+        (
+            "POST /echo HTTP/1.0\r\nContent-Length: 10485761\r\n\r\n".into(),
+            Expect::status(413),
+        ),
+        // The whitespace around a value counts too.
+        (
+            head("GET /", &[&format!("X:{}a", " ".repeat(HEAD_LIMIT))]),
+            Expect::status(431),
+        ),
+    ] {
+        check_on(&Site::shared(), request, &expect.last());
+    }
+    let (site, start) = (
+        Site::shared_with(&[(REQUEST_TIMEOUT, SHORT_TIMEOUT_MS)]),
+        Instant::now(),
+    );
+    let mut client = site.connect("a stalled client");
+    client.send(head("HEAD /hello.txt", &["Content-Length: 2"]) + "h");
+    client.expect_response(&Expect::status(408).for_head().last());
+    // The request's deadline must not cut the lingering close short.
+    for _ in 0..2 {
+        pause(Duration::from_millis(100));
+        expect_no_early_reset(&mut client, start);
+    }
+}
+
+#[test]
+fn the_idle_timeout_is_on_time_after_any_response() {
+    let message = "expected an idle connection to be closed after about IDLE_TIMEOUT_MS";
+    with_timeout(IDLE_TIMEOUT, message, |server, timeout| {
+        let mut clients = [
+            (get("/missing").into(), 404),
+            (get("/hello.txt").into(), 200),
+            (head("GET /", &["If-None-Match: *"]).into(), 304),
+            (post_chunked("2\r\nhi\r\n0\r\nA: 1\r\n\r\n"), 200),
+        ]
+        .map(|(request, status)| {
+            let mut client = server.connect("the client");
+            client.send(request);
+            (client, Seen::Status(status))
+        });
+        let are_served = clients
+            .iter_mut()
+            .all(|(client, status)| watch(client, patience()) == *status);
+        let deadline = Instant::now() + timeout * 7 / 4;
+        are_served
+            && clients.iter_mut().all(|(client, _)| {
+                watch(client, deadline.saturating_duration_since(Instant::now())) == Seen::Closed
+            })
+    });
+}
+
+#[test]
+fn a_client_that_stops_reading_an_echo_is_disconnected() {
+    let site = Site::shared_with(&[(IDLE_TIMEOUT, SHORT_TIMEOUT_MS)]);
+    let request = post(&[], binary(10_000_000));
+    let mut client = site.connect_with_small_buffer("a client that stops reading");
+    client.send_without_reading(request, patience());
+    if eventually(|| (site.is_connected(&client) != Some(true)).then_some(())).is_none() {
+        client.fail(
+            "expected the server to give up on a response that it can't send for IDLE_TIMEOUT_MS",
         );
     }
 }

@@ -1,7 +1,10 @@
 use std::net::Ipv4Addr;
 use std::time::Duration;
 
-use httpd_api::{Expect, Http, check, check_on, check_unfinished, expect_host, get, head, model};
+use httpd_api::{
+    Expect, Http, check, check_concurrent_connections, check_on, check_unfinished, expect_host,
+    get, head, model,
+};
 use socketbed::Server;
 
 const GREETING: &str = "Hello, world!\n";
@@ -85,7 +88,7 @@ fn invalid_percent_encoding_is_400() {
 #[test]
 fn another_method_is_405() {
     for path in ["/", "/echo/a"] {
-        for method in ["POST", "PUT", "DELETE", "OPTIONS"] {
+        for method in ["POST", "PUT", "DELETE", "OPTIONS", "TRACE"] {
             let request = head(&format!("{method} {path}"), &[]);
             check(request, &Expect::status(405).allows("GET"));
         }
@@ -106,7 +109,7 @@ fn http_1_0_gets_an_http_1_1_response() {
 
 #[test]
 fn another_major_version_is_505() {
-    for version in ["2.0", "3.1", "0.9"] {
+    for version in ["2.0", "3.1", "0.9", "9.9"] {
         let request = format!("GET / HTTP/{version}\r\nHost: a\r\n\r\n");
         check(request, &Expect::status(505));
     }
@@ -265,4 +268,15 @@ fn the_server_listens_on_host() {
     if subprocess::is_linux() {
         expect_host(Some(Ipv4Addr::new(127, 0, 0, 2)));
     }
+}
+
+#[test]
+fn concurrent_clients_get_their_own_responses() {
+    check_concurrent_connections(&Server::shared(), 500, |number| {
+        let repeat = |separator| format!("{number}{separator}").repeat(1 + number % 100);
+        (
+            get(&format!("/echo/{}", repeat("%20"))).into(),
+            Expect::ok(repeat(" ")),
+        )
+    });
 }

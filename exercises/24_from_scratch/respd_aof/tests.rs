@@ -1,5 +1,11 @@
-use respd_api::{Expiry, Redis, Reply, Workload, check_torn, command, error, file_sizes, ok, race};
+use respd_api::contention::{
+    Contents, ONE_ENTRY, check_kill_under_contention, evict_concurrently, overwrite_concurrently,
+};
+use respd_api::{Expiry, Redis, Reply, Workload, check_torn, command, error, file_sizes, ok};
 use socketbed::{Client, Launch, Server};
+
+const REORDERED: &str =
+    "after concurrent writes, a restart recovered different data than clients had seen";
 
 fn launch() -> Launch {
     Launch::new().env("APPENDONLY", "yes")
@@ -195,6 +201,13 @@ fn time_keeps_running_while_the_server_is_down() {
     for (key, expiry) in long {
         expiry.check(&mut ann, key);
     }
+    // The file still has the old values of these keys.
+    ann.check("INCR counter", 1);
+    ann.check("SET later 2 NX", ok());
+    let decade = Expiry::set(&mut ann, "EXPIRE a 315360000", 1, 315_360_000_000);
+    ann = restart(&mut server);
+    ann.check("MGET counter later", ["1", "2"]);
+    decade.check(&mut ann, "a");
 }
 
 #[test]
@@ -239,20 +252,96 @@ fn evicted_keys_stay_evicted() {
 fn concurrent_and_random_commands_survive_restarts() {
     seeded::cases(1, |rng| {
         let mut server = launch().start();
-        let keys: Vec<_> = (0..150).map(|number| format!("race{number}")).collect();
-        race(&server, |client| {
-            let write = |key| command(if client % 2 == 0 { "SET" } else { "INCRBY" }).arg(key);
-            keys.iter()
-                .map(|key| write(key).arg((client + 1).to_string()))
-                .collect()
-        });
+        let keys = overwrite_concurrently(&server);
         let (mut workload, mut ann) = (Workload::with_ttls(), server.connect("ann"));
-        let mget = command("MGET").args(&keys);
-        let raced = ann.call(&mget);
+        let contents = Contents::read(&mut ann, &keys);
         for _ in 0..2 {
             workload.run(&mut ann, rng, 120);
             ann = restart(&mut server);
-            ann.check(&mget, raced.clone());
+            contents.check(&mut ann, REORDERED);
+            workload.check(&mut ann);
+        }
+    });
+}
+
+#[test]
+fn concurrent_writes_are_logged_in_the_order_that_they_ran() {
+    let mut server = launch().env("MAXMEMORY", ONE_ENTRY).start();
+    let keys = evict_concurrently(&server);
+    let contents = Contents::read(&mut server.connect("ann"), &keys);
+    server.restart_with(&[("MAXMEMORY", "0")]);
+    contents.check(&mut server.connect("ann"), REORDERED);
+}
+
+#[test]
+fn acknowledged_writes_of_concurrent_clients_survive() {
+    check_kill_under_contention(&mut launch().start());
+}
+
+#[test]
+fn an_acknowledged_write_survives_whatever_follows_it_in_a_pipeline() {
+    let mut server = launch().start();
+    server
+        .connect("ann")
+        .check(command("SET large").arg("x".repeat(500_000)), ok());
+    let endings = ["*2\r\n$3\r\nGET", "*x\r\n", &"GET large\r\n".repeat(20)];
+    for (number, ending) in (1..).zip(endings) {
+        let mut bob = server.connect_with_small_buffer("bob");
+        bob.send(format!("INCR n\r\n{ending}"));
+        bob.check_next("INCR n", number);
+        restart(&mut server).check("GET n", number.to_string());
+    }
+}
+
+#[test]
+fn a_large_record_can_be_torn_in_a_large_file() {
+    let mut server = launch().start();
+    let large = |key: &str, text: &str| command("SET").args([key, &text.repeat(40_000)]);
+    check_torn(
+        &mut server,
+        &[large("a", "é\r\n"), large("b", "b\r\n")],
+        |sizes| sizes[2] - (sizes[2] - sizes[1]) / 4,
+    );
+    // If records are RESP arrays, these cuts leave only whole lines.
+    for (words, kept) in [("SET b 1", 4), ("SET b 2", 8)] {
+        check_torn(
+            &mut server,
+            &[words, "SET c 1234567890"].map(command),
+            |sizes| sizes[1] + kept,
+        );
+    }
+}
+
+#[test]
+fn expired_keys_do_not_displace_live_ones_after_a_restart() {
+    let mut server = launch().env("MAXMEMORY", 200).start();
+    let mut ann = server.connect("ann");
+    // Each group of keys takes half of the limit.
+    let [old, brief, new] =
+        ["old", "ttl", "new"].map(|it| Vec::from_iter((0..10).map(|n| format!("{it}{n:05}"))));
+    ann.check_all(old.iter().map(|key| (format!("SET {key} 10"), ok())));
+    ann.check_all(
+        brief
+            .iter()
+            .map(|key| (format!("SET {key} 10 PX 20"), ok())),
+    );
+    ann.check_eventually("DBSIZE", 10);
+    ann.check_all(new.iter().map(|key| (format!("SET {key} 10"), ok())));
+    let contents = Contents::read(&mut ann, &[old, new].concat());
+    contents.check(
+        &mut restart(&mut server),
+        "a restart with the same MAXMEMORY lost keys that the server had",
+    );
+}
+
+#[test]
+fn random_commands_stay_within_the_limit_across_restarts() {
+    seeded::cases(1, |rng| {
+        let mut server = launch().env("MAXMEMORY", 40).start();
+        let (mut workload, mut ann) = (Workload::with_limit(40), server.connect("ann"));
+        for _ in 0..2 {
+            workload.run(&mut ann, rng, 50);
+            ann = restart(&mut server);
             workload.check(&mut ann);
         }
     });

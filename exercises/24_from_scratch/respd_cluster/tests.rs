@@ -204,13 +204,18 @@ fn each_slot_has_one_owner_and_redirections_lead_to_it() {
 #[test]
 fn a_node_is_identified_by_both_its_host_and_its_port() {
     let node = Launch::new();
-    // Nothing connects to the other node.
+    // Nothing connects to the other nodes.
     let other = SocketAddr::new([127, 0, 0, 2].into(), node.address().port());
-    let setting = format!("{other}=8192-16383,{}=0-8191", node.address());
+    let prefix = SocketAddr::new(node.address().ip(), node.address().port() / 10);
+    let setting = format!(
+        "{other}=8192-16383,{}=0-5999,{prefix}=6000-8191",
+        node.address()
+    );
     let node = node.env("CLUSTER_NODES", setting).start();
     let mut ann = node.connect("ann");
     ann.check("SET bar 1", ok());
     ann.check("SET foo 1", moved("foo", other));
+    ann.check("SET c 1", moved("c", prefix));
 }
 
 #[test]
@@ -233,4 +238,40 @@ fn a_node_can_have_a_limit_a_file_and_a_replica() {
         .connect("ann")
         .check("SET b 1234567890123456789", ok());
     bob.check_eventually("MGET b bar", [Some("1234567890123456789"), None]);
+    // The last record has keys from two slots.
+    first.restart();
+    let mut ann = first.connect("ann");
+    ann.check("GET b", "1234567890123456789");
+    ann.check("DBSIZE", 1);
+}
+
+#[test]
+fn any_key_is_redirected_in_any_form_of_the_protocol() {
+    let ([first, ..], addresses) = cluster(&[(0, 16382, 1), (16383, 16383, 0)]);
+    let first = first.start();
+    let mut ann = first.connect("ann");
+    ann.call("HELLO 3");
+    let long = "x".repeat(70_000);
+    for key in [
+        &b""[..],
+        b"\xff\0\r\n",
+        b"{\xfe}a",
+        long.as_bytes(),
+        format!("{long}{{a}}").as_bytes(),
+    ] {
+        ann.check(command("GET").arg(key), moved(key, addresses[1]));
+        ann.check(
+            command("mset").args([key, b"1", key, b"2"]),
+            moved(key, addresses[1]),
+        );
+    }
+    ann.send("incr Foo\r\n");
+    ann.check_next("an inline INCR", moved("Foo", addresses[1]));
+    // The empty key is in slot 0.
+    ann.check(command("DEL").args(["", "foo"]), error("CROSSSLOT"));
+    ann.check(
+        command("MGET").args(["foo"; 1100]).arg("bar"),
+        error("CROSSSLOT"),
+    );
+    ann.check("DBSIZE", 0);
 }

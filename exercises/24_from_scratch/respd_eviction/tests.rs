@@ -1,5 +1,6 @@
 use std::ops::Range;
 
+use respd_api::contention::check_usage_under_contention;
 use respd_api::{Command, Expiry, Redis, Reply, Workload, command, error, ok, race};
 use socketbed::{Client, Launch, Server};
 
@@ -249,4 +250,51 @@ fn random_commands_stay_within_the_limit() {
         let count = rng.size() * 2;
         Workload::with_limit(40).run_from_empty(&mut ann, rng, count);
     });
+}
+
+#[test]
+fn concurrent_commands_keep_the_usage_exact() {
+    check_usage_under_contention(&start(200), 20);
+}
+
+#[test]
+fn a_limit_can_be_larger_than_4_gib() {
+    let server = Launch::new().env("MAXMEMORY", (1_u64 << 32) + 20).start();
+    let mut ann = server.connect("ann");
+    store(&mut ann, &keys("key", 0..3));
+    ann.check("DBSIZE", 3);
+}
+
+#[test]
+fn one_write_can_evict_more_than_a_thousand_keys() {
+    let server = start(12_000);
+    let mut ann = server.connect("ann");
+    store(&mut ann, &keys("key", 0..1200));
+    ann.check_all([
+        (command("SET a").arg("x".repeat(11_979)), ok()),
+        (command("DBSIZE"), 3.into()),
+    ]);
+}
+
+#[test]
+fn overwriting_a_key_counts_as_a_use() {
+    for name in ["SET", "MSET"] {
+        let server = start(2000);
+        let mut ann = server.connect("ann");
+        let (hot, mut misses) = (keys("hot", 0..20), 0);
+        store(&mut ann, &hot);
+        for new in keys("new", 0..600).chunks(20) {
+            store(&mut ann, new);
+            misses += 20 - ann.integer(command("EXISTS").args(&hot));
+            ann.check_all(hot.iter().map(|key| (format!("{name} {key} 10"), ok())));
+        }
+        // Evicting in the order of insertion loses each hot key twice or more.
+        if misses >= 40 {
+            let details = [("Evicted:", format!("20 hot keys, {misses} times in all"))];
+            ann.fail_with(
+                &format!("the server evicted keys that {name} keeps using"),
+                &details,
+            );
+        }
+    }
 }

@@ -1,5 +1,8 @@
-use respd_api::{Expiry, Redis, Reply, Workload, command, error, ok};
-use socketbed::Server;
+use std::time::{Duration, Instant};
+
+use respd_api::contention::check_writes_during_expiration;
+use respd_api::{Expiry, Redis, Reply, Workload, check_interleavings, command, error, ok};
+use socketbed::{Server, sleep_since};
 
 // Tests that share a server start by overwriting the key "a".
 
@@ -42,6 +45,8 @@ fn four_commands_set_a_ttl() {
         ("EXPIRE a 400", 1.into(), 400_000),
         ("PEXPIRE a 30700", 1.into(), 30_700),
         ("EXPIRE a 315360000", 1.into(), 315_360_000_000),
+        ("PEXPIRE a 315360000000", 1.into(), 315_360_000_000),
+        ("SET a 1 EX 315360000", ok(), 315_360_000_000),
         ("SET a 1 PX 315360000000", ok(), 315_360_000_000),
     ] {
         Expiry::set(&mut ann, words, reply, milliseconds).check(&mut ann, "a");
@@ -83,6 +88,11 @@ fn every_command_treats_an_expired_key_as_missing() {
         ("SET a 1 XX", Reply::Null, -2),
         ("SET a 1 NX", ok(), -1),
         ("MSET a 1", ok(), -1),
+        ("PEXPIRE a 100000", 0.into(), -2),
+        ("DEL missing a", 0.into(), -2),
+        ("EXISTS missing a a", 0.into(), -2),
+        ("DECR a", (-1).into(), -1),
+        ("INCRBY a 2", 2.into(), -1),
         ("INCR a", 1.into(), -1),
         ("DECRBY a 2", (-2).into(), -1),
     ] {
@@ -128,6 +138,10 @@ fn an_invalid_duration_changes_nothing() {
         "PX 5 EX 5",
         "EX 0 NX",
         "EX 5 5",
+        "PX +5",
+        "EX 5 NX XX",
+        "NX PX 5 XX",
+        "EX 5 XX PX 5",
     ];
     let others = [
         "EXPIRE a",
@@ -170,6 +184,8 @@ fn reads_counters_and_failed_writes_keep_the_ttl() {
         "SET a 2 NX",
         "SET a 2 NX EX 5",
         "MSET a 2 b",
+        "EXISTS a",
+        "INCRBY a 9223372036854775807",
     ] {
         ann.call(words);
         expiry.check(&mut ann, "a");
@@ -230,8 +246,24 @@ fn expired_keys_are_deleted_without_being_used() {
         ]
     })
     .wait();
-    ann.check_all((0..4000).map(|number| (format!("SET gone{number} 1 PX 50"), ok())));
     ann.check_eventually("DBSIZE", 5001);
+    // A busy machine can make one attempt late. Frequent polling would help a server that deletes a few
+    // keys for each command.
+    let is_in_time = (0..3).any(|_| {
+        ann.check_all((0..4000).map(|number| (format!("SET gone{number} 1 PX 50"), ok())));
+        let start = Instant::now();
+        let is_in_time = [200, 600, 1200, 2200].into_iter().any(|milliseconds| {
+            sleep_since(start, Duration::from_millis(milliseconds));
+            ann.integer("DBSIZE") == 5001
+        });
+        ann.check_eventually("DBSIZE", 5001);
+        is_in_time
+    });
+    if !is_in_time {
+        ann.fail(
+            "expected expired keys to be deleted within about a second, but it took more than two",
+        );
+    }
     // The background task has to keep running.
     ann.check("SET later 1 PX 20", ok());
     ann.check_eventually("DBSIZE", 5001);
@@ -246,4 +278,29 @@ fn random_commands_with_ttls_match_the_model() {
         let count = rng.size() * 3;
         Workload::with_ttls().run_from_empty(&mut ann, rng, count);
     });
+}
+
+#[test]
+fn expiration_never_deletes_a_key_that_was_stored_again() {
+    check_writes_during_expiration(&Server::start());
+}
+
+#[test]
+fn a_value_and_its_ttl_change_atomically() {
+    let server = Server::start();
+    for scripts in [
+        ["SET k 1 EX 1000, DEL k", "PTTL k", "SET k 2 NX PX 1000000"],
+        [
+            "SET k 1, GET k, DEL k, PTTL k, INCRBY k 2",
+            "EXPIRE k 1000",
+            "PERSIST k",
+        ],
+        [
+            "SET k 1, PTTL k, EXPIRE k 1000, PERSIST k, PTTL k",
+            "INCRBY k 0",
+            "GET k",
+        ],
+    ] {
+        check_interleavings(&server, &scripts);
+    }
 }

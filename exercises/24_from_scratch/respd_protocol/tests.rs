@@ -1,7 +1,8 @@
 use std::time::Duration;
 
 use respd_api::{Command, Redis, Reply, command, error, pong};
-use socketbed::{Client, Launch, Server, show};
+use socketbed::load::check_concurrent_echoes;
+use socketbed::{Client, Launch, Server, expect_host, show};
 use subprocess::is_linux;
 
 /// Sends `HELLO`, and checks that the reply describes protocol `version`.
@@ -49,6 +50,7 @@ fn the_server_listens_only_on_host() {
             server.fail("expected the server to listen on HOST, but it listens on every address");
         }
     }
+    expect_host(None);
 }
 
 #[test]
@@ -129,13 +131,24 @@ fn hello_sets_the_version_of_one_connection() {
     check_hello(&mut ann, "HELLO", 2);
     check_hello(&mut ann, "HELLO 3", 3);
     check_hello(&mut bob, "HELLO", 2);
-    for unsupported in ["HELLO 4", "HELLO 1", "HELLO 0", "HELLO 30"] {
+    for unsupported in [
+        "HELLO 4",
+        "HELLO 1",
+        "HELLO 0",
+        "HELLO 30",
+        "HELLO -2",
+        "HELLO 258",
+    ] {
         ann.check(unsupported, error("NOPROTO"));
     }
     check_hello(&mut ann, "hello", 3);
     ann.check("ECHO hi", "hi");
     check_hello(&mut ann, "HELLO 2", 2);
     check_hello(&mut ann, "HELLO", 2);
+    check_hello(&mut bob, "HELLO 3", 3);
+    drop(bob);
+    ann.check("PING", pong());
+    check_hello(&mut server.connect("cyd"), "HELLO", 2);
 }
 
 #[test]
@@ -240,6 +253,7 @@ fn a_protocol_error_closes_the_connection() {
         "$-1",
         "$-2",
         "$536870913",
+        "$4294967300",
         "$18446744073709551620",
         ":4",
         "PING",
@@ -314,4 +328,36 @@ fn clients_that_vanish_do_not_affect_others() {
         }
     }
     server.connect("cyd").check("PING", pong());
+}
+
+#[test]
+fn a_length_of_512_mib_is_not_an_error() {
+    let server = Server::start();
+    let mut ann = server.connect("ann");
+    ann.check("PING", pong());
+    ann.send("*2\r\n$4\r\nECHO\r\n$536870912\r\n");
+    // Only a reply counts, because a small machine may not have that much memory.
+    let any = |bytes: &[u8]| Ok(bytes.first().map(|_| ((), bytes.len())));
+    if ann.try_read_with(Duration::from_millis(150), any).is_ok() {
+        ann.fail("expected the server to wait for an argument of exactly 512 MiB");
+    }
+}
+
+#[test]
+fn large_replies_arrive_in_full_before_a_protocol_error() {
+    let server = Server::shared();
+    let mut ann = server.connect_with_small_buffer("ann");
+    let message = seeded::Rng::new(1).bytes(5003).repeat(1000);
+    ann.send([&command("ECHO").arg(&message).encode()[..], b"*x\r\n"].concat());
+    ann.check_next("ECHO, which is followed by a protocol error", &message[..]);
+    ann.check_next(&show("*x\r\n"), error("ERR"));
+    ann.expect_end();
+}
+
+#[test]
+fn concurrent_clients_get_their_own_replies() {
+    check_concurrent_echoes(&Server::shared(), |text| {
+        let bulk = format!("${}\r\n{text}\r\n", text.len());
+        (format!("*2\r\n$4\r\nECHO\r\n{bulk}"), bulk)
+    });
 }

@@ -1,11 +1,14 @@
 use std::fs;
+use std::net::TcpListener;
 use std::time::{Duration, Instant};
 
+use respd_api::contention::{ONE_ENTRY, evict_concurrently, overwrite_concurrently, write_backlog};
 use respd_api::{
-    Expiry, Pair, Redis, Reply, Workload, check_atomicity, command, error, file_sizes, ok, race,
+    Expiry, Pair, Redis, Reply, Workload, check_atomicity, command, error, file_sizes, ok,
     replica_of,
 };
-use socketbed::{Client, Launch, patience};
+use socketbed::{Client, Launch, patience, sleep_since};
+use subprocess::poll;
 use testbed::tcp::Proxy;
 
 #[test]
@@ -42,6 +45,10 @@ fn a_replica_receives_writes_and_rejects_its_own() {
     pair.reader.check("NOPE", error("ERR"));
     pair.writer.check("DEL b", 1);
     pair.reader.check_eventually("MGET a b", [Some("1"), None]);
+    pair.reader.send("del a\r\n");
+    pair.reader.check_next("an inline DEL", error("READONLY"));
+    pair.reader.call("HELLO 3");
+    pair.reader.check("GET b", Reply::Null3);
 }
 
 #[test]
@@ -104,22 +111,11 @@ fn writes_arrive_whole_in_order_and_once_even_during_a_resync() {
     let mut pair = Pair::start();
     pair.catch_up();
     check_atomicity(&pair.primary, &pair.replica);
-    let keys: Vec<_> = (0..500).map(|number| format!("r{number}")).collect();
-    race(&pair.primary, |client| {
-        let write = |key| command(if client % 2 == 0 { "SET" } else { "INCRBY" }).arg(key);
-        keys.iter()
-            .map(|key| write(key).arg((client + 1).to_string()))
-            .collect()
-    });
-    pair.catch_up();
-    let mget = command("MGET").args(&keys);
-    pair.reader.check(&mget, pair.writer.call(&mget));
+    let keys = overwrite_concurrently(&pair.primary);
+    pair.check_same(&keys);
+    pair.check_resyncs_under_contention();
 
-    // These keys make a snapshot take long enough for writes to arrive during it.
-    pair.writer.check(
-        command("MSET").args((0..6000).map(|it| it.to_string())),
-        ok(),
-    );
+    // A steady stream of writes also reaches a primary that takes its snapshot later.
     let mut written = 0;
     for round in ["1", "2"] {
         pair.disconnect();
@@ -200,13 +196,13 @@ fn a_stalled_replica_does_not_block_the_primary() {
         pair.writer
             .check(command(&format!("SET large{number}")).arg(value), ok());
     }
-    pair.writer
-        .check_all((1..=2000).map(|number| ("INCR small", number.into())));
+    pair.writer.check("INCR small", 1);
+    let keys = write_backlog(&mut pair.writer);
     pair.resume();
-    pair.catch_up();
+    pair.check_same(&keys);
     pair.reader.check(
         "MGET small large0 large1 large11",
-        ["2000", &unicode, &unicode, &ascii],
+        ["1", &unicode, &unicode, &ascii],
     );
 
     // A replica that has restarted needs a snapshot, even if it supports partial resyncs.
@@ -215,13 +211,13 @@ fn a_stalled_replica_does_not_block_the_primary() {
     pair.replica.restart();
     pair.reader = pair.replica.connect("the reader");
     pair.wait_for(&hold);
-    pair.writer.check("INCR small", 2001);
+    pair.writer.check("INCR small", 2);
     pair.writer.check("DEL large0 large11", 2);
     hold.release();
     pair.resume();
     pair.catch_up();
     pair.reader
-        .check("MGET small large0 large11", [Some("2001"), None, None]);
+        .check("MGET small large0 large11", [Some("2"), None, None]);
     pair.reader
         .check("MGET large1 large10", [&*unicode, &ascii]);
 }
@@ -264,8 +260,11 @@ fn a_key_expires_at_the_same_time_even_if_its_ttl_arrives_late() {
         a.check(&mut pair.reader, "a");
         b.check(&mut pair.reader, "b");
     }
-    // A key from a snapshot expires without the primary's help.
+    // A key from a snapshot expires without the primary's help, and a TTL from before it doesn't.
+    pair.writer.check("SET b 1 PX 450", ok());
+    pair.catch_up();
     pair.disconnect();
+    pair.writer.check("SET b 1", ok());
     let d = Expiry::set(&mut pair.writer, "SET d 1 PX 500", ok(), 500);
     pair.resume();
     pair.catch_up();
@@ -323,4 +322,40 @@ fn a_replica_matches_the_model_after_random_faults() {
             workload.check_eventually(&mut pair.reader);
         }
     });
+}
+
+#[test]
+fn concurrent_evictions_reach_the_replica_in_order() {
+    let mut pair = Pair::with(
+        |primary| primary.env("MAXMEMORY", ONE_ENTRY),
+        |replica| replica,
+    );
+    pair.catch_up();
+    let keys = evict_concurrently(&pair.primary);
+    // The key that shows whether the replica has caught up was evicted, so it needs a new value.
+    pair.writer.check("SET n 100", ok());
+    pair.check_same(&keys);
+}
+
+#[test]
+fn a_long_outage_does_not_slow_down_reconnecting() {
+    // A busy machine can make one attempt late.
+    for attempts_left in (0..3).rev() {
+        let primary = Launch::named("the primary");
+        let replica = Launch::named("the replica")
+            .env("REPLICAOF", primary.address())
+            .start();
+        replica.connect("the reader").check("DBSIZE", 0);
+        // By now, exponential backoff would wait for seconds.
+        sleep_since(Instant::now(), Duration::from_millis(3200));
+        replica.note("The test listens on the primary's port, and closes each connection.");
+        let listener = TcpListener::bind(primary.address()).unwrap();
+        listener.set_nonblocking(true).unwrap();
+        let connects = |_| poll(Duration::from_millis(1600), || listener.accept().ok()).is_some();
+        if (0..2).all(connects) {
+            return;
+        } else if attempts_left == 0 {
+            replica.fail("expected the replica to try to connect at least once a second");
+        }
+    }
 }

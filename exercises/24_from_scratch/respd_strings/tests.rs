@@ -1,6 +1,8 @@
 use std::time::Duration;
 
-use respd_api::{Redis, Reply, Workload, check_atomicity, command, error, ok, race};
+use respd_api::{
+    Redis, Reply, Workload, check_atomicity, check_interleavings, command, error, ok, race,
+};
 use socketbed::Server;
 
 // Tests that share a server use different keys.
@@ -276,4 +278,68 @@ fn random_commands_match_the_model() {
         let count = rng.size() * 4;
         Workload::strings().run_from_empty(&mut ann, rng, count);
     });
+}
+
+#[test]
+fn different_commands_on_the_same_key_are_atomic() {
+    let server = Server::start();
+    for scripts in [
+        [
+            "SET k 1, GET k, MSET k 2, GET k, DEL k, INCR k",
+            "INCRBY k 0",
+            "DECRBY k 0",
+        ],
+        [
+            "INCR k, DECR k",
+            "DECR k, INCR k",
+            "INCRBY k 10, DECRBY k 10",
+        ],
+        [
+            "SET k 1 NX, DEL k, EXISTS k",
+            "SET k 2 XX",
+            "SET k 3 XX, DBSIZE",
+        ],
+        [
+            "DEL k, SET k 1, GET k",
+            "SET k 2 NX",
+            "MGET k k, EXISTS k k",
+        ],
+        [
+            "MSET a 1 b 2 a 2",
+            "DEL a b, DBSIZE",
+            "GET a, DBSIZE, DEL b a",
+        ],
+    ] {
+        check_interleavings(&server, &scripts);
+    }
+}
+
+#[test]
+fn inline_commands_store_data_and_nothing_runs_after_a_protocol_error() {
+    let server = Server::shared();
+    let (mut ann, mut bob) = (server.connect("ann"), server.connect("bob"));
+    for line in ["set Inline One nx\r\n", "MSET  inline  two\n"] {
+        ann.send(line);
+        ann.check_next(line.trim(), ok());
+    }
+    ann.send("*3\r\n$3\r\nDEL\r\n$6\r\nInline\r\n$x\r\nDEL inline\r\n");
+    ann.read_to_end();
+    bob.check("MGET Inline inline", ["One", "two"]);
+}
+
+#[test]
+fn a_reply_that_is_read_late_has_the_values_of_one_moment() {
+    let server = Server::shared();
+    let (mut ann, mut slow) = (
+        server.connect("ann"),
+        server.connect_with_small_buffer("a slow client"),
+    );
+    let [old, new] = ["old", "new"].map(|it| it.repeat(300_000));
+    ann.check(command("SET late").arg(&old), ok());
+    slow.send(command("MGET").args(["late"; 8]).encode());
+    slow.read_with("a reply to MGET", |bytes| {
+        Ok(bytes.get(100).map(|_| ((), 0)))
+    });
+    ann.check(command("SET late").arg(new), ok());
+    slow.check_next("MGET, which ran before the second SET", [&*old; 8]);
 }

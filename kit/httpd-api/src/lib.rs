@@ -18,9 +18,9 @@
 //! client.expect_response(&Expect::ok("two"));
 //! ```
 
+mod contention;
 mod exchange;
 mod expect;
-mod host;
 pub mod model;
 mod request;
 mod response;
@@ -28,10 +28,11 @@ mod serve;
 mod site;
 pub mod timing;
 
+pub use contention::{check_concurrent_connections, check_concurrent_pipelines};
 pub use exchange::{Http, check, check_on, check_rejected, check_unfinished};
 pub use expect::Expect;
-pub use host::expect_host;
 pub use request::{binary, chunked, get, head, post, post_chunked};
 pub use response::Response;
 pub use serve::serve;
 pub use site::Site;
+pub use socketbed::expect_host;

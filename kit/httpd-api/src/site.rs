@@ -124,6 +124,19 @@ impl Site {
         ));
     }
 
+    /// Like [`Site::edit`], with `padding` spaces on each side of `word`.
+    pub fn edit_padded(&self, path: &str, word: &str, padding: usize, age_ms: u64) {
+        let (spaces, time) = (" ".repeat(padding), timestamp(age_ms));
+        write_with_age(
+            &self.root().join(path),
+            [&spaces, word, &spaces].concat(),
+            age_ms,
+        );
+        self.note_command(&format!(
+            "printf '%{padding}s{word}%{padding}s' > {path}; touch -d {time} {path}"
+        ));
+    }
+
     /// Deletes a file or a symbolic link.
     pub fn remove(&self, path: &str) {
         fs::remove_file(self.root().join(path)).expect("the tests can't delete a file");

@@ -129,6 +129,29 @@ pub(crate) fn receive(client: &mut Client, request: &str) -> Reply {
     )
 }
 
+/// Like [`receive`] for `count` replies, but keeps the transcript short by taking all that have arrived.
+#[track_caller]
+pub(crate) fn receive_many(client: &mut Client, count: usize) -> Vec<Reply> {
+    let mut replies = Vec::with_capacity(count);
+    while replies.len() < count {
+        client.read_with("a reply to each of its commands", |bytes| {
+            let mut used = 0;
+            while replies.len() < count {
+                match Reply::parse(&bytes[used..]) {
+                    Ok((reply, length)) => {
+                        replies.push(reply);
+                        used += length;
+                    }
+                    Err(ParseError::Malformed(problem)) if used == 0 => return Err(problem.into()),
+                    Err(_) => break,
+                }
+            }
+            Ok((used > 0).then_some(((), used)))
+        });
+    }
+    replies
+}
+
 /// Fails the test, and points out a difference that the abbreviated replies might hide.
 #[track_caller]
 pub(crate) fn mismatch(

@@ -39,7 +39,7 @@ impl Command {
     pub fn encode(&self) -> Vec<u8> {
         let mut bytes = format!("*{}\r\n", self.0.len()).into_bytes();
         for argument in &self.0 {
-            bytes.extend(format!("${}\r\n", argument.len()).bytes());
+            bytes.extend_from_slice(format!("${}\r\n", argument.len()).as_bytes());
             bytes.extend_from_slice(argument);
             bytes.extend(b"\r\n");
         }

@@ -17,8 +17,10 @@
 
 mod client;
 mod command;
+pub mod contention;
 mod expiry;
 mod files;
+mod interleaving;
 mod model;
 mod pair;
 mod race;
@@ -33,6 +35,7 @@ pub use client::Redis;
 pub use command::{Command, command};
 pub use expiry::Expiry;
 pub use files::file_sizes;
+pub use interleaving::check_interleavings;
 pub use pair::{Pair, replica_of};
 pub use race::{check_atomicity, race};
 pub use reply::{Reply, error, ok, pong};

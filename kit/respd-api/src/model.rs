@@ -6,12 +6,12 @@ use crate::command::Command;
 use crate::reply::{Reply, error, integer, ok};
 
 /// What a correct server holds after a sequence of commands.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Model {
     pub(crate) entries: BTreeMap<Vec<u8>, Entry>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Entry {
     pub(crate) value: Vec<u8>,
     /// The TTL in milliseconds, as it was set.

@@ -1,10 +1,13 @@
 //! A primary and a replica, and the faults between them.
 
-use socketbed::{Client, Launch, Server, patience};
+use socketbed::load::{crowd, rounds, send_together};
+use socketbed::{Client, Launch, Server, eventually, patience};
 use testbed::hold::Hold;
 use testbed::tcp::Proxy;
 
-use crate::Redis;
+use crate::client::{encode, receive_many};
+use crate::contention::Contents;
+use crate::{Redis, Reply, command};
 
 /// A primary and a replica, with a proxy between them and a client for each.
 pub struct Pair {
@@ -65,6 +68,72 @@ impl Pair {
     pub fn catch_up(&mut self) {
         let number = self.writer.integer("INCR n");
         self.reader.check_eventually("GET n", number.to_string());
+    }
+
+    /// Waits until the replica has caught up, and checks that it has the primary's values for `keys`.
+    #[track_caller]
+    pub fn check_same(&mut self, keys: &[String]) {
+        self.catch_up();
+        let message =
+            "the replica has received the latest write, but its data differs from the primary's";
+        Contents::read(&mut self.writer, keys).check(&mut self.reader, message);
+    }
+
+    /// Makes the replica resync while several clients are writing and another is reading from it.
+    #[track_caller]
+    pub fn check_resyncs_under_contention(&mut self) {
+        const WRITES: usize = 400;
+        const READS: usize = 200;
+        let mut writers = crowd(&self.primary, 4);
+        let keys = Vec::from_iter((0..writers.len() * WRITES).map(|it| format!("busy{it}")));
+        let writes = Vec::from_iter(keys.iter().map(|key| command("INCR").arg(key)));
+        let streams = Vec::from_iter(writes.chunks(WRITES).map(encode));
+        self.writer
+            .call(command("MSET").args(keys.iter().flat_map(|key| [key, "0"])));
+        self.catch_up();
+        let size = self.writer.call("DBSIZE");
+        for _ in rounds(2) {
+            self.stall_new_connection();
+            let latest = Reply::from(self.writer.integer("INCR n").to_string());
+            send_together(&mut writers[..2], &streams[..2]);
+            self.resume();
+            send_together(&mut writers[2..], &streams[2..]);
+            // If this times out, the comparison below reports it.
+            eventually(|| {
+                self.reader.send(command("DBSIZE").encode().repeat(READS));
+                let sizes = receive_many(&mut self.reader, READS);
+                if let Some(seen) = sizes.iter().find(|it| **it != size) {
+                    let details = [
+                        ("Expected:", size.to_string()),
+                        ("Received:", seen.to_string()),
+                    ];
+                    let message =
+                        "during a resync, DBSIZE showed a state that the primary never had";
+                    self.reader.fail_with(message, &details);
+                }
+                (self.reader.call("GET n") == latest).then_some(())
+            });
+            for writer in &mut writers {
+                receive_many(writer, WRITES);
+            }
+            self.check_same(&keys);
+        }
+    }
+
+    /// Closes the replica's connection, and stalls the next one before the primary hears from it.
+    #[track_caller]
+    fn stall_new_connection(&self) {
+        let accepted = self.proxy.accepted();
+        self.stall();
+        self.note(
+            "The proxy closed the replica's connection.",
+            "proxy.refuse()",
+        );
+        self.proxy.cut();
+        if eventually(|| (self.proxy.accepted() > accepted).then_some(())).is_none() {
+            self.replica
+                .fail("the replica didn't reconnect to the primary");
+        }
     }
 
     /// Closes the replica's connection, and refuses new ones until [`Pair::resume`].

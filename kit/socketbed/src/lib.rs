@@ -23,12 +23,15 @@
 
 mod bytes;
 mod client;
+mod host;
 mod launch;
+pub mod load;
 mod log_excerpt;
 mod patience;
 mod receive;
 mod replay;
 mod report;
+pub mod room;
 mod server;
 #[cfg(all(test, unix))]
 mod tests;
@@ -36,6 +39,7 @@ mod transcript;
 
 pub use bytes::show;
 pub use client::Client;
+pub use host::expect_host;
 pub use launch::Launch;
 pub use patience::{eventually, patience, sleep_since};
 pub use receive::{Parsed, ReadError};

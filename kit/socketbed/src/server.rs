@@ -126,6 +126,16 @@ impl Server {
         self.process.as_ref().expect("the test killed the server")
     }
 
+    /// Returns whether the server still has a socket for `client`, or `None` if the system doesn't say.
+    pub fn is_connected(&self, client: &Client) -> Option<bool> {
+        let sockets = self.process().sockets()?;
+        Some(
+            sockets
+                .iter()
+                .any(|it| Some(it.remote.port()) == client.local_port()),
+        )
+    }
+
     /// Returns the resident set size (RSS) in KiB, if the server is running and the system reports it.
     pub fn resident_kib(&self) -> Option<u64> {
         self.process.as_ref()?.resident_kib()
