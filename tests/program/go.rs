@@ -33,7 +33,7 @@ const SQUARES: &str = "why: it squares\nhint: Count once.\n--- a/count.go\n+++ b
 
 /// Returns an answer whose body starts on line 5.
 fn answer(body: &str) -> String {
-    let packages = ["fmt", "os", "sync", "sync/atomic"].into_iter();
+    let packages = ["fmt", "os", "runtime", "sync", "sync/atomic"].into_iter();
     let used = packages.filter(|it| body.contains(&format!("{}.", it.trim_start_matches("sync/"))));
     let imports = String::from_iter(used.map(|it| format!("import {it:?};")));
     format!("package count\n{imports}\n\nfunc Count(n int) int {{\n{body}\n}}\n")

@@ -24,8 +24,11 @@ import (
 	_debug "runtime/debug"
 )
 
+// Without a reference, the garbage collector would close the runtime's descriptor.
+var _stderr *_os.File
+
 func init() {
-	_os.Stderr = _os.Stdout
+	_stderr, _os.Stderr = _os.Stderr, _os.Stdout
 	_log.SetOutput(_os.Stdout)
 	_debug.SetMaxStack(64 << 20)
 }

@@ -43,7 +43,7 @@ func (e *exercise) run() error {
 		f := e.describe(stdout, stderr.report.String(), command.ProcessState)
 		if e.concurrent && !f.isTodo {
 			started := time.Now()
-			f.details = strings.TrimSpace(f.details + "\n\n" + compareWithGoTest(name, f, budget))
+			f.details = strings.Trim(f.details+"\n\n"+compareWithGoTest(name, f, budget), "\n")
 			budget -= time.Since(started)
 		}
 		event := fields{"name": name, "message": f.message, "is_todo": f.isTodo, "traceback": f.details}
@@ -70,7 +70,8 @@ func compareWithGoTest(name string, f failure, budget time.Duration) string {
 	defer cancel()
 	rerun := testCommand(ctx, name, yieldsOff+"=1")
 	var exit *exec.ExitError
-	failsToo := errors.As(rerun.Run(), &exit) && ctx.Err() == nil
+	// If an earlier schedule passed, a rerun could only fail by chance.
+	failsToo := !strings.Contains(f.details, "Schedule ") && errors.As(rerun.Run(), &exit) && ctx.Err() == nil
 	const raceExitCode = 66
 	switch {
 	case failsToo && exit.ExitCode() != raceExitCode && !f.isRace:

@@ -36,7 +36,7 @@ fn slow_go_failures_show_the_learners_lines() {
         return;
     };
     let recovers = format!("defer func() {{ recover() }}()\n{STEP}");
-    let cases: [(&str, &[&str]); 9] = [
+    let cases: [(&str, &[&str]); 10] = [
         (&recovers, &["TODO", "step 1: count"]),
         (
             "_ = n; x := 1; return n",
@@ -52,6 +52,7 @@ fn slow_go_failures_show_the_learners_lines() {
         ),
         ("return Count(n) + 1", &["stack overflow", "count.go:5"]),
         ("os.Exit(0); return n", &["2 of 2", "os.Exit"]),
+        ("for range 9 { runtime.GC() }; panic(7)", &["panic: 7"]),
         ("for {}", &["Timed out", "One"]),
         (
             RACE,
