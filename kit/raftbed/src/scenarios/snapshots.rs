@@ -160,26 +160,24 @@ pub fn a_snapshot_has_the_term_of_its_last_entry() {
 }
 
 pub fn an_installed_snapshot_keeps_the_term_of_its_last_entry() {
-    STAGE
-        .family(N3, &[N1])
-        .sweep("with a restart", [false, true], |sim, restarts| {
+    // Each schedule has a cluster of its own, in which N3 stores nothing before the snapshot.
+    for restarts in [false, true] {
+        let family = STAGE.family(N1, &[N3]);
+        family.sweep("with a restart", [restarts], |sim, restarts| {
             sim.establish(N1, &[N2])?;
-            let op = sim.put(if restarts { "b" } else { "c" }, LARGE);
-            sim.commit(9, N1, op)?;
             write_until_compaction(sim, N1, N2)?;
             sim.commit_append(1, N1)?;
             sim.elect(N2, &[N1])?;
             // N3 gets the snapshot in the new term, but not the committed entry after it, so it can't win.
-            let before = sim.stored_bytes(N3);
             sim.trickle(N2, &[N3], sim.mark(), 10_000, |sim| {
-                sim.stored_bytes(N3).abs_diff(before) > LARGE / 2
+                sim.stored_bytes(N3) > LARGE
             })?;
             if restarts {
                 sim.restart(&[N3]);
             }
-            sim.establish(N3, &[N1]);
             Some(())
         });
+    }
 }
 
 pub fn an_interrupted_transfer_is_not_mixed_with_a_newer_snapshot() {

@@ -66,14 +66,19 @@ impl Simulation {
         ));
         let group = [rivals, &[victim]].concat();
         // A rival only wins if the victim has nothing that it lacks.
-        self.establish(group[0], &group[1..]);
+        if self.establish(group[0], &group[1..]).is_some() && has_log {
+            self.read_all_keys(&group);
+        }
         if self.latest_leader(&group) != Some(victim) {
             self.elect(victim, rivals);
         }
         self.only(&group);
         if has_log {
             self.expect_progress(&group);
-            self.audit_leader(&group);
+            self.read_all_keys(&group);
+            if self.stage >= Stage::Clients {
+                self.retry_latest_requests(&group);
+            }
         } else {
             self.expect_leader(&group);
         }
@@ -94,13 +99,9 @@ impl Simulation {
         }
     }
 
-    /// Makes the leader of `group` show its sessions and its store.
-    pub(super) fn audit_leader(&mut self, group: &[Node]) {
-        // The reads come first, because a retry would restore a write that was lost.
-        self.read_all_keys(group);
-        if self.stage < Stage::Clients {
-            return;
-        }
+    /// Makes the leader of `group` show its sessions. Read the keys before this, because a retry also
+    /// restores a write that a node has lost.
+    pub(super) fn retry_latest_requests(&mut self, group: &[Node]) {
         let mut rewritten = BTreeSet::new();
         for call in self.clients.latest_calls() {
             self.expect_retry_to_succeed(call, group);

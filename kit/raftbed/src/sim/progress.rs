@@ -245,21 +245,30 @@ impl Simulation {
         self.find_leader(&nodes);
         if self.stage >= Stage::Replication {
             self.expect_progress(&nodes);
-            self.audit_leader(&nodes);
-            // A node's store is only visible while it leads.
-            let leader = self.find_leader(&nodes);
-            for node in self.others(leader) {
-                if self.elect(node, &self.others(node)).is_some() {
-                    self.heal();
-                    self.audit_leader(&nodes);
-                }
-            }
+            self.with_each_leader(Self::read_all_keys);
+        }
+        if self.stage >= Stage::Clients {
+            self.with_each_leader(Self::retry_latest_requests);
         }
         if let Some(failure) = self.check_history().or_else(|| self.unsafe_decision.take()) {
             self.report(failure);
         }
         if self.stage == Stage::SingleNode {
             self.check_exit();
+        }
+    }
+
+    /// Runs `check` on a healthy cluster once for each node, whose state is only visible while it leads.
+    fn with_each_leader(&mut self, check: fn(&mut Self, &[Node])) {
+        let nodes = self.nodes();
+        self.heal();
+        check(self, &nodes);
+        let leader = self.find_leader(&nodes);
+        for node in self.others(leader) {
+            if self.elect(node, &self.others(node)).is_some() {
+                self.heal();
+                check(self, &nodes);
+            }
         }
     }
 
