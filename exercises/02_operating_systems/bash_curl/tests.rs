@@ -87,7 +87,7 @@ fn fetch_gives_up_on_a_slow_service() {
     call(
         "fetch.sh",
         &["0.1"],
-        &[Slow(Duration::from_millis(1900), BODY)],
+        &[Slow(Duration::from_millis(900), BODY)],
         |run, _| {
             run.fails().prints_nothing();
         },
