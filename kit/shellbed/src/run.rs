@@ -12,6 +12,9 @@ use crate::{Shell, system};
 
 /// How long a background process, such as `tee` in `> >(tee log)`, can still write after the script.
 const GRACE_PERIOD: Duration = Duration::from_millis(300);
+/// The time limit for a script that looks for processes, because `lsof` inspects every process on
+/// the machine.
+const SEARCH_LIMIT: Duration = Duration::from_secs(60);
 const SHOWN_LINES: usize = 6;
 const SHOWN_COLUMNS: usize = 200;
 
@@ -55,7 +58,12 @@ impl Shell {
         let stdout = Capture::start(group.0.stdout.take().expect("stdout is piped"));
         let stderr = Capture::start(group.0.stderr.take().expect("stderr is piped"));
         let is_flooded = || stdout.is_full() || stderr.is_full();
-        let exit = poll(PATIENCE, || {
+        let limit = if self.processes.is_empty() {
+            PATIENCE
+        } else {
+            SEARCH_LIMIT
+        };
+        let exit = poll(limit, || {
             if cue.take_if(|cue| stdout.text().contains(*cue)).is_some() {
                 system::terminate(group.0.id());
             }
@@ -76,7 +84,7 @@ impl Shell {
         }
         assert!(!is_flooded(), "{command} doesn't stop writing");
         let Some(exit) = exit.flatten() else {
-            let (seconds, situation) = (PATIENCE.as_secs(), &self.situation);
+            let (seconds, situation) = (limit.as_secs(), &self.situation);
             panic!(
                 "timed out after {seconds} s. Does the script loop or wait forever? While testing: {command}\n{situation}"
             );
