@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
 use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
-use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest};
+use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest, Utility};
 use backlings_judge::{
     Judge, JudgeError, ServerBuild, Service, Sources, project, server, system_stage,
 };
@@ -136,6 +136,9 @@ impl Session {
                 while !self.quit.is_cancelled() {
                     if saves.wait(QUIT_INTERVAL) {
                         let is_alive = running.as_ref().is_some_and(Running::is_alive);
+                        if is_alive && self.serves_sample_data() {
+                            continue;
+                        }
                         if !(is_alive && self.only_tests_changed(latest.as_ref())) {
                             break;
                         }
@@ -149,6 +152,13 @@ impl Session {
         });
         self.print("\nStopped.");
         Ok(())
+    }
+
+    /// Returns whether the server is for the learner's scripts to inspect, so that a restart would
+    /// only change its paths and PIDs.
+    fn serves_sample_data(&self) -> bool {
+        let exercise = &self.exercise;
+        !exercise.edits_project() && exercise.needs().programs.contains(&Utility::Bash)
     }
 
     /// Returns whether a save can't affect the running service, whose data a restart would delete.
@@ -259,7 +269,11 @@ impl Session {
     }
 
     fn announcement(&self, verb: &str, server: &Server) -> String {
-        let keys = "Save to restart it, or press Ctrl-C to stop.";
+        let keys = if self.serves_sample_data() {
+            "Press Ctrl-C to stop."
+        } else {
+            "Save to restart it, or press Ctrl-C to stop."
+        };
         let Some(project) = self.course.project_of(&self.exercise) else {
             return format!("{verb} {}. {keys}", self.exercise.name);
         };
