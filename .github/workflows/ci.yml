@@ -154,10 +154,10 @@ jobs:
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - name: Install Wine, SQLite's headers and lsof
+      - name: Install Wine, SQLite's headers and the shell exercises' tools
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends wine wine64 wine64-preloader gcc-mingw-w64-x86-64-win32 libsqlite3-dev lsof
+          sudo apt-get install -y --no-install-recommends wine wine64 wine64-preloader gcc-mingw-w64-x86-64-win32 libsqlite3-dev curl jq lsof procps
       - name: Allow unprivileged user namespaces
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the checks

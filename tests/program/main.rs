@@ -76,6 +76,8 @@ mod quiz;
 mod real_tools;
 #[cfg(unix)]
 mod serve;
+#[cfg(target_os = "linux")]
+mod shell;
 #[cfg(unix)]
 mod watch;
 #[cfg(unix)]
