@@ -52,6 +52,8 @@ pub struct PlanGuide {
     pub behavioral: Syllabus,
     /// More system design material, for plans without Rust.
     pub design_without_rust: Syllabus,
+    /// The names of each level's SQL exercises, in the order in which a plan takes them.
+    pub sql: BTreeMap<Level, Vec<String>>,
     /// The instructions for the weekly behavioral rehearsal. If empty, there is none.
     pub rehearsal: String,
     /// The ids of the sections whose chapters precede a mock interview, keyed by design problem.
@@ -138,6 +140,10 @@ impl Course {
             }));
         };
         let is_section = |id: &str| self.section(id).is_some();
+        let is_exercise = |name: &str| self.exercise(name).is_some_and(|it| it.name == name);
+        for names in plan.sql.values() {
+            check("exercise", names, &is_exercise);
+        }
         for material in [
             &plan.coding,
             &plan.design,
@@ -151,9 +157,7 @@ impl Course {
             check("section", &material.before_mock, &is_section);
             let lists = [&material.exercises, &material.classics, &material.excluded];
             for names in lists.into_iter().chain(&material.rounds) {
-                check("exercise", names, &|name| {
-                    self.exercise(name).is_some_and(|found| found.name == name)
-                });
+                check("exercise", names, &is_exercise);
             }
             check("checklist", &material.checklists, &|name| {
                 guide.checklists.iter().any(|list| list.name == name)

@@ -28,6 +28,8 @@ const TYPICAL_MINUTES: u32 = 30;
 pub struct Ranking<'c> {
     pub coding: Vec<&'c Exercise>,
     pub design: Vec<&'c Exercise>,
+    /// The SQL exercises, in teaching order.
+    pub sql: Vec<&'c Exercise>,
     pub behavioral: Vec<&'c Exercise>,
     /// The sections whose chapters are read on their own, because no ranked exercise leads to them.
     pub reading: Vec<&'c Section>,
@@ -39,11 +41,11 @@ pub struct Ranking<'c> {
 
 impl<'c> Ranking<'c> {
     /// Returns each list with the kind of task that its exercises become.
-    pub fn lists(&self) -> [(TaskKind, &[&'c Exercise]); 3] {
+    pub fn lists(&self) -> [(TaskKind, Vec<&'c Exercise>); 3] {
         [
-            (TaskKind::Coding, &self.coding),
-            (TaskKind::Design, &self.design),
-            (TaskKind::Behavioral, &self.behavioral),
+            (TaskKind::Coding, self.coding.clone()),
+            (TaskKind::Design, [&self.design[..], &self.sql].concat()),
+            (TaskKind::Behavioral, self.behavioral.clone()),
         ]
     }
 }
@@ -127,14 +129,18 @@ pub fn rank<'c>(
             * factor(is_emphasized, EMPHASIZED)
             * factor(!is_essential(course, &design, exercise), SUPPLEMENTARY)
     });
+    let sql = plan.sql.get(&level).into_iter().flatten();
     let mut ranking = Ranking {
         coding: with_hard_problems(pick_greedily(coding, false), &plan.coding, level),
         design: pick_greedily(design_candidates, true),
         behavioral: pick_greedily(candidates(&plan.behavioral, &|_| 1.0), true),
+        sql: sql.filter_map(|name| course.exercise(name)).collect(),
         reading: Vec::new(),
         further_reading: Vec::new(),
         in_other_languages: Vec::new(),
     };
+    let is_sql = |name| plan.sql.values().any(|names| names.contains(name));
+    ranking.design.retain(|it| !is_sql(&it.name));
     if guide.plan.is_some() {
         super::tickets::insert(course, languages, &mut ranking.coding);
     }

@@ -23,10 +23,12 @@ const SHEET_PERCENT: u32 = 20;
 const EXERCISE_PERCENT: u32 = 40;
 /// The largest share of the plan for behavioral stories.
 const MAX_BEHAVIORAL_PERCENT: u32 = 25;
-/// The largest share of the plan for the rounds besides coding and system design, such as SQL.
+/// The largest share of the plan for the rounds besides coding and system design, such as API design.
 const MAX_ROUNDS_PERCENT: u32 = 40;
 /// The share of the plan that one round's exercise should stay within.
 const ROUND_PERCENT: u32 = 5;
+/// The share of the plan for SQL. A short plan may spend twice that on a single exercise.
+const SQL_PERCENT: u32 = 8;
 /// A plan that has this much time left has run out of exercises, and gets further reading.
 const MIN_SPARE_MINUTES: u32 = 120;
 /// A plan of this length has a second practical problem.
@@ -89,6 +91,8 @@ pub(super) fn select(
         .iter()
         .copied()
         .partition(|it| it.is_practical());
+    let sql = names(&ranking.sql);
+    selection.sql(&sql, total * SQL_PERCENT / 100);
     if plan.level > Level::Junior {
         selection.rounds(&ranking, total * MAX_ROUNDS_PERCENT / 100);
         if total >= SECOND_PRACTICAL_MINUTES {
@@ -125,6 +129,7 @@ pub(super) fn select(
     selection.fill(TaskKind::Coding, &names(&ranking.coding), total);
     selection.fill(TaskKind::Design, &exercises, total);
     selection.fill(TaskKind::CapacitySheet, &sheets, total);
+    selection.fill(TaskKind::Design, &sql, total);
     if selection.left >= MIN_SPARE_MINUTES {
         selection.fill(TaskKind::Reading, &chapters, total);
     }
@@ -136,6 +141,7 @@ pub(super) fn select(
     // The first practical problem leaves time to work on the weaknesses that it shows.
     placed.extend(selection.place(TaskKind::Coding, &practical, (0.3, 1.0)));
     placed.extend(selection.place(TaskKind::Design, &ranking.design, (0.0, 0.95)));
+    placed.extend(selection.spread(TaskKind::Design, &sql, (0.25, 0.9)));
     // With Rust, the exercises teach the basics, so the few other chapters can wait.
     let reading_from = if language.is_rust() { 0.5 } else { 0.0 };
     placed.extend(selection.spread(TaskKind::Reading, &chapters, (reading_from, 0.9)));
@@ -280,6 +286,21 @@ impl Selection<'_> {
             self.left -= task.minutes;
             self.read.extend(task.chapters.iter().cloned());
             self.tasks.push(task);
+        }
+    }
+
+    /// Adds SQL exercises until they take `share` minutes. They count as system design.
+    fn sql(&mut self, names: &[&str], share: u32) {
+        let kind = TaskKind::Design;
+        for at in 0..names.len() {
+            let planned = names.iter().filter_map(|it| self.find(kind, it));
+            let spent: u32 = planned.map(|task| task.minutes).sum();
+            let left = if spent == 0 {
+                2 * share
+            } else {
+                share.saturating_sub(spent)
+            };
+            self.fill(kind, &names[..=at], self.spent(kind) + left);
         }
     }
 
