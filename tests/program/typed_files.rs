@@ -5,7 +5,7 @@ mod official;
 
 use std::fs;
 
-use crate::support::{Exercise, TestProject, write};
+use crate::support::{Exercise, TestProject, stdout, write};
 
 const TESTS: &str = r#"#[test]
 fn has_the_answer() {
@@ -93,6 +93,26 @@ fn a_query_in_a_schema_gets_a_note() {
         .1
         .to_string();
     assert!(said.contains("ignore the query at schema.sql:5."), "{said}");
+}
+
+#[test]
+fn a_note_keeps_its_table_and_a_scratch_query_is_not_called_ignored() {
+    let tests = r#"#[test]
+        fn runs() {
+            let note = b"simulator note: 1 row\n| name |\n| Al   |\n";
+            std::io::Write::write_all(&mut std::io::stderr(), note).unwrap();
+        }"#;
+    let mut exercise =
+        Exercise::answer("tables").with_toml("kind = 'files'\nfiles = ['schema.sql']\n");
+    let files = [
+        ("schema.sql", "-- name: scratch\r\nSELECT 'Al';"),
+        ("tests.rs", tests),
+    ];
+    exercise.files = Vec::from(files.map(|(name, text)| (name.into(), text.into())));
+    exercise.solution = exercise.files[..1].into();
+    let said = stdout(&TestProject::new(&[exercise]).run(&["run", "tables"]));
+    assert!(said.contains("1 row\n  | name |\n  | Al   |\n"), "{said}");
+    assert!(!said.contains("ignore"), "{said}");
 }
 
 #[test]

@@ -100,7 +100,8 @@ fn about_contents(File { name, bytes }: &File) -> Vec<String> {
     notes
 }
 
-/// Returns the line of the first `SELECT` or `EXPLAIN` statement that isn't in a trigger's body.
+/// Returns the line of the first `SELECT` or `EXPLAIN` statement that isn't in a trigger's body
+/// or among the scratch queries.
 fn first_query(sql: &str) -> Option<usize> {
     let (mut rest, mut is_start, mut in_trigger) =
         (sql.trim_start_matches('\u{feff}'), true, false);
@@ -117,6 +118,9 @@ fn first_query(sql: &str) -> Option<usize> {
         match token.to_uppercase().as_str() {
             "SELECT" | "EXPLAIN" if is_start && !in_trigger => {
                 return Some(sql[..sql.len() - rest.len()].lines().count());
+            }
+            comment if comment.split_whitespace().collect::<String>() == "--NAME:SCRATCH" => {
+                return None;
             }
             "BEGIN" if !is_start => in_trigger = true,
             "END" if is_start => in_trigger = false,

@@ -64,7 +64,9 @@ impl Workspace {
             return true;
         };
         let is_in_rust = sources.files.iter().any(|it| it.name.ends_with(".rs"));
-        let is_beside_answer = stem.starts_with(&exercise.code_dir());
+        // A SQL exercise's messages have the line of the learner's own file.
+        let is_beside_answer =
+            stem.starts_with(&exercise.code_dir()) && !exercise.main_file().ends_with(".sql");
         (is_in_rust || is_beside_answer) && self.root().join(format!("{stem}.rs")).is_file()
     }
 }

@@ -45,7 +45,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         let is_server =
             |it: &Exercise| !it.edits_project() && course.is_server(it).unwrap_or(false);
         let mut error = wrong_kind(course, &exercise, ["a server", "servers"], is_server);
-        if !course.projects().is_empty() {
+        if exercise.main_file().ends_with(".sql") {
+            error.0 += "\nTo see a query's rows, write it below a `-- name: scratch` line at the end of \
+                        your file, and save.";
+        } else if !course.projects().is_empty() {
             error.0 += "\nYou can also serve any stage that `backlings list kind=stage` shows.";
         }
         return Err(error.into());

@@ -16,12 +16,14 @@ pub(super) fn recognize_mistake(
     verdict: &Verdict,
 ) -> Option<KnownMistake> {
     let is_unfinished = !exercise.is_repair && unfinished(sources, verdict);
-    if verdict.filter.is_some() || (is_unfinished && exercise.parts.is_empty()) {
+    let has_queries = exercise.files == ["queries.sql"];
+    if verdict.filter.is_some() || (is_unfinished && exercise.parts.is_empty() && !has_queries) {
         return None;
     }
     let exercise = &exercise.variant_in(&sources.files)?;
     let record = course.record(exercise).ok()??;
-    let in_part = recognize_in_part(&record.failures, verdict);
+    let in_part = recognize_in_part(&record.failures, verdict)
+        .or_else(|| recognize_first(&record.failures, verdict).filter(|_| has_queries));
     let name = if is_unfinished {
         in_part
     } else {
@@ -45,6 +47,17 @@ fn recognize_in_part(signatures: &ExpectedFailures, verdict: &Verdict) -> Option
     if seen.messages.iter().all(is_like_stub) {
         return None;
     }
+    recognize_stopped(signatures, &seen, &verdict.passed).map(str::to_string)
+}
+
+/// Recognizes a mistake from the first failure alone, because named queries are independent.
+fn recognize_first(signatures: &ExpectedFailures, verdict: &Verdict) -> Option<String> {
+    let first = verdict
+        .failures
+        .iter()
+        .find(|it| !it.message.starts_with(TODO_PREFIX))?;
+    let mut seen = verdict.failure_summary();
+    seen.messages.retain(|test, _| *test == first.test);
     recognize_stopped(signatures, &seen, &verdict.passed).map(str::to_string)
 }
 

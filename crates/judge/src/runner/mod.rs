@@ -41,6 +41,7 @@ const MAX_STAGE_THREADS: usize = 4;
 const SEED: &str = "SEEDED_CASE";
 
 /// The prefix of a line on stderr that one of the kit's simulators addresses to the learner.
+/// The rows of a table may follow it.
 const SIMULATOR_NOTE: &str = "simulator note: ";
 /// The maximum number of such notes in a verdict.
 const MAX_SIMULATOR_NOTES: usize = 8;
@@ -539,10 +540,14 @@ impl Results {
         self.output.extend_from_slice(&run.report.other[..room]);
         self.printed.extend_from_slice(&run.report.printed);
         let errors = run.outcome.stderr.text();
-        let notes = errors
-            .lines()
-            .filter_map(|line| line.strip_prefix(SIMULATOR_NOTE));
-        self.simulator_notes.extend(notes.map(String::from));
+        let mut lines = errors.lines().peekable();
+        while let Some(note) = lines.find_map(|line| line.strip_prefix(SIMULATOR_NOTE)) {
+            let mut note = vec![note];
+            note.extend(std::iter::from_fn(|| {
+                lines.next_if(|it| it.starts_with("| "))
+            }));
+            self.simulator_notes.insert(note.join("\n"));
+        }
         self.left_behind += run.outcome.left_behind;
         self.wall += run.outcome.wall;
         self.processor += run.outcome.cpu;

@@ -6,7 +6,7 @@ use backlings_base::text::{self, count};
 use backlings_judge::Failure;
 
 use super::timeouts;
-use super::wrapping::{abridged, excerpt, folded, shorten_path, wrapped};
+use super::wrapping::{abridged, excerpt, folded, shorten_path, table_rows, wrapped};
 use crate::sanitize;
 use crate::style::{Mark, Style, Tone};
 
@@ -31,8 +31,9 @@ pub(super) fn failure_lines<'a>(
 ) -> impl Iterator<Item = String> + use<'a> {
     let (first, tests) = (failures[0], failures.len());
     let name = |failure: &Failure| sanitize::one_line(&failure.test, &Style::plain());
-    // A stage's details need the rows more than the other tests' names do.
-    let names = if first.details.is_empty() {
+    let has_table = table_rows(message) > 1;
+    // A table or a stage's details need the rows more than the other tests' names do.
+    let names = if first.details.is_empty() && !has_table {
         MAX_NAMES
     } else {
         1
@@ -52,7 +53,7 @@ pub(super) fn failure_lines<'a>(
         lines.push(style.paint(Tone::Dim, others));
     }
     let message = message_lines(message, style).flat_map(move |line| folded(line, "    ", width));
-    if brief {
+    if brief && !has_table {
         lines.extend(abridged(message, style));
     } else {
         lines.extend(message);

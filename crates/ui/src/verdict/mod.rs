@@ -22,7 +22,7 @@ use failures::{failure_lines, step_lines};
 use fit::{Advice, Block, BlockKind, fill};
 use group_failures::{FailureGroup, group};
 use headline::errors;
-use wrapping::{abridged, excerpt, shorten_path, wrapped};
+use wrapping::{abridged, excerpt, shorten_path, table_rows, wrapped};
 
 pub use failures::failure;
 pub use headline::{headline, own_tests_passed, summary};
@@ -83,6 +83,12 @@ pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String
         Some(height) => {
             let has_failure = errors(verdict) > 0 || !verdict.failures.is_empty();
             let spare = height.saturating_sub(lines.len() + first_rows);
+            // The learner asked for a scratch query's rows, so a long failure mustn't hide them.
+            let spare = if note_table_rows(verdict) > 0 {
+                spare.max(height / 2)
+            } else {
+                spare
+            };
             let advice = if has_failure && advice.len() > spare {
                 Advice::squeezed(advice, spare, viewport, style)
             } else {
@@ -141,11 +147,19 @@ fn wrapped_headline(
     lines
 }
 
+/// Counts the rows of the tables in the verdict's notes.
+pub fn note_table_rows(verdict: &Verdict) -> usize {
+    verdict.notes.iter().map(|note| table_rows(note)).sum()
+}
+
 /// Renders the notes and the likely cause.
 fn advice(verdict: &Verdict, width: Option<usize>, style: &Style) -> Vec<String> {
     let mut lines = Vec::new();
     for note in &verdict.notes {
+        let (note, table) = note.split_at(note.find("\n| ").unwrap_or(note.len()));
         lines.extend(note_lines(note, width, style));
+        let rows = sanitize::lines(table, style).skip(1);
+        lines.extend(rows.flat_map(|row| wrapped(format!("  {row}"), width)));
     }
     if let Some(known) = &verdict.known_mistake {
         let message = format!("Likely cause: {}", known.hint);

@@ -52,6 +52,12 @@ pub(super) fn folded(line: String, indent: &'static str, width: Option<usize>) -
     text::wrap(line.trim_start(), width, &indent, &indent)
 }
 
+/// Counts the lines that end in a row of a table, such as `| 1 | Ann |`.
+pub(super) fn table_rows(text: &str) -> usize {
+    let is_row = |line: &&str| line.contains("| ") && line.ends_with(" |");
+    text.lines().filter(is_row).count()
+}
+
 /// Keeps the start and end of a long message and replaces the middle with a line count.
 pub(super) fn abridged<'a>(
     lines: impl Iterator<Item = String> + 'a,

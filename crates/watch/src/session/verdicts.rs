@@ -199,7 +199,7 @@ impl Session {
         }
         let room = Viewport {
             width: None,
-            height: Some(PASS_ROWS),
+            height: Some(PASS_ROWS + verdict::note_table_rows(&judged.verdict)),
             more: "",
         };
         let mut verdict = judged.verdict.clone();
