@@ -149,6 +149,12 @@ OPTIONAL = (
         paths=("kit/respd-api/*", "exercises/*/respd_*/tests.rs", "tests/project/respd.rs"),
         nearby=("kit/socketbed/*",),
     ),
+    Check(
+        "deep_sql_matches_postgres",
+        40,
+        ("sql",),
+        paths=("kit/sqlcheck/*", "*/sql_first_select/shop.sql", "tests/project/sql.rs"),
+    ),
     Check("deep_flask_sample", 90, ("production",), paths=(PYTHON_REFERENCE,)),
     Check("deep_projects_pass_in_python", 150, paths=(*PROJECTS, PYTHON_REFERENCE)),
     Check(

@@ -9,6 +9,20 @@ use backlings::judge::{Toolchain, group_env};
 
 use super::{root, run, succeed};
 
+/// Returns a `cargo test` command that reuses the crates that `dev check` has built.
+pub(super) fn cargo_test(toolchain: &Toolchain) -> Command {
+    let mut cargo = Command::new(&toolchain.cargo);
+    cargo.args(["test", "--locked", "--target", &toolchain.host]);
+    for (name, value) in group_env(toolchain, &root().join("target/backlings/cache/deps"), None) {
+        match value {
+            Some(value) => cargo.env(name, value),
+            None => cargo.env_remove(name),
+        };
+    }
+    cargo.current_dir(root().join("kit/groups"));
+    cargo
+}
+
 #[test]
 #[ignore = "deep tier"]
 fn deep_registry_kit_crates_pass_their_tests_and_clippy() {
@@ -19,19 +33,8 @@ fn deep_registry_kit_crates_pass_their_tests_and_clippy() {
     crates.sort_unstable();
     assert!(crates.contains(&"webcall"), "{crates:?}");
     let toolchain = Toolchain::find(root()).unwrap();
-    let mut cargo = Command::new(&toolchain.cargo);
-    cargo.args(["test", "--locked", "--target", &toolchain.host]);
+    let mut cargo = cargo_test(&toolchain);
     cargo.arg("--message-format=json-render-diagnostics");
-    for (name, value) in group_env(
-        &toolchain,
-        &root().join("target/backlings/cache/deps"),
-        None,
-    ) {
-        match value {
-            Some(value) => cargo.env(name, value),
-            None => cargo.env_remove(name),
-        };
-    }
     // `cargo clippy` lints only workspace members, so use a wrapper instead.
     if cfg!(unix) {
         cargo.env("RUSTC_WRAPPER", root().join("tests/project/lint.sh"));
@@ -41,7 +44,7 @@ fn deep_registry_kit_crates_pass_their_tests_and_clippy() {
     for name in &crates {
         cargo.args(["--package", name]);
     }
-    let tested = succeed(cargo.current_dir(root().join("kit/groups")));
+    let tested = succeed(&mut cargo);
     if cfg!(unix) {
         let stdout = String::from_utf8(tested.stdout).unwrap();
         let mut linted: Vec<String> = stdout.lines().filter_map(linted).collect();

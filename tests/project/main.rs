@@ -21,6 +21,8 @@ mod samples;
 #[path = "../common/skip.rs"]
 mod skip;
 #[cfg(unix)]
+mod sql;
+#[cfg(unix)]
 mod stages;
 
 use std::collections::BTreeSet;
