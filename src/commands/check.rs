@@ -43,8 +43,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         return Err(no_match(filters).into());
     }
     let absent = labs::remove_unless_requested(&mut selected, filters, |it| {
-        context.workspace.is_left_out(it)
-            || backlings_study::is_for_go_learners(context.store.progress(), it)
+        context.workspace.is_left_out(it) || context.is_for_go_learners(it)
     });
     if !absent.is_empty() {
         let absent = count(absent.len(), "exercise");

@@ -296,6 +296,8 @@ fn print(
         } else if exercise.edits_project() {
             let project = exercise.code_dir();
             format!("{sign} Not started. Read {main}, then write your code in {project}.")
+        } else if exercise.is_repair {
+            format!("{sign} Not started. Fix the code in {main}, then run it again.")
         } else {
             format!("{sign} Not started. Fill in the missing code in {main}, then run it again.")
         };

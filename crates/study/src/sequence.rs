@@ -1,6 +1,6 @@
 //! The learner's sequence: the exercises that watch mode steps through.
 
-use backlings_course::{BlockExercises, Course, Exercise, ExerciseKind, Runner};
+use backlings_course::{BlockExercises, Course, Exercise, ExerciseKind};
 use backlings_judge::needs::missing_software;
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
@@ -36,7 +36,7 @@ pub fn is_optional(progress: &Progress, exercise: &Exercise) -> bool {
 /// Returns whether an exercise teaches Go itself to someone who doesn't write it. Unlike other
 /// optional exercises, it doesn't even leave its chapter on their roadmap.
 pub fn is_for_go_learners(progress: &Progress, exercise: &Exercise) -> bool {
-    exercise.versions().all(|it| it.runner() == Runner::Go) && is_optional(progress, exercise)
+    exercise.is_about_go() && is_optional(progress, exercise)
 }
 
 /// Returns whether a learner whose language isn't Rust would write Rust in an exercise.

@@ -1,7 +1,7 @@
 //! The configuration files at the root of a workspace, for cargo, VS Code and git. The learner may
 //! edit them.
 
-use backlings_course::{File, Language};
+use backlings_course::{File, Language, go};
 
 use super::Workspace;
 use super::contents::Contents;
@@ -74,10 +74,14 @@ impl Workspace {
         let settings = format!("{{\n{YAML_SETTINGS}{settings}{FILE_SETTINGS}}}\n");
         let extensions = format!("{{\n    \"recommendations\": {extensions:?}\n}}\n");
         let mut files = Vec::from_iter(layout.has_cargo().then(|| ("Cargo.toml", MANIFEST.into())));
+        let mut ignored = IGNORED.to_string();
+        if layout.is_configured_for(Language::Go) {
+            ignored.extend(go::OUTPUTS.map(|it| format!("/exercises/**/go/*{it}\n")));
+        }
         files.extend([
             (".vscode/settings.json", settings),
             (".vscode/extensions.json", extensions),
-            (".gitignore", IGNORED.into()),
+            (".gitignore", ignored),
         ]);
         files
     }

@@ -173,6 +173,10 @@ impl Context {
         self.store.progress().languages.prefers_rust()
     }
 
+    pub fn is_for_go_learners(&self, exercise: &Exercise) -> bool {
+        backlings_study::is_for_go_learners(self.store.progress(), exercise)
+    }
+
     pub fn is_optional(&self, exercise: &Exercise) -> bool {
         backlings_study::is_optional(self.store.progress(), exercise)
     }

@@ -124,7 +124,7 @@ fn called_function(
                 .filter_map(defined_function)
                 .last()
         })
-        .filter(|function| !["new", "__init__"].contains(function))
+        .filter(|function| !["new", "New", "__init__"].contains(function))
         .collect();
     functions.dedup();
     let function = match functions[..] {
@@ -140,6 +140,10 @@ fn called_function(
 
 /// Returns the name of the function whose definition starts on this line.
 fn defined_function(line: &str) -> Option<&str> {
+    if let Some(rest) = line.strip_prefix("func ") {
+        let method = rest.strip_prefix('(').and_then(|it| it.split_once(") "));
+        return method.map_or(rest, |it| it.1).split(is_separator).next();
+    }
     let mut words = line
         .split_whitespace()
         .skip_while(|word| ["pub", "const", "async"].contains(word));

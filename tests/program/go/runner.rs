@@ -90,6 +90,10 @@ fn slow_go_settings_and_stray_files_do_not_affect_a_correct_answer() {
         &own.with_file_name("helper.go"),
         &format!("\u{feff}{}", code.replace('\n', "\r\n")),
     );
+    write(
+        &own.with_file_name("old.go"),
+        &format!("// # Count\n\n{}", answer(STEP)),
+    );
     write(&own.with_file_name("scratch.go"), "package main\nbroken");
     write(&own.with_file_name("go.test"), &"x".repeat(20 << 20));
     write(&project.workspace().join("go.work"), "go 1.25.0\n");
@@ -137,11 +141,16 @@ fn slow_go_is_checked_watched_exported_and_graded() {
     let Some((project, go)) = learner() else {
         return;
     };
-    dev(&project, &["check", "--write", "--repeat=1", "version=go"]);
+    dev(
+        &project,
+        &["check", "--write", "--agree", "--repeat=1", "version=go"],
+    );
+    // This builds the kit, which can take longer than the terminal waits.
+    project.run(&["run", "count"]);
     let terminal = Terminal::spawn(&project.workspace(), &["watch", "count"]);
+    terminal.wait_for_text("Not started");
     write(&own_file(&project), &answer("return n*n"));
-    run(&project, &["run", "count", "--test", "One"]);
-    terminal.wait_for_text("it squares");
+    terminal.wait_for_text("Likely cause: Count once.");
     drop(terminal);
 
     write(&own_file(&project), &answer("return n"));

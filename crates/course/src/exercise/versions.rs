@@ -5,7 +5,7 @@
 
 use std::mem;
 
-use super::{Exercise, Runner};
+use super::{Exercise, Runner, go};
 use crate::{Course, Language};
 
 impl Exercise {
@@ -90,7 +90,8 @@ impl Exercise {
     /// version, or something that running the tests leaves behind.
     pub fn is_foreign(&self, path: &str) -> bool {
         let is_generated = match self.runner() {
-            Runner::Rust | Runner::Go => false,
+            Runner::Rust => false,
+            Runner::Go => go::OUTPUTS.iter().any(|it| path.ends_with(it)),
             Runner::Python => path.rsplit('/').next() == Some("__pycache__"),
         };
         let is_version = self.versions().any(|it| it.subdirectory() == Some(path));

@@ -108,5 +108,7 @@ pub(crate) fn used_files<E>(
     files.retain(|it| {
         !is_code(&it.name) || it.bytes.contains(&0) || go::package(&it.bytes) == package
     });
+    // A file with a problem statement is a backup, or the answer to another exercise.
+    files.retain(|it| !it.bytes.starts_with(b"// # "));
     Ok(files)
 }

@@ -100,6 +100,7 @@ pub fn rank<'c>(
         let exercises = course
             .exercises()
             .iter()
+            .filter(|it| !it.is_about_go() || languages.contains(&Language::Go))
             .filter(|it| it.is_self_contained() && !material.excluded.contains(&it.name));
         let exercises = exercises.filter(|exercise| includes(course, material, exercise));
         let each = exercises.map(|exercise| {

@@ -21,7 +21,7 @@ pub(super) const PYTHON: Usage = Usage {
 pub(super) const GO: Usage = Usage {
     needs: "Go 1.25",
     command: "go test",
-    ignored: "*.test\n*.prof\n",
+    ignored: "*.test\n*.pprof\n",
 };
 
 /// Adds a README and the licenses to `code`.
