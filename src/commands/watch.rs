@@ -13,6 +13,9 @@ use jiff::Timestamp;
 use super::shared::options::Global;
 use super::shared::{interview_result, open};
 
+/// The name under which the offer of the Go exercises is recorded as seen.
+const GO_OFFER: &str = "go_exercises";
+
 /// Options for `backlings watch`.
 #[derive(Clone, Debug, Default, clap::Args)]
 pub struct Options {
@@ -74,17 +77,16 @@ pub(crate) fn start(
         session.notice = Some("Resumed your mock interview. Press q to leave or end it.".into());
         return run_interview(global, context, mock, current, session);
     }
-    session.notice = end_expired_interview(&context)
-        .or_else(|| new_go_offer(&context))
-        .or_else(|| {
-            let (course, progress) = (&context.course, context.store.progress());
-            // Watch mode has a more specific note for some exercises.
-            let has_note = named
-                .is_some_and(|it| backlings_study::arrival_note(course, progress, it).is_some());
-            backlings_study::servers::reminder(course, progress).filter(|_| !has_note)
-        });
+    session.notice = end_expired_interview(&context).or_else(|| {
+        let (course, progress) = (&context.course, context.store.progress());
+        // Watch mode has a more specific note for some exercises.
+        let has_note =
+            named.is_some_and(|it| backlings_study::arrival_note(course, progress, it).is_some());
+        backlings_study::servers::reminder(course, progress).filter(|_| !has_note)
+    });
     let (workspace, mut context) = (context.workspace.clone(), context);
     loop {
+        let go_offer = backlings_report::language::go_offer(&context);
         let summary = run_session(global, context, session)?;
         if !matches!(
             summary.end,
@@ -96,6 +98,13 @@ pub(crate) fn start(
                 | End::OrderChanged
         ) {
             exit_if_interrupted(summary.end);
+            // This is shown once, so it waits until no other notice can replace it.
+            if let Some(offer) = go_offer
+                && !workspace.seen_tips().contains(GO_OFFER)
+                && workspace.record_tip(GO_OFFER).is_ok()
+            {
+                output::lines([output::paragraph(&offer), vec![String::new()]].concat())?;
+            }
             output::lines(goodbye(summary.agenda.as_ref()))?;
             return Ok(Exit::Passed);
         }
@@ -123,14 +132,6 @@ pub(crate) fn start(
             }
         }
     }
-}
-
-/// Returns the offer of the Go exercises, unless watch mode has shown it before.
-fn new_go_offer(context: &Context) -> Option<String> {
-    const TIP: &str = "go_exercises";
-    let offer = backlings_report::language::go_offer(context)?;
-    let is_new = !context.workspace.seen_tips().contains(TIP);
-    (is_new && context.workspace.record_tip(TIP).is_ok()).then_some(offer)
 }
 
 /// Says why the exercises were loaded again.
