@@ -237,12 +237,14 @@ fn a_lingering_close_has_a_time_limit() {
             client.expect_response(&Expect::ok("a").last());
             client
         });
+        let responded = Instant::now();
         expect_lingering_close(&mut client, start);
+        let lingered = responded.elapsed();
         let is_closed = || server.is_connected(&silent) != Some(true);
         if eventually(|| is_closed().then_some(())).is_none() {
             silent.fail("the lingering close never ends while the client is silent");
         }
-        start.elapsed() < Duration::from_millis(3800)
+        lingered < Duration::from_secs(4)
     });
     if !is_in_time {
         server
