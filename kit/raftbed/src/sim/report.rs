@@ -41,7 +41,7 @@ in a debugger, run one of these in your project, with the full path of the file:
 The starters read the file that their argument names. Any program can also read it from standard input. To
 stop at one event, make a breakpoint conditional on that event's `random`, which is practically unique.
 
-Once the test passes, look for rarer bugs with more seeds: RAFTBED_SEEDS=10 backlings run STAGE
+Once the test passes, look for rarer bugs with more seeds: RAFTBED_SEEDS=5 backlings run STAGE
 
 If a run has many megabytes of events, timeline.txt only has the last ones, and the other files the first.
 ";
