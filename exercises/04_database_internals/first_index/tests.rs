@@ -144,23 +144,15 @@ fn indexes(database: &Connection) -> Vec<(String, String)> {
 }
 
 fn orders() -> Connection {
-    let database = Connection::open_in_memory().expect("SQLite should open an in-memory database");
-    database
-        .execute_batch(ORDERS)
-        .expect("orders.sql should be unmodified");
-    database
+    sqlcheck::open(ORDERS)
 }
 
+#[track_caller]
 fn indexed() -> Connection {
-    let todo = |line: &str| line.trim().starts_with("-- TODO");
-    assert!(
-        !learner_files::read("indexes.sql").lines().any(todo),
-        "not yet implemented: the indexes (indexes.sql; delete the TODO line once you have \
-         written them)"
-    );
+    sqlcheck::show_scratch(ORDERS, &["indexes.sql"], "");
+    let indexes = sqlcheck::script("indexes.sql");
+    indexes.require_done("");
     let database = orders();
-    if let Err(e) = database.execute_batch(learner_files::read("indexes.sql")) {
-        panic!("SQLite could not run indexes.sql: {e}");
-    }
+    sqlcheck::execute(&database, indexes);
     database
 }

@@ -25,6 +25,8 @@
 -- How it's tested: SQLite creates your tables with foreign keys enabled. It then runs about 45
 -- statements, including UPDATEs and DELETEs, and checks that each is correctly accepted or
 -- rejected.
+-- To try statements on a few sample rows, end this file with the line `-- name: scratch` and write
+-- them below it. Their results appear on every save.
 
 -- TODO step 1: no column contains NULL
 -- TODO step 2: a loan refers to an existing book, and does not end before it starts

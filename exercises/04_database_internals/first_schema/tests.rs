@@ -45,7 +45,8 @@ fn rejects_null_in_loans() {
         let sql = format!("UPDATE {table} SET id = NULL WHERE id = 1");
         assert!(
             library(1, &sql).execute(&sql, []).is_err(),
-            "this statement should be rejected, but it was accepted:\n  {sql}"
+            "this statement should be rejected, but it was accepted:\n  {sql}\nIn SQLite, a primary key \
+             allows NULL unless its type is exactly INTEGER or it is declared NOT NULL."
         );
     }
 }
@@ -160,18 +161,13 @@ fn refused(Rule(step, rule): Rule, sql: &str) {
 /// Creates a fresh library for the statement. It includes a loan only when that is relevant, so a
 /// mistake in `loans` doesn't affect the tests for `books`. Fails while the step's TODO line is
 /// still in the schema.
+#[track_caller]
 fn library(step: usize, statement: &str) -> Connection {
-    let todo = |line: &&str| line.trim().starts_with(&format!("-- TODO step {step}"));
-    if let Some(line) = learner_files::read("schema.sql").lines().find(todo) {
-        panic!(
-            "not yet implemented: {}\n(schema.sql; delete the TODO line when the step is done)",
-            line.trim().trim_start_matches("-- TODO ")
-        );
-    }
-    let library = Connection::open_in_memory().expect("SQLite should open an in-memory database");
-    if let Err(e) = library.execute_batch(learner_files::read("schema.sql")) {
-        panic!("SQLite could not create the tables in schema.sql: {e}");
-    }
+    sqlcheck::show_scratch("", &["schema.sql"], &[BOOKS[0], BOOKS[1], LOAN].join(";"));
+    let schema = sqlcheck::script("schema.sql");
+    schema.require_done(&format!("step {step}"));
+    let library = sqlcheck::open("");
+    sqlcheck::execute(&library, schema);
     library
         .pragma_update(None, "foreign_keys", true)
         .expect("enabling foreign keys should succeed");

@@ -38,6 +38,8 @@
 -- 60 statements must each be correctly accepted or rejected, and 80 random sequences of bookings,
 -- moves and cancellations are compared with a plain Rust model. Scans are detected with EXPLAIN
 -- QUERY PLAN and SQLITE_STMTSTATUS_FULLSCAN_STEP.
+-- To try statements on a few sample rows, end this file with the line `-- name: scratch` and write
+-- them below it. Their results appear on every save.
 
 -- TODO step 1: restrict the values that each column may hold
 -- TODO step 2: email addresses are unique

@@ -567,7 +567,8 @@ fn by_index(sql: &str, rows: usize) {
     assert!(
         plan.iter().all(|step| !step.starts_with("SCAN"))
             && plan.iter().any(|step| step.starts_with("SEARCH")),
-        "this query must not do a full table scan (SCAN in the plan):\n{sql}\nquery plan: {plan:#?}"
+        "this query must not do a full table scan (SCAN in the plan):\n{sql}\nquery plan: {}",
+        plan.join("; ")
     );
     assert_no_full_scan(&clinic, sql, rows);
 }
@@ -582,7 +583,11 @@ fn assert_no_full_scan(clinic: &Connection, sql: &str, rows: usize) {
     } else {
         statement.query_map([], |_| Ok(())).map(Iterator::count)
     };
-    assert_eq!(changed, Ok(rows), "{sql}: the number of rows");
+    let changed = changed.unwrap_or_else(|e| panic!("{sql}: {e}"));
+    assert!(
+        changed == rows,
+        "{sql}: expected {rows} rows, got {changed}"
+    );
     let steps = statement.get_status(StatementStatus::FullscanStep);
     assert_eq!(
         steps, 0,
@@ -643,25 +648,14 @@ fn is_refusal(e: &Error) -> bool {
 /// Fails while the step's TODO line is still in the schema.
 #[track_caller]
 fn ready(step: usize) {
-    let todo = learner_files::read("schema.sql")
-        .lines()
-        .filter_map(|line| line.trim().strip_prefix("-- TODO "));
-    if let Some(todo) = todo
-        .into_iter()
-        .find(|todo| todo.starts_with(&format!("step {step}")))
-    {
-        panic!(
-            "not yet implemented: {todo}\n(schema.sql; delete the TODO line when the step is done)"
-        );
-    }
+    sqlcheck::show_scratch("", &["schema.sql"], CLINIC);
+    sqlcheck::script("schema.sql").require_done(&format!("step {step}"));
 }
 
 /// Creates an empty clinic database.
 fn schema() -> Connection {
-    let clinic = Connection::open_in_memory().expect("SQLite should open an in-memory database");
-    clinic
-        .execute_batch(learner_files::read("schema.sql"))
-        .unwrap_or_else(|e| panic!("schema.sql is not valid SQL: {e}"));
+    let clinic = sqlcheck::open("");
+    sqlcheck::execute(&clinic, sqlcheck::script("schema.sql"));
     clinic
         .pragma_update(None, "foreign_keys", true)
         .expect("enabling foreign keys should succeed");

@@ -1,14 +1,14 @@
 -- The example library. Given: read this file, but don't change it.
 
 CREATE TABLE books (
-    id    INTEGER,
+    id    INT PRIMARY KEY,
     title TEXT,
     year  INTEGER     -- the year in which it came out
 );
 
 CREATE TABLE loans (
-    id       INTEGER,
-    book_id  INTEGER,  -- the id of the book
+    id       INT PRIMARY KEY,
+    book_id  INTEGER NOT NULL REFERENCES books (id),
     reader   TEXT,
     returned INTEGER   -- 1: the book is back. 0: the reader still has it at home
 );

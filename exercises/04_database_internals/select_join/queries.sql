@@ -28,8 +28,8 @@
 --    loan_counts   Dracula, 2 | Frankenstein, 1
 --
 -- How it's tested: SQLite runs your queries on these tables and then on 30 random libraries. A
--- failure shows the smallest library that reproduces it. To try a query yourself, start `sqlite3`
--- and paste in `library.sql`, followed by your query.
+-- failure shows the smallest library that reproduces it. To see the rows of any query, write it
+-- below the line `-- name: scratch` at the end of this file, and save.
 
 -- name: old_books
 -- TODO step 1: the titles of books published before 1950, oldest first
@@ -42,3 +42,6 @@ SELECT 'reader', 'title';
 -- name: loan_counts
 -- TODO step 3: the title and number of loans of each book that has been borrowed
 SELECT 'title', 0;
+
+-- name: scratch
+-- SELECT * FROM books;

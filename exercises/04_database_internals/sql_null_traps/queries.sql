@@ -27,10 +27,10 @@
 --
 -- How it's tested: the tests use a real in-memory SQLite database. They start with small databases
 -- that each contain one pitfall, then run each query on 64 random ones full of NULLs, equal
--- timestamps and idle customers. Rows are compared as multisets against a plain Rust model. A
--- failure prints the smallest database that reproduces it, as INSERT statements that you can paste
--- into sqlite3 after schema.sql. A query is aborted if it takes more than a million SQLite virtual
--- machine steps.
+-- timestamps and idle customers. Rows are compared as multisets with a reference query's, and a
+-- failure prints the smallest database that reproduces it. A query that never ends is stopped.
+-- To see the rows that any query returns for the example, write it below the line
+-- `-- name: scratch` at the end of this file, and save.
 
 -- name: idle_customers
 -- TODO step 1: list the customers who have no orders
@@ -43,3 +43,6 @@ SELECT NULL AS customer_id, NULL AS paid_orders;
 -- name: latest_order
 -- TODO step 3: find exactly one latest order per customer
 SELECT NULL AS customer_id, NULL AS order_id;
+
+-- name: scratch
+-- SELECT * FROM orders;

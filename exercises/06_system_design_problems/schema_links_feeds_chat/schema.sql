@@ -19,10 +19,10 @@
 -- progress.
 --
 -- How it's tested: SQLite runs valid and invalid statements, then runs your queries against
--- thousands of rows and counts their steps. To experiment, run this in the exercise directory:
--- ```sh
--- sqlite3 -cmd '.read schema.sql' -cmd 'PRAGMA foreign_keys = ON'
--- ```
+-- thousands of rows and counts their steps. To experiment, end either file with the line
+-- `-- name: scratch` and write statements below it. They run on every save, in a database that has
+-- your tables and no rows, and their results appear with the verdict. Put EXPLAIN QUERY PLAN
+-- before a query to see its plan.
 
 -- Given.
 CREATE TABLE users (id INTEGER PRIMARY KEY) STRICT;

@@ -1,6 +1,8 @@
 //! Runs the schema and its statements in SQLite.
 
-use rusqlite::{Connection, StatementStatus};
+use learner_files::{Queries, SCRATCH};
+use rusqlite::{Connection, types::Value};
+use sqlcheck::Rows;
 
 const STATES: [&str; 6] = [
     "requested",
@@ -198,7 +200,7 @@ fn versions_have_no_gaps_and_chunks_are_reference_counted() {
     );
     for (deleted, expected) in [(0, [3, 1]), (1, [1, 0]), (2, [0, 0])] {
         run(&db, &format!("DELETE FROM versions WHERE id = {deleted}"));
-        let got = values(&db, "SELECT refs FROM chunks ORDER BY id", &[]).0;
+        let got = values(&db, "SELECT refs FROM chunks ORDER BY id");
         assert!(
             got == expected,
             "two versions with chunks 7 8 7 and 7, after deleting the first {deleted}: expected \
@@ -237,7 +239,7 @@ fn no_statement_leaves_wrong_count_or_dangling_reference() {
         );
         // The invariants must hold whether the statement is accepted or rejected.
         let _ = db.execute_batch(sql);
-        let got = values(&db, &format!("SELECT count(*) FROM {broken}"), &[]).0[0];
+        let got = values(&db, &format!("SELECT count(*) FROM {broken}"))[0];
         assert!(
             got == 0,
             "after {sql}\nexpected no row in {broken}, got {got}"
@@ -282,9 +284,7 @@ fn host_has_one_worker_until_lease_expires() {
     let got = values(
         &db,
         "SELECT worker, free_at FROM frontier WHERE worker NOT NULL ORDER BY url LIMIT 5",
-        &[],
-    )
-    .0;
+    );
     assert!(
         got == [2, 41, 2, 41, 3, 70],
         "worker and free_at of the claimed rows: expected [2, 41, 2, 41, 3, 70], got {got:?}"
@@ -333,26 +333,11 @@ fn trip_in(state: usize) -> String {
 
 /// Creates an in-memory database with the given tables and the learner's schema.
 fn empty() -> Connection {
-    let todo = learner_files::read("schema.sql")
-        .lines()
-        .find_map(|line| line.trim().strip_prefix("-- TODO "));
-    if let Some(step) = todo {
-        panic!("not yet implemented: {step} (schema.sql; then delete the TODO line)");
-    }
-    let mut db = Connection::open_in_memory().unwrap();
-    let mut thousands = 0;
-    // Aborts a query that never terminates.
-    db.progress_handler(
-        1000,
-        Some(move || {
-            thousands += 1;
-            thousands > 10_000
-        }),
-    )
-    .unwrap();
-    if let Err(error) = db.execute_batch(learner_files::read("schema.sql")) {
-        panic!("SQLite could not run schema.sql: {error}");
-    }
+    sqlcheck::show_scratch("", &["schema.sql", "queries.sql"], "");
+    let schema = sqlcheck::script("schema.sql");
+    schema.require_done("");
+    let db = sqlcheck::open("");
+    sqlcheck::execute(&db, schema);
     run(&db, "PRAGMA foreign_keys = ON");
     db
 }
@@ -390,45 +375,43 @@ fn history(db: &Connection, script: &str) {
     }
 }
 
-/// Runs a statement. Returns all of its values in row order, and the number of steps it took.
+/// Runs one of the tests' own queries, and returns all of its values in row order.
 #[track_caller]
-fn values(db: &Connection, sql: &str, arguments: &[i64]) -> (Vec<i64>, i32) {
-    let attempt = || -> rusqlite::Result<_> {
-        let mut statement = db.prepare(sql)?;
-        let (columns, mut all) = (statement.column_count(), Vec::new());
-        let mut rows = statement.query(rusqlite::params_from_iter(arguments))?;
-        while let Some(row) = rows.next()? {
-            for column in 0..columns {
-                all.push(row.get(column)?);
-            }
-        }
-        drop(rows);
-        Ok((all, statement.get_status(StatementStatus::VmStep)))
+fn values(db: &Connection, sql: &str) -> Vec<i64> {
+    let rows = db.prepare(sql).and_then(|mut it| Rows::fetch(&mut it));
+    let rows = rows.unwrap_or_else(|error| panic!("SQLite returned \"{error}\" for\n{sql}"));
+    let integer = |value: &Value| match value {
+        Value::Integer(number) => *number,
+        _ => panic!(
+            "expected only integers from {sql}\n{}",
+            rows.labeled("got:")
+        ),
     };
-    attempt()
-        .unwrap_or_else(|error| panic!("SQLite returned \"{error}\" for {arguments:?} in\n{sql}"))
+    rows.values.iter().flatten().map(integer).collect()
 }
 
 /// Runs one of the learner's queries and checks its result and its cost.
 #[track_caller]
 fn ask(db: &Connection, name: &str, arguments: &[i64], expected: &[i64]) {
-    let names = ["active_trip", "keep_watching", "garbage", "claim", "limit"];
-    let mut parts = learner_files::read_queries("queries.sql", &names)
-        .split("-- name:")
-        .filter_map(|part| part.split_once('\n'));
-    let Some((_, sql)) = parts.find(|(head, _)| head.trim() == name) else {
-        panic!("expected the line `-- name: {name}` in queries.sql");
-    };
+    let names = [
+        "active_trip",
+        "keep_watching",
+        "garbage",
+        "claim",
+        "limit",
+        SCRATCH,
+    ];
+    let answer = Queries::read("queries.sql", &names).answer(name);
+    let got = sqlcheck::query(db, answer, arguments);
     assert!(
-        !sql.contains("-- TODO"),
-        "not yet implemented: the query {name} (queries.sql; then delete its TODO line)"
+        got.values
+            .concat()
+            .into_iter()
+            .eq(expected.iter().copied().map(Value::Integer)),
+        "{name} with {arguments:?}: expected these values, row by row: {expected:?}\n{}",
+        got.labeled("got:")
     );
-    let (got, steps) = values(db, sql, arguments);
-    assert!(
-        got == expected,
-        "{name} with {arguments:?}, all values in row order: expected {expected:?}, got {:?}",
-        &got[..got.len().min(20)]
-    );
+    let (sql, steps) = (answer.text, got.steps);
     if steps > 400 {
         let mut explain = db.prepare(&format!("EXPLAIN QUERY PLAN {sql}")).unwrap();
         let plan = explain.query_map(rusqlite::params_from_iter(arguments), |row| row.get(3));

@@ -1,10 +1,11 @@
 //! Runs `tuning.sql` in SQLite, and compares its queries with the original ones.
 
-use rusqlite::{Connection, StatementStatus, ToSql, ffi, types::Value};
-use std::{
-    ffi::CString,
-    sync::{LazyLock, Mutex, PoisonError},
-};
+use learner_files::Sql;
+use rusqlite::{Connection, ToSql, types::Value};
+use sqlcheck::Rows;
+use std::sync::{LazyLock, Mutex, PoisonError};
+
+const ORDERS: &str = include_str!("orders.sql");
 
 #[track_caller]
 fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
@@ -32,13 +33,12 @@ type Parameters<'a> = &'a [(&'a str, &'a dyn ToSql)];
 
 struct Tuned {
     db: Mutex<Connection>,
-    queries: Vec<String>,
+    queries: Vec<Sql>,
     changed: u64,
 }
 
-fn load() -> rusqlite::Result<Tuned> {
-    let db = Connection::open_in_memory()?;
-    db.execute_batch(include_str!("orders.sql"))?;
+fn load() -> Result<Tuned, Box<dyn std::error::Error + Send + Sync>> {
+    let db = sqlcheck::open(ORDERS);
     // Change which orders failed, so that a hard-coded list of IDs won't pass.
     db.execute_batch("UPDATE orders SET status = 'failed' WHERE id IN (1, 9999)")?;
     db.execute_batch("UPDATE orders SET status = 'open' WHERE id = 2")?;
@@ -52,19 +52,11 @@ fn load() -> rusqlite::Result<Tuned> {
             (10005, 101, '9999-01-01 00:00:00', 'open', '9A', 1)",
     )?;
     let before = db.total_changes();
-    let (mut queries, mut sql) = (Vec::new(), String::new());
-    let script = format!("{}\n;", learner_files::read("tuning.sql"));
-    for piece in script.split_inclusive(';') {
-        sql += piece;
-        let text = CString::new(sql.as_str())?;
-        // SAFETY: `text` is NUL-terminated and outlives the call.
-        if unsafe { ffi::sqlite3_complete(text.as_ptr()) } == 0 {
-            continue;
-        }
-        let sql = std::mem::take(&mut sql);
-        let statement = db.prepare(&sql)?;
+    let mut queries = Vec::new();
+    for sql in sqlcheck::script("tuning.sql").statements() {
+        let mut statement = sqlcheck::prepare(&db, sql)?;
         if statement.column_count() == 0 || !statement.readonly() {
-            db.execute_batch(&sql)?;
+            Rows::fetch(&mut statement).map_err(|error| sqlcheck::explain(sql, &error))?;
         } else if statement.is_explain() == 0 {
             queries.push(sql);
         }
@@ -79,20 +71,19 @@ fn load() -> rusqlite::Result<Tuned> {
 }
 
 fn tuned() -> &'static Tuned {
-    static TUNED: LazyLock<rusqlite::Result<Tuned>> = LazyLock::new(load);
-    match &*TUNED {
-        Ok(tuned) => tuned,
-        Err(rusqlite::Error::SqlInputError { msg, .. }) => {
-            panic!("SQLite rejected tuning.sql: {msg}")
-        }
-        Err(error) => panic!("SQLite rejected tuning.sql: {error}"),
-    }
+    static TUNED: LazyLock<Result<Tuned, String>> =
+        LazyLock::new(|| load().map_err(|error| error.to_string()));
+    sqlcheck::show_scratch(ORDERS, &["tuning.sql"], "ANALYZE");
+    TUNED.as_ref().unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Returns the rows and the number of steps the query took.
-fn run(sql: &str, parameters: Parameters) -> (Vec<Vec<Value>>, u64) {
+fn run(sql: &str, parameters: Parameters) -> Rows {
+    try_run(sql, parameters).unwrap_or_else(|error| panic!("{sql}: {error}"))
+}
+
+fn try_run(sql: &str, parameters: Parameters) -> rusqlite::Result<Rows> {
     let db = tuned().db.lock().unwrap_or_else(PoisonError::into_inner);
-    let mut query = db.prepare(sql).unwrap();
+    let mut query = db.prepare(sql)?;
     for i in 1..=query.parameter_count() {
         let name = query.parameter_name(i).unwrap_or("?");
         let Some((_, value)) = parameters.iter().find(|p| p.0 == name) else {
@@ -100,19 +91,12 @@ fn run(sql: &str, parameters: Parameters) -> (Vec<Vec<Value>>, u64) {
         };
         query.raw_bind_parameter(i, value).unwrap();
     }
-    let columns = query.column_count();
-    let rows = query
-        .raw_query()
-        .mapped(|row| (0..columns).map(|i| row.get(i)).collect())
-        .take(30)
-        .map(Result::unwrap)
-        .collect();
-    (rows, query.get_status(StatementStatus::VmStep) as u64)
+    Rows::fetch(&mut query)
 }
 
 fn texts(sql: &str, parameters: Parameters) -> Vec<String> {
     run(sql, parameters)
-        .0
+        .values
         .into_iter()
         .flatten()
         .filter_map(|value| match value {
@@ -124,11 +108,23 @@ fn texts(sql: &str, parameters: Parameters) -> Vec<String> {
 
 /// Returns the plan.
 fn check(number: usize, case: &str, parameters: Parameters) -> String {
-    same("queries in tuning.sql", 6, tuned().queries.len());
-    let sql = &tuned().queries[number - 1];
-    let (rows, steps) = run(sql, parameters);
+    let count = tuned().queries.len();
+    assert!(
+        count == 6,
+        "expected 6 queries in tuning.sql, got {count}. Any others belong at the end of the file, \
+         below a `-- name: scratch` line."
+    );
+    let query = tuned().queries[number - 1];
+    let rows = try_run(query.text, parameters)
+        .unwrap_or_else(|error| panic!("{}", sqlcheck::explain(query, &error)));
+    let (sql, steps) = (query.text, rows.steps as u64);
     let what = format!("query {number} for {case}");
-    same(&what, run(ORIGINAL[number - 1], parameters).0, rows);
+    let expected = run(ORIGINAL[number - 1], parameters);
+    assert!(
+        expected.values == rows.values,
+        "{what} returns the wrong result:\n{}",
+        expected.versus(rows)
+    );
     let plan = texts(&format!("EXPLAIN QUERY PLAN {sql}"), parameters).join(" / ");
     within(
         &format!("steps of {what}, with the plan `{plan}`"),
@@ -179,7 +175,7 @@ fn query_3_reads_only_its_day() {
 fn query_4_finds_late_pages_as_cheaply_as_early_ones() {
     for seen in [10, 20, 5000, 5010, 9995, 10_000, 10_005] {
         let sql = "SELECT created, id FROM orders ORDER BY created, id LIMIT 1 OFFSET :seen - 1";
-        let last = &run(sql, &[(":seen", &seen)]).0[0];
+        let last = &run(sql, &[(":seen", &seen)]).values[0];
         check(
             4,
             &format!("the page after {seen} rows"),

@@ -9,15 +9,15 @@
 -- 3. Query 1 uses a covering index, and query 5 uses a partial index.
 -- 4. There are at most four indexes, and none is UNIQUE. Don't create or change anything else.
 --
--- To view a query plan, run this in the exercise directory:
+-- To see a query's rows or its plan on every save, end this file with the line `-- name: scratch`
+-- and write the query below it, with values in place of its parameters:
 --
--- ```text
--- sqlite3 -init orders.sql
+-- ```sql
 -- EXPLAIN QUERY PLAN SELECT id FROM orders WHERE customer = 7;
 -- ```
 --
--- The plan says SCAN now, and it will say SEARCH once there is a suitable index. After `.stats on`,
--- each query also prints its "Virtual Machine Steps".
+-- The plan says SCAN now, and it will say SEARCH once there is a suitable index. A test that fails
+-- shows the number of steps.
 --
 -- How it's tested: SQLite creates your indexes, runs ANALYZE, and runs each query with several
 -- parameter values.

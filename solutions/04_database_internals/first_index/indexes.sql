@@ -32,8 +32,8 @@
 --
 -- How it's tested: SQLite runs the queries on 5,000 orders, reports the query plan, and counts its
 -- virtual machine steps. A query may take 300 steps, while a full scan takes more than 10,000. To
--- see a plan yourself, start `sqlite3`, paste in `orders.sql` and your indexes, and prefix a query
--- with EXPLAIN QUERY PLAN.
+-- see a plan on every save, end this file with the line `-- name: scratch`, followed by
+-- EXPLAIN QUERY PLAN and a query.
 
 -- Sorted by customer first, so it serves the first query as well as the second.
 CREATE INDEX orders_by_customer ON orders (customer, day);

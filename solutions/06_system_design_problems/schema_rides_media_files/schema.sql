@@ -19,10 +19,10 @@
 --
 -- How it's tested: SQLite runs valid and invalid sequences of statements, including the transition
 -- from every trip state to every other. Your statements run against hundreds of rows, and the tests
--- count their steps. To experiment, run this in the exercise directory:
--- ```sh
--- sqlite3 -cmd '.read schema.sql' -cmd 'PRAGMA foreign_keys = ON'
--- ```
+-- count their steps. To experiment, end either file with the line
+-- `-- name: scratch` and write statements below it. They run on every save, in a database that has
+-- your tables and no rows, and their results appear with the verdict. Put EXPLAIN QUERY PLAN
+-- before a query to see its plan.
 
 -- A trip is inserted as 'requested' and moves to 'accepted', 'started' and 'done', one state at a
 -- time. It can also move to 'cancelled' from the first two states. An UPDATE may leave the state

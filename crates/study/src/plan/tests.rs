@@ -175,6 +175,26 @@ fn above_the_junior_level_a_plan_has_one_exercise_for_each_round() {
 }
 
 #[test]
+fn every_level_practices_sql_and_a_longer_plan_has_more() {
+    let mut learner = Learner::new();
+    let sql = learner.guide.plan.clone().unwrap().sql;
+    for language in Language::FOR_EXERCISES {
+        learner.progress.languages.choose(&[language], language);
+        learner.course.select_languages(|_| language);
+        for level in Level::ALL {
+            let [short, long] = [14, 56].map(|days| {
+                let plan = learner.plan(days, 10, level, "amazon");
+                sql[&level].iter().filter(|it| plan.includes(it)).count()
+            });
+            assert!(
+                0 < short && short < long,
+                "{language}, {level:?}: {short}, {long}"
+            );
+        }
+    }
+}
+
+#[test]
 fn the_story_bank_is_written_on_several_days_and_checked_on_the_last() {
     for days in [10, 28] {
         let plan = Learner::new().plan(days, 10, Level::Mid, "amazon");

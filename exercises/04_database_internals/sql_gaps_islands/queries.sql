@@ -1,0 +1,52 @@
+-- SQL gaps and islands: streaks, sessions and date ranges
+--
+-- The product team wants to know about streaks and sessions, but the tables record only single
+-- events. The last question is about as hard as SQL interviews get. The tables and their sample
+-- rows are in shop.sql.
+--
+-- Write one SELECT below each `-- name:` line, in place of the TODO comment. The result's columns
+-- are in parentheses, and are matched by position. Rows may be in any order unless the question
+-- gives one.
+--
+-- 1. missing_order_ids (first_id, last_id): each maximal range of unused IDs between the lowest and
+--    the highest order ID. Both ends are inclusive, and the lowest range comes first.
+-- 2. longest_streaks (customer_id, first_day, days): for each customer who has a visit, their
+--    longest run of consecutive calendar days with at least one visit. In a tie, take the earliest
+--    run.
+-- 3. sessions (customer_id, started_at, visits): each session, with the time of its first visit and
+--    its number of visits. A session starts with a customer's first visit, and with any visit that
+--    is more than 30 minutes after their previous one. Several visits can have the same time.
+-- 4. sale_periods (product_id, first_day, last_day): each maximal run of consecutive days on which
+--    a product has at least one promotion. Promotions merge if they overlap, or if one starts on
+--    the day after another ends.
+--
+-- Example: for the sample rows, longest_streaks returns (1, '2023-12-31', 3), (2, '2024-01-02', 1),
+-- (4, '2024-01-02', 1). Each question's result is shown below its name.
+--
+-- How it's tested: SQLite runs each answer on the sample rows and on 250 generated shops, and a
+-- failure shows the smallest database that reproduces it. To see the rows of any query, write it
+-- below `-- name: scratch` and save.
+
+-- name: missing_order_ids
+-- Sample result (first_id, last_id): no rows. For the IDs 3, 4, 6 and 10, it would be (5, 5),
+--   (7, 9)
+-- TODO step 1: the ranges of unused order IDs
+
+-- name: longest_streaks
+-- Sample result (customer_id, first_day, days): (1, '2023-12-31', 3), (2, '2024-01-02', 1),
+--   (4, '2024-01-02', 1)
+-- TODO step 2: each customer's longest run of days with a visit
+
+-- name: sessions
+-- Sample result (customer_id, started_at, visits): (1, '2023-12-31 23:50:00', 2),
+--   (1, '2024-01-02 09:00:00', 1), (1, '2024-01-05 09:00:00', 1), (2, '2024-01-02 15:00:00', 1),
+--   (4, '2024-01-02 11:00:00', 1)
+-- TODO step 3: each customer's visits, grouped into sessions
+
+-- name: sale_periods
+-- Sample result (product_id, first_day, last_day): (1, '2024-02-25', '2024-03-01'),
+--   (1, '2024-03-04', '2024-03-04')
+-- TODO step 4: each product's promotions, merged into periods
+
+-- name: scratch
+-- SELECT id, status, total, ordered_at FROM orders;

@@ -1,0 +1,1 @@
+same_as!(sql_first_select);
