@@ -128,7 +128,10 @@ jobs:
         if: ${{ !cancelled() }}
         run: >-
           cargo test --workspace --locked --test program -- --ignored
-          deep_advice deep_python deep_go_settings deep_projects_pass deep_from_scratch
+          deep_advice deep_python deep_go_settings deep_projects_pass deep_from_scratch slow_go
+      - name: Test the Go kit, which reads the runtime's stack dumps
+        if: ${{ !cancelled() }}
+        run: go -C kit/go test -race ./...
 
   # One job couldn't finish within GitHub's limit of six hours. The shards rely on the runner image for Chromium and
   # a kernel with Landlock (Linux 6.12 or newer).
