@@ -75,7 +75,7 @@ impl Course {
         let tests = tests.replace(&format!("fn {EVIDENCE_TEST}("), "fn rust_evidence(");
         let lines = tests.lines().map(|line| match line {
             "#[test]" => "#[allow(dead_code)]",
-            _ if line.starts_with("//!") || line.starts_with("#[ignore") => "",
+            _ if line.starts_with("//!") || line.starts_with("#[ignore") => "//",
             _ => line,
         });
         Ok(File {
