@@ -10,6 +10,7 @@
 //!   and sends it [`traffic`]. It then checks the service's [`Objective`]s.
 //! * An [`Incident`] names the scenarios that the tests replay and the actions that mitigate them.
 //!   It writes a scenario's logs, traces, metrics and [`Dashboard`] for `backlings inspect`.
+//! * [`OnCall`] judges an incident's on-call version: a mitigation and a [`handover`].
 //!
 //! ```
 //! use prodsim::http::{Request, Response};
@@ -54,6 +55,7 @@ mod cluster;
 mod context;
 pub mod database;
 mod evidence;
+pub mod handover;
 pub mod http;
 mod incident;
 mod objective;
@@ -67,8 +69,10 @@ pub mod upstream;
 
 pub use cluster::{Deployment, Memory, Pod, Server, Spec};
 pub use context::{random, unix_millis};
-pub use evidence::{Alert, Change, ChangeKind, Dashboard, Panel, Unit, collect_evidence};
-pub use incident::{Incident, Outcome, cause};
+pub use evidence::{
+    Alert, Change, ChangeKind, Dashboard, Panel, Span, Trace, Unit, collect_evidence,
+};
+pub use incident::{Incident, OnCall, Outcome, cause};
 pub use objective::{Objective, assert_met};
 pub use registry::Sample;
 pub use simulation::{Simulation, run};

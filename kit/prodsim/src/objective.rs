@@ -66,13 +66,19 @@ impl Objective {
     /// as in "99% of".
     pub(crate) fn error_budget(&self) -> Option<ErrorBudget> {
         let target: f64 = self.description.split_once('%')?.0.parse().ok()?;
+        let (spent, total) = self.bad_events()?;
+        Some(ErrorBudget {
+            allowed: total as f64 * (100.0 - target) / 100.0,
+            spent,
+        })
+    }
+
+    /// Returns the number of bad events in a [`Self::fraction`], and the number of all events.
+    pub(crate) fn bad_events(&self) -> Option<(u64, u64)> {
         let counts = self.measured.split_once("% (")?.1.strip_suffix(')')?;
         let (good, total) = counts.split_once(" of ")?;
         let (good, total): (u64, u64) = (good.parse().ok()?, total.parse().ok()?);
-        Some(ErrorBudget {
-            allowed: total as f64 * (100.0 - target) / 100.0,
-            spent: total.checked_sub(good)?,
-        })
+        Some((total.checked_sub(good)?, total))
     }
 }
 

@@ -157,6 +157,24 @@ impl Simulation {
         deployment
     }
 
+    /// Returns a service that has been deployed.
+    #[track_caller]
+    pub fn service_named(&self, name: &str) -> Deployment {
+        self.deployments.get(name)
+    }
+
+    /// Returns a topic that has been created.
+    #[track_caller]
+    pub fn topic_named(&self, name: &str) -> Topic {
+        self.dependencies.topics.get(name)
+    }
+
+    /// Returns an upstream service that has been created.
+    #[track_caller]
+    pub fn upstream_named(&self, name: &str) -> Upstream {
+        self.dependencies.upstreams.get(name)
+    }
+
     /// Returns the time since the simulation started.
     pub fn now(&self) -> Duration {
         self.context.start.elapsed()

@@ -97,4 +97,14 @@ mod tests {
         });
         assert!(Instant::now() < end);
     }
+
+    #[test]
+    fn another_thread_has_the_real_time_during_a_simulation() {
+        crate::run(1, async |sim| {
+            sim.at(1500).await;
+            let now = || (Instant::now(), SystemTime::now());
+            let (simulated, real) = (now(), std::thread::spawn(now).join().unwrap());
+            assert!(real.0 < simulated.0 && real.1 < simulated.1);
+        });
+    }
 }

@@ -4,6 +4,7 @@ mod dashboard;
 mod history;
 mod scraper;
 mod subscriber;
+mod trace;
 
 use std::time::Duration;
 use std::{env, fs, path::PathBuf};
@@ -12,6 +13,7 @@ use serde_json::{Value, json};
 
 pub use dashboard::{Alert, Change, ChangeKind, Dashboard, Panel, Unit};
 pub(crate) use subscriber::current_pod;
+pub use trace::{Span, Trace};
 
 use crate::context::START;
 use crate::registry::Registry;
@@ -56,8 +58,8 @@ pub(crate) fn write(files: impl IntoIterator<Item = (&'static str, String)>) {
 pub(crate) struct Evidence {
     objectives: Vec<Objective>,
     scraper: Scraper,
-    logs: String,
-    traces: String,
+    pub(crate) logs: String,
+    pub(crate) spans: Vec<Span>,
 }
 
 pub(crate) fn record(
@@ -78,7 +80,7 @@ pub(crate) fn record(
             objectives,
             scraper,
             logs: recorder.logs(),
-            traces: recorder.traces(),
+            spans: recorder.spans(),
         }
     })
 }
@@ -113,7 +115,10 @@ impl Evidence {
             ("dashboard.json", summary.to_string()),
             ("metrics.prom", self.scraper.exposition()),
             ("logs.jsonl", self.logs),
-            ("traces.jsonl", self.traces),
+            (
+                "traces.jsonl",
+                self.spans.iter().map(Span::to_json_line).collect(),
+            ),
         ]
     }
 }

@@ -4,7 +4,7 @@ use std::fmt::Debug;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 use tokio::time::Instant;
 use tracing::field::{Field, Visit};
 use tracing::span::{Attributes, Id, Record};
@@ -71,30 +71,29 @@ impl Recorder {
         lock(&self.state).logs.concat()
     }
 
-    /// Returns the spans, with one JSON object per line.
-    pub(super) fn traces(&self) -> String {
+    /// Returns the spans, in the order of their creation.
+    pub(super) fn spans(&self) -> Vec<super::Span> {
         let state = lock(&self.state);
         let spans = state.spans.iter().enumerate();
-        let lines = spans
+        let spans = spans
             .filter(|(_, span)| span.is_traced())
             .map(|(id, span)| {
                 let mut attributes = span.fields.0.clone();
                 let name = attributes.remove(NAME_FIELD);
+                let name = name.as_ref().and_then(Value::as_str);
                 let status = attributes.get("status").and_then(Value::as_u64);
-                let line = json!({
-                    "trace_id": hex_id(span.root),
-                    "span_id": hex_id(id),
-                    "parent_id": span.parent.map(hex_id),
-                    "name": name.unwrap_or_else(|| span.metadata.name().into()),
-                    "start": timestamp(span.start),
-                    "start_ms": span.start.as_millis() as u64,
-                    "duration_ms": span.end.map(|end| (end - span.start).as_millis() as u64),
-                    "error": span.failed || attributes.contains_key("error") || status >= Some(500),
-                    "attributes": attributes,
-                });
-                format!("{line}\n")
+                super::Span {
+                    trace_id: hex_id(span.root),
+                    id: hex_id(id),
+                    parent_id: span.parent.map(hex_id),
+                    name: name.unwrap_or(span.metadata.name()).into(),
+                    start: span.start,
+                    duration: span.end.map(|end| end - span.start),
+                    failed: span.failed || attributes.contains_key("error") || status >= Some(500),
+                    attributes,
+                }
             });
-        lines.collect()
+        spans.collect()
     }
 }
 

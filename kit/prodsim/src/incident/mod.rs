@@ -3,6 +3,7 @@
 mod action;
 mod cause;
 mod controls;
+mod on_call;
 mod replay_hint;
 mod response;
 
@@ -11,6 +12,7 @@ use std::rc::Rc;
 
 pub use cause::cause;
 pub(crate) use controls::Controls;
+pub use on_call::OnCall;
 #[cfg(test)]
 pub(crate) use response::Request;
 
@@ -47,6 +49,7 @@ pub struct Incident {
     custom_actions: Vec<Declared>,
 }
 
+#[derive(Clone)]
 struct Scenario {
     name: String,
     description: String,
@@ -55,7 +58,7 @@ struct Scenario {
     paged_at: u64,
     /// The contents of [`MITIGATION_FILE`], if it applies to this scenario.
     mitigation: Option<String>,
-    replay: Box<dyn Fn(&Simulation) -> Replay<'_>>,
+    replay: Rc<dyn Fn(&Simulation) -> Replay<'_>>,
 }
 
 /// A rollback, flag or action that is specific to an incident.
@@ -133,7 +136,7 @@ impl Incident {
             seed,
             paged_at: 0,
             mitigation: None,
-            replay: Box::new(move |sim| {
+            replay: Rc::new(move |sim| {
                 let replay = Rc::clone(&replay);
                 Box::pin(async move { replay(sim).await.into_objectives() })
             }),
@@ -198,23 +201,20 @@ impl Incident {
             Err(why) => panic!("{why}"),
         };
         let _hint = replay_hint::print_on_panic(self.exercise, &scenario.name);
-        let steps = match self.saved_steps(scenario) {
-            Ok(steps) => steps,
-            Err(why) => panic!("{why}"),
-        };
-        assert!(
-            scenario.mitigation.is_none() || !steps.is_empty(),
-            "the incident hasn't been mitigated: add your actions to {MITIGATION_FILE}"
-        );
-        let result = crate::run(scenario.seed, async |sim| {
-            self.take_steps(sim, &steps);
-            let objectives = (scenario.replay)(sim).await;
-            controls::check_taken(sim, &steps).map(|()| objectives)
-        });
-        match result {
+        let steps = self.required_steps(scenario);
+        match self.replay(scenario, &steps) {
             Ok(objectives) => assert_met(&objectives),
             Err(why) => panic!("{why}"),
         }
+    }
+
+    /// Returns a scenario's objectives, or why one of the steps was impossible.
+    fn replay(&self, scenario: &Scenario, steps: &[Step]) -> Result<Vec<Objective>, String> {
+        crate::run(scenario.seed, async |sim| {
+            self.take_steps(sim, steps);
+            let objectives = (scenario.replay)(sim).await;
+            controls::check_taken(sim, steps).map(|()| objectives)
+        })
     }
 
     #[track_caller]
@@ -229,6 +229,20 @@ impl Incident {
                 let names: Vec<&str> = self.scenarios.iter().map(|it| &*it.name).collect();
                 format!("there is no scenario \"{name}\"; choose {}", one_of(&names))
             })
+    }
+
+    /// Like [`Self::saved_steps`], but panics if the scenario's mitigation is missing or invalid.
+    #[track_caller]
+    fn required_steps(&self, scenario: &Scenario) -> Vec<Step> {
+        let steps = match self.saved_steps(scenario) {
+            Ok(steps) => steps,
+            Err(why) => panic!("{why}"),
+        };
+        assert!(
+            scenario.mitigation.is_none() || !steps.is_empty(),
+            "the incident hasn't been mitigated: add your actions to {MITIGATION_FILE}"
+        );
+        steps
     }
 
     /// Parses the actions in the scenario's mitigation file.

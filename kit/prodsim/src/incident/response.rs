@@ -1,8 +1,10 @@
 //! Collects the evidence for the scenario and the actions that the learner chose, and writes
 //! `response.json`, which compares them with doing nothing.
 
+use std::cell::Cell;
 use std::future::poll_fn;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::rc::Rc;
 use std::task::Poll;
 use std::time::Duration;
 use std::{env, mem};
@@ -18,6 +20,25 @@ const RESPONSE: &str = "response.json";
 /// include its last request.
 const AFTERMATH: Duration = Duration::from_secs(10);
 
+type DashboardReader = Box<dyn FnOnce(&Dashboard)>;
+
+thread_local! {
+    /// Replaces the next call to [`Incident::collect_evidence`] on this thread.
+    static READER: Cell<Option<DashboardReader>> = const { Cell::new(None) };
+}
+
+/// Runs an evidence test, but passes its dashboard to `read` instead of collecting its evidence.
+pub(super) fn with_dashboard<T: 'static>(
+    evidence_test: fn(),
+    read: impl FnOnce(&Dashboard) -> T + 'static,
+) -> Option<T> {
+    let result = Rc::new(Cell::new(None));
+    let shared = Rc::clone(&result);
+    READER.set(Some(Box::new(move |it| shared.set(Some(read(it))))));
+    evidence_test();
+    result.take()
+}
+
 /// What the learner asked `backlings inspect` for.
 #[derive(Default)]
 pub(crate) struct Request {
@@ -30,15 +51,21 @@ impl Incident {
     /// Writes the evidence for `backlings inspect`. The dashboard's changes that have a negative
     /// time appear in every scenario, and the others only in the first.
     pub fn collect_evidence(&self, dashboard: &Dashboard) {
+        match READER.take() {
+            Some(read) => read(dashboard),
+            None => evidence::write(self.requested_evidence(dashboard)),
+        }
+    }
+
+    /// Returns the files that respond to the request in the environment.
+    pub(super) fn requested_evidence(&self, dashboard: &Dashboard) -> Vec<(&'static str, String)> {
         let request = Request {
             scenario: env::var("BACKLINGS_SCENARIO").ok(),
             actions: env::var("BACKLINGS_ACTIONS").ok(),
             query: env::var("BACKLINGS_PROMQL").ok(),
         };
         let files = self.evidence(dashboard, &request);
-        evidence::write(
-            files.unwrap_or_else(|why| vec![(RESPONSE, json!({ "error": why }).to_string())]),
-        );
+        files.unwrap_or_else(|why| vec![(RESPONSE, json!({ "error": why }).to_string())])
     }
 
     /// Returns the name and contents of each file, or what is wrong with the request.
@@ -54,7 +81,8 @@ impl Incident {
             None => self.saved_steps(scenario)?,
         };
         let mut dashboard = dashboard.clone();
-        (dashboard.changes).retain(|change| change.at < 0 || scenario.name == first.name);
+        let is_outage = Rc::ptr_eq(&scenario.replay, &first.replay);
+        (dashboard.changes).retain(|change| change.at < 0 || is_outage);
         let (mut objectives, mut available, mut taken) = (Vec::new(), Vec::new(), Ok(()));
         let recorded = evidence::record(scenario.seed, async |sim| {
             self.take_steps(sim, &steps);
@@ -173,7 +201,7 @@ async fn measure(sim: &Simulation, scenario: &Scenario) -> Vec<Objective> {
     vec![Objective::new(&scenario.description, measured, met)]
 }
 
-fn changes(sim: &Simulation) -> impl Iterator<Item = Change> {
+pub(super) fn changes(sim: &Simulation) -> impl Iterator<Item = Change> {
     let changes = mem::take(&mut *lock(&sim.dependencies.controls.changes));
     changes.into_iter().map(|(at, kind, summary)| Change {
         at: at.cast_signed(),

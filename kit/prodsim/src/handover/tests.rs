@@ -1,0 +1,183 @@
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use super::{Fault, Findings, Handover, Recording};
+use crate::{Change, ChangeKind, Span, Trace};
+
+const LOG_LINE: &str = r#"{"timestamp":"2026-03-10T14:00:30.000Z","message":"table full"}"#;
+const TRUE: [(&str, &str); 5] = [
+    ("cause", "degraded instance"),
+    ("affected", "api-2"),
+    ("began", "14:00:30"),
+    ("trigger", "log-shipper v3.1"),
+    ("evidence", "abcdef31"),
+];
+
+/// One request per second. From 14:00:31 on, those for an offer fail on `api-2`.
+fn outage() -> Recording {
+    let request = |second: u64| {
+        let id = format!("abcdef{second:02}00000000");
+        let status = if second > 30 && second % 4 == 3 {
+            502
+        } else {
+            200
+        };
+        let attributes = [
+            ("uri".into(), "/".into()),
+            ("status".into(), status.into()),
+            ("pod".into(), format!("api-{}", 1 + second % 2).into()),
+        ];
+        Span {
+            trace_id: id.clone(),
+            id,
+            name: ["GET /books/:id", "GET /books/:id/offer"][usize::from(second % 4 > 1)].into(),
+            start: Duration::from_secs(second),
+            attributes: attributes.into_iter().collect(),
+            ..Span::default()
+        }
+    };
+    let change = |at, summary| Change {
+        at,
+        kind: ChangeKind::Deploy,
+        summary,
+        details: &[],
+    };
+    Recording {
+        service: "api",
+        changes: vec![
+            change(-60, "api v5.2.0"),
+            change(24, "log-shipper v3.1 on all nodes"),
+        ],
+        logs: LOG_LINE.into(),
+        traces: Trace::group((0..60).map(request).collect()),
+    }
+}
+
+fn findings() -> Findings {
+    Findings {
+        faults: &[Fault::DegradedInstance],
+        onset: 30,
+        triggers: &["log-shipper"],
+        log_lines: &["table full"],
+        ..Findings::default()
+    }
+}
+
+/// Reviews the true handover with some of its values replaced.
+fn review(findings: &Findings, edits: &[(&str, &str)]) -> Result<(), String> {
+    let lines = TRUE.map(|(name, value)| {
+        let value = edits
+            .iter()
+            .find(|it| it.0 == name)
+            .map_or(value, |it| it.1);
+        format!("{name}: {value}\r\n")
+    });
+    let text = format!(
+        "# A comment\n{}Notes: Any prose.\nCause: a node.",
+        lines.concat()
+    );
+    findings.review(&Handover::parse(&text)?, &outage(), || None)
+}
+
+/// Checks values that are separated by `|`.
+fn check(field: &str, accepted: &str, rejected: &str) {
+    for value in accepted.split('|') {
+        assert_eq!(review(&findings(), &[(field, value)]), Ok(()), "{value}");
+    }
+    for value in rejected.split('|') {
+        assert!(review(&findings(), &[(field, value)]).is_err(), "{value}");
+    }
+}
+
+#[test]
+fn the_cause_is_exactly_one_kind() {
+    check(
+        "cause",
+        "Degraded-Instance|`degraded_instance`|a gray failure (not a deadlock)",
+        "|deadlock|deadlock or degraded instance|gremlins",
+    );
+}
+
+#[test]
+fn any_true_description_of_what_is_affected_is_accepted() {
+    check(
+        "affected",
+        "API2|pod=\"api-2\"|all requests to api-2|api-2, not api-1|api-2 (api-1 is fine)|offers|\
+         GET /books/{id}/offer|/books/ID/offer|/books/7/offer|/offer|/books/*|\n  - api-2",
+        "api-1|api-1, api-2|api-22|everything|api|nothing|/books/:id|POST /offer|/offer, /cart",
+    );
+}
+
+#[test]
+fn nothing_is_affected_by_a_false_alert() {
+    let harmless = Findings {
+        is_harmed: |_| false,
+        shows_fault: Trace::is_error,
+        ..findings()
+    };
+    assert_eq!(
+        review(&harmless, &[("affected", "Nothing is affected")]),
+        Ok(())
+    );
+    assert!(review(&harmless, &[]).is_err());
+}
+
+#[test]
+fn a_time_can_be_written_in_the_usual_ways() {
+    check(
+        "began",
+        "14:00:25|~14:00:36 UTC|2026-03-10T14:00:31.250Z|2026-03-10 14:00:31|2:00:30 PM|14.00.30|\
+         1773151230|1773151230000|30s",
+        "14:00:24|14:00:37|14:00|2:00:30|30|soon|99999999999999999999",
+    );
+}
+
+#[test]
+fn a_trigger_can_be_named_by_any_distinctive_part() {
+    check(
+        "trigger",
+        "the Log Shipper|3.1|the deploy at 14:00:24|shipper # not the api v5.2.0",
+        "none|api v5.2.0|a deploy|gremlins",
+    );
+}
+
+#[test]
+fn a_citation_has_to_show_the_fault() {
+    check(
+        "evidence",
+        &format!("trace ABCDEF3500000000|{LOG_LINE}|14:00:30.000 table full|abcdef30, abcdef31"),
+        "abcdef30|abc|table full|14:00:30.000|abcdef01 abcdef02 abcdef03 abcdef31",
+    );
+}
+
+#[test]
+fn without_a_real_citation_every_guess_gets_the_same_response() {
+    let invented = ("evidence", "12345678");
+    let guesses = [
+        ("cause", "deadlock"),
+        ("affected", "api-1"),
+        ("began", "14:00:00"),
+        ("trigger", "none"),
+    ];
+    for guess in guesses {
+        assert_eq!(
+            review(&findings(), &[invented, guess]),
+            review(&findings(), &[invented])
+        );
+    }
+}
+
+#[test]
+fn a_rejection_can_name_any_of_the_wrong_findings() {
+    let rejections = BTreeSet::from_iter((10..60).map(|second| {
+        let began = format!("14:01:{second}");
+        let edits = [
+            ("cause", "deadlock"),
+            ("began", &began),
+            ("evidence", "abcdef30"),
+        ];
+        review(&findings(), &edits).unwrap_err()
+    }));
+    assert_eq!(rejections.len(), 3);
+    assert!(!rejections.iter().any(|it| it.contains(char::is_numeric)));
+}
