@@ -1,6 +1,8 @@
 //! Tests production incidents and `backlings inspect`, using the example that `dev new` creates.
 
 mod on_call;
+#[cfg(unix)]
+mod without_rust;
 
 use std::fs;
 use std::path::PathBuf;

@@ -598,9 +598,10 @@ fn check_alert(scenario: &str, should_page: bool) {
     );
     let dir = env::temp_dir().join(format!("{EXERCISE}-{}-{scenario}", process::id()));
     fs::create_dir_all(&dir).expect("could not create a temporary directory");
+    let prefix = env::var("BACKLINGS_TEST_PREFIX").unwrap_or_default();
     let output = Command::new(env::current_exe().expect("could not find the test binary"))
         .args([
-            "tests::collect_evidence",
+            &format!("{prefix}tests::collect_evidence"),
             "--exact",
             "--ignored",
             "--nocapture",

@@ -1,0 +1,39 @@
+//! The on-call version's targets and findings. Reading this file will spoil the investigation.
+
+use prodsim::OnCall;
+use prodsim::handover::{Fault, Findings};
+
+include!("scenarios.rs");
+
+fn on_call() -> OnCall {
+    OnCall::new(incident(), rust_evidence, learner_files::read_bytes)
+        .at_most(0, 200, "requests fail")
+        .excusing(1)
+}
+
+fn findings() -> Findings {
+    Findings {
+        faults: &[Fault::CacheStampede],
+        onset: 40,
+        triggers: &["v5.2.1"],
+        shows_fault: |trace| trace.root().took_over(250) || trace.mentions("miss"),
+        log_lines: &["\"loading\""],
+        ..Findings::default()
+    }
+}
+
+#[test]
+fn the_incident_is_mitigated() {
+    on_call().check_mitigation();
+}
+
+#[test]
+fn the_handover_matches_the_evidence() {
+    on_call().check_handover(&findings());
+}
+
+#[test]
+#[ignore = "run by `backlings inspect`"]
+fn collect_evidence() {
+    on_call().collect_evidence();
+}
