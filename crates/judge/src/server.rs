@@ -91,7 +91,7 @@ pub fn build(
                     data: built.stage.data.clone(),
                     env: built.binary.env,
                     shell_env: Vec::new(),
-                    servers: Vec::new(),
+                    servers: exercise.needs().servers.to_vec(),
                     _lock: Lock::Exercise {
                         _stage: built.stage,
                     },

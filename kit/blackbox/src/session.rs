@@ -5,7 +5,7 @@ use std::net::TcpStream;
 use std::time::Duration;
 
 use crate::server_url::ServerUrl;
-use crate::wire::postgres::Message;
+use crate::wire::postgres::{Message, row};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -73,7 +73,7 @@ impl Session {
         let (mut rows, mut error) = (Vec::new(), None);
         loop {
             match self.receive() {
-                Ok((b'D', body)) => rows.push(row(&body).ok_or(io::ErrorKind::InvalidData)?),
+                Ok((b'D', body)) => rows.push(row(&body, "").ok_or(io::ErrorKind::InvalidData)?),
                 Ok((b'E', body)) => error = Some(server_error(&body)),
                 Ok((b'Z', _)) => return error.map_or(Ok(rows), Err),
                 Ok(_) => {}
@@ -84,12 +84,13 @@ impl Session {
     }
 
     /// Sends a message. The startup message is the only one whose `kind` is empty.
-    fn send(&mut self, kind: &[u8], body: &[u8]) -> io::Result<()> {
+    pub fn send(&mut self, kind: &[u8], body: &[u8]) -> io::Result<()> {
         let length = (body.len() as u32 + 4).to_be_bytes();
         self.0.get_mut().write_all(&[kind, &length, body].concat())
     }
 
-    fn receive(&mut self) -> io::Result<(u8, Vec<u8>)> {
+    /// Returns the type and the body of the next message.
+    pub fn receive(&mut self) -> io::Result<(u8, Vec<u8>)> {
         let message = Message::read(&mut self.0)?;
         Ok((message.kind(), message.body().into()))
     }
@@ -99,21 +100,6 @@ impl Drop for Session {
     fn drop(&mut self) {
         self.send(b"X", b"").ok();
     }
-}
-
-/// Decodes a `DataRow` message.
-fn row(body: &[u8]) -> Option<Vec<String>> {
-    let (count, mut rest) = body.split_first_chunk()?;
-    let mut columns = Vec::new();
-    for _ in 0..u16::from_be_bytes(*count) {
-        let (length, after) = rest.split_first_chunk()?;
-        // The length of NULL is -1.
-        let length = i32::from_be_bytes(*length).max(0) as usize;
-        let (value, after) = after.split_at_checked(length)?;
-        columns.push(String::from_utf8_lossy(value).into());
-        rest = after;
-    }
-    Some(columns)
 }
 
 /// Decodes an `ErrorResponse` message.
@@ -130,8 +116,8 @@ mod tests {
     #[test]
     fn a_row_is_text_and_null_is_empty() {
         let body = b"\0\x03\0\0\0\x0242\xff\xff\xff\xff\0\0\0\x01t";
-        assert_eq!(row(body).unwrap(), ["42", "", "t"]);
-        assert_eq!(row(&body[..body.len() - 1]), None);
+        assert_eq!(row(body, "").unwrap(), ["42", "", "t"]);
+        assert_eq!(row(&body[..body.len() - 1], ""), None);
     }
 
     #[test]

@@ -32,16 +32,24 @@ pub(super) fn run(context: &Context, lab: &Exercise, server: LabServer) -> anyho
 }
 
 fn instructions(lab: &Exercise, server: LabServer, endpoints: &[Endpoint]) -> String {
+    let uses_cargo = lab.needs().writes_rust();
+    let purpose = if uses_cargo {
+        "To run the tests with cargo, in"
+    } else {
+        "In"
+    };
     let mut text = format!(
         "{} {} is running. Press Ctrl-C to stop it and delete its data.\n\n\
-         To run the tests with cargo, in another terminal:\n\n",
+         {purpose} another terminal:\n\n",
         Style::stdout().sign(Mark::Passed),
         server.product()
     );
     for Endpoint { variable, url } in endpoints {
         text += &format!("  export {variable}={url}\n");
     }
-    text += &format!("  cargo test --test {}\n", lab.name);
+    if uses_cargo {
+        text += &format!("  cargo test --test {}\n", lab.name);
+    }
     if let Some(client) = client_command(server) {
         text += "\nTo connect with a client:\n\n";
         for Endpoint { variable, .. } in endpoints {

@@ -36,7 +36,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let exercise = context
         .exercise_to_open(options.exercise.as_deref(), "serve")?
         .clone();
-    if let Some(server) = exercise.lab_server() {
+    if let Some(server) = exercise.lab_server()
+        && !context.course.is_server(&exercise)?
+    {
         return lab::run(&context, &exercise, server);
     }
     labs::require_server(&exercise)?;
@@ -57,8 +59,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         .workspace
         .install_version(&context.course, &exercise)?;
     open::ticket(&context, &exercise)?;
-    let port = options
-        .port
+    let port = (exercise.lab_server().map(|_| 0))
+        .or(options.port)
         .or(own_port().filter(|_| exercise.edits_project()));
     let session = Session {
         port: free_port(port.unwrap_or(DEFAULT_PORT), &exercise)?,

@@ -16,6 +16,8 @@ use crate::{EnvironmentError, JudgeError};
 /// password each time. It is random, so one iteration is enough, which version 16 lets us choose.
 ///
 /// With the trap, `initdb` finishes before the script quits. Interrupting it leaks shared memory.
+///
+/// Some distributions package `pg_stat_statements` separately, so the script tries it out first.
 const PRIMARY: &str = r#"
 trap 'exit 1' QUIT
 printf '%s\n' "$PGPASSWORD" > password
@@ -26,6 +28,11 @@ esac
 "$BIN/initdb" --pgdata=data --username=postgres --pwfile=password --auth=password \
     --locale=C --encoding=UTF8 --no-sync $hashing
 printf '%s\n' "$SETTINGS" >> data/postgresql.conf
+if echo "LOAD 'pg_stat_statements'" |
+    "$BIN/postgres" --single -D data -c exit_on_error=on postgres > /dev/null 2>&1
+then
+    echo "shared_preload_libraries = pg_stat_statements" >> data/postgresql.conf
+fi
 exec "$BIN/postgres" -D data -p "$PORT"
 "#;
 

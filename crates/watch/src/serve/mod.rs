@@ -154,11 +154,12 @@ impl Session {
         Ok(())
     }
 
-    /// Returns whether the server is for the learner's scripts to inspect, so that a restart would
-    /// only change its paths and PIDs.
+    /// Returns whether the server is for the learner to inspect, so that a restart would only
+    /// change its paths and PIDs, or undo their experiments.
     fn serves_sample_data(&self) -> bool {
         let exercise = &self.exercise;
-        !exercise.edits_project() && exercise.needs().programs.contains(&Utility::Bash)
+        let runs_scripts = exercise.needs().programs.contains(&Utility::Bash);
+        exercise.lab_server().is_some() || runs_scripts && !exercise.edits_project()
     }
 
     /// Returns whether a save can't affect the running service, whose data a restart would delete.

@@ -47,3 +47,20 @@ pub fn read_frame(reader: &mut impl Read, mut frame: Vec<u8>) -> io::Result<Vec<
     }
     Ok(frame)
 }
+
+/// Decodes the body of a `DataRow` message, with `null` in place of each NULL.
+pub fn row(body: &[u8], null: &str) -> Option<Vec<String>> {
+    let (count, mut rest) = body.split_first_chunk()?;
+    let mut columns = Vec::new();
+    for _ in 0..u16::from_be_bytes(*count) {
+        let (length, after) = rest.split_first_chunk()?;
+        // The length of NULL is -1.
+        let (value, after) = match usize::try_from(i32::from_be_bytes(*length)) {
+            Ok(length) => after.split_at_checked(length)?,
+            Err(_) => (null.as_bytes(), after),
+        };
+        columns.push(String::from_utf8_lossy(value).into());
+        rest = after;
+    }
+    Some(columns)
+}

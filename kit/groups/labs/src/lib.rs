@@ -1,0 +1,1 @@
+//! Tests of SQL and Lua on real servers.
