@@ -119,7 +119,7 @@ fn random_line(rng: &mut Rng) -> String {
     let network = rng.pick(&["10.0.0.", "10.0.0.", "10.0.0.1", "9.8.0.", "2001:db8::"]);
     let host = rng.range(1..=4);
     let user = rng.pick(&["-", "-", "ann"]);
-    let minute = rng.pick(&["00:00", "09:08", "09:14", "09:59", "10:14", "23:05"]);
+    let minute = rng.pick(&["00:00", "09:08", "09:14", "09:59", "10:14", "23:59"]);
     let second = rng.below(60);
     let method = rng.pick(&["GET", "GET", "POST", "DELETE"]);
     let path = match rng.below(3) {
@@ -131,7 +131,7 @@ fn random_line(rng: &mut Rng) -> String {
     let query = rng.pick(&["", "", "?page=500", "?next=/cart?step=2", "?"]);
     let version = rng.pick(&["1.1", "2.0"]);
     let status = rng.pick(&[
-        200, 200, 305, 403, 404, 404, 404, 499, 500, 502, 503, 504, 599,
+        200, 200, 305, 403, 404, 404, 404, 499, 500, 501, 502, 503, 504, 599,
     ]);
     let size = rng.pick(&[0, 404, 500, 15030]);
     let longest = *rng.pick(&[90, 900, 30_000]);

@@ -16,9 +16,9 @@
 # 3. `fetch.sh URL SECONDS` follows redirects and prints the final body. It fails if the status is
 #    400 or higher, or if there is no response within SECONDS, which can be a fraction.
 # 4. `retry.sh URL` makes up to three GET requests, and prints the body once it gets a 200. It
-#    retries after the statuses 429, 500, 502, 503 and 504, waiting at least 1 second the first time
-#    and 2 seconds the second time. It fails after any other error status, or when no attempts are
-#    left.
+#    retries after the statuses 408, 429, 500, 502, 503 and 504, waiting at least 1 second the first
+#    time and 2 seconds the second time. It fails after any other error status, or when no attempts
+#    are left.
 #
 # Example: run `backlings serve bash_curl` to start a service, and set `url` as it shows.
 #    bash status.sh "$url/missing"                               404

@@ -48,6 +48,11 @@ fn post_json_sends_the_file_and_the_headers() {
 }
 
 #[test]
+fn post_json_accepts_any_status_below_400() {
+    check_successes("post_json.sh", "my order.json");
+}
+
+#[test]
 fn post_json_fails_without_retrying() {
     for status in [400, 503] {
         call(
@@ -74,6 +79,11 @@ fn fetch_follows_redirects_and_waits_for_the_body() {
 }
 
 #[test]
+fn fetch_accepts_any_status_below_400() {
+    check_successes("fetch.sh", "30");
+}
+
+#[test]
 fn fetch_fails_after_an_error() {
     for replies in [&[error(400)][..], &[Redirect("/a"), error(500)], &[Close]] {
         call("fetch.sh", &["30"], replies, |run, _| {
@@ -96,7 +106,7 @@ fn fetch_gives_up_on_a_slow_service() {
 
 #[test]
 fn retry_stops_at_a_success_or_a_permanent_error() {
-    for statuses in [&[200][..], &[404], &[501], &[503, 400]] {
+    for statuses in [&[200][..], &[404], &[501], &[505], &[503, 400]] {
         check_retries(statuses);
     }
 }
@@ -104,6 +114,7 @@ fn retry_stops_at_a_success_or_a_permanent_error() {
 #[test]
 fn retry_backs_off_after_temporary_errors() {
     check_retries(&[429, 500, 200]);
+    check_retries(&[408, 200]);
 }
 
 #[test]
@@ -183,6 +194,14 @@ fn expect_body(run: &Run) {
         run.stdout.trim_end(),
     )
     .exits_with(0);
+}
+
+fn check_successes(script: &str, argument: &str) {
+    for (status, body) in [(200, ""), (202, "queued"), (300, "choose one")] {
+        call(script, &[argument], &[Status(status, body)], |run, _| {
+            run.prints(body.lines()).exits_with(0);
+        });
+    }
 }
 
 fn check_retries(statuses: &[u16]) {

@@ -4,8 +4,9 @@
 # it, and the signal never gets past that script.
 #
 # `COMMAND...` stands for a command and its arguments. Each script ends by running that command
-# unchanged. A SIGTERM that is sent to the script must reach the command, and the caller must get
-# the command's exit status. You don't need `kill` or `trap`.
+# unchanged. The command inherits the script's environment, working directory and standard error,
+# and none of its output may be lost. A SIGTERM that is sent to the script must reach the command,
+# and the caller must get the command's exit status. You don't need `kill` or `trap`.
 #
 # Write three scripts. The first goes in this file, and the others are next to it.
 # 1. `launch.sh COMMAND...` prints `starting` on standard error, and then runs the command.

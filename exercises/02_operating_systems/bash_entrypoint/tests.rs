@@ -23,7 +23,7 @@ fn launch_hands_over_to_the_command() {
 fn with_defaults_fills_in_a_missing_port() {
     let mut shell = prepare("with_defaults.sh", &[("DATABASE_URL", URL)]);
     shell.run(&["printenv", "PORT"]).prints([8080]);
-    for (port, expected) in [("", 8080), ("3000", 3000)] {
+    for (port, expected) in [("", 8080), ("3000", 3000), ("0", 0)] {
         shell.set("PORT", port);
         shell.run(&["printenv", "PORT"]).prints([expected]);
     }
@@ -46,6 +46,10 @@ fn with_defaults_requires_a_database_url() {
 #[test]
 fn with_defaults_hands_over_to_the_command() {
     check_handover(prepare("with_defaults.sh", &[("DATABASE_URL", URL)]));
+    check_handover(prepare(
+        "with_defaults.sh",
+        &[("DATABASE_URL", URL), ("PORT", "3000")],
+    ));
 }
 
 #[test]
@@ -70,11 +74,18 @@ fn entrypoint_stops_after_a_failed_migration() {
         .run(&["echo", "running"])
         .prints_nothing()
         .exits_with(4);
+    shell.write("server.sh", "echo listening");
+    shell.write("migrate.sh", "exit 1");
+    shell.describe("The migration exited with status 1.");
+    shell.run(&[]).prints_nothing().exits_with(1);
 }
 
 #[test]
 fn entrypoint_hands_over_to_the_command() {
     check_handover(prepare("entrypoint.sh", &[]));
+    let shell = prepare("entrypoint.sh", &[("MIGRATE", "1")]);
+    shell.write("migrate.sh", "exit 0");
+    check_handover(shell);
 }
 
 #[test]
@@ -97,10 +108,8 @@ fn prepare(script: &str, variables: &[(&str, &str)]) -> Shell {
     shell
 }
 
-fn check_handover(shell: Shell) {
-    let run = shell.run(&["printf", r"[%s]\n", "two  words", "", "*"]);
-    run.prints_exactly(["[two  words]", "[]", "[*]"])
-        .exits_with(0);
+fn check_handover(mut shell: Shell) {
+    shell.check_wrapper(&[], |_, run| run.stdout.clone());
     shell.run(&["sh", "-c", "exit 7"]).exits_with(7);
     shell.run(&["false"]).exits_with(1);
     check_sigterm(shell, &SERVER, &[]);

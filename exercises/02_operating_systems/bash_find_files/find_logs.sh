@@ -3,10 +3,10 @@
 # A disk is filling up, and you want to know what is on it before anyone deletes anything. Your
 # scripts only print names.
 #
-# Each script considers the regular files at any depth below DIR, including hidden ones, and ignores
-# symbolic links. It prints paths as `find` does, starting with DIR, and prints nothing if no file
-# qualifies. Names can contain spaces, quotes and backslashes. No two files have the same size or
-# modification time.
+# Each script considers the regular files at any depth below DIR, including hidden and binary ones,
+# and ignores symbolic links. It prints paths as `find` does, starting with DIR, and prints nothing
+# if no file qualifies. Names can contain spaces, quotes and backslashes. No two files have the same
+# size or modification time.
 #
 # Write five scripts. The first goes in this file, and the others are next to it.
 # 1. `find_logs.sh DIR` prints the files whose names end in `.log`, in any order.

@@ -1,8 +1,11 @@
 use std::cmp::Reverse;
 use std::fs::{self, FileTimes};
+use std::sync::LazyLock;
 use std::time::{Duration, SystemTime};
 
 use shellbed::Shell;
+
+const HOUR: u64 = 3600;
 
 #[test]
 fn find_logs_lists_regular_files_by_suffix() {
@@ -15,7 +18,7 @@ fn find_logs_lists_regular_files_by_suffix() {
 #[test]
 fn files_containing_searches_for_literal_text() {
     check("files_containing.sh", |shell, dir, files| {
-        for text in ["total", "10.0.0.1", "-v", "disk [sda]"] {
+        for text in ["total", "10.0.0.1", "-v", "disk [sda]", r"C:\tmp"] {
             let found = files.iter().filter(|it| it.text.contains(text));
             shell
                 .run(&[dir, text])
@@ -42,8 +45,8 @@ fn oldest_compares_modification_times() {
         if files.is_empty() {
             shell.run(&[dir]).prints_nothing();
         }
-        files.sort_by_key(|it| Reverse(it.hours));
-        for (path, deleted) in paths(&files).zip(0..4) {
+        files.sort_by_key(|it| Reverse(it.age));
+        for (path, deleted) in paths(&files).zip(0..5) {
             if deleted > 0 {
                 shell.describe(format!(
                     "The test has deleted the oldest {deleted} of the files."
@@ -59,12 +62,12 @@ fn oldest_compares_modification_times() {
 fn stale_files_end_with_a_nul_byte() {
     check("stale_files.sh", |shell, dir, mut files| {
         if dir == "my files" {
-            let odd = file("my files/two\nlines", 10, 500, "");
+            let odd = file("my files/two\nlines", 10, 500 * HOUR, "");
             odd.create(shell);
             files.push(odd);
         }
-        for days in [7, 1] {
-            let stale = files.iter().filter(|it| it.hours > days * 24);
+        for days in [7, 1, 400] {
+            let stale = files.iter().filter(|it| it.age > days * 24 * HOUR);
             let run = shell.run(&[dir, &days.to_string()]);
             run.has_items(
                 stale.map(|it| format!("{}\0", it.path)),
@@ -90,40 +93,53 @@ fn serve_until_stopped() {
 struct File {
     path: &'static str,
     bytes: usize,
-    hours: u64,
+    /// The seconds since the last modification.
+    age: u64,
     text: &'static str,
 }
 
-const fn file(path: &'static str, bytes: usize, hours: u64, text: &'static str) -> File {
+const fn file(path: &'static str, bytes: usize, age: u64, text: &'static str) -> File {
     File {
         path,
         bytes,
-        hours,
+        age,
         text,
     }
 }
 
-const FILES: [File; 14] = [
-    file("data/app.log", 900, 1, ""),
-    file("data/old/May report.csv", 80, 720, "total"),
-    file("my files/api.log", 1000, 23, "10.0.0.1\n10.0.0.1"),
-    file("my files/api.log.1", 999, 25, "10a0b0c1"),
-    file("my files/catalog", 20_000, 167, "TOTAL, disk s"),
-    file("my files/SETUP.LOG", 1001, 169, "curl -v"),
-    file("my files/total", 3000, 2, "disk"),
-    file("my files/new.log", 0, 3, ""),
-    file("my files/.cache/.a.log", 70, 9000, "subtotals"),
+const FILES: [File; 16] = [
+    file("data/app.log", 900, HOUR, ""),
+    file("data/old/May report.csv", 80, 720 * HOUR, "total"),
+    file(
+        "my files/api.log",
+        1000,
+        24 * HOUR - 900,
+        "10.0.0.1\n10.0.0.1",
+    ),
+    file("my files/api.log.1", 999, 24 * HOUR + 300, "10a0b0c1"),
+    file("my files/catalog", 20_000, 167 * HOUR, "TOTAL, disk s"),
+    file("my files/SETUP.LOG", 1001, 169 * HOUR, "curl -v"),
+    file("my files/total", 3000, 2 * HOUR, "disk"),
+    file("my files/new.log", 0, 3 * HOUR, ""),
+    file("my files/.cache/.a.log", 70, 9000 * HOUR, "subtotals"),
     file(
         "my files/a/b/c/d/two  spaces.log",
         100_000,
-        20_000,
+        20_000 * HOUR,
         "disk [sda]",
     ),
-    file("my files/Zoë's 100%: final", 95, 800, "total"),
-    file(r"my files/old.log/back\slash", 96, 4000, "10.0.0.12"),
+    file("my files/Zoë's 100%: final", 95, 800 * HOUR, "total"),
+    file(
+        r"my files/old.log/back\slash",
+        96,
+        9000 * HOUR - 2,
+        "10.0.0.12",
+    ),
+    file("my files/core dump", 60, 9000 * HOUR + 2, "\0total C:\\tmp"),
+    file("my files/b \"draft\" ", 61, 9000 * HOUR + 4, ""),
     // An unquoted `*.log` matches this file, and a link leads to the next one.
-    file("outside.log", 50, 30_000, "total"),
-    file("elsewhere/big.log", 200_000, 30_001, "total"),
+    file("outside.log", 50, 30_000 * HOUR, "total"),
+    file("elsewhere/big.log", 200_000, 30_001 * HOUR, "total"),
 ];
 
 impl File {
@@ -132,12 +148,13 @@ impl File {
             self.path,
             self.text.to_string() + &" ".repeat(self.bytes - self.text.len()),
         );
-        set_age(shell, self.path, self.hours);
+        set_age(shell, self.path, self.age);
     }
 }
 
-fn set_age(shell: &Shell, path: &str, hours: u64) {
-    let time = SystemTime::now() - Duration::from_secs(hours * 3600);
+fn set_age(shell: &Shell, path: &str, age: u64) {
+    static NOW: LazyLock<SystemTime> = LazyLock::new(SystemTime::now);
+    let time = *NOW - Duration::from_secs(age);
     let file = fs::File::open(shell.path(path)).unwrap();
     file.set_times(FileTimes::new().set_modified(time)).unwrap();
 }
@@ -147,7 +164,10 @@ fn create_files(shell: &Shell) {
     shell
         .eval("mkdir empty && ln -s ../outside.log ../elsewhere 'my files'")
         .exits_with(0);
-    set_age(shell, "my files/old.log", 40_000);
+    shell
+        .eval("touch -h -t 200001010000 'my files/outside.log'")
+        .exits_with(0);
+    set_age(shell, "my files/old.log", 40_000 * HOUR);
 }
 
 fn paths(files: &[File]) -> impl Iterator<Item = &str> {

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use shellbed::Shell;
 
 const FILE: &str = "all pods.jsonl";
-const ODD_ID: &str = r#"job "7".*"#;
+const ODD_ID: &str = r#"job\t "7".*"#;
 
 #[test]
 fn error_messages_are_plain_text() {
@@ -28,7 +28,7 @@ fn follow_request_prints_one_request_in_order() {
     };
     let mut shell = Shell::new("follow_request.sh");
     check_sample(&shell, &["app.jsonl", "r1"], |lines| model(lines, "r1"));
-    for id in ["r1", ODD_ID] {
+    for id in ["r1", ODD_ID, "null", "007", ""] {
         shell.check_log(&[FILE, id], &random_log(&[]), |lines| model(lines, id));
     }
 }
@@ -73,6 +73,8 @@ fn errors_by_service_skips_invalid_lines() {
         r#"{"level":"error","service":"pay","http":{"ms":7}"#,
         "",
         "137",
+        r#"[{"level":"error","service":"api"}]"#,
+        r#"retrying {"level":"error","service":"api"}"#,
     ];
     let mut shell = Shell::new("errors_by_service.sh");
     check_sample(&shell, &["app.jsonl"], model);
@@ -110,6 +112,7 @@ fn random_log(other_lines: &[&str]) -> String {
 fn random_entry(rng: &mut Rng, index: usize) -> String {
     let messages = [
         "no error",
+        "-n",
         "retry of r1",
         r#"bad name "Zoë""#,
         r"no C:\tmp, 100%",
@@ -129,7 +132,7 @@ fn random_entry(rng: &mut Rng, index: usize) -> String {
         ),
         ("msg", json!(rng.pick(&messages))),
     ];
-    let id = rng.pick(&["r1", "r1", "R1", "r12", ODD_ID]);
+    let id = rng.pick(&["r1", "r1", "R1", "r12", "007", ODD_ID]);
     fields.extend(match index % 5 {
         0 => vec![
             ("req", json!(format!("r1{index}"))),

@@ -101,17 +101,21 @@ fn start_network(shell: &mut Shell) -> ([(u32, u16); 2], u32) {
 }
 
 /// Returns the writers' PIDs.
-fn start_log_users(shell: &mut Shell) -> [u32; 3] {
+fn start_log_users(shell: &mut Shell) -> [u32; 4] {
     let writers = [
         shell.process("api", "exec 2>>'my app.log' 3>>'my app.log'"),
         shell.process("cron", "exec 42>>'my app.log'"),
         shell.process("editor", "exec 3<>'my app.log'"),
+        shell.lock_holder("importer", "my app.log"),
     ];
     shell.process(
         "archiver",
         "mkdir copy; exec 3<'my app.log' 4>'my app.log.1' 5>'copy/my app.log'",
     );
-    shell.describe("api and cron write 'my app.log', archiver reads it, and editor does both.");
+    shell.describe(
+        "api and cron write 'my app.log', archiver reads it, and editor does both.\n\
+         importer writes it and holds a lock on it.",
+    );
     writers
 }
 
@@ -121,12 +125,14 @@ fn start_holders(shell: &mut Shell) -> (String, [u32; 2]) {
     shell.label(process::id(), "N");
     let path = format!("old logs/{name}");
     shell.write(&path, "");
+    let other = format!("old logs/2025/{name}");
+    shell.write(&other, "");
     let holders = [
         shell.process("writer", &format!("exec 3>>'{path}' 4>&3")),
-        shell.process("reader", &format!("exec 3<'{path}'")),
+        shell.process("reader", &format!("exec 42<'{other}'")),
     ];
     let similar = format!(
-        "exec 3>'{path}.1' 4>'old logs/web{name}' 5>'{}'",
+        "exec 3>'{path}.1' 4>'old logs/web{name}' 5>'{}' 6>'old logs/my {name}'",
         path.replace('.', "-")
     );
     shell.process("bystander", &similar);
@@ -134,8 +140,8 @@ fn start_holders(shell: &mut Shell) -> (String, [u32; 2]) {
     shell.write(&path, "");
     shell.process("successor", &format!("exec 3>>'{path}'"));
     shell.describe(
-        "writer and reader hold the deleted 'old logs/app<N>.log', and successor holds\n\
-         a new file at that path. bystander holds deleted files with similar names.",
+        "writer and reader hold deleted files named app<N>.log, and successor holds\n\
+         a new file with that name. bystander holds deleted files with similar names.",
     );
     (name, holders)
 }

@@ -4,7 +4,8 @@
 # exits with status 137. You want a diagnostic script for each symptom.
 #
 # `COMMAND...` stands for a command and its arguments, which your script must run once and
-# unchanged. No script needs to send a signal.
+# unchanged. The command inherits the script's environment, working directory and standard error,
+# and none of its output may be lost. No script needs to send a signal.
 #
 # Write four scripts. The first goes in this file, and the others are next to it.
 # 1. `count_fds.sh PID` prints how many file descriptors the process has open. Only numbered

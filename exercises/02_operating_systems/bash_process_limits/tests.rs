@@ -1,6 +1,5 @@
 use shellbed::Shell;
 
-const PRINT_ARGUMENTS: [&str; 5] = ["printf", r"[%s]\n", "two  words", "", "*"];
 const LEAK: &str = r#"for fd in {90..119}; do eval "exec $fd>>app.log"; done"#;
 
 #[test]
@@ -30,11 +29,16 @@ fn with_fd_limit_sets_only_the_soft_limit() {
 }
 
 #[test]
+fn with_fd_limit_can_raise_the_soft_limit() {
+    Shell::new("with_fd_limit.sh")
+        .eval(r#"ulimit -Sn 64; bash -u with_fd_limit.sh 100 bash -c "ulimit -Sn""#)
+        .prints([100]);
+}
+
+#[test]
 fn with_fd_limit_passes_on_the_arguments_and_the_status() {
-    let shell = Shell::new("with_fd_limit.sh");
-    shell
-        .run(&[&["64"], &PRINT_ARGUMENTS[..]].concat())
-        .prints_exactly(["[two  words]", "[]", "[*]"]);
+    let mut shell = Shell::new("with_fd_limit.sh");
+    shell.check_wrapper(&["64"], |_, run| run.stdout.clone());
     shell.run(&["64", "sh", "-c", "exit 7"]).exits_with(7);
 }
 
@@ -60,6 +64,7 @@ fn zombies_are_the_exited_children_of_one_parent() {
     let mut shell = Shell::new("zombies.sh");
     let parents = [("worker", 2), ("cron", 1), ("api", 0)];
     let parents = parents.map(|(name, zombies)| shell.parent_of_zombies(name, zombies));
+    shell.describe("To inspect such processes, run `backlings serve bash_process_limits`.");
     for (parent, zombies) in &parents {
         shell
             .run(&[&parent.to_string()])
@@ -94,10 +99,11 @@ fn explain_exit_describes_each_status() {
 
 #[test]
 fn explain_exit_runs_real_commands() {
-    let shell = Shell::new("explain_exit.sh");
-    shell
-        .run(&PRINT_ARGUMENTS)
-        .prints_exactly(["[two  words]", "[]", "[*]", "ok"]);
+    let mut shell = Shell::new("explain_exit.sh");
+    shell.run(&["echo", "hello"]).prints(["hello", "ok"]);
+    shell.check_wrapper(&[], |_, run| {
+        run.stdout.trim_end().trim_end_matches("ok").into()
+    });
     shell
         .run(&["./no-such-program"])
         .prints(["not found"])

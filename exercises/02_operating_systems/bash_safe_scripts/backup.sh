@@ -4,8 +4,9 @@
 # its scripts with ones that notice a failure.
 #
 # `COMMAND...` stands for a command and its arguments, which your script must run once and
-# unchanged. Any argument can contain spaces or `*`. A script exits with status 0 if all went well.
-# None of them needs `rm` or `kill`.
+# unchanged. The command inherits the script's environment, working directory and standard error,
+# and none of its output may be lost. Any argument can contain spaces or `*`. A script exits with
+# status 0 if all went well, and only then. None of them needs `rm` or `kill`.
 #
 # Write four scripts. The first goes in this file, and the others are next to it.
 # 1. `backup.sh FILE...` copies each FILE to FILE.bak. A name can start with `-`. If a copy fails,

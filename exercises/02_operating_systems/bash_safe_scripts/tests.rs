@@ -2,9 +2,6 @@ use std::fs;
 
 use shellbed::Shell;
 
-/// A command whose output changes if its arguments are split, expanded or dropped.
-const REPORT: [&str; 5] = ["report", "two  words", "*", "", "it's"];
-const OUTPUT: &str = "[two  words]\n[*]\n[]\n[it's]\n\n";
 const FILE: &str = "my site/prices.txt";
 
 #[test]
@@ -50,18 +47,12 @@ fn backup_notices_that_it_cannot_write_a_copy() {
 
 #[test]
 fn compress_saves_the_output() {
-    let shell = with_commands("compress.sh");
+    let mut shell = with_commands("compress.sh");
     shell.write("my dump.gz", "an earlier archive");
-    let run = shell.run(&[&["my dump.gz"], &REPORT[..]].concat());
-    let saved = shell.eval("gzip -dc 'my dump.gz'").stdout;
-    run.expect("wrote the wrong archive", OUTPUT, saved)
-        .prints(["saved"])
-        .exits_with(0);
-    run.expect(
-        "didn't run the command once",
-        "report\n",
-        shell.read("calls"),
-    );
+    shell.check_wrapper(&["my dump.gz"], |shell, run| {
+        run.prints(["saved"]);
+        shell.eval("gzip -dc 'my dump.gz'").stdout
+    });
     shell
         .run(&["empty.gz", "true"])
         .prints(["saved"])
@@ -87,20 +78,23 @@ fn compress_notices_a_failure_at_either_end() {
 
 #[test]
 fn with_lock_holds_the_lock_during_the_command() {
-    let shell = with_lock(0);
-    let run = shell.run(&REPORT);
+    let mut shell = with_lock(0);
+    let run = shell.run(&["report"]);
     run.expect(
         "made the wrong calls",
         "acquire_lock\nreport\nrelease_lock\n",
         shell.read("calls"),
     );
-    run.expect("changed the command or its output", OUTPUT, &run.stdout)
-        .exits_with(0);
+    shell.check_wrapper(&[], |_, run| run.stdout.clone());
 }
 
 #[test]
 fn with_lock_releases_the_lock_after_a_failure_or_sigterm() {
-    for (command, status) in [("fail_halfway", 3), ("get_terminated", 143)] {
+    for (command, status) in [
+        ("fail_halfway", 3),
+        ("no_such_program", 127),
+        ("get_terminated", 143),
+    ] {
         let shell = with_lock(0);
         // Process 0 is the script's own process group.
         shell.program("get_terminated", "kill -s TERM 0");
@@ -129,15 +123,9 @@ fn with_lock_leaves_another_jobs_lock_alone() {
 
 #[test]
 fn publish_creates_the_file() {
-    let shell = with_commands("publish.sh");
-    let run = shell.run(&[&["new.txt"], &REPORT[..]].concat());
-    run.expect("wrote the wrong contents", OUTPUT, shell.read("new.txt"))
-        .exits_with(0);
-    run.expect(
-        "didn't run the command once",
-        "report\n",
-        shell.read("calls"),
-    );
+    let mut shell = with_commands("publish.sh");
+    fs::create_dir(shell.path("my site")).unwrap();
+    shell.check_wrapper(&[FILE], |shell, _| shell.read(FILE));
     let run = shell.run(&["new.txt", "true"]);
     run.expect("wrote the wrong contents", "", shell.read("new.txt"))
         .exits_with(0);
@@ -146,6 +134,11 @@ fn publish_creates_the_file() {
 #[test]
 fn publish_keeps_the_old_file_after_a_failure() {
     let shell = with_commands("publish.sh");
+    let run = shell.run(&["new.txt", "false"]);
+    run.require(
+        !shell.path("new.txt").exists(),
+        "created the file although the command failed",
+    );
     shell.write(FILE, "old\n");
     let run = shell.run(&[FILE, "fail_halfway"]);
     run.expect("changed the file", "old\n", shell.read(FILE))
@@ -156,6 +149,14 @@ fn publish_keeps_the_old_file_after_a_failure() {
         "new\n",
         shell.read(FILE),
     );
+}
+
+#[test]
+fn publish_notices_a_failed_rename() {
+    let mut shell = with_commands("publish.sh");
+    shell.program("mv", "exit 1");
+    shell.describe("The script has to rename a file with `mv`, which fails in this test.");
+    shell.run(&["new.txt", "echo", "new"]).fails();
 }
 
 #[test]
@@ -195,10 +196,7 @@ fn publish_renames_a_file_from_the_same_directory() {
 
 fn with_commands(script: &str) -> Shell {
     let shell = Shell::new(script);
-    shell.program(
-        "report",
-        r#"echo report >>calls; echo 'report: done' >&2; printf '[%s]\n' "$@"; echo"#,
-    );
+    shell.program("report", "echo report >>calls");
     shell.program("fail_halfway", "echo 'the first half'; exit 3");
     shell
 }

@@ -1,5 +1,6 @@
 //! Idle processes for a script to find. They last as long as their [`Shell`].
 
+use std::fs::File;
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::process::{Command, Stdio};
@@ -25,6 +26,17 @@ impl Shell {
         self.start(name, setup, |_| {}).0
     }
 
+    /// Starts a process that has an existing file open for writing and holds a lock on it, which
+    /// `lsof` shows as `3wW`. Returns its PID.
+    pub fn lock_holder(&mut self, name: &str, file: &str) -> u32 {
+        let path = self.path(file);
+        let (pid, _) = self.start(name, "", |command| {
+            let file = File::options().append(true).open(path);
+            system::pass_locked(command, file.expect("the file exists"));
+        });
+        pid
+    }
+
     /// Like [`Self::process`], but descriptor 3 listens on a loopback port. Returns the PID and the
     /// port.
     pub fn listener(&mut self, name: &str, setup: &str) -> (u32, u16) {
@@ -38,7 +50,7 @@ impl Shell {
         let (pid, _) = self.start(name, setup, |command| {
             for socket in addresses.iter().flat_map(TcpListener::bind) {
                 ports.push(socket.local_addr().expect("the socket is bound").port());
-                system::pass_socket(command, socket);
+                system::pass_descriptor(command, socket);
             }
         });
         for (index, port) in ports.iter().enumerate() {
@@ -60,6 +72,10 @@ impl Shell {
         let zombies: Vec<u32> = children.collect();
         for (&child, number) in zombies.iter().zip(1..) {
             self.label(child, &format!("PID of {name}'s zombie {number}"));
+            if number > 1 {
+                // `ps` then shows the state as `ZN` instead of `Z`.
+                system::lower_priority(child);
+            }
             system::terminate(child);
             let query = format!("ps -o stat= -p {child}");
             let has_exited = || self.eval(&query).stdout.contains('Z').then_some(());

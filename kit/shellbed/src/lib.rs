@@ -35,6 +35,7 @@ mod source;
 mod system;
 #[cfg(all(test, unix))]
 mod tests;
+mod wrapper;
 
 pub use http::{Reply, Request, Service};
 pub use run::Run;

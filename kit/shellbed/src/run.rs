@@ -261,9 +261,15 @@ pub(crate) fn excerpt(lines: &[impl AsRef<str>], start: usize, heading: &str) ->
     let mut shown = Vec::from_iter((start > 0).then(|| format!("({start} matching lines)")));
     shown.extend(lines.iter().skip(start).take(SHOWN_LINES).map(|line| {
         let line = String::from_iter(line.as_ref().chars().take(SHOWN_COLUMNS));
+        let remark = match line.chars().last() {
+            None => "(empty line)",
+            Some(' ') => "(ends with a space)",
+            Some(_) => "",
+        };
         line.replace('\0', r"\0")
             .replace('\n', r"\n")
             .replace('\r', r"\r")
+            + remark
     }));
     match lines.len().saturating_sub(start + SHOWN_LINES) {
         0 if lines.is_empty() => shown.push("(nothing)".into()),

@@ -4,10 +4,9 @@ pub(crate) use platform::*;
 
 #[cfg(unix)]
 mod platform {
-    use std::fs::{self, Permissions};
+    use std::fs::{self, File, Permissions};
     use std::io;
-    use std::net::TcpListener;
-    use std::os::fd::AsRawFd;
+    use std::os::fd::{AsRawFd, OwnedFd};
     use std::os::unix::fs::PermissionsExt;
     use std::os::unix::process::{CommandExt, ExitStatusExt};
     use std::path::Path;
@@ -20,6 +19,11 @@ mod platform {
     pub(crate) fn terminate(pid: u32) {
         // SAFETY: `kill` takes no pointers.
         unsafe { libc::kill(pid.cast_signed(), libc::SIGTERM) };
+    }
+
+    pub(crate) fn lower_priority(pid: u32) {
+        // SAFETY: `setpriority` takes no pointers.
+        unsafe { libc::setpriority(libc::PRIO_PROCESS, pid, 1) };
     }
 
     pub(crate) fn kill_group(leader: u32) {
@@ -35,13 +39,27 @@ mod platform {
         fs::set_permissions(path, Permissions::from_mode(0o755))
     }
 
-    /// Lets the command inherit a socket, and adds the descriptor's number to its arguments.
-    pub(crate) fn pass_socket(command: &mut Command, socket: TcpListener) {
-        command.arg(socket.as_raw_fd().to_string());
+    /// Like [`pass_descriptor`], but the new process also locks the file.
+    pub(crate) fn pass_locked(command: &mut Command, file: File) {
+        let descriptor = file.as_raw_fd();
+        pass_descriptor(command, file);
+        // SAFETY: `flock` is a plain system call, and the command keeps the descriptor open.
+        unsafe {
+            command.pre_exec(move || {
+                libc::flock(descriptor, libc::LOCK_EX | libc::LOCK_NB);
+                Ok(())
+            });
+        }
+    }
+
+    /// Lets the command inherit a file or socket, and adds the descriptor's number to its arguments.
+    pub(crate) fn pass_descriptor(command: &mut Command, file: impl Into<OwnedFd>) {
+        let file = file.into();
+        command.arg(file.as_raw_fd().to_string());
         // SAFETY: `fcntl` is async-signal-safe, so it may be called between `fork` and `exec`.
         unsafe {
             command.pre_exec(move || {
-                libc::fcntl(socket.as_raw_fd(), libc::F_SETFD, 0);
+                libc::fcntl(file.as_raw_fd(), libc::F_SETFD, 0);
                 Ok(())
             });
         }
@@ -50,8 +68,8 @@ mod platform {
 
 #[cfg(not(unix))]
 mod platform {
+    use std::fs::File;
     use std::io;
-    use std::net::TcpListener;
     use std::path::Path;
     use std::process::{Child, Command, ExitStatus};
 
@@ -60,6 +78,8 @@ mod platform {
     }
 
     pub(crate) fn terminate(_pid: u32) {}
+
+    pub(crate) fn lower_priority(_pid: u32) {}
 
     pub(crate) fn kill_group(_leader: u32) {}
 
@@ -71,5 +91,7 @@ mod platform {
         Ok(())
     }
 
-    pub(crate) fn pass_socket(_command: &mut Command, _socket: TcpListener) {}
+    pub(crate) fn pass_locked(_command: &mut Command, _file: File) {}
+
+    pub(crate) fn pass_descriptor<T>(_command: &mut Command, _file: T) {}
 }

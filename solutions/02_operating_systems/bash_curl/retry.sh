@@ -6,7 +6,7 @@ for attempt in 1 2 3; do
         printf '%s' "${response%???}"
         exit
         ;;
-    429 | 500 | 502 | 503 | 504) ;;
+    408 | 429 | 500 | 502 | 503 | 504) ;;
     *) exit 1 ;;
     esac
     if ((attempt < 3)); then
