@@ -37,7 +37,14 @@ fn team_sizes() {
 
 #[test]
 fn reachable_products() {
-    QUESTIONS.check("reachable_products", &["INSERT INTO suggestions VALUES (3, 2), (3, 3), (1, 3)", "WITH n (i) AS (SELECT 6 UNION SELECT i + 1 FROM n WHERE i < 60)
+    QUESTIONS.check(
+        "reachable_products",
+        &[
+            "INSERT INTO suggestions VALUES (3, 2), (3, 3), (1, 3)",
+            "WITH n (i) AS (SELECT 6 UNION SELECT i + 1 FROM n WHERE i < 60)
              INSERT INTO products SELECT i, 'Pen', NULL, 1, NULL FROM n;
-             INSERT INTO suggestions SELECT id, id - 1 FROM products WHERE id > 5 UNION SELECT 3, 60"]);
+             INSERT INTO suggestions SELECT id, id - 1 FROM products WHERE id > 5
+             UNION SELECT 3, 60",
+        ],
+    );
 }

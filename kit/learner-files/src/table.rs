@@ -1,13 +1,19 @@
 //! Formats tables for notes and failure messages.
 
 const MAX_CELL_CHARS: usize = 60;
+/// A table with one column, such as a query plan, has room for more.
+const MAX_SINGLE_CELL_CHARS: usize = 160;
 
 /// Returns one line for each row, as in `| 1 | Ann |`, with the columns aligned. backlings keeps
 /// such lines together when it shortens a verdict.
 pub fn table(rows: &[Vec<String>]) -> Vec<String> {
+    let max_chars = match rows.first().map(Vec::len) {
+        Some(1) => MAX_SINGLE_CELL_CHARS,
+        _ => MAX_CELL_CHARS,
+    };
     let cell = |text: &String| {
         let text = text.replace(char::is_control, " ");
-        match text.char_indices().nth(MAX_CELL_CHARS) {
+        match text.char_indices().nth(max_chars) {
             Some((end, _)) => format!("{}...", &text[..end]),
             None => text,
         }

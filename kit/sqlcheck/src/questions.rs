@@ -147,9 +147,12 @@ impl Questions {
     ) -> Result<(), String> {
         let cases = rows_after(db, scripts).expect("the trap rows should match the schema");
         let mut comparison = Comparison::new(db, name, answer, self.reference(name))?;
-        cases
+        // Traps are often extreme, so any other database explains a mistake better.
+        let (sample, traps) = cases.split_at(1);
+        sample
             .iter()
             .chain(generated)
+            .chain(traps)
             .try_for_each(|data| comparison.check(data))
     }
 

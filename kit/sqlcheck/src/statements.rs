@@ -59,7 +59,9 @@ pub fn prepare(db: &Connection, sql: Sql) -> Result<Statement<'_>, String> {
     let statement = db.prepare(sql.text).map_err(|error| explain(sql, &error))?;
     if SEEN.lock().is_ok_and(|mut seen| seen.insert(sql)) {
         let tokens = sql.tokens();
-        let notes = dialect::misread(&tokens).chain(double_quoted_string(db, sql));
+        let notes = dialect::misread(&tokens)
+            .chain(dialect::string_arithmetic(db, &tokens))
+            .chain(double_quoted_string(db, sql));
         for (offset, what) in notes.chain(grouping::ungrouped_column(db, &tokens)) {
             note(&format!("{}: {what}", sql.location(offset)));
         }

@@ -5,6 +5,7 @@ mod features;
 use std::ops::Range;
 
 use learner_files::Token;
+use rusqlite::Connection;
 
 use crate::syntax::top_level;
 use features::{FUNCTIONS, Feature, MISREAD, SYNTAX};
@@ -30,6 +31,15 @@ pub(crate) fn rejected(tokens: &[Token], offset: Option<usize>, message: &str) -
                     )
                 })
         });
+    }
+    let is_count = message.eq_ignore_ascii_case("wrong number of arguments to function count()");
+    if message.starts_with("DISTINCT aggregates")
+        || is_count && occurrences(tokens, "COUNT ( DISTINCT").next().is_some()
+    {
+        let dialect = if is_count { "MySQL" } else { "PostgreSQL" };
+        return Some(format!(
+            "{dialect} allows several arguments after `DISTINCT`. In SQLite, use `SELECT DISTINCT` in a subquery."
+        ));
     }
     if !message.contains("syntax error") && !message.contains("unrecognized token") {
         return None;
@@ -89,6 +99,29 @@ pub(crate) fn misread(tokens: &[Token]) -> impl Iterator<Item = (usize, String)>
         let what = "Unlike PostgreSQL and MySQL, SQLite allows NULL in this primary key. Write `INTEGER PRIMARY KEY`.";
         (tokens[found.start].offset, what.into())
     }))
+}
+
+/// Finds a `TEXT` column before `+` or `-`, which is how PostgreSQL calculates with dates.
+pub(crate) fn string_arithmetic(db: &Connection, tokens: &[Token]) -> Option<(usize, String)> {
+    let is_string = |name: &str| {
+        let is_alias = tokens
+            .windows(2)
+            .any(|it| it[0].is("AS )") && it[1].is(name));
+        let sql =
+            "SELECT min(c.type = 'TEXT') FROM sqlite_schema AS t, pragma_table_info(t.name) AS c
+            WHERE lower(c.name) = ?";
+        !is_alias && db.query_row(sql, [name], |row| row.get(0)).unwrap_or(false)
+    };
+    let column = &tokens
+        .windows(3)
+        .find(|it| it[1].is("+ -") && !it[2].is(">") && is_string(&it[0].name()))?[0];
+    let what = format!(
+        "`{}` is a string, so `+` and `-` use only the number that it starts with. Instead of \
+         PostgreSQL's date arithmetic, use `unixepoch(x)`, `julianday(x)` or `date(x, '+1 day')`. \
+         To concatenate strings, use `||`.",
+        column.text
+    );
+    Some((column.offset, what))
 }
 
 fn syntax(tokens: &[Token], is_cause: impl Fn(&Range<usize>) -> bool) -> Option<String> {
@@ -175,6 +208,12 @@ mod tests {
             ("SELECT a FROM t WHERE a REGEXP 'x'", "GLOB"),
             ("(SELECT 1) UNION (SELECT 2)", "parentheses"),
             ("# it's a comment\nSELECT 1", "`--`"),
+            ("SELECT a FROM t ORDER BY a OFFSET 3 LIMIT 3", "that order"),
+            ("SELECT x FROM (VALUES (1)) AS v (x)", "CTE"),
+            ("SELECT COUNT(DISTINCT a, b) FROM t", "MySQL"),
+            ("SELECT string_agg(DISTINCT a, ',') FROM t", "PostgreSQL"),
+            ("UPDATE t SET t.a = 1", "table's name"),
+            ("UPDATE t x LEFT JOIN t y ON 1 SET a = 1", "EXISTS"),
             ("UPDATE t x SET a = 1", "`AS`"),
             ("DELETE FROM t x USING t y WHERE x.a > y.a", "EXISTS"),
             (
@@ -195,10 +234,25 @@ mod tests {
     }
 
     #[test]
+    fn arithmetic_gets_a_note_only_on_a_string() {
+        let db = crate::open("CREATE TABLE t (day TEXT, n INT)");
+        for (sql, has_note) in [
+            ("SELECT t.day + 1 FROM t", true),
+            ("SELECT day - lag(day) OVER () FROM t", true),
+            ("SELECT n - 1, julianday(day) - 1, day ->> 0 FROM t", false),
+            ("SELECT day - 1 FROM (SELECT n AS day FROM t)", false),
+        ] {
+            let note = super::string_arithmetic(&db, &Sql::new("", sql).tokens());
+            assert_eq!(note.is_some(), has_note, "{sql}");
+        }
+    }
+
+    #[test]
     fn a_typo_is_not_blamed_on_a_dialect() {
         for sql in [
             "SELECT trim(a), FROM t",
             "SELECT year FROM t",
+            "SELECT count(*) sum(a) FROM t",
             "SELECT '::' FORM t -- ILIKE",
             "SELECT max(1) UNION SELEC 2",
         ] {

@@ -28,11 +28,11 @@ pub(crate) fn shop(rng: &mut Rng) -> Data {
     let customers = table(
         rng,
         5,
-        [values(PEOPLE), values(EMAILS), values("NULL|US|DE|JP")],
+        [values(PEOPLE), values(EMAILS), values("NULL|US|DE|JP|ZA")],
     );
     let categories = table(rng, 6, [values("Home|Office|Sale|Toys")]);
     let categories = with_parents(rng, categories);
-    let salaries = values("900|4000|4001|5000|7000|12000");
+    let salaries = values("0|900|4000|4001|5000|7000|12000");
     let employees = table(
         rng,
         10,
@@ -54,7 +54,7 @@ pub(crate) fn shop(rng: &mut Rng) -> Data {
     let items = [
         few(rng, &orders),
         few(rng, &products),
-        values("1|1|2|3"),
+        values("1|1|2|3|12"),
         prices,
     ];
     let stock = table(
@@ -67,7 +67,7 @@ pub(crate) fn shop(rng: &mut Rng) -> Data {
         ("stock", keyed(stock, &[0])),
         (
             "deliveries",
-            table(rng, 6, [ids(&products), values("1|2|5")]),
+            table(rng, 6, [ids(&products), values("1|2|5|120")]),
         ),
         (
             "suggestions",
