@@ -104,15 +104,15 @@ linked = partial(Argument, build=make_list)
 tree = partial(Argument, build=make_tree)
 
 
-def counted(values: list[Any], limit: int) -> Argument:
-    """A list that rejects a call once it has read more than `limit` elements."""
+def counted(values: Sequence[Any], limit: int, kind: type = list) -> Argument:
+    """A list or tuple that rejects a call once it has read more than `limit` elements."""
 
     def build(values: list[Any]) -> Any:
         reads = 0
 
         def read(name: str, self: Any, *args: Any, **options: Any) -> Any:
             nonlocal reads
-            result = getattr(list, name)(self, *args, **options)
+            result = getattr(kind, name)(self, *args, **options)
             if name == "__getitem__":
                 reads += len(result) if isinstance(args[0], slice) else 1
             else:
@@ -129,7 +129,7 @@ def counted(values: list[Any], limit: int) -> Argument:
         methods["__iter__"] = lambda self: (self[i] for i in range(len(self)))
         methods["__reversed__"] = lambda self: (self[~i] for i in range(len(self)))
         methods["__radd__"] = lambda self, other: other + self[:]
-        return type("CountedList", (list,), methods)(values)
+        return type("CountedList", (kind,), methods)(values)
 
     return Argument(values, build)
 

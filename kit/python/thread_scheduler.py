@@ -25,6 +25,7 @@ from practice import Rejected
 
 _MAX_STEPS = 20_000
 _MAX_RACES = 200
+_POLLS_PER_TURN = 32
 _start, _join, _is_alive = threading.Thread.start, threading.Thread.join, threading.Thread.is_alive
 _sleep = time.sleep
 _local = threading.local()
@@ -47,8 +48,8 @@ def _switch_points(answer: ModuleType) -> set[int]:
 class _Schedule:
     """One run of a scenario. The runnable thread with the highest priority always goes next."""
 
-    def __init__(self, seed: int, answer: ModuleType, timeouts: bool) -> None:
-        self.rng, self.timeouts = random.Random(seed), timeouts
+    def __init__(self, seed: int, answer: ModuleType, polling: bool) -> None:
+        self.rng, self.polling = random.Random(seed), polling
         self.answer, self.switch_points = answer.__file__, _switch_points(answer)
         self.change_rate = (0.0, 0.05, 0.2, 0.2)[seed % 4]
         self.threads: list[_Managed] = []
@@ -56,6 +57,19 @@ class _Schedule:
         self.steps, self.uses_time = 0, False
         self.error: BaseException | None = None
         self.over = _closed_gate()
+        self.started = 0
+        self.stalled: _Managed | None = None  # See `with_stalls`.
+        self.should_stall: Callable[[_Managed], bool] = lambda thread: False
+
+    def run(self, scenario: Callable[[], None]) -> None:
+        _Managed(self, threading.Thread(target=scenario), is_test=True).turn.release()
+        self.over.acquire()
+        if self.error:
+            raise self.error
+
+    def demote(self, thread: _Managed) -> None:
+        """Gives a thread the lowest priority, unless it has exited."""
+        self.threads.sort(key=lambda other: other is thread)
 
     def fail(self, error: BaseException) -> None:
         """Ends the run. Its threads are daemons, and they stay suspended."""
@@ -69,6 +83,8 @@ class _Schedule:
             self.fail(Rejected("a thread never blocks or exits (busy waiting or an endless loop)"))
 
     def pick(self) -> _Managed:
+        if self.stalled:
+            self.demote(self.stalled)
         for thread in self.threads:
             if thread.can_run() and not thread.is_held():
                 return thread
@@ -103,7 +119,9 @@ class _Managed:
         self.can_run: Callable[[], bool] = lambda: True
         self.can_time_out = False
         self.is_held: Callable[[], bool] = lambda: False  # See `races`.
-        self.switches = 0
+        self.switches = self.polls = self.line = 0
+        schedule.started += 1
+        self.number = schedule.started
         self.turn, self.body = _closed_gate(), thread.run
         schedule.threads.append(self)
         self.change_priority()
@@ -145,6 +163,7 @@ class _Managed:
 
         def trace_line(frame: FrameType, event: str, arg: object) -> Any:
             nonlocal previous
+            self.line = frame.f_lineno
             if event == "line" and frame.f_lineno != previous and frame.f_lineno in points:
                 self.wait_until(lambda: True)
             else:
@@ -154,14 +173,24 @@ class _Managed:
 
         return trace_line
 
+    def count_poll(self) -> None:
+        """Keeps a thread that spins on a lock from starving the thread that it is waiting for."""
+        schedule = self.schedule
+        self.polls += 1
+        if schedule.polling and self.polls % _POLLS_PER_TURN == 0:
+            schedule.demote(self)
+            self.wait_until(lambda: schedule.settling is None)
+
     def wait_until(self, condition: Callable[[], bool], timed: bool = False) -> None:
         schedule = self.schedule
-        schedule.uses_time |= timed and not schedule.timeouts
-        self.can_time_out = timed and schedule.timeouts
+        schedule.uses_time |= timed and not schedule.polling
+        self.can_time_out = timed and schedule.polling
         self.switches += 1
         schedule.count_step()
         if schedule.rng.random() < schedule.change_rate:
             self.change_priority()
+        if not schedule.stalled and schedule.should_stall(self):
+            schedule.stalled = self
         self.can_run = condition
         chosen = schedule.pick()
         if chosen is not self:
@@ -181,6 +210,7 @@ class _Lock:
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if me := _me():
+            me.count_poll()
             waits = blocking and timeout != 0
             me.wait_until(lambda: not (waits and self._real.locked()), timed=timeout > 0)
             return self._real.acquire(False)
@@ -216,6 +246,7 @@ def _managed_is_alive(thread: threading.Thread) -> bool:
 
 def _managed_sleep(seconds: float) -> None:
     if me := _me():
+        me.count_poll()
         me.wait_until(lambda: seconds <= 0, timed=seconds > 0)
     else:
         _sleep(seconds)
@@ -312,21 +343,44 @@ def races() -> Iterator[Callable[..., list[Any]]]:
 
 
 def explore(
-    scenario: Callable[[], None], answer: ModuleType, schedules: int, timeouts: bool = False
+    scenario: Callable[[], None], answer: ModuleType, schedules: int, polling: bool = False
 ) -> None:
     """Runs `scenario` under several schedules, switching threads between statements of `answer`.
 
-    An exception that escapes from any thread is raised here. With `timeouts`, a sleep or a timed
-    wait on a lock ends when no thread can run. Otherwise, it never does.
+    An exception that escapes from any thread is raised here. With `polling`, a thread may spin on a
+    lock, and a sleep or a timed wait ends when no thread can run. Otherwise, it never ends.
     """
     for seed in range(schedules):
-        schedule = _Schedule(seed, answer, timeouts)
-        _Managed(schedule, threading.Thread(target=scenario), is_test=True).turn.release()
-        schedule.over.acquire()
-        if schedule.error:
-            raise schedule.error
+        _Schedule(seed, answer, polling).run(scenario)
 
 
-def explored(answer: ModuleType, schedules: int, timeouts: bool = False) -> Callable[..., Any]:
+def explored(answer: ModuleType, schedules: int, polling: bool = False) -> Callable[..., Any]:
     """Returns a decorator that runs a test method inside `explore`."""
-    return lambda test: lambda self: explore(partial(test, self), answer, schedules, timeouts)
+    return lambda test: lambda self: explore(partial(test, self), answer, schedules, polling)
+
+
+def with_stalls(answer: ModuleType) -> Callable[..., Any]:
+    """Like `explored`, but runs the test once for each thread and each statement that it reaches.
+
+    From that statement on, the thread runs only when no other can. This finds races between the
+    answer's own threads, which `races` can't interrupt. Keep the scenario small.
+    """
+
+    def sweep(scenario: Callable[[], None]) -> None:
+        tried: set[tuple[int, int]] = set()
+
+        def is_untried(thread: _Managed) -> bool:
+            place = thread.number, thread.line
+            if thread.is_test or not thread.line or place in tried:
+                return False
+            tried.add(place)
+            return True
+
+        for _ in range(_MAX_RACES):
+            schedule = _Schedule(0, answer, polling=False)
+            schedule.should_stall = is_untried
+            schedule.run(scenario)
+            if not schedule.stalled:
+                return
+
+    return lambda test: lambda self: sweep(partial(test, self))

@@ -25,7 +25,7 @@ replicas are ["b", "a", "c"].
 How it's tested: lookups are compared with a linear scan of all points, including with a hash
 function that has only 64 possible values. The tests also count how many keys move when a node
 joins. On a ring of 10,000 points, a lookup of up to three nodes may compare positions 100 times,
-read 250 list items and use 10 kB of temporary memory.
+read 2,000 list items and use 10 kB of temporary memory.
 """
 
 from __future__ import annotations

@@ -113,7 +113,7 @@ def schedules(count):
 
     def run(test):
         try:
-            thread_scheduler.explore(test, netflix_edge_range_cache, count, timeouts=True)
+            thread_scheduler.explore(test, netflix_edge_range_cache, count, polling=True)
         except Rejected as error:
             raise Rejected("\n".join([*World.latest.log, str(error)])) from None
 

@@ -14,7 +14,7 @@ from thread_scheduler import races, settle
 
 CONFIG = Config(window=60, min_calls=4, percent=50, pause=10, max_pause=35, trials=1)
 OUTCOMES = {"S": Outcome.SUCCESS, "F": Outcome.FAILURE, "I": Outcome.IGNORED}
-with_threads = thread_scheduler.explored(breaker_state_machine, schedules=1)
+with_threads = thread_scheduler.explored(breaker_state_machine, schedules=1, polling=True)
 
 
 def try_acquire(breaker):

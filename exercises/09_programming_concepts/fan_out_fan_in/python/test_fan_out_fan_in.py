@@ -14,6 +14,7 @@ from practice import TestCase, expect
 from thread_scheduler import settle
 
 schedules = partial(thread_scheduler.explored, fan_out_fan_in)
+with_stalls = thread_scheduler.with_stalls(fan_out_fan_in)
 
 
 class Source(Channel):
@@ -72,6 +73,14 @@ class Tests(TestCase):
         settle()
         expect("the source is canceled once all the outputs are", source.stopped, True)
 
+    @with_stalls
+    def test_fan_out_workers_race_to_exit(self):
+        source = Source(count())
+        for output in fan_out(source, 2, str):
+            output.cancel()
+        settle()
+        expect("both outputs are canceled at once: the source is canceled", source.stopped, True)
+
     @schedules(4)
     def test_fan_in_forwards_values_as_they_arrive(self):
         idle, busy = Channel(), [Source([1, 2, 3]), Source([None, "b"])]
@@ -86,6 +95,11 @@ class Tests(TestCase):
         settle()
         expect("what follows once the idle source sends and closes", values[5:], ["late", "closed"])
         expect("fan_in([])", collect(fan_in([])), ["closed"])
+
+    @with_stalls
+    def test_fan_in_sources_race_to_close(self):
+        values = collect(fan_in([Source([1]), Source([1])]))
+        expect("2 sources each send 1 and close at the same time", values, [1, 1, "closed"])
 
     @schedules(4)
     def test_fan_in_cancels_all_its_sources(self):
@@ -102,6 +116,11 @@ class Tests(TestCase):
             results = collect(ordered_map(Source(values), workers, window, lambda value: value))
             what = f"ordered_map of {values} with {workers=}, {window=} and f(x) = x"
             expect(what, results, [*values, "closed"])
+
+    @with_stalls
+    def test_ordered_map_workers_race_for_values(self):
+        results = collect(ordered_map(Source([1, 2]), 2, 2, int))
+        expect("ordered_map of [1, 2] while one thread is delayed", results, [1, 2, "closed"])
 
     @schedules(4)
     def test_a_slow_value_holds_back_the_window(self):

@@ -14,6 +14,7 @@ from thread_scheduler import races, settle
 
 RECHECK = "The slot may be gone when `wait` returns, so wait in a `while` loop, not under an `if`."
 schedules = partial(thread_scheduler.explored, worker_pool_bounded)
+with_stalls = thread_scheduler.with_stalls(worker_pool_bounded)
 
 
 class Canceled(BaseException):
@@ -144,6 +145,14 @@ class Tests(TestCase):
         pool = Pool(2, 1)
         expect("the inner job's value", pool.submit(lambda: pool.submit(int).wait()).wait(), 0)
         pool.shutdown(drain=True)
+
+    @with_stalls
+    def test_shutdown_counts_jobs_that_end_at_the_same_time(self):
+        for job, report in ((int, Report(done=2)), (lambda: 1 / 0, Report(failed=2))):
+            pool = Pool(2, 2)
+            pool.submit(job)
+            pool.submit(job)
+            expect("2 workers race to finish 2 jobs: the report", pool.shutdown(drain=True), report)
 
     @schedules(4)
     def test_shutdown_rejects_new_and_blocked_callers(self):

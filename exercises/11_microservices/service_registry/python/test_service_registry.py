@@ -1,3 +1,5 @@
+from itertools import count
+
 from service_registry import Change, Registry, ResyncRequired
 
 from practice import TestCase, cases, fresh, similar_names
@@ -57,7 +59,8 @@ class Script:
 
     def with_lease(self, method, lease):
         if lease >= len(self.ids):
-            return self.expect(False, self.call(method, -7, shown="an unknown ID"))
+            unknown = next(number for number in count(-7, -1) if number not in self.ids)
+            return self.expect(False, self.call(method, unknown, shown="an unknown ID"))
         return self.expect(
             lease in self.live, self.call(method, self.ids[lease], shown=f"lease{lease}")
         )
