@@ -109,3 +109,37 @@ fn deep_labs_pass_with_every_official_solution() {
     }
     decoy.assert_untouched();
 }
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_labs_without_rust_pass_and_serve_their_data() {
+    let (project, course) = (TestProject::course(&[]), Course::official().unwrap());
+    let init = ["init", "workspace", "--no-git", "--language", "python"];
+    assert!(project.run(&init).status.success());
+    let versions = course.exercises().iter().flat_map(|it| it.versions());
+    for lab in versions.filter(|it| it.lab_server().is_some() && !it.needs().writes_rust()) {
+        for file in course.solution(lab).unwrap() {
+            let path = project.workspace().join(lab.dir()).join(&file.name);
+            fs::write(path, &file.bytes).unwrap();
+        }
+        let (code, text) = result(&command(&project, &["run", &lab.name]).output().unwrap());
+        assert_eq!(code, 0, "{}: {text}", lab.name);
+    }
+
+    let serve = command(&project, &["serve", "pg_slow_database"]);
+    let serve = Terminal::run(&project.workspace(), serve);
+    assert!(!serve.wait_for_text("Start with").contains("cargo"));
+    let output = serve.raw();
+    let url = output
+        .split_once("_URL=")
+        .unwrap()
+        .1
+        .lines()
+        .next()
+        .unwrap();
+    let sql = "SELECT (SELECT calls FROM pg_stat_statements WHERE query LIKE '%JOIN order_items%'),
+               (SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock')";
+    let mut psql = Command::new(SERVERS.join("psql"));
+    let found = psql.env_clear().args(["-XAtc", sql, url]).output().unwrap();
+    assert_eq!(stdout(&found).trim(), "200|2", "{}", stderr(&found));
+}
