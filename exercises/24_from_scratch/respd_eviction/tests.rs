@@ -1,6 +1,6 @@
 use std::ops::Range;
 
-use respd_api::contention::check_usage_under_contention;
+use respd_api::contention::{check_no_lost_updates, check_usage_under_contention};
 use respd_api::{Command, Expiry, Redis, Reply, Workload, command, error, ok, race};
 use socketbed::{Client, Launch, Server};
 
@@ -255,6 +255,11 @@ fn random_commands_stay_within_the_limit() {
 #[test]
 fn concurrent_commands_keep_the_usage_exact() {
     check_usage_under_contention(&start(200), 20);
+}
+
+#[test]
+fn marking_a_key_as_used_never_undoes_a_concurrent_write() {
+    check_no_lost_updates(&start(200), &["GET k", "MGET k"]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 use std::time::{Duration, Instant};
 
-use respd_api::contention::check_writes_during_expiration;
+use respd_api::contention::{check_no_lost_updates, check_writes_during_expiration};
 use respd_api::{Expiry, Redis, Reply, Workload, check_interleavings, command, error, ok};
 use socketbed::{Server, sleep_since};
 
@@ -303,4 +303,8 @@ fn a_value_and_its_ttl_change_atomically() {
     ] {
         check_interleavings(&server, &scripts);
     }
+    check_no_lost_updates(
+        &server,
+        &["EXPIRE k 1000", "PERSIST k", "PEXPIRE k 1000000"],
+    );
 }

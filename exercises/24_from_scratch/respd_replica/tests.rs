@@ -131,7 +131,16 @@ fn writes_arrive_whole_in_order_and_once_even_during_a_resync() {
         }
         pair.catch_up();
         for words in ["DBSIZE", "GET count"] {
-            pair.reader.check(words, pair.writer.call(words));
+            let (expected, received) = (pair.writer.call(words), pair.reader.call(words));
+            if received != expected {
+                let details = [
+                    ("Command:", words.into()),
+                    ("Primary:", expected.to_string()),
+                    ("Replica:", received.to_string()),
+                ];
+                let message = "the replica lost or repeated writes that were made during a resync";
+                pair.reader.fail_with(message, &details);
+            }
         }
     }
 }

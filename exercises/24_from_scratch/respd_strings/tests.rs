@@ -1,5 +1,6 @@
 use std::time::Duration;
 
+use respd_api::contention::check_no_lost_updates;
 use respd_api::{
     Redis, Reply, Workload, check_atomicity, check_interleavings, command, error, ok, race,
 };
@@ -312,6 +313,7 @@ fn different_commands_on_the_same_key_are_atomic() {
     ] {
         check_interleavings(&server, &scripts);
     }
+    check_no_lost_updates(&server, &["INCRBY k 3", "DECR k", "DECRBY k 2"]);
 }
 
 #[test]

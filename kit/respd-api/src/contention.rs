@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use socketbed::load::{batches, batches_for, crowd, race_note, send_together};
+use socketbed::load::{batches, batches_for, batches_until_busy, crowd, race_note, send_together};
 use socketbed::{Client, Server};
 
 use crate::client::{encode, receive_many};
@@ -89,6 +89,36 @@ pub fn overwrite_concurrently(server: &Server) -> Vec<String> {
         });
     }
     keys
+}
+
+/// Has eight clients alternate between `INCR k` and `others`, which together must leave its value as it is.
+///
+/// If any of these commands writes back a value that it read earlier, the counter stays too low for good.
+#[track_caller]
+pub fn check_no_lost_updates(server: &Server, others: &[&str]) {
+    let script = Vec::from_iter(["INCR k"].iter().chain(others).copied());
+    let cycle = encode(&Vec::from_iter(script.iter().map(|it| command(it))));
+    let mut clients = crowd(server, 8);
+    clients[0].check("SET k 0", ok());
+    for batch in batches_until_busy(server, Duration::from_millis(300), 2000) {
+        let streams = vec![cycle.repeat(batch.len()); clients.len()];
+        send_together(&mut clients, &streams);
+        for client in &mut clients {
+            receive_many(client, script.len() * batch.len());
+        }
+        let expected = Reply::from((clients.len() * batch.end).to_string());
+        let received = clients[0].call("GET k");
+        if received != expected {
+            let details = [
+                ("Loop:", format!("{} (8 clients)", script.join(", "))),
+                ("Expected:", expected.to_string()),
+                ("Received:", received.to_string()),
+                race_note(),
+            ];
+            let message = "a counter lost increments while other commands were using its key";
+            clients[0].fail_with(message, &details);
+        }
+    }
 }
 
 /// The `MAXMEMORY` for [`evict_concurrently`], which is the size of one of its entries.

@@ -56,6 +56,24 @@ pub fn batches_for(
     batches(10 * total, largest).take_while(move |batch| batch.start < total || cpu_time() < goal)
 }
 
+/// Like [`batches`], but continues until the server has used `cpu_time`. If the system doesn't report CPU
+/// time, wall-clock time counts instead.
+pub fn batches_until_busy(
+    server: &Server,
+    cpu_time: Duration,
+    largest: usize,
+) -> impl Iterator<Item = Range<usize>> {
+    let start = Instant::now();
+    let clock = move || {
+        server
+            .process()
+            .cpu_time()
+            .unwrap_or_else(|| start.elapsed())
+    };
+    let goal = clock() + cpu_time;
+    batches(usize::MAX, largest).take_while(move |_| clock() < goal)
+}
+
 /// Like [`batches`], for one number at a time.
 pub fn rounds(count: usize) -> impl Iterator<Item = usize> {
     batches(count, 1).flatten()

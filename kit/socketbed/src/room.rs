@@ -1,8 +1,9 @@
 //! The contention workload of the chat project: members join, talk and leave at the same time.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
-use crate::load::{race_note, rounds, send_together};
+use crate::load::{batches_until_busy, race_note, rounds, send_together};
 use crate::{Client, Server, show};
 
 /// The members who stay. The first one never talks, so it sees everything.
@@ -14,6 +15,15 @@ const NAMES: usize = 8;
 const RESIDENT_MESSAGES: usize = 12;
 const VISITOR_MESSAGES: usize = 2;
 
+/// The most messages from one visitor in a burst. A whole burst has to fit in a socket's buffers.
+const BURST_MESSAGES: usize = 480;
+
+/// Silent members who make each broadcast of a burst take longer, so that another can overtake it.
+const BURST_LISTENERS: usize = 25;
+
+/// The CPU time that the server spends on bursts.
+const BURST_TIME: Duration = Duration::from_millis(400);
+
 /// A command whose response shows that the server has handled a client's earlier lines.
 const MARKER: &str = "/done\n";
 const MARKER_RESPONSE: &str = "! unknown command\n";
@@ -24,18 +34,12 @@ pub type Departure = fn(Client) -> Option<Client>;
 /// Runs up to `count` rounds on an empty room, and checks that all members saw one valid order.
 ///
 /// In a round, visitors join and talk. Then they all leave, each in one of the given ways, while others try
-/// to take over their names. The residents talk throughout.
+/// to take over their names. The residents talk throughout. Bursts of messages follow the last round.
 #[track_caller]
 pub fn check_busy_room(server: &Server, count: usize, departures: &[Departure]) {
     let mut residents: Vec<Client> = Vec::new();
     for name in RESIDENTS {
-        let mut client = server.connect(name);
-        client.send(format!("/join {name}\n"));
-        client.expect(format!("* welcome, {name}\n"));
-        for earlier in &mut residents {
-            earlier.expect(format!("* {name} joined\n"));
-        }
-        residents.push(client);
+        join(server, &mut residents, name);
     }
     for _ in rounds(count) {
         let round = Round::run(server, &mut residents[1..], departures);
@@ -47,6 +51,53 @@ pub fn check_busy_room(server: &Server, count: usize, departures: &[Departure]) 
         }
         round.check_events(&residents[0], &order);
         round.check_visits(&order);
+    }
+    for number in 0..BURST_LISTENERS {
+        join(server, &mut residents, &format!("listener{number}"));
+    }
+    for batch in batches_until_busy(server, BURST_TIME, BURST_MESSAGES) {
+        check_burst(server, &mut residents, batch.len());
+    }
+}
+
+#[track_caller]
+fn join(server: &Server, residents: &mut Vec<Client>, name: &str) {
+    let mut client = server.connect(name);
+    client.send(format!("/join {name}\n"));
+    client.expect(format!("* welcome, {name}\n"));
+    for earlier in &mut *residents {
+        earlier.expect(format!("* {name} joined\n"));
+    }
+    residents.push(client);
+}
+
+/// Has each visitor join, send up to `size` empty messages and leave, without waiting for a response.
+///
+/// A fast server handles a round's lines as quickly as the test sends them, so its threads rarely compete.
+/// A burst is much more work for the server than for the test, so it overlaps with joins and departures.
+fn check_burst(server: &Server, residents: &mut [Client], size: usize) {
+    let (mut visitors, mut length) = (guests(server), 0);
+    for (index, visitor) in visitors.iter_mut().enumerate() {
+        let (name, count) = (visitor.name(), size / (1 + index % 4));
+        length += format!("* {name} joined\n* {name} left\n").len();
+        length += count * format!("{name}: \n").len();
+        visitor.send(format!("/join {name}\n{}", "\n".repeat(count)));
+        visitor.half_close();
+    }
+    for visitor in &mut visitors {
+        let welcome = format!("* welcome, {}\n", visitor.name());
+        let first = visitor.read_until("its welcome", "\n");
+        let message = "expected a new member to get its welcome before any other line";
+        compare(visitor, &lines(&first), &[welcome], message);
+        visitor.read_to_end();
+    }
+    let read = |it: &mut Client| it.read_exact("every join, message and departure", length);
+    let order = read(&mut residents[0]);
+    for resident in &mut residents[1..] {
+        let received = read(resident);
+        if received != order {
+            check_order(resident, &lines(&received), &lines(&order));
+        }
     }
 }
 
