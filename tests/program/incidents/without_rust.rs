@@ -35,10 +35,10 @@ fn write_course(dir: &Path, incidents: &[&str]) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut info: toml::Table = include_str!("../../../info.toml").parse().unwrap();
     info.retain(|key, _| ["format_version", "name", "group"].contains(&key));
+    let topic = "[[topic]]\ntitle = 'Topic'\ncategory = 'On call'\nweeks = '1'";
     let topics = format!(
-        "[[topic]]\nid = 'basics'\nnumber = 1\ntitle = 'Basics'\nexercises = ['clock']\n\
-         [[topic]]\nid = 'production_incidents'\nnumber = 21\ntitle = 'On call'\n\
-         exercises = {incidents:?}\n"
+        "{topic}\nid = 'basics'\nnumber = 1\nexercises = ['clock']\n\
+         {topic}\nid = 'production_incidents'\nnumber = 21\nexercises = {incidents:?}\n"
     );
     write(&dir.join("info.toml"), &format!("{info}\n{topics}"));
     let clock = dir.join("exercises/01_basics/clock");
@@ -47,9 +47,13 @@ fn write_course(dir: &Path, incidents: &[&str]) {
     write(&clock.join("exercise.toml"), keys);
     write(&clock.join("answer.txt"), "42\n");
     write(&clock.join("tests.rs"), CLOCK_TESTS);
-    for shared in ["kit", "target", "exercises/21_production_incidents"] {
+    for shared in ["kit", "target"] {
         symlink(root.join(shared), dir.join(shared)).unwrap();
     }
+    let topic = "exercises/21_production_incidents";
+    let mut copy = Command::new("cp");
+    copy.arg("-R").arg(root.join(topic)).arg(dir.join(topic));
+    assert!(copy.status().unwrap().success());
 }
 
 #[test]
