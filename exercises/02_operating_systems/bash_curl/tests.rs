@@ -112,6 +112,14 @@ fn retry_stops_at_a_success_or_a_permanent_error() {
 }
 
 #[test]
+fn retry_accepts_an_empty_body() {
+    call("retry.sh", &[], &[Status(200, "")], |run, requests| {
+        expect_requests(run, requests, "GET", 1);
+        run.prints_nothing().exits_with(0);
+    });
+}
+
+#[test]
 fn retry_backs_off_after_temporary_errors() {
     check_retries(&[429, 500, 200]);
     check_retries(&[408, 200]);

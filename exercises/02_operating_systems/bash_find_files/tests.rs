@@ -46,7 +46,7 @@ fn oldest_compares_modification_times() {
             shell.run(&[dir]).prints_nothing();
         }
         files.sort_by_key(|it| Reverse(it.age));
-        for (path, deleted) in paths(&files).zip(0..5) {
+        for (path, deleted) in paths(&files).zip(0..6) {
             if deleted > 0 {
                 shell.describe(format!(
                     "The test has deleted the oldest {deleted} of the files."
@@ -120,7 +120,7 @@ const FILES: [File; 16] = [
     file("my files/catalog", 20_000, 167 * HOUR, "TOTAL, disk s"),
     file("my files/SETUP.LOG", 1001, 169 * HOUR, "curl -v"),
     file("my files/total", 3000, 2 * HOUR, "disk"),
-    file("my files/new.log", 0, 3 * HOUR, ""),
+    file("my files/unused.log", 0, 10_000 * HOUR, ""),
     file("my files/.cache/.a.log", 70, 9000 * HOUR, "subtotals"),
     file(
         "my files/a/b/c/d/two  spaces.log",

@@ -1,6 +1,6 @@
 use std::{fs, process};
 
-use shellbed::Shell;
+use shellbed::{Run, Shell};
 
 #[test]
 fn port_owner_is_the_listener_and_not_its_clients() {
@@ -25,14 +25,23 @@ fn port_owner_lists_every_process_that_shares_the_socket() {
     let prefix = port / 10;
     shell.label(prefix, "port of master without its last digit");
     let run = shell.run(&[&prefix.to_string()]);
-    let is_listed = run
-        .stdout
-        .split_whitespace()
-        .any(|it| it == master.to_string());
     run.require(
-        !is_listed,
+        !lists(&run, master),
         "printed the PID of master, which listens on a different port",
     );
+}
+
+#[test]
+fn port_owner_finds_an_ipv6_listener() {
+    let mut shell = Shell::new("port_owner.sh");
+    // There are no ports if this machine doesn't have IPv6.
+    let (pid, ports) = shell.listener_on("proxy", &["[::1]:0"], "");
+    shell.describe("proxy listens on the IPv6 address [::1].");
+    for port in ports {
+        // An unrelated process can have the same port number on IPv4.
+        let run = shell.run(&[&port.to_string()]);
+        run.require(lists(&run, pid), "didn't print the PID of proxy");
+    }
 }
 
 #[test]
@@ -88,6 +97,12 @@ fn serve_until_stopped() {
     ]);
 }
 
+fn lists(run: &Run, pid: u32) -> bool {
+    run.stdout
+        .split_whitespace()
+        .any(|it| it == pid.to_string())
+}
+
 /// Returns each server's PID and port, and the client's PID.
 fn start_network(shell: &mut Shell) -> ([(u32, u16); 2], u32) {
     let database = shell.listener("database", "");
@@ -104,7 +119,7 @@ fn start_network(shell: &mut Shell) -> ([(u32, u16); 2], u32) {
 fn start_log_users(shell: &mut Shell) -> [u32; 4] {
     let writers = [
         shell.process("api", "exec 2>>'my app.log' 3>>'my app.log'"),
-        shell.process("cron", "exec 42>>'my app.log'"),
+        shell.process("cron", "ulimit -Sn 1024; exec 1000>>'my app.log'"),
         shell.process("editor", "exec 3<>'my app.log'"),
         shell.lock_holder("importer", "my app.log"),
     ];
@@ -129,7 +144,7 @@ fn start_holders(shell: &mut Shell) -> (String, [u32; 2]) {
     shell.write(&other, "");
     let holders = [
         shell.process("writer", &format!("exec 3>>'{path}' 4>&3")),
-        shell.process("reader", &format!("exec 42<'{other}'")),
+        shell.process("reader", &format!("ulimit -Sn 1024; exec 1000<'{other}'")),
     ];
     let similar = format!(
         "exec 3>'{path}.1' 4>'old logs/web{name}' 5>'{}' 6>'old logs/my {name}'",

@@ -1,15 +1,16 @@
 use shellbed::Shell;
 
-const LEAK: &str = r#"for fd in {90..119}; do eval "exec $fd>>app.log"; done"#;
+const LEAK: &str = r#"ulimit -Sn 1024
+for fd in {90..119} 1000; do eval "exec $fd>>app.log"; done"#;
 
 #[test]
 fn count_fds_counts_numbered_descriptors() {
     let mut shell = Shell::new("count_fds.sh");
     let worker = shell.process("worker", "exec 3>>app.log");
     let (server, _) = shell.listener("server", LEAK);
-    shell.describe("worker has descriptors 0 to 3 open, and server also has 90 to 119.");
+    shell.describe("worker has descriptors 0 to 3 open, and server also has 90 to 119 and 1000.");
     shell.run(&[&worker.to_string()]).prints([4]);
-    shell.run(&[&server.to_string()]).prints([34]);
+    shell.run(&[&server.to_string()]).prints([35]);
 }
 
 #[test]

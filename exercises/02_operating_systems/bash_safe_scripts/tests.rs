@@ -28,6 +28,20 @@ fn backup_copies_files_with_any_name() {
 }
 
 #[test]
+fn backup_replaces_an_existing_copy() {
+    let mut shell = Shell::new("backup.sh");
+    shell.describe("a.txt.bak already exists, and was modified more recently than a.txt.");
+    for text in ["this", ""] {
+        shell.write("a.txt", text);
+        shell.write("a.txt.bak", "that");
+        shell.eval("touch -t 200001010000 a.txt").exits_with(0);
+        let run = shell.run(&["a.txt"]);
+        run.expect("didn't replace a.txt.bak", text, shell.read("a.txt.bak"))
+            .exits_with(0);
+    }
+}
+
+#[test]
 fn backup_continues_after_a_failure_and_reports_it() {
     let shell = Shell::new("backup.sh");
     shell.write("last", "text");
@@ -51,11 +65,21 @@ fn compress_saves_the_output() {
     shell.write("my dump.gz", "an earlier archive");
     shell.check_wrapper(&["my dump.gz"], |shell, run| {
         run.prints(["saved"]);
-        shell.eval("gzip -dc 'my dump.gz'").stdout
+        run.require(
+            !shell.read("my dump.gz").starts_with("an earlier archive"),
+            "didn't replace the existing archive",
+        );
+        let unpacked = shell.eval("gzip -dc 'my dump.gz'");
+        run.require(unpacked.status == 0, "didn't write a valid gzip file");
+        unpacked.stdout
     });
     shell
         .run(&["empty.gz", "true"])
         .prints(["saved"])
+        .require(
+            shell.eval("gzip -t empty.gz").status == 0,
+            "didn't write a valid gzip file",
+        )
         .exits_with(0);
 }
 

@@ -60,15 +60,19 @@ impl Shell {
         (pid, ports)
     }
 
-    /// Starts a process that has one running child, and `zombies` children that it never reaps.
-    /// Returns its PID and those of the zombies.
+    /// Starts a process that has a running child, a stopped child, and `zombies` children that it
+    /// never reaps. Returns its PID and those of the zombies.
     pub fn parent_of_zombies(&mut self, name: &str, zombies: usize) -> (u32, Vec<u32>) {
         // bash reaps its children, so they have to outlive its replacement by `cat`.
-        let setup = "sleep 86400 & echo $!\n".repeat(zombies + 1) + "exec cat -u";
+        let setup = "sleep 86400 & echo $!\n".repeat(zombies + 2) + "exec cat -u";
         let (pid, printed) = self.start(name, &setup, |_| {});
         let mut children = printed.iter().map(|it| it.parse().expect("$! is a PID"));
         let running = children.next().expect("there is a child");
         self.label(running, &format!("PID of {name}'s running child"));
+        let stopped = children.next().expect("there is a second child");
+        self.label(stopped, &format!("PID of {name}'s stopped child"));
+        system::stop(stopped);
+        self.wait_for_state(stopped, 'T');
         let zombies: Vec<u32> = children.collect();
         for (&child, number) in zombies.iter().zip(1..) {
             self.label(child, &format!("PID of {name}'s zombie {number}"));
@@ -77,11 +81,15 @@ impl Shell {
                 system::lower_priority(child);
             }
             system::terminate(child);
-            let query = format!("ps -o stat= -p {child}");
-            let has_exited = || self.eval(&query).stdout.contains('Z').then_some(());
-            poll(PATIENCE, has_exited).expect("the tests need a `ps` that supports -o and -p");
+            self.wait_for_state(child, 'Z');
         }
         (pid, zombies)
+    }
+
+    fn wait_for_state(&self, pid: u32, state: char) {
+        let query = format!("ps -o stat= -p {pid}");
+        let has_state = || self.eval(&query).stdout.contains(state).then_some(());
+        poll(PATIENCE, has_state).expect("the tests need a `ps` that supports -o and -p");
     }
 
     /// Returns the PID and the lines that `setup` printed.

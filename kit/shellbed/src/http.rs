@@ -127,15 +127,35 @@ fn receive(stream: &TcpStream, seconds: f64) -> io::Result<Request> {
             None => break,
         };
     }
-    let length = headers.get("content-length").and_then(|it| it.parse().ok());
+    let body = if headers.contains_key("transfer-encoding") {
+        read_chunks(reader)?
+    } else {
+        let length = headers.get("content-length").and_then(|it| it.parse().ok());
+        io::read_to_string(reader.take(length.unwrap_or(0)))?
+    };
     let mut words = first.split(' ').map(String::from);
     Ok(Request {
         method: words.next().unwrap_or_default(),
         target: words.next().unwrap_or_default(),
         headers,
-        body: io::read_to_string(reader.take(length.unwrap_or(0)))?,
+        body,
         seconds,
     })
+}
+
+/// Reads a chunked body, which curl sends when it uploads its standard input.
+fn read_chunks(mut reader: impl BufRead) -> io::Result<String> {
+    let mut body = Vec::new();
+    loop {
+        let mut line = String::new();
+        reader.read_line(&mut line)?;
+        let length = u64::from_str_radix(line.trim(), 16).map_err(io::Error::other)?;
+        reader.by_ref().take(length).read_to_end(&mut body)?;
+        reader.skip_until(b'\n')?;
+        if length == 0 {
+            return String::from_utf8(body).map_err(io::Error::other);
+        }
+    }
 }
 
 fn send(mut stream: &TcpStream, reply: Reply) -> io::Result<()> {

@@ -21,6 +21,11 @@ mod platform {
         unsafe { libc::kill(pid.cast_signed(), libc::SIGTERM) };
     }
 
+    pub(crate) fn stop(pid: u32) {
+        // SAFETY: `kill` takes no pointers.
+        unsafe { libc::kill(pid.cast_signed(), libc::SIGSTOP) };
+    }
+
     pub(crate) fn lower_priority(pid: u32) {
         // SAFETY: `setpriority` takes no pointers.
         unsafe { libc::setpriority(libc::PRIO_PROCESS, pid, 1) };
@@ -78,6 +83,8 @@ mod platform {
     }
 
     pub(crate) fn terminate(_pid: u32) {}
+
+    pub(crate) fn stop(_pid: u32) {}
 
     pub(crate) fn lower_priority(_pid: u32) {}
 

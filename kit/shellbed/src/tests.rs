@@ -121,6 +121,14 @@ fn curl_only_reaches_the_tests_service() {
 }
 
 #[test]
+fn the_service_reads_a_chunked_body() {
+    let mut shell = script("echo 'one whole order' | curl -s -H Expect: -T - $1");
+    let service = shell.service(0, |_| Reply::Status(200, ""));
+    shell.run(&[&service.url("/orders")]).exits_with(0);
+    assert_eq!(service.requests()[0].body, "one whole order\n");
+}
+
+#[test]
 fn a_script_from_a_windows_editor_runs() {
     script("\u{feff}echo a \\\r\n b\r\n")
         .run(&[])
