@@ -212,5 +212,8 @@ fn serve_until_stopped() {
         "SELECT stock FROM products WHERE id = 7",
     ]
     .map(|sql| db.blocked_session(sql));
-    db.serve("Start with pg_stat_statements and pg_stat_activity. If a query hangs, press Ctrl-C in psql.");
+    db.serve(
+        "Start with pg_stat_statements and pg_stat_activity. Your own statements may hang\n\
+         too, until you end the root blocker with pg_terminate_backend(PID).",
+    );
 }

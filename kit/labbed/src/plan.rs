@@ -23,14 +23,24 @@ impl Plan {
         let mut json: Value =
             serde_json::from_str(&explain(db, query, "FORMAT JSON")).expect("EXPLAIN returns JSON");
         let plan = Self(json[0]["Plan"].take());
-        let (rows, buffers) = (plan.rows(), plan.buffers());
+        let (rows, buffers) = (plan.scans().map(scanned).sum::<f64>(), plan.buffers());
         if rows > budget.rows.into() || buffers > budget.buffers.into() {
             // The plan varies between PostgreSQL versions, so it isn't part of the failure message.
             println!("This plan scans {rows} rows and accesses {buffers} buffers:");
             let text = explain(db, query, "TIMING OFF, SUMMARY OFF");
             println!("{}", text.split("\nPlanning:").next().unwrap_or_default());
+            // A short verdict has room for only the last lines of the output.
+            for scan in plan.scans() {
+                let [kind, table] = ["Node Type", "Relation Name"]
+                    .map(|key| scan[key].as_str().unwrap_or_default());
+                let [estimated, actual] = ["Plan Rows", "Actual Rows"].map(|key| sum(scan, &[key]));
+                println!(
+                    "{kind} on {table}: {} rows read, {actual} returned, {estimated} estimated",
+                    scanned(scan)
+                );
+            }
             panic!(
-                "{}: the plan exceeds the budget of {} rows and {} buffers",
+                "{}: the plan exceeds the budget of {} rows and {} buffers (`run --all` shows all of it)",
                 query.label(),
                 budget.rows,
                 budget.buffers
@@ -46,19 +56,10 @@ impl Plan {
             .filter_map(|it| it["Index Name"].as_str())
     }
 
-    /// A node's row counts are averages per loop.
-    fn rows(&self) -> f64 {
-        let counts = [
-            "Actual Rows",
-            "Rows Removed by Filter",
-            "Rows Removed by Index Recheck",
-        ];
-        let scans = nodes(&self.0)
+    fn scans(&self) -> impl Iterator<Item = &Value> {
+        nodes(&self.0)
             .into_iter()
-            .filter(|it| it["Relation Name"].is_string());
-        scans
-            .map(|it| sum(it, &counts) * sum(it, &["Actual Loops"]))
-            .sum()
+            .filter(|it| it["Relation Name"].is_string())
     }
 
     /// A node's buffer counts include those of its children.
@@ -86,6 +87,16 @@ fn explain(db: &Database, query: &Script, options: &str) -> String {
 fn nodes(node: &Value) -> Vec<&Value> {
     let children = node["Plans"].as_array().into_iter().flatten();
     [node].into_iter().chain(children.flat_map(nodes)).collect()
+}
+
+/// A node's row counts are averages per loop.
+fn scanned(node: &Value) -> f64 {
+    let counts = [
+        "Actual Rows",
+        "Rows Removed by Filter",
+        "Rows Removed by Index Recheck",
+    ];
+    sum(node, &counts) * sum(node, &["Actual Loops"])
 }
 
 fn sum(node: &Value, keys: &[&str]) -> f64 {
