@@ -154,5 +154,9 @@ class Tests(TestCase):
             web = crawl(site, total=3, per_host=2, attempts=2)
             what = f"a random site of {len(urls)} pages, some of them broken"
             expect(f"{what}: the report's keys", sorted(web.report), sorted(reached))
-            within = web.peak <= 3 and web.peak_per_host <= 2
-            expect(f"{what}: stays within total=3 and per_host=2", within, True)
+            for name, limit, peak in [("total", 3, web.peak), ("per_host", 2, web.peak_per_host)]:
+                if peak > limit:
+                    raise Rejected(
+                        f"{what}: the requests in flight, including retries, with {name}={limit}\n"
+                        f"expected: at most {limit}\nactual:   {peak}"
+                    )

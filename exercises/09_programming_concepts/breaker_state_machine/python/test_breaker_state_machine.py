@@ -224,6 +224,19 @@ class Tests(TestCase):
             script.expect(["BreakerBusy", "a permit"], sorted(result for result, _ in results))
 
     @with_threads
+    def test_racing_callers_each_get_a_valid_permit(self):
+        for letters, outcome in [("FF", "F"), ("FFFF", "I")]:
+            for race in races():
+                script = Script(trials=2).run(letters).at(10)
+                first, second = len(letters), len(letters) + 1
+                script.steps.append(f"two threads call acquire() -> p{first} and p{second}")
+                for result, permit in race(*[partial(try_acquire, script.breaker)] * 2):
+                    script.expect("a permit", result)
+                    script.permits.append(permit)
+                script.valid |= {first, second}
+                script.report(first, outcome).report(second, outcome).acquire().acquire().acquire()
+
+    @with_threads
     def test_racing_failures_open_the_breaker_once(self):
         for letters in ["FFF", "FFFF"]:
             for race in races():

@@ -209,6 +209,16 @@ class Tests(TestCase):
                 pool.shutdown(drain=True)
 
     @schedules(1)
+    def test_try_submit_races_with_submit_and_each_gets_its_own_ticket(self):
+        for order in (1, -1):
+            for race in races():
+                pool = Pool(1, 2)
+                calls = partial(pool.try_submit, lambda: "a"), partial(pool.submit, lambda: "b")
+                values = [ticket.wait() for ticket in race(*calls[::order])[::order]]
+                expect("try_submit(a) races with submit(b): the tickets return", values, ["a", "b"])
+                pool.shutdown(drain=True)
+
+    @schedules(1)
     def test_shutdown_can_interrupt_a_submission_and_vice_versa(self):
         for name, order in product(["submit", "try_submit"], [1, -1]):
             for race in races():

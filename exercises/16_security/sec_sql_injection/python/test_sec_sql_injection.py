@@ -136,9 +136,10 @@ class Tests(TestCase):
         lists = [range(1, count + 1) for count in batch_boundaries(999)]
         lists += [[2100, *range(3000, 0, -1), 2100]]
         lists += [[*range(-size, 0), *PRODUCTS, *range(9000, 9500)] for size in [490, 980, 1980]]
-        lists += [[70] * 1_000]  # Even after sorting, this ID would be in two chunks.
         for ids in lists:
             self.check(by_ids, list(ids), expected=[k for k in PRODUCTS if k in ids], spare_rows=2)
+        # Even after sorting, this ID is in several chunks, and each of them may fetch its row.
+        self.check(by_ids, [70] * 1_000, expected=[70], spare_rows=999)
 
     def test_by_ids_sorts_widely_spaced_ids(self):
         ids = [n * 1_000_003 for n in range(1, 1_201)]  # A set doesn't keep these in order.
