@@ -170,9 +170,11 @@ pub fn a_delayed_append_does_not_truncate_the_log() {
 }
 
 pub fn a_follower_only_commits_entries_that_match_the_leader() {
+    // The entries have to exceed a batch without being compacted, so the sizes are close together.
+    let sizes = [3, 12, 24, 40, 70, 140];
     STAGE
         .family(N1, &[N2, N5])
-        .sweep("matching entries", [3, 70, 140], |sim, matching| {
+        .sweep("matching entries", sizes, |sim, matching| {
             sim.establish(N1, &[N2, N3, N4, N5])?;
             // N1 gets more entries that will survive than fit in one message, and then some that won't.
             sim.only(&[N1, N2]);

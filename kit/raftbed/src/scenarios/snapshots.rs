@@ -180,6 +180,16 @@ pub fn an_installed_snapshot_keeps_the_term_of_its_last_entry() {
     }
 }
 
+/// Which chunks of an interrupted transfer arrive again in the middle of the next one.
+#[derive(Clone, Copy, Debug)]
+enum OldChunks {
+    Lost,
+    Reversed,
+    /// Only the latest ones, after this many responses in the new transfer. The first chunk would make
+    /// the follower start over, which repairs the damage.
+    LatestAfter(usize),
+}
+
 pub fn an_interrupted_transfer_is_not_mixed_with_a_newer_snapshot() {
     let rewrite_keys = |sim: &mut Simulation, node| {
         sim.only(&[N1, N2]);
@@ -189,31 +199,52 @@ pub fn an_interrupted_transfer_is_not_mixed_with_a_newer_snapshot() {
         }
         write_until_compaction(sim, N1, node)
     };
+    // If the snapshot is sent in chunks, N3 only gets the first ones.
+    let begin_transfer = |sim: &mut Simulation, leader, responses| {
+        let start = sim.mark();
+        sim.trickle(leader, &[N3], start, 1_000, |sim| {
+            sim.count_messages(N3, leader, start..sim.mark()) >= responses
+        })?;
+        Some(start..sim.mark())
+    };
     let family = STAGE.family(N3, &[N2]).endings(&[Ending::Immediate]);
     family.sweep(
-        "responses, and whether the leader changes",
-        [(2, true), (3, false), (4, true)],
-        |sim, (responses, changes)| {
+        "responses, whether the leader changes, and the old chunks",
+        [
+            (2, true, OldChunks::Lost),
+            (3, false, OldChunks::Reversed),
+            (4, true, OldChunks::Reversed),
+            // Neither transfer begins with a rejected append, or the first one does, or both do.
+            (2, false, OldChunks::LatestAfter(1)),
+            (3, false, OldChunks::LatestAfter(1)),
+            (3, false, OldChunks::LatestAfter(2)),
+        ],
+        |sim, (responses, changes, old_chunks)| {
             let next_leader = if changes { N2 } else { N1 };
             sim.establish(N1, &[N2])?;
             rewrite_keys(sim, N1)?;
-            // If the snapshot is sent in chunks, N3 only gets the first ones.
-            let start = sim.mark();
-            sim.trickle(N1, &[N3], start, 1_000, |sim| {
-                sim.count_messages(N3, N1, start..sim.mark()) >= responses
-            })?;
-            let chunks = start..sim.mark();
+            let chunks = begin_transfer(sim, N1, responses)?;
             rewrite_keys(sim, next_leader)?;
             if changes {
                 sim.establish(N2, &[N1])?;
             }
-            // Those chunks arrive again in the middle of the next transfer.
-            let start = sim.mark();
-            sim.trickle(next_leader, &[N3], start, 1_000, |sim| {
-                sim.count_messages(N3, next_leader, start..sim.mark()) >= 2
-            });
-            if responses > 2 {
-                sim.redeliver_reversed(N1, N3, chunks);
+            match old_chunks {
+                OldChunks::Lost => {
+                    begin_transfer(sim, next_leader, 2);
+                }
+                OldChunks::Reversed => {
+                    begin_transfer(sim, next_leader, 2);
+                    sim.redeliver_reversed(N1, N3, chunks);
+                }
+                OldChunks::LatestAfter(count) => {
+                    let start = sim.mark();
+                    begin_transfer(sim, next_leader, count);
+                    let sent = start..sim.mark();
+                    sim.redeliver_after(N1, N3, chunks, responses - 1);
+                    // Without the latest response, the leader might start over.
+                    sim.only(&[next_leader, N3]);
+                    sim.redeliver_after(N3, next_leader, sent, count - 1);
+                }
             }
             sim.only(&[next_leader, N3]);
             sim.expect_progress(&[next_leader, N3]);

@@ -152,7 +152,11 @@ impl Simulation {
         count: usize,
         padding: usize,
     ) -> Vec<Call> {
-        self.note(format!("c{client} sends {count} writes to {}", name(node)));
+        let writes = if count == 1 { "write" } else { "writes" };
+        self.note(format!(
+            "c{client} sends {count} {writes} to {}",
+            name(node)
+        ));
         let send = |_| {
             let op = self.put("burst", padding);
             self.send(client, node, op)

@@ -9,7 +9,7 @@ use std::fmt::Debug;
 use super::ending::Ending;
 use super::runner::{RELIABLE, each_seed, require_setup};
 use super::{Simulation, Stage};
-use crate::protocol::Node;
+use crate::protocol::{Node, name};
 
 /// A cluster is replaced once it exceeds one of these, so that sharing it never takes a correct
 /// implementation to the limits of a run.
@@ -66,7 +66,8 @@ impl Family {
     pub fn run(self, scenario: impl Fn(&mut Simulation) -> Option<()>) {
         let mut pasts = vec![Past::Uneventful, Past::DeposedWithPendingRequests];
         pasts.extend((self.stage >= Stage::Recovery).then_some(Past::Restarted));
-        self.sweep("the victim's past", pasts, |sim, past| {
+        let parameter = format!("the past of {}", name(self.victim));
+        self.sweep(&parameter, pasts, |sim, past| {
             match past {
                 Past::Uneventful => {}
                 Past::DeposedWithPendingRequests => {

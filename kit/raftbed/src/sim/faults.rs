@@ -111,6 +111,18 @@ impl Simulation {
         self.deliver_late(&messages);
     }
 
+    /// Like [`Simulation::redeliver`], but without the first `skipped` messages.
+    pub(crate) fn redeliver_after(
+        &mut self,
+        from: Node,
+        to: Node,
+        sent: Range<Mark>,
+        skipped: usize,
+    ) {
+        let messages = self.messages_on(from, to, sent);
+        self.deliver_late(messages.get(skipped..).unwrap_or_default());
+    }
+
     /// Like [`Simulation::redeliver`], and then delivers the responses.
     pub fn round_trip(&mut self, from: Node, to: Node, sent: Range<Mark>) {
         let before = self.mark();
