@@ -1,5 +1,7 @@
 //! A primary and a replica, and the faults between them.
 
+use std::time::{Duration, Instant};
+
 use socketbed::load::{crowd, rounds, send_together};
 use socketbed::{Client, Launch, Server, eventually, patience};
 use testbed::hold::Hold;
@@ -84,12 +86,21 @@ impl Pair {
     pub fn check_resyncs_under_contention(&mut self) {
         const WRITES: usize = 400;
         const READS: usize = 200;
+        const WRITE_TIME: Duration = Duration::from_millis(40);
         let mut writers = crowd(&self.primary, 4);
         let keys = Vec::from_iter((0..writers.len() * WRITES).map(|it| format!("busy{it}")));
         let writes = Vec::from_iter(keys.iter().map(|key| command("INCR").arg(key)));
         let streams = Vec::from_iter(writes.chunks(WRITES).map(encode));
-        self.writer
-            .call(command("MSET").args(keys.iter().flat_map(|key| [key, "0"])));
+        // A fast primary would finish these writes before it takes its snapshot, so it gets more of them.
+        let mut fastest = WRITE_TIME;
+        for (writer, stream) in writers.iter_mut().zip(&streams) {
+            let start = Instant::now();
+            writer.send(stream);
+            receive_many(writer, WRITES);
+            fastest = fastest.min(start.elapsed());
+        }
+        let repeats = (WRITE_TIME.div_duration_f32(fastest) as usize / writers.len()).clamp(1, 10);
+        let streams = Vec::from_iter(streams.iter().map(|it| it.repeat(repeats)));
         self.catch_up();
         let size = self.writer.call("DBSIZE");
         for _ in rounds(2) {
@@ -114,7 +125,7 @@ impl Pair {
                 (self.reader.call("GET n") == latest).then_some(())
             });
             for writer in &mut writers {
-                receive_many(writer, WRITES);
+                receive_many(writer, repeats * WRITES);
             }
             self.check_same(&keys);
         }

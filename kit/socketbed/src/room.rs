@@ -24,6 +24,12 @@ const BURST_LISTENERS: usize = 25;
 /// The CPU time that the server spends on bursts.
 const BURST_TIME: Duration = Duration::from_millis(400);
 
+/// The most attempts by one guest to join with a contested name.
+const JOIN_ATTEMPTS: usize = 1000;
+
+/// The CPU time that the server spends on contested names.
+const CONTEST_TIME: Duration = Duration::from_millis(300);
+
 /// A command whose response shows that the server has handled a client's earlier lines.
 const MARKER: &str = "/done\n";
 const MARKER_RESPONSE: &str = "! unknown command\n";
@@ -34,7 +40,8 @@ pub type Departure = fn(Client) -> Option<Client>;
 /// Runs up to `count` rounds on an empty room, and checks that all members saw one valid order.
 ///
 /// In a round, visitors join and talk. Then they all leave, each in one of the given ways, while others try
-/// to take over their names. The residents talk throughout. Bursts of messages follow the last round.
+/// to take over their names. The residents talk throughout. Contests for one name and bursts of
+/// messages follow the last round.
 #[track_caller]
 pub fn check_busy_room(server: &Server, count: usize, departures: &[Departure]) {
     let mut residents: Vec<Client> = Vec::new();
@@ -51,6 +58,9 @@ pub fn check_busy_room(server: &Server, count: usize, departures: &[Departure]) 
         }
         round.check_events(&residents[0], &order);
         round.check_visits(&order);
+    }
+    for batch in batches_until_busy(server, CONTEST_TIME, JOIN_ATTEMPTS) {
+        check_contested_name(server, &mut residents, batch.len());
     }
     for number in 0..BURST_LISTENERS {
         join(server, &mut residents, &format!("listener{number}"));
@@ -69,6 +79,28 @@ fn join(server: &Server, residents: &mut Vec<Client>, name: &str) {
         earlier.expect(format!("* {name} joined\n"));
     }
     residents.push(client);
+}
+
+/// Has each guest try up to `attempts` times to join with the same name, and then leave.
+///
+/// Whenever the name becomes free, several others are asking for it, so a join can overtake the departure.
+fn check_contested_name(server: &Server, residents: &mut [Client], attempts: usize) {
+    let mut rivals = guests(server);
+    for (index, rival) in rivals.iter_mut().enumerate() {
+        rival.send("/join v\n".repeat((attempts * (index + 1)).div_ceil(NAMES)));
+        rival.half_close();
+    }
+    let mut expected = Vec::new();
+    for rival in &mut rivals {
+        if String::from_utf8_lossy(&rival.read_to_end()).contains("* welcome, v\n") {
+            expected.extend(lines(b"* v joined\n* v left\n"));
+        }
+    }
+    for resident in residents {
+        let received = read_lines(resident, expected.len());
+        let message = "expected a member's departure before the next join with the same name";
+        compare(resident, &received, &expected, message);
+    }
 }
 
 /// Has each visitor join, send up to `size` empty messages and leave, without waiting for a response.
