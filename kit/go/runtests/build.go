@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // setupSource is added to the tests. It leaves standard error to the runtime, so that nothing the
@@ -35,7 +36,7 @@ func init() {
 `
 
 // compilerError matches a message with its indented continuation lines.
-var compilerError = regexp.MustCompile(`(?m)^(?:.*?[/\\])??([^/\\:\t\n]+\.go):(\d+)(:\d+)?: (.*(?:\n\t.*)*)`)
+var compilerError = regexp.MustCompile(`(?m)^\t?(?:.*?[/\\])??([^/\\:\t\n]+\.go):(\d+)(:\d+)?: (.*(?:\n\t.*)*)`)
 
 // build writes the test binary, or reports what is wrong with the learner's code. It only returns
 // an error for a problem with the environment.
@@ -48,10 +49,12 @@ func (e *exercise) build() error {
 		file, err := parse(name, e.own[name])
 		problem := ""
 		switch {
-		case bytes.Contains(e.own[name], []byte{0}):
-			problem = "the file is not UTF-8 (is it UTF-16?); save it as UTF-8"
+		case bytes.Contains(e.own[name], []byte{0}) || !utf8.Valid(e.own[name]):
+			problem = "the file is not UTF-8; save it as UTF-8"
 		case imports(file, "C"):
 			problem = "exercises can't use cgo"
+		case err != nil && bytes.Contains(e.own[name], []byte("package "+packageName)):
+			// The compiler reports the syntax error, which may be above the package clause.
 		case file.Name.Name != packageName:
 			problem = fmt.Sprintf("the code must start with `package %s`", packageName)
 		case err == nil:

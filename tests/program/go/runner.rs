@@ -73,6 +73,22 @@ fn slow_go_failures_show_the_learners_lines() {
     }
     run(&project, &["run", "count", "--test", "One"]);
     assert!(!project.is_done("count"));
+
+    write(&own_file(&project), &answer("return n"));
+    let helper = own_file(&project).with_file_name("helper.go");
+    for (source, part) in [
+        (&b"// caf\xe9\npackage count"[..], "save it as UTF-8"),
+        (b"// A long\ncomment\npackage count", "helper.go:2:1"),
+        (
+            b"package\tcount;import \"internal/race\"",
+            "internal package",
+        ),
+    ] {
+        fs::write(&helper, source).unwrap();
+        let output = project.run(&["run", "count"]);
+        assert_says(&stdout(&output), part);
+        assert_eq!(output.status.code(), Some(1), "{part}");
+    }
 }
 
 #[test]
@@ -92,7 +108,7 @@ fn slow_go_settings_and_stray_files_do_not_affect_a_correct_answer() {
     );
     write(
         &own.with_file_name("old.go"),
-        &format!("// # Count\n\n{}", answer(STEP)),
+        &format!("\u{feff}// # Count\n\n{}", answer(STEP)),
     );
     write(&own.with_file_name("scratch.go"), "package main\nbroken");
     write(&own.with_file_name("go.test"), &"x".repeat(20 << 20));

@@ -63,13 +63,10 @@ fn module(name: &str, path: &str, kit: &str) -> File {
 }
 
 /// Returns the name in a file's package clause.
-pub fn package(source: &[u8]) -> Option<&str> {
-    let mut lines = str::from_utf8(source).ok()?.split(['\n', '\u{feff}']);
-    lines.find_map(|line| {
-        line.trim()
-            .strip_prefix("package ")?
-            .split_whitespace()
-            .next()
+pub fn package(source: &str) -> Option<&str> {
+    source.lines().find_map(|line| {
+        let mut words = line.split([';', '/']).next()?.split_whitespace();
+        words.next().filter(|it| *it == "package").and(words.next())
     })
 }
 

@@ -103,12 +103,16 @@ pub(crate) fn used_files<E>(
         path.ends_with(".go") && !is_ignored && !Runner::Go.is_tests_file(path)
     };
     let mut files = read(&|path| !is_code(path) && path != "README.md")?;
-    let package = own.first().and_then(|it| go::package(&it.bytes));
-    // A file that isn't UTF-8 stays, so that the verdict can say so.
-    files.retain(|it| {
-        !is_code(&it.name) || it.bytes.contains(&0) || go::package(&it.bytes) == package
-    });
+    let package = own.first().and_then(text).and_then(go::package);
     // A file with a problem statement is a backup, or the answer to another exercise.
-    files.retain(|it| !it.bytes.starts_with(b"// # "));
+    let belongs = |code: &str| go::package(code) == package && !code.starts_with("// # ");
+    // A file that isn't UTF-8 stays, so that the verdict can say so.
+    files.retain(|it| !is_code(&it.name) || text(it).is_none_or(belongs));
     Ok(files)
+}
+
+/// Returns a UTF-8 file's text, without its byte order mark.
+fn text(file: &File) -> Option<&str> {
+    let text = str::from_utf8(&file.bytes).ok()?;
+    (!text.contains('\0')).then(|| text.trim_start_matches('\u{feff}'))
 }
