@@ -299,4 +299,5 @@ fn the_on_call_version_has_the_causes_but_not_the_code() {
         2,
         "no code to export",
     );
+    assert_fails(&project.run(&["serve", NAME]), 2, "a server");
 }

@@ -63,6 +63,7 @@ impl Course {
             .given
             .iter()
             .map(String::as_str)
+            .filter(|name| !exercise.hides(name))
             .chain(["tests.rs"]);
         let provided: Vec<File> = provided
             .map(|name| self.bundle.file(&self.source_dir(exercise, name), name))
