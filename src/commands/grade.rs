@@ -191,10 +191,11 @@ fn separate_shared_tests(exercises: &mut Vec<&Exercise>, filters: &[String], lan
         others.any(|it| it.runner() == exercise.runner())
     };
     if language == Language::Python {
-        for Exercise { name, .. } in labs::remove_unless_requested(exercises, filters, shares_tests)
-        {
+        let removed = labs::remove_unless_requested(exercises, filters, shares_tests);
+        let names = Vec::from_iter(removed.iter().map(|it| it.name.as_str())).join(", ");
+        if !names.is_empty() {
             output::note(format!(
-                "not graded: {name}, whose tests need Rust; name it to grade it"
+                "not graded: {names}, whose tests need Rust; name an exercise to grade it"
             ));
         }
     }
