@@ -1,6 +1,7 @@
 //! Tests the Go versions of exercises, in a course where `count` also has a Rust version and
 //! `go_only` doesn't. The tests in this file don't need Go.
 
+mod audience;
 #[cfg(unix)]
 mod runner;
 

@@ -93,11 +93,16 @@ impl Languages {
         let own = self
             .switched(&exercise.name)
             .filter(|it| exercise.has_version(*it));
-        let mut accepted = self.accepted();
+        own.or_else(|| self.pick_version(exercise, &self.accepted()))
+    }
+
+    /// Like [`Exercise::pick_version`], but passes over a version that is [held back](Self::holds_back).
+    pub fn pick_version(&self, exercise: &Exercise, accepted: &[Language]) -> Option<Language> {
+        let mut accepted = accepted.to_vec();
         if self.holds_back(exercise) {
             accepted.retain(|it| *it != Language::Go);
         }
-        own.or_else(|| exercise.pick_version(&accepted))
+        exercise.pick_version(&accepted)
     }
 
     /// Returns whether an exercise has a Go version that this Go learner has yet to switch to.

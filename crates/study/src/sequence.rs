@@ -47,7 +47,8 @@ pub fn requires_switch_to_rust(progress: &Progress, exercise: &Exercise) -> bool
 /// Returns whether plans and mock interviews may use an exercise, given the learner's language.
 pub(crate) fn is_in_language(progress: &Progress, exercise: &Exercise) -> bool {
     let languages = progress.languages.for_interviews();
-    exercise.pick_version(&languages).is_some()
+    let version = progress.languages.pick_version(exercise, &languages);
+    version.is_some()
 }
 
 /// The count that every screen shows as the learner's progress. It includes the warm-up if they

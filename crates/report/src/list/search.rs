@@ -86,6 +86,7 @@ fn rank_for_company<'c>(
         &guide,
         level,
         Some(company),
+        &context.store.progress().languages,
         &Language::KNOWN,
     );
     let lists = [

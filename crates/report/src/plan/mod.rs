@@ -132,7 +132,14 @@ impl<'a> Report<'a> {
         });
         let language = progress.languages.problems();
         let languages = progress.languages.for_interviews();
-        let ranking = rank(course, guide, plan.level, company, &languages);
+        let ranking = rank(
+            course,
+            guide,
+            plan.level,
+            company,
+            &progress.languages,
+            &languages,
+        );
         let exercises = || plan.exercises().filter_map(|name| course.exercise(name));
         let stages = course
             .projects()

@@ -9,7 +9,7 @@ use std::collections::{HashMap, HashSet};
 use backlings_course::{
     Course, Difficulty, Exercise, Guide, Language, Level, PlanGuide, Section, Syllabus,
 };
-use backlings_progress::TaskKind;
+use backlings_progress::{Languages, TaskKind};
 
 /// The factor for essential sections and exercises.
 const ESSENTIAL: f64 = 4.0;
@@ -59,14 +59,16 @@ struct Candidate<'c> {
 }
 
 /// Ranks the exercises that prepare for an interview. The lists are empty if the guide has no
-/// `[plan]` table. `languages` are those that the learner would interview in.
+/// `[plan]` table. `languages` are those that the `learner` would interview in.
 pub fn rank<'c>(
     course: &'c Course,
     guide: &Guide,
     level: Level,
     company: Option<&str>,
+    learner: &Languages,
     languages: &[Language],
 ) -> Ranking<'c> {
+    let is_offered = |it: &Exercise| learner.pick_version(it, languages).is_some();
     let has_rust = languages.contains(&Language::Rust);
     let no_plan = PlanGuide::default();
     let plan = guide.plan.as_ref().unwrap_or(&no_plan);
@@ -100,7 +102,7 @@ pub fn rank<'c>(
         let exercises = course
             .exercises()
             .iter()
-            .filter(|it| !it.is_about_go() || languages.contains(&Language::Go))
+            .filter(|it| !it.is_about_go() || is_offered(it))
             .filter(|it| it.is_self_contained() && !material.excluded.contains(&it.name));
         let exercises = exercises.filter(|exercise| includes(course, material, exercise));
         let each = exercises.map(|exercise| {
@@ -165,7 +167,7 @@ pub fn rank<'c>(
     ] {
         ranking
             .in_other_languages
-            .extend(list.extract_if(.., |it| it.pick_version(languages).is_none()));
+            .extend(list.extract_if(.., |it| !is_offered(it)));
     }
     let mut seen = HashSet::new();
     sections.retain(|section| seen.insert(&section.id));

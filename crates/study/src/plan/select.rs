@@ -57,6 +57,7 @@ pub(super) fn select(
         guide,
         plan.level,
         plan.company.as_deref(),
+        &planner.progress.languages,
         &languages,
     );
     let exercises = course.exercises().iter();
