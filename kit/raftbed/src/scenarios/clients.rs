@@ -1,7 +1,8 @@
 //! The scenarios of `raftkv_clients`.
 
-use super::forwarding::{Between, Request, request_twice};
+use super::forwarding::{Between, Request, describe_requests, request_twice};
 use super::rejoin::{Missed, Victim, rejoin};
+use super::titles::either;
 use crate::sim::{Ending, product};
 use crate::{N1, N2, N3, N4, N5, Op, Reply, Stage};
 
@@ -82,7 +83,7 @@ pub fn a_write_whose_entry_was_replaced_can_be_retried() {
     STAGE
         .family(N2, &[N3])
         .endings(&[Ending::Immediate])
-        .sweep("n2", victims, rejoin);
+        .sweep(Victim::describe, victims, rejoin);
 }
 
 pub fn a_delayed_copy_of_an_earlier_request_is_harmless() {
@@ -165,7 +166,7 @@ pub fn a_follower_does_not_serve_a_stale_read() {
         Between::LeaderRestart,
     ];
     STAGE.family(N2, &[N3]).sweep(
-        "the requests",
+        describe_requests,
         product([Request::Read], between),
         request_twice,
     );
@@ -173,7 +174,7 @@ pub fn a_follower_does_not_serve_a_stale_read() {
 
 pub fn a_deposed_leader_does_not_serve_a_stale_read() {
     STAGE.family(N1, &[N2, N3]).sweep(
-        "reading at its follower",
+        either("the read goes to n2", "the read goes to n1"),
         [false, true],
         |sim, at_follower| {
             let reader = if at_follower { N2 } else { N1 };
@@ -218,9 +219,10 @@ pub fn a_deposed_leader_does_not_serve_a_stale_read() {
 }
 
 pub fn a_read_does_not_share_the_confirmation_of_an_earlier_one() {
-    STAGE
-        .family(N1, &[N3])
-        .sweep("the second reader", [3, 1], |sim, client| {
+    STAGE.family(N1, &[N3]).sweep(
+        |client| format!("c1 reads, and then c{client} reads"),
+        [3, 1],
+        |sim, client| {
             sim.establish(N1, &[N2, N3])?;
             sim.cut(N2, N1);
             sim.cut(N3, N1);
@@ -234,13 +236,15 @@ pub fn a_read_does_not_share_the_confirmation_of_an_earlier_one() {
             sim.send(client, N1, Op::get("x"));
             sim.redeliver(N3, N1, responses);
             Some(())
-        });
+        },
+    );
 }
 
 pub fn a_heartbeat_of_an_earlier_term_does_not_confirm_a_read() {
-    STAGE
-        .family(N1, &[N3])
-        .sweep("with a restart", [true, false], |sim, restarts| {
+    STAGE.family(N1, &[N3]).sweep(
+        either("with a restart", "without a restart"),
+        [true, false],
+        |sim, restarts| {
             sim.establish(N1, &[N2, N3])?;
             let start = sim.mark();
             for _ in 0..20 {
@@ -265,14 +269,18 @@ pub fn a_heartbeat_of_an_earlier_term_does_not_confirm_a_read() {
             sim.run_for(110);
             sim.redeliver(N3, N1, responses);
             Some(())
-        });
+        },
+    );
 }
 
 /// A voter that is far behind responds long before it can help to commit anything.
 pub fn a_new_leader_does_not_read_before_it_knows_what_is_committed() {
     let cases = product([0, 3, 140], [false, true]);
     STAGE.family(N2, &[N3]).sweep(
-        "the voter's backlog, and reading at the voter",
+        |(backlog, at_voter)| {
+            let reader = if at_voter { "n3" } else { "the new leader" };
+            format!("n3 has a backlog of {backlog} writes, and the read goes to {reader}")
+        },
         cases,
         |sim, (backlog, at_voter)| {
             sim.establish(N1, &[N2, N3])?;

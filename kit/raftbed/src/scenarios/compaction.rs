@@ -55,6 +55,16 @@ pub(super) enum Cause {
     DelayedRejection,
 }
 
+impl Cause {
+    pub fn describe(self) -> String {
+        let response = match self {
+            Self::DelayedAcknowledgment => "acknowledgment",
+            Self::DelayedRejection => "rejection",
+        };
+        format!("a delayed {response} makes n2 appear to need a snapshot")
+    }
+}
+
 pub(super) const CAUSES: [Cause; 2] = [Cause::DelayedAcknowledgment, Cause::DelayedRejection];
 
 /// Makes the leader N1 compact all but its latest entry, and believe that N2 needs the snapshot. In fact,

@@ -24,6 +24,20 @@ pub(super) enum Then {
     Restart,
 }
 
+pub(super) fn describe_vote((voter, events): (Voter, &[Then])) -> String {
+    let mut steps = vec![match voter {
+        Voter::Current => "n2 votes",
+        Voter::Behind => "n2 falls behind and votes",
+        Voter::FormerLeader => "n2 votes as a former leader",
+    }];
+    steps.extend(events.iter().map(|event| match event {
+        Then::Heartbeat => "gets a heartbeat",
+        Then::OldMessages => "gets old messages again",
+        Then::Restart => "restarts",
+    }));
+    steps.join(", then ")
+}
+
 pub(super) fn ask_twice(sim: &mut Simulation, (voter, events): (Voter, &[Then])) -> Option<()> {
     let beginning = sim.mark();
     match voter {

@@ -1,7 +1,8 @@
 //! The scenarios of `raftkv_election`.
 
 use super::BOTH_SIZES;
-use super::double_vote::{Then, VOTERS, ask_twice};
+use super::double_vote::{Then, VOTERS, ask_twice, describe_vote};
+use super::titles::number_of;
 use crate::sim::product;
 use crate::{N1, N2, N3, N4, N5, Op, Role, Stage};
 
@@ -106,17 +107,17 @@ pub fn a_node_votes_once_per_term() {
     for rivals in BOTH_SIZES {
         STAGE
             .family(N2, rivals)
-            .sweep("the voter", product(VOTERS, events), ask_twice);
+            .sweep(describe_vote, product(VOTERS, events), ask_twice);
     }
 }
 
 /// With pre-vote, a voter times out and stays in the term in which it has voted.
 pub fn a_timeout_does_not_free_the_vote() {
-    STAGE
-        .family(N2, &[N3])
-        .sweep("the voter", VOTERS, |sim, voter| {
-            ask_twice(sim, (voter, &[]))
-        });
+    STAGE.family(N2, &[N3]).sweep(
+        |voter| describe_vote((voter, &[])),
+        VOTERS,
+        |sim, voter| ask_twice(sim, (voter, &[])),
+    );
 }
 
 pub fn a_candidate_has_voted_for_itself() {
@@ -191,7 +192,7 @@ pub fn a_late_vote_does_not_revive_a_candidacy() {
     // The candidate has lost to another one in the same term, or has only heard of a later term.
     STAGE
         .family(N1, &[N4, N5])
-        .sweep("later terms", [0, 1], |sim, terms| {
+        .sweep(number_of("later terms"), [0, 1], |sim, terms| {
             let start = sim.mark();
             sim.nominate_both([N1, N2], &[N3, N4, N5])?;
             sim.redeliver(N1, N3, start..sim.mark());

@@ -19,6 +19,21 @@ pub(super) enum Between {
     LeaderRestart,
 }
 
+pub(super) fn describe_requests((request, between): (Request, Between)) -> String {
+    let requests = match request {
+        Request::Read => "reads",
+        Request::Write => "writes",
+    };
+    let between = match between {
+        Between::Nothing => "from the same client",
+        Between::Delay => "while the leader's messages are delayed",
+        Between::Reelection => "and the leader is reelected between them",
+        Between::FollowerRestart => "and restarts between them",
+        Between::LeaderRestart => "and the leader restarts between them",
+    };
+    format!("n2 gets two {requests} {between}")
+}
+
 /// N2 handles a request, misses a write, and handles another request, while the messages about the first
 /// arrive again.
 pub(super) fn request_twice(

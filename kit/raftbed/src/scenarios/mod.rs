@@ -21,6 +21,7 @@ pub mod recovery;
 mod rejoin;
 pub mod replication;
 pub mod snapshots;
+mod titles;
 
 use crate::{N3, N5, Node, Simulation};
 

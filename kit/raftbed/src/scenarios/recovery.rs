@@ -1,8 +1,9 @@
 //! The scenarios of `raftkv_recovery`.
 
-use super::double_vote::{Then, VOTERS, ask_twice};
-use super::forwarding::{Between, Request, request_twice};
-use super::rejoin::{Missed, Victim, rejoin, rejoin_briefly};
+use super::double_vote::{Then, VOTERS, ask_twice, describe_vote};
+use super::forwarding::{Between, Request, describe_requests, request_twice};
+use super::rejoin::{Missed, Victim, describe_brief_rejoin, rejoin, rejoin_briefly};
+use super::titles::number_of;
 use crate::sim::{Ending, product};
 use crate::{N1, N2, N3, N5, Op, Simulation, Stage};
 
@@ -80,7 +81,7 @@ pub fn a_vote_survives_a_restart() {
         &[Then::Heartbeat, Then::Restart, Then::Restart],
     ];
     STAGE.family(N2, &[N3]).endings(&[Ending::Immediate]).sweep(
-        "the voter",
+        describe_vote,
         product(VOTERS, events),
         ask_twice,
     );
@@ -110,7 +111,7 @@ pub fn a_write_is_stored_before_it_is_acknowledged() {
         STAGE
             .family(witness, &[N3])
             .endings(&[Ending::Restart])
-            .sweep("concurrent writes", [1, 2, 9], |sim, count| {
+            .sweep(number_of("concurrent writes"), [1, 2, 9], |sim, count| {
                 sim.establish(N1, &[N2, N3])?;
                 sim.only(&[N1, N2]);
                 for client in 2..=count {
@@ -139,7 +140,7 @@ pub fn a_stored_entry_is_not_necessarily_committed() {
     // The node crashes once it has heard a commit index that covers its conflicting entries.
     let victims = [Missed::Writes(3), Missed::Terms(2)].map(|missed| Victim::new(4, missed));
     STAGE.family(N2, &[N3]).endings(&[Ending::Restart]).sweep(
-        "n2 and its responses",
+        describe_brief_rejoin,
         product(victims, [1, 2]),
         rejoin_briefly,
     );
@@ -158,11 +159,11 @@ pub fn replaced_entries_do_not_come_back() {
     STAGE
         .family(N2, &[N3])
         .endings(&[Ending::Restart])
-        .sweep("n2", victims, rejoin);
+        .sweep(Victim::describe, victims, rejoin);
     STAGE
         .family(N2, &[N3, N5])
         .endings(&[Ending::Restart])
-        .sweep("n2", [3, 4].map(victim), rejoin);
+        .sweep(Victim::describe, [3, 4].map(victim), rejoin);
     // If entries are stored in segments, leftovers may only be read when the log ends at a boundary.
     for boundaries in [[7, 15, 31], [10, 16, 32]] {
         STAGE.run(3, |sim| {
@@ -190,7 +191,7 @@ pub fn a_restart_does_not_mix_up_requests_at_a_follower() {
     );
     STAGE
         .family(N2, &[N3])
-        .sweep("the requests", cases, request_twice);
+        .sweep(describe_requests, cases, request_twice);
 }
 
 pub fn a_majority_makes_progress_while_nodes_restart_in_turn() {

@@ -2,6 +2,7 @@
 
 use super::compaction::overflow;
 use super::present;
+use super::titles::counted;
 use crate::{N1, N2, N3, N4, N5, Simulation};
 
 /// How N2 differs from the leader when it returns.
@@ -44,6 +45,25 @@ impl Victim {
             restarted: true,
             ..self
         }
+    }
+
+    pub fn describe(self) -> String {
+        let mut log = counted(self.conflicting, "conflicting write");
+        if self.matching > 0 {
+            log = format!("{} matching and {log}", self.matching);
+        }
+        let missed = match self.missed {
+            Missed::Writes(0) => "an election".into(),
+            Missed::Writes(count) => counted(count, "write"),
+            Missed::Terms(count) => format!("{} and a reelection", counted(count, "write")),
+            Missed::Snapshot => "enough writes to need a snapshot".into(),
+        };
+        let restart = if self.restarted {
+            ", then restarts"
+        } else {
+            ""
+        };
+        format!("n2 has {log}, and misses {missed}{restart}")
     }
 }
 
@@ -104,6 +124,11 @@ pub(super) fn rejoin(sim: &mut Simulation, victim: Victim) -> Option<()> {
         sim.reply(call).is_some()
     })?;
     sim.has_succeeded(call).then_some(())
+}
+
+pub(super) fn describe_brief_rejoin((victim, responses): (Victim, usize)) -> String {
+    let responses = counted(responses, "response");
+    format!("{}; its repair stops after {responses}", victim.describe())
 }
 
 /// Returns in the middle of the repair, once N2 has sent this many messages.

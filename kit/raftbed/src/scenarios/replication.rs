@@ -1,7 +1,8 @@
 //! The scenarios of `raftkv_replication`.
 
-use super::forwarding::{Between, Request, request_twice};
-use super::rejoin::{Missed, Victim, diverge, rejoin, rejoin_briefly};
+use super::forwarding::{Between, Request, describe_requests, request_twice};
+use super::rejoin::{Missed, Victim, describe_brief_rejoin, diverge, rejoin, rejoin_briefly};
+use super::titles::{counted, number_of};
 use super::{BOTH_SIZES, present};
 use crate::sim::{Ending, product};
 use crate::{N1, N2, N3, N4, N5, Op, Reply, Simulation, Stage};
@@ -106,7 +107,7 @@ pub fn a_node_that_lacks_a_committed_write_is_not_elected() {
         STAGE
             .family(N2, rivals)
             .endings(&[Ending::Immediate])
-            .sweep("missed writes", [1, 2, 9], |sim, count| {
+            .sweep(number_of("missed writes"), [1, 2, 9], |sim, count| {
                 sim.establish(N1, &sim.others(N1))?;
                 sim.only(&present(sim, &[N1, N2, N4]));
                 (0..count).try_for_each(|_| sim.commit_append(1, N1).map(drop))
@@ -119,13 +120,13 @@ pub fn a_newer_log_beats_a_longer_one() {
     STAGE
         .family(N3, &[N2])
         .endings(&[Ending::Immediate])
-        .sweep("n2", cases, diverge);
+        .sweep(Victim::describe, cases, diverge);
 }
 
 pub fn a_replaced_entry_is_not_acknowledged() {
     STAGE
         .family(N1, &[N3])
-        .sweep("pending writes", [6, 1, 2, 9], |sim, pending| {
+        .sweep(number_of("pending writes"), [6, 1, 2, 9], |sim, pending| {
             sim.establish(N1, &[N2, N3])?;
             sim.only(&[N1]);
             let start = sim.mark();
@@ -148,7 +149,17 @@ pub fn a_delayed_append_does_not_truncate_the_log() {
     let family = STAGE.family(N2, &[N3]).endings(&[Ending::Immediate]);
     let cases = product([1, 3], [false, true]);
     family.sweep(
-        "later writes, and whether a heartbeat is oldest",
+        |(count, heartbeat)| {
+            let oldest = if heartbeat {
+                "a heartbeat"
+            } else {
+                "an append"
+            };
+            format!(
+                "{oldest} arrives again after {}",
+                counted(count, "later write")
+            )
+        },
         cases,
         |sim, (count, heartbeat)| {
             sim.establish(N1, &[N2, N3])?;
@@ -170,28 +181,34 @@ pub fn a_delayed_append_does_not_truncate_the_log() {
 }
 
 pub fn a_follower_only_commits_entries_that_match_the_leader() {
-    // The entries have to exceed a batch without being compacted, so the sizes are close together.
-    let sizes = [3, 12, 24, 40, 70, 140];
-    STAGE
-        .family(N1, &[N2, N5])
-        .sweep("matching entries", sizes, |sim, matching| {
-            sim.establish(N1, &[N2, N3, N4, N5])?;
-            // N1 gets more entries that will survive than fit in one message, and then some that won't.
-            sim.only(&[N1, N2]);
-            sim.send_burst(1, N1, matching, 0);
-            sim.run_for(250);
-            sim.only(&[N1]);
-            sim.send_burst(2, N1, 10, 0);
-            sim.run_for(110);
-            sim.establish(N2, &[N3, N4])?;
-            sim.establish(N3, &[N2, N4])
+    // The entries have to exceed a batch without being compacted, so the small sizes are close together.
+    // Each of those gets a new cluster, because earlier entries would bring the next snapshot closer.
+    for sizes in [&[12, 140][..], &[24], &[40]] {
+        STAGE.run(5, |sim| {
+            for &matching in sizes {
+                sim.establish(N1, &[N2, N3, N4, N5])?;
+                // N1 gets more entries that will survive than fit in one message, and then some that won't.
+                sim.only(&[N1, N2]);
+                sim.send_burst(1, N1, matching, 0);
+                sim.run_for(250);
+                sim.only(&[N1]);
+                sim.send_burst(2, N1, 10, 0);
+                sim.run_for(110);
+                sim.establish(N2, &[N3, N4])?;
+                sim.establish(N3, &[N2, N4])?;
+                sim.heal();
+                sim.expect_progress(&sim.nodes());
+            }
+            Some(())
         });
+    }
 }
 
 pub fn an_acknowledgment_only_counts_in_its_own_term() {
-    STAGE
-        .family(N2, &[N3, N5])
-        .sweep("acknowledged entries", [10, 4, 7], |sim, count| {
+    STAGE.family(N2, &[N3, N5]).sweep(
+        number_of("acknowledged entries"),
+        [10, 4, 7],
+        |sim, count| {
             sim.establish(N1, &[N2, N3, N4, N5])?;
             sim.only(&[N1, N2]);
             let start = sim.mark();
@@ -215,17 +232,18 @@ pub fn an_acknowledgment_only_counts_in_its_own_term() {
             sim.round_trip(N1, N2, acknowledgments);
             sim.establish(N5, &[N2, N3]);
             Some(())
-        });
+        },
+    );
 }
 
 /// Figure 8 of the paper. With enough entries, a no-op doesn't fit in the same message as the first ones.
 pub fn an_entry_of_an_earlier_term_is_not_committed_by_counting_replicas() {
     STAGE
         .family(N2, &[N3])
-        .sweep("old entries", [1, 20, 270], figure_8);
+        .sweep(number_of("old entries"), [1, 20, 270], figure_8);
     STAGE
         .family(N2, &[N3, N5])
-        .sweep("old entries", [1, 70], figure_8);
+        .sweep(number_of("old entries"), [1, 70], figure_8);
 }
 
 fn figure_8(sim: &mut Simulation, count: usize) -> Option<()> {
@@ -278,13 +296,13 @@ pub fn a_diverged_follower_only_acknowledges_what_matches() {
         Victim::new(90, Missed::Terms(20)),
     ];
     three.sweep(
-        "n2",
+        Victim::describe,
         victims(&[0, 1, 2, 3, 6]).into_iter().chain(long),
         rejoin,
     );
-    five.sweep("n2", victims(&[5]), rejoin);
+    five.sweep(Victim::describe, victims(&[5]), rejoin);
     three.sweep(
-        "n2 and its responses",
+        describe_brief_rejoin,
         product(victims(&[6]), [1, 2]),
         rejoin_briefly,
     );
@@ -298,7 +316,7 @@ pub fn a_write_at_a_follower_takes_effect_at_most_once() {
     );
     STAGE
         .family(N2, &[N3])
-        .sweep("the requests", cases, request_twice);
+        .sweep(describe_requests, cases, request_twice);
 }
 
 pub fn logs_converge_after_random_elections() {

@@ -1,9 +1,10 @@
 //! The scenarios of `raftkv_snapshots`.
 
 use super::compaction::{
-    CAUSES, LARGE, overflow, provoke_snapshot, write_large, write_until_compaction,
+    CAUSES, Cause, LARGE, overflow, provoke_snapshot, write_large, write_until_compaction,
 };
 use super::rejoin::{Missed, Victim, diverge, rejoin};
+use super::titles::{counted, either, number_of};
 use crate::sim::Ending;
 use crate::{N1, N2, N3, N4, N5, Op, Simulation, Stage};
 
@@ -84,9 +85,10 @@ pub fn values_and_sessions_survive_a_restart_from_a_snapshot() {
 }
 
 pub fn a_follower_catches_up_from_a_snapshot_and_can_lead() {
-    STAGE
-        .family(N3, &[N2])
-        .sweep("with a restart", [false, true], |sim, restarts| {
+    STAGE.family(N3, &[N2]).sweep(
+        either("with a restart", "without a restart"),
+        [false, true],
+        |sim, restarts| {
             sim.establish(N1, &[N2, N3])?;
             sim.commit_append(1, N1)?;
             sim.run_for(110);
@@ -105,12 +107,13 @@ pub fn a_follower_catches_up_from_a_snapshot_and_can_lead() {
                 sim.expect_retry_to_succeed(call, &[N2, N3]);
             }
             Some(())
-        });
+        },
+    );
 }
 
 pub fn later_writes_do_not_change_a_snapshot() {
     STAGE.family(N3, &[N2]).endings(&[Ending::Immediate]).sweep(
-        "with a restart",
+        either("with a restart", "without a restart"),
         [false, true],
         |sim, restarts| {
             sim.establish(N1, &[N2])?;
@@ -143,7 +146,7 @@ pub fn later_writes_do_not_change_a_snapshot() {
 pub fn a_snapshot_has_the_term_of_its_last_entry() {
     STAGE
         .family(N3, &[N1])
-        .sweep("entries", [45, 25], |sim, count| {
+        .sweep(number_of("entries"), [45, 25], |sim, count| {
             sim.establish(N1, &[N2, N3])?;
             let before = sim.stored_bytes(N3);
             let burst = sim.send_burst(1, N1, count, LARGE);
@@ -163,20 +166,24 @@ pub fn an_installed_snapshot_keeps_the_term_of_its_last_entry() {
     // Each schedule has a cluster of its own, in which N3 stores nothing before the snapshot.
     for restarts in [false, true] {
         let family = STAGE.family(N1, &[N3]);
-        family.sweep("with a restart", [restarts], |sim, restarts| {
-            sim.establish(N1, &[N2])?;
-            write_until_compaction(sim, N1, N2)?;
-            sim.commit_append(1, N1)?;
-            sim.elect(N2, &[N1])?;
-            // N3 gets the snapshot in the new term, but not the committed entry after it, so it can't win.
-            sim.trickle(N2, &[N3], sim.mark(), 10_000, |sim| {
-                sim.stored_bytes(N3) > LARGE
-            })?;
-            if restarts {
-                sim.restart(&[N3]);
-            }
-            Some(())
-        });
+        family.sweep(
+            either("with a restart", "without a restart"),
+            [restarts],
+            |sim, restarts| {
+                sim.establish(N1, &[N2])?;
+                write_until_compaction(sim, N1, N2)?;
+                sim.commit_append(1, N1)?;
+                sim.elect(N2, &[N1])?;
+                // N3 gets the snapshot in the new term, but not the committed entry after it, so it can't win.
+                sim.trickle(N2, &[N3], sim.mark(), 10_000, |sim| {
+                    sim.stored_bytes(N3) > LARGE
+                })?;
+                if restarts {
+                    sim.restart(&[N3]);
+                }
+                Some(())
+            },
+        );
     }
 }
 
@@ -188,6 +195,22 @@ enum OldChunks {
     /// Only the latest ones, after this many responses in the new transfer. The first chunk would make
     /// the follower start over, which repairs the damage.
     LatestAfter(usize),
+}
+
+fn describe_transfer((responses, changes, old_chunks): (usize, bool, OldChunks)) -> String {
+    let leader = if changes {
+        "a new leader"
+    } else {
+        "the leader"
+    };
+    let chunks = match old_chunks {
+        OldChunks::Lost => "are lost".into(),
+        OldChunks::Reversed => "arrive in reverse order".into(),
+        OldChunks::LatestAfter(count) => format!("arrive after {}", counted(count, "response")),
+    };
+    format!(
+        "a transfer stops after {responses} responses, {leader} begins another, and old chunks {chunks}"
+    )
 }
 
 pub fn an_interrupted_transfer_is_not_mixed_with_a_newer_snapshot() {
@@ -209,7 +232,7 @@ pub fn an_interrupted_transfer_is_not_mixed_with_a_newer_snapshot() {
     };
     let family = STAGE.family(N3, &[N2]).endings(&[Ending::Immediate]);
     family.sweep(
-        "responses, whether the leader changes, and the old chunks",
+        describe_transfer,
         [
             (2, true, OldChunks::Lost),
             (3, false, OldChunks::Reversed),
@@ -259,7 +282,7 @@ pub fn a_snapshot_replaces_a_conflicting_log_and_is_stored() {
     let family = STAGE
         .family(N2, &[N3])
         .endings(&[Ending::Immediate, Ending::Restart]);
-    family.sweep("n2", [victim(100), victim(3)], |sim, victim| {
+    family.sweep(Victim::describe, [victim(100), victim(3)], |sim, victim| {
         rejoin(sim, victim)?;
         sim.only(&[N1, N2]);
         sim.expect_progress(&[N1, N2]);
@@ -267,7 +290,7 @@ pub fn a_snapshot_replaces_a_conflicting_log_and_is_stored() {
         Some(())
     });
     // The leader disappears before an append can repair what the snapshot has left behind.
-    family.sweep("n2", [victim(100)], |sim, victim| {
+    family.sweep(Victim::describe, [victim(100)], |sim, victim| {
         diverge(sim, victim)?;
         write_until_compaction(sim, N1, N1)?;
         let before = sim.stored_bytes(N2);
@@ -277,26 +300,30 @@ pub fn a_snapshot_replaces_a_conflicting_log_and_is_stored() {
     });
     STAGE
         .family(N2, &[N3, N5])
-        .sweep("n2", [victim(2).matching(2)], rejoin);
+        .sweep(Victim::describe, [victim(2).matching(2)], rejoin);
 }
 
 pub fn a_compacted_log_still_counts_in_an_election() {
     let family = STAGE
         .family(N2, &[N3])
         .endings(&[Ending::Immediate, Ending::Restart]);
-    family.sweep("entries after the snapshot", [0, 1], |sim, entries| {
-        sim.establish(N1, &[N2, N3])?;
-        sim.only(&[N1, N2]);
-        sim.commit_append(1, N1)?;
-        write_until_compaction(sim, N1, N2)?;
-        (0..entries).try_for_each(|_| sim.commit_append(2, N1).map(drop))
-    });
+    family.sweep(
+        number_of("entries after the snapshot"),
+        [0, 1],
+        |sim, entries| {
+            sim.establish(N1, &[N2, N3])?;
+            sim.only(&[N1, N2]);
+            sim.commit_append(1, N1)?;
+            write_until_compaction(sim, N1, N2)?;
+            (0..entries).try_for_each(|_| sim.commit_append(2, N1).map(drop))
+        },
+    );
     // A node compacts while it has acknowledged entries that it hasn't applied.
     for witness in [N1, N2] {
         STAGE
             .family(witness, &[N3])
             .endings(&[Ending::Restart])
-            .sweep("writes in flight", [3], |sim, count| {
+            .sweep(number_of("writes in flight"), [3], |sim, count| {
                 sim.establish(N1, &[N2, N3])?;
                 sim.only(&[N1, N2]);
                 for _ in 0..70 {
@@ -346,7 +373,7 @@ pub fn a_delayed_snapshot_or_append_does_not_roll_a_follower_back() {
 pub fn a_snapshot_that_the_log_has_overtaken_is_ignored() {
     // After missing some entries, N2 takes its own snapshots later than the leader.
     let family = STAGE.family(N2, &[N3]).endings(&[Ending::Immediate]);
-    family.sweep("the snapshot's cause", CAUSES, |sim, cause| {
+    family.sweep(Cause::describe, CAUSES, |sim, cause| {
         sim.establish(N1, &[N2, N3])?;
         for missed in [6, 0, 0] {
             let acknowledgments = provoke_snapshot(sim, cause)?;
@@ -372,7 +399,7 @@ pub fn a_snapshot_does_not_discard_acknowledged_entries_after_it() {
         .endings(&[Ending::Immediate, Ending::Restart]);
     family
         .alternatives()
-        .sweep("the snapshot's cause", CAUSES, |sim, cause| {
+        .sweep(Cause::describe, CAUSES, |sim, cause| {
             sim.establish(N1, &[N2, N3])?;
             let acknowledgments = provoke_snapshot(sim, cause)?;
             let (size, applied) = (sim.stored_bytes(N2), sim.last_applied(N2));
@@ -388,33 +415,37 @@ pub fn a_snapshot_does_not_discard_acknowledged_entries_after_it() {
 /// A small leak takes many rounds to break the limit, so they continue for as long as storage grows.
 pub fn installing_snapshots_leaves_nothing_behind() {
     let family = STAGE.family(N2, &[N3]).endings(&[Ending::Immediate]);
-    family.sweep("with a conflicting log", [false, true], |sim, conflicts| {
-        sim.establish(N1, &[N2, N3])?;
-        write_until_compaction(sim, N1, N2)?;
-        let capacity = write_until_compaction(sim, N1, N2)? - 1;
-        let mut previous = 0;
-        for _ in 0..20 {
-            if conflicts {
-                sim.establish(N2, &[N1, N3])?;
-                sim.only(&[N2]);
-                sim.send_burst(1, N2, 20, LARGE);
-                sim.run_for(110);
-                sim.establish(N1, &[N3])?;
-            } else {
-                (1..capacity).try_for_each(|_| write_large(sim, N1, N2))?;
-            }
-            overflow(sim, &[N1, N3]);
-            sim.heal();
-            sim.expect_progress(&sim.nodes());
-            sim.expect_bounded_storage(&[N2]);
+    family.sweep(
+        either("the logs conflict", "the logs don't conflict"),
+        [false, true],
+        |sim, conflicts| {
+            sim.establish(N1, &[N2, N3])?;
             write_until_compaction(sim, N1, N2)?;
-            if sim.stored_bytes(N2) < previous + LARGE {
-                break;
+            let capacity = write_until_compaction(sim, N1, N2)? - 1;
+            let mut previous = 0;
+            for _ in 0..20 {
+                if conflicts {
+                    sim.establish(N2, &[N1, N3])?;
+                    sim.only(&[N2]);
+                    sim.send_burst(1, N2, 20, LARGE);
+                    sim.run_for(110);
+                    sim.establish(N1, &[N3])?;
+                } else {
+                    (1..capacity).try_for_each(|_| write_large(sim, N1, N2))?;
+                }
+                overflow(sim, &[N1, N3]);
+                sim.heal();
+                sim.expect_progress(&sim.nodes());
+                sim.expect_bounded_storage(&[N2]);
+                write_until_compaction(sim, N1, N2)?;
+                if sim.stored_bytes(N2) < previous + LARGE {
+                    break;
+                }
+                previous = sim.stored_bytes(N2);
             }
-            previous = sim.stored_bytes(N2);
-        }
-        Some(())
-    });
+            Some(())
+        },
+    );
 }
 
 pub fn logs_converge_after_random_elections() {

@@ -4,8 +4,6 @@
 //! scenario runs once for each of several cases. Starting a process costs as much as hundreds of
 //! events, so consecutive schedules share a cluster.
 
-use std::fmt::Debug;
-
 use super::ending::Ending;
 use super::runner::{RELIABLE, each_seed, require_setup};
 use super::{Simulation, Stage};
@@ -66,8 +64,13 @@ impl Family {
     pub fn run(self, scenario: impl Fn(&mut Simulation) -> Option<()>) {
         let mut pasts = vec![Past::Uneventful, Past::DeposedWithPendingRequests];
         pasts.extend((self.stage >= Stage::Recovery).then_some(Past::Restarted));
-        let parameter = format!("the past of {}", name(self.victim));
-        self.sweep(&parameter, pasts, |sim, past| {
+        let victim = name(self.victim);
+        let describe = |past| match past {
+            Past::Uneventful => "the cluster is new".into(),
+            Past::DeposedWithPendingRequests => format!("{victim} begins as a deposed leader"),
+            Past::Restarted => format!("{victim} restarts first"),
+        };
+        self.sweep(describe, pasts, |sim, past| {
             match past {
                 Past::Uneventful => {}
                 Past::DeposedWithPendingRequests => {
@@ -84,11 +87,11 @@ impl Family {
         });
     }
 
-    /// Runs `scenario` for each of `cases`, which `parameter` names in reports. It begins with equal logs
-    /// and no leader, and returns `None` if it didn't reach its setup.
-    pub fn sweep<Case: Copy + Debug>(
+    /// Runs `scenario` for each of `cases`, which `describe` puts into words for reports. It begins with
+    /// equal logs and no leader, and returns `None` if it didn't reach its setup.
+    pub fn sweep<Case: Copy>(
         self,
-        parameter: &str,
+        describe: impl Fn(Case) -> String,
         cases: impl IntoIterator<Item = Case>,
         scenario: impl Fn(&mut Simulation, Case) -> Option<()>,
     ) {
@@ -113,8 +116,9 @@ impl Family {
                     sim.start_over();
                 }
                 let title = format!(
-                    "Schedule {number} of {}, {parameter}: {case:?}",
-                    schedules.len()
+                    "Schedule {number} of {}: {}",
+                    schedules.len(),
+                    describe(case)
                 );
                 sim.timeline
                     .begin_schedule(sim.network.now(), title.clone());

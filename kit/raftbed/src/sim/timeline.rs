@@ -100,9 +100,14 @@ impl Timeline {
         format!("{:>6} ms  {text} ({})", step.time, step.place())
     }
 
-    /// Returns the last `count` notes that precede the step with the number `step`.
+    /// Returns the last `count` notes that precede the step with the number `step` in its schedule.
     pub fn notes_before(&self, step: usize, count: usize) -> Vec<String> {
         let notes = &self.notes[..self.notes.partition_point(|note| note.after <= step)];
+        let title = self
+            .schedules
+            .iter()
+            .rfind(|&&it| self.notes[it].after < step);
+        let notes = &notes[title.map_or(0, |it| it + 1)..];
         let last = &notes[notes.len().saturating_sub(count)..];
         last.iter()
             .map(|note| format!("{:>6} ms  {}", note.time, note.text))
