@@ -29,6 +29,9 @@ func startSchedule(seed int) { schedule.active, schedule.seed, schedule.steps = 
 func stopSchedule() { schedule.active = false }
 
 //go:norace
+func currentSeed() uint64 { return schedule.seed }
+
+//go:norace
 func steps() uint64 { return schedule.steps }
 
 // haltIfEndless blocks forever once the schedule has used up its steps, so that the watchdog reports it.

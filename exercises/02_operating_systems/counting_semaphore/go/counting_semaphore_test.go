@@ -3,7 +3,6 @@ package semaphore_test
 import (
 	"context"
 	"fmt"
-	"io"
 	"math"
 	"slices"
 	"sync/atomic"
@@ -119,7 +118,7 @@ func TestAcquireGivesUpWithItsContext(t *testing.T) {
 	turns.Explore(t, 20, func(t *testing.T) {
 		s := exhausted(t, 3)
 		s.Release(2)
-		ctx, cancel := context.WithTimeoutCause(background, time.Second, io.EOF)
+		ctx, cancel := turns.WithTimeout(background, time.Second)
 		defer cancel()
 		large := acquire(ctx, s, 3)
 		turns.Settle()
@@ -134,10 +133,19 @@ func TestAcquireGivesUpWithItsContext(t *testing.T) {
 	})
 }
 
+func TestCancellationIsNeverMissed(t *testing.T) {
+	turns.Explore(t, 300, func(t *testing.T) {
+		s := exhausted(t, 1)
+		turns.CancelDuring(t, "Acquire(1) with none available", func(ctx context.Context) error {
+			return s.Acquire(ctx, 1)
+		}, context.Canceled)
+	})
+}
+
 func TestCancellationLosesNoPermitsInARace(t *testing.T) {
 	turns.Explore(t, 200, func(t *testing.T) {
 		s := exhausted(t, 2)
-		ctx, cancel := context.WithCancel(background)
+		ctx, cancel := turns.WithCancel(background)
 		first := acquire(ctx, s, 2)
 		turns.Settle()
 		second := acquire(background, s, 1)
@@ -153,7 +161,7 @@ func TestCancellationLosesNoPermitsInARace(t *testing.T) {
 func TestCloseRacesWithEveryMethod(t *testing.T) {
 	turns.Explore(t, 300, func(t *testing.T) {
 		s := exhausted(t, 3)
-		ctx, cancel := context.WithCancel(background)
+		ctx, cancel := turns.WithCancel(background)
 		small, large := acquire(ctx, s, 1), acquire(background, s, 3)
 		turns.Together(func() { s.Release(1) }, s.Close, func() { s.TryAcquire(3) }, s.Close,
 			func() { turns.Yield(); cancel() })
@@ -168,7 +176,7 @@ func TestCloseRacesWithEveryMethod(t *testing.T) {
 	// Here the waiter is already blocked when its permits, Close and the cancellation arrive.
 	turns.Explore(t, 150, func(t *testing.T) {
 		s := exhausted(t, 1)
-		ctx, cancel := context.WithCancel(background)
+		ctx, cancel := turns.WithCancel(background)
 		waiter := acquire(ctx, s, 1)
 		turns.Settle()
 		turns.Together(func() { s.Release(1) }, s.Close, func() { turns.Yield(); cancel() })
@@ -206,7 +214,7 @@ func TestMatchesTheModelOnRandomCalls(t *testing.T) {
 						n = size + 1
 					}
 					what = history.Add("call %d: Acquire(%d)", id, n)
-					ctx, cancel := context.WithCancel(background)
+					ctx, cancel := turns.WithCancel(background)
 					go func() {
 						defer cancel()
 						results <- result{id, s.Acquire(ctx, n)}

@@ -252,7 +252,7 @@ func TestCancellationStopsEverything(t *testing.T) {
 			home + "1": slow, home + "2": slow, "http://b/": slow, "http://c/": slow}},
 	} {
 		turns.Explore(t, 20, func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(context.Background(), c.after)
+			ctx, cancel := turns.WithTimeout(context.Background(), c.after)
 			defer cancel()
 			web, config := newWeb(c.site), defaults()
 			config.Total, config.PerHost = 2, 1

@@ -54,9 +54,9 @@ type requestID struct{}
 func (r request) context() (context.Context, context.CancelFunc) {
 	ctx := context.WithValue(context.Background(), requestID{}, "req-7")
 	if r.err == context.DeadlineExceeded {
-		return context.WithTimeout(ctx, r.after)
+		return turns.WithTimeout(ctx, r.after)
 	}
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := turns.WithCancel(ctx)
 	if r.after == 0 {
 		cancel()
 	}
@@ -204,7 +204,7 @@ func TestFirstStopsWithItsContext(t *testing.T) {
 	}
 	expect(t, "First", First, canceledAt(0), outcome{Err: context.Canceled}, hangs)
 	turns.Explore(t, 200, func(t *testing.T) {
-		ctx, cancel := context.WithCancel(context.Background())
+		ctx, cancel := turns.WithCancel(context.Background())
 		defer cancel()
 		_, err := First(ctx, func(context.Context) (string, error) {
 			cancel()

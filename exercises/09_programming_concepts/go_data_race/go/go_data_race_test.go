@@ -84,6 +84,14 @@ func TestASnapshotBelongsToItsCaller(t *testing.T) {
 		check.Equal(t, "a snapshot of one charge, after a second charge", before, searches(1))
 		clear(m.Usage("ada").ByEndpoint)
 		check.Equal(t, "Usage after a caller cleared its snapshot", m.Usage("ada"), searches(3))
+
+		m.Charge("bob", "/search", 11)
+		for _, key := range []string{"bob", "nobody"} {
+			if empty := m.Usage(key).ByEndpoint; empty != nil {
+				empty["/search"] = 1
+			}
+			check.Equal(t, "Usage after a caller added to an empty snapshot", m.Usage(key), Usage{})
+		}
 	})
 }
 

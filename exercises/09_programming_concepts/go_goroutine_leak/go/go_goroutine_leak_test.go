@@ -45,7 +45,7 @@ func expect(t *testing.T, what string, expected outcome, call func(context.Conte
 		what += fmt.Sprintf(", canceled after %v s", expected.Seconds)
 	}
 	turns.Explore(t, 10, func(t *testing.T) {
-		ctx, cancel := context.WithCancel(context.Background())
+		ctx, cancel := turns.WithCancel(context.Background())
 		defer cancel()
 		if expected.Err == context.Canceled {
 			time.AfterFunc(time.Duration(expected.Seconds)*time.Second, cancel)

@@ -2,6 +2,7 @@ package telemetry_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -61,6 +62,17 @@ func TestReceiveWithinReturnsWhatHappensFirst(t *testing.T) {
 	})
 }
 
+func TestReceiveWithinCompetesForTheLastValue(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
+		ch := make(chan int, 1)
+		ch <- 7
+		var a, b int
+		turns.Together(func() { a, _ = ReceiveWithin(ch, time.Second) },
+			func() { b, _ = ReceiveWithin(ch, time.Second) })
+		check.AnyOrder(t, "two racing calls of ReceiveWithin, with 7 buffered", []int{a, b}, []int{0, 7})
+	})
+}
+
 type received struct {
 	Value int
 	OK    bool
@@ -87,6 +99,17 @@ func TestNextPrefersHigh(t *testing.T) {
 		turns.Settle()
 		check.Equal(t, "Next, if a goroutine is sending 0 on an unbuffered high, and low has 2",
 			startNext(high, turns.Filled(2)).Wait(), received{0, true})
+	})
+}
+
+func TestNextCompetesForTheLastValue(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
+		high, low := make(chan int, 1), make(chan int, 1)
+		high <- 1
+		low <- 2
+		a, b := startNext(high, low), startNext(high, low)
+		const what = "two concurrent calls of Next, if high has 1 and low has 2"
+		check.AnyOrder(t, what, []int{a.Returns(t, what).Value, b.Returns(t, what).Value}, []int{1, 2})
 	})
 }
 
@@ -153,6 +176,23 @@ func TestBatchLingersFromItsFirstValue(t *testing.T) {
 func TestBatchNeverFlushesNothing(t *testing.T) {
 	expectBatches(t, 2, nil, 35)
 	expectBatches(t, 2, []int{1, 2}, 35, "[1 2] at 2s")
+}
+
+func TestBatchCompetesForTheLastValue(t *testing.T) {
+	turns.Explore(t, 200, func(t *testing.T) {
+		in := make(chan int, 3)
+		for n := range 3 {
+			in <- n
+		}
+		var flushed turns.Log[[]int]
+		for range 2 {
+			go Batch(in, 9, time.Second, flushed.Add)
+		}
+		time.Sleep(2 * time.Second)
+		check.AnyOrder(t, "the values flushed within 2s by two Batch calls on one channel, with linger 1s",
+			slices.Concat(flushed.Events()...), []int{0, 1, 2})
+		close(in)
+	})
 }
 
 func TestFlushMayKeepItsBatch(t *testing.T) {

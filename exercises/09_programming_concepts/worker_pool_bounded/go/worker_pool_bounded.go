@@ -14,6 +14,7 @@
 //    is already blocked.
 // 8. `Shutdown` lets the queued jobs run until its `ctx` is done.
 // 9. After that, the jobs that are still queued get `ErrDiscarded`, without waiting for the running ones.
+//    A worker that becomes free before `Shutdown` has emptied the queue may still take a job.
 // 10. `Shutdown` always waits for the running jobs, and leaves no goroutine behind.
 //
 // Example: there is one worker, and the capacity is 1. Job a is running, b is queued, and `TrySubmit(c)`

@@ -17,7 +17,7 @@ import (
 var background = context.Background()
 
 func canceled() context.Context {
-	ctx, cancel := context.WithCancel(background)
+	ctx, cancel := turns.WithCancel(background)
 	cancel()
 	return ctx
 }
@@ -43,7 +43,7 @@ func withJobs(t *testing.T, workers, capacity, count int) *fixture {
 			if n%2 == 0 {
 				return f.pool.TrySubmit(f.job(n))
 			}
-			ctx, cancel := context.WithCancel(background)
+			ctx, cancel := turns.WithCancel(background)
 			defer cancel()
 			return f.pool.Submit(ctx, f.job(n))
 		}).Returns(t, what)
@@ -152,13 +152,13 @@ func TestSubmitGivesUpWithItsContext(t *testing.T) {
 	turns.Explore(t, 20, func(t *testing.T) {
 		f := withJobs(t, 1, 1, 1)
 		expect(t, "Submit with room and a canceled context", f.submit(canceled(), 9), context.Canceled)
-		expired, stop := context.WithTimeout(background, 0)
+		expired, stop := turns.WithTimeout(background, 0)
 		defer stop()
 		expect(t, "Submit with room and an expired context", f.submit(expired, 9), context.DeadlineExceeded)
 		expect(t, "the next Submit", f.submit(background, 1), nil)
 		patient := f.submit(background, 2)
 		patient.Blocks(t, "Submit with a full queue")
-		ctx, cancel := context.WithCancel(background)
+		ctx, cancel := turns.WithCancel(background)
 		impatient := f.submit(ctx, 9)
 		turns.Settle()
 		cancel()
@@ -168,10 +168,23 @@ func TestSubmitGivesUpWithItsContext(t *testing.T) {
 	})
 }
 
+func TestSubmitNeverMissesACancellation(t *testing.T) {
+	turns.Explore(t, 300, func(t *testing.T) {
+		f := withJobs(t, 1, 1, 0)
+		f.pool.Submit(background, f.job(0))
+		f.pool.Submit(background, succeed)
+		turns.CancelDuring(t, "Submit with a full queue", func(ctx context.Context) error {
+			return errorOf(f.pool.Submit(ctx, succeed))
+		}, context.Canceled)
+		f.gates.Open(0)
+		f.pool.Shutdown(background)
+	})
+}
+
 func TestCancellationDoesNotLoseAFreeSlot(t *testing.T) {
 	turns.Explore(t, 100, func(t *testing.T) {
 		f := withJobs(t, 1, 1, 2)
-		ctx, cancel := context.WithCancel(background)
+		ctx, cancel := turns.WithCancel(background)
 		first := f.submit(ctx, 2)
 		turns.Settle()
 		second := f.submit(background, 3)
@@ -231,7 +244,7 @@ func TestShutdownDiscardsOnceItsContextIsDone(t *testing.T) {
 		expect(t, "Shutdown in the example", shutdown, Report{Done: 1, Discarded: 1})
 
 		f = withJobs(t, 2, 3, 5)
-		ctx, cancel := context.WithCancel(background)
+		ctx, cancel := turns.WithCancel(background)
 		shutdown = f.shutdown(ctx)
 		f.gates.Open(0)
 		turns.Settle()
@@ -245,6 +258,20 @@ func TestShutdownDiscardsOnceItsContextIsDone(t *testing.T) {
 			turns.Receives(t, "the result of a job that was already running", f.results[n], nil)
 		}
 		expect(t, "Shutdown, canceled after 3 of 5 jobs started", shutdown, Report{Done: 3, Discarded: 2})
+	})
+}
+
+func TestShutdownNeverMissesACancellation(t *testing.T) {
+	turns.Explore(t, 300, func(t *testing.T) {
+		f := withJobs(t, 1, 1, 0)
+		f.pool.Submit(background, f.job(0))
+		turns.Settle()
+		queued, _ := f.pool.Submit(background, succeed)
+		turns.CancelDuring(t, "receiving a queued job's result in Shutdown", func(ctx context.Context) error {
+			f.shutdown(ctx)
+			return <-queued
+		}, ErrDiscarded)
+		f.gates.Open(0)
 	})
 }
 

@@ -11,7 +11,7 @@
 //    the list stays the same.
 // 6. The index starts at 0 and counts changes across all services.
 // 7. Leases expire in order of expiration time, with ties broken by the order in which they were issued.
-// 8. The registry keeps only the last `history` changes across all services.
+// 8. The registry keeps only the last `history` changes across all services, and forgets expired leases.
 // 9. `ChangesSince` returns `ErrResync` if any change after `index` has been discarded, or if `index` is
 //    greater than the current one.
 // 10. Many goroutines share the registry, so every method is atomic.
@@ -21,7 +21,7 @@
 // returns `Change{Addr: "b", Up: false}`.
 //
 // How it's tested: fixed and random scripts are compared with a model, and the methods race against each
-// other. Use `time.Now` as usual, which reads a fake clock in the tests.
+// other. One test measures the live heap. Use `time.Now` as usual, which reads a fake clock in the tests.
 
 package registry
 

@@ -202,6 +202,26 @@ func TestAnIndexOutsideTheHistoryNeedsAResync(t *testing.T) {
 	})
 }
 
+func TestOldChangesAndLeasesAreFreed(t *testing.T) {
+	// Long addresses make the race detector's effect on the heap negligible.
+	retained := check.Retained(func() any {
+		var r *Registry
+		turns.Explore(t, 1, func(*testing.T) {
+			r = New(ttl, 3)
+			for i := range 200 {
+				r.Register("pay", fmt.Sprintf("%020000d", i))
+				time.Sleep(ttl)
+				r.Lookup("pay")
+			}
+		})
+		return r
+	})
+	if retained > 2e6 {
+		check.Fail(t, "the live heap after 200 leases with 20 kB addresses have expired, with a history of 3",
+			"under 2 MB", "more")
+	}
+}
+
 func TestReturnedSlicesBelongToTheCaller(t *testing.T) {
 	r := New(time.Hour, 1)
 	id := r.Register("pay", "b")

@@ -126,7 +126,7 @@ func (f *fixture) expect(what string, call checkout, err error) *Lease {
 }
 
 func (f *fixture) get() *Lease {
-	ctx, cancel := context.WithCancel(background)
+	ctx, cancel := turns.WithCancel(background)
 	defer cancel()
 	return f.expect("Get with fewer than MaxOpen connections in use", f.start(ctx), nil)
 }
@@ -353,7 +353,7 @@ func TestLimitsHoldInARace(t *testing.T) {
 
 func TestCanceledCallersLeaveThePoolAlone(t *testing.T) {
 	explore(t, 20, limits(1, 1), func(t *testing.T, f *fixture) {
-		ctx, cancel := context.WithTimeout(background, time.Second)
+		ctx, cancel := turns.WithTimeout(background, time.Second)
 		defer cancel()
 		lease := f.get()
 		var waiters []checkout
@@ -387,7 +387,7 @@ func TestCancellationInterruptsAHangingCall(t *testing.T) {
 					expected = []string{"Close"}
 				}
 				f.faults[name] <- hang
-				ctx, cancel := context.WithCancel(background)
+				ctx, cancel := turns.WithCancel(background)
 				stuck := f.start(ctx)
 				stuck.Blocks(t, "Get while "+name+" hangs")
 				if others > 0 {
@@ -403,11 +403,22 @@ func TestCancellationInterruptsAHangingCall(t *testing.T) {
 	}
 }
 
+func TestCancellationIsNeverMissed(t *testing.T) {
+	explore(t, 300, limits(1, 1), func(t *testing.T, f *fixture) {
+		lease := f.get()
+		turns.CancelDuring(t, "Get with every connection in use", func(ctx context.Context) error {
+			_, err := f.pool.Get(ctx)
+			return err
+		}, context.Canceled)
+		lease.Release()
+	})
+}
+
 func TestCancellationLosesNothingInARace(t *testing.T) {
 	for _, end := range []func(*Lease){(*Lease).Release, (*Lease).Discard} {
 		explore(t, 100, limits(1, 1), func(t *testing.T, f *fixture) {
 			lease := f.get()
-			ctx, cancel := context.WithCancel(background)
+			ctx, cancel := turns.WithCancel(background)
 			waiter := turns.Go(f.use(ctx, end))
 			turns.Settle()
 			turns.Together(func() { end(lease) }, func() { turns.Yield(); cancel() }, f.use(background, end))
@@ -417,7 +428,7 @@ func TestCancellationLosesNothingInARace(t *testing.T) {
 	// A call can also succeed just as its context is canceled.
 	for _, name := range []string{"Dial", "Reset"} {
 		explore(t, 5, limits(1, 1), func(t *testing.T, f *fixture) {
-			ctx, cancel := context.WithCancel(background)
+			ctx, cancel := turns.WithCancel(background)
 			f.faults[name] <- func(context.Context) error { cancel(); return nil }
 			f.use(ctx, (*Lease).Release)()
 			f.use(ctx, (*Lease).Release)()
