@@ -2,10 +2,12 @@
 
 use serde_json::Value;
 
-use super::{Findings, Recording, has_phrase};
+use super::{Findings, Recording, has_phrase, words};
 
 /// The shortest prefix of a trace ID that is accepted. `backlings inspect` shows eight digits.
 const SHORTEST_ID: usize = 6;
+/// A log message of this many words is too long to guess, so it can be cited without its time.
+const SHORTEST_MESSAGE: usize = 6;
 /// Later citations are ignored, so that pasting all of the evidence doesn't work.
 const MAX_CITATIONS: usize = 3;
 
@@ -17,8 +19,8 @@ pub(super) enum Citation {
     ShowsFault,
 }
 
-/// Rates the best citation in `text`. A log line without a trace ID needs its message and its time
-/// in milliseconds, because either one could be guessed.
+/// Rates the best citation in `text`. A short log line without a trace ID needs its message and its
+/// time in milliseconds, because either one could be guessed.
 pub(super) fn check(text: &str, findings: &Findings, replay: &Recording) -> Citation {
     let is_recent = |second: i64| second >= findings.onset - super::TOLERANCE;
     let link = findings.linked_by.unwrap_or_default();
@@ -39,19 +41,24 @@ pub(super) fn check(text: &str, findings: &Findings, replay: &Recording) -> Cita
 
     let times = text.split(|it: char| !it.is_ascii_digit() && !":.".contains(it));
     let times = times.map(|it| it.trim_matches([':', '.']));
-    for time in times
-        .filter(|it| it.len() == "14:00:00.000".len())
-        .take(MAX_CITATIONS)
+    let times = times.filter(|it| it.len() == "14:00:00.000".len());
+    let stamps = Vec::from_iter(times.take(MAX_CITATIONS).map(|it| format!("T{it}Z")));
+    let written = words(text);
+    let may_be_message = stamps.is_empty() && written.len() >= SHORTEST_MESSAGE;
+    let has_stamp = |line: &str| stamps.iter().any(|it| line.contains(it));
+    for line in replay
+        .logs
+        .lines()
+        .filter(|it| may_be_message || has_stamp(it))
     {
-        let stamp = format!("T{time}Z");
-        for line in replay.logs.lines().filter(|it| it.contains(&stamp)) {
-            let record: Value = serde_json::from_str(line).unwrap_or_default();
-            if has_phrase(text, record["message"].as_str().unwrap_or_default()) {
-                let is_listed = findings.log_lines.iter().any(|it| line.contains(it))
-                    || linked.contains(&record[link].to_string().replace('"', ""));
-                cited.push(is_listed && super::time::second(time).is_some_and(is_recent));
-                cited.extend(record["trace_id"].as_str().and_then(shows_fault));
-            }
+        let record: Value = serde_json::from_str(line).unwrap_or_default();
+        let message = record["message"].as_str().unwrap_or_default();
+        if written == words(message) || has_stamp(line) && has_phrase(text, message) {
+            let is_listed = findings.log_lines.iter().any(|it| line.contains(it))
+                || linked.contains(&record[link].to_string().replace('"', ""));
+            let second = record["timestamp"].as_str().and_then(super::time::second);
+            cited.push(is_listed && second.is_some_and(is_recent));
+            cited.extend(record["trace_id"].as_str().and_then(shows_fault));
         }
     }
     match cited.into_iter().max() {

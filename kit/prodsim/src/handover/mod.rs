@@ -92,8 +92,8 @@ impl Findings {
         if citation == Citation::NotFound {
             return Err(format!(
                 "{FILE}: the replay has no such trace or log line, so the findings weren't \
-                 checked. Copy a trace ID or a whole log line from `backlings inspect`, without \
-                 `--do` or `--scenario`."
+                 checked. Copy a trace ID or a whole log line, including its timestamp, from \
+                 `backlings inspect` without `--do` or `--scenario`."
             ));
         }
         let is_trigger = |summary: &&str| self.triggers.iter().any(|it| summary.contains(it));

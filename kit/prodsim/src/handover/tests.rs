@@ -5,6 +5,7 @@ use super::{Fault, Findings, Handover, Recording};
 use crate::{Change, ChangeKind, Span, Trace};
 
 const LOG_LINE: &str = r#"{"timestamp":"2026-03-10T14:00:30.000Z","message":"table full"}"#;
+const LONG_MESSAGE: &str = "nf_conntrack: table full, dropping packet";
 const TRUE: [(&str, &str); 5] = [
     ("cause", "degraded instance"),
     ("affected", "api-2"),
@@ -48,7 +49,10 @@ fn outage() -> Recording {
             change(-60, "api v5.2.0"),
             change(24, "log-shipper v3.1 on all nodes"),
         ],
-        logs: LOG_LINE.into(),
+        logs: format!(
+            "{LOG_LINE}\n{}",
+            LOG_LINE.replace("table full", LONG_MESSAGE)
+        ),
         traces: Trace::group((0..60).map(request).collect()),
     }
 }
@@ -93,7 +97,7 @@ fn check(field: &str, accepted: &str, rejected: &str) {
 fn the_cause_is_exactly_one_kind() {
     check(
         "cause",
-        "Degraded-Instance|`degraded_instance`|a gray failure (not a deadlock)",
+        "Degraded-Instance|bad pod|`degraded_instance`|a gray failure (not a deadlock)",
         "|deadlock|deadlock or degraded instance|gremlins",
     );
 }
@@ -136,8 +140,8 @@ fn a_time_can_be_written_in_the_usual_ways() {
 fn a_trigger_can_be_named_by_any_distinctive_part() {
     check(
         "trigger",
-        "the Log Shipper|3.1|the deploy at 14:00:24|shipper # not the api v5.2.0",
-        "none|api v5.2.0|a deploy|gremlins",
+        "A|change A|the Log Shipper|3.1|the deploy at 14:00:24|shipper # not the api v5.2.0",
+        "B|none|api v5.2.0|a deploy|gremlins",
     );
 }
 
@@ -147,6 +151,15 @@ fn a_citation_has_to_show_the_fault() {
         "evidence",
         &format!("trace ABCDEF3500000000|{LOG_LINE}|14:00:30.000 table full|abcdef30, abcdef31"),
         "abcdef30|abc|table full|14:00:30.000|abcdef01 abcdef02 abcdef03 abcdef31",
+    );
+}
+
+#[test]
+fn one_long_message_can_be_cited_without_its_time() {
+    check(
+        "evidence",
+        LONG_MESSAGE,
+        &format!("disk full, {LONG_MESSAGE}"),
     );
 }
 

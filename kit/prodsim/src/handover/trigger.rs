@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{FILE, NO_CHANGE, is_negative, time};
+use super::{FILE, NO_CHANGE, is_negative, time, words};
 use crate::Change;
 
 const FILLER: [&str; 13] = [
@@ -13,6 +13,9 @@ const FILLER: [&str; 13] = [
 pub(super) fn named(text: &str, changes: &[Change]) -> Result<Vec<&'static str>, String> {
     if is_negative(text) {
         return Ok(vec![NO_CHANGE]);
+    }
+    if let Some(change) = marked(text, changes) {
+        return Ok(vec![change.summary]);
     }
     let (written, second) = (terms(text), time::second(text));
     let shared = |text: &str| terms(text).intersection(&written).count();
@@ -27,6 +30,16 @@ pub(super) fn named(text: &str, changes: &[Change]) -> Result<Vec<&'static str>,
     };
     let matching = changes.iter().filter(|it| score(it) == best);
     Ok(matching.map(|it| it.summary).collect())
+}
+
+/// Returns the change that `text` names by its letter on the dashboard's time axis.
+fn marked<'a>(text: &str, changes: &'a [Change]) -> Option<&'a Change> {
+    let mut written = words(text);
+    written.retain(|it| it != "change" && it != "marker");
+    let mut marked = Vec::from_iter(changes.iter().filter(|it| it.at >= 0));
+    marked.sort_by_key(|it| it.at);
+    let index = ('a'..='z').position(|letter| written == [letter.to_string()])?;
+    marked.get(index).copied()
 }
 
 /// Splits text into words and numbers. `v1.2` equals `1.2`, and `0042` equals `42`.
