@@ -28,6 +28,7 @@ STAGES = (
     *("chat_slow_clients", "httpd_limits", "respd_cluster", "raftkv_snapshots"),
 )
 TICKET = "ticket_incomplete_download"
+INCIDENT = "incident_checkout_errors"
 COMPILERS = re.compile(r"rust|cargo|clang|gcc|g\+\+|^(cc|c\+\+|c89|c99|ld)($|[-.])")
 # The variables that say where packages and servers come from.
 INHERITED = re.compile(r"PIP_|SSL_|BACKLINGS_SERVER_PATH|.*_(proxy|ca_bundle)$", re.IGNORECASE)
@@ -113,7 +114,7 @@ def choose_exercises(backlings: Backlings) -> list[Json]:
     names = {it["name"] for it in tasks if it["command"] == f"backlings watch {it['name']}"}
     if not names:
         sys.exit("The plan has no exercises.")
-    names |= {*STAGES, TICKET}
+    names |= {*STAGES, TICKET, INCIDENT}
     return [
         it
         for it in backlings.json("list", "--all")["exercises"]
@@ -150,7 +151,8 @@ def check(exercise: Json, wheel: Backlings, cargo: Backlings) -> None:
     [solution] = ROOT.glob(f"solutions/*/{name}")
     versions = (solution / "python", solution / "any")
     solution = next(filter(Path.is_dir, versions), solution)
-    kind = exercise["kind"] if exercise["project"] or exercise["kind"] == "files" else "python"
+    is_prebuilt = exercise["project"] or exercise["kind"] in ("files", "incident")
+    kind = exercise["kind"] if is_prebuilt else "python"
 
     def solve() -> None:
         if exercise["project"]:
