@@ -95,9 +95,13 @@ fn an_endless_line_is_rejected_before_it_ends() {
             &Expect::status(status).last(),
         );
     }
-    for (before, line) in [("", "1;~"), ("0\r\n", "X: ~")] {
+    for (before, line, about) in [
+        ("", "1;~", "after 8,193 bytes of a chunk's size line"),
+        ("0\r\n", "X: ~", "after 8,193 bytes of a trailer"),
+    ] {
         let request = post_chunked(before.to_owned() + &padded(line, HEAD_LIMIT + 1));
-        check(request, &Expect::status(400).or(413).or(431).last());
+        let expected = Expect::status(400).or(413).or(431).last();
+        check(request, &expected.about(about));
     }
 }
 
