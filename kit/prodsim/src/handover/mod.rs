@@ -82,7 +82,6 @@ impl Findings {
         outage: &Recording,
         mitigated: impl FnOnce() -> Option<Recording>,
     ) -> Result<(), String> {
-        let triggers = trigger::named(&handover.trigger, &outage.changes)?;
         let mut citation = citation::check(&handover.evidence, self, outage);
         if citation != Citation::ShowsFault
             && let Some(mitigated) = mitigated()
@@ -96,6 +95,7 @@ impl Findings {
                  `backlings inspect` without `--do` or `--scenario`."
             ));
         }
+        let triggers = trigger::named(&handover.trigger, &outage.changes)?;
         let is_trigger = |summary: &&str| self.triggers.iter().any(|it| summary.contains(it));
         let findings = [
             (

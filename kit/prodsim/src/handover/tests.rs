@@ -171,6 +171,7 @@ fn without_a_real_citation_every_guess_gets_the_same_response() {
         ("affected", "api-1"),
         ("began", "14:00:00"),
         ("trigger", "none"),
+        ("trigger", "gremlins"),
     ];
     for guess in guesses {
         assert_eq!(
