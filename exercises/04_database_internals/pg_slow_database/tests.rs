@@ -1,4 +1,4 @@
-use labbed::{Budget, Database, Outcome, Plan, Script, same};
+use labbed::{Budget, Database, Outcome, Plan, Script, SqlError, same};
 use learner_files::Queries;
 
 const SCHEMA: &str = include_str!("schema.sql");
@@ -20,6 +20,7 @@ const UNCHANGED: &str = "
            (SELECT sum(hashtext(t::text)) FROM order_items t),
            (SELECT count(*) FROM pg_constraint WHERE connamespace = current_schema()::regnamespace),
            (SELECT count(*) FROM pg_db_role_setting), (SELECT count(*) FROM pg_file_settings)";
+const SESSION_SETTINGS: &str = "SELECT name, setting FROM pg_settings WHERE source = 'session'";
 const INDEXES: &str = "SELECT indexdef FROM pg_indexes WHERE schemaname = current_schema()";
 
 fn queries() -> Queries {
@@ -154,7 +155,16 @@ fn top_query_is_cheap_after_the_fix() {
     check_top_queries();
     let db = Database::new(&format!("{SCHEMA} {DATA}"));
     let (before, old) = (db.text(UNCHANGED), db.call(&client(INDEXES)).0);
-    db.call(&Script::optional(&queries(), "fix"));
+    let fix = Script::optional(&queries(), "fix");
+    let call = db.start_with("", &fix, |fix, connection| {
+        let settings = client(SESSION_SETTINGS).run(connection)?;
+        let outcome = fix.run(connection)?;
+        if client(SESSION_SETTINGS).run(connection)? != settings {
+            return Err(SqlError::new("fix changes a setting of its session"));
+        }
+        Ok(outcome)
+    });
+    call.finish();
     assert!(
         db.text(UNCHANGED) == before,
         "fix changes the data, a constraint or a setting"

@@ -7,6 +7,7 @@ use blackbox::{Rows, Session};
 
 pub(crate) const URL_VARIABLE: &str = "BACKLINGS_POSTGRES_URL";
 const MAX_ROWS: usize = 20_000;
+const DEADLOCK_DETECTED: &str = "40P01";
 
 /// The OID of a parameter's type, and its value as text.
 pub(crate) type Parameter = (u32, String);
@@ -36,9 +37,16 @@ impl SqlError {
         let text = String::from_utf8_lossy(body);
         let field = |tag| text.split('\0').find_map(|it| it.strip_prefix(tag));
         let position = field('P').and_then(|it| it.parse::<usize>().ok());
+        let hint = match field('C') {
+            // The server's own hint only refers to its log.
+            Some(DEADLOCK_DETECTED) => Some(
+                "Each session holds a lock that the other needs. Take locks in the same order.",
+            ),
+            _ => field('H'),
+        };
         Self {
             code: field('C').unwrap_or_default().into(),
-            message: Vec::from_iter(field('M').into_iter().chain(field('H'))).join(". "),
+            message: Vec::from_iter(field('M').into_iter().chain(hint)).join(". "),
             position: position.map_or(0, |it| it.saturating_sub(1)),
         }
     }

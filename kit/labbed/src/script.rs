@@ -5,11 +5,12 @@ use learner_files::{Queries, Sql};
 use crate::connection::{Connection, Outcome, Parameter, SqlError};
 
 const SERIALIZATION_FAILURE: &str = "40001";
+const TEXT_OID: u32 = 25;
 
-/// Finds what would affect the next user of a pooled connection.
+/// Finds what would affect the next user of a pooled connection. $1 is the earlier `lock_timeout`.
 const LEFTOVERS: &str = "
     SELECT 'an advisory lock held' FROM pg_locks WHERE pid = pg_backend_pid() AND locktype = 'advisory'
-    UNION SELECT 'lock_timeout set for the session' WHERE current_setting('lock_timeout') <> '0'";
+    UNION SELECT 'the session''s lock_timeout changed' WHERE current_setting('lock_timeout') <> $1";
 
 /// Statements that run one at a time, as in psql: each commits by itself unless it follows `BEGIN`.
 #[derive(Clone)]
@@ -18,6 +19,7 @@ pub struct Script {
     pub name: &'static str,
     pub(crate) statements: Vec<Sql>,
     pub(crate) parameters: Vec<Parameter>,
+    check: Option<&'static str>,
 }
 
 impl Script {
@@ -56,7 +58,15 @@ impl Script {
             name,
             statements: sql.statements(),
             parameters: Vec::new(),
+            check: None,
         }
+    }
+
+    /// Runs `check` in the same session after each statement other than `BEGIN` and `SET`. If it
+    /// raises an error, that statement fails.
+    pub fn checked_by(mut self, check: &'static str) -> Self {
+        self.check = Some(check);
+        self
     }
 
     /// Binds the next parameter as a `bigint`. Every statement can use all parameters.
@@ -71,7 +81,7 @@ impl Script {
 
     /// Binds the next parameter as `text`.
     pub fn text(&self, value: &str) -> Self {
-        self.bind((25, value.into()))
+        self.bind((TEXT_OID, value.into()))
     }
 
     /// Binds the next parameter as a `timestamptz`.
@@ -96,20 +106,15 @@ impl Script {
     /// Returns the last result that the statements produce. Retries a transaction after a
     /// serialization failure, and fails if the session isn't left as it was.
     pub fn run(&self, connection: &mut Connection) -> Result<Outcome, SqlError> {
+        let timeout = connection.execute("SHOW lock_timeout", &[])?;
+        let timeout = (TEXT_OID, timeout.unwrap_or_default().text());
         let (mut next, mut transaction_start, mut outcome) = (0, 0, None);
         while let Some(sql) = self.statements.get(next) {
             if !connection.in_transaction {
                 transaction_start = next;
             }
             next += 1;
-            // Binding a parameter takes a snapshot, after which the isolation level can't change.
-            let has_parameters = sql.tokens().iter().any(|it| it.is("$"));
-            let parameters = if has_parameters {
-                &self.parameters[..]
-            } else {
-                &[]
-            };
-            match connection.execute(sql.text, parameters) {
+            match self.execute(sql, connection) {
                 Ok(result) => outcome = result.or(outcome),
                 Err(error) if error.code == SERIALIZATION_FAILURE => {
                     connection.execute("ROLLBACK", &[])?;
@@ -123,11 +128,29 @@ impl Script {
                 }
             }
         }
-        let leftover = match connection.execute(LEFTOVERS, &[])? {
+        let leftover = match connection.execute(LEFTOVERS, &[timeout])? {
             _ if connection.in_transaction => "its transaction open; end it with COMMIT".into(),
             Some(found) if !found.0.is_empty() => found.sorted(),
             _ => return Ok(outcome.unwrap_or_default()),
         };
         Err(SqlError::new(format!("{} leaves {leftover}", self.name)))
+    }
+
+    fn execute(&self, sql: &Sql, connection: &mut Connection) -> Result<Option<Outcome>, SqlError> {
+        // Binding a parameter or running the check takes a snapshot, after which the isolation
+        // level can't change.
+        let tokens = sql.tokens();
+        let has_parameters = tokens.iter().any(|it| it.is("$"));
+        let is_setup = tokens.first().is_some_and(|it| it.is("BEGIN START SET"));
+        let parameters = if has_parameters {
+            &self.parameters[..]
+        } else {
+            &[]
+        };
+        let outcome = connection.execute(sql.text, parameters)?;
+        if let Some(check) = self.check.filter(|_| !is_setup) {
+            connection.execute(check, &[])?;
+        }
+        Ok(outcome)
     }
 }

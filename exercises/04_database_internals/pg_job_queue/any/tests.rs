@@ -34,10 +34,12 @@ fn expect_delay(db: &Database, call: &Script, expected: &str, seconds: i32) {
     let is_exact = db.text(&format!(
         "SELECT run_at - interval '{seconds} s' BETWEEN '{before}' AND now() FROM jobs WHERE id = 1"
     ));
-    assert!(
-        is_exact == "t",
-        "after {what}, the job's run_at is not {seconds} seconds from now"
-    );
+    if is_exact != "t" {
+        let delay =
+            db.text("SELECT round(extract(epoch FROM run_at - now())) FROM jobs WHERE id = 1");
+        println!("Seconds until job 1 is due: {delay}");
+        panic!("after {what}, the job's run_at is not {seconds} seconds from now");
+    }
     assert!(db.text(OTHER_JOBS) == others, "{what} changes other jobs");
 }
 
@@ -86,6 +88,23 @@ fn locked_jobs_are_skipped() {
         "claim(2) while jobs 1 and 3 are locked",
         ids(worker.finish()),
         "2, 4",
+    );
+}
+
+#[test]
+fn large_claim_skips_a_long_run_of_locked_jobs() {
+    let db = Database::new(SCHEMA);
+    db.run("INSERT INTO jobs SELECT id, '' FROM generate_series(6, 2200) id");
+    let _other = db.session("BEGIN; SELECT FROM jobs WHERE id <= 2000 FOR UPDATE");
+    let worker = db.start(&claim(150));
+    assert!(
+        !worker.is_waiting(),
+        "claim waits for a job that another session has locked"
+    );
+    same(
+        "number of jobs from claim(150) while the first 2000 of 2200 are locked",
+        worker.finish().0.len(),
+        150,
     );
 }
 

@@ -15,31 +15,35 @@ const COLUMN: &str = "
     SELECT pg_get_constraintdef(oid) FROM pg_constraint
     WHERE conrelid = 'orders'::regclass AND (contype = 'c' OR NOT convalidated)";
 
-/// Fails each DDL statement that breaks a rule about locks.
+/// Fails each statement that breaks a rule about locks.
 const MONITOR: &str = "
-    CREATE FUNCTION monitor() RETURNS event_trigger LANGUAGE plpgsql AS $$
+    CREATE FUNCTION check_locks(event text, tag text) RETURNS void LANGUAGE plpgsql AS $$
     DECLARE
         scans text := pg_stat_get_xact_numscans(to_regclass('orders'));
+        earlier_scans bigint := nullif(current_setting('lab.scans', true), '');
         timeout interval := current_setting('lock_timeout');
         held text[] := ARRAY(SELECT mode FROM pg_locks
                              WHERE pid = pg_backend_pid() AND relation = to_regclass('orders'));
     BEGIN
-        IF current_setting('application_name') <> 'lab' THEN
-            RETURN;
-        ELSIF tg_event = 'ddl_command_start' THEN
+        IF event = 'ddl_command_start' THEN
             -- A strong lock from an earlier statement also covers the scans since then.
-            IF NOT 'AccessExclusiveLock' = ANY(held) OR current_setting('lab.scans', true) IS NULL THEN
+            IF NOT 'AccessExclusiveLock' = ANY(held) OR earlier_scans IS NULL THEN
                 PERFORM set_config('lab.scans', scans, false);
             END IF;
-        ELSIF scans::bigint > current_setting('lab.scans')::bigint
+        ELSIF scans::bigint > earlier_scans
             AND held && '{ShareLock, ShareRowExclusiveLock, ExclusiveLock, AccessExclusiveLock}' THEN
             RAISE 'it scans the table while it blocks writers';
         ELSIF 'AccessExclusiveLock' = ANY(held) AND timeout NOT BETWEEN '1 ms' AND '100 ms' THEN
             RAISE 'it takes an ACCESS EXCLUSIVE lock without a lock_timeout of at most 100 ms';
-        ELSIF tg_tag LIKE '%INDEX' AND timeout > '0' THEN
+        ELSIF tag LIKE '%INDEX' AND timeout > '0' THEN
             RAISE 'it has a lock_timeout, so any slow transaction could interrupt it';
         ELSE
             PERFORM set_config('lab.scans', scans, false);
+        END IF;
+    END $$;
+    CREATE FUNCTION monitor() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN
+        IF current_setting('application_name') = 'lab' THEN
+            PERFORM check_locks(tg_event, tg_tag);
         END IF;
     END $$;
     DROP EVENT TRIGGER IF EXISTS before_ddl;
@@ -54,6 +58,11 @@ fn queries() -> Queries {
     )
 }
 
+/// Event triggers don't fire for `LOCK` or for queries, so the locks are checked after those too.
+fn ddl_step(name: &'static str) -> Script {
+    Script::new(&queries(), name).checked_by("SELECT check_locks('statement_end', '')")
+}
+
 fn shop(state: &str) -> Database {
     Database::new(&format!("{SCHEMA} {state} {MONITOR}"))
 }
@@ -64,8 +73,8 @@ fn count(db: &Database, condition: &str) -> String {
 
 /// Runs a step on an idle table, and then on one that a report is reading.
 fn check_ddl(name: &'static str, state: &str, expected: &str) {
-    let step = Script::new(&queries(), name);
-    for has_reader in [false, true] {
+    let step = ddl_step(name);
+    for (has_reader, setup) in [(false, ""), (true, "SET lock_timeout = '1min'")] {
         let db = shop(state);
         if has_reader {
             let mut reader = db.session("BEGIN; SELECT count(*) FROM orders");
@@ -80,7 +89,7 @@ fn check_ddl(name: &'static str, state: &str, expected: &str) {
             );
             reader.run("COMMIT");
         }
-        db.call(&step);
+        db.start_after(setup, &step).finish();
         same(&format!("cents after {name}"), db.text(COLUMN), expected);
     }
 }
@@ -150,6 +159,17 @@ fn backfill_fills_every_row_in_small_batches() {
 }
 
 #[test]
+fn backfill_starts_above_the_given_id() {
+    let db = shop(ADDED);
+    db.call(&Script::single(&queries(), "backfill").bigint(120));
+    same(
+        "rows with IDs up to 120 that backfill(120) fills in",
+        count(&db, "id <= 120 AND cents IS NOT NULL"),
+        0,
+    );
+}
+
+#[test]
 fn backfill_tolerates_concurrent_writes() {
     for (rows, ending, kept) in [(5, "COMMIT", 5), (5, "ROLLBACK", 0), (120, "COMMIT", 120)] {
         let db = shop(ADDED);
@@ -182,7 +202,7 @@ fn set_not_null_holds_strong_locks_only_briefly() {
 
 #[test]
 fn index_is_built_and_repaired_without_blocking_writers() {
-    let step = Script::new(&queries(), "create_index");
+    let step = ddl_step("create_index");
     let interrupted = "CREATE INDEX orders_cents ON orders (cents);
         UPDATE pg_index SET indisvalid = false WHERE indexrelid = 'orders_cents'::regclass;";
     for (what, state) in [

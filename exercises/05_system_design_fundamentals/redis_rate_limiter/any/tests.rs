@@ -127,6 +127,7 @@ fn each_allowed_request_renews_the_ttl() {
             request(&mut redis, &key, START + number * window / 2, 2, window);
             let ttl = redis.integer(&["PTTL", &key]);
             let elapsed = server_time(&mut redis) - before;
+            println!("Request {number} with a window of {window} ms: PTTL returns {ttl}");
             // A TTL of -2 means that the key has already expired.
             assert!(
                 ttl != -1 && ttl.max(0) + elapsed + 1 >= window && ttl <= 2 * window,
