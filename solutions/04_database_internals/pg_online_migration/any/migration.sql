@@ -16,8 +16,8 @@
 --    an invalid index with that name. It never blocks writers, and runs without a `lock_timeout`.
 -- 6. Never scan the table while you hold a lock that blocks writers.
 -- 7. Request an `ACCESS EXCLUSIVE` lock only with a `lock_timeout` of at most 100 ms.
--- 8. Every step ends its transactions, and leaves the session's `lock_timeout` as it was. In steps 1
---    and 3, the session may already have set a long timeout, which `RESET` would discard.
+-- 8. Every step ends its transactions, and leaves the session's `lock_timeout` as it was. In steps
+--    1 and 3, the session may already have set a long timeout, which `RESET` would discard.
 --
 -- As in psql, a statement commits by itself unless it's between `BEGIN` and `COMMIT`. These are the
 -- table locks involved:
