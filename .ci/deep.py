@@ -141,8 +141,8 @@ OPTIONAL = (
     Check("deep_labs_start", 10, paths=LABS),
     Check("deep_labs_are_private", 10, paths=LABS),
     Check("deep_labs_leak", 10, paths=LABS),
-    Check("deep_labs_without_rust", 60, paths=(*LABS, "kit/labbed/*")),
     Check("deep_labs_pass", 250, paths=LABS),
+    Check("deep_labs_without_rust", 60, paths=(*LABS, "kit/labbed/*")),
     Check(
         "deep_respd_matches_redis",
         30,

@@ -209,6 +209,16 @@ fn failed(action: &'static str, path: &Path) -> impl FnOnce(io::Error) -> StateE
     }
 }
 
+/// Converts files to the `(name, contents)` pairs that a snapshot stores.
+pub(super) fn snapshot_entries(files: &[File]) -> Vec<(&str, &[u8])> {
+    // Skipping a reserved name is safe, because such a file is moved before it is replaced.
+    files
+        .iter()
+        .filter(|file| !Snapshot::reserves(&file.name))
+        .map(|file| (file.name.as_str(), file.bytes.as_slice()))
+        .collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -301,14 +311,4 @@ mod tests {
         assert_eq!(read(root.path().join("app/a")), "mine");
         assert_eq!(read(root.path().join("app/b")), "mine");
     }
-}
-
-/// Converts files to the `(name, contents)` pairs that a snapshot stores.
-pub(super) fn snapshot_entries(files: &[File]) -> Vec<(&str, &[u8])> {
-    // Skipping a reserved name is safe, because such a file is moved before it is replaced.
-    files
-        .iter()
-        .filter(|file| !Snapshot::reserves(&file.name))
-        .map(|file| (file.name.as_str(), file.bytes.as_slice()))
-        .collect()
 }
