@@ -35,7 +35,7 @@ const OTHER_DATA: &str = "
            (ARRAY['a@example.com', 'A@Example.COM', 'a@example.com.au', ' a@example.com',
                   'a_b@example.com', 'a.b@example.com', 'a@example.org'])[1 + id % 7],
            (ARRAY['pending', 'shipped', 'canceled', 'pending_refund', 'Pending'])[1 + id % 5],
-           timestamptz '2020-02-29' + id % 3 * interval '1 day' - id % 11 / 8 * interval '1 us'
+           timestamptz 'YEAR-02-29' + id % 3 * interval '1 day' - id % 11 / 8 * interval '1 us'
     FROM generate_series(1, 300) id;
     ANALYZE orders";
 
@@ -138,17 +138,27 @@ fn at_most_four_indexes_are_created() {
 fn results_match_the_originals_on_other_data() {
     queries().answer("indexes");
     let db = shop();
-    db.run(OTHER_DATA);
-    for customer in [0, 5_000_000_000] {
-        compare(&db, LATEST, |it| it.bigint(customer));
+    println!("This test replaces the orders from schema.sql with OTHER_DATA from tests.rs.");
+    for year in [2020, 2420] {
+        db.run(&OTHER_DATA.replace("YEAR", &year.to_string()));
+        println!("Comparing the results for orders placed in {year}.");
+        for customer in [0, 5_000_000_000, -1] {
+            compare(&db, LATEST, |it| it.bigint(customer));
+        }
+        for email in [
+            "A@example.com",
+            " a@example.com",
+            "a_b@example.com",
+            "%",
+            "",
+        ] {
+            compare(&db, BY_EMAIL, |it| it.text(email));
+        }
+        for day in ["02-28", "02-29", "04-01"] {
+            compare(&db, ON_DAY, |it| it.timestamptz(&format!("{year}-{day}")));
+        }
+        compare(&db, PENDING, |it| it);
     }
-    for email in ["A@example.com", "a_b@example.com", "%"] {
-        compare(&db, BY_EMAIL, |it| it.text(email));
-    }
-    for day in ["2020-02-28", "2020-02-29"] {
-        compare(&db, ON_DAY, |it| it.timestamptz(day));
-    }
-    compare(&db, PENDING, |it| it);
 }
 
 #[test]

@@ -3,7 +3,7 @@ use learner_files::Queries;
 
 /// Jobs 1 to 5 are available, in that order.
 const SCHEMA: &str = include_str!("schema.sql");
-const EXPIRE_LEASES: &str = "UPDATE jobs SET run_at = now() - interval '1 hour'";
+const EXPIRE_LEASES: &str = "UPDATE jobs SET run_at = now() - interval '10 years'";
 const OTHER_JOBS: &str = "SELECT * FROM jobs WHERE id <> 1 ORDER BY id";
 
 fn script(name: &'static str) -> Script {
