@@ -68,6 +68,12 @@ func addYields(file *ast.File, source []byte) []byte {
 			r.statements(node.Body)
 		case *ast.CommClause:
 			r.statements(node.Body)
+		case *ast.IfStmt:
+			// Another goroutine can run in the middle of `if n.Add(-1); n.Load() == 0`. The result of a
+			// comparison is untyped, so it combines with any boolean type.
+			if node.Init != nil && !r.isSimple(node.Cond) {
+				r.insert(node.Cond.Pos(), "_backlings.After(0) != 0 || ")
+			}
 		case *ast.ForStmt:
 			if len(node.Body.List) == 0 {
 				r.insert(node.Body.Lbrace+1, "_backlings.Yield()")

@@ -57,7 +57,7 @@ func TestPermitsAreCounted(t *testing.T) {
 }
 
 func TestPermitsGoToWaitersInOrder(t *testing.T) {
-	turns.Explore(t, 5, func(t *testing.T) {
+	turns.Explore(t, 40, func(t *testing.T) {
 		s := exhausted(t, 3)
 		s.Release(1)
 		large := acquire(background, s, 3)
@@ -87,7 +87,7 @@ func TestPermitsAreCountedInARace(t *testing.T) {
 				taken.Add(1)
 			}
 		}
-		turns.Together(take, take, take)
+		turns.Together(take, func() { s.TryAcquire(3) }, take, take)
 		check.Equal(t, "how many of 3 racing TryAcquire(1) calls get one of 2 permits", taken.Load(), 2)
 		release := func() {
 			if s.Release(2) == nil {

@@ -154,5 +154,12 @@ func TestRacingCallersShareTheTokens(t *testing.T) {
 		turns.Together(take, take, take, take)
 		check.AnyOrder(t, "4 racing Take(1) calls with 2 tokens and 1 more per second",
 			results.Events(), []string{"0s, true", "0s, true", "1s, false", "1s, false"})
+
+		now = now.Add(2 * time.Second)
+		turns.Together(func() { b.Take(5) }, take, func() { b.Take(6) }, take)
+		check.Equal(t, "2 Take(1) calls with 2 tokens, racing with larger calls that are rejected",
+			results.Events()[4:], []string{"0s, true", "0s, true"})
+		check.Equal(t, "Take(1) after the last tokens were taken in a race with rejected calls",
+			describe(b.Take(1)), "1s, false")
 	})
 }

@@ -21,6 +21,8 @@ var errPanic = errors.New("the call panics")
 var outcomes = map[string]error{
 	"ok": nil, "fail": io.EOF, "timeout": context.DeadlineExceeded, "panic": errPanic,
 	"canceled": fmt.Errorf("query: %w", context.Canceled),
+	// A panic is a failure, whatever its value.
+	"panic-with-context.Canceled": errors.Join(errPanic, context.Canceled),
 	// The call goes through a second breaker.
 	"inner-busy": ErrBusy, "inner-open": &OpenError{},
 }
@@ -51,7 +53,7 @@ func start(b *Breaker) *call {
 		err = b.Do(func() error {
 			running <- struct{}{}
 			err := <-c.outcome
-			if err == errPanic {
+			if errors.Is(err, errPanic) {
 				panic(err)
 			}
 			return err
@@ -117,7 +119,7 @@ func (m *model) end(what string, i int, outcome string) {
 	c, err := m.running[i], outcomes[outcome]
 	m.running = slices.Delete(m.running, i, i+1)
 	expected := ending{Returned: err}
-	if err == errPanic {
+	if errors.Is(err, errPanic) {
 		expected = ending{Panicked: err}
 	}
 	check.Equal(m.t, what, c.end(err), expected)

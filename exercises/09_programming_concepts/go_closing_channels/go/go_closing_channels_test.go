@@ -130,5 +130,8 @@ func TestAWholePipelineLosesNothing(t *testing.T) {
 		values := turns.Drain(t, what, Merge(turns.Filled[int](), odd, even))
 		check.AnyOrder(t, what, values, []int{0, 1, 2, 3, 4})
 		check.Equal(t, "the order of the even numbers", slices.DeleteFunc(values, isOdd), []int{0, 2, 4})
+
+		closed := turns.Filled[int]()
+		turns.Closed(t, "Merge of three closed inputs", Merge(closed, closed, closed))
 	})
 }

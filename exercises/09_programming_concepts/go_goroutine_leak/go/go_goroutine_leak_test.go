@@ -61,7 +61,11 @@ func expect(t *testing.T, what string, expected outcome, call func(context.Conte
 }
 
 func expectTotal(t *testing.T, expected outcome, cart ...string) {
-	expect(t, "Total of "+check.Show(cart), expected, func(ctx context.Context) (any, error) {
+	what := "Total of " + check.Show(cart)
+	if len(cart) > 3 {
+		what = fmt.Sprintf("Total of %s and %d more products", check.Show(cart[:3]), len(cart)-3)
+	}
+	expect(t, what, expected, func(ctx context.Context) (any, error) {
 		return Total(ctx, cart, func(ctx context.Context, product string) (int, error) {
 			return 100 * len(product), respond(ctx, product)
 		})

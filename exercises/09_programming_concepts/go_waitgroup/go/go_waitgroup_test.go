@@ -79,6 +79,11 @@ func TestCheckAllProbesConcurrently(t *testing.T) {
 }
 
 func TestAPanicOnlyFailsItsOwnHost(t *testing.T) {
+	turns.Explore(t, 1, func(t *testing.T) {
+		for _, err := range CheckAll([]string{"db"}, func(string) error { panic("unexpected response") }) {
+			check.ErrorIs(t, "the result of a probe that panics", err, ErrPanicked)
+		}
+	})
 	turns.Explore(t, 50, func(t *testing.T) {
 		expectResults(t, []string{"panics"}, ErrPanicked)
 		expectResults(t, []string{"db", "panics later", "cache", "panics"}, nil, ErrPanicked, errRefused, ErrPanicked)
