@@ -182,23 +182,21 @@ pub fn a_delayed_append_does_not_truncate_the_log() {
 
 pub fn a_follower_only_commits_entries_that_match_the_leader() {
     // The entries have to exceed a batch without being compacted, so the small sizes are close together.
-    // Each of those gets a new cluster, because earlier entries would bring the next snapshot closer.
-    for sizes in [&[12, 140][..], &[24], &[40]] {
+    // Each size gets a new cluster, because earlier entries would bring the next snapshot closer.
+    for matching in [3, 12, 24, 40, 70, 140] {
         STAGE.run(5, |sim| {
-            for &matching in sizes {
-                sim.establish(N1, &[N2, N3, N4, N5])?;
-                // N1 gets more entries that will survive than fit in one message, and then some that won't.
-                sim.only(&[N1, N2]);
-                sim.send_burst(1, N1, matching, 0);
-                sim.run_for(250);
-                sim.only(&[N1]);
-                sim.send_burst(2, N1, 10, 0);
-                sim.run_for(110);
-                sim.establish(N2, &[N3, N4])?;
-                sim.establish(N3, &[N2, N4])?;
-                sim.heal();
-                sim.expect_progress(&sim.nodes());
-            }
+            sim.establish(N1, &[N2, N3, N4, N5])?;
+            // N1 gets more entries that will survive than fit in one message, and then some that won't.
+            sim.only(&[N1, N2]);
+            sim.send_burst(1, N1, matching, 0);
+            sim.run_for(250);
+            sim.only(&[N1]);
+            sim.send_burst(2, N1, 10, 0);
+            sim.run_for(110);
+            sim.establish(N2, &[N3, N4])?;
+            sim.establish(N3, &[N2, N4])?;
+            sim.heal();
+            sim.expect_progress(&sim.nodes());
             Some(())
         });
     }
