@@ -22,7 +22,7 @@ use failures::{failure_lines, step_lines};
 use fit::{Advice, Block, BlockKind, fill};
 use group_failures::{FailureGroup, group};
 use headline::errors;
-use wrapping::{abridged, excerpt, shorten_path, table_rows, wrapped};
+use wrapping::{abridged, excerpt, shorten_path, table_row, table_rows, wrapped};
 
 pub use failures::failure;
 pub use headline::{headline, own_tests_passed, summary};
@@ -159,7 +159,7 @@ fn advice(verdict: &Verdict, width: Option<usize>, style: &Style) -> Vec<String>
         let (note, table) = note.split_at(note.find("\n| ").unwrap_or(note.len()));
         lines.extend(note_lines(note, width, style));
         let rows = sanitize::lines(table, style).skip(1);
-        lines.extend(rows.flat_map(|row| wrapped(format!("  {row}"), width)));
+        lines.extend(rows.flat_map(|row| table_row(&row, width)));
     }
     if let Some(known) = &verdict.known_mistake {
         let message = format!("Likely cause: {}", known.hint);

@@ -360,3 +360,10 @@ fn a_failure_that_does_not_fit_fills_the_remaining_rows() {
         "{text}"
     );
 }
+
+#[test]
+fn a_wide_table_loses_its_borders_before_it_wraps() {
+    let row = |width| table_row("| 1 | Ann |", Some(width));
+    assert_eq!(row(13), ["  | 1 | Ann |"]);
+    assert_eq!(row(9), ["  1 | Ann"]);
+}

@@ -58,6 +58,14 @@ pub(super) fn table_rows(text: &str) -> usize {
     text.lines().filter(is_row).count()
 }
 
+/// Indents a row of a table. One that is too wide loses its outer borders before it wraps.
+pub(super) fn table_row(row: &str, width: Option<usize>) -> Vec<String> {
+    let is_too_wide = width.is_some_and(|it| text::width(row) + 2 > it);
+    let cells = row.strip_prefix("| ").and_then(|it| it.strip_suffix(" |"));
+    let row = cells.filter(|_| is_too_wide).map_or(row, str::trim_end);
+    wrapped(format!("  {row}"), width)
+}
+
 /// Keeps the start and end of a long message and replaces the middle with a line count.
 pub(super) fn abridged<'a>(
     lines: impl Iterator<Item = String> + 'a,
