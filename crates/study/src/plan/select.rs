@@ -28,7 +28,7 @@ const MAX_ROUNDS_PERCENT: u32 = 40;
 /// The share of the plan that one round's exercise should stay within.
 const ROUND_PERCENT: u32 = 5;
 /// The share of the plan for SQL. A short plan may spend twice that on a single exercise.
-const SQL_PERCENT: u32 = 8;
+const SQL_PERCENT: u32 = 7;
 /// A plan that has this much time left has run out of exercises, and gets further reading.
 const MIN_SPARE_MINUTES: u32 = 120;
 /// A plan of this length has a second practical problem.

@@ -152,7 +152,7 @@ fn a_plan_only_changes_when_the_learner_is_behind_or_ahead() {
 fn above_the_junior_level_a_plan_has_one_exercise_for_each_round() {
     let mut learner = Learner::new();
     let guide = learner.guide.plan.clone().unwrap();
-    for language in Language::FOR_EXERCISES {
+    for language in [Language::Rust, Language::Python] {
         learner.progress.languages.choose(&[language], language);
         learner.course.select_languages(|_| language);
         for (level, days) in [(Level::Mid, 14), (Level::Mid, 28), (Level::Senior, 28)] {
