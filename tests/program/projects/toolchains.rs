@@ -104,10 +104,13 @@ fn doctor_starts_with_the_learners_language_and_knows_what_their_roadmap_needs()
 
     mock(&project, "go", "echo go version go1.19.8 linux/amd64");
     assert_has(&doctor(), "Go missing the project needs a newer Go");
-    mock(&project, "go", "echo go version go1.27.0 linux/amd64");
+    let go = r"[ $1 = env ] && printf '/go\ngo1.27.0\n/cache\n/bin/sh\n' ||
+        echo go version go1.27.0 linux/amd64";
+    mock(&project, "go", go);
     project.succeed(&["skip", "status=pending"]);
     let text = doctor();
     assert!(text.starts_with("Go ok 1.27.0"), "{text}");
+    assert_has(&text, "Go exercises ok 1.27.0");
     assert_has(&text, "PostgreSQL optional");
 }
 
