@@ -313,3 +313,33 @@ fn labs_are_never_graded() {
     let (code, text) = run(&project, &["--track", course, "grade", class, "cache"]);
     assert_eq!(code, 3, "{text}");
 }
+
+/// Slow enough for watch mode to want to start the failed test first, in a process of its own.
+const SLOW_LAB_TESTS: &str = r#"
+#[test]
+fn slow() {
+    let start = std::time::Instant::now();
+    while start.elapsed().as_millis() < 250 {}
+}
+
+#[test]
+fn failing() {
+    let is_alone = std::env::args().any(|it| it == "--exact");
+    panic!("answer {}, alone: {is_alone}.", super::answer());
+}
+"#;
+
+#[test]
+fn a_labs_tests_stay_in_one_process_after_a_failure() {
+    let project = TestProject::new(&[lab("cache", "redis", SLOW_LAB_TESTS)]);
+    install_fake_redis(&project);
+    save_answer(&project, "cache", 1);
+    let watch = Terminal::run(&project.workspace(), command(&project, &["watch"]));
+    for answer in [1, 2] {
+        save_answer(&project, "cache", answer);
+        let screen = watch.wait_for("the verdict", |it| {
+            it.contains(&format!("answer {answer},")) && it.contains("1 of 2 tests failed")
+        });
+        assert!(screen.contains("alone: false."), "{screen}");
+    }
+}

@@ -213,7 +213,11 @@ impl TestRunner<'_> {
                     self.start(&args, budget, on)
                 }
                 // A stage's tests share a service, which a second process would have to start too.
-                None if self.plan.first.is_empty() || self.exercise.edits_project() => {
+                // A lab's tests take turns with their server, which only works within a process.
+                None if self.plan.first.is_empty()
+                    || self.exercise.edits_project()
+                    || self.exercise.lab_server().is_some() =>
+                {
                     self.start(&[], budget, on)
                 }
                 None => self.start_failed_first(budget, on),
