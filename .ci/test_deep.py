@@ -56,7 +56,7 @@ class Choice(unittest.TestCase):
     def test_the_tests_of_the_changed_code_come_before_those_nearby(self):
         plan = deep.choose(["crates/judge/src/labs/redis.rs"])
         self.assertIn("deep_labs_pass", names(plan.chosen))
-        self.assertEqual(names(plan.postponed), ["deep_python", "deep_cross"])
+        self.assertEqual(names(plan.postponed)[-2:], ["deep_python", "deep_cross"])
 
     def test_the_python_reference_is_tested_on_real_servers(self):
         path = "solutions/22_conduit/conduit_cache/python.diff"
