@@ -21,34 +21,48 @@ import tempfile
 import zipfile
 from pathlib import Path
 
-# Each group has a Debian release and its packages, without `golang-` and `-dev`. Dependencies are
-# listed explicitly, because Debian's own lists include everything that a module's tests import.
-GROUPS = {
-    # The reference's go.mod has to name the version in this release.
-    "reference": ("trixie", ["github-mattn-go-sqlite3"]),
-    "clients": (
-        "forky",
-        [
-            "github-beorn7-perks",
-            "github-cespare-xxhash-v2",
-            "github-dgryski-go-rendezvous",
-            "github-jackc-pgpassfile",
-            "github-jackc-pgservicefile",
-            "github-jackc-pgx-v5",
-            "github-jackc-puddle-v2",
-            "github-munnerz-goautoneg",
-            "github-prometheus-client-golang",
-            "github-prometheus-client-model",
-            "github-prometheus-common",
-            "github-prometheus-procfs",
-            "github-rabbitmq-amqp091-go",
-            "github-redis-go-redis",
-            "golang-x-sync",
-            "golang-x-sys",
-            "golang-x-text",
-            "google-protobuf",
-        ],
-    ),
+# The modules that a reference may require. Before adding a version, confirm that upstream released
+# it. Debian's source is served under this version even if Debian has another one, so that an upload
+# to Debian doesn't invalidate a go.mod.
+RELEASES = {
+    "github.com/gorilla/websocket": "v1.5.3",
+    "github.com/graph-gophers/graphql-go": "v1.6.0",
+    "github.com/jackc/pgx/v5": "v5.9.2",
+    "github.com/mattn/go-sqlite3": "v1.14.27",
+    "github.com/prometheus/client_golang": "v1.21.1",
+    "github.com/rabbitmq/amqp091-go": "v1.10.0",
+    "github.com/redis/go-redis/v9": "v9.17.2",
+    "golang.org/x/crypto": "v0.45.0",
+    "golang.org/x/sync": "v0.17.0",
+}
+
+# Debian's packages by release, without `golang-` and `-dev`. Dependencies are listed explicitly,
+# because Debian's own lists include everything that a module's tests import.
+PACKAGES = {
+    "trixie": [
+        "github-beorn7-perks",
+        "github-cespare-xxhash",
+        "github-dgryski-go-rendezvous",
+        "github-gorilla-websocket",
+        "github-graph-gophers-graphql-go",
+        "github-jackc-pgpassfile",
+        "github-jackc-pgservicefile",
+        "github-klauspost-compress",
+        "github-mattn-go-sqlite3",
+        "github-munnerz-goautoneg",
+        "github-prometheus-client-golang",
+        "github-prometheus-client-model",
+        "github-prometheus-common",
+        "github-prometheus-procfs",
+        "github-rabbitmq-amqp091-go",
+        "golang-x-crypto",
+        "golang-x-sync",
+        "golang-x-sys",
+        "golang-x-text",
+        "google-protobuf",
+    ],
+    # Versions still change in this release, so it only supplies what the stable one lacks.
+    "forky": ["github-jackc-pgx-v5", "github-jackc-puddle-v2", "github-redis-go-redis"],
 }
 
 
@@ -103,7 +117,10 @@ def publish(package: Path, proxy: Path) -> None:
     if (root / "go.mod").exists():
         go_mod = "".join(re.findall(r"(?m)^(?:module|go) .*\n", (root / "go.mod").read_text()))
     module = go_mod.split()[1].strip('"')
-    version = module_version(module, run("dpkg-deb", "--field", package, "Version"))
+    packaged = module_version(module, run("dpkg-deb", "--field", package, "Version"))
+    version = RELEASES.get(module, packaged)
+    if version != packaged:
+        print(f"note: Debian's {packaged} stands in for {module} {version}", file=sys.stderr)
 
     directory = proxy / re.sub("[A-Z]", lambda it: "!" + it[0].lower(), module) / "@v"
     directory.mkdir(parents=True)
@@ -115,17 +132,19 @@ def publish(package: Path, proxy: Path) -> None:
         for file in files:
             name = file.relative_to(root)
             if file.name != "go.mod" and "testdata" not in name.parts:
-                archive.writestr(f"{module}@{version}/{name}", file.read_bytes())
+                # Debian patches in an import path that only resolves in GOPATH mode.
+                source = file.read_bytes().replace(b'/cespare/xxhash"', b'/cespare/xxhash/v2"')
+                archive.writestr(f"{module}@{version}/{name}", source)
 
 
-def ensure_proxy(mirror: str, group: str, prefix: Path) -> Path:
-    """Returns the group's proxy directory, which is rebuilt when the group's packages change."""
-    digest = hashlib.sha256(repr(GROUPS[group]).encode()).hexdigest()
-    proxy = prefix / f"proxy-{group}-{digest[:8]}"
+def ensure_proxy(mirror: str, release: str, prefix: Path) -> Path:
+    """Returns a Debian release's proxy directory, which is rebuilt when the lists change."""
+    digest = hashlib.sha256(repr((PACKAGES[release], RELEASES)).encode()).hexdigest()
+    proxy = prefix / f"proxy-{release}-{digest[:8]}"
     if not proxy.exists():
         with tempfile.TemporaryDirectory(dir=prefix) as name:
             scratch = Path(name)
-            download(mirror, *GROUPS[group], scratch)
+            download(mirror, release, PACKAGES[release], scratch)
             for package in scratch.glob("*.deb"):
                 publish(package, scratch / "proxy")
             (scratch / "proxy").rename(proxy)
@@ -135,7 +154,7 @@ def ensure_proxy(mirror: str, group: str, prefix: Path) -> Path:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("dir", type=Path, metavar="DIR")
-    parser.add_argument("groups", nargs="+", choices=GROUPS)
+    parser.add_argument("groups", nargs="+", choices=["reference", "clients"])
     args = parser.parse_args()
     prefix = args.dir.resolve()
     prefix.mkdir(parents=True, exist_ok=True)
@@ -156,7 +175,7 @@ def main() -> None:
     if not go or "testing/synctest" not in run(go, "list", "std").split():
         run("micromamba", "create", "-y", "-p", toolchain, "-c", "conda-forge", "go-nocgo>=1.25")
     if mirror := debian_mirror():
-        env["GOPROXY"] = ",".join(ensure_proxy(mirror, it, prefix).as_uri() for it in args.groups)
+        env["GOPROXY"] = ",".join(ensure_proxy(mirror, it, prefix).as_uri() for it in PACKAGES)
         env["GOSUMDB"] = "off"
     for name, value in env.items():
         print(f"{name}={value}")
