@@ -5,7 +5,7 @@ WORKDIR /app
 ENV CGO_ENABLED=1
 # SQLite is slow to compile, so it gets a layer that stays cached until go.mod or go.sum changes.
 COPY go.* ./
-RUN go build -mod=mod github.com/mattn/go-sqlite3
+RUN go build -mod=mod github.com/mattn/go-sqlite3 golang.org/x/crypto/argon2
 COPY migrations migrations
 COPY *.go ./
 RUN go build -o conduit .

@@ -12,7 +12,7 @@ type commentRequest struct {
 func (app *App) listComments(w http.ResponseWriter, r *http.Request, user User) error {
 	ctx := r.Context()
 	var comments []Comment
-	err := app.store.Transact(ctx, func(tx *Queries) error {
+	err := app.store.Read(ctx, func(tx *Queries) error {
 		article, err := tx.Article(ctx, r.PathValue("slug"), user.ID)
 		if err != nil {
 			return err
