@@ -69,6 +69,7 @@ pub use roadmap::{Block, BlockExercises, Phase, Practice, Roadmap};
 pub use topic::{Section, Topic};
 pub use verdict_name::VerdictName;
 
+use std::borrow::Cow;
 use std::collections::HashMap;
 use std::path::Path;
 
@@ -377,6 +378,24 @@ impl Course {
             }
         }
         Ok(found)
+    }
+
+    /// Returns the files that the wrong answer `name` is a diff against.
+    ///
+    /// # Errors
+    /// Fails if a course file is unreadable.
+    pub fn wrong_answer_base<'f>(
+        &self,
+        exercise: &Exercise,
+        name: &str,
+        solution: &'f [File],
+    ) -> Result<Cow<'f, [File]>, CourseError> {
+        match WrongAnswer::language(name) {
+            Some(language) if exercise.builds_on_own_code() => {
+                Ok(self.reference_after(exercise, language)?.into())
+            }
+            _ => Ok(solution.into()),
+        }
     }
 
     /// Loads one wrong answer. The inner result is an error if it is malformed.

@@ -81,6 +81,53 @@ fn dev_check_verifies_a_stage_and_learners_get_its_known_mistakes() {
 }
 
 #[test]
+fn a_wrong_answer_for_one_language_gives_its_hint_only_in_that_language() {
+    let (project, dir) = course();
+    let path = |path: &str| project.course_dir().join(path);
+    let edited = |file, from, to| fs::read_to_string(path(file)).unwrap().replace(from, to);
+    // The script stands in for a Python reference, so that the test needs no interpreter.
+    write(
+        &path("info.toml"),
+        &edited("info.toml", "\"sh\"]", "\"sh\", \"python\"]"),
+    );
+    for file in [
+        "exercises/01_basics/one/starter/sh.diff",
+        "solutions/01_basics/one/sh.diff",
+    ] {
+        let text = edited(file, "language = \"sh\"", "language = \"python\"");
+        write(&path(file).with_file_name("python.diff"), &text);
+    }
+    for (name, file, text) in [
+        ("typo", "src/main.rs", rust("1")),
+        ("typo.python", "main.sh", script("1")),
+    ] {
+        let file = project.path().join(file);
+        write(&file, &text);
+        let file = file.to_str().unwrap();
+        project.succeed(&[
+            "--track",
+            &dir,
+            "dev",
+            "wrong",
+            "one",
+            name,
+            file,
+            "--why=A typo.",
+            "--hint",
+            name,
+            "--write",
+        ]);
+    }
+
+    assert!(project.init(&[]).status.success());
+    for (language, hint) in [("sh", "typo"), ("python", "typo.python")] {
+        project.succeed(&["reset", "one", "--language", language, "--yes"]);
+        write(&project.own("main.sh"), &script("uno"));
+        assert_eq!(project.verdict("one").1["misconception"], hint);
+    }
+}
+
+#[test]
 fn a_reference_survives_the_round_trip_through_git() {
     if skip_without_git() {
         return;

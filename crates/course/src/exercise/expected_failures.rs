@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::{Language, WrongAnswer};
+
 /// How a stub or a wrong answer fails.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -85,10 +87,27 @@ pub struct ExpectedFailures {
 const DETERMINISTIC_VERDICTS: [&str; 3] = ["tests_failed", "crashed", "out_of_memory"];
 
 impl ExpectedFailures {
+    /// Keeps the wrong answers whose hints suit a project in `language`. One that was written for
+    /// the language replaces a general one that fails in the same way.
+    #[must_use]
+    pub fn for_language(&self, language: Option<Language>) -> Self {
+        let is_own = |name: &str| language.is_some() && WrongAnswer::language(name) == language;
+        let is_replaced = |failure: &ExpectedFailure| {
+            let mut all = self.wrong.iter();
+            all.any(|(name, other)| is_own(name) && other == failure)
+        };
+        let mut kept = self.clone();
+        kept.wrong.retain(|name, failure| {
+            is_own(name) || (WrongAnswer::language(name).is_none() && !is_replaced(failure))
+        });
+        kept
+    }
+
     /// Names everything else that fails like the wrong answer `name`, which hides its hint.
     pub fn failing_like(&self, name: &str) -> Vec<String> {
         let own = self.wrong.get(name);
-        let others = self.wrong.iter();
+        let rivals = self.for_language(WrongAnswer::language(name));
+        let others = rivals.wrong.iter();
         let others = others.filter(|(other, theirs)| *other != name && Some(*theirs) == own);
         let stub = own.filter(|own| own.tests == self.stub.tests);
         let names = others.map(|(other, _)| format!("{other}.diff"));

@@ -2,7 +2,7 @@
 //! hint.
 
 use super::problem_text;
-use crate::File;
+use crate::{File, Language};
 
 /// A wrong answer, stored in `solutions/…/wrong/NAME.diff`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,6 +65,12 @@ pub enum WrongAnswerError {
 }
 
 impl WrongAnswer {
+    /// Returns the language in a name such as `no_timeout.go`. For a stage, such an answer is a diff
+    /// against that language's reference, and only its learners get the hint.
+    pub fn language(name: &str) -> Option<Language> {
+        Language::find(name.rsplit_once('.')?.1, &Language::KNOWN)
+    }
+
     /// Parses the contents of a wrong answer's file.
     ///
     /// # Errors

@@ -136,7 +136,9 @@ fn targets(
     add(TargetKind::Solution, solution.clone());
     // The static checks report diffs that cannot be read or applied.
     for (name, answer) in course.wrong_answers(exercise)? {
-        if let Ok(files) = answer.and_then(|answer| answer.apply(&solution)) {
+        if let Ok(base) = course.wrong_answer_base(exercise, &name, &solution)
+            && let Ok(files) = answer.and_then(|answer| answer.apply(&base))
+        {
             add(TargetKind::Wrong(name), files);
         }
     }

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use backlings_course::causes::OTHER_FIX;
 use backlings_course::project::ticket::UNTESTED_FIX;
-use backlings_course::{BrokenExercise, Exercise, ExpectedFailures, HouseRule, Language};
+use backlings_course::{
+    BrokenExercise, Exercise, ExpectedFailures, HouseRule, Language, WrongAnswer,
+};
 
 use super::cache::fingerprint::Keys;
 use super::exercise_check::{ExerciseCheck, Staleness};
@@ -179,7 +181,10 @@ impl Checker<'_> {
                     .wrong
                     .iter()
                     .filter(|(name, _)| !name.starts_with(OTHER_FIX) && *name != UNTESTED_FIX)
-                    .filter(|(_, outcome)| known.recognize(outcome).is_none());
+                    .filter(|(name, outcome)| {
+                        let rivals = known.for_language(WrongAnswer::language(name));
+                        rivals.recognize(outcome).is_none()
+                    });
                 unseen.map(|(name, _)| name.clone()).collect()
             }),
             near_limit: near_limit.collect(),

@@ -42,11 +42,12 @@ pub fn exercise(
     exercise: &Exercise,
     history: &History<'_>,
 ) -> anyhow::Result<Vec<(String, Outcome)>> {
-    let current = course.solution(exercise)?;
+    let solution = course.solution(exercise)?;
     let mut earlier = None;
     let mut outcomes = Vec::new();
     for (name, answer) in course.wrong_answers(exercise)? {
         let path = format!("{}/wrong/{name}.diff", exercise.solution_dir());
+        let current = course.wrong_answer_base(exercise, &name, &solution)?;
         let outcome = match answer.map(|answer| (answer.apply(&current), answer)) {
             Ok((Ok(_), _)) => Outcome::UpToDate,
             Ok((Err(WrongAnswerError::DoesNotApply { .. }), answer)) => {

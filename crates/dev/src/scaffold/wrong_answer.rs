@@ -27,13 +27,18 @@ impl<'a> Draft<'a> {
     /// Fails if the name is invalid or the solution cannot be read.
     pub fn new(course: &'a Course, exercise: &'a Exercise, name: &str) -> anyhow::Result<Self> {
         let name = name.trim_end_matches(".diff").to_string();
-        if !is_name(&name) {
+        let language = WrongAnswer::language(&name).filter(|_| exercise.builds_on_own_code());
+        let stem = language.and(name.rsplit_once('.'));
+        if !is_name(stem.map_or(&name, |(stem, _)| stem)) {
             bail_usage!(
                 "invalid name \"{name}\": use lowercase letters, digits and underscores, \
                  starting with a letter"
             );
         }
         let solution = course.solution(exercise)?;
+        let solution = course
+            .wrong_answer_base(exercise, &name, &solution)?
+            .into_owned();
         let mut draft = Self {
             course,
             exercise,

@@ -3,6 +3,7 @@
 mod context;
 pub(super) mod normalize;
 
+use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures, Record, Verification};
 
 use super::{Fingerprints, KnownMistake, Sources, TODO_PREFIX, Verdict};
@@ -21,7 +22,11 @@ pub(super) fn recognize_mistake(
         return None;
     }
     let exercise = &exercise.variant_in(&sources.files)?;
-    let record = course.record(exercise).ok()??;
+    let mut record = course.record(exercise).ok()??;
+    if exercise.builds_on_own_code() {
+        let language = ProjectConfig::among(&sources.files).ok()?.language;
+        record.failures = record.failures.for_language(language);
+    }
     let in_part = recognize_in_part(&record.failures, verdict)
         .or_else(|| recognize_first(&record.failures, verdict).filter(|_| has_queries));
     let name = if is_unfinished {

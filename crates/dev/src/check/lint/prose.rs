@@ -209,7 +209,10 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let mut seen: Vec<(String, Vec<backlings_course::File>)> = Vec::new();
     for (name, answer) in answers {
         let place = format!("{dir}/{name}.diff");
-        let files = match answer.and_then(|answer| answer.apply(&solution)) {
+        let apply = || -> anyhow::Result<_> {
+            Ok(answer?.apply(&course.wrong_answer_base(exercise, &name, &solution)?)?)
+        };
+        let files = match apply() {
             Ok(files) => files,
             Err(error) => {
                 found.push(Finding::new(Rule::Wrong, place, error.to_string()));
