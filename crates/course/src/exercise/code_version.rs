@@ -72,7 +72,13 @@ pub(super) fn version(
     }
     match runner {
         Runner::Rust => {}
-        Runner::Python => python::add_kit(bundle, &mut version)?,
+        Runner::Python => {
+            python::add_kit(bundle, &mut version)?;
+            let stub = bundle.text(&version.main_path());
+            version.is_repair = stub.is_ok_and(|it| {
+                it.contains("TODO step ") && !it.contains("raise NotImplementedError")
+            });
+        }
         Runner::Go => {
             let stub = bundle.text(&version.main_path());
             version.is_repair = stub.is_ok_and(|it| !it.contains(steps::GO_STEP));

@@ -18,10 +18,10 @@ pub struct Step {
 /// Returns the steps in one of an exercise's files.
 pub fn in_file(exercise: &Exercise, name: &str, source: &str) -> Vec<Step> {
     match exercise.runner() {
-        Runner::Python => not_implemented(source),
+        Runner::Python if !exercise.is_repair => not_implemented(source),
         Runner::Rust if name.ends_with(".rs") => todos(source),
         Runner::Go if !exercise.is_repair => panics(source),
-        Runner::Rust | Runner::Go => todo_lines(source),
+        Runner::Rust | Runner::Python | Runner::Go => todo_lines(source),
     }
 }
 
