@@ -5,7 +5,7 @@ use backlings_base::text::count;
 use backlings_course::{Exercise, Section, Status, Topic, unknown};
 use backlings_report::book::SinglePage;
 use backlings_report::language::language_mark;
-use backlings_study::reading;
+use backlings_study::{reading, teaches_other_language};
 use backlings_ui::{Mark, Style, Tone, invocation, markdown, output};
 use backlings_workspace::Context;
 use serde::Serialize;
@@ -73,7 +73,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let exercise = named_exercise(&context, word)?;
     let language = reading::language(course, context.store.progress(), section, exercise);
     let workspace = &context.workspace;
-    let Some(chapter) = workspace.chapter(course, (topic, section), language)? else {
+    let Some(chapter) =
+        workspace.chapter(course, context.store.progress(), (topic, section), language)?
+    else {
         let title = &section.title;
         bail_usage!("the chapter \"{title}\" has not been written yet");
     };
@@ -164,11 +166,11 @@ fn contents(context: &Context, topic: &Topic, format: ReportFormat) -> anyhow::R
     if !topic.sections.is_empty() {
         lines.extend([String::new(), style.strong(Tone::Strong, "Chapters")]);
     }
-    let writes_rust = context.store.progress().languages.writes_rust();
+    let progress = context.store.progress();
     for section in topic
         .sections
         .iter()
-        .filter(|it| writes_rust || !it.about_rust)
+        .filter(|it| !teaches_other_language(&context.course, progress, it))
     {
         let written = context.course.chapter(topic, section)?.is_some();
         let length = if written {

@@ -191,7 +191,7 @@ fn lab_server(server: LabServer) -> Finding {
 fn if_missing(toolchain: Runner, course: Option<&Course>) -> State {
     let is_needed = course.map_or(toolchain == Runner::default(), |course| {
         let mut exercises = course.exercises().iter();
-        exercises.any(|it| it.needs().toolchain(toolchain))
+        exercises.any(|it| it.needs().requires_toolchain(toolchain))
     });
     if is_needed {
         State::Missing

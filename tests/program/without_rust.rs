@@ -396,3 +396,36 @@ fn an_optional_exercise_leads_back_to_the_first_pending_one() {
     terminal.send("n");
     terminal.wait_for_text("exercise 2/2");
 }
+
+#[test]
+fn a_chapter_without_an_exercise_for_the_learner_ends_with_its_flashcards() {
+    let heading = "Check your understanding";
+    let project = official(&["--roadmap", "junior", "--language", "python"]);
+    let chapter = run(&project, &["read", "tls_handshake_proof"]);
+    let (_, review) = chapter.split_once(heading).unwrap();
+    let (questions, answers) = review.split_once("Answers").unwrap();
+    assert!(questions.contains("3. Explain the term"), "{questions}");
+    assert!(answers.contains("3. "), "{answers}");
+    assert!(!run(&project, &["read", "hash_tables"]).contains(heading));
+
+    run(&project, &["roadmap", "--rust"]);
+    assert!(!run(&project, &["read", "tls_handshake_proof"]).contains(heading));
+}
+
+#[test]
+fn only_go_learners_are_offered_the_chapters_and_cards_about_go() {
+    for (language, is_offered) in [("python", false), ("go", true)] {
+        let project = official(&["--language", language]);
+        let contents = run(&project, &["read", "programming_concepts"]);
+        assert_eq!(contents.contains("concurrency_go_context"), is_offered);
+        let (_, quiz) = project.json(&["quiz", "programming_concepts", "--count=200"]);
+        let mut cards = quiz["cards"].as_array().unwrap().iter();
+        let card = cards
+            .find(|it| it["chapter"] == "concurrency_go_context")
+            .unwrap();
+        assert_eq!(
+            quiz["session"].as_array().unwrap().contains(&card["id"]),
+            is_offered
+        );
+    }
+}

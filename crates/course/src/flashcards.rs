@@ -6,6 +6,7 @@ use backlings_base::text::one_line;
 use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
 use serde::Serialize;
 
+use super::glossary::add_terms;
 use super::{Course, CourseError, Section, Term, Topic, escape_controls};
 
 /// The level 2 heading under which each level 3 heading is a question.
@@ -92,6 +93,21 @@ impl Course {
         );
         cards.retain(|card| card.iter().any(|id| ids.contains(id.as_str())));
         Ok(cards.into_iter().collect())
+    }
+
+    /// Returns the cards of the terms that one chapter defines, without reading the others.
+    ///
+    /// # Errors
+    /// See [`Self::flashcards`].
+    pub fn term_cards(
+        &self,
+        section: &Section,
+        chapter: &str,
+    ) -> Result<Vec<Flashcard<'_>>, CourseError> {
+        let mut terms = self.guide()?.terms;
+        add_terms(&mut terms, section, chapter);
+        terms.retain(|term| term.chapter.as_ref() == Some(&section.id));
+        Ok(terms.iter().filter_map(|it| self.term_card(it)).collect())
     }
 
     fn question_cards<'c>(&self, topic: &'c Topic) -> Result<Vec<Flashcard<'c>>, CourseError> {

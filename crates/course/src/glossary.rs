@@ -14,16 +14,8 @@ impl Course {
         let guide = self.guide()?;
         let mut terms = guide.terms;
         for (topic, section) in self.sections() {
-            let Some(chapter) = self.chapter(topic, section)? else {
-                continue;
-            };
-            for (name, definition) in section.definitions(&chapter) {
-                let known = terms.iter_mut().find(|term| term.is_called(name));
-                match (known, definition) {
-                    (Some(term), _) => term.chapter = Some(section.id.clone()),
-                    (None, Some(text)) => terms.push(Term::defined(section, name, text)),
-                    (None, None) => {}
-                }
+            if let Some(chapter) = self.chapter(topic, section)? {
+                add_terms(&mut terms, section, &chapter);
             }
         }
         for (old, new) in guide.renamed_terms {
@@ -79,6 +71,18 @@ impl Course {
                 )
             })
             .collect()
+    }
+}
+
+/// Adds the terms that a chapter defines, and links those that are already there to it.
+pub(crate) fn add_terms(terms: &mut Vec<Term>, section: &Section, chapter: &str) {
+    for (name, definition) in section.definitions(chapter) {
+        let known = terms.iter_mut().find(|term| term.is_called(name));
+        match (known, definition) {
+            (Some(term), _) => term.chapter = Some(section.id.clone()),
+            (None, Some(text)) => terms.push(Term::defined(section, name, text)),
+            (None, None) => {}
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use backlings_base::text;
 use backlings_course::{Countdown, Exercise, Guide, Practice, Status};
 use backlings_study::{practice, today};
-use backlings_ui::{Mark, Style, Tone, output};
+use backlings_ui::{Mark, Style, Tone, invocation, output};
 use backlings_workspace::Context;
 use serde::Serialize;
 
@@ -69,7 +69,7 @@ struct MocksJson<'a> {
 impl<'a> ItemJson<'a> {
     pub(super) fn new(context: &'a Context, practice: &'a Practice) -> Self {
         let progress = context.store.progress();
-        let way = practice::way(&context.course, progress, practice);
+        let best = practice::best_alternative(&context.course, progress, practice);
         let (workspace, course) = (&context.workspace, &context.course);
         let mocks = practice.mock.as_ref().map(|goal| MocksJson {
             design: &goal.design,
@@ -78,16 +78,16 @@ impl<'a> ItemJson<'a> {
         });
         Self {
             mocks,
-            optional: !way.is_open(progress),
+            optional: !best.is_open(progress),
             ..Self::of(
                 context,
                 &practice.line,
-                &way.exercises,
-                way.needed,
+                &best.exercises,
+                best.needed,
                 practice.planned,
             )
         }
-        .lacking(context, &way.exercises)
+        .lacking(context, &best.exercises)
     }
 
     /// Notes which of the `required` exercises aren't in the learner's languages.
@@ -159,6 +159,13 @@ impl<'a> ItemJson<'a> {
             state += &format!(", {} skipped", self.skipped);
         }
         state
+    }
+
+    /// Returns the command that starts the mock interview that the item still requires, if any.
+    pub(super) fn mock_command(&self) -> Option<String> {
+        let mocks = self.mocks.as_ref().filter(|it| it.done < it.needed)?;
+        let command = format!("backlings mock design {}", mocks.design);
+        Some(invocation::command(&command).into_owned())
     }
 
     /// Formats the item with its status mark and counts.

@@ -8,7 +8,7 @@ use std::collections::HashSet;
 use backlings_course::{BlockExercises, Course, Exercise, FormerRoadmaps};
 use backlings_progress::{KeptPlaces, Progress};
 
-use super::sequence::offered_blocks;
+use super::roadmap::{keep_places, offered_blocks, weeks};
 use super::{Completion, is_optional};
 
 /// Adapts the progress to the current roadmaps. `was_installed` rules out the exercises that a
@@ -42,7 +42,7 @@ pub fn record(
                 .filter(|it| was_installed(it))
                 .collect();
         }
-        apply(course, &earlier, &mut old);
+        keep_places(course, &earlier, &mut old);
         let kept = compare(course, progress, &old, &blocks);
         if kept != KeptPlaces::default() {
             progress.kept_places.insert(roadmap.clone(), kept);
@@ -129,20 +129,4 @@ fn with_prerequisites<'c>(
         }
     }
     names
-}
-
-/// Rearranges a roadmap's blocks for a learner who keeps these places.
-pub(crate) fn apply<'c>(course: &'c Course, kept: &KeptPlaces, blocks: &mut [BlockExercises<'c>]) {
-    let first = |block: &BlockExercises<'_>| kept.blocks.get(weeks(block)).into_iter().flatten();
-    let find = |name: &String| course.exercise(name);
-    let moved = blocks.iter().flat_map(first).chain(&kept.optional);
-    let moved: HashSet<&String> = moved.filter_map(find).map(|it| &it.name).collect();
-    for block in blocks {
-        block.exercises.retain(|it| !moved.contains(&it.name));
-        block.exercises.splice(0..0, first(block).filter_map(find));
-    }
-}
-
-fn weeks<'c>(block: &BlockExercises<'c>) -> &'c str {
-    block.block.map_or("", |it| &it.weeks)
 }

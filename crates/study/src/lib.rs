@@ -2,6 +2,9 @@
 //! learner's progress and the installed lab servers, and never writes to the disk.
 
 pub mod agenda;
+mod choices;
+mod completion;
+mod inclusion;
 pub mod interview;
 pub mod kept_places;
 pub mod labs;
@@ -11,23 +14,31 @@ pub mod practice;
 mod project;
 pub mod quiz;
 pub mod reading;
+mod review_questions;
 pub mod reviews;
+mod roadmap;
 mod schedule;
 mod sequence;
 pub mod servers;
 
+pub use choices::{follow_languages, set_rust_exercises, set_skipped, set_warm_up};
+pub use completion::Completion;
+use inclusion::is_in_language;
+pub use inclusion::{
+    is_for_go_learners, is_optional, is_skipped, requires_switch_to_rust, skipped_lab_note,
+    teaches_other_language,
+};
 pub use project::{
     blocked_stage_note, current_project, off_roadmap_note, open_stage, project_note,
     set_first_project,
 };
-pub use schedule::{reschedule, schedule};
-use sequence::is_in_language;
-pub use sequence::{
-    Completion, blocks, comes_first, first_project, follow_languages, follow_sequence,
-    is_for_go_learners, is_in_roadmap, is_optional, is_skipped, main_project, next_pending,
-    offered_exercises, requires_switch_to_rust, restart_sequence, roadmap_exercises, roadmap_order,
-    sequence, set_rust_exercises, set_skipped, set_warm_up, skipped_lab_note,
+pub use review_questions::review_questions;
+pub use roadmap::{
+    blocks, comes_first, first_project, is_in_roadmap, main_project, offered_exercises,
+    roadmap_exercises, roadmap_order,
 };
+pub use schedule::{reschedule, schedule};
+pub use sequence::{follow_sequence, next_pending, restart_sequence, sequence};
 
 use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;

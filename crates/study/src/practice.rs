@@ -1,19 +1,19 @@
-//! Picks the way in which a learner meets a practice goal.
+//! Chooses among the alternative sets of exercises that meet a practice goal.
 
 use backlings_course::{Course, Exercise, Practice};
 use backlings_progress::Progress;
 
 use super::is_optional;
 
-/// Exercises that meet a practice goal.
+/// One set of exercises that meet a practice goal.
 #[derive(Debug)]
-pub struct Way<'c> {
+pub struct Alternative<'c> {
     pub exercises: Vec<&'c Exercise>,
     /// How many of them are required.
     pub needed: usize,
 }
 
-impl Way<'_> {
+impl Alternative<'_> {
     fn is_complete(&self, progress: &Progress) -> bool {
         let done = self
             .exercises
@@ -22,7 +22,7 @@ impl Way<'_> {
         self.needed > 0 && done.count() >= self.needed
     }
 
-    /// Returns whether the learner can complete this way without an optional exercise.
+    /// Returns whether the learner can complete this alternative without an optional exercise.
     pub fn is_open(&self, progress: &Progress) -> bool {
         let open = self
             .exercises
@@ -32,9 +32,13 @@ impl Way<'_> {
     }
 }
 
-/// Returns the way that the learner has completed, or else the first one that is open to them. If
-/// all of them need Rust, it returns the goal's own exercises.
-pub fn way<'c>(course: &'c Course, progress: &Progress, practice: &Practice) -> Way<'c> {
+/// Returns the alternative that the learner has completed, or else the first one in their languages.
+/// If all of them need Rust, it returns the goal's own exercises.
+pub fn best_alternative<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    practice: &Practice,
+) -> Alternative<'c> {
     let mut exercises = course.practice(practice);
     // A filter selects whatever the course has on a subject, so any part of that will do.
     let is_kept =
@@ -44,12 +48,12 @@ pub fn way<'c>(course: &'c Course, progress: &Progress, practice: &Practice) -> 
         exercises = kept;
     }
     let needed = practice.count.unwrap_or(exercises.len());
-    let mut ways = vec![Way { exercises, needed }];
-    ways.extend(practice.alternatives.iter().map(|names| Way {
+    let mut alternatives = vec![Alternative { exercises, needed }];
+    alternatives.extend(practice.alternatives.iter().map(|names| Alternative {
         exercises: names.iter().filter_map(|it| course.exercise(it)).collect(),
         needed: names.len(),
     }));
-    let complete = ways.iter().position(|way| way.is_complete(progress));
-    let open = || ways.iter().position(|way| way.is_open(progress));
-    ways.swap_remove(complete.or_else(open).unwrap_or(0))
+    let complete = alternatives.iter().position(|it| it.is_complete(progress));
+    let open = || alternatives.iter().position(|it| it.is_open(progress));
+    alternatives.swap_remove(complete.or_else(open).unwrap_or(0))
 }

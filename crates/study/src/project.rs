@@ -3,9 +3,11 @@
 use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;
 
-use super::sequence::{
-    comes_first, first_project, is_in_roadmap, is_included, main_project, next_pending,
-    offered_exercises, pending_previous_stage, restart_sequence, sequence,
+use super::inclusion::is_included;
+use super::sequence::pending_previous_stage;
+use super::{
+    comes_first, first_project, is_in_roadmap, main_project, next_pending, offered_exercises,
+    restart_sequence, sequence,
 };
 
 /// Returns the stage at which the learner would continue a project: the current exercise if it

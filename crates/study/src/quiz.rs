@@ -7,6 +7,8 @@ use backlings_progress::{Activity, CardSchedule, Progress, QuizLog};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
+use super::teaches_other_language;
+
 /// The length of a default session.
 const DEFAULT_CARDS: usize = 10;
 /// The most new cards in a default session.
@@ -69,6 +71,7 @@ pub fn due<'d, 'c>(deck: &'d [Card<'c>], today: Date) -> Vec<&'d Card<'c>> {
 /// Topics and kinds of cards take turns. Terms from chapters that the learner hasn't reached come
 /// last.
 pub fn new_cards<'d, 'c>(
+    course: &Course,
     deck: &'d [Card<'c>],
     progress: &Progress,
     activity: &Activity,
@@ -82,7 +85,10 @@ pub fn new_cards<'d, 'c>(
     let mut new = Vec::new();
     for card in deck {
         let (topic, kind) = (card.content.topic, card.content.kind);
-        if !any_topic && !topic.exercises.iter().any(is_started) {
+        let is_foreign = |section| teaches_other_language(course, progress, section);
+        if (!any_topic && !topic.exercises.iter().any(is_started))
+            || card.content.section.is_some_and(is_foreign)
+        {
             continue;
         }
         let section = card.content.section.filter(|_| kind == FlashcardKind::Term);

@@ -8,7 +8,7 @@ use backlings_course::language_tabs::{Passage, passages};
 use backlings_course::{Block, Course, Exercise, Language, Section};
 use backlings_progress::{InterviewPlan, Progress, Task, TaskKind};
 
-use super::sequence::offered_blocks;
+use super::roadmap::offered_blocks;
 use super::{comes_first, is_for_go_learners, is_optional, is_skipped, today};
 
 /// Something to do on a roadmap.
@@ -121,9 +121,13 @@ fn own_steps<'c>(course: &'c Course, progress: &Progress) -> Vec<Step<'c>> {
 
 /// Returns whether a section is reading on the learner's roadmap, and they haven't read it yet.
 pub fn is_unread(course: &Course, progress: &Progress, section: &str) -> bool {
+    !progress.read.contains(section) && is_reading(course, progress, section)
+}
+
+/// Returns whether the learner's roadmap has a section's chapter, but none of its exercises.
+pub(crate) fn is_reading(course: &Course, progress: &Progress, section: &str) -> bool {
     let mut steps = own_steps(course, progress).into_iter();
-    !progress.read.contains(section)
-        && steps.any(|step| step.reading().is_some_and(|it| it.id == section))
+    steps.any(|step| step.reading().is_some_and(|it| it.id == section))
 }
 
 /// Returns the unread chapters between an exercise and the one before it on the learner's roadmap.

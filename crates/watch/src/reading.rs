@@ -24,7 +24,10 @@ impl EffectRunner {
         let language = reading::language(course, self.store.progress(), section, exercise);
         self.workspace.record_reading(course, &mut self.store, id);
         Some(
-            match self.workspace.chapter(course, (topic, section), language) {
+            match self
+                .workspace
+                .chapter(course, self.store.progress(), (topic, section), language)
+            {
                 Ok(text) => Event::Chapter {
                     minutes: section.minutes,
                     text: text.unwrap_or_default(),

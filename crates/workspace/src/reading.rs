@@ -2,8 +2,8 @@
 
 use backlings_course::language_tabs::in_language;
 use backlings_course::{Course, CourseError, Exercise, Language, Section, Topic};
-use backlings_progress::Store;
-use backlings_study::{reading, today};
+use backlings_progress::{Progress, Store};
+use backlings_study::{reading, review_questions, today};
 
 use super::Workspace;
 
@@ -13,6 +13,7 @@ impl Workspace {
     pub fn chapter(
         &self,
         course: &Course,
+        progress: &Progress,
         (topic, section): (&Topic, &Section),
         language: Option<Language>,
     ) -> Result<Option<String>, CourseError> {
@@ -22,8 +23,12 @@ impl Workspace {
             Some(stage) if stage.edits_project() => self.language_of(stage),
             _ => language,
         };
-        let chapter = course.chapter(topic, section)?;
-        Ok(chapter.map(|text| in_language(&text, language)))
+        let Some(chapter) = course.chapter(topic, section)? else {
+            return Ok(None);
+        };
+        let chapter = in_language(&chapter, language);
+        let questions = review_questions(course, progress, section, &chapter)?;
+        Ok(Some(chapter + &questions))
     }
 
     /// Records that the learner has opened a chapter, if their roadmap or their plan asks them to.

@@ -53,7 +53,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let mut deck = quiz::deck(flashcards, &log);
     let due = quiz::due(&deck, today());
     let (progress, activity) = (context.store.progress(), context.activity()?);
-    let new = quiz::new_cards(&deck, progress, &activity, topic.is_some());
+    let new = quiz::new_cards(&context.course, &deck, progress, &activity, topic.is_some());
     let cards = quiz::session(&due, &new, options.count.map(usize::from));
     if options.format.format == Format::Json {
         report::json(&deck, &cards)?;

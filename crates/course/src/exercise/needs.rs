@@ -50,7 +50,7 @@ pub struct Needs<'e> {
 
 impl Needs<'_> {
     /// Returns whether a toolchain has to be installed, for the tests or for the learner's code.
-    pub fn toolchain(&self, toolchain: Runner) -> bool {
+    pub fn requires_toolchain(&self, toolchain: Runner) -> bool {
         self.runner == toolchain || self.writes == Some(toolchain.language())
     }
 

@@ -99,7 +99,7 @@ impl Runner {
         self.conventions().takes_seed
     }
 
-    /// Returns whether the tests are a crate, which has a dependency group.
+    /// Returns whether the tests are Rust code, which cargo can build with the exercise's dependency group.
     pub fn uses_cargo(self) -> bool {
         self.conventions().uses_cargo
     }

@@ -300,6 +300,9 @@ fn block_lines(block: &BlockJson<'_>, style: &Style, page: usize) -> Vec<String>
             let names = text::wrap(&goal.exercises.join(", "), page, "        ", "        ");
             lines.extend(names.iter().map(|line| style.paint(Tone::Dim, line)));
         }
+        if let Some(command) = goal.mock_command() {
+            lines.push(format!("        {}", style.paint(Tone::Info, command)));
+        }
     }
     lines
 }

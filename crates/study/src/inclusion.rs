@@ -1,0 +1,71 @@
+//! Decides whether an exercise counts for a learner, given their languages, skips and servers.
+
+use backlings_course::{Course, Exercise, ExerciseKind, Section};
+use backlings_judge::needs::missing_software;
+use backlings_judge::unavailable;
+use backlings_progress::Progress;
+
+pub(crate) fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
+    !progress.is_skipped(&exercise.name)
+        && !is_optional(progress, exercise)
+        && unavailable(exercise).is_none()
+}
+
+/// Returns whether an exercise is left out of the learner's roadmap because it has no version in
+/// their languages. It counts again once they have passed it.
+pub fn is_optional(progress: &Progress, exercise: &Exercise) -> bool {
+    progress.languages.version_of(exercise).is_none() && !progress.is_done(&exercise.name)
+}
+
+/// Returns whether an exercise teaches Go itself to someone who doesn't write it. Unlike other
+/// optional exercises, it doesn't even leave its chapter on their roadmap.
+pub fn is_for_go_learners(progress: &Progress, exercise: &Exercise) -> bool {
+    exercise.is_about_go() && is_optional(progress, exercise)
+}
+
+/// Returns whether a chapter teaches Rust or Go itself, and the learner doesn't write that language.
+pub fn teaches_other_language(course: &Course, progress: &Progress, section: &Section) -> bool {
+    let mut exercises = section
+        .exercises()
+        .filter_map(|it| course.exercise(it))
+        .peekable();
+    (section.about_rust && !progress.languages.writes_rust())
+        || (exercises.peek().is_some() && exercises.all(|it| is_for_go_learners(progress, it)))
+}
+
+/// Returns whether a learner whose language isn't Rust would write Rust in an exercise.
+pub fn requires_switch_to_rust(progress: &Progress, exercise: &Exercise) -> bool {
+    exercise.needs().writes_rust() && !progress.languages.problems().is_rust()
+}
+
+/// Returns whether plans and mock interviews may use an exercise, given the learner's language.
+pub(crate) fn is_in_language(progress: &Progress, exercise: &Exercise) -> bool {
+    let languages = progress.languages.for_interviews();
+    let version = progress.languages.pick_version(exercise, &languages);
+    version.is_some()
+}
+
+/// Returns whether an exercise is pending but left out, because the learner skipped it or because it
+/// is a lab that has no server.
+pub fn is_skipped(progress: &Progress, exercise: &Exercise) -> bool {
+    let name = &exercise.name;
+    progress.is_skipped(name) || (!progress.is_done(name) && unavailable(exercise).is_some())
+}
+
+/// Returns the note that follows a pass if the course continues with a lab that has no server.
+pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<String> {
+    let all = course.exercises().iter();
+    let next = all.skip_while(|it| it.name != passed.name).nth(1)?;
+    let is_for_learner = next.pick_version(&[passed.language()]).is_some();
+    let error = missing_software(next).filter(|_| is_for_learner)?;
+    let kind = match next.kind {
+        _ if next.is_self_contained() => "exercise",
+        ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => "lab",
+        ExerciseKind::Stage(_) => "project's stage",
+        ExerciseKind::Ticket(_) => "ticket",
+    };
+    Some(format!(
+        "The {kind} {} is skipped: {}. {}",
+        next.name, error.what, error.help
+    ))
+}
