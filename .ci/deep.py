@@ -79,6 +79,7 @@ SHARED_INPUTS = ("kit/*", "info.toml", "exercises/*", "solutions/*", "crates/*/f
 LABS = ("crates/judge/src/labs/*", "tests/program/labs*")
 PROJECTS = ("crates/judge/src/project/*", "tests/program/projects*")
 PYTHON_REFERENCE = "solutions/22_conduit/*/python.diff"
+GO_REFERENCE = "solutions/22_conduit/*/go.diff"
 FROM_SCRATCH = ("*/24_from_scratch/*.diff", "*/24_from_scratch/*/tests.rs", "*/from_scratch.rs")
 
 
@@ -158,11 +159,7 @@ OPTIONAL = (
     ),
     Check("deep_flask_sample", 90, ("production",), paths=(PYTHON_REFERENCE,)),
     Check("deep_projects_pass_in_python", 150, paths=(*PROJECTS, PYTHON_REFERENCE)),
-    Check(
-        "deep_projects_pass_in_go",
-        150,
-        paths=(*PROJECTS, "solutions/22_conduit/*/go.diff", "tests/common/go_env.py"),
-    ),
+    Check("deep_projects_pass_in_go", 150, paths=(*PROJECTS, GO_REFERENCE, "tests/common/go[_-]*")),
     Check("deep_go_settings", 40, paths=("crates/judge/src/project/*", "*/toolchains.rs")),
     Check("deep_raft", 240, paths=("kit/raftbed/*", "reference/raftkv/*", "tests/common/raft_*")),
     Check(
@@ -199,7 +196,7 @@ OPTIONAL = (
         RELEASE_ONLY,
         paths=("kit/prodsim/*", "crates/judge/src/evidence*", "tests/program/incidents*"),
     ),
-    Check("deep_flask_reference", RELEASE_ONLY, paths=(PYTHON_REFERENCE, "tests/*/flask.rs")),
+    Check("deep_server_stages", RELEASE_ONLY, paths=(PYTHON_REFERENCE, GO_REFERENCE)),
     Check("deep_real_tools", RELEASE_ONLY, paths=("*/real_tools*",)),
     Check("deep_podman", RELEASE_ONLY, paths=("*/real_tools*",)),
     Check("deep_promtool", RELEASE_ONLY, paths=("*/real_tools*", "kit/promsim/*")),

@@ -133,6 +133,36 @@ jobs:
         if: ${{ !cancelled() }}
         run: go -C kit/go test -race ./...
 
+  # On Debian, the checks use Debian's copies of the Go modules. Here, Go uses its own proxy and checksum database, as a
+  # learner does. So do the release checks below, which run every stage's tests.
+  go-modules:
+    name: Go references with the real module proxy
+    if: github.event_name == 'schedule' || inputs.deep
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: reference/conduit/go/go.mod
+          cache: false
+      - name: Check that every listed version exists
+        shell: bash
+        run: grep -v '^#' tests/common/go-modules.txt | tr ' ' @ | xargs go list -m
+      - name: Build Conduit's image, which has to work without go.sum
+        run: docker build reference/conduit/go
+      - name: Build each reference, and check that tidying only adds indirect requirements
+        shell: bash
+        run: |
+          direct() { go -C "$1" mod edit -json | jq '.Go, (.Require[]? | select(.Indirect | not))'; }
+          for project in reference/*/go; do
+            committed=$(direct "$project")
+            go -C "$project" build -mod=mod ./...
+            go -C "$project" mod tidy
+            go -C "$project" vet ./...
+            direct "$project" | diff <(echo "$committed") -
+          done
+
   # One job couldn't finish within GitHub's limit of six hours. The shards rely on the runner image for Chromium and
   # a kernel with Landlock (Linux 6.12 or newer).
   release:

@@ -21,25 +21,17 @@ import tempfile
 import zipfile
 from pathlib import Path
 
-# The modules that a reference may require. Before adding a version, confirm that upstream released
-# it. Debian's source is served under this version even if Debian has another one, so that an upload
-# to Debian doesn't invalidate a go.mod.
-RELEASES = {
-    "github.com/gorilla/websocket": "v1.5.3",
-    "github.com/graph-gophers/graphql-go": "v1.6.0",
-    "github.com/jackc/pgx/v5": "v5.9.2",
-    "github.com/mattn/go-sqlite3": "v1.14.27",
-    "github.com/prometheus/client_golang": "v1.21.1",
-    "github.com/rabbitmq/amqp091-go": "v1.10.0",
-    "github.com/redis/go-redis/v9": "v9.17.2",
-    "golang.org/x/crypto": "v0.45.0",
-    "golang.org/x/sync": "v0.17.0",
-}
+# Debian's source is served under these versions even if Debian has others, so that an upload to
+# Debian doesn't invalidate a reference's go.mod.
+RELEASES = Path(__file__).with_name("go-modules.txt").read_text()
+# A module that asked for a newer Go would raise the version in that go.mod.
+NEWEST_GO_MINOR = 25
 
-# Debian's packages by release, without `golang-` and `-dev`. Dependencies are listed explicitly,
-# because Debian's own lists include everything that a module's tests import.
+# Debian's packages by release, without `golang-` and `-dev`. The stable release's dependencies are
+# listed explicitly, because Debian's own lists include everything that a module's tests import.
+STABLE, TESTING = "trixie", "forky"
 PACKAGES = {
-    "trixie": [
+    STABLE: [
         "github-beorn7-perks",
         "github-cespare-xxhash",
         "github-dgryski-go-rendezvous",
@@ -61,9 +53,12 @@ PACKAGES = {
         "golang-x-text",
         "google-protobuf",
     ],
-    # Versions still change in this release, so it only supplies what the stable one lacks.
-    "forky": ["github-jackc-pgx-v5", "github-jackc-puddle-v2", "github-redis-go-redis"],
+    # This release only supplies what the stable one lacks. An upload can add a dependency at any
+    # time, so these packages' dependencies are looked up.
+    TESTING: ["github-jackc-pgx-v5", "github-redis-go-redis"],
 }
+# The dependencies of those packages that only their tests and optional modules import.
+UNUSED = {"github-stretchr-testify", "go.opencensus", "golang-x-tools"}
 
 
 def run(*command: str | Path, cwd: Path | None = None) -> str:
@@ -79,8 +74,8 @@ def debian_mirror() -> str | None:
     return next(iter(run("apt-get", "indextargets", *query).split()), None)
 
 
-def download(mirror: str, release: str, packages: list[str], directory: Path) -> None:
-    """Downloads packages into `directory`, without changing the system's package lists."""
+def download(mirror: str, release: str, directory: Path) -> None:
+    """Downloads a release's packages, without changing the system's package lists."""
     keyring = "/usr/share/keyrings/debian-archive-keyring.gpg"
     sources = directory / "sources.list"
     sources.write_text(f"deb [signed-by={keyring} target=Packages] {mirror} {release} main\n")
@@ -92,7 +87,17 @@ def download(mirror: str, release: str, packages: list[str], directory: Path) ->
         f"-oDir::Cache={directory}",
     ]
     run("apt-get", *options, "update", "--error-on=any")
-    run("apt-get", *options, "download", *(f"golang-{it}-dev" for it in packages), cwd=directory)
+    wanted, seen = set(PACKAGES[release]), {*PACKAGES[STABLE], *UNUSED}
+    while wanted:
+        run("apt-get", *options, "download", *(f"golang-{it}-dev" for it in wanted), cwd=directory)
+        seen |= wanted
+        wanted = dependencies(directory) - seen if release == TESTING else set()
+
+
+def dependencies(directory: Path) -> set[str]:
+    """Returns the Go libraries that the packages in `directory` depend on, without alternatives."""
+    fields = (run("dpkg-deb", "--field", it, "Depends") for it in directory.glob("*.deb"))
+    return set(re.findall(r"(?:^|, )golang-(\S+)-dev", ", ".join(fields)))
 
 
 def module_version(module: str, debian_version: str) -> str:
@@ -109,6 +114,9 @@ def publish(package: Path, proxy: Path) -> None:
     run("dpkg-deb", "--extract", package, unpacked)
     gopath = unpacked / "usr/share/gocode/src"
     files = sorted(it for it in gopath.rglob("*") if it.is_file() and not it.is_symlink())
+    if not files:
+        # A transitional package only depends on its successor.
+        return
     root = Path(os.path.commonpath([it.parent for it in files]))
 
     # The requirements are dropped, because Debian has other versions of them. With `-mod=mod`, Go
@@ -116,9 +124,12 @@ def publish(package: Path, proxy: Path) -> None:
     go_mod = f"module {root.relative_to(gopath)}\n"
     if (root / "go.mod").exists():
         go_mod = "".join(re.findall(r"(?m)^(?:module|go) .*\n", (root / "go.mod").read_text()))
+    if (go := re.search(r"(?m)^go 1\.(\d+).*", go_mod)) and int(go[1]) >= NEWEST_GO_MINOR:
+        go_mod = go_mod.replace(go[0], f"go 1.{NEWEST_GO_MINOR}.0")
     module = go_mod.split()[1].strip('"')
     packaged = module_version(module, run("dpkg-deb", "--field", package, "Version"))
-    version = RELEASES.get(module, packaged)
+    listed = re.search(rf"(?m)^{re.escape(module)} (.*)", RELEASES)
+    version = listed[1] if listed else packaged
     if version != packaged:
         print(f"note: Debian's {packaged} stands in for {module} {version}", file=sys.stderr)
 
@@ -139,12 +150,12 @@ def publish(package: Path, proxy: Path) -> None:
 
 def ensure_proxy(mirror: str, release: str, prefix: Path) -> Path:
     """Returns a Debian release's proxy directory, which is rebuilt when the lists change."""
-    digest = hashlib.sha256(repr((PACKAGES[release], RELEASES)).encode()).hexdigest()
+    digest = hashlib.sha256(repr((PACKAGES, RELEASES)).encode()).hexdigest()
     proxy = prefix / f"proxy-{release}-{digest[:8]}"
     if not proxy.exists():
         with tempfile.TemporaryDirectory(dir=prefix) as name:
             scratch = Path(name)
-            download(mirror, release, PACKAGES[release], scratch)
+            download(mirror, release, scratch)
             for package in scratch.glob("*.deb"):
                 publish(package, scratch / "proxy")
             (scratch / "proxy").rename(proxy)

@@ -9,6 +9,7 @@ mod course;
 #[cfg(target_os = "linux")]
 mod cross;
 mod estimates;
+mod go_modules;
 mod install;
 mod kit;
 mod package;

@@ -103,7 +103,7 @@ fn deep_stage_of_part_3_passes() {
     assert_solution_passes("conduit_payments");
 }
 
-/// The short form of `deep_flask_reference`: the first stage on PostgreSQL, the first on Redis, and a
+/// The short form of `deep_server_stages`: the first stage on PostgreSQL, the first on Redis, and a
 /// late one, which runs the code of the stages in between.
 #[test]
 #[ignore = "deep tier"]

@@ -1,14 +1,15 @@
 //! Takes the official project through its stages in the languages other than Rust, which shows that
 //! the tests are neutral. `dev check` covers the Rust reference where its servers are installed, and the
-//! last test here installs them. This needs Python and micromamba, and libsqlite3-dev on Debian.
+//! last tests here install them. This needs Python and micromamba, and libsqlite3-dev on Debian.
 
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use backlings::course::Course;
+use backlings::course::{Course, Language};
 
 use super::assert_has;
+use crate::labs::deep::SERVERS;
 use crate::support::{TestProject, stderr, stdout, write};
 
 /// Installs Go and the reference's modules, and returns the variables that use them.
@@ -60,6 +61,10 @@ impl Learner {
     /// Passes each stage's own tests with its reference, and all regression tests with the last.
     pub fn pass(&self, stages: &[&str]) {
         assert_has(&self.run(1, &["run", stages[0]]), "Not started");
+        self.pass_references(stages);
+    }
+
+    fn pass_references(&self, stages: &[&str]) {
         for stage in stages {
             self.run(0, &["solution", stage, "--spoil", "--take"]);
             self.run(0, &["run", stage, "--test", ""]);
@@ -115,6 +120,35 @@ fn deep_projects_pass_in_go() {
     // No reference has this file, so the build wrote it.
     let checksums = learner.project.workspace().join("projects/conduit/go.sum");
     assert_has(&fs::read_to_string(checksums).unwrap(), "go-sqlite3");
+}
+
+/// Passes every stage of the second and third parts with its reference in `language`.
+fn assert_server_stages_pass(language: Language, mut env: Vec<(String, String)>) {
+    let course = Course::official().unwrap();
+    let mut stages = course.all_stages("conduit");
+    stages.retain(|it| !it.needs().servers.is_empty());
+    for stage in &stages {
+        // `solution` would fall back to the Rust reference.
+        assert!(course.has_reference(stage, language), "{}", stage.name);
+    }
+    env.push((
+        "BACKLINGS_SERVER_PATH".into(),
+        SERVERS.display().to_string(),
+    ));
+    let names = Vec::from_iter(stages.iter().map(|it| it.name.as_str()));
+    Learner::new(language.name(), env).pass_references(&names);
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_server_stages_pass_in_python() {
+    assert_server_stages_pass(Language::Python, Vec::new());
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_server_stages_pass_in_go() {
+    assert_server_stages_pass(Language::Go, go_env());
 }
 
 #[test]

@@ -1,15 +1,11 @@
-//! Tests the Python starter's build script, and the Python reference on real servers. This needs
-//! Python, access to PyPI and micromamba.
+//! Tests the Python starter's build script. This needs Python and access to PyPI.
 
 use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
-use backlings::course::{Course, Language};
-
 use super::assert_has;
-use crate::labs::deep::command;
 use crate::support::{TestProject, stderr, stdout, write};
 
 #[track_caller]
@@ -122,22 +118,4 @@ fn deep_flask_build_runs_without_the_name_python3() {
     symlink(expect_exit(0, &mut python).trim(), bin.join("python3.13")).unwrap();
     let mut run = project.command(&["run", "one"]);
     assert_has(&expect_exit(1, run.env("PATH", bin)), "failed:");
-}
-
-#[test]
-#[ignore = "deep tier"]
-fn deep_flask_reference_passes_on_real_servers() {
-    let course = Course::official().unwrap();
-    let project = with_python_starter();
-    let stages = course.stages("conduit").into_iter();
-    for stage in stages
-        .filter(|it| !it.needs().servers.is_empty() && course.has_reference(it, Language::Python))
-    {
-        project.succeed(&["solution", &stage.name, "--spoil", "--take"]);
-        let own_tests = ["run", &stage.name, "--test", ""];
-        expect_exit(0, &mut command(&project, &own_tests));
-    }
-    let workspace = project.workspace();
-    assert!(workspace.join("projects/conduit/build.py").exists());
-    expect_exit(0, &mut command(&project, &["run", "conduit_ci"]));
 }
