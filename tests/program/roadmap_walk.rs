@@ -1,10 +1,11 @@
 //! Follows the official roadmaps from week 1 to 16 in every language.
 
 use std::collections::HashSet;
+use std::ops::RangeInclusive;
 
 use backlings::course::Course;
 use backlings::progress::Store;
-use backlings_course::{Difficulty, Exercise};
+use backlings_course::{Difficulty, Exercise, Language};
 use backlings_judge::unavailable;
 use backlings_workspace::Workspace;
 use jiff::Timestamp;
@@ -16,7 +17,52 @@ use crate::support::{TestProject, stderr};
 
 const ROADMAPS: [&str; 3] = ["junior", "mid", "senior"];
 const LANGUAGES: [&str; 3] = ["rust", "python", "go"];
-const MAX_MINUTES_PER_WEEK: u64 = 600;
+/// The required exercises in a week. Reading and mock interviews come on top.
+const MINUTES_PER_WEEK: RangeInclusive<u64> = 180..=600;
+/// A block's subject is its first topic. These topics, projects and exercises teach it too.
+const SAME_SUBJECT: [(&str, &[&str]); 12] = [
+    ("data_structures", &["coding_practice"]),
+    ("computer_networks", &["chat", "httpd"]),
+    ("database_internals", &["conduit_database"]),
+    (
+        "system_design_fundamentals",
+        &[
+            "system_design_problems",
+            "recency_list",
+            "lru_cache_o1",
+            "conduit_replicas",
+        ],
+    ),
+    ("containers", &["conduit_deploy"]),
+    ("api_design", &["conduit"]),
+    ("distributed_systems", &["respd", "raftkv"]),
+    (
+        "microservices",
+        &["gateway", "conduit_moderation", "conduit_payments"],
+    ),
+    (
+        "observability",
+        &[
+            "cicd",
+            "production_incidents",
+            "conduit_tracing",
+            "conduit_metrics",
+        ],
+    ),
+    (
+        "performance",
+        &[
+            "sql_join_plans",
+            "pg_explain_analyze",
+            "pg_slow_database",
+            "ticket_slow_style_check",
+            "ticket_out_of_memory",
+            "conduit_schema_change",
+        ],
+    ),
+    ("message_brokers", &["conduit_events"]),
+    ("cloud_aws", &["orders"]),
+];
 
 fn names(list: &Value) -> Vec<&str> {
     let list = list.as_array().unwrap().iter();
@@ -31,9 +77,23 @@ fn minutes(block: &Value) -> u64 {
     block["minutes"].as_u64().unwrap() + block["reading_minutes"].as_u64().unwrap()
 }
 
+fn teaches(course: &Course, exercise: &Exercise, subject: &str) -> bool {
+    let topic = course.topic(exercise).id.as_str();
+    let names = [
+        topic,
+        &exercise.name,
+        exercise.project().unwrap_or_default(),
+    ];
+    let mut same = SAME_SUBJECT
+        .iter()
+        .filter(|it| it.0 == subject)
+        .flat_map(|it| it.1);
+    topic == subject || same.any(|it| names.contains(it))
+}
+
 #[test]
 #[ignore = "slow tier"]
-fn slow_every_block_starts_easy_fits_its_weeks_and_schedules_its_goals() {
+fn slow_every_block_starts_easy_fills_its_weeks_with_its_subject_and_schedules_its_goals() {
     let course = Course::official().unwrap();
     let mut faults = Vec::new();
     for language in LANGUAGES {
@@ -47,8 +107,29 @@ fn slow_every_block_starts_easy_fits_its_weeks_and_schedules_its_goals() {
                 if course.exercise(exercises[0]).unwrap().difficulty != Difficulty::Easy {
                     faults.push(format!("{place}: {} isn't easy", exercises[0]));
                 }
-                if minutes(block) > MAX_MINUTES_PER_WEEK * spec.span().unwrap().count() as u64 {
-                    faults.push(format!("{place}: {} minutes", minutes(block)));
+                let total = block["minutes"].as_u64().unwrap();
+                if !MINUTES_PER_WEEK.contains(&(total / spec.span().unwrap().count() as u64)) {
+                    faults.push(format!("{place}: {total} minutes"));
+                }
+                let accepted = Vec::from_iter(
+                    names(&roadmap["languages"])
+                        .into_iter()
+                        .map(Language::from_name),
+                );
+                let on_subject = exercises
+                    .iter()
+                    .map(|it| course.exercise(it).unwrap())
+                    .filter(|it| teaches(&course, it, &spec.topics[0]))
+                    .map(|it| it.in_language(it.pick_version(&accepted).unwrap()).unwrap());
+                let on_subject = Vec::from_iter(on_subject);
+                let minutes: u32 = on_subject.iter().map(|it| it.minutes).sum();
+                if 2 * u64::from(minutes) <= total {
+                    faults.push(format!(
+                        "{place}: {minutes} of {total} minutes are on its subject"
+                    ));
+                }
+                if on_subject.iter().all(|it| !it.needs().servers.is_empty()) {
+                    faults.push(format!("{place}: its subject needs servers"));
                 }
                 so_far.extend(exercises);
                 for goal in block["practice"].as_array().unwrap() {
