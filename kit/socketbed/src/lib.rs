@@ -26,7 +26,7 @@ mod client;
 mod host;
 mod launch;
 pub mod load;
-mod log_excerpt;
+pub mod log_excerpt;
 mod patience;
 mod receive;
 mod replay;

@@ -2,7 +2,7 @@
 
 /// Returns at most `max` lines. Paths become relative to `project_dir`, and stack traces lose the frames
 /// that are outside of it.
-pub(crate) fn excerpt(log: &[String], project_dir: &str, max: usize) -> Vec<String> {
+pub fn excerpt(log: &[String], project_dir: &str, max: usize) -> Vec<String> {
     let prefix = format!("{project_dir}/");
     let mut lines = log.iter().peekable();
     let mut kept = Vec::new();

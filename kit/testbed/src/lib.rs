@@ -12,5 +12,5 @@ pub mod locks;
 pub mod postgres;
 pub mod redis;
 pub mod relay;
-mod server;
+pub mod server;
 pub mod tcp;

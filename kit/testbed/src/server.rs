@@ -7,15 +7,16 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::{self, JoinHandle};
 
 /// Handles each connection on a thread of its own, and stops listening on drop.
-pub(crate) struct Server {
-    pub(crate) address: SocketAddr,
+pub struct Server {
+    /// Where it listens.
+    pub address: SocketAddr,
     is_stopped: Arc<AtomicBool>,
     acceptor: Option<JoinHandle<()>>,
 }
 
 impl Server {
     /// Listens on the loopback `port`, or on a free one if that is 0.
-    pub(crate) fn start(
+    pub fn start(
         port: u16,
         handle: impl Fn(TcpStream) + Send + Sync + 'static,
     ) -> io::Result<Self> {
