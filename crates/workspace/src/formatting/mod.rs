@@ -13,6 +13,7 @@ use tokens::{Line, Syntax, Token, drop_trailing_commas, logical_lines, tokenize}
 
 /// Returns whether two versions of the file `name` have the same code and comments.
 pub(super) fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
+    let [one, other] = [one, other].map(|it| without_indirect_modules(name, it));
     if one == other {
         return true;
     }
@@ -34,6 +35,16 @@ pub(super) fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
             }
             _ => false,
         }
+}
+
+/// Removes the indirect requirements that a build appends to `go.mod`.
+pub(super) fn without_indirect_modules<'a>(name: &str, bytes: &'a [u8]) -> &'a [u8] {
+    let is_added = |line: &str| ["(", ")"].contains(&line) || line.ends_with("// indirect");
+    let text = str::from_utf8(bytes).ok().filter(|_| name == "go.mod");
+    match text.and_then(|it| it.rsplit_once("\nrequire ")) {
+        Some((rest, last)) if last.lines().all(is_added) => rest.as_bytes(),
+        _ => bytes,
+    }
 }
 
 /// Decodes a file, with LF line endings and without a byte order mark or final newlines.
@@ -91,6 +102,8 @@ mod tests {
     fn formatting_is_not_an_edit() {
         for case in [
             ["a.txt", "a\nb\n", "\u{feff}a\r\nb"],
+            ["go.mod", "go 1\n", "go 1\n\nrequire a v1 // indirect\n"],
+            ["go.mod", "\n", "\n\nrequire (\n\ta v1 // indirect\n)\n"],
             ["a.yml", "a:\n  b: 1\nc: 2\n", "a:\n    b: 1 \n\nc: 2\n"],
             ["a.tf", "a {\n  b = \"c\"\n}", "a {\n\tb   = \"c\"\n}"],
             [

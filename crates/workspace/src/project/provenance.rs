@@ -10,6 +10,7 @@ use backlings_progress::{Entry, Event, StateError, Store};
 use jiff::Timestamp;
 
 use super::joining::MAP;
+use crate::formatting::without_indirect_modules;
 
 /// The hashes of everything that this or an earlier release has put in a project.
 pub(crate) struct Provided(BTreeSet<String>);
@@ -47,7 +48,8 @@ pub fn code_hash(files: &[File]) -> String {
             && !is_lock_file(&it.name)
             && ![README, MAP].contains(&it.name.as_str())
     });
-    ContentHash::of(code.map(|file| (file.name.as_str(), file.bytes.as_slice()))).to_string()
+    let code = code.map(|it| (&*it.name, without_indirect_modules(&it.name, &it.bytes)));
+    ContentHash::of(code).to_string()
 }
 
 /// Logs that the learner took the reference for `stage`. `hash` is its [`code_hash`] if it replaced
