@@ -253,7 +253,7 @@ def main() -> int:
         os.environ.update(
             BACKLINGS_SERVER_PATH=servers, BACKLINGS_NO_SKIPS="1", BACKLINGS_GROUPS="all"
         )
-        install_go = (ROOT / "tests/common/go_env.py", ROOT / "target/tmp/go", "reference")
+        install_go = (ROOT / "tests/common/go_env.py", ROOT / "target/tmp/go")
         for line in subprocess.check_output(install_go, text=True).splitlines():
             name, value = line.split("=", 1)
             os.environ[name] = value

@@ -165,7 +165,6 @@ def ensure_proxy(mirror: str, release: str, prefix: Path) -> Path:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("dir", type=Path, metavar="DIR")
-    parser.add_argument("groups", nargs="+", choices=["reference", "clients"])
     args = parser.parse_args()
     prefix = args.dir.resolve()
     prefix.mkdir(parents=True, exist_ok=True)

@@ -120,7 +120,7 @@ def check_go(samples: Samples) -> None:
     files = {name: with_go_imports(code) for name, code in samples.files.items()}
     project = create_project("go", files)
     setup = [ROOT / "tests/common/go_env.py", ROOT / "target/tmp/go"]
-    variables = subprocess.check_output([*setup, "reference", "clients"], text=True)
+    variables = subprocess.check_output(setup, text=True)
     env = dict(line.split("=", 1) for line in variables.splitlines())
     run(project, "go", "vet", "-mod=mod", "./...", env=env)
 

@@ -17,7 +17,7 @@ pub fn go_env() -> Vec<(String, String)> {
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/common/go_env.py");
     let prefix = Path::new(env!("CARGO_TARGET_TMPDIR")).join("go");
     let mut install = Command::new(script);
-    let output = install.arg(prefix).arg("reference").output().unwrap();
+    let output = install.arg(prefix).output().unwrap();
     assert!(output.status.success(), "{}", stderr(&output));
     stdout(&output)
         .lines()
