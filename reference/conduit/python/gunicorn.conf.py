@@ -33,7 +33,7 @@ control_socket_disable = True
 def on_starting(arbiter: Arbiter) -> None:
     """Runs once in gunicorn's main process, before it opens the port."""
     try:
-        migrate(settings.database_url, settings.migration_lock_timeout)
+        migrate(settings.role, settings.database_url, settings.migration_lock_timeout)
     except ConfigError as error:
         sys.exit(str(error))
     # Import the code now, so that the first request doesn't wait for it. Unlike

@@ -35,6 +35,8 @@ def init_app(app: Flask) -> None:
     handler.setFormatter(JsonFormatter())
     logging.basicConfig(handlers=[handler], level=logging.WARNING)
     logging.getLogger("conduit").setLevel(logging.INFO)
+    # Pika logs several tracebacks for each connection error that it also raises.
+    logging.getLogger("pika").setLevel(logging.CRITICAL)
     app.before_request(start_request)
     # This hook also runs for the responses of error handlers.
     app.after_request(log_request)

@@ -41,9 +41,10 @@ class OutboxCollector(Collector):
         )
 
 
-def init_app(app: Flask, database: Database) -> None:
+def init_app(app: Flask, *collectors: Collector) -> None:
     registry = CollectorRegistry()
-    registry.register(OutboxCollector(database))
+    for collector in collectors:
+        registry.register(collector)
     requests = Counter(
         "http_requests_total", "Requests handled.", LABELS, registry=registry
     )

@@ -2,6 +2,9 @@
 
 from dataclasses import dataclass, field
 from datetime import datetime
+from typing import Literal
+
+TipStatus = Literal["pending", "succeeded", "failed", "refunding", "refunded"]
 
 
 @dataclass(frozen=True)
@@ -12,6 +15,7 @@ class User:
     password_hash: str = field(repr=False)
     bio: str | None = None
     image: str | None = None
+    write_count: int = 0
 
 
 @dataclass(frozen=True)
@@ -65,3 +69,20 @@ class Notification:
     email: str
     slug: str
     body: str
+
+
+@dataclass(frozen=True)
+class TipRequest:
+    """What a retry has to repeat."""
+
+    slug: str
+    amount: int
+    payment_method: str
+
+
+@dataclass(frozen=True)
+class Tip:
+    id: str
+    request: TipRequest
+    status: TipStatus
+    current_slug: str | None  # None once the article has been deleted.

@@ -16,7 +16,7 @@ logger = logging.getLogger(__name__)
 class OutboxWorker:
     def __init__(self, database: Database, config: WorkerConfig) -> None:
         self._database = database
-        self._config = config
+        self._config = config.outbox
         self._client = HttpClient(config.notify_url, config.timeout)
 
     def run(self, stopping: threading.Event) -> None:

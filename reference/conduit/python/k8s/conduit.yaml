@@ -56,6 +56,19 @@ spec:
                   name: conduit
                   key: redis-url
                   optional: true
+            - name: PAYMENTS_URL
+              value: http://conduit-payments
+            - name: SERVICE_TOKEN
+              valueFrom:
+                secretKeyRef:
+                  name: conduit-payments
+                  key: service-token
+            - name: DATABASE_REPLICA_URL
+              valueFrom:
+                secretKeyRef:
+                  name: conduit
+                  key: database-replica-url
+                  optional: true
           readinessProbe:
             httpGet:
               path: /ready

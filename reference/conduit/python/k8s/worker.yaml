@@ -36,6 +36,11 @@ spec:
                 secretKeyRef:
                   name: conduit
                   key: database-url
+            - name: AMQP_URL
+              valueFrom:
+                secretKeyRef:
+                  name: conduit-broker
+                  key: url
           readinessProbe:
             httpGet:
               path: /ready

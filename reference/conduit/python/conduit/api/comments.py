@@ -30,7 +30,7 @@ def create_comment(slug: str) -> ResponseReturnValue:
 
     with (
         services().cache.invalidating() as stale,
-        services().database.transaction() as conn,
+        services().router.write(user) as conn,
     ):
         # During the check, another article may have taken the slug.
         if articles.get_id(conn, slug, lock=True) != article_id:
@@ -43,9 +43,12 @@ def create_comment(slug: str) -> ResponseReturnValue:
 
 @blueprint.get("/comments")
 def list_comments(slug: str) -> ResponseReturnValue:
-    viewer_id = auth.optional_user_id()
-    with services().database.connection() as conn:
-        found = comments.of_article(conn, articles.get_id(conn, slug), viewer_id)
+    viewer = auth.optional_user()
+    viewer_id = viewer.id if viewer else None
+    found = services().router.read(
+        viewer,
+        lambda conn: comments.of_article(conn, articles.get_id(conn, slug), viewer_id),
+    )
     return {"comments": [comment_json(comment) for comment in found]}
 
 
@@ -55,7 +58,7 @@ def delete_comment(slug: str, comment_id: str) -> ResponseReturnValue:
     user = auth.require_user()
     with (
         services().cache.invalidating() as stale,
-        services().database.transaction() as conn,
+        services().router.write(user) as conn,
     ):
         article_id = articles.get_id(conn, slug, lock=True)
         comment = comments.get(conn, article_id, parse_id(comment_id), user.id)

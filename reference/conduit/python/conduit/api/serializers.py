@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 from typing import Any
 
-from conduit.models import Article, Comment, Profile, User
+from conduit.models import Article, Comment, Profile, Tip, User
 
 
 def user_json(user: User, token: str) -> dict[str, Any]:
@@ -53,6 +53,15 @@ def comment_json(comment: Comment) -> dict[str, Any]:
         "createdAt": timestamp(comment.created_at),
         "updatedAt": timestamp(comment.created_at),  # Comments can't be edited.
         "author": profile_json(comment.author),
+    }
+
+
+def tip_json(tip: Tip) -> dict[str, Any]:
+    return {
+        "id": tip.id,
+        "amount": tip.request.amount,
+        "status": tip.status,
+        "article": tip.current_slug,
     }
 
 

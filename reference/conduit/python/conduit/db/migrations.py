@@ -8,7 +8,7 @@ import psycopg
 from psycopg.errors import DeadlockDetected, LockNotAvailable
 from psycopg.rows import dict_row
 
-from conduit.config import ConfigError
+from conduit.config import ConfigError, Role
 from conduit.db.database import Connection, advisory_lock
 
 logger = logging.getLogger(__name__)
@@ -16,7 +16,8 @@ logger = logging.getLogger(__name__)
 MIGRATIONS = Path(__file__).parents[2] / "migrations"
 
 
-def migrate(url: str, lock_timeout: float) -> None:
+def migrate(role: Role, url: str, lock_timeout: float) -> None:
+    directory = MIGRATIONS / "payments" if role is Role.PAYMENTS else MIGRATIONS
     try:
         conn = psycopg.connect(url, autocommit=True, row_factory=dict_row)
     except psycopg.OperationalError as error:
@@ -28,14 +29,14 @@ def migrate(url: str, lock_timeout: float) -> None:
         conn.execute("SELECT set_config('lock_timeout', %s, false)", (setting,))
         while True:
             try:
-                apply_new(conn)
+                apply_new(conn, directory)
                 return
             except (LockNotAvailable, DeadlockDetected) as error:
                 logger.warning("the migration will be retried: %s", error)
                 time.sleep(lock_timeout)
 
 
-def apply_new(conn: Connection) -> None:
+def apply_new(conn: Connection, directory: Path) -> None:
     # Schema changes are transactional, so a crash can't leave a migration half done.
     with conn.transaction():
         # Replicas that start together take turns. The lock comes first, because
@@ -43,7 +44,7 @@ def apply_new(conn: Connection) -> None:
         advisory_lock(conn, "migrations")
         conn.execute("CREATE TABLE IF NOT EXISTS migrations (name text PRIMARY KEY)")
         applied = {row["name"] for row in conn.execute("SELECT name FROM migrations")}
-        for path in sorted(MIGRATIONS.glob("[0-9]*.sql")):
+        for path in sorted(directory.glob("[0-9]*.sql")):
             if path.name not in applied:
                 conn.execute(path.read_text(encoding="utf-8"))
                 conn.execute("INSERT INTO migrations (name) VALUES (%s)", (path.name,))

@@ -1,0 +1,1 @@
+"""Events between Conduit and the payments service, delivered at least once."""

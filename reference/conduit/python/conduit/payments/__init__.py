@@ -1,0 +1,1 @@
+"""The payments service, which has its own database. All amounts are in cents."""
