@@ -51,6 +51,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
     // A project is built only on request, because that can take minutes and need the network.
     let mut stages = labs::remove_unless_requested(&mut selected, filters, Exercise::edits_project);
+    let is_extra = |it: &Exercise| it.is_optional_stage() && context.is_optional(it);
+    labs::remove_unless_requested(&mut selected, filters, is_extra);
     // Opening a ticket would replace the one that the learner is working on.
     let is_put_aside = |it: &Exercise| context.workspace.is_put_aside(it);
     stages.extend(labs::remove_unless_requested(

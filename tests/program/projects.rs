@@ -17,6 +17,7 @@ mod judging;
 mod limits;
 #[cfg(target_os = "linux")]
 mod no_proc;
+mod optional_stages;
 mod output;
 mod own_code;
 mod released;

@@ -24,7 +24,8 @@ fn expected_files() -> BTreeMap<String, Vec<u8>> {
     let course = Course::from_dir(root()).unwrap();
     let mut expected = BTreeMap::new();
     for project in course.projects() {
-        let stages = course.all_stages(&project.name);
+        let mut stages = course.all_stages(&project.name);
+        stages.retain(|it| !it.is_optional_stage());
         for &language in &project.languages {
             let last = stages.iter().rfind(|it| course.has_reference(it, language));
             for file in course.reference_after(last.unwrap(), language).unwrap() {

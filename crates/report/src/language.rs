@@ -33,6 +33,7 @@ pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
     let exercises = backlings_study::offered_exercises(course, context.store.progress(), roadmap);
     let (optional, own): (Vec<_>, Vec<_>) = exercises
         .into_iter()
+        .filter(|it| !(it.is_optional_stage() && context.is_optional(it)))
         .partition(|it| context.is_optional(it));
     let (accepted, alternative) = (languages.accepted(), alternative_to_rust(course));
     if alternative.is_none() && optional.is_empty() {
@@ -124,7 +125,7 @@ fn command_to_add(accepted: &[Language], language: Language) -> String {
 
 /// Returns the mark for an exercise that isn't in one of the learner's main languages.
 pub fn language_mark(progress: &Progress, exercise: &Exercise) -> Option<String> {
-    if backlings_study::is_optional(progress, exercise) {
+    if backlings_study::is_optional(progress, exercise) && !exercise.is_optional_stage() {
         return Some(format!("optional, in {}", offered_in(&[exercise])));
     }
     backlings_study::requires_switch_to_rust(progress, exercise).then(|| "in Rust".into())

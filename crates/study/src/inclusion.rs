@@ -12,9 +12,10 @@ pub(crate) fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
 }
 
 /// Returns whether an exercise is left out of the learner's roadmap because it has no version in
-/// their languages. It counts again once they have passed it.
+/// their languages, or is an optional stage. It counts once they have passed it.
 pub fn is_optional(progress: &Progress, exercise: &Exercise) -> bool {
-    progress.languages.version_of(exercise).is_none() && !progress.is_done(&exercise.name)
+    (exercise.is_optional_stage() || progress.languages.version_of(exercise).is_none())
+        && !progress.is_done(&exercise.name)
 }
 
 /// Returns whether an exercise teaches Go itself to someone who doesn't write it. Unlike other
@@ -55,7 +56,8 @@ pub fn is_skipped(progress: &Progress, exercise: &Exercise) -> bool {
 /// Returns the note that follows a pass if the course continues with a lab that has no server.
 pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<String> {
     let all = course.exercises().iter();
-    let next = all.skip_while(|it| it.name != passed.name).nth(1)?;
+    let mut later = all.skip_while(|it| it.name != passed.name).skip(1);
+    let next = later.find(|it| !it.is_optional_stage())?;
     let is_for_learner = next.pick_version(&[passed.language()]).is_some();
     let error = missing_software(next).filter(|_| is_for_learner)?;
     let kind = match next.kind {

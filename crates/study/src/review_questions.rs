@@ -16,7 +16,7 @@ pub fn review_questions(
     chapter: &str,
 ) -> Result<String, CourseError> {
     let mut exercises = section.exercises().filter_map(|name| course.exercise(name));
-    let has_exercise = exercises.any(|it| !is_optional(progress, it));
+    let has_exercise = exercises.any(|it| it.is_optional_stage() || !is_optional(progress, it));
     if has_exercise && !reading::is_reading(course, progress, &section.id) {
         return Ok(String::new());
     }

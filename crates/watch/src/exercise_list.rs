@@ -173,7 +173,8 @@ impl ExerciseList {
             total: self.course.stages(project).len(),
             previous: previous.map(|stage| stage.name.clone()),
             comes_first: backlings_study::comes_first(&self.course, progress, exercise),
-            is_skipped: backlings_study::is_skipped(progress, exercise),
+            is_skipped: backlings_study::is_skipped(progress, exercise)
+                || exercise.is_optional_stage(),
             earlier: earlier.iter().map(|stage| stage.name.clone()).collect(),
             project: project.into(),
         }

@@ -151,7 +151,7 @@ impl Workspace {
             let mut saved = Saved::default();
             saved.remarks.push(
                 "Your project is unchanged, because it may contain work on other stages. To start \
-                 over, delete the files that you added for this one."
+                 over, remove the code that you added for this one."
                     .into(),
             );
             return Ok(saved);

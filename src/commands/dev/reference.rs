@@ -16,7 +16,7 @@ use crate::commands::shared::project;
 /// Options for `dev reference`.
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    /// Name of a project or a ticket
+    /// Name of a project, a ticket or an optional stage
     project: String,
     /// Directory of the repository
     #[arg(value_hint = clap::ValueHint::DirPath)]
@@ -32,10 +32,10 @@ pub struct Options {
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
-    let ticket = course
-        .exercise(&options.project)
-        .filter(|it| it.has_repository());
-    let name = ticket.and_then(|it| it.project());
+    let exercise = course.exercise(&options.project);
+    let ticket = exercise.filter(|it| it.has_repository());
+    let optional = exercise.filter(|it| it.is_optional_stage());
+    let name = ticket.or(optional).and_then(|it| it.project());
     let (project, _) = project::named(&course, name.unwrap_or(&options.project))?;
     let language = match &options.language {
         Some(name) => project::language(project, name)?,
@@ -51,9 +51,12 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }])?;
         return Ok(Exit::Passed);
     }
+    let stages = course.all_stages(&project.name).into_iter();
+    let stages = stages.take_while(|it| optional.is_none_or(|last| last.name != it.name));
+    let stages = stages.filter(|it| !it.is_optional_stage()).chain(optional);
     let reference = Reference {
         course: &course,
-        stages: course.all_stages(&project.name),
+        stages: stages.collect(),
         language,
     };
     output::lines([if options.write {

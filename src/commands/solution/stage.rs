@@ -104,8 +104,14 @@ pub(super) fn take(
 ) -> anyhow::Result<()> {
     let joined = joined_stage(context, stage);
     let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
-    let added = stage
-        .is_side_stage()
+    if stage.is_optional_stage() && workspace.is_past(course, store.progress(), stage) {
+        bail_usage!(
+            "the reference for {0} lacks the later stages, so taking it would undo them; read it \
+             with `backlings solution {0} --spoil`, and adapt it to your code",
+            stage.name
+        );
+    }
+    let added = (stage.is_side_stage() && !stage.is_optional_stage())
         .then(|| workspace.add_reference_files(course, stage, language, store));
     let (saved, what) = match added.transpose()?.flatten() {
         Some(saved) => (

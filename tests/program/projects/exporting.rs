@@ -57,7 +57,7 @@ fn export(project: &TestProject) -> (PathBuf, String) {
 
 /// Asserts that the export has one commit for each text, whose message contains it.
 #[track_caller]
-fn assert_log(project: &TestProject, expected: &[&str]) -> PathBuf {
+pub fn assert_log(project: &TestProject, expected: &[&str]) -> PathBuf {
     let (dir, _) = export(project);
     let log = git(&dir, "log --reverse -z --format=%B");
     assert_eq!(log.matches('\0').count(), expected.len(), "{log}");
@@ -68,7 +68,7 @@ fn assert_log(project: &TestProject, expected: &[&str]) -> PathBuf {
     dir
 }
 
-fn pass(project: &TestProject, stage: &str, names: &str) {
+pub fn pass(project: &TestProject, stage: &str, names: &str) {
     write(&project.own("main.sh"), &script(names));
     project.succeed(&["run", stage]);
 }

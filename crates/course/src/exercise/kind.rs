@@ -28,6 +28,8 @@ pub struct Stage {
     pub tests: ProjectTests,
     /// Whether this is a side stage, which has no number and which no other stage builds on.
     pub side: bool,
+    /// Whether this side stage is left out of the later references and, until it passes, of progress.
+    pub optional: bool,
 }
 
 /// What is specific to a ticket.
@@ -140,6 +142,11 @@ impl Exercise {
     /// Returns whether the exercise is a side stage.
     pub fn is_side_stage(&self) -> bool {
         self.stage().is_some_and(|stage| stage.side)
+    }
+
+    /// Returns whether the exercise is a side stage that its project is complete without.
+    pub fn is_optional_stage(&self) -> bool {
+        self.stage().is_some_and(|stage| stage.optional)
     }
 
     /// Returns whether the stub marks what is left to write as numbered steps.

@@ -84,6 +84,8 @@ pub(super) struct Spec {
     project: Option<String>,
     #[serde(default)]
     side: bool,
+    #[serde(default)]
+    optional: bool,
     after: Option<String>,
     #[serde(default)]
     learner_tests: bool,
@@ -157,11 +159,13 @@ impl Spec {
     fn kind(&self, manifest: &Manifest) -> Result<ExerciseKind, String> {
         const AFTER: &str = "`kind = \"ticket\"` and `after` must be used together";
         let kind = match (self.kind, &self.after) {
+            _ if self.optional && !self.side => return Err("`optional` needs `side = true`".into()),
             (KindKey::Ticket, Some(after)) => ExerciseKind::Ticket(self.ticket(manifest, after)?),
             (KindKey::Ticket, None) | (_, Some(_)) => return Err(AFTER.into()),
             (KindKey::Stage, None) => ExerciseKind::Stage(Stage {
                 tests: self.project_tests(manifest)?,
                 side: self.side,
+                optional: self.optional,
             }),
             _ if self.project.is_some() => return Err(PROJECT.into()),
             _ if self.previous_version || self.side || self.learner_tests => {

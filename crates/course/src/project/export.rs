@@ -43,8 +43,12 @@ impl Course {
             .flat_map(|name| self.all_stages(name))
         {
             if self.has_reference(stage, language) {
-                self.apply(&Self::changes_path(stage, language), &mut files)?;
-                versions.push(files.clone());
+                let mut after = files.clone();
+                self.apply(&Self::changes_path(stage, language), &mut after)?;
+                if !stage.is_optional_stage() {
+                    files.clone_from(&after);
+                }
+                versions.push(after);
             }
         }
         Ok(versions)

@@ -4,7 +4,8 @@
 //! A course stores a project's code as diffs: one that creates the starter, and one for each stage.
 //!
 //! A *side stage* builds on the numbered stage before it, but nothing builds on it. Its diff only
-//! adds files, which the later references include.
+//! adds files, which the later references include. The diff of an *optional* side stage can change any
+//! file, because no other reference includes it.
 
 pub mod config;
 pub mod export;

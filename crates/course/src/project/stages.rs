@@ -59,6 +59,7 @@ impl Course {
             })?,
         };
         stages.truncate(count);
+        stages.retain(|it| !it.is_optional_stage());
         Ok(stages)
     }
 

@@ -21,7 +21,7 @@ const AUTHOR: &str = "backlings";
 /// A project's reference in one language.
 pub struct Reference<'a> {
     pub course: &'a Course,
-    /// The project's stages, including the side stages. There must be at least one.
+    /// The project's stages, of which only the last can be optional. There must be at least one.
     pub stages: Vec<&'a Exercise>,
     pub language: Language,
 }
@@ -89,9 +89,12 @@ impl Reference<'_> {
             return Ok(());
         };
         // A new language has no diffs yet.
-        let old = course
-            .project_versions(first, self.language)
-            .unwrap_or_default();
+        let stages = self
+            .stages
+            .iter()
+            .map(|it| course.reference_after(it, self.language));
+        let starter = course.starter(first, self.language);
+        let old = Vec::from_iter([starter].into_iter().chain(stages).flatten());
         let hashes = |versions: &[Vec<File>]| {
             let mut hashes = readme_hashes(versions);
             hashes.extend(versions.iter().skip(1).map(|files| code_hash(files)));

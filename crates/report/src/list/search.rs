@@ -49,6 +49,11 @@ pub fn search_results(
     if skipped > 0 {
         summary += &format!(", {skipped} skipped");
     }
+    let (stages, optional): (Vec<&Exercise>, Vec<&Exercise>) =
+        optional.iter().partition(|it| it.is_optional_stage());
+    if !stages.is_empty() {
+        summary += &format!(", {}", count(stages.len(), "optional stage"));
+    }
     if !optional.is_empty() {
         let languages = crate::language::offered_in(&optional);
         summary += &format!(", {} optional (in {languages})", optional.len());

@@ -33,7 +33,8 @@ struct Tally {
 
 impl Tally {
     fn count<'a>(context: &Context, exercises: impl IntoIterator<Item = &'a Exercise>) -> Self {
-        let exercises = Vec::from_iter(exercises);
+        let mut exercises = Vec::from_iter(exercises);
+        exercises.retain(|it| !(it.is_optional_stage() && context.is_optional(it)));
         let all = || exercises.iter().copied();
         Self {
             done: all()

@@ -19,7 +19,7 @@ pub struct Stage {
     pub earlier: Vec<String>,
     /// Whether the learner has put its project first.
     pub comes_first: bool,
-    /// Whether the learner has skipped it, or it can't run on this machine.
+    /// Whether the learner has skipped it, or it is optional or can't run on this machine.
     pub is_skipped: bool,
 }
 

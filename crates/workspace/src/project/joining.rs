@@ -75,7 +75,9 @@ impl Workspace {
         progress: &Progress,
         stage: &Exercise,
     ) -> Option<String> {
-        stage.stage()?;
+        if stage.stage()?.optional && self.is_past(course, progress, stage) {
+            return None;
+        }
         let command = format!("backlings solution {} --spoil --take", stage.name);
         let language = self.reference_language(course, progress, stage);
         if self.project_language(stage) == Some(language) {
@@ -94,7 +96,9 @@ impl Workspace {
         stage: &Exercise,
     ) -> Option<StartingCode> {
         let previous = course.previous_stage(stage)?;
-        if progress.is_done(&previous.name) || self.has_begun(stage) {
+        let later = super::side_stage::later_stages(course, stage);
+        let has_joined_later = stage.is_side_stage() && later.iter().any(|it| self.has_begun(it));
+        if progress.is_done(&previous.name) || self.has_begun(stage) || has_joined_later {
             return None;
         }
         let language = self.reference_language(course, progress, previous);

@@ -3,7 +3,7 @@
 
 use backlings_course::{Course, Exercise, Language};
 use backlings_judge::ProjectTree;
-use backlings_progress::{StateError, Store};
+use backlings_progress::{Progress, StateError, Store};
 
 use super::provenance::record_take;
 use super::replace::{Replacement, has_work};
@@ -36,6 +36,13 @@ impl Workspace {
         Ok(Some(saved))
     }
 
+    /// Returns whether the learner has passed or taken a numbered stage that follows a side stage.
+    pub fn is_past(&self, course: &Course, progress: &Progress, side: &Exercise) -> bool {
+        let later = later_stages(course, side);
+        later.iter().any(|it| progress.is_done(&it.name))
+            || later.iter().skip(1).any(|it| self.has_begun(it))
+    }
+
     /// Returns the numbered stage after a side stage, unless the learner has already moved on to it.
     /// That stage can then begin from the side stage's code, so that resetting it keeps that work.
     pub(super) fn untried_stage_after<'c>(
@@ -44,13 +51,17 @@ impl Workspace {
         side: &Exercise,
         store: &Store,
     ) -> Result<Option<&'c Exercise>, StateError> {
-        let stages = std::iter::successors(course.previous_stage(side), |it| course.next_stage(it));
-        let later: Vec<&Exercise> = stages.skip(1).collect();
-        let mut has_moved_on = later.iter().skip(1).any(|it| self.has_begun(it));
+        let later = later_stages(course, side);
+        let mut has_moved_on = self.is_past(course, store.progress(), side);
         store.history(|entry| {
             has_moved_on |=
                 !entry.verdict.is_empty() && later.iter().any(|it| it.name == entry.exercise);
         })?;
         Ok(later.first().copied().filter(|_| !has_moved_on))
     }
+}
+
+pub(super) fn later_stages<'c>(course: &'c Course, side: &Exercise) -> Vec<&'c Exercise> {
+    let stages = std::iter::successors(course.previous_stage(side), |it| course.next_stage(it));
+    stages.skip(1).collect()
 }

@@ -40,7 +40,7 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
     for language in languages.filter(|it| stage.needs().writes.is_none_or(|own| own == *it)) {
         let (place, files) = if course.has_reference(stage, language) {
             let mut files = course.reference_after(stage, language);
-            if stage.is_side_stage() {
+            if stage.is_side_stage() && !stage.is_optional_stage() {
                 files = files.and_then(|files| course.added_files(stage, language).and(Ok(files)));
             }
             (Course::changes_path(stage, language), files)

@@ -55,10 +55,11 @@ pub(super) struct Scope {
 }
 
 impl Scope {
-    pub(super) fn of_reference(stage: usize) -> Self {
+    pub(super) fn of_reference(stages: &[&Exercise], stage: usize) -> Self {
+        let earlier = (0..stage).filter(|it| !stages[*it].is_optional_stage());
         Self {
             reached: Some(stage),
-            taken: (0..=stage).collect(),
+            taken: earlier.chain([stage]).collect(),
         }
     }
 }
@@ -87,7 +88,12 @@ pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<
                     passes.insert(stage, (change, now.clone()));
                 }
             }
-            Kind::Taken => replaced = Some(std::mem::replace(&mut now, Scope::of_reference(stage))),
+            Kind::Taken => {
+                replaced = Some(std::mem::replace(
+                    &mut now,
+                    Scope::of_reference(stages, stage),
+                ));
+            }
             Kind::Added => {
                 replaced = Some(now.clone());
                 now.taken.insert(stage);

@@ -180,7 +180,7 @@ impl<'c> Archive<'c> {
             stage,
             at: changes[position].at,
             origin: Origin::Takeover,
-            scope: Scope::of_reference(index),
+            scope: Scope::of_reference(self.stages, index),
             tree,
         })
     }

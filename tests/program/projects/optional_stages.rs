@@ -1,0 +1,101 @@
+//! Optional stages, which no other reference includes and which only count once they have passed.
+
+use std::fs;
+
+use super::assert_has;
+use super::exporting::{assert_log, pass};
+use super::fixture::{script, stage_of};
+use crate::support::{TestProject, skip_without_git, stderr};
+
+/// Puts the optional stage `extra` between `one` and `two`. It changes the same line as `two` does.
+fn add_optional_stage(project: &TestProject) {
+    let stage = stage_of("counter", &["one", "extra"], 1);
+    project.write_project_course_with(vec![stage.with_toml("side = true\noptional = true\n")]);
+}
+
+fn workspace() -> TestProject {
+    let project = TestProject::with_script_project();
+    add_optional_stage(&project);
+    project.succeed(&["update"]);
+    project
+}
+
+#[test]
+fn a_finished_project_stays_finished_when_it_gains_an_optional_stage() {
+    let project = TestProject::with_script_project();
+    project.succeed(&["roadmap", "--project-first"]);
+    pass(&project, "three", "one two three");
+    let reports = || {
+        [
+            &["progress"][..],
+            &["progress", "--format=json"],
+            &["roadmap", "--format=json"],
+        ]
+        .map(|args| project.succeed(args))
+    };
+    let before = reports();
+    add_optional_stage(&project);
+    project.succeed(&["update"]);
+    assert_eq!(reports(), before);
+    assert_has(
+        &project.succeed(&["list", "project=counter"]),
+        "3 done, 1 optional stage",
+    );
+    project.succeed(&["check", "project=counter"]);
+    project.fail(1, &["check", "extra"]);
+
+    pass(&project, "extra", "one two three extra");
+    assert_has(&project.succeed(&["list", "project=counter"]), "4 done");
+}
+
+#[test]
+fn an_optional_reference_neither_enters_nor_replaces_a_later_one() {
+    let project = workspace();
+    let take = |stage| ["solution", stage, "--spoil", "--take"];
+    pass(&project, "one", "my one");
+    project.succeed(&take("extra"));
+    assert_eq!(project.read_own("main.sh"), script("one extra"));
+    project.succeed(&["reset", "two", "--language", "sh"]);
+    assert_eq!(project.read_own("main.sh"), script("one"));
+
+    project.succeed(&take("two"));
+    assert_has(&project.fail(2, &take("extra")), "would undo them");
+    assert!(!project.fail(1, &["run", "extra"]).contains("--take"));
+    project.succeed(&["reset", "extra"]);
+    assert_eq!(project.read_own("main.sh"), script("one two"));
+}
+
+#[test]
+fn an_optional_stage_on_top_of_a_later_reference_is_the_learners_work() {
+    if skip_without_git() {
+        return;
+    }
+    let project = workspace();
+    project.succeed(&["solution", "two", "--spoil", "--take"]);
+    assert!(!project.fail(1, &["run", "extra"]).contains("starting code"));
+    pass(&project, "extra", "one two extra");
+    assert_log(&project, &["reference", "Passes the stage extra"]);
+}
+
+#[test]
+fn editing_either_repository_keeps_the_diffs_of_the_other() {
+    if skip_without_git() {
+        return;
+    }
+    let project = workspace();
+    for (name, code) in [("extra", "one extra"), ("counter", "one two")] {
+        let dir = project.path().join(name);
+        for flags in [&[][..], &["--write"]] {
+            let mut command = project.command(&["dev", "reference", "--language=sh", name]);
+            command.arg(&dir).args(flags);
+            let output = command.current_dir(project.course_dir()).output().unwrap();
+            assert!(output.status.success(), "{}", stderr(&output));
+        }
+        assert_eq!(
+            fs::read_to_string(dir.join("main.sh")).unwrap(),
+            script(code)
+        );
+    }
+    project.succeed(&["solution", "extra", "--spoil", "--take"]);
+    assert_eq!(project.read_own("main.sh"), script("one extra"));
+}
