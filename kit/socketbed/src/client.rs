@@ -47,6 +47,7 @@ impl Client {
         server: usize,
         name: &str,
         has_small_buffer: bool,
+        second_address: Option<SocketAddr>,
     ) -> Self {
         let mut transcript = recorder.transcript();
         let (index, address) = (transcript.clients.len(), transcript.servers[server].address);
@@ -54,11 +55,12 @@ impl Client {
             name: name.into(),
             server,
             has_small_buffer,
+            uses_second_port: second_address.is_some(),
             reproduce: None,
         });
         drop(transcript);
         recorder.record(Event::Client(index, Action::Connect));
-        match open(address, has_small_buffer) {
+        match open(second_address.unwrap_or(address), has_small_buffer) {
             Ok(stream) => Self {
                 stream,
                 inbox: Inbox::default(),

@@ -8,6 +8,7 @@ use std::time::Duration;
 use subprocess::{Log, Port, Probe, Process, TempDir, start_command};
 
 use crate::Server;
+use crate::replay::FIRST_PORT;
 
 /// An environment variable.
 #[derive(Clone)]
@@ -27,6 +28,7 @@ pub struct Launch {
     pub(crate) data_dir: TempDir,
     pub(crate) log: Log,
     port: Arc<Port>,
+    second_port: Option<Port>,
 }
 
 impl Default for Launch {
@@ -50,6 +52,7 @@ impl Launch {
             data_dir: TempDir::create(),
             log: Log::default(),
             port: Port::reserve().into(),
+            second_port: None,
         }
     }
 
@@ -65,6 +68,17 @@ impl Launch {
     /// Returns the server's `DATA_DIR`, so that a test can put files there first.
     pub fn data_dir(&self) -> &Path {
         self.data_dir.path()
+    }
+
+    /// Reserves another port for the server to listen on, and passes it in the variable `name`. The
+    /// commands that reproduce a failure use 8081 for it, so the test must have only one server.
+    pub fn second_port(mut self, name: &str) -> Self {
+        let number = self.second_port.insert(Port::reserve()).number();
+        self.env_shown_as(name, number, FIRST_PORT + 1)
+    }
+
+    pub(crate) fn second_address(&self) -> Option<SocketAddr> {
+        Some((self.address().ip(), self.second_port.as_ref()?.number()).into())
     }
 
     /// Sets an environment variable.

@@ -13,7 +13,7 @@ use crate::launch::Setting;
 use crate::transcript::{Action, Event, Extent, Transcript};
 
 /// The port of `backlings serve`. Further servers get the following ones.
-const FIRST_PORT: usize = 8080;
+pub(crate) const FIRST_PORT: usize = 8080;
 
 /// The longest `printf` format that is shown instead of a script.
 const MAX_FORMAT: usize = 120;
@@ -129,7 +129,7 @@ fn one_command(transcript: &Transcript) -> Option<String> {
             _ => return None,
         }
     }
-    if transcript.servers.len() != 1 || sent.is_empty() {
+    if transcript.servers.len() != 1 || sent.is_empty() || transcript.clients[0].uses_second_port {
         return None;
     }
     let custom = transcript.clients[0].reproduce.and_then(|it| it(&sent));
@@ -260,13 +260,14 @@ fn statements(transcript: &Transcript, data: &mut Vec<u8>) -> String {
                 let record = &transcript.clients[*client];
                 let call = match action {
                     Action::Connect => {
-                        let (name, server) = (&record.name, record.server);
+                        let name = &record.name;
+                        let offset = record.server + usize::from(record.uses_second_port);
                         let small = if record.has_small_buffer {
                             ", small_buffer=True"
                         } else {
                             ""
                         };
-                        format!(" = Client({name:?}, PORT + {server}{small})")
+                        format!(" = Client({name:?}, PORT + {offset}{small})")
                     }
                     Action::Send(bytes, lengths) if lengths.len() > 1 => {
                         let each: Vec<_> = fragments(bytes, lengths).map(&mut literal).collect();

@@ -98,14 +98,31 @@ impl Server {
     /// Opens a connection. Reports and failure messages call it `name`.
     #[track_caller]
     pub fn connect(&self, name: &str) -> Client {
-        Client::connect(&self.recorder, self.index, name, false)
+        Client::connect(&self.recorder, self.index, name, false, None)
     }
 
     /// Like [`Server::connect`], with a small receive buffer. If the client doesn't read, the server can
     /// write little more than its own send buffer holds, which is up to 4 MiB by default.
     #[track_caller]
     pub fn connect_with_small_buffer(&self, name: &str) -> Client {
-        Client::connect(&self.recorder, self.index, name, true)
+        Client::connect(&self.recorder, self.index, name, true, None)
+    }
+
+    /// Opens a connection to the [`Launch::second_port`].
+    #[track_caller]
+    pub fn connect_to_second_port(&self, name: &str, has_small_buffer: bool) -> Client {
+        let address = Some(self.second_address());
+        Client::connect(&self.recorder, self.index, name, has_small_buffer, address)
+    }
+
+    /// Returns the address of the [`Launch::second_port`], which the server may not have opened yet.
+    ///
+    /// # Panics
+    /// Panics if the test didn't reserve one.
+    pub fn second_address(&self) -> SocketAddr {
+        self.settings()
+            .second_address()
+            .expect("the test reserved a second port")
     }
 
     /// Returns the address that the server listens on.

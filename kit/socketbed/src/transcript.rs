@@ -65,6 +65,7 @@ pub(crate) struct ClientRecord {
     pub(crate) name: String,
     pub(crate) server: usize,
     pub(crate) has_small_buffer: bool,
+    pub(crate) uses_second_port: bool,
     pub(crate) reproduce: Option<Reproduce>,
 }
 
