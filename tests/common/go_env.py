@@ -17,13 +17,18 @@ import re
 import shutil
 import subprocess
 import sys
+import tarfile
 import tempfile
 import zipfile
 from pathlib import Path
 
 # Debian's source is served under these versions even if Debian has others, so that an upload to
 # Debian doesn't invalidate a reference's go.mod.
-RELEASES = Path(__file__).with_name("go-modules.txt").read_text()
+RELEASES = dict(
+    line.split()
+    for line in Path(__file__).with_name("go-modules.txt").read_text().splitlines()
+    if not line.startswith("#")
+)
 # A module that asked for a newer Go would raise the version in that go.mod.
 NEWEST_GO_MINOR = 25
 
@@ -53,12 +58,25 @@ PACKAGES = {
         "golang-x-text",
         "google-protobuf",
     ],
-    # This release only supplies what the stable one lacks. An upload can add a dependency at any
-    # time, so these packages' dependencies are looked up.
-    TESTING: ["github-jackc-pgx-v5", "github-redis-go-redis"],
+    # The stable release lacks these, or is far behind. An upload to testing can add a dependency at
+    # any time, so these packages' dependencies are looked up.
+    TESTING: ["github-aws-aws-sdk-go-v2", "github-jackc-pgx-v5", "github-redis-go-redis"],
 }
 # The dependencies of those packages that only their tests and optional modules import.
-UNUSED = {"github-stretchr-testify", "go.opencensus", "golang-x-tools"}
+UNUSED = {
+    "github-jmespath-go-jmespath",
+    "github-stretchr-testify",
+    "go.opencensus",
+    "golang-x-net",
+    "golang-x-tools",
+    "opentelemetry-otel",
+}
+# The whole AWS SDK would take a gigabyte.
+AWS_SERVICES = "dynamodb|dynamodbstreams|internal|lambda|s3|signin|sns|sqs|sso|ssooidc|sts"
+UNUSED_FILES = re.compile(rf"/testdata/|/aws-sdk-go-v2/(codegen/|service/(?!({AWS_SERVICES})/))")
+
+# The contents of files, by path.
+Sources = dict[Path, bytes]
 
 
 def run(*command: str | Path, cwd: Path | None = None) -> str:
@@ -108,29 +126,47 @@ def module_version(module: str, debian_version: str) -> str:
     return f"v{major[1] if major else 0}.0.0"
 
 
-def publish(package: Path, proxy: Path) -> None:
-    """Adds a package's module to `proxy`, in the layout of the GOPROXY protocol."""
-    unpacked = package.with_suffix("")
-    run("dpkg-deb", "--extract", package, unpacked)
-    gopath = unpacked / "usr/share/gocode/src"
-    files = sorted(it for it in gopath.rglob("*") if it.is_file() and not it.is_symlink())
-    if not files:
-        # A transitional package only depends on its successor.
-        return
-    root = Path(os.path.commonpath([it.parent for it in files]))
+def read_sources(package: Path) -> Sources:
+    """Returns the files that a package installs in GOPATH, except those that no build needs."""
+    sources = {}
+    with (
+        subprocess.Popen(["dpkg-deb", "--fsys-tarfile", package], stdout=subprocess.PIPE) as dpkg,
+        tarfile.open(fileobj=dpkg.stdout, mode="r|") as archive,
+    ):
+        for member in archive:
+            name = member.name.partition("/gocode/src/")[2]
+            is_needed = name and member.isfile() and not UNUSED_FILES.search(name)
+            if is_needed and (file := archive.extractfile(member)):
+                # Debian patches in an import path that only resolves in GOPATH mode.
+                sources[Path(name)] = file.read().replace(b'cespare/xxhash"', b'cespare/xxhash/v2"')
+    if dpkg.returncode != 0:
+        sys.exit(f"could not unpack {package}")
+    return sources
 
+
+def split_modules(sources: Sources) -> dict[Path, Sources]:
+    """Groups files by their module's directory. A nested module only counts if it is listed."""
+    modules: dict[Path, Sources] = {}
+    top = os.path.commonpath([it.parent for it in sources]) if sources else ""
+    for path, contents in sources.items():
+        root = next(it for it in path.parents if str(it) in RELEASES or str(it) == top)
+        modules.setdefault(root, {})[path.relative_to(root)] = contents
+    return modules
+
+
+def publish(root: Path, sources: Sources, debian_version: str, proxy: Path) -> None:
+    """Adds a module to `proxy`, in the layout of the GOPROXY protocol."""
     # The requirements are dropped, because Debian has other versions of them. With `-mod=mod`, Go
     # resolves each import to the one version that the proxy has.
-    go_mod = f"module {root.relative_to(gopath)}\n"
-    if (root / "go.mod").exists():
-        go_mod = "".join(re.findall(r"(?m)^(?:module|go) .*\n", (root / "go.mod").read_text()))
+    original = sources.get(Path("go.mod"), b"").decode()
+    go_mod = "".join(re.findall(r"(?m)^(?:module|go) .*\n", original)) or f"module {root}\n"
     if (go := re.search(r"(?m)^go 1\.(\d+).*", go_mod)) and int(go[1]) >= NEWEST_GO_MINOR:
         go_mod = go_mod.replace(go[0], f"go 1.{NEWEST_GO_MINOR}.0")
     module = go_mod.split()[1].strip('"')
-    packaged = module_version(module, run("dpkg-deb", "--field", package, "Version"))
-    listed = re.search(rf"(?m)^{re.escape(module)} (.*)", RELEASES)
-    version = listed[1] if listed else packaged
-    if version != packaged:
+    packaged = module_version(module, debian_version)
+    version = RELEASES.get(module, packaged)
+    is_nested = any(str(it) in RELEASES for it in root.parents)
+    if version != packaged and not is_nested:
         print(f"note: Debian's {packaged} stands in for {module} {version}", file=sys.stderr)
 
     directory = proxy / re.sub("[A-Z]", lambda it: "!" + it[0].lower(), module) / "@v"
@@ -140,24 +176,23 @@ def publish(package: Path, proxy: Path) -> None:
     (directory / f"{version}.mod").write_text(go_mod)
     with zipfile.ZipFile(directory / f"{version}.zip", "w") as archive:
         archive.writestr(f"{module}@{version}/go.mod", go_mod)
-        for file in files:
-            name = file.relative_to(root)
-            if file.name != "go.mod" and "testdata" not in name.parts:
-                # Debian patches in an import path that only resolves in GOPATH mode.
-                source = file.read_bytes().replace(b'/cespare/xxhash"', b'/cespare/xxhash/v2"')
-                archive.writestr(f"{module}@{version}/{name}", source)
+        for path, contents in sources.items():
+            if path.name != "go.mod":
+                archive.writestr(f"{module}@{version}/{path}", contents)
 
 
 def ensure_proxy(mirror: str, release: str, prefix: Path) -> Path:
     """Returns a Debian release's proxy directory, which is rebuilt when the lists change."""
-    digest = hashlib.sha256(repr((PACKAGES, RELEASES)).encode()).hexdigest()
+    digest = hashlib.sha256(repr((PACKAGES, RELEASES, AWS_SERVICES)).encode()).hexdigest()
     proxy = prefix / f"proxy-{release}-{digest[:8]}"
     if not proxy.exists():
         with tempfile.TemporaryDirectory(dir=prefix) as name:
             scratch = Path(name)
             download(mirror, release, scratch)
             for package in scratch.glob("*.deb"):
-                publish(package, scratch / "proxy")
+                version = run("dpkg-deb", "--field", package, "Version")
+                for root, sources in split_modules(read_sources(package)).items():
+                    publish(root, sources, version, scratch / "proxy")
             (scratch / "proxy").rename(proxy)
     return proxy
 
