@@ -99,9 +99,9 @@ impl<'a> Call<'a> {
         ));
     }
 
-    /// Sends status 200 and the first [`LARGE`] bytes of a chunked body.
-    pub fn begin_download(&self) {
-        self.respond(200, &[CHUNKED], &[]);
+    /// Sends a head and the first [`LARGE`] bytes of a chunked body.
+    pub fn begin_download(&self, status: u16) {
+        self.respond(status, &[CHUNKED], &[]);
         self.write(&chunk(&vec![b'x'; LARGE]));
     }
 

@@ -162,7 +162,13 @@ impl Gateway {
 
     /// Calls `check` until it returns a value, for a change that no message announces.
     #[track_caller]
-    pub fn eventually<T>(&self, expected: &str, check: impl FnMut() -> Option<T>) -> T {
+    pub fn eventually<T>(&self, expected: &str, mut check: impl FnMut() -> Option<T>) -> T {
+        let events = self.traffic.state().events.len();
+        let check = || {
+            // The repetitions would push their cause out of the report.
+            self.traffic.state().events.truncate(events);
+            check()
+        };
         match subprocess::poll(interval::patience(), check) {
             Some(value) => value,
             None => self.time_out(expected),

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::net::SocketAddr;
 
-use crate::message::{CHUNKED, chunk, encode};
+use crate::message::{CHUNKED, LARGE, chunk, encode};
 
 /// The header that has a request's number.
 pub(crate) const NUMBER: &str = "X-Test-Request";
@@ -61,6 +61,12 @@ impl Request {
     pub fn chunked(mut self, body: &[u8]) -> Self {
         self.encoded_body =
             Vec::from_iter(body.chunks(10_000).chain([&[][..]]).map(chunk)).concat();
+        self.headers(&[CHUNKED])
+    }
+
+    /// Adds the first [`LARGE`] bytes of a chunked body.
+    pub(crate) fn unfinished(mut self) -> Self {
+        self.encoded_body = chunk(&vec![b'x'; LARGE]);
         self.headers(&[CHUNKED])
     }
 

@@ -3,7 +3,7 @@
 use socketbed::show;
 
 use crate::traffic::Cause;
-use crate::{CHUNKED, Call, Gateway, LARGE, Message, OK, Outcome, Pending, Reply, Request, chunk};
+use crate::{Call, Gateway, Message, OK, Outcome, Pending, Reply, Request};
 
 /// How many requests race with each other. More could exceed the limit on open files on macOS.
 pub const CROWD: usize = 18;
@@ -32,18 +32,9 @@ impl Gateway {
     /// Like [`Gateway::hold`], but repeats the request for as long as the gateway rejects it.
     #[track_caller]
     pub fn hold_when_admitted(&self, request: &Request, expected: &str) -> (Pending<'_>, Call<'_>) {
-        let mut last_rejection = None;
         self.eventually(expected, || {
-            // The repetitions would push the cause out of the report.
-            if let Some(cause) = last_rejection.take() {
-                self.traffic
-                    .state()
-                    .events
-                    .retain(|(it, _)| it.as_ref() != Some(&cause));
-            }
             let pending = self.send(request);
             let call = pending.next_call();
-            last_rejection = self.focus.borrow().clone();
             call.map(|call| (pending, call))
         })
     }
@@ -76,10 +67,10 @@ impl Gateway {
     /// Starts a chunked upload, disconnects in the middle, and returns what the backend has received.
     #[track_caller]
     pub fn abandon_upload(&self, request: Request) -> Message {
-        let pending = self.send(&request.headers(&[CHUNKED]));
-        pending.write(&chunk(&vec![b'x'; LARGE]));
-        let call = pending.call();
+        let (pending, call) =
+            self.hold_when_admitted(&request.unfinished(), "the upload must reach a backend");
         call.expect_streaming();
+        self.note("The upload is still unfinished.");
         pending.disconnect();
         call.message()
     }
@@ -87,7 +78,7 @@ impl Gateway {
     /// Disconnects in the middle of the response, and waits until the gateway has closed the call.
     #[track_caller]
     pub fn abandon_download(&self, (pending, call): (Pending<'_>, Call<'_>)) {
-        call.begin_download();
+        call.begin_download(200);
         pending.expect_streaming();
         pending.disconnect();
         // A gateway may only notice when a write fails.
