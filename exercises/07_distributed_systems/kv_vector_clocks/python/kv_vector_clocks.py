@@ -1,0 +1,66 @@
+"""A key-value store with version vectors and siblings
+
+Every replica accepts writes, even during a network partition. Later, the replicas exchange their
+entries, in any order and any number of times. Implement `Replica` so that no write is lost and no
+overwritten value reappears.
+
+Each key has an independent entry, with its concurrent values (siblings) and a context. A dot such
+as `("A", 2)` identifies a write by its replica and a counter. A context such as `{"A": 2, "B": 1}`
+covers a dot if its counter for that replica is at least the dot's. Counters of 0 are left out. To
+join two contexts, take the larger counter for each replica.
+
+A client passes `seen` with each write. It is either empty or the context from a `get` of that key,
+possibly long ago or on another replica.
+
+1. `get` returns the key's entry, which is empty for an unknown key.
+2. `put` and `delete` remove the siblings that `seen` covers.
+3. Both join `seen` into the entry's context.
+4. `put` then increments this replica's counter in that context, and stores the value under the
+   resulting dot.
+5. `merge` keeps a sibling that both sides have.
+6. `merge` keeps a sibling that only one side has, unless the other side's context covers it.
+7. `merge` joins the two contexts.
+8. Arguments and results stand for network messages, so a replica never modifies an argument or
+   shares a dict with its caller.
+
+Example: replica A has "milk" at `("A", 1)`. A client reads it and then writes "tea" to replica B,
+which hasn't received the first write yet. B now has `Entry({("B", 1): "tea"}, {"A": 1, "B": 1})`.
+After `a.merge("cart", b.get("cart"))`, so does A.
+
+Before you start: the other side is missing one of your siblings. What are the two possible reasons?
+
+How it's tested: the tests run examples and 200 random scripts with delayed and repeated merges.
+They compare each entry with a model that tracks who has seen which write.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+Dot = tuple[str, int]
+Context = dict[str, int]
+
+
+@dataclass
+class Entry:
+    siblings: dict[Dot, str] = field(default_factory=dict)
+    context: Context = field(default_factory=dict)
+
+
+class Replica:
+    def __init__(self, name: str) -> None:
+        self.name = name
+        self.entries: dict[str, Entry] = {}
+
+    def get(self, key: str) -> Entry:
+        raise NotImplementedError("step 1: return a copy of the entry")
+
+    def put(self, key: str, value: str, seen: Context) -> None:
+        raise NotImplementedError("step 2: replace what the client has seen, under a new dot")
+
+    def delete(self, key: str, seen: Context) -> None:
+        raise NotImplementedError("step 3: remove what the client has seen")
+
+    def merge(self, key: str, other: Entry) -> None:
+        """Merges in an entry that a replica's `get` has returned."""
+        raise NotImplementedError("step 4: decide which siblings survive, and join the contexts")

@@ -1,0 +1,32 @@
+"""Raft voting: one vote per term
+
+For two candidates to both win a majority, at least one node would have to vote for both. Write a
+voter that never does that, even when vote requests are delayed, duplicated or reordered.
+
+A new voter is in term 0 and hasn't voted. Candidates have IDs from 0 up, and request votes in term
+1 or later.
+
+1. A request with a higher term moves the voter to that term, in which it hasn't voted yet.
+2. In the voter's current term, the first candidate to ask gets the vote.
+3. That candidate gets it again if it asks again, and all others are rejected.
+4. A request with a lower term is rejected and changes nothing.
+
+Example: in term 1, candidate 7 asks (True), 8 asks (False), and 7 asks again (True). Then 8 asks in
+term 2 (True). A delayed duplicate of 7's request from term 1 arrives (False).
+
+Before you start: why would a candidate ask a second time if the vote was granted?
+
+How it's tested: the tests cover examples of each rule and every sequence of four requests from two
+candidates across three terms.
+"""
+
+from __future__ import annotations
+
+
+class Voter:
+    def __init__(self) -> None:
+        raise NotImplementedError("step 1: store the term and the vote")
+
+    def request_vote(self, term: int, candidate: int) -> bool:
+        """Returns whether the vote is granted."""
+        raise NotImplementedError("step 2: compare the terms, and then grant or reject the vote")
