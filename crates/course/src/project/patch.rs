@@ -1,6 +1,6 @@
 //! Creates and applies unified diffs of whole directory trees.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use diffy::patch_set::{FileOperation, ParseOptions, PatchSet};
 
@@ -66,20 +66,55 @@ fn is_plain_path(path: &str) -> bool {
     !path.contains(['\\', ':']) && path.split('/').all(is_plain)
 }
 
-/// Returns the diff that turns `old` into `new`. Line endings are ignored.
+/// Maps each added file that is at least half the same as a deleted one to that file's name.
+fn renames<'a>(old: &'a [File], new: &'a [File]) -> BTreeMap<&'a str, &'a str> {
+    let only_in = |files: &'a [File], others: &[File]| -> Vec<(&'a str, BTreeSet<&'a [u8]>)> {
+        let lines = |file: &'a File| {
+            let lines = file.bytes.split(|&byte| byte == b'\n');
+            lines.map(<[u8]>::trim_ascii).filter(|it| !it.is_empty())
+        };
+        files
+            .iter()
+            .filter(|file| others.iter().all(|it| it.name != file.name))
+            .map(|file| (file.name.as_str(), lines(file).collect()))
+            .collect()
+    };
+    let (added, mut candidates) = (only_in(new, old), Vec::new());
+    for (from, before) in only_in(old, new) {
+        for (to, after) in &added {
+            let shared = before.intersection(after).count();
+            let percent = 200 * shared / (before.len() + after.len()).max(1);
+            candidates.push((percent, from, *to));
+        }
+    }
+    candidates.sort_unstable();
+    let mut renames = BTreeMap::new();
+    for (percent, from, to) in candidates.into_iter().rev() {
+        if percent >= 50 && renames.values().all(|&it| it != from) {
+            renames.entry(to).or_insert(from);
+        }
+    }
+    renames
+}
+
+/// Returns the diff that turns `old` into `new`. Line endings are ignored. A file that has moved
+/// has both of its names in its header.
 pub fn diff(old: &[File], new: &[File]) -> String {
     let names: BTreeSet<&str> = old.iter().chain(new).map(|it| it.name.as_str()).collect();
+    let renames = renames(old, new);
+    let text = |files: &[File], name: &str| {
+        let file = files.iter().find(|file| file.name == name)?;
+        Some(String::from_utf8_lossy(&file.bytes).replace("\r\n", "\n"))
+    };
     let mut diff = String::new();
     for name in names {
-        let text = |files: &[File]| {
-            let file = files.iter().find(|file| file.name == name)?;
-            Some(String::from_utf8_lossy(&file.bytes).replace("\r\n", "\n"))
-        };
-        let (before, after) = (text(old), text(new));
-        if before == after {
+        let old_name = renames.get(name).copied().unwrap_or(name);
+        let (before, after) = (text(old, old_name), text(new, name));
+        if (old_name, &before) == (name, &after) || renames.values().any(|&it| it == name) {
             continue;
         }
-        for (mark, side, text) in [("---", 'a', &before), ("+++", 'b', &after)] {
+        let sides = [("---", 'a', old_name, &before), ("+++", 'b', name, &after)];
+        for (mark, side, name, text) in sides {
             diff += &match text {
                 Some(_) => format!("{mark} {side}/{name}\n"),
                 None => format!("{mark} /dev/null\n"),
@@ -87,7 +122,7 @@ pub fn diff(old: &[File], new: &[File]) -> String {
         }
         let (before, after) = (before.unwrap_or_default(), after.unwrap_or_default());
         let patch = diffy::create_patch(&before, &after).to_string();
-        // An empty file needs a hunk too, or its header would run into the next one.
+        // An empty or unchanged file needs a hunk too, or its header would run into the next one.
         diff += patch
             .find("@@")
             .map_or("@@ -0,0 +0,0 @@\n", |start| &patch[start..]);
@@ -124,6 +159,18 @@ mod tests {
             apply(&diff(&pair[0], &pair[1]), &mut files).unwrap();
             assert_eq!(files, pair[1]);
         }
+    }
+
+    #[test]
+    fn a_moved_file_only_shows_its_changes() {
+        let mut files = tree(&[("a", "1\n2\n3\n"), ("b", "same\n")]);
+        let new = tree(&[("x/a", "1\n2\n4\n"), ("x/b", "same\n"), ("x/c", "1\n")]);
+        let diff = diff(&files, &new);
+        for header in ["a/a\n+++ b/x/a", "a/b\n+++ b/x/b", "/dev/null\n+++ b/x/c"] {
+            assert!(diff.contains(header), "{diff}");
+        }
+        apply(&diff, &mut files).unwrap();
+        assert_eq!(files, new);
     }
 
     #[test]
