@@ -1,0 +1,70 @@
+from __future__ import annotations
+
+import errno
+import os
+import signal
+from dataclasses import dataclass
+from typing import NoReturn
+
+
+@dataclass(frozen=True)
+class Exited:
+    code: int
+
+
+@dataclass(frozen=True)
+class Killed:
+    signal: int
+
+
+class SpawnError(Exception):
+    """The program didn't start. `call` is "chdir" or "execve"."""
+
+    def __init__(self, call: str, errno: int) -> None:
+        super().__init__(call, errno)
+        self.call, self.errno = call, errno
+
+
+def outcome(status: int) -> Exited | Killed:
+    """Decodes the wait status of a terminated child.
+
+    The lowest 7 bits are the signal that killed it, and bit 7 is set if it dumped core (saved its
+    memory to a file). If the signal is 0, bits 8 to 15 are the exit code.
+    """
+    number = status & 0x7F
+    return Killed(number) if number else Exited(status >> 8)
+
+
+def spawn(argv: list[str], env: dict[str, str], cwd: str) -> int:
+    read_end, write_end = os.pipe()  # Both are close-on-exec.
+    with open(read_end, "rb") as pipe:
+        try:
+            pid = os.fork()
+            if pid == 0:
+                run_child(argv, env, cwd, write_end)
+        finally:
+            os.close(write_end)
+        report = pipe.read()
+    if not report:
+        return pid
+    os.waitpid(pid, 0)
+    call, number = report.decode().split()
+    raise SpawnError(call, int(number))
+
+
+def run_child(argv: list[str], env: dict[str, str], cwd: str, pipe: int) -> NoReturn:
+    call = "chdir"
+    try:
+        os.chdir(cwd)
+        call = "execve"
+        signal.signal(signal.SIGPIPE, signal.SIG_DFL)
+        os.execve(argv[0], argv, env)
+    except (OSError, ValueError) as error:
+        number = error.errno if isinstance(error, OSError) else errno.EINVAL
+        os.write(pipe, f"{call} {number}".encode())
+    finally:
+        os._exit(127)
+
+
+def wait(pid: int) -> Exited | Killed:
+    return outcome(os.waitpid(pid, 0)[1])
