@@ -48,7 +48,21 @@ impl Aws {
     /// both, but rarely do.
     pub fn worst_case(&self) {
         self.queues.borrow_mut().twice = true;
+        self.lag_reads();
+    }
+
+    /// Enables only the stale reads of [`Aws::worst_case`].
+    pub fn lag_reads(&self) {
         self.tables.borrow_mut().lagging = true;
+    }
+
+    /// Lets a test use the account while a function is running. The calls that `inspect` makes
+    /// itself are not traced, counted or intercepted.
+    pub fn untraced<T>(&self, inspect: impl FnOnce() -> T) -> T {
+        let running = self.faults.running.take();
+        let result = inspect();
+        self.faults.running.replace(running);
+        result
     }
 
     /// Makes the next `count` calls to `TransactWriteItems` fail as if another transaction were updating the same

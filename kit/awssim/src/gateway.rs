@@ -109,7 +109,9 @@ impl Aws {
         let Some((key, params)) = fitting.min_by_key(|(_, params)| params.len()) else {
             return refusal(404);
         };
-        let result = self.invoke(&routes[key], &event(request, key, &params));
+        let mut event = event(request, key, &params);
+        event["requestContext"]["timeEpoch"] = self.now.get().saturating_mul(1_000).into();
+        let result = self.invoke(&routes[key], &event);
         result
             .ok()
             .and_then(response)

@@ -213,13 +213,25 @@ fn owned(headers: &[httparse::Header]) -> Headers {
 }
 
 fn until(mut stream: &TcpStream, end: &[u8]) -> io::Result<Vec<u8>> {
-    let (mut bytes, mut byte) = (Vec::new(), [0]);
+    let (mut bytes, mut buffer) = (Vec::new(), [0; 1024]);
     while !bytes.ends_with(end) {
-        if bytes.len() == LONGEST_HEAD {
+        if bytes.len() >= LONGEST_HEAD {
             return Err(io::Error::other("the headers are too large"));
         }
-        stream.read_exact(&mut byte)?;
-        bytes.push(byte[0]);
+        // Peeking leaves whatever follows `end` in the socket.
+        let available = match stream.peek(&mut buffer) {
+            Ok(0) => return Err(io::ErrorKind::UnexpectedEof.into()),
+            Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
+            other => other?,
+        };
+        let before = bytes.len();
+        for &byte in &buffer[..available] {
+            bytes.push(byte);
+            if bytes.ends_with(end) {
+                break;
+            }
+        }
+        stream.read_exact(&mut buffer[..bytes.len() - before])?;
     }
     Ok(bytes)
 }
@@ -256,6 +268,10 @@ fn write(
     for (name, value) in headers {
         head.extend(["\r\n", name, ": ", value]);
     }
-    head += &format!("\r\nContent-Length: {}\r\n\r\n", body.len());
+    // A response to HEAD states the length of the body that it omits.
+    if !body.is_empty() || find(headers, "content-length").is_none() {
+        head += &format!("\r\nContent-Length: {}", body.len());
+    }
+    head += "\r\n\r\n";
     stream.write_all(&[head.as_bytes(), body].concat())
 }

@@ -1,7 +1,9 @@
 //! Lambda: functions, and the event source mappings that invoke them from queues and streams.
 
+mod mappings;
+
 use crate::faults::Killed;
-use crate::input::{entries, invalid, list, not_emulated, number, only, text};
+use crate::input::{entries, invalid, list, not_emulated};
 use crate::service::Service;
 use crate::{ACCOUNT, Aws, Error, REGION, Result, arn};
 use serde_json::{Value, json};
@@ -20,12 +22,23 @@ type Handler = Rc<dyn Fn(&Aws, &Value) -> Result>;
 pub(crate) struct Functions {
     by_name: BTreeMap<String, Handler>,
     mappings: Vec<Rc<Mapping>>,
+    paused: Vec<String>,
 }
 
+impl Functions {
+    fn active_mappings(&self) -> impl Iterator<Item = &Rc<Mapping>> {
+        let all = self.mappings.iter();
+        all.filter(|mapping| mapping.enabled && !self.paused.contains(&mapping.function))
+    }
+}
+
+#[derive(Clone)]
 struct Mapping {
+    uuid: String,
     source: String,
     function: String,
     batch: usize,
+    window: u64,
     reports: bool,
     enabled: bool,
     /// For a stream, the number of records already processed.
@@ -83,81 +96,11 @@ impl Aws {
         }
     }
 
-    /// Calls Lambda. Supports `CreateEventSourceMapping` for a queue or a table's stream. A batch is
-    /// delivered without waiting for its batching window.
-    pub fn lambda(&self, operation: &str, input: Value) -> Result {
-        if operation != "CreateEventSourceMapping" {
-            return Err(not_emulated(operation));
-        }
-        self.create_mapping(&input)
-            .map_err(|error| error.with_invalid_input_code("InvalidParameterValueException"))
-    }
-
-    fn create_mapping(&self, input: &Value) -> Result {
-        only(
-            input,
-            "EventSourceArn FunctionName BatchSize MaximumBatchingWindowInSeconds Enabled \
-             FunctionResponseTypes StartingPosition",
-        )?;
-        let source = text(input, "EventSourceArn")?;
-        let function = function_name(text(input, "FunctionName")?)?;
-        self.handler(function)?;
-        let position = self.starting_position(source, input["StartingPosition"].as_str())?;
-        let default_batch = if position.is_some() { 100 } else { 10 };
-        let batch = number(input, "BatchSize", default_batch, 1..=10_000)? as usize;
-        let window = number(input, "MaximumBatchingWindowInSeconds", 0, 0..=300)?;
-        if position.is_none() && batch > 10 && window == 0 {
-            return Err(invalid(
-                "a BatchSize above 10 requires a MaximumBatchingWindowInSeconds of at least 1",
-            ));
-        }
-        let mappings = &mut self.functions.borrow_mut().mappings;
-        if mappings
-            .iter()
-            .any(|other| other.source == source && other.function == function)
-        {
-            return Err(Error::new(
-                "ResourceConflictException",
-                format!("{source} is already mapped to {function}"),
-            ));
-        }
-        let enabled = input["Enabled"] != false;
-        mappings.push(Rc::new(Mapping {
-            source: source.into(),
-            function: function.into(),
-            batch,
-            reports: list(&input["FunctionResponseTypes"])
-                .contains(&json!("ReportBatchItemFailures")),
-            enabled,
-            position: position.map(Cell::new),
-        }));
-        Ok(json!({
-            "EventSourceArn": source, "BatchSize": batch,
-            "FunctionArn": arn("lambda", &format!("function:{function}")),
-            "State": if enabled { "Enabled" } else { "Disabled" },
-        }))
-    }
-
-    /// Checks that an event source exists. For a stream, returns the number of records to skip.
-    fn starting_position(&self, source: &str, position: Option<&str>) -> Result<Option<usize>> {
-        let unusable = |error: Error| invalid(format!("can't read {source}: {error}"));
-        match (source.split(':').nth(2), position) {
-            (Some("dynamodb"), Some(position @ ("TRIM_HORIZON" | "LATEST"))) => {
-                let records = self.stream_records(source, 0).map_err(unusable)?;
-                Ok(Some(if position == "LATEST" {
-                    records.len()
-                } else {
-                    0
-                }))
-            }
-            (Some("sqs"), None) => self.queue_url(source).map(|_| None).map_err(unusable),
-            (Some(service @ ("kinesis" | "kafka" | "mq" | "rds")), _) => {
-                Err(not_emulated(&format!("{service} event sources")))
-            }
-            _ => Err(invalid(
-                "expected a queue ARN, or a stream ARN with StartingPosition",
-            )),
-        }
+    /// Stops or resumes the delivery of events to a function. They wait in their sources meanwhile.
+    pub fn set_paused(&self, function: &str, paused: bool) {
+        let names = &mut self.functions.borrow_mut().paused;
+        names.retain(|name| name != function);
+        names.extend(paused.then(|| function.into()));
     }
 
     /// Returns a stream's records, except for the first `skip`.
@@ -180,14 +123,14 @@ impl Aws {
     /// # Panics
     /// Panics if the server of [`Aws::connect`] doesn't let an event source be read.
     pub fn work(&self) -> bool {
-        let mappings = self.functions.borrow().mappings.clone();
+        let mappings = Vec::from_iter(self.functions.borrow().active_mappings().cloned());
         let rounds = match self.remote {
             Some(_) => MOST_REMOTE_ROUNDS,
             None => MOST_ROUNDS,
         };
         (0..rounds).any(|_| {
             let mut busy = false;
-            for mapping in mappings.iter().filter(|mapping| mapping.enabled) {
+            for mapping in &mappings {
                 let polled = match &mapping.position {
                     Some(position) => self.poll_stream(mapping, position),
                     None => self.poll_queue(mapping),
@@ -208,9 +151,7 @@ impl Aws {
             }
             let (functions, mut queues) = (self.functions.borrow(), self.queues.borrow_mut());
             match functions
-                .mappings
-                .iter()
-                .filter(|each| each.enabled)
+                .active_mappings()
                 .filter_map(|each| queues.get(&each.source).ok()?.next_visible())
                 .min()
             {

@@ -33,6 +33,7 @@
 //!   cancel a transaction with the reasons `ProvisionedThroughputExceeded` and
 //!   `ItemCollectionSizeLimitExceeded`, which never occur here.
 
+mod batch;
 mod dynamodb;
 mod faults;
 pub mod gateway;
@@ -47,6 +48,7 @@ mod sqs;
 mod wire;
 
 pub use faults::Fault;
+pub use wire::ApiCall;
 
 use serde_json::Value;
 use service::Service;
@@ -82,6 +84,11 @@ impl Error {
             message: message.into(),
             reasons: Vec::new(),
         }
+    }
+
+    /// Returns the error in a service's HTTP response, unless the call succeeded.
+    pub fn in_response(response: &http::Response) -> Option<Self> {
+        (response.status >= 300).then(|| remote::parse_error(response))
     }
 }
 
@@ -134,7 +141,8 @@ impl Aws {
     }
 
     /// Calls DynamoDB. Supports `CreateTable`, `GetItem`, `PutItem`, `UpdateItem`, `DeleteItem`,
-    /// `TransactWriteItems` and `Scan` (without pagination).
+    /// `TransactWriteItems`, `TransactGetItems`, `BatchGetItem`, `BatchWriteItem`, `DescribeTable`,
+    /// `ListTables`, `Query` (without indexes) and `Scan` (without pagination).
     pub fn dynamodb(&self, operation: &str, input: Value) -> Result {
         self.call_service(Service::DynamoDb, operation, &input)
     }
@@ -151,19 +159,20 @@ impl Aws {
 
     /// Calls SQS (standard queues only). Supports `CreateQueue`, `GetQueueUrl`,
     /// `GetQueueAttributes`, `SetQueueAttributes`, `SendMessage`, `ReceiveMessage`, `DeleteMessage`,
-    /// `ChangeMessageVisibility` and `StartMessageMoveTask`. Long polling doesn't wait.
+    /// `SendMessageBatch`, `DeleteMessageBatch`, `ListQueues`, `ChangeMessageVisibility` and
+    /// `StartMessageMoveTask`. Long polling doesn't wait.
     pub fn sqs(&self, operation: &str, input: Value) -> Result {
         self.call_service(Service::Sqs, operation, &input)
     }
 
-    /// Calls SNS. Supports `CreateTopic`, `Subscribe` (queues only), `SetSubscriptionAttributes` and
-    /// `Publish`.
+    /// Calls SNS. Supports `CreateTopic`, `Subscribe` (queues only), `SetSubscriptionAttributes`,
+    /// `ListTopics`, `ListSubscriptionsByTopic`, `Publish` and `PublishBatch`.
     pub fn sns(&self, operation: &str, input: Value) -> Result {
         self.call_service(Service::Sns, operation, &input)
     }
 
-    /// Calls S3. Supports `CreateBucket`, `PutObject`, `GetObject`, `DeleteObject` and
-    /// `ListObjectsV2`. `Body` is a string.
+    /// Calls S3. Supports `CreateBucket`, `PutObject`, `GetObject`, `DeleteObject`, `HeadObject`,
+    /// `HeadBucket` and `ListObjectsV2`. `Body` is a string.
     pub fn s3(&self, operation: &str, input: Value) -> Result {
         self.call_service(Service::S3, operation, &input)
     }

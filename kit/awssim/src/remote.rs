@@ -181,7 +181,7 @@ fn failure_items(response: &Response) -> Vec<Value> {
 }
 
 /// Reads an error response in JSON, XML or HTML.
-fn parse_error(response: &Response) -> Error {
+pub(crate) fn parse_error(response: &Response) -> Error {
     let body = String::from_utf8_lossy(&response.body);
     let json: Value = body.parse().unwrap_or_default();
     let code = (json["__type"].as_str().and_then(|it| it.rsplit('#').next()))

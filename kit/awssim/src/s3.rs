@@ -25,14 +25,18 @@ impl Buckets {
             .ok_or_else(|| Error::new("NoSuchBucket", name))?;
         match operation {
             "PutObject" => put(bucket, input),
-            "GetObject" => {
+            "GetObject" | "HeadObject" => {
                 only(input, "Bucket Key")?;
                 let key = text(input, "Key")?;
                 let body = bucket
                     .get(key)
                     .ok_or_else(|| Error::new("NoSuchKey", key))?;
-                Ok(json!({"Body": body, "ETag": etag(body)}))
+                Ok(match operation {
+                    "GetObject" => json!({"Body": body, "ETag": etag(body)}),
+                    _ => json!({"ContentLength": body.len(), "ETag": etag(body)}),
+                })
             }
+            "HeadBucket" => Ok(json!({})),
             "DeleteObject" => {
                 only(input, "Bucket Key")?;
                 bucket.remove(text(input, "Key")?);

@@ -17,7 +17,7 @@ impl Service {
     /// Returns the error for a throttled request.
     fn throttled(self, operation: &str, input: &Value) -> Error {
         let code = match self {
-            Self::DynamoDb if operation == "TransactWriteItems" => {
+            Self::DynamoDb if operation.starts_with("Transact") => {
                 return cancel_first_action(input, "ThrottlingError");
             }
             Self::DynamoDb => "ThrottlingException",
@@ -52,6 +52,9 @@ impl Error {
 impl Aws {
     /// Calls a service with tracing and fault injection.
     pub(crate) fn call_service(&self, service: Service, operation: &str, input: &Value) -> Result {
+        if let Some(result) = self.batch(service, operation, input) {
+            return result;
+        }
         self.call_with_faults(operation, &|| service.throttled(operation, input), &|| {
             self.dispatch(service, operation, input)
         })

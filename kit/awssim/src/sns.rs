@@ -81,6 +81,19 @@ impl Topics {
                 self.by_arn.entry(topic.clone()).or_default();
                 Ok(json!({"TopicArn": topic}))
             }
+            "ListTopics" => {
+                let topics = self.by_arn.keys().map(|topic| json!({"TopicArn": topic}));
+                Ok(json!({"Topics": Value::from_iter(topics)}))
+            }
+            "ListSubscriptionsByTopic" => {
+                let all = self.get(input)?.iter().map(|(queue, subscription)| {
+                    json!({
+                        "SubscriptionArn": subscription.arn, "TopicArn": input["TopicArn"],
+                        "Protocol": "sqs", "Endpoint": queue,
+                    })
+                });
+                Ok(json!({"Subscriptions": Value::from_iter(all)}))
+            }
             "Subscribe" => self.subscribe(input, &id),
             "SetSubscriptionAttributes" => self.configure(input),
             "Publish" => self.publish(input, &id, queues, now),

@@ -62,6 +62,15 @@ impl Queues {
                 let name = text(input, "QueueName")?;
                 self.get(name).map(|_| url(name))
             }
+            "ListQueues" => {
+                only(input, "QueueNamePrefix")?;
+                let prefix = input["QueueNamePrefix"].as_str().unwrap_or_default();
+                let names = self.by_name.keys().filter(|name| name.starts_with(prefix));
+                let urls: Vec<_> = names.map(|name| url(name)["QueueUrl"].take()).collect();
+                Ok(Value::from_iter(
+                    (!urls.is_empty()).then_some(("QueueUrls", urls)),
+                ))
+            }
             "GetQueueAttributes" => self.attributes(input, now),
             "SetQueueAttributes" => {
                 only(input, "QueueUrl Attributes")?;

@@ -1,11 +1,14 @@
-//! The wire protocols: JSON for DynamoDB and SQS, form encoding and XML for SNS, and REST paths and
-//! XML for S3.
+//! The wire protocols: JSON for DynamoDB and SQS, form encoding and XML for SNS and STS, REST paths
+//! and XML for S3, and REST paths and JSON for Lambda.
 
-use crate::http::{self, Request, Response, decode, pairs};
-use crate::input::{invalid, not_emulated};
-use crate::{Aws, Error, Result};
+mod request;
+
+pub use request::ApiCall;
+
+use crate::http::{self, Request, Response};
+use crate::input::{entries, not_emulated};
+use crate::{ACCOUNT, Aws, Error, Result};
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
 use std::time::Instant;
 
 impl Aws {
@@ -29,165 +32,132 @@ impl Aws {
     /// Handles a request from a real client. The signature's credential scope selects the service.
     /// Unsigned requests go to API Gateway.
     pub fn answer(&self, request: &Request) -> Response {
-        let signature = request
-            .header("authorization")
-            .filter(|value| value.starts_with("AWS4-"));
-        match signature.and_then(|value| value.split('/').nth(3)) {
-            None => self.request(request),
-            Some("dynamodb") => {
-                let call = |operation: &str, input| self.dynamodb(operation, input);
-                json_call(request, &call, &|| self.condition_failure_items())
-            }
-            Some("sqs") => {
-                let call = |operation: &str, input| self.sqs(operation, input);
-                json_call(request, &call, &Vec::new)
-            }
-            Some("sns") => self.sns_call(request).unwrap_or_else(|error| {
-                Response::new(
-                    status(&error),
-                    xml("ErrorResponse", &json!({"Error": fields(&error)})),
-                )
-            }),
-            Some("s3") => self.s3_call(request).unwrap_or_else(|error| {
-                Response::new(status(&error), xml("Error", &fields(&error)))
-            }),
-            Some(other) => Response::new(400, not_emulated(other).to_string()),
-        }
-    }
-
-    fn sns_call(&self, request: &Request) -> Result<Response> {
-        let mut form = BTreeMap::from_iter(pairs(&String::from_utf8_lossy(&request.body)));
-        let action = form.remove("Action").unwrap_or_default();
-        form.remove("Version");
-        let mut input = json!({});
-        for n in 1.. {
-            let mut take =
-                |map: &str, field: &str| form.remove(&format!("{map}.entry.{n}.{field}"));
-            if let Some(name) = take("Attributes", "key") {
-                input["Attributes"][name] = take("Attributes", "value").into();
-            } else if let Some(name) = take("MessageAttributes", "Name") {
-                for field in ["DataType", "StringValue"] {
-                    input["MessageAttributes"][&name][field] =
-                        take("MessageAttributes", &format!("Value.{field}")).into();
-                }
-            } else {
-                break;
-            }
-        }
-        for (name, value) in form {
-            input[name] = value.into();
-        }
-        let output = json!({format!("{action}Result"): self.sns(&action, input)?});
-        Ok(Response::new(
-            200,
-            xml(&format!("{action}Response"), &output),
-        ))
-    }
-
-    fn s3_call(&self, request: &Request) -> Result<Response> {
-        let path = decode(request.path().trim_start_matches('/'));
-        let (bucket, key) = path.split_once('/').unwrap_or((&path, ""));
-        let mut input = json!({"Bucket": bucket});
-        if !key.is_empty() {
-            input["Key"] = key.into();
-        }
-        for (name, value) in pairs(request.query()) {
-            let field = match name.as_str() {
-                "prefix" => "Prefix",
-                "delimiter" => "Delimiter",
-                "max-keys" => "MaxKeys",
-                "start-after" => "StartAfter",
-                "continuation-token" => "ContinuationToken",
-                "list-type" | "encoding-type" | "x-id" => continue,
-                other => return Err(not_emulated(other)),
-            };
-            input[field] = value.into();
-        }
-        for (header, field) in [
-            ("if-none-match", "IfNoneMatch"),
-            ("if-match", "IfMatch"),
-            ("range", "Range"),
-            ("x-amz-copy-source", "CopySource"),
-        ] {
-            if let Some(value) = request.header(header) {
-                input[field] = value.into();
-            }
-        }
-        let object = |output: Value| {
-            let [body, etag] =
-                ["Body", "ETag"].map(|field| output[field].as_str().unwrap_or_default());
-            Response::new(200, body).with("ETag", etag)
+        let Some(service) = request.service() else {
+            return self.request(request);
         };
-        match (request.method.as_str(), key) {
-            ("PUT", "") => self
-                .s3("CreateBucket", input)
-                .map(|_| Response::new(200, "")),
-            ("GET", "") => self
-                .s3("ListObjectsV2", input)
-                .map(|page| Response::new(200, xml("ListBucketResult", &page))),
-            ("PUT", _) => {
-                input["Body"] = str::from_utf8(&request.body)
-                    .map_err(|_| not_emulated("binary objects"))?
-                    .into();
-                self.s3("PutObject", input).map(object)
+        self.perform(service, request)
+            .unwrap_or_else(|error| self.error_response(request, &error))
+    }
+
+    fn perform(&self, service: &str, request: &Request) -> Result<Response> {
+        let ApiCall { operation, input } = request.api_call()?;
+        Ok(match (service, operation.as_str()) {
+            ("dynamodb", _) => json_response(200, &self.dynamodb(&operation, input)?),
+            ("sqs", _) => {
+                let mut output = self.sqs(&operation, input)?;
+                if let Some(host) = request.header("host") {
+                    move_queue_urls(&mut output, host);
+                }
+                json_response(200, &output)
             }
-            ("GET", _) => self.s3("GetObject", input).map(object),
-            ("DELETE", _) => self
-                .s3("DeleteObject", input)
-                .map(|_| Response::new(204, "")),
-            (method, _) => Err(not_emulated(method)),
+            ("lambda", _) => {
+                let status = if request.method == "GET" { 200 } else { 202 };
+                json_response(status, &self.lambda(&operation, input)?)
+            }
+            ("s3", _) => s3_response(&operation, &self.s3(&operation, input)?),
+            ("sns", _) => query_response(&operation, &self.sns(&operation, input)?),
+            ("sts", "GetCallerIdentity") => {
+                let arn = format!("arn:aws:iam::{ACCOUNT}:root");
+                let identity = json!({"Account": ACCOUNT, "UserId": ACCOUNT, "Arn": arn});
+                query_response(&operation, &identity)
+            }
+            _ => return Err(not_emulated(&operation)),
+        })
+    }
+
+    /// Encodes an error in the protocol of the service that `request` is for.
+    pub fn error_response(&self, request: &Request, error: &Error) -> Response {
+        let service = request.service().unwrap_or_default();
+        let status = match error.code.as_str() {
+            "NoSuchBucket" | "NoSuchKey" | "NotFound" => 404,
+            "ResourceNotFoundException" if service == "lambda" => 404,
+            "ResourceConflictException" => 409,
+            "PreconditionFailed" => 412,
+            "Throttled" | "TooManyRequestsException" => 429,
+            "InternalError" | "InternalServerError" => 500,
+            "SlowDown" | "ServiceUnavailable" => 503,
+            _ => 400,
+        };
+        let fields = json!({"Code": error.code, "Message": error.message});
+        match service {
+            _ if request.method == "HEAD" => Response::new(status, ""),
+            "s3" => Response::new(status, xml("Error", &fields)),
+            "sns" | "sts" => Response::new(status, xml("ErrorResponse", &json!({"Error": fields}))),
+            _ => {
+                let response = json_response(status, &self.json_error(error))
+                    .with("X-Amzn-ErrorType", &error.code);
+                // SQS also sends the codes of its former protocol, which SDKs still report.
+                let former = match error.code.as_str() {
+                    "QueueDoesNotExist" => "AWS.SimpleQueueService.NonExistentQueue;Sender",
+                    "QueueNameExists" => "QueueAlreadyExists;Sender",
+                    _ => return response,
+                };
+                response.with("X-Amzn-Query-Error", former)
+            }
         }
+    }
+
+    fn json_error(&self, error: &Error) -> Value {
+        let mut body = json!({"__type": error.code, "message": error.message});
+        let items = self.condition_failure_items();
+        let attach_item = |target: &mut Value, index: usize| {
+            if let Some(item) = items.get(index).filter(|item| !item.is_null()) {
+                target["Item"] = item.clone();
+            }
+        };
+        if error.code == "ConditionalCheckFailedException" {
+            attach_item(&mut body, 0);
+        }
+        if !error.reasons.is_empty() {
+            let reasons = error.reasons.iter().enumerate().map(|(index, code)| {
+                let mut reason = json!({"Code": code});
+                if code == "ConditionalCheckFailed" {
+                    attach_item(&mut reason, index);
+                }
+                reason
+            });
+            body["CancellationReasons"] = reasons.collect();
+        }
+        body
     }
 }
 
-/// `items` returns the items to attach to an error.
-fn json_call(
-    request: &Request,
-    call: &dyn Fn(&str, Value) -> Result,
-    items: &dyn Fn() -> Vec<Value>,
-) -> Response {
-    let (_, operation) = request
-        .header("x-amz-target")
-        .and_then(|target| target.split_once('.'))
-        .unwrap_or_default();
-    let input = serde_json::from_slice(&request.body).map_err(|error| invalid(error.to_string()));
-    let (status, body) = match input.and_then(|input| call(operation, input)) {
-        Ok(output) => (200, output),
-        Err(error) => {
-            let mut body = json!({"__type": error.code, "message": error.message});
-            if !error.reasons.is_empty() {
-                body["CancellationReasons"] = error
-                    .reasons
-                    .iter()
-                    .map(|code| json!({"Code": code}))
-                    .collect();
-            }
-            let items = items().into_iter().enumerate();
-            for (index, item) in items.filter(|(_, item)| !item.is_null()) {
-                match error.code.as_str() {
-                    "ConditionalCheckFailedException" => body["Item"] = item,
-                    "TransactionCanceledException" => {
-                        body["CancellationReasons"][index]["Item"] = item;
-                    }
-                    _ => {}
-                }
-            }
-            (400, body)
-        }
+/// Points queue URLs at this server, because some SDKs send their requests to a queue's URL.
+fn move_queue_urls(output: &mut Value, host: &str) {
+    let relocate = |url: &mut Value| {
+        *url = url
+            .as_str()
+            .map(|url| url.replacen("//127.0.0.1/", &format!("//{host}/"), 1))
+            .into();
     };
+    output.get_mut("QueueUrl").into_iter().for_each(relocate);
+    let urls = output.get_mut("QueueUrls").and_then(Value::as_array_mut);
+    urls.into_iter().flatten().for_each(relocate);
+}
+
+fn json_response(status: u16, body: &Value) -> Response {
     Response::new(status, body.to_string()).with("Content-Type", "application/x-amz-json-1.0")
 }
 
-fn status(error: &Error) -> u16 {
-    match error.code.as_str() {
-        "NoSuchBucket" | "NoSuchKey" | "NotFound" => 404,
-        "PreconditionFailed" => 412,
-        _ => 400,
-    }
+fn query_response(action: &str, output: &Value) -> Response {
+    let fields = entries(output).map(|(name, value)| match value {
+        Value::Array(_) => (name, json!({"member": value})),
+        _ => (name, value.clone()),
+    });
+    let result = json!({format!("{action}Result"): Value::from_iter(fields)});
+    Response::new(200, xml(&format!("{action}Response"), &result))
 }
 
-fn fields(error: &Error) -> Value {
-    json!({"Code": error.code, "Message": error.message})
+fn s3_response(operation: &str, output: &Value) -> Response {
+    let [body, etag] = ["Body", "ETag"].map(|field| output[field].as_str().unwrap_or_default());
+    let object = Response::new(200, body).with("ETag", etag);
+    match operation {
+        "PutObject" | "GetObject" => object,
+        "HeadObject" => object.with("Content-Length", &output["ContentLength"].to_string()),
+        "ListObjectsV2" => Response::new(200, xml("ListBucketResult", output)),
+        "DeleteObject" => Response::new(204, ""),
+        _ => Response::new(200, ""),
+    }
 }
 
 /// Serializes a value as XML. A list becomes repeated elements with the same tag.

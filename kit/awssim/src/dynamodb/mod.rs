@@ -5,6 +5,7 @@ mod condition;
 mod expression;
 mod number;
 mod path;
+mod query;
 mod reserved_words;
 mod transaction;
 mod update;
@@ -35,6 +36,7 @@ pub(crate) struct Tables {
 struct Table {
     /// The name and type of each key attribute.
     schema: Vec<(String, String)>,
+    description: Value,
     items: BTreeMap<String, Versions>,
     stream_arn: Option<String>,
     stream: Vec<Value>,
@@ -118,6 +120,13 @@ impl Tables {
         match operation {
             "CreateTable" => self.create(input),
             "GetItem" => self.get_item(input, now),
+            "DescribeTable" => Ok(json!({"Table": self.get(input)?.description})),
+            "ListTables" => {
+                only(input, "")?;
+                Ok(json!({"TableNames": Vec::from_iter(self.by_name.keys())}))
+            }
+            "TransactGetItems" => self.get_atomically(input, now),
+            "Query" => self.query(input, now),
             "Scan" => self.scan(input),
             "PutItem" => self.write_item(Action::Put, input, now),
             "UpdateItem" => self.write_item(Action::Update, input, now),
@@ -127,21 +136,27 @@ impl Tables {
         }
     }
 
+    /// Returns the version of an item that the read request `input` sees.
+    fn visible<'a>(&self, item: &'a Versions, input: &Value, now: u64) -> &'a Value {
+        if self.lagging && input["ConsistentRead"] != true && item.written_at == now {
+            &item.previous
+        } else {
+            &item.current
+        }
+    }
+
     fn get_item(&self, input: &Value, now: u64) -> Result {
         only(
             input,
-            "TableName Key ConsistentRead ProjectionExpression ExpressionAttributeNames",
+            "TableName Key ConsistentRead ProjectionExpression ExpressionAttributeNames \
+             ReturnConsumedCapacity",
         )?;
         let mut expressions = Expressions::new(input)?;
         let projection = expressions.projection()?;
         expressions.check_all_used()?;
         let table = self.get(input)?;
-        let lags = self.lagging && input["ConsistentRead"] != true;
-        let item = match table.items.get(&table.key(input)?.to_string()) {
-            Some(item) if lags && item.written_at == now => &item.previous,
-            Some(item) => &item.current,
-            None => &Value::Null,
-        };
+        let versions = table.items.get(&table.key(input)?.to_string());
+        let item = versions.map_or(&Value::Null, |item| self.visible(item, input, now));
         Ok(output("Item", &projected(item, projection.as_deref())))
     }
 
@@ -193,7 +208,11 @@ impl Tables {
         if !(1..=2).contains(&table.schema.len()) {
             return Err(invalid("KeySchema: expected one or two attributes"));
         }
-        let mut description = json!({"TableName": name, "TableStatus": "ACTIVE"});
+        let mut description = json!({
+            "TableName": name, "TableStatus": "ACTIVE",
+            "TableArn": arn("dynamodb", &format!("table/{name}")),
+            "KeySchema": input["KeySchema"], "AttributeDefinitions": input["AttributeDefinitions"],
+        });
         if input["StreamSpecification"]["StreamEnabled"] == true {
             if input["StreamSpecification"]["StreamViewType"] != "NEW_AND_OLD_IMAGES" {
                 return Err(not_emulated(
@@ -205,7 +224,9 @@ impl Tables {
                 &format!("table/{name}/stream/1970-01-01T00:00:00.000"),
             ));
             description["LatestStreamArn"] = json!(table.stream_arn);
+            description["StreamSpecification"] = input["StreamSpecification"].clone();
         }
+        table.description = description.clone();
         self.by_name.insert(name.into(), table);
         Ok(json!({"TableDescription": description}))
     }

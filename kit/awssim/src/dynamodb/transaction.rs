@@ -1,10 +1,10 @@
-//! `TransactWriteItems`.
+//! `TransactWriteItems` and `TransactGetItems`.
 
 use super::Tables;
 use super::write::{Action, Rejection, Write};
 use crate::input::{entries, invalid, list, only, text};
 use crate::{Error, Result};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 const TOKEN_SECONDS: u64 = 600;
 const LONGEST_TOKEN: usize = 36;
@@ -46,8 +46,22 @@ fn parse_action(element: &Value) -> Result<(Action, &Value)> {
 }
 
 impl Tables {
+    pub(super) fn get_atomically(&self, input: &Value, now: u64) -> Result {
+        only(input, "TransactItems ReturnConsumedCapacity")?;
+        let responses = list(&input["TransactItems"]).iter().map(|action| {
+            let mut get = action["Get"].clone();
+            text(&get, "TableName")?;
+            get["ConsistentRead"] = true.into();
+            self.get_item(&get, now)
+        });
+        Ok(json!({"Responses": responses.collect::<Result<Vec<_>>>()?}))
+    }
+
     pub(super) fn transact(&mut self, input: &Value, now: u64) -> Result<()> {
-        only(input, "TransactItems ClientRequestToken")?;
+        only(
+            input,
+            "TransactItems ClientRequestToken ReturnConsumedCapacity",
+        )?;
         let token = match input["ClientRequestToken"] {
             Value::Null => None,
             _ => Some(text(input, "ClientRequestToken")?),

@@ -4,7 +4,7 @@ use super::expression::Expressions;
 use super::path::{Path, project};
 use super::{Tables, Versions, attribute, output, table_name};
 use crate::input::{entries, invalid, only};
-use crate::{Error, Result};
+use crate::{Error, REGION, Result};
 use serde_json::{Value, json};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -63,7 +63,7 @@ impl Tables {
     pub(super) fn prepare(&self, action: Action, input: &Value) -> Result<Write> {
         const KNOWN: &str = "TableName Key Item ConditionExpression UpdateExpression \
             ExpressionAttributeNames ExpressionAttributeValues ReturnValues \
-            ReturnValuesOnConditionCheckFailure";
+            ReturnValuesOnConditionCheckFailure ReturnConsumedCapacity";
         only(input, KNOWN)?;
         entries(&input["Item"]).try_for_each(|(_, value)| attribute::validate(value))?;
         let mut expressions = Expressions::new(input)?;
@@ -134,7 +134,11 @@ impl Tables {
             let number = format!("{:021}", table.stream.len() + 1);
             let mut record = json!({
                 "eventID": number, "eventName": name, "eventSource": "aws:dynamodb", "eventSourceARN": arn,
-                "dynamodb": {"Keys": key, "SequenceNumber": number, "StreamViewType": "NEW_AND_OLD_IMAGES"},
+                "eventVersion": "1.1", "awsRegion": REGION,
+                "dynamodb": {
+                    "Keys": key, "SequenceNumber": number, "StreamViewType": "NEW_AND_OLD_IMAGES",
+                    "ApproximateCreationDateTime": now, "SizeBytes": new.to_string().len(),
+                },
             });
             for (field, image) in [("OldImage", &old), ("NewImage", &new)] {
                 if !image.is_null() {
