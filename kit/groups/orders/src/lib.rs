@@ -1,0 +1,1 @@
+//! A simulated AWS account for Lambda functions in any language.

@@ -1,0 +1,211 @@
+//! The record of a scenario that a failure shows.
+
+use std::cell::{Cell, RefCell};
+use std::fs;
+
+use serde_json::Value;
+use subprocess::replay;
+
+use crate::model::list;
+
+const LONGEST_LINE: usize = 200;
+const LAST_LINES: usize = 24;
+const LINES_AROUND_FAULT: usize = 6;
+const LOG_LINES: usize = 10;
+
+struct Entry {
+    line: String,
+    /// The whole request and response, which only the file has.
+    details: String,
+}
+
+#[derive(Default)]
+pub(crate) struct Trace {
+    entries: RefCell<Vec<Entry>>,
+    log: RefCell<Vec<String>>,
+    /// The number of invocations that are being held back.
+    pub(crate) depth: Cell<usize>,
+    /// Whether lines are printed right away instead of being kept.
+    pub(crate) is_live: Cell<bool>,
+}
+
+impl Trace {
+    /// Adds a line. One that starts with `!` describes an injected fault.
+    pub(crate) fn add(&self, line: &str) {
+        self.add_detailed(line, String::new());
+    }
+
+    pub(crate) fn add_detailed(&self, line: &str, details: String) {
+        let line = "  | ".repeat(self.depth.get()) + &shorten(line);
+        if self.is_live.get() {
+            println!("{line}");
+        } else {
+            self.entries.borrow_mut().push(Entry { line, details });
+        }
+    }
+
+    pub(crate) fn add_output(&self, lines: Vec<String>) {
+        if self.is_live.get() {
+            lines.iter().for_each(|line| println!("{line}"));
+        } else {
+            self.log.borrow_mut().extend(lines);
+        }
+    }
+
+    /// Prints the calls around the first fault and before the failure, and saves all of them.
+    pub(crate) fn report(&self) {
+        let (entries, log) = (self.entries.borrow(), self.log.borrow());
+        let fault = entries.iter().position(|entry| entry.line.starts_with('!'));
+        let is_shown = |index: usize| {
+            index + LAST_LINES >= entries.len()
+                || fault.is_some_and(|at| at.abs_diff(index) <= LINES_AROUND_FAULT)
+        };
+        let legend = fault.map_or("", |_| " (! marks what the test injected)");
+        if !entries.is_empty() {
+            println!("What happened{legend}:");
+        }
+        for (index, entry) in entries.iter().enumerate() {
+            if is_shown(index) {
+                println!("  {}", entry.line);
+            } else if is_shown(index + 1) {
+                println!("  ...");
+            }
+        }
+        if !log.is_empty() {
+            println!("The end of your program's output:");
+        }
+        for line in &log[log.len().saturating_sub(LOG_LINES)..] {
+            println!("  {}", shorten(line));
+        }
+        let Some(test) = replay::test_name() else {
+            return;
+        };
+        if let Some(path) = self.save(&test) {
+            println!("Every request and response: {path}");
+        }
+        println!(
+            "Replay it with `backlings run {} --test {test}`.",
+            replay::stage()
+        );
+    }
+
+    fn save(&self, test: &str) -> Option<String> {
+        let mut text = String::new();
+        for entry in self.entries.borrow().iter() {
+            text += &format!("{}\n", entry.line);
+            text.extend(
+                entry
+                    .details
+                    .lines()
+                    .map(|line| format!("        {line}\n")),
+            );
+        }
+        text += &format!(
+            "\nYour program's output:\n{}\n",
+            self.log.borrow().join("\n")
+        );
+        let dir = replay::dir()?;
+        let path = dir.join(replay::file_stem(test) + ".txt");
+        fs::create_dir_all(dir)
+            .and_then(|()| fs::write(&path, text))
+            .ok()?;
+        Some(replay::shell_path(&path))
+    }
+}
+
+fn shorten(line: &str) -> String {
+    let line = line.replace('\n', " ");
+    match line.char_indices().nth(LONGEST_LINE) {
+        Some((end, _)) => format!("{}...", &line[..end]),
+        None => line,
+    }
+}
+
+/// Returns a string's or a typed attribute's contents without the JSON syntax.
+fn plain(value: &Value) -> String {
+    match value.get("S").or(value.get("N")).unwrap_or(value) {
+        Value::String(text) => text.clone(),
+        Value::Null => "none".into(),
+        other => other.to_string(),
+    }
+}
+
+/// Summarizes an event's records.
+pub(crate) fn describe_event(event: &Value) -> String {
+    let records = list(&event["Records"])
+        .iter()
+        .map(|record| match record.get("dynamodb") {
+            Some(change) => {
+                let [old, new] =
+                    ["OldImage", "NewImage"].map(|image| plain(&change[image]["state"]));
+                format!(" [{}: {old} -> {new}]", plain(&change["Keys"]["id"]))
+            }
+            None => format!(" [{}]", plain(&record["body"])),
+        });
+    records.collect()
+}
+
+/// Summarizes a call's input, with a leading space.
+pub(crate) fn describe_input(input: &Value) -> String {
+    const NAMES: [&str; 9] = [
+        "Bucket",
+        "Key",
+        "Message",
+        "Name",
+        "QueueName",
+        "QueueUrl",
+        "Endpoint",
+        "FunctionName",
+        "EventSourceArn",
+    ];
+    if let Some(actions) = input["TransactItems"].as_array() {
+        let actions = actions.iter().filter_map(Value::as_object).flatten();
+        return actions
+            .map(|(_, input)| format!(" [{}]", describe_input(input).trim()))
+            .collect();
+    }
+    let Some(table) = input["TableName"].as_str() else {
+        let values = NAMES.iter().filter_map(|name| input.get(name));
+        return values.map(|value| format!(" {}", plain(value))).collect();
+    };
+    let mut text = format!(" {table}");
+    let item = input.get("Key").unwrap_or(&input["Item"]);
+    text.extend(
+        item.get("id")
+            .or(item.get("sku"))
+            .map(|key| format!("/{}", plain(key))),
+    );
+    if let Some(condition) = input["ConditionExpression"].as_str() {
+        text += &format!(" if {}", fill_in(condition, input));
+    }
+    if input["ConsistentRead"] == true {
+        text += " (consistent)";
+    }
+    text
+}
+
+/// Replaces the placeholders in an expression.
+fn fill_in(expression: &str, input: &Value) -> String {
+    let maps = ["ExpressionAttributeNames", "ExpressionAttributeValues"];
+    let placeholders = maps
+        .iter()
+        .filter_map(|map| input[map].as_object())
+        .flatten();
+    let mut placeholders = Vec::from_iter(placeholders);
+    placeholders.sort_by_key(|(name, _)| name.len());
+    placeholders
+        .iter()
+        .rfold(expression.into(), |text, (name, value)| {
+            text.replace(*name, &plain(value))
+        })
+}
+
+/// Summarizes the item that a read returned.
+pub(crate) fn describe_item(item: &Value) -> String {
+    match (item.get("state"), item.get("available")) {
+        (Some(state), _) => plain(state),
+        (_, Some(count)) => format!("{} available", plain(count)),
+        _ if item.is_null() => "no item".into(),
+        _ => "ok".into(),
+    }
+}
