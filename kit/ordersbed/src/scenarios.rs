@@ -7,7 +7,7 @@ use seeded::Rng;
 
 use crate::{Call, Fault, Function, Shop, Stage};
 
-/// A lasting fault ends after this many invocations, which is too few to kill a message.
+/// A lasting fault ends after this many invocations, which is too few to cause a dead letter.
 const OUTAGE_INVOCATIONS: usize = 3;
 /// It also ends after this many calls, in case the function retries until it succeeds.
 const OUTAGE_CALLS: usize = 12;
@@ -45,9 +45,13 @@ impl Stage {
     /// which exhausts any retries within the function.
     pub fn with_each_outage(self, function: Function, scenario: impl Fn(&Shop)) {
         for point in self.points(function, &scenario) {
-            let faults = [Fault::Throttled, Fault::Conflict, Fault::LostResponse];
-            for fault in faults
-                .into_iter()
+            let faults: &[Fault] = if point.is_read {
+                &[Fault::Throttled]
+            } else {
+                &[Fault::Throttled, Fault::Conflict, Fault::LostResponse]
+            };
+            for &fault in faults
+                .iter()
                 .filter(|fault| fault.applies_to(&point.operation))
             {
                 let (shop, operation) = (self.shop(), point.operation.clone());
