@@ -34,6 +34,7 @@ fn deep_cross_check_accepts_the_kit_for_macos_and_windows() {
         "--locked",
         "--manifest-path=kit/groups/Cargo.toml",
         "--package=subprocess",
+        "--package=gateway-api",
         "--package=httpd-api",
         "--package=raftbed",
         "--package=respd-api",

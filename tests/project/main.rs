@@ -9,6 +9,8 @@ mod course;
 #[cfg(target_os = "linux")]
 mod cross;
 mod estimates;
+#[cfg(target_os = "linux")]
+mod gateway;
 mod go_modules;
 mod install;
 mod kit;

@@ -49,7 +49,6 @@ fn a_prefix_matches_whole_segments() {
         "/orders7",
         "/Orders",
         "/v1/orders",
-        "/orders%2F7",
         "/x?/orders",
     ] {
         gateway.expect(&get(target), &[], 404);

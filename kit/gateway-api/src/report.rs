@@ -12,7 +12,7 @@ const LABEL_WIDTH: usize = 9;
 const TEXT_WIDTH: usize = 76 - LABEL_WIDTH;
 const MAX_ROWS_PER_LINE: usize = 4;
 const MAX_EVENTS: usize = 14;
-const MAX_LOG_LINES: usize = 6;
+const MAX_LOG_LINES: usize = 4;
 
 /// The time for a crashing gateway to finish writing its stack trace and exit.
 const CRASH_DELAY: Duration = Duration::from_millis(100);
