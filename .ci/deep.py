@@ -160,6 +160,7 @@ OPTIONAL = (
     Check("deep_flask_sample", 90, ("production",), paths=(PYTHON_REFERENCE,)),
     Check("deep_projects_pass_in_python", 150, paths=(*PROJECTS, PYTHON_REFERENCE)),
     Check("deep_projects_pass_in_go", 150, paths=(*PROJECTS, GO_REFERENCE, "tests/common/go[_-]*")),
+    Check("deep_go_reference_opens", 60, paths=(GO_REFERENCE, "*/released_go*")),
     Check("deep_go_settings", 40, paths=("crates/judge/src/project/*", "*/toolchains.rs")),
     Check("deep_raft", 240, paths=("kit/raftbed/*", "reference/raftkv/*", "tests/common/raft_*")),
     Check(

@@ -21,6 +21,7 @@ mod optional_stages;
 mod output;
 mod own_code;
 mod released;
+mod released_go;
 mod servers;
 mod serving;
 mod several;
