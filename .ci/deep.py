@@ -35,7 +35,7 @@ TICKET_COST = 75
 # A stage's cost by the part of the project, including the earlier stages' tests.
 STAGE_COST = {1: 20, 2: 90, 3: 150}
 # The same for a project that starts from a socket. Its reference is in Python, so nothing is built.
-SCRATCH_STAGE_COST = {"chat": 15, "httpd": 25, "respd": 30, "raftkv": 120}
+SCRATCH_STAGE_COST = {"chat": 15, "httpd": 25, "respd": 30, "raftkv": 120, "orders": 60}
 # Builds are shared, so each one counts once. GROUP_COST is for the dependency groups not listed.
 GROUP_COST = 35
 BUILD_COST = {
@@ -162,6 +162,11 @@ OPTIONAL = (
     Check("deep_projects_pass_in_go", 150, paths=(*PROJECTS, GO_REFERENCE, "tests/common/go[_-]*")),
     Check("deep_go_reference_opens", 60, paths=(GO_REFERENCE, "*/released_go*")),
     Check("deep_go_settings", 40, paths=("crates/judge/src/project/*", "*/toolchains.rs")),
+    Check(
+        "deep_orders",
+        150,
+        paths=("kit/ordersbed/*", "kit/awssim/*", "tests/*/orders*", "tests/common/moto_*"),
+    ),
     Check("deep_raft", 240, paths=("kit/raftbed/*", "reference/raftkv/*", "tests/common/raft_*")),
     Check(
         "deep_reference_servers",
@@ -174,7 +179,7 @@ OPTIONAL = (
             "tests/common/redis_clients.mjs",
         ),
     ),
-    Check("deep_from_scratch", 400, paths=FROM_SCRATCH),
+    Check("deep_from_scratch", 550, paths=FROM_SCRATCH),
     Check(
         "deep_output",
         90,

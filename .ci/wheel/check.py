@@ -26,6 +26,7 @@ ROOT = Path(__file__).resolve().parents[2]
 STAGES = (
     *("conduit_deploy", "conduit_postgres"),
     *("chat_slow_clients", "httpd_limits", "respd_cluster", "raftkv_snapshots"),
+    "orders_recovery",
     "gateway_discovery",
 )
 TICKET = "ticket_incomplete_download"

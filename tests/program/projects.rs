@@ -18,6 +18,7 @@ mod limits;
 #[cfg(target_os = "linux")]
 mod no_proc;
 mod optional_stages;
+mod orders;
 mod output;
 mod own_code;
 mod released;

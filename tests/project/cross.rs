@@ -36,6 +36,7 @@ fn deep_cross_check_accepts_the_kit_for_macos_and_windows() {
         "--package=subprocess",
         "--package=gateway-api",
         "--package=httpd-api",
+        "--package=ordersbed",
         "--package=raftbed",
         "--package=respd-api",
         "--target=aarch64-apple-darwin",

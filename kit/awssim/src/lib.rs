@@ -28,6 +28,7 @@
 //!
 //! - Signatures and permissions are not checked. A queue's `Policy` is stored but not enforced.
 //! - Most quotas, size limits and naming rules are not checked.
+//! - Responses omit most metadata, such as timestamps, checksums and consumed capacity.
 //! - A `QueueUrl` can be just the queue's name.
 //! - Transactions conflict or are throttled only when a test injects that fault. DynamoDB can also
 //!   cancel a transaction with the reasons `ProvisionedThroughputExceeded` and

@@ -1,3 +1,4 @@
+mod clients;
 mod dynamodb;
 mod messaging;
 mod remote;

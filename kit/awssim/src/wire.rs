@@ -78,21 +78,25 @@ impl Aws {
             "SlowDown" | "ServiceUnavailable" => 503,
             _ => 400,
         };
-        let fields = json!({"Code": error.code, "Message": error.message});
+        let mut fields = json!({"Code": error.code, "Message": error.message});
         match service {
             _ if request.method == "HEAD" => Response::new(status, ""),
             "s3" => Response::new(status, xml("Error", &fields)),
-            "sns" | "sts" => Response::new(status, xml("ErrorResponse", &json!({"Error": fields}))),
+            "sns" | "sts" => {
+                fields["Type"] = if status < 500 { "Sender" } else { "Receiver" }.into();
+                Response::new(status, xml("ErrorResponse", &json!({"Error": fields})))
+            }
             _ => {
                 let response = json_response(status, &self.json_error(error))
                     .with("X-Amzn-ErrorType", &error.code);
                 // SQS also sends the codes of its former protocol, which SDKs still report.
                 let former = match error.code.as_str() {
-                    "QueueDoesNotExist" => "AWS.SimpleQueueService.NonExistentQueue;Sender",
-                    "QueueNameExists" => "QueueAlreadyExists;Sender",
+                    "QueueDoesNotExist" => "AWS.SimpleQueueService.NonExistentQueue".into(),
+                    "QueueNameExists" => "QueueAlreadyExists".into(),
+                    code if code.contains("Batch") => format!("AWS.SimpleQueueService.{code}"),
                     _ => return response,
                 };
-                response.with("X-Amzn-Query-Error", former)
+                response.with("X-Amzn-Query-Error", &format!("{former};Sender"))
             }
         }
     }

@@ -33,6 +33,11 @@ static TOOLS: LazyLock<String> = LazyLock::new(|| {
     ])
 });
 
+pub const MOTO: (&str, &str) = (
+    "moto/bin",
+    "python3 -m venv moto && moto/bin/pip install --disable-pip-version-check 'moto[server]'",
+);
+
 /// The directories that contain the servers for the exercises written in Rust.
 static SERVERS: LazyLock<String> = LazyLock::new(|| {
     install(&[
@@ -40,11 +45,7 @@ static SERVERS: LazyLock<String> = LazyLock::new(|| {
             "redis/bin",
             "micromamba create -y -p ./redis -c conda-forge redis-server",
         ),
-        (
-            "moto/bin",
-            "python3 -m venv moto && moto/bin/pip install --disable-pip-version-check \
-             'moto[server]'",
-        ),
+        MOTO,
     ])
 });
 
