@@ -10,7 +10,9 @@ import (
 	"conduit/internal/auth"
 	"conduit/internal/cache"
 	"conduit/internal/config"
+	"conduit/internal/httpx"
 	"conduit/internal/moderation"
+	"conduit/internal/replica"
 	"conduit/internal/server"
 	"conduit/internal/store"
 )
@@ -19,14 +21,22 @@ import (
 type App struct {
 	config    config.Auth
 	store     *store.Store
+	reads     *replica.Router
 	cache     *cache.Articles
 	moderator *moderation.Client
 	passwords *auth.PasswordHasher
 	logins    *store.LoginLimiter
+	balances  balanceClient
 }
 
 // Run serves the API until ctx is canceled.
 func Run(ctx context.Context, cfg config.Config, db *store.Store) error {
+	reads, err := replica.NewRouter(ctx, cfg.Standby, db)
+	if err != nil {
+		return err
+	}
+	defer reads.Close()
+	// The cache is filled from the primary, because the standby may have what a write has invalidated.
 	articles, err := cache.New(cfg.Cache, db)
 	if err != nil {
 		return err
@@ -35,10 +45,12 @@ func Run(ctx context.Context, cfg config.Config, db *store.Store) error {
 	app := &App{
 		config:    cfg.Auth,
 		store:     db,
+		reads:     reads,
 		cache:     articles,
 		moderator: moderation.New(cfg.Moderation),
 		passwords: auth.NewPasswordHasher(cfg.Auth.FastHashing),
 		logins:    store.NewLoginLimiter(db, cfg.Auth.LoginLimit, cfg.Auth.LoginWindow),
+		balances:  balanceClient{config: cfg.Balances, http: httpx.NewClient(cfg.Balances.Timeout)},
 	}
 	prometheus.MustRegister(backlogCollector{store: db})
 	return server.Run(ctx, cfg.Server, app.routes(), app.logins.Sweep)
@@ -50,6 +62,8 @@ func (app *App) routes() *http.ServeMux {
 	mux.Handle("POST /api/users/login", handler(app.login))
 	mux.Handle("GET /api/user", app.requireUser(app.currentUser))
 	mux.Handle("PUT /api/user", app.requireUser(app.updateUser))
+	mux.Handle("DELETE /api/user", app.requireUser(app.deleteUser))
+	mux.Handle("GET /api/user/balance", app.requireUser(app.getBalance))
 	mux.Handle("GET /api/profiles/{username}", app.optionalUser(app.getProfile))
 	mux.Handle("POST /api/profiles/{username}/follow", app.requireUser(app.setFollowing))
 	mux.Handle("DELETE /api/profiles/{username}/follow", app.requireUser(app.setFollowing))
@@ -64,6 +78,8 @@ func (app *App) routes() *http.ServeMux {
 	mux.Handle("DELETE /api/articles/{slug}/comments/{id}", app.requireUser(app.deleteComment))
 	mux.Handle("POST /api/articles/{slug}/favorite", app.requireUser(app.setFavorite))
 	mux.Handle("DELETE /api/articles/{slug}/favorite", app.requireUser(app.setFavorite))
-	mux.Handle("GET /api/tags", handler(app.listTags))
+	mux.Handle("GET /api/tags", app.optionalUser(app.listTags))
+	mux.Handle("POST /api/articles/{slug}/tips", app.requireUser(app.createTip))
+	mux.Handle("GET /api/tips/{id}", app.requireUser(app.getTip))
 	return mux
 }

@@ -48,7 +48,7 @@ func (app *App) createArticle(w http.ResponseWriter, r *http.Request, user store
 	}
 	ctx := r.Context()
 	var article store.Article
-	err := app.store.Transact(ctx, func(tx *store.Queries) (err error) {
+	err := app.store.TransactAs(ctx, user.ID, func(tx *store.Queries) (err error) {
 		if key != "" {
 			article, err = tx.CreateArticleOnce(ctx, user.ID, key, draft)
 		} else {
@@ -129,7 +129,7 @@ func (app *App) deleteArticle(w http.ResponseWriter, r *http.Request, user store
 func (app *App) changeArticle(r *http.Request, user store.User, fn func(*store.Queries, store.Article) error) error {
 	ctx := r.Context()
 	var changedAuthorID string
-	err := app.store.Transact(ctx, func(tx *store.Queries) error {
+	err := app.store.TransactAs(ctx, user.ID, func(tx *store.Queries) error {
 		article, err := tx.LockArticle(ctx, r.PathValue("slug"), user.ID)
 		if err != nil {
 			return err
@@ -162,8 +162,12 @@ func (app *App) setFavorite(w http.ResponseWriter, r *http.Request, user store.U
 	return httpx.WriteJSON(w, http.StatusOK, httpx.Envelope{"article": article})
 }
 
-func (app *App) listTags(w http.ResponseWriter, r *http.Request) error {
-	tags, err := app.store.Tags(r.Context())
+func (app *App) listTags(w http.ResponseWriter, r *http.Request, user store.User) error {
+	var tags []string
+	err := app.reads.Read(r.Context(), user.ID, func(tx *store.Queries) (err error) {
+		tags, err = tx.Tags(r.Context())
+		return err
+	})
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ type commentRequest struct {
 func (app *App) listComments(w http.ResponseWriter, r *http.Request, user store.User) error {
 	ctx := r.Context()
 	var comments []store.Comment
-	err := app.store.Read(ctx, func(tx *store.Queries) error {
+	err := app.reads.Read(ctx, user.ID, func(tx *store.Queries) error {
 		article, err := tx.Article(ctx, r.PathValue("slug"), user.ID)
 		if err != nil {
 			return err

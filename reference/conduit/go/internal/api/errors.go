@@ -36,7 +36,9 @@ func translateError(err error) error {
 		}
 		return &httpx.Error{Status: http.StatusConflict, Errors: messages}
 	case errors.Is(err, store.ErrKeyReused):
-		return httpx.NewError(http.StatusUnprocessableEntity, "idempotency_key", "was used for another article")
+		return httpx.NewError(http.StatusUnprocessableEntity, "idempotency_key", "was used for another request")
+	case errors.Is(err, store.ErrOwnArticle):
+		return httpx.NewError(http.StatusForbidden, "article", "is your own")
 	default:
 		return err
 	}

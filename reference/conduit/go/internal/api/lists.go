@@ -38,7 +38,11 @@ func (app *App) writePage(
 	if err := v.Err(); err != nil {
 		return err
 	}
-	page, err := app.store.ListArticles(r.Context(), options, user.ID)
+	var page store.ArticlePage
+	err := app.reads.Read(r.Context(), user.ID, func(tx *store.Queries) (err error) {
+		page, err = tx.ListArticles(r.Context(), options, user.ID)
+		return err
+	})
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,11 @@ import (
 )
 
 func (app *App) getProfile(w http.ResponseWriter, r *http.Request, user store.User) error {
-	profile, err := app.store.Profile(r.Context(), r.PathValue("username"), user.ID)
+	var profile store.Profile
+	err := app.reads.Read(r.Context(), user.ID, func(tx *store.Queries) (err error) {
+		profile, err = tx.Profile(r.Context(), r.PathValue("username"), user.ID)
+		return err
+	})
 	if err != nil {
 		return err
 	}
@@ -19,7 +23,7 @@ func (app *App) getProfile(w http.ResponseWriter, r *http.Request, user store.Us
 func (app *App) setFollowing(w http.ResponseWriter, r *http.Request, user store.User) error {
 	ctx := r.Context()
 	var profile store.Profile
-	err := app.store.Transact(ctx, func(tx *store.Queries) (err error) {
+	err := app.store.TransactAs(ctx, user.ID, func(tx *store.Queries) (err error) {
 		if profile, err = tx.Profile(ctx, r.PathValue("username"), user.ID); err != nil {
 			return err
 		}

@@ -133,6 +133,22 @@ func (app *App) updateUser(w http.ResponseWriter, r *http.Request, user store.Us
 	return writeUser(w, http.StatusOK, updated, requestToken(r))
 }
 
+func (app *App) deleteUser(w http.ResponseWriter, r *http.Request, user store.User) error {
+	ctx := r.Context()
+	var changedAuthorIDs []string
+	err := app.store.Transact(ctx, func(tx *store.Queries) (err error) {
+		changedAuthorIDs, err = tx.DeleteUser(ctx, user.ID)
+		return err
+	})
+	// A commit that returned an error may still have succeeded.
+	app.cache.Invalidate(ctx, changedAuthorIDs...)
+	if err != nil {
+		return err
+	}
+	w.WriteHeader(http.StatusNoContent)
+	return nil
+}
+
 func writeUser(w http.ResponseWriter, status int, user store.User, token string) error {
 	return httpx.WriteJSON(w, status, httpx.Envelope{"user": userResponse{
 		Username: user.Username,

@@ -91,15 +91,21 @@ func (c *Articles) Get(ctx context.Context, slug, viewerID string) (store.Articl
 	}
 }
 
-// Invalidate discards an author's articles. Call it after the transaction has ended.
-func (c *Articles) Invalidate(ctx context.Context, authorID string) {
-	if c.client == nil || authorID == "" {
+// Invalidate discards the authors' articles. Call it after the transaction has ended.
+func (c *Articles) Invalidate(ctx context.Context, authorIDs ...string) {
+	var keys []string
+	for _, id := range authorIDs {
+		if id != "" {
+			keys = append(keys, versionKey(id))
+		}
+	}
+	if c.client == nil || len(keys) == 0 {
 		return
 	}
 	// The write has happened even if its client has disconnected since.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), c.config.Timeout)
 	defer cancel()
-	if err := c.client.Del(ctx, versionKey(authorID)).Err(); err != nil {
+	if err := c.client.Del(ctx, keys...).Err(); err != nil {
 		slog.WarnContext(ctx, "could not invalidate the cache", "error", err)
 	}
 }

@@ -15,8 +15,9 @@ import (
 type Role string
 
 const (
-	RoleAPI    Role = "api"
-	RoleWorker Role = "worker"
+	RoleAPI      Role = "api"
+	RoleWorker   Role = "worker"
+	RolePayments Role = "payments"
 )
 
 // Config holds all settings. README.md describes them.
@@ -24,10 +25,14 @@ type Config struct {
 	Role       Role
 	Server     Server
 	Database   Database
+	Standby    Standby
 	Auth       Auth
 	Cache      Cache
 	Moderation Moderation
 	Outbox     Outbox
+	Broker     Broker
+	Payments   Payments
+	Balances   Balances
 }
 
 // Server configures the HTTP server.
@@ -44,6 +49,12 @@ type Database struct {
 	PoolSize             int32
 	Timeout              time.Duration
 	MigrationLockTimeout time.Duration
+}
+
+// Standby configures the API's read replica. Without a URL, all reads use the primary.
+type Standby struct {
+	Database
+	Poll time.Duration
 }
 
 // Auth configures tokens, passwords and login throttling.
@@ -72,13 +83,38 @@ type Moderation struct {
 	BreakerCooldown  time.Duration
 }
 
-// Outbox configures the delivery of notifications.
+// Outbox configures the delivery of notifications and events.
 type Outbox struct {
 	NotifyURL     string
 	NotifyTimeout time.Duration
 	Poll          time.Duration
 	Retry         time.Duration
 	Lease         time.Duration
+}
+
+// Broker configures RabbitMQ. Without a URL, events stay in the outbox.
+type Broker struct {
+	URL    string
+	Prefix string
+	Retry  time.Duration
+}
+
+// Payments configures the payments service. The other roles leave it empty.
+type Payments struct {
+	ServiceToken    string
+	ProviderURL     string
+	ProviderTimeout time.Duration
+	WebhookSecret   []byte
+	FeeBPS          int64
+	Poll            time.Duration
+	Retry           time.Duration
+}
+
+// Balances configures the API's calls to the payments service.
+type Balances struct {
+	URL          string
+	ServiceToken string
+	Timeout      time.Duration
 }
 
 // Load reads the settings. Its error names every invalid variable.
@@ -127,15 +163,53 @@ func Load() (Config, error) {
 			Retry:         env.duration("OUTBOX_RETRY_MS", 5000, time.Millisecond),
 			Lease:         env.duration("OUTBOX_LEASE_MS", 30000, time.Millisecond),
 		},
+		Broker: Broker{
+			URL:    env.url("AMQP_URL", "amqp", "amqps"),
+			Prefix: cmp.Or(os.Getenv("AMQP_PREFIX"), "conduit."),
+			Retry:  env.duration("AMQP_RETRY_MS", 1000, time.Millisecond),
+		},
 	}
 	env.check(cfg.Database.URL != "", "DATABASE_URL", "is required")
-	env.check(len(cfg.Auth.TokenSecret) >= 32, "TOKEN_SECRET", "must be at least 32 bytes long")
+	if cfg.Role != RolePayments {
+		env.check(len(cfg.Auth.TokenSecret) >= 32, "TOKEN_SECRET", "must be at least 32 bytes long")
+	}
 	switch cfg.Role {
 	case RoleAPI:
+		cfg.Balances = Balances{
+			URL:          env.url("PAYMENTS_URL", "http", "https"),
+			ServiceToken: os.Getenv("SERVICE_TOKEN"),
+			Timeout:      env.duration("PAYMENTS_TIMEOUT_MS", 2000, time.Millisecond),
+		}
+		cfg.Standby = Standby{
+			Database: Database{
+				URL:      env.url("DATABASE_REPLICA_URL", "postgres", "postgresql"),
+				PoolSize: cfg.Database.PoolSize,
+				Timeout:  env.duration("REPLICA_TIMEOUT_MS", 500, time.Millisecond),
+			},
+			Poll: env.duration("REPLICA_POLL_MS", 1000, time.Millisecond),
+		}
 	case RoleWorker:
 		env.check(cfg.Outbox.NotifyURL != "", "NOTIFY_URL", "is required for a worker")
+	case RolePayments:
+		cfg.Payments = loadPayments(&env)
 	default:
-		env.check(false, "ROLE", "must be api or worker")
+		env.check(false, "ROLE", "must be api, worker or payments")
 	}
 	return cfg, errors.Join(env.errs...)
+}
+
+func loadPayments(env *environment) Payments {
+	cfg := Payments{
+		ServiceToken:    os.Getenv("SERVICE_TOKEN"),
+		ProviderURL:     env.url("PROVIDER_URL", "http", "https"),
+		ProviderTimeout: env.duration("PROVIDER_TIMEOUT_MS", 5000, time.Millisecond),
+		WebhookSecret:   []byte(os.Getenv("PROVIDER_WEBHOOK_SECRET")),
+		FeeBPS:          env.integer("PLATFORM_FEE_BPS", 500, 0, 10_000),
+		Poll:            env.duration("PAYMENTS_POLL_MS", 1000, time.Millisecond),
+		Retry:           env.duration("PAYMENTS_RETRY_MS", 5000, time.Millisecond),
+	}
+	env.check(cfg.ServiceToken != "", "SERVICE_TOKEN", "is required")
+	env.check(cfg.ProviderURL != "", "PROVIDER_URL", "is required")
+	env.check(len(cfg.WebhookSecret) > 0, "PROVIDER_WEBHOOK_SECRET", "is required")
+	return cfg
 }

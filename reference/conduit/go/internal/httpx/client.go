@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"time"
 
@@ -58,6 +59,16 @@ func (c *Client) PostJSON(ctx context.Context, url, idempotencyKey string, body 
 	// With that header and a body that it can rewind, net/http would silently resend the request
 	// when a reused connection breaks.
 	req.GetBody = nil
+	return c.Do(req)
+}
+
+// Get sends a GET request with these headers, which may be nil. Its results are those of Do.
+func (c *Client) Get(ctx context.Context, url string, header http.Header) (Response, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return Response{}, err
+	}
+	maps.Copy(req.Header, header)
 	return c.Do(req)
 }
 

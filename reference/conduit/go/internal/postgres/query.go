@@ -13,9 +13,10 @@ import (
 
 // These are SQLSTATE codes.
 const (
-	UniqueViolation  = "23505"
-	DeadlockDetected = "40P01"
-	LockNotAvailable = "55P03"
+	ForeignKeyViolation = "23503"
+	UniqueViolation     = "23505"
+	DeadlockDetected    = "40P01"
+	LockNotAvailable    = "55P03"
 )
 
 // HasCode reports whether err is an error from the server with this SQLSTATE code.

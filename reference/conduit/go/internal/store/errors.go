@@ -10,6 +10,8 @@ var (
 	ErrProfileNotFound = NotFoundError{"profile"}
 	ErrArticleNotFound = NotFoundError{"article"}
 	ErrCommentNotFound = NotFoundError{"comment"}
+	ErrTipNotFound     = NotFoundError{"tip"}
+	ErrOwnArticle      = errors.New("authors can't tip their own articles")
 	ErrKeyReused       = errors.New("the idempotency key was used for another request")
 )
 

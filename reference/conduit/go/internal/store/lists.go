@@ -44,24 +44,21 @@ func (o ListOptions) where() (clause string, args pgx.NamedArgs) {
 	return clause, args
 }
 
-// ListArticles reads a snapshot, so that the total and the page come from the same data.
-func (s *Store) ListArticles(ctx context.Context, options ListOptions, viewerID string) (ArticlePage, error) {
+// ListArticles must run on a snapshot, so that the total and the page come from the same data.
+func (q *Queries) ListArticles(ctx context.Context, options ListOptions, viewerID string) (ArticlePage, error) {
 	var page ArticlePage
-	err := s.Read(ctx, func(tx *Queries) error {
-		where, args := options.where()
-		err := tx.db.QueryRow(ctx, `SELECT COUNT(*) FROM articles`+where, args).Scan(&page.Total)
-		if err != nil {
-			return fmt.Errorf("count articles: %w", err)
-		}
-		// IDs increase in order of creation, and unlike timestamps, they are never equal.
-		query := selectArticles + where + ` ORDER BY articles.id DESC LIMIT @limit OFFSET @offset`
-		args["viewer"], args["with_body"] = viewerID, false
-		args["limit"], args["offset"] = options.Limit, options.Offset
-		page.Articles, err = postgres.QueryAll(ctx, tx.db, scanArticle, query, args)
-		if err != nil {
-			return fmt.Errorf("list articles: %w", err)
-		}
-		return nil
-	})
-	return page, err
+	where, args := options.where()
+	err := q.db.QueryRow(ctx, `SELECT COUNT(*) FROM articles`+where, args).Scan(&page.Total)
+	if err != nil {
+		return ArticlePage{}, fmt.Errorf("count articles: %w", err)
+	}
+	// IDs increase in order of creation, and unlike timestamps, they are never equal.
+	query := selectArticles + where + ` ORDER BY articles.id DESC LIMIT @limit OFFSET @offset`
+	args["viewer"], args["with_body"] = viewerID, false
+	args["limit"], args["offset"] = options.Limit, options.Offset
+	page.Articles, err = postgres.QueryAll(ctx, q.db, scanArticle, query, args)
+	if err != nil {
+		return ArticlePage{}, fmt.Errorf("list articles: %w", err)
+	}
+	return page, nil
 }

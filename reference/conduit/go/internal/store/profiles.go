@@ -48,7 +48,12 @@ func (q *Queries) SetFollowing(ctx context.Context, followerID, followedID strin
 	if following {
 		query = `INSERT INTO follows (follower_id, followed_id) VALUES ($1, $2) ON CONFLICT DO NOTHING`
 	}
-	if _, err := q.db.Exec(ctx, query, followerID, followedID); err != nil {
+	_, err := q.db.Exec(ctx, query, followerID, followedID)
+	if postgres.HasCode(err, postgres.ForeignKeyViolation) {
+		// The user has been deleted since their profile was read.
+		return ErrProfileNotFound
+	}
+	if err != nil {
 		return fmt.Errorf("set following: %w", err)
 	}
 	return nil

@@ -39,7 +39,7 @@ func setIfPresent(field, value *string) {
 }
 
 func (s *Store) CreateUser(ctx context.Context, user User) error {
-	return s.retryConflicts(ctx, func(tx *Queries) error {
+	return s.retryConflicts(ctx, user.ID, func(tx *Queries) error {
 		if err := tx.checkConflicts(ctx, user); err != nil {
 			return err
 		}
@@ -56,7 +56,7 @@ func (s *Store) CreateUser(ctx context.Context, user User) error {
 // UpdateUser locks the user, so that it can't undo a concurrent update.
 func (s *Store) UpdateUser(ctx context.Context, id string, changes UserChanges) (User, error) {
 	var user User
-	err := s.retryConflicts(ctx, func(tx *Queries) (err error) {
+	err := s.retryConflicts(ctx, id, func(tx *Queries) (err error) {
 		if user, err = tx.lockUser(ctx, id); err != nil {
 			return err
 		}
@@ -77,10 +77,10 @@ func (s *Store) UpdateUser(ctx context.Context, id string, changes UserChanges) 
 
 // retryConflicts runs a transaction that calls checkConflicts. Two requests can both pass that check,
 // and then a unique index stops the second one. Its next attempt sees which fields are taken.
-func (s *Store) retryConflicts(ctx context.Context, fn func(tx *Queries) error) error {
+func (s *Store) retryConflicts(ctx context.Context, userID string, fn func(tx *Queries) error) error {
 	const maxAttempts = 3
 	for attempt := 1; ; attempt++ {
-		err := s.Transact(ctx, fn)
+		err := s.TransactAs(ctx, userID, fn)
 		if attempt == maxAttempts || !postgres.HasCode(err, postgres.UniqueViolation) {
 			return err
 		}
