@@ -163,10 +163,11 @@ OPTIONAL = (
     Check("deep_go_reference_opens", 60, paths=(GO_REFERENCE, "*/released_go*")),
     Check("deep_go_settings", 40, paths=("crates/judge/src/project/*", "*/toolchains.rs")),
     Check(
-        "deep_orders",
+        "deep_orders_is_isolated",
         150,
         paths=("kit/ordersbed/*", "kit/awssim/*", "tests/*/orders*", "tests/common/moto_*"),
     ),
+    Check("deep_orders_references", 240, paths=("reference/orders/*", "*/orders_*/tests.rs")),
     Check("deep_raft", 240, paths=("kit/raftbed/*", "reference/raftkv/*", "tests/common/raft_*")),
     Check(
         "deep_reference_servers",
@@ -179,7 +180,7 @@ OPTIONAL = (
             "tests/common/redis_clients.mjs",
         ),
     ),
-    Check("deep_from_scratch", 550, paths=FROM_SCRATCH),
+    Check("deep_from_scratch", 400, paths=FROM_SCRATCH),
     Check(
         "deep_output",
         90,

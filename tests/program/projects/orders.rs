@@ -1,10 +1,23 @@
-//! Runs `tests/common/orders_checks.py`, which tests `orders` with boto3 and Moto.
+//! Tests `orders` with the real SDKs and Moto. `dev check` covers its Python reference.
 
 use std::path::Path;
 use std::process::Command;
 
+use backlings::course::Course;
+
+use super::deep::{Learner, go_env};
 use crate::real_tools::deep::{MOTO, install};
 use crate::support::{TestProject, stderr};
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_orders_references_pass_in_go_and_rust() {
+    let course = Course::official().unwrap();
+    let stages = Vec::from_iter(course.stages("orders").iter().map(|it| it.name.as_str()));
+    for (language, env) in [("go", go_env()), ("rust", Vec::new())] {
+        Learner::starting(stages[0], language, env).pass(&stages);
+    }
+}
 
 #[test]
 #[ignore = "deep tier"]
