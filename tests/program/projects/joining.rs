@@ -115,17 +115,14 @@ fn slow_the_commands_for_joining_conduit_succeed_in_every_language() {
     use Language::{Go, Python, Rust};
 
     let course = Course::from_dir(env!("CARGO_MANIFEST_DIR").as_ref()).unwrap();
-    for (options, for_mid, for_senior) in [
-        ("--language=rust", Rust, Rust),
-        ("--language=python", Python, Python),
-        ("--language=go,python", Go, Python),
-        ("--language=go,rust", Go, Rust),
-        ("--language=go --problem-language=none", Go, Python),
+    for (options, language) in [
+        ("--language=rust", Rust),
+        ("--language=python", Python),
+        ("--language=go,python", Go),
+        ("--language=go,rust", Go),
+        ("--language=go --problem-language=none", Go),
     ] {
-        for (roadmap, name, language) in [
-            ("mid", "conduit_postgres", for_mid),
-            ("senior", "conduit_payments", for_senior),
-        ] {
+        for (roadmap, name) in [("mid", "conduit_postgres"), ("senior", "conduit_payments")] {
             let project = TestProject::course(&[]);
             let init = format!("init workspace --no-git --roadmap={roadmap} {options}");
             project.succeed(&Vec::from_iter(init.split(' ')));
