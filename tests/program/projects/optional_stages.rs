@@ -2,10 +2,12 @@
 
 use std::fs;
 
+use backlings::course::Course;
+
 use super::assert_has;
 use super::exporting::{assert_log, pass};
 use super::fixture::{script, stage_of};
-use crate::support::{TestProject, skip_without_git, stderr};
+use crate::support::{TestProject, skip_without_git, stderr, write};
 
 /// Puts the optional stage `extra` between `one` and `two`. It changes the same line as `two` does.
 fn add_optional_stage(project: &TestProject) {
@@ -46,6 +48,48 @@ fn a_finished_project_stays_finished_when_it_gains_an_optional_stage() {
 
     pass(&project, "extra", "one two three extra");
     assert_has(&project.succeed(&["list", "project=counter"]), "4 done");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_chat_and_conduit_are_finished_with_the_stages_of_release_0_12() {
+    let project = TestProject::course(&[]);
+    project.succeed(&[
+        "init",
+        "workspace",
+        "--no-git",
+        "--minimal",
+        "--language=python",
+    ]);
+    let course = Course::official().unwrap();
+    let numbered = [&course.stages("chat")[..3], &course.stages("conduit")[..33]].concat();
+    let names = numbered.iter().map(|it| it.name.as_str());
+    let passes = names
+        .chain(["conduit_testing"])
+        .map(|name| format!("[done.{name}]\nat = \"2026-12-28T10:00:00Z\"\nhash = \"\"\n"));
+    let path = project.workspace().join(".backlings/progress.toml");
+    let progress = fs::read_to_string(&path).unwrap();
+    write(
+        &path,
+        &progress.replace("[done]\n", &String::from_iter(passes)),
+    );
+
+    assert_has(
+        &project.succeed(&["list", "project=chat,conduit"]),
+        "39 exercises, 37 done, 2 optional stages",
+    );
+    let text = project.succeed(&["progress", "--format=json"]);
+    // No line of the readiness checklist asks for them.
+    assert!(!text.contains("chat_websocket") && !text.contains("conduit_graphql"));
+    let report: serde_json::Value = text.parse().unwrap();
+    let mut topics = report["topics"].as_array().unwrap().iter();
+    let conduit = topics.find(|it| it["topic"] == "conduit").unwrap();
+    assert_eq!([&conduit["done"], &conduit["total"]], [34, 34]);
+
+    project.succeed(&["export", "chat_echo", "../out"]);
+    let readme = fs::read_to_string(project.path().join("out/README.md")).unwrap();
+    assert_has(&readme, "A bounded outbox");
+    assert!(!readme.contains("WebSocket"), "{readme}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Uses Conduit's reference in Chromium, and gets paged by a real Prometheus and Alertmanager.
+//! Uses the references in Chromium, and gets paged by a real Prometheus and Alertmanager.
 
 use std::fs;
 use std::net::TcpStream;
@@ -42,14 +42,42 @@ fn serve(project: &TestProject, stage: &str, server_path: &str) -> Terminal {
     terminal
 }
 
-#[test]
-#[ignore = "deep tier"]
-fn deep_web_client_works_with_an_early_and_a_complete_service() {
-    let bin = install(&[(
+fn install_playwright() -> String {
+    install(&[(
         "playwright/bin",
         "python3 -m venv playwright && \
          playwright/bin/pip install --disable-pip-version-check playwright",
-    )]);
+    )])
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_chat_page_talks_to_a_tcp_client() {
+    let (bin, project, stage) = (install_playwright(), workspace(), "chat_websocket");
+    project.succeed(&["solution", stage, "--spoil", "--take", "--language=python"]);
+    // The first build may take longer than a terminal waits.
+    project.succeed(&["run", stage, "--test", "the_handshake"]);
+    let terminal = serve(&project, stage, "");
+    let page = address_after(&terminal, "chat page is at");
+    let screen = terminal.wait_for_text("Connect with");
+    let (_, rest) = screen.split_once("tcp://127.0.0.1:").unwrap();
+    let (port, _) = rest.split_once(|it: char| !it.is_ascii_digit()).unwrap();
+    let mut script = Command::new(format!("{bin}/python"));
+    script.current_dir(env!("CARGO_MANIFEST_DIR"));
+    script.args([
+        "-B",
+        "tests/program/projects/serving/chat_page.py",
+        &page,
+        port,
+    ]);
+    let output = script.arg(browser()).output().unwrap();
+    assert!(output.status.success(), "{}", stderr(&output));
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_web_client_works_with_an_early_and_a_complete_service() {
+    let bin = install_playwright();
     let project = workspace();
     for stage in ["conduit_login", "conduit_articles", "conduit_feed"] {
         project.succeed(&["solution", stage, "--spoil", "--take"]);
