@@ -58,6 +58,7 @@ RELEASE_ONLY = math.inf
 # The programs that deep tests need, each from the Debian package of the same name.
 PROGRAMS = {
     "deep_browser": "chromium",
+    "deep_chat_page": "chromium",
     "deep_web_client": "chromium",
     "deep_no_proc": "lsof",
     "deep_reference_servers": "npm",
@@ -196,6 +197,7 @@ OPTIONAL = (
         200,
         paths=("crates/report/*", "kit/book/*", "tests/program/book*", "tests/program/progress_h*"),
     ),
+    Check("deep_chat_page", 60, paths=("*/chat_websocket/*", "*/chat_page.py")),
     Check("deep_web_client", 150, paths=("*/web_client*", "crates/watch/src/serve/*")),
     Check("deep_monitoring", 250, paths=("*/monitoring.rs", "*/pager.rs", "kit/conduit-system/*")),
     Check(
