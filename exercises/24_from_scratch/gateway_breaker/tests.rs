@@ -126,6 +126,20 @@ fn a_slot_is_freed_once_however_the_request_ends() {
 }
 
 #[test]
+fn slow_uploads_do_not_share_a_slot() {
+    let gateway =
+        Gateway::orders(json!({"backends": ["a", "b"], "max_in_flight": 1, "retry": retry(2)}));
+    for _ in 0..3 {
+        let held = gateway.race_slow_uploads(
+            &request("PUT", "/orders"),
+            "at most 1 request may be in flight",
+        );
+        gateway.release(&held, 200);
+    }
+    take_slot(&gateway);
+}
+
+#[test]
 fn concurrent_requests_do_not_overfill_the_bulkhead() {
     let gateway = Gateway::orders(json!({"backends": ["a", "b"], "max_in_flight": 4}));
     for _ in 0..15 {
@@ -294,8 +308,11 @@ fn a_late_success_does_not_close_an_open_breaker() {
 fn late_results_are_ignored_during_and_after_the_trial() {
     let gateway = Gateway::orders(service(1, BRIEF_MS));
     let [first, second, third] = [(); 3].map(|()| gateway.hold(&get("/orders")));
+    let (upload, call) = gateway.hold(&request("PUT", "/orders").unfinished());
     respond_with(&gateway, &[500]);
     let trial = trial(&gateway);
+    upload.disconnect();
+    call.expect_closed();
     for (old, status) in [(first, 200), (second, 500)] {
         gateway.release(&[old], status);
         let_open_ms_pass(&gateway);
@@ -304,6 +321,21 @@ fn late_results_are_ignored_during_and_after_the_trial() {
     gateway.release(&[trial], 200);
     gateway.release(&[third], 500);
     expect_closed(&gateway);
+}
+
+#[test]
+fn slow_uploads_get_only_one_trial() {
+    let gateway = start_with(service(1, BRIEF_MS), "retry", retry(2));
+    respond_with(&gateway, &[500]);
+    for _ in 0..3 {
+        let_open_ms_pass(&gateway);
+        let held = gateway.race_slow_uploads(
+            &request("PUT", "/orders"),
+            "a half-open breaker must admit only one request",
+        );
+        gateway.release(&held, 500);
+    }
+    trial(&gateway);
 }
 
 #[test]

@@ -2,7 +2,7 @@ use std::time::Instant;
 
 use gateway_api::Reply::{Close, Hang, Status};
 use gateway_api::{
-    CROWD, Gateway, NEVER_MS, OK, Request, get, request, retry, sleep_until, with_interval,
+    CROWD, Gateway, NEVER_MS, OK, Pending, Request, get, request, retry, sleep_until, with_interval,
 };
 use serde_json::{Map, Value, json};
 
@@ -121,6 +121,23 @@ fn wait_until_drained(gateway: &Gateway, backend: &str) {
     );
 }
 
+/// Deletes an instance, and checks that it's listed if any of the requests reaches it.
+#[track_caller]
+fn drain(gateway: &Gateway, old: &str, all: &[Pending<'_>], after_delete: impl Fn()) {
+    delete(gateway, old);
+    let is_listed = status(gateway)["instances"][gateway.address_of(old)] == DRAINING;
+    after_delete();
+    for pending in all {
+        let backend = pending.expect(&[OK], 200).calls.remove(0).receiver;
+        gateway.check(
+            backend != old || is_listed,
+            "an instance that is no longer listed must have no calls",
+            format!("{backend} had one."),
+        );
+    }
+    wait_until_drained(gateway, old);
+}
+
 #[track_caller]
 fn expect_percent(gateway: &Gateway, percent: u32) {
     let actual = status(gateway);
@@ -205,7 +222,13 @@ fn an_instance_expires_without_heartbeats() {
         };
         wait_for(60);
         register(&gateway, "b", false);
-        gateway.expect_rotation(&ann(), &["a", "b", "c"]);
+        // A call must not count as a heartbeat.
+        let all = gateway.send_together(&ann(), 3);
+        let seen = Vec::from_iter(
+            all.iter()
+                .map(|it| it.expect(&[OK], 200).calls.remove(0).receiver),
+        );
+        gateway.expect_turns(&seen, &["a", "b", "c"]);
         wait_for(115);
         gateway.expect_rotation(&ann(), &["b"]);
         wait_for(185);
@@ -280,22 +303,22 @@ fn failed_calls_do_not_keep_an_instance_draining() {
 }
 
 #[test]
+fn a_slow_upload_does_not_reach_a_drained_instance() {
+    let gateway = start(json!({"retry": retry(2)}), &["a"], &[]);
+    for (old, new) in [("a", "b"), ("b", "c")] {
+        let all = [gateway.begin_slow_upload(request("PUT", "/orders").key("key-ann"))];
+        register(&gateway, new, false);
+        drain(&gateway, old, &all, || all[0].end_slow_upload());
+    }
+}
+
+#[test]
 fn a_rolling_deployment_loses_no_request() {
     let gateway = start(json!({}), &["a"], &[]);
     for (old, new) in [("a", "b"), ("b", "c"), ("c", "a")].repeat(4) {
         register(&gateway, new, false);
         let all = gateway.send_together(&ann(), CROWD);
-        delete(&gateway, old);
-        let is_listed = status(&gateway)["instances"][gateway.address_of(old)] == DRAINING;
-        for pending in all {
-            let backend = pending.expect(&[OK], 200).calls.remove(0).receiver;
-            gateway.check(
-                backend == new || is_listed,
-                "an instance that is no longer listed must have no calls",
-                format!("{backend} had one."),
-            );
-        }
-        wait_until_drained(&gateway, old);
+        drain(&gateway, old, &all, || {});
     }
 }
 

@@ -201,6 +201,19 @@ fn a_bucket_refills_continuously_up_to_the_burst() {
 }
 
 #[test]
+fn slow_uploads_do_not_share_a_token() {
+    let mut orders = limited(1, NEVER_MS);
+    orders["retry"] = retry(2);
+    let gateway = Gateway::start(config(json!({"orders": orders})));
+    for key in ["key-1", "key-3"] {
+        let expected = "1 token must admit exactly 1 request";
+        let held = gateway.race_slow_uploads(&request("PUT", "/orders").key(key), expected);
+        gateway.check(!held.is_empty(), expected, "None got through.");
+        gateway.release(&held, 200);
+    }
+}
+
+#[test]
 fn concurrent_requests_do_not_share_a_token() {
     let keys = Map::from_iter((0..20).map(|it| (format!("key-{it}"), format!("user{it}").into())));
     let gateway =

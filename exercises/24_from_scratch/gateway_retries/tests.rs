@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use gateway_api::Reply::{self, Close, Garbage, Hang, Status};
+use gateway_api::Reply::{self, Close, Garbage, Hang, Reset, Status};
 use gateway_api::{
     CROWD, Gateway, LARGE, NEVER_MS, OK, Request, get, health_check, request, retry, sleep_until,
     with_interval,
@@ -121,6 +121,15 @@ fn only_idempotent_methods_are_retried() {
         ] {
             gateway.expect(&request, &[failure], status);
         }
+    }
+}
+
+#[test]
+fn a_post_is_not_retried_after_a_reset_or_an_invalid_response() {
+    let gateway = start(3);
+    for failure in [Reset, Garbage] {
+        gateway.expect(&get("/orders"), &[failure, OK], 200);
+        gateway.expect(&post(), &[failure], 502);
     }
 }
 
@@ -263,6 +272,19 @@ fn every_request_refills_the_budget_up_to_its_maximum() {
         }
         expect_calls(&gateway, "/orders", &[3, 1]);
     }
+}
+
+#[test]
+fn a_request_that_cannot_be_retried_leaves_the_token() {
+    with_interval(|ms| {
+        let mut service = budgeted(2, 0, 1);
+        service["timeout_ms"] = ms.into();
+        let gateway = Gateway::orders(service);
+        gateway.expect(&request("PUT", "/orders").chunked(b"{}"), &[BUSY], 503);
+        gateway.expect_upload_to_use_timeout(request("PUT", "/orders"), ms);
+        gateway.note("There was no retry, so the budget should still have its token.");
+        expect_calls(&gateway, "/orders", &[2]);
+    });
 }
 
 #[test]

@@ -270,6 +270,14 @@ fn a_backend_that_does_not_speak_http_is_502() {
 }
 
 #[test]
+fn the_timeout_includes_the_upload() {
+    with_interval(|ms| {
+        let gateway = Gateway::orders(json!({"backends": ["a"], "timeout_ms": ms}));
+        gateway.expect_upload_to_use_timeout(request("PUT", "/orders"), ms);
+    });
+}
+
+#[test]
 fn a_late_response_is_504() {
     with_interval(|ms| {
         let gateway = Gateway::start(json!({"services": {

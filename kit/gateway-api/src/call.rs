@@ -2,6 +2,9 @@
 
 use std::net::{Shutdown, TcpStream};
 use std::sync::Arc;
+use std::time::Duration;
+
+use socket2::SockRef;
 
 use crate::message::{self, encode};
 use crate::traffic::Cause;
@@ -14,6 +17,8 @@ pub enum Reply {
     Status(u16),
     /// It closes the connection without a response.
     Close,
+    /// It aborts the connection with a TCP reset (RST). On Windows, this is the same as `Close`.
+    Reset,
     /// It sends something other than HTTP.
     Garbage,
     /// It keeps the connection open and sends nothing.
@@ -72,6 +77,9 @@ impl<'a> Call<'a> {
                 );
             }
             Reply::Close => self.close(),
+            // On Windows, `shutdown` doesn't wake the thread that owns the socket.
+            Reply::Reset if cfg!(windows) => self.close(),
+            Reply::Reset => self.reset(),
             Reply::Garbage => {
                 self.record("sends something other than HTTP");
                 self.send(b"-ERR unknown command\r\n\r\n");
@@ -156,6 +164,17 @@ impl<'a> Call<'a> {
     fn send(&self, bytes: &[u8]) {
         if let Some(stream) = self.stream() {
             message::write(&stream, bytes);
+        }
+    }
+
+    fn reset(&self) {
+        self.record("resets the connection");
+        if let Some(stream) = self.stream() {
+            SockRef::from(&*stream)
+                .set_linger(Some(Duration::ZERO))
+                .ok();
+            // This sends nothing, but makes the reading thread drop the socket.
+            stream.shutdown(Shutdown::Read).ok();
         }
     }
 

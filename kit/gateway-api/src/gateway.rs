@@ -6,6 +6,7 @@ use std::fmt::Display;
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::sync::Arc;
 use std::thread;
+use std::time::Instant;
 
 use serde_json::{Value, json};
 use subprocess::{Log, Port, Probe, Process, TempDir, record_timeout};
@@ -53,9 +54,11 @@ impl Gateway {
             log: Log::default(),
             dir: TempDir::create(),
         };
+        let start = Instant::now();
         if let Err(message) = gateway.launch() {
             gateway.fail_now(&message, "");
         }
+        interval::record_start(start.elapsed());
         gateway
     }
 

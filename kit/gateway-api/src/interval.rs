@@ -6,8 +6,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-const INTERVALS_MS: [u64; 3] = [200, 600, 2400];
+const INTERVALS_MS: [u64; 4] = [200, 600, 2400, 9600];
 
+/// A start that takes longer suggests an overloaded machine.
+const SLOW_START: Duration = Duration::from_secs(1);
+
+static IS_OVERLOADED: AtomicBool = AtomicBool::new(false);
 static HAS_FAILED: AtomicBool = AtomicBool::new(false);
 
 thread_local! {
@@ -44,16 +48,22 @@ pub(crate) fn patience() -> Duration {
 
 /// Starts the test over if there is a longer interval to try.
 pub(crate) fn repeat_if_possible() {
-    // Once the verdict is certain, the longest interval would only delay it.
-    let [_, longer, longest] = INTERVALS_MS;
+    // Once the verdict is certain, longer intervals would only delay it.
+    let [_, long, longer, longest] = INTERVALS_MS;
     let last = if HAS_FAILED.load(Ordering::Relaxed) {
-        longer
-    } else {
+        long
+    } else if IS_OVERLOADED.load(Ordering::Relaxed) {
         longest
+    } else {
+        longer
     };
     if CURRENT_MS.get().is_some_and(|ms| ms < last) {
         panic::resume_unwind(Box::new(Repeat));
     }
+}
+
+pub(crate) fn record_start(duration: Duration) {
+    IS_OVERLOADED.fetch_or(duration > SLOW_START, Ordering::Relaxed);
 }
 
 pub(crate) fn record_failure() {

@@ -12,6 +12,8 @@ use crate::{Call, Gateway, LARGE, Message, Reply, Request, interval, message};
 /// No test allows this many calls for one request.
 const MAX_CALLS: usize = 20;
 
+pub(crate) const SLOW_BODY: &[u8] = b"{}";
+
 /// A request that has been sent.
 pub struct Pending<'a> {
     /// A moment just before the request was sent.
@@ -201,6 +203,11 @@ impl<'a> Pending<'a> {
     pub fn write(&self, bytes: &[u8]) {
         self.record(&format!("sends {} bytes of the body", bytes.len()));
         message::write(&self.stream, bytes);
+    }
+
+    /// Sends the body after [`Gateway::begin_slow_upload`].
+    pub fn end_slow_upload(&self) {
+        self.write(SLOW_BODY);
     }
 
     /// Sends chunks until the gateway stops accepting them. Returns `false` if it accepts 128 MiB.

@@ -65,7 +65,7 @@ impl Request {
     }
 
     /// Adds the first [`LARGE`] bytes of a chunked body.
-    pub(crate) fn unfinished(mut self) -> Self {
+    pub fn unfinished(mut self) -> Self {
         self.encoded_body = chunk(&vec![b'x'; LARGE]);
         self.headers(&[CHUNKED])
     }

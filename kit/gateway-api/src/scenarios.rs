@@ -2,8 +2,9 @@
 
 use socketbed::show;
 
+use crate::pending::SLOW_BODY;
 use crate::traffic::Cause;
-use crate::{Call, Gateway, Message, OK, Outcome, Pending, Reply, Request};
+use crate::{Call, Gateway, Message, OK, Outcome, Pending, Reply, Request, sleep_until};
 
 /// How many requests race with each other. More could exceed the limit on open files on macOS.
 pub const CROWD: usize = 18;
@@ -62,6 +63,55 @@ impl Gateway {
         for (pending, _) in held {
             pending.expect(&[], status);
         }
+    }
+
+    /// Sends only the head of a request with a small body. [`Pending::end_slow_upload`] sends the body.
+    #[track_caller]
+    pub fn begin_slow_upload(&self, request: Request) -> Pending<'_> {
+        let pending = self.send(&request.header("Content-Length", SLOW_BODY.len()));
+        self.note("The client hasn't sent the body yet.");
+        // A gateway that buffers the body shows no sign of having read the head. If it takes longer than
+        // this, the upload is just an ordinary request.
+        sleep_until(pending.sent, 10);
+        pending
+    }
+
+    /// Overlaps three slow uploads, and checks that at most one reaches a backend. This finds a gateway that
+    /// checks a limit before it buffers the body, and only updates the count afterward.
+    #[track_caller]
+    pub fn race_slow_uploads(
+        &self,
+        request: &Request,
+        expected: &str,
+    ) -> Vec<(Pending<'_>, Call<'_>)> {
+        let all = [(); 3].map(|()| self.begin_slow_upload(request.clone()));
+        all.iter().for_each(Pending::end_slow_upload);
+        let held = Vec::from_iter(
+            all.into_iter()
+                .filter_map(|it| it.next_call().map(|call| (it, call))),
+        );
+        self.check(
+            held.len() <= 1,
+            expected,
+            format!("{} got through.", held.len()),
+        );
+        held
+    }
+
+    /// Checks that the time for a slow upload counts toward the service's timeout.
+    #[track_caller]
+    pub fn expect_upload_to_use_timeout(&self, request: Request, timeout_ms: u64) {
+        let pending = self.begin_slow_upload(request);
+        sleep_until(pending.sent, timeout_ms * 6 / 10);
+        self.note("60% of timeout_ms has passed.");
+        pending.end_slow_upload();
+        pending.call().reply(Reply::Hang);
+        self.check(
+            pending.responds_within(timeout_ms * 14 / 10),
+            "timeout_ms must count from the arrival of the request's head",
+            "",
+        );
+        pending.expect(&[], 504);
     }
 
     /// Starts a chunked upload, disconnects in the middle, and returns what the backend has received.
@@ -134,6 +184,8 @@ impl Gateway {
     #[track_caller]
     pub fn reply_to_probes(&self, backend: &str, replies: &[Reply]) {
         let cause = Cause::Probe(backend.into());
+        // Some probes may have timed out before the test got here.
+        self.traffic.state().discard_closed_calls(&cause);
         for reply in replies {
             let probe = self.probe(backend);
             let overlaps = self.traffic.state().take_call(&cause).is_some();

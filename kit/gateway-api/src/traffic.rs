@@ -52,6 +52,12 @@ impl State {
     pub(crate) fn take_call(&mut self, cause: &Cause) -> Option<usize> {
         self.calls.get_mut(cause)?.pop_front()
     }
+
+    pub(crate) fn discard_closed_calls(&mut self, cause: &Cause) {
+        if let Some(calls) = self.calls.get_mut(cause) {
+            calls.retain(|index| !self.incoming[*index].is_closed);
+        }
+    }
 }
 
 #[derive(Default)]
