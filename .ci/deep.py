@@ -35,7 +35,14 @@ TICKET_COST = 75
 # A stage's cost by the part of the project, including the earlier stages' tests.
 STAGE_COST = {1: 20, 2: 90, 3: 150}
 # The same for a project that starts from a socket. Its reference is in Python, so nothing is built.
-SCRATCH_STAGE_COST = {"chat": 15, "httpd": 25, "respd": 30, "raftkv": 120, "orders": 60}
+SCRATCH_STAGE_COST = {
+    "chat": 15,
+    "httpd": 25,
+    "respd": 30,
+    "gateway": 40,
+    "raftkv": 120,
+    "orders": 60,
+}
 # Builds are shared, so each one counts once. GROUP_COST is for the dependency groups not listed.
 GROUP_COST = 35
 BUILD_COST = {
@@ -153,6 +160,17 @@ OPTIONAL = (
         nearby=("kit/socketbed/*",),
     ),
     Check(
+        "deep_gateway_matches_nginx",
+        60,
+        ("gateway",),
+        paths=(
+            "kit/gateway-api/*",
+            "exercises/24_from_scratch/gateway_*/tests.rs",
+            "tests/common/nginx_gateway.py",
+            "tests/project/gateway.rs",
+        ),
+    ),
+    Check(
         "deep_sql_matches_postgres",
         40,
         ("sql",),
@@ -181,7 +199,7 @@ OPTIONAL = (
             "tests/common/redis_clients.mjs",
         ),
     ),
-    Check("deep_from_scratch", 400, paths=FROM_SCRATCH),
+    Check("deep_from_scratch", 500, paths=FROM_SCRATCH),
     Check(
         "deep_output",
         90,

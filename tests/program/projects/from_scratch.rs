@@ -9,7 +9,7 @@ use super::deep::{Learner, go_env};
 
 fn assert_references_pass(language: &str, env: &[(String, String)]) {
     let course = Course::official().unwrap();
-    for project in ["chat", "httpd", "respd", "raftkv"] {
+    for project in ["chat", "httpd", "respd", "gateway", "raftkv"] {
         let stages = Vec::from_iter(course.all_stages(project).iter().map(|it| it.name.as_str()));
         Learner::starting(stages[0], language, env.to_vec()).pass(&stages);
     }
