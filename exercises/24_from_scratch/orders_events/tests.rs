@@ -11,6 +11,12 @@ fn place(shop: &Shop, id: &str) {
     shop.place(id, "visa", &[("book", 1)]);
 }
 
+/// Returns a message's body, or null if it isn't JSON.
+fn body(message: &Value) -> Value {
+    let text = message["Body"].as_str().unwrap();
+    text.parse().unwrap_or_default()
+}
+
 /// Publishes a message for each state, and checks where it arrives.
 fn expect_routing(shop: &Shop) {
     for state in STATES.into_iter().chain(["paid_out"]) {
@@ -57,11 +63,7 @@ fn announcements(shop: &Shop) -> Vec<String> {
     shop.deliver();
     let mut all = Vec::new();
     for message in shop.drain("audit") {
-        let body: Value = message["Body"]
-            .as_str()
-            .unwrap()
-            .parse()
-            .unwrap_or_default();
+        let body = body(&message);
         let (Some(id), Some(state)) = (body["id"].as_str(), body["state"].as_str()) else {
             panic!("a message must be a JSON object with the strings `id` and `state`");
         };
@@ -195,6 +197,32 @@ fn a_backlog_from_before_setup_is_announced() {
         assert!(
             count == 1,
             "order {id}, which was placed before setup, was announced {count} times"
+        );
+    }
+    drop(shop);
+
+    // A mapping doesn't wait for the rest of `setup`.
+    let shop = STAGE.shop_before_setup();
+    place(&shop, "a");
+    shop.set_attribute("a", "state", "reserved");
+    shop.set_attribute("a", "state", "paid");
+    shop.intercept(|shop, call| {
+        // Until the topic exists, `announce` can only fail, which loses nothing.
+        let topics = shop.aws.sns("ListTopics", json!({})).unwrap();
+        if call.invocation.function == Function::Setup && topics["Topics"][0].is_object() {
+            shop.aws.work();
+        }
+        None
+    });
+    shop.run_setup();
+    shop.deliver();
+    for (_, queue) in Function::CONSUMERS {
+        let states = Vec::from_iter(shop.drain(queue).iter().map(|it| body(it)["state"].clone()));
+        assert!(
+            states == [queue],
+            "the queue `{queue}` should have one raw message for its state, but has the states {}. \
+             Was its subscription ready when announce ran?",
+            json!(states)
         );
     }
 }

@@ -96,6 +96,7 @@ fn racing_orders_keep_their_stock_during_a_release() {
         },
         |shop, (), ()| shop.expect_state("b", "paid"),
     );
+    STAGE.with_each_product_change(Charge, |shop| order(shop, "a", "stolen", "cancelled"));
 }
 
 #[test]

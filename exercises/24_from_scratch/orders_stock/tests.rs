@@ -162,6 +162,9 @@ fn racing_orders_both_succeed_if_there_is_enough() {
                 .for_each(|id| shop.expect_state(id, "reserved"))
         },
     );
+    STAGE.with_each_product_change(ReserveStock, |shop| {
+        order(shop, "a", &[("book", 2)], "reserved");
+    });
 }
 
 #[test]

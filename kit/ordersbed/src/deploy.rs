@@ -66,6 +66,8 @@ impl Stage {
         for (sku, price) in [("book", 1_200), ("pen", 150), ("lamp", 4_999)] {
             shop.add_stock(sku, 10, price);
         }
+        // This makes the initial stock visible to eventually consistent reads.
+        aws.advance(1);
         shop.bank.borrow_mut().blocked_cards.insert("stolen".into());
         shop
     }

@@ -95,6 +95,18 @@ impl Stage {
         }
     }
 
+    /// Like [`Stage::with_each_race`], while the staff change either the price or the units of `book`.
+    /// If both changed, a condition on one attribute would happen to protect the other.
+    pub fn with_each_product_change(self, function: Function, scenario: impl Fn(&Shop)) {
+        let changes: [fn(&Shop, &Call); 2] = [
+            |shop, _| shop.restock("book", 0, 999),
+            |shop, _| shop.restock("book", 5, 1_200),
+        ];
+        for change in changes {
+            self.with_each_race(function, &scenario, change, |_, (), ()| {});
+        }
+    }
+
     /// Runs `scenario` once for each of `functions`, killing its process after a write that the seed
     /// selects. Each kill costs a cold start, so [`Fault::Disconnected`] covers the other writes.
     pub fn with_sampled_kills(self, functions: &[Function], scenario: impl Fn(&Shop)) {

@@ -187,7 +187,7 @@ impl Shop {
             .expect("the update is valid");
     }
 
-    /// Adds units of a product, and sets its price.
+    /// Adds units of a product, and sets its price. An eventually consistent read misses the change.
     pub fn restock(&self, sku: &str, units: i64, price: i64) {
         self.narrate(&format!(
             "the test adds {units} units of {sku}, and sets its price to {price}"
@@ -206,8 +206,6 @@ impl Shop {
         self.aws
             .dynamodb("UpdateItem", update)
             .expect("the update is valid");
-        // This makes the change visible to eventually consistent reads.
-        self.aws.advance(1);
         let mut invariants = self.invariants.borrow_mut();
         let supply = invariants.supply.entry(sku.into()).or_default();
         supply.available += units;
