@@ -199,7 +199,7 @@ OPTIONAL = (
             "tests/common/redis_clients.mjs",
         ),
     ),
-    Check("deep_from_scratch", 500, paths=FROM_SCRATCH),
+    Check("deep_from_scratch", 475, paths=FROM_SCRATCH),
     Check(
         "deep_output",
         90,
