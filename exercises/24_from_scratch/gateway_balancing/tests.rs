@@ -93,7 +93,7 @@ fn each_backend_is_probed_at_the_configured_path_and_interval() {
 fn fall_consecutive_failures_remove_a_backend() {
     let gateway = start(3, 2);
     gateway.reply_to_probes("a", &[FAIL, FAIL]);
-    for reply in [FAIL, FAIL, OK, FAIL, FAIL] {
+    for reply in [FAIL, OK, FAIL, FAIL, OK, FAIL, FAIL] {
         probe_b(&gateway, reply, true);
     }
     gateway.reply_to_probes("c", &[OK]);

@@ -5,6 +5,8 @@ use std::sync::Arc;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use socket2::SockRef;
+
 use crate::call::usual_body;
 use crate::traffic::Cause;
 use crate::{Call, Gateway, LARGE, Message, Reply, Request, interval, message};
@@ -219,6 +221,12 @@ impl<'a> Pending<'a> {
     /// Closes the connection.
     pub fn disconnect(self) {
         self.record("disconnects");
+        if self.response().status.is_some() {
+            // Without a reset, a gateway that is waiting for a full receive window may not notice.
+            SockRef::from(&*self.stream)
+                .set_linger(Some(Duration::ZERO))
+                .ok();
+        }
         self.stream.shutdown(Shutdown::Both).ok();
     }
 
