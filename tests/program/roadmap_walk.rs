@@ -152,6 +152,7 @@ fn a_schedule_has_time_for_the_reading_and_none_for_optional_exercises() {
     let (_, roadmap) = project.json(&["roadmap", "--start", "2027-01-04", "--hours", "7"]);
     let networks = &roadmap["blocks"][1];
     assert!(names(&networks["optional_exercises"]).contains(&"http1_server"));
+    assert!(names(&networks["optional_exercises"]).contains(&"chat_websocket"));
     assert!(!names(&networks["exercises"]).contains(&"http1_server"));
     assert_eq!(networks["reading"][0]["section"], "websocket_talk");
     // The first block only postpones this one.

@@ -290,7 +290,7 @@ fn block<'a>(
         reading_minutes,
         optional_exercises: (entry.block.iter().flat_map(|block| &block.except))
             .filter_map(|name| course.exercise(name))
-            .filter(|it| !context.is_optional(it))
+            .filter(|it| it.is_optional_stage() || !context.is_optional(it))
             .map(|it| it.name.as_str())
             .collect(),
         reading: (steps.iter().filter_map(|step| step.reading()))
