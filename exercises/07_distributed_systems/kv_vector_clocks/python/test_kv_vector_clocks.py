@@ -1,4 +1,6 @@
 from collections import defaultdict, namedtuple
+from copy import deepcopy
+from itertools import product
 
 from kv_vector_clocks import Entry, Replica
 
@@ -95,31 +97,31 @@ class Tests(TestCase):
         cluster.merge("A", cluster.merge("C", milk))
 
     def test_no_dict_is_shared_with_the_caller(self):
-        operations = {
-            "put": lambda replica, entry: replica.put("cart", "tea", entry.context),
-            "delete": lambda replica, entry: replica.delete("cart", entry.context),
-            "merge": lambda replica, entry: replica.merge("cart", entry),
-        }
-        for name, operation in operations.items():
-            for seen in None, {}, {"B": 1}:
-                replica, message = Replica("A"), Entry({("B", 1): "milk"}, {"B": 1})
-                if seen is not None:
-                    replica.put("cart", "eggs", seen)
-                sent = contents(message)
-                operation(replica, message)
-                expect(f"the caller's entry after {name}", contents(message), sent)
-                for what, key, entry in [
-                    (f"the argument of {name}", "cart", message),
-                    ("the result of get", "cart", replica.get("cart")),
-                    ("the result of get", "unknown", replica.get("unknown")),
-                ]:
-                    before = contents(replica.get(key))
-                    entry.siblings["Z", 9], entry.context["Z"] = "jam", 9
-                    expect(
-                        f"get({key!r}) after the caller modifies {what}",
-                        contents(replica.get(key)),
-                        before,
-                    )
+        # Each side can be empty, behind, equal, ahead or concurrent, with or without siblings.
+        entries = [Entry(), Entry({}, {"B": 1}), Entry({("C", 1): "eggs"}, {"C": 1})]
+        entries += [Entry({("B", n): "milk"}, {"B": n}) for n in (1, 2)]
+        for stored, sent, method in product([None, *entries], entries, ["put", "delete", "merge"]):
+            replica, message, steps = Replica("A"), deepcopy(sent), ""
+            if stored is not None:
+                replica.merge("cart", deepcopy(stored))
+                steps = f"A.merge('cart', {stored})\n"
+            seen = message.context
+            args = {"put": ["tea", seen], "delete": [seen], "merge": [message]}[method]
+            steps += f"A.{method}{('cart', *args)}\n"
+            getattr(replica, method)("cart", *args)
+            expect(f"{steps}the caller's siblings and context", contents(message), contents(sent))
+            for what, key, entry in [
+                ("that argument", "cart", message),
+                ("the result of get", "cart", replica.get("cart")),
+                ("the result of get", "unknown", replica.get("unknown")),
+            ]:
+                before = contents(replica.get(key))
+                entry.siblings["Z", 9], entry.context["Z"] = "jam", 9
+                expect(
+                    f"{steps}A.get({key!r}) after the caller modifies {what}",
+                    contents(replica.get(key)),
+                    before,
+                )
 
     def test_random_scripts_match_the_model(self):
         names = ["n1", "n10", "n2"]

@@ -184,6 +184,16 @@ class Tests(TestCase):
             expected = before | {"traceparent": f"00-{trace}-{SPAN}-{flags}"}
             expect(f"inject({before}) in {context}", headers, expected)
 
+    def test_tracers_share_the_active_span(self):
+        app, library, headers = Service(), Service(), {}
+        library.new_span_id = lambda: 7
+        with app.span("checkout"), library.span("GET"):
+            inject(headers)
+        what = "one tracer starts span 1, and another starts span 7 inside it\n"
+        expect(what + "the parent of span 7", [it.parent_id for it in library.export()], [1])
+        expected = {"traceparent": f"00-{1001:032x}-{7:016x}-01"}
+        expect(what + "the headers after inject in span 7", headers, expected)
+
     def test_extract_reads_the_ids_and_the_sampled_bit(self):
         for flags, trace in product(range(256), [TRACE, "0" * 31 + "1"]):
             sent = {"accept": "*/*", "traceparent": f"00-{trace}-{SPAN}-{flags:02x}"}
