@@ -60,7 +60,10 @@ class Network:
     def tick(self):
         self.calls += 1
         if self.calls > 5_000:
-            raise Rejected("transfer is still running after 5,000 socket and clock calls")
+            raise Rejected(
+                "transfer is still running after 5,000 socket and clock calls\n"
+                "Does it poll, ignore a valid ACK, or catch an error other than a timeout?"
+            )
         self.now += 1 / 1024
 
     def clock(self):

@@ -10,7 +10,7 @@ from practice import TestCase, expect, fresh
 ME, OTHER = 1001, 1002
 ANN = User(ME, "north")
 MISSING, DENIED = "raises NotFound", "raises Forbidden"
-NAMES = ["a.txt", "scans/1.png", "v1..2.txt", "..notes", "old../b.txt"]
+NAMES = ["a.txt", "scans/1.png", "v1..2.txt", "..notes", "old../b.txt", "Büro 5 m².pdf"]
 FILES = [f"/files/7/{name}" for name in NAMES] + ["/files/8/a.txt", "/files/70/a.txt", "/keys/app"]
 
 

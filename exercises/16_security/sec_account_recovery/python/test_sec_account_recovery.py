@@ -57,8 +57,9 @@ class Tests(TestCase):
     def test_the_owner_can_still_reset_a_password(self):
         token = self.token()
         self.backend.sessions["laptop"] = ANN
-        for guess in ("", "é", token[:-1], token + "x"):
+        for guess in ("", token[:-1], token + "x"):
             self.redeem("a wrong token", guess, works=False)
+        self.redeem("the token with é appended", token + "é", works=False)
         self.redeem("the token from the email", token, works=True)
 
     def test_the_response_does_not_reveal_who_has_an_account(self):

@@ -12,6 +12,7 @@ OTHERS = [
     APP[:-1],
     f"{APP}/",
     APP.upper(),
+    f"{APP}é",
     "http://app.example.com",
     "https://x.app.example.com",
     "https://appxexample.com",
@@ -86,7 +87,7 @@ class Tests(TestCase):
                 exchange.expect_cors(None)
 
     def test_a_forged_request_never_reaches_the_handler(self):
-        tokens = [None, "guess", "", TOKEN[:-1], TOKEN + "x", TOKEN.lower(), "é"]
+        tokens = [None, "guess", "", TOKEN[:-1], TOKEN + "x", TOKEN.lower(), TOKEN + "é"]
         kinds = [None, "text/plain; x=json", "application/json"]
         for origin, kind, method, token in product([EVIL, APP, None], kinds, UNSAFE, tokens):
             Exchange(method, origin=origin, content_type=kind, x_csrf_token=token).expect_status(

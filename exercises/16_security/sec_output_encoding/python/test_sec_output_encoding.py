@@ -20,6 +20,7 @@ VALUES = [
     "a&page=9#top",
     "C++ 100%25",
     " Zoë 李 ",
+    "5 m² 🙂",
     "\\u003c \\< {name}",
     "",
 ]
@@ -77,6 +78,8 @@ class Tests(TestCase):
             "//a.example",
             "https:a",
             "mailtox:a",
+            "httpſ://a.example",  # Unicode case rules turn ſ into S and ı into I.
+            "maılto:a@a.example",
             "http",
             "",
         ]

@@ -114,7 +114,7 @@ class Tests(TestCase):
             FakeNetwork().check(url, b"png", f"{url} at {CDN}")
 
     def test_rejects_bad_urls_before_any_network_call(self):
-        for url in [*BAD_URLS, "//pics.example/", "pics.example", "http:///a", ""]:
+        for url in [*BAD_URLS, "//pics.example/", "pics.example", "http:///a", "httpſ://a/", ""]:
             network = FakeNetwork()
             network.check(url, BLOCKED)
             expect(f"fetch({url!r}): the DNS lookups", network.lookups, [])

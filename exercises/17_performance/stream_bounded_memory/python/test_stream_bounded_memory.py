@@ -81,6 +81,11 @@ class Tests(TestCase):
             check(b"0,a," + (b"7" + end).rjust(196, b"0"), [Summary(0, 7, ["a"])])
             check(b"0,a," + (b"7" + end).rjust(197, b"0"), ["raises BadLine(1)"])
 
+    def test_the_line_limit_counts_bytes_not_characters(self):
+        name = "é" * 97
+        check(f"0,{name},10\n".encode(), [Summary(0, 10, [name])])
+        check(f"0,{name},100\n".encode(), ["raises BadLine(1)"])
+
     def test_yields_each_minute_as_soon_as_it_is_complete(self):
         data = b"000,a,1\n060,a,1\n061,a,1\n120,a,1\n121,a,1\n"
         pipe = Pipe(data, chunk=8)
