@@ -29,9 +29,12 @@ pub fn order(course: &Course) -> Vec<Finding> {
                 Finding::new(Rule::Terms, place, what)
             };
             let path = section.chapter_path(topic);
-            // A chapter that has no exercises at all is optional reading, and one whose core
+            // A chapter that has no exercises at all is optional reading, and one whose
             // exercises are left out stays on the roadmap.
-            if exercises.is_empty() && section.core.is_empty() && !section.deeper.is_empty() {
+            let mut left_out = roadmap.blocks().flat_map(|block| &block.except);
+            let is_reading =
+                section.deeper.is_empty() || left_out.any(|it| section.deeper.contains(it));
+            if exercises.is_empty() && section.core.is_empty() && !is_reading {
                 let what = format!(
                     "no exercise on the \"{}\" roadmap leads to this chapter",
                     roadmap.name
