@@ -1,6 +1,6 @@
 //! The tests' WebSocket client.
 
-use socketbed::{Client, Parsed, Server, show};
+use socketbed::{Client, Parsed, ReadError, Server, patience, show};
 
 pub const FIN: u8 = 0x80;
 pub const CONTINUATION: u8 = 0;
@@ -157,6 +157,29 @@ impl WebSocket {
             None => self.fail(&what, "no code".into()),
         }
         self.tcp.read_to_end();
+    }
+
+    /// Closing a socket with unread input resets it, which can destroy the close frame.
+    #[track_caller]
+    pub fn expect_close_or_reset(&mut self, code: u16, cause: &str) {
+        let after_pings = |bytes: &[u8]| {
+            let mut end = 0;
+            while let Some((frame, length)) = parse_frame(&bytes[end..])? {
+                end += length;
+                if frame.0 != FIN | PING {
+                    return Ok(Some((frame, end)));
+                }
+            }
+            Ok(None)
+        };
+        match self.tcp.try_read_with(patience(), after_pings) {
+            Ok((first, payload))
+                if first == FIN | CLOSE && payload.starts_with(&code.to_be_bytes()) => {}
+            Err(ReadError::Closed) => {}
+            _ => self
+                .tcp
+                .fail(&format!("expected close code {code} after {cause}")),
+        }
     }
 
     #[track_caller]

@@ -345,18 +345,8 @@ fn a_long_frame_is_rejected_without_waiting_for_its_end() {
     ] {
         let mut ann = join(&server, "ann", &mut bob);
         ann.tcp.send(bytes);
-        // Closing a socket with unread input resets it, which can destroy the close frame.
-        let is_rejected = |bytes: &[u8]| match bytes {
-            [0x88, _, 0x03, 0xf1, ..] => Ok(Some(((), 4))),
-            [0x88, _, _, _, ..] => Err("another code".into()),
-            _ => Ok(None),
-        };
-        match ann.tcp.try_read_with(socketbed::patience(), is_rejected) {
-            Ok(()) | Err(socketbed::ReadError::Closed) => drop(ann),
-            Err(_) => ann
-                .tcp
-                .fail("expected close code 1009 after more than 9,999 bytes"),
-        }
+        ann.expect_close_or_reset(1009, "more than 9,999 bytes");
+        drop(ann);
         bob.expect("* ann left\n");
     }
 }
