@@ -272,6 +272,11 @@ fn every_request_refills_the_budget_up_to_its_maximum() {
         }
         expect_calls(&gateway, "/orders", &[3, 1]);
     }
+    let put = || request("PUT", "/orders");
+    gateway.forward(&put().chunked(b"{}"));
+    gateway.forward(&put().body(vec![b'x'; 65_537]));
+    gateway.note("Streamed requests add to the budget too, so the next request completes a token.");
+    expect_calls(&gateway, "/orders", &[2]);
 }
 
 #[test]

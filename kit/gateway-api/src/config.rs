@@ -71,3 +71,29 @@ pub(crate) fn command(path: &Path) -> Command {
     command.env("GATEWAY_CONFIG", path);
     command
 }
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    /// Runs itself again with proxy variables, and with `env` as the gateway.
+    #[test]
+    fn proxy_variables_do_not_reach_the_gateway() {
+        if env::var_os("BACKLINGS_PROJECT_START").is_some() {
+            command(Path::new("gateway.json")).status().unwrap();
+            return;
+        }
+        let names = ["http_proxy", "HTTPS_PROXY", "All_Proxy", "no_proxy"];
+        let output = Command::new(env::current_exe().unwrap())
+            .arg("proxy_variables_do_not_reach_the_gateway")
+            .env_clear()
+            .env("BACKLINGS_PROJECT_DIR", ".")
+            .env("BACKLINGS_PROJECT_START", "/usr/bin/env")
+            .envs(names.map(|name| (name, "inherited")))
+            .output()
+            .unwrap();
+        let variables = String::from_utf8(output.stdout).unwrap();
+        assert!(variables.contains("NO_PROXY=127.0.0.1"), "{variables}");
+        assert!(!variables.contains("inherited"), "{variables}");
+    }
+}

@@ -52,7 +52,7 @@ pub(crate) fn repeat_if_possible() {
     let [_, long, longer, longest] = INTERVALS_MS;
     let last = if HAS_FAILED.load(Ordering::Relaxed) {
         long
-    } else if IS_OVERLOADED.load(Ordering::Relaxed) {
+    } else if is_overloaded() {
         longest
     } else {
         longer
@@ -60,6 +60,10 @@ pub(crate) fn repeat_if_possible() {
     if CURRENT_MS.get().is_some_and(|ms| ms < last) {
         panic::resume_unwind(Box::new(Repeat));
     }
+}
+
+pub(crate) fn is_overloaded() -> bool {
+    IS_OVERLOADED.load(Ordering::Relaxed)
 }
 
 pub(crate) fn record_start(duration: Duration) {

@@ -7,6 +7,8 @@ use std::time::Duration;
 use blackbox::wire::http::Headers;
 use socketbed::patience;
 
+use crate::interval::is_overloaded;
+
 /// The header of a body whose length isn't known in advance.
 pub const CHUNKED: (&str, &str) = ("Transfer-Encoding", "chunked");
 
@@ -15,6 +17,9 @@ pub const LARGE: usize = 256 * 1024;
 
 /// More than the socket buffers of two connections can hold.
 const FLOOD_BYTES: usize = 128 * 1024 * 1024;
+
+/// More than those buffers usually hold.
+const USUAL_BUFFER_BYTES: usize = 16 * 1024 * 1024;
 
 /// A call or a response that the gateway has sent.
 #[derive(Clone, Debug, Default)]
@@ -71,8 +76,11 @@ pub(crate) fn write(mut stream: &TcpStream, bytes: &[u8]) {
 /// Writes chunks, and returns whether the gateway stopped accepting them at some point.
 pub(crate) fn flood(mut stream: &TcpStream) -> bool {
     let chunk = chunk(&vec![b'x'; LARGE]);
-    stream
-        .set_write_timeout(Some(Duration::from_millis(100)))
-        .ok();
-    (0..FLOOD_BYTES / LARGE).any(|_| stream.write_all(&chunk).is_err())
+    (0..FLOOD_BYTES).step_by(LARGE).any(|sent| {
+        // A gateway that is collecting garbage or waiting for the CPU also stops reading, but briefly.
+        let is_doubtful = sent > USUAL_BUFFER_BYTES || is_overloaded();
+        let pause = Duration::from_millis(if is_doubtful { 1000 } else { 100 });
+        stream.set_write_timeout(Some(pause)).ok();
+        stream.write_all(&chunk).is_err()
+    })
 }
