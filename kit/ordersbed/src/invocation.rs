@@ -81,14 +81,29 @@ impl Shop {
             .map(|it| list(&it["batchItemFailures"]).len())
         {
             Ok(0) => {}
-            Ok(count) => self.trace.add(&format!(
-                "  {function} reports {count} of its records as failed"
-            )),
+            Ok(count) => {
+                self.trace.add(&format!(
+                    "  {function} reports {count} of its records as failed"
+                ));
+                if self.ignores_item_failures(*function) {
+                    self.trace.add(
+                        "  Lambda ignores the report: the mapping lacks ReportBatchItemFailures",
+                    );
+                }
+            }
             Err(error) => self
                 .trace
                 .add_detailed(&format!("  {function} fails: {error}"), error.to_string()),
         }
         result
+    }
+
+    fn ignores_item_failures(&self, function: Function) -> bool {
+        let input = json!({"FunctionName": function.name()});
+        let output = self.aws.lambda("ListEventSourceMappings", input);
+        list(&output.unwrap_or_default()["EventSourceMappings"])
+            .iter()
+            .any(|mapping| list(&mapping["FunctionResponseTypes"]).is_empty())
     }
 }
 

@@ -55,6 +55,8 @@ impl Trace {
     /// Prints the calls around the first fault and before the failure, and saves all of them.
     pub(crate) fn report(&self) {
         let (entries, log) = (self.entries.borrow(), self.log.borrow());
+        let (period, repeats) = final_retries(&entries).unwrap_or_default();
+        let entries = &entries[..entries.len() - period * repeats];
         let fault = entries.iter().position(|entry| entry.line.starts_with('!'));
         let is_shown = |index: usize| {
             index + LAST_LINES >= entries.len()
@@ -70,6 +72,9 @@ impl Trace {
             } else if is_shown(index + 1) {
                 println!("  ...");
             }
+        }
+        if repeats > 0 {
+            println!("  (the last {period} lines repeat {repeats} more times)");
         }
         if !log.is_empty() {
             println!("The end of your program's output:");
@@ -111,6 +116,18 @@ impl Trace {
             .ok()?;
         Some(replay::shell_path(&path))
     }
+}
+
+/// Finds identical retries at the end of a trace, which would push their cause out of view. Returns
+/// the number of lines in one attempt, and the number of attempts after the first.
+fn final_retries(entries: &[Entry]) -> Option<(usize, usize)> {
+    let lines = Vec::from_iter(entries.iter().map(|entry| &entry.line));
+    (2..=LAST_LINES).find_map(|period| {
+        let mut attempts = lines.rchunks_exact(period);
+        let last = attempts.next()?;
+        let repeats = attempts.take_while(|attempt| *attempt == last).count();
+        (repeats > 1).then_some((period, repeats))
+    })
 }
 
 fn shorten(line: &str) -> String {
