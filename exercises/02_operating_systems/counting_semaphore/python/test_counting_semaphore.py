@@ -133,6 +133,18 @@ class Tests(TestCase):
         )
         expect("the permits available afterward", take_all(semaphore), 2)
 
+    @schedules(1)
+    def test_any_exception_releases_the_permit(self):
+        for error in (SystemExit, Closed, ValueError):
+            semaphore = Semaphore(1)
+            with self.assertRaises(error), semaphore:
+                raise error
+            expect(
+                f"the permits after a with block raises {error.__name__}",
+                take_all(semaphore),
+                1,
+            )
+
     @schedules(8)
     def test_close_rejects_waiting_and_new_callers(self):
         for n in (0, 1):

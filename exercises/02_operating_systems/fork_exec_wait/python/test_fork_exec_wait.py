@@ -153,9 +153,17 @@ class Processes(unittest.TestCase):
 
     def test_a_failed_spawn_reaps_its_own_child(self):
         other = self.start(["/bin/sh", "-c", "exit 3"])
-        for argv, cwd, _, _ in FAILURES:
-            self.failure(argv, cwd)
-            expect(f"{argv} in {cwd!r} leaves a zombie", any(map(reap, self.children[1:])), False)
+        for argv, cwd, call, number in FAILURES:
+            expect(
+                f"the SpawnError for {argv} in {cwd!r}",
+                self.failure(argv, cwd),
+                (call, number),
+            )
+            expect(
+                f"{argv} in {cwd!r} leaves a zombie",
+                any(map(reap, self.children[1:])),
+                False,
+            )
         expect("an earlier child that ran 'exit 3'", wait(other), Exited(3))
 
     def test_leaks_no_file_descriptors(self):

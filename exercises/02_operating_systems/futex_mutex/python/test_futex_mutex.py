@@ -111,6 +111,16 @@ class Tests(TestCase):
                 expect("the threads left asleep on a free lock", len(section.futex._sleepers), 0)
 
     @schedules(1)
+    def test_no_wakeup_is_lost_when_the_owner_locks_again(self):
+        def relock(section):
+            section.mutex.unlock()
+            section.visit(rivals=1)
+
+        for race in races():
+            section = locked(waiters=0)
+            race(section.visit, partial(relock, section))
+
+    @schedules(1)
     def test_two_racing_calls_to_lock_take_turns(self):
         for race in races():
             visit = partial(CriticalSection().visit, rivals=1)

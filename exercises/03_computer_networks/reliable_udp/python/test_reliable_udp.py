@@ -1,4 +1,5 @@
 import heapq
+import itertools
 import math
 import socket
 
@@ -186,14 +187,22 @@ class Tests(TestCase):
             expect("transfer polls with short timeouts", network.timeouts > 6, False)
 
     def test_transfer_lets_socket_errors_propagate(self):
-        def refuse(argument):
-            raise ConnectionRefusedError
+        def fail_once(method, number, error):
+            calls = itertools.count(1)
 
-        for name in ("send", "recv"):
-            network = Network()
-            setattr(network, name, refuse)
-            with self.assertRaises(ConnectionRefusedError):
-                network.run(1, 1)
+            def call(argument):
+                if next(calls) == number:
+                    raise error
+                return method(argument)
+
+            return call
+
+        errors = ConnectionRefusedError, OSError
+        for name, number, error in itertools.product(["send", "recv"], [1, 2, 3], errors):
+            network = Network(lambda: [6])  # The ACKs are late, so each packet is retransmitted.
+            setattr(network, name, fail_once(getattr(network, name), number, error))
+            with self.assertRaises(error, msg=f"transfer hid the error from {name} call {number}"):
+                network.run(2, 1)
 
     def test_transfer_delivers_once_and_in_order_on_a_bad_network(self):
         for rng, count in cases(100, 30):

@@ -11,7 +11,8 @@ ME, OTHER = 1001, 1002
 ANN = User(ME, "north")
 MISSING, DENIED = "raises NotFound", "raises Forbidden"
 NAMES = ["a.txt", "scans/1.png", "v1..2.txt", "..notes", "old../b.txt", "Büro 5 m².pdf"]
-FILES = [f"/files/7/{name}" for name in NAMES] + ["/files/8/a.txt", "/files/70/a.txt", "/keys/app"]
+OUTSIDE = ["/keys/app", "/files/8/a.txt", "/files/70/a.txt", "/old/files/7/a.txt", "/FILES/7/a.txt"]
+FILES = [f"/files/7/{name}" for name in NAMES] + OUTSIDE
 
 
 def read_file(path):
@@ -133,7 +134,8 @@ class Tests(TestCase):
 
     def test_a_path_cannot_leave_the_documents_directory(self):
         for name in (
-            "/keys/app",
+            *OUTSIDE,
+            *(f"../..{path}" for path in OUTSIDE),
             "....//8/a.txt",
             "../8/a.txt",
             "scans/../../8/a.txt",

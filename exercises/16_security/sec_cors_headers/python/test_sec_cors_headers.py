@@ -21,7 +21,7 @@ OTHERS = [
     "",
     None,
 ]
-TOKEN, UNSAFE = "k3Vq9", ["POST", "PUT", "PATCH", "DELETE", "PURGE"]
+TOKEN, UNSAFE = "k3Vq9", ["POST", "PUT", "PATCH", "DELETE", "TRACE", "CONNECT", "PURGE"]
 PREFLIGHT, GRANTS = {"access_control_request_method": "DELETE"}, dict(PREFLIGHT_HEADERS)
 
 
@@ -105,8 +105,15 @@ class Tests(TestCase):
                 exchange.expect_cors(origin)
 
     def test_a_preflight_grants_access_only_to_allowed_origins(self):
-        for origin in (APP, ADMIN, *filter(None, OTHERS)):
-            exchange = Exchange("OPTIONS", session=None, origin=origin, **PREFLIGHT)
+        for origin, method in product([APP, ADMIN, *OTHERS], ["DELETE", ""]):
+            if origin is None:
+                continue
+            exchange = Exchange(
+                "OPTIONS",
+                session=None,
+                origin=origin,
+                access_control_request_method=method,
+            )
             exchange.expect_status(204, handled=False)
             exchange.expect_cors(None if origin in OTHERS else origin, GRANTS)
 
