@@ -1,6 +1,6 @@
 mod statements;
 
-use blackbox::{Database, Request, Response, Service, Value, json};
+use blackbox::{Database, Launch, Request, Response, Service, Value, json};
 use conduit_api::{Authenticate, User, create_article, create_comment, register, user_update};
 use statements::{Traced, logged};
 
@@ -86,6 +86,11 @@ impl Site {
         create_comment(&service, &bob, &three, "Why?");
         create_comment(&service, &alice, &slug, "Thanks");
         create_comment(&service, &carol, &slug, "Bye");
+        // An edit doesn't make an article newer.
+        let edit = service.put(&format!("/api/articles/{slug}")).by(&alice);
+        edit.json(json!({"article": {"body": "Edited"}}))
+            .send()
+            .expect_status(200);
         let follow = service.post(&format!("/api/profiles/{}/follow", alice.username));
         follow.by(&carol).send().expect_status(200);
         Self {
@@ -375,7 +380,7 @@ fn only_the_author_can_delete_an_article() {
 }
 
 /// Returns several ways to write a query that has the `fields` of an article at depth 6.
-fn deep_queries(fields: &str) -> [(&'static str, String); 4] {
+fn deep_queries(fields: &str) -> [(&'static str, String); 5] {
     let inner = format!("author {{ articles {{ {fields} }} }}");
     let around = |it: &str| format!("articles(limit: 1) {{ author {{ articles {{ {it} }} }} }}");
     let inline = around(&format!("... on Article {{ {inner} }}"));
@@ -387,6 +392,13 @@ fn deep_queries(fields: &str) -> [(&'static str, String); 4] {
         (
             " in named fragments",
             format!("{{ {} }} {fragments}", around("...A")),
+        ),
+        (
+            " in a fragment's second use",
+            format!(
+                "{{ a: articles(limit: 1) {{ ...A }} {} }} {fragments}",
+                around("...A")
+            ),
         ),
         (
             " between shallow fields",
@@ -427,13 +439,16 @@ fn the_maximum_depth_is_6() {
 #[test]
 fn sql_is_logged_only_on_request() {
     if !Database::is_provided() {
-        let service = Service::shared();
-        let (response, statements) =
-            logged(&service, query(&service, None, "{ articles { title } }"));
-        response.expect(
-            statements.is_empty(),
-            "expected no SQL in the log without LOG_SQL",
-        );
+        let expect_no_sql = |service: &Service, when: &str| {
+            let (response, statements) =
+                logged(service, query(service, None, "{ articles { title } }"));
+            response.expect(
+                statements.is_empty(),
+                &format!("expected no SQL in the log {when}"),
+            );
+        };
+        expect_no_sql(&Service::shared(), "without LOG_SQL");
+        expect_no_sql(&Launch::new().env("LOG_SQL", "0").start(), "with LOG_SQL=0");
     }
     let traced = Traced::start();
     let service = &traced.service;
@@ -460,13 +475,15 @@ fn sql_does_not_run_for_a_query_that_is_too_deep() {
     traced.expect(request("{ articles { title } }"), "SELECT");
     // A driver may run statements of its own for every request.
     let baseline = traced.send(request("{ __typename }"), "SELECT").1.len();
-    let deep = request(&deep_queries("comments { body }")[0].1);
-    let (response, statements) = traced.send(deep.about("with depth 7"), "SELECT");
-    expect_rejected(&response);
-    response.expect(
-        statements.len() <= baseline,
-        "expected a rejection before any resolver runs a SELECT",
-    );
+    for (how, text) in deep_queries("comments { body }") {
+        let deep = request(&text).about(&format!("with depth 7{how}"));
+        let (response, statements) = traced.send(deep, "SELECT");
+        expect_rejected(&response);
+        response.expect(
+            statements.len() <= baseline,
+            "expected a rejection before any resolver runs a SELECT",
+        );
+    }
 }
 
 #[test]
