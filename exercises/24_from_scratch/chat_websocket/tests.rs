@@ -276,6 +276,20 @@ fn a_ping_gets_a_pong_even_between_fragments() {
         guest.tcp.send(next);
     }
     guest.expect("hi!");
+
+    // Pings don't add up to a long message. The text stays short, because Python's `websockets`
+    // rejects a ping that is larger than the rest of the limit.
+    guest.tcp.send(frame(TEXT, "still"));
+    for _ in 0..81 {
+        guest.tcp.send(frame(FIN | PING, [b'p'; 125]));
+        guest.expect_payload(
+            "the pong (pings aren't part of a message)",
+            PONG,
+            &[b'p'; 125],
+        );
+    }
+    guest.tcp.send(frame(FIN | CONTINUATION, " here"));
+    guest.expect("still here");
 }
 
 #[test]
