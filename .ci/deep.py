@@ -80,7 +80,7 @@ CHAPTERS = tuple(
 )
 SHARED_CODE = (
     *("src/*", "crates/*", "kit/*", "build.rs", "Cargo.*", "info.toml", ".ci/*"),
-    *("tests/common/*", "tests/project/stages.rs"),
+    *("tests/common/*", "tests/repository/stages.rs"),
 )
 # A change to these can make another exercise's record stale.
 SHARED_INPUTS = ("kit/*", "info.toml", "exercises/*", "solutions/*", "crates/*/fingerprint/*")
@@ -137,7 +137,7 @@ OPTIONAL = (
     Check(
         "deep_samples",
         200,
-        paths=(*CHAPTERS, "*/conduit_health/starter/*", "tests/project/samples*"),
+        paths=(*CHAPTERS, "*/conduit_health/starter/*", "tests/repository/samples*"),
     ),
     Check(
         "deep_cross",
@@ -156,7 +156,7 @@ OPTIONAL = (
         "deep_respd_matches_redis",
         30,
         ("respd",),
-        paths=("kit/respd-api/*", "exercises/*/respd_*/tests.rs", "tests/project/respd.rs"),
+        paths=("kit/respd-api/*", "exercises/*/respd_*/tests.rs", "tests/repository/respd.rs"),
         nearby=("kit/socketbed/*",),
     ),
     Check(
@@ -167,14 +167,14 @@ OPTIONAL = (
             "kit/gateway-api/*",
             "exercises/24_from_scratch/gateway_*/tests.rs",
             "tests/common/nginx_gateway.py",
-            "tests/project/gateway.rs",
+            "tests/repository/gateway.rs",
         ),
     ),
     Check(
         "deep_sql_matches_postgres",
         40,
         ("sql",),
-        paths=("kit/sqlcheck/*", "*/sql_first_select/shop.sql", "tests/project/sql.rs"),
+        paths=("kit/sqlcheck/*", "*/sql_first_select/shop.sql", "tests/repository/sql.rs"),
     ),
     Check("deep_flask_sample", 90, ("production",), paths=(PYTHON_REFERENCE,)),
     Check("deep_projects_pass_in_python", 150, paths=(*PROJECTS, PYTHON_REFERENCE)),
@@ -209,7 +209,7 @@ OPTIONAL = (
     Check("deep_typed_text", 300, paths=("kit/learner-files/*", "tests/*/typed_files/*")),
     Check("deep_flask_build", 90, paths=("exercises/22_*/python.diff", "tests/*/flask.rs")),
     Check("deep_production", 400, paths=PROJECTS),
-    Check("deep_variant", 400, paths=("tests/project/variants/*", "exercises/22_conduit/*/*")),
+    Check("deep_variant", 400, paths=("tests/repository/variants/*", "exercises/22_conduit/*/*")),
     Check(
         "deep_browser",
         200,
@@ -241,8 +241,8 @@ def kit_checks() -> list[Check]:
     workspace = tomllib.loads((ROOT / "Cargo.toml").read_text("utf-8"))["workspace"]
     crates = tuple(f"{path}/*" for path in workspace["exclude"] if path.startswith("kit/"))
     return [
-        Check("deep_registry_kit", 180, paths=(*crates, "tests/project/kit.rs", "*/lint.sh")),
-        Check("deep_book_crate", 120, paths=("kit/book/*", "tests/project/kit.rs")),
+        Check("deep_registry_kit", 180, paths=(*crates, "tests/repository/kit.rs", "*/lint.sh")),
+        Check("deep_book_crate", 120, paths=("kit/book/*", "tests/repository/kit.rs")),
     ]
 
 

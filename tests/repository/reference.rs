@@ -51,7 +51,7 @@ fn the_reference_trees_match_the_stages() {
         assert!(
             paths.is_empty(),
             "these files differ from the stages' diffs: {paths:#?}\nRegenerate them with \
-             `{UPDATE}=1 cargo test --test project reference_trees`."
+             `{UPDATE}=1 cargo test --test repository reference_trees`."
         );
         return;
     }

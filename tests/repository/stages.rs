@@ -61,7 +61,7 @@ fn assert_variant_passes(name: &str) {
 /// Applies the diffs in `variants/STAGE` to the stage's solution, in the order of their names.
 fn variant(course: &Course, stage: &Exercise) -> Vec<File> {
     let mut paths = BTreeSet::new();
-    let dir = format!("tests/project/variants/{}", stage.name);
+    let dir = format!("tests/repository/variants/{}", stage.name);
     files(&dir, &mut paths);
     let mut answer = course.solution(stage).unwrap();
     for path in paths {

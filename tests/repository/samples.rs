@@ -5,6 +5,6 @@ use crate::run;
 #[test]
 #[ignore = "deep tier"]
 fn deep_samples_in_the_chapters_compile() {
-    let script = "tests/project/samples.py";
+    let script = "tests/repository/samples.py";
     run("python3", &[script, "python", "go", "rust"]);
 }
