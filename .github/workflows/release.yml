@@ -1,6 +1,6 @@
 # Pushing a tag such as v1.2.3 runs the tests, builds an archive and a wheel for each system and attaches them to a
 # draft release. Starting the workflow by hand on a branch stops after the builds. Only Linux has to pass: a macOS or Windows
-# binary that fails its smoke test is left out.
+# binary that fails its smoke test is left out. docs/releasing.md has the steps of a release.
 name: Release
 
 on:
