@@ -67,7 +67,7 @@ impl Timeline {
             let gap = format!("{:10}({} more events)\n", "", middle.len());
             rows.splice(middle, [gap]);
         }
-        format!("Timeline of {operation}:\n{}", rows.concat())
+        format!("Timeline of {}:\n{}", escape(operation), rows.concat())
     }
 
     /// Prints the timeline of `operation`, and fails the test with the log of `service`. `message`
@@ -89,6 +89,19 @@ impl Timeline {
     fn lock(&self) -> MutexGuard<'_, Vec<Event>> {
         lock(&self.0)
     }
+}
+
+/// Escapes control characters, because an operation can be named after a deliberately invalid ID.
+fn escape(text: &str) -> String {
+    let mut escaped = String::new();
+    for character in text.chars() {
+        if character.is_control() {
+            escaped.extend(character.escape_debug());
+        } else {
+            escaped.push(character);
+        }
+    }
+    escaped
 }
 
 /// Fits `text` on one row. It may come from the service, so control characters are replaced.
@@ -117,6 +130,16 @@ mod tests {
         assert_eq!(
             timeline.describe("order 1"),
             "Timeline of order 1:\n    0 ms  placed\n    5 ms  worker killed\n   20 ms  paid\n"
+        );
+    }
+
+    #[test]
+    fn control_characters_in_the_operation_are_escaped() {
+        let timeline = Timeline::new();
+        timeline.record("order \"é\0\"", "placed");
+        assert_eq!(
+            timeline.describe("order \"é\0\""),
+            "Timeline of order \"é\\0\":\n    0 ms  placed\n"
         );
     }
 
