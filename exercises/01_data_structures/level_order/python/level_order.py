@@ -1,4 +1,4 @@
-"""Binary Tree Level Order Traversal
+"""Binary tree level order traversal
 
 A forum displays a thread by depth: first the post, then its replies, then the replies to those.
 Group the values of a binary tree by their distance from the root.

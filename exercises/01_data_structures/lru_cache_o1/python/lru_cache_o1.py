@@ -1,4 +1,4 @@
-"""LRU Cache
+"""LRU cache with O(1) operations
 
 A service caches query results in memory, up to `capacity` entries. When the cache is full,
 inserting a new key evicts the least recently used (LRU) entry. Implement `LRUCache`.

@@ -8,7 +8,8 @@
 // go tool pprof cpu.pprof
 // ```
 //
-// At the prompt, enter `top -cum` and `list Invoices`. Fix the most expensive line, and profile again.
+// At the prompt, enter `top -cum` and `list Invoices`. After you fix the most expensive line,
+// profile again.
 //
 // 1. `Invoices` must return the same results as it does now, in the same order.
 // 2. It must log the same records with the same attributes, at every log level.

@@ -6,8 +6,8 @@ profiles it with cProfile. Run it in this directory, first with 4,000 orders and
 
     python3 quadratic_hunt.py 4000
 
-Look for the functions whose `cumtime` roughly quadruples. Write a faster version of the worst one,
-and profile again, because one bottleneck can hide the next.
+Look for the functions whose `cumtime` roughly quadruples. After you fix the worst one, profile
+again, because one bottleneck can hide the next.
 
 1. `build_report` returns the same results as it does now, in the same order.
 2. It doesn't modify its input.

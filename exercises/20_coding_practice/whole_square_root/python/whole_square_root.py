@@ -1,4 +1,4 @@
-"""Sqrt(x)
+"""Sqrt(x): integer square root
 
 A map server arranges `x` tiles in a square grid and needs the largest possible side length. Return
 the square root of `x`, rounded down.
