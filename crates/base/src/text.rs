@@ -1,5 +1,5 @@
-//! Measures and wraps text that may contain colors and wide characters, and formats counts and
-//! durations.
+//! Measures, wraps and escapes text that may contain colors and wide characters, and formats counts
+//! and durations.
 
 use console::AnsiCodeIterator;
 
@@ -18,6 +18,18 @@ pub fn pad(text: &str, columns: usize) -> String {
 pub fn pad_left(text: &str, columns: usize) -> String {
     let missing = columns.saturating_sub(width(text));
     format!("{:missing$}{text}", "")
+}
+
+/// Escapes plain text, such as `Option<T>`, for use within one line of Markdown.
+pub fn escape_markdown(text: &str) -> String {
+    let mut escaped = String::new();
+    for each in text.chars() {
+        if "\\`*_~[]<&#".contains(each) {
+            escaped.push('\\');
+        }
+        escaped.push(if each.is_control() { ' ' } else { each });
+    }
+    escaped
 }
 
 /// Word-wraps a paragraph. The first line is prefixed with `first` and the others with `rest`.
@@ -172,6 +184,12 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
+
+    #[test]
+    fn escaped_markdown_has_no_markup_and_stays_on_one_line() {
+        let escaped = escape_markdown("[a](b) *c*\n`Vec<T>` &amp; C#, v1.2");
+        assert_eq!(escaped, r"\[a\](b) \*c\* \`Vec\<T>\` \&amp; C\#, v1.2");
+    }
 
     #[test]
     fn wrapping_breaks_at_spaces_and_indents() {

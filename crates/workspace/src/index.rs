@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::fmt::Write as _;
 
 use backlings_base::fs_util::{entries, save};
-use backlings_base::text::capitalized;
+use backlings_base::text::{capitalized, escape_markdown};
 use backlings_course::{Block, Course, Exercise, File};
 use backlings_progress::Progress;
 
@@ -55,7 +55,7 @@ fn index(course: &Course, progress: &Progress) -> String {
     let mut text = format!(
         "{GENERATED}\n\n# Your roadmap: {}\n\nRun `backlings` to continue where you left off, or \
          `backlings watch NAME` to go to an exercise.\n`backlings list` shows which ones are done.\n",
-        escape(&progress.roadmap)
+        escape_markdown(&progress.roadmap)
     );
     let mut weeks = HashMap::new();
     for block in backlings_study::blocks(course, progress, &progress.roadmap) {
@@ -78,7 +78,7 @@ fn index(course: &Course, progress: &Progress) -> String {
     for (number, exercise) in (1..).zip(backlings_study::roadmap_exercises(course, progress)) {
         let heading = heading(exercise);
         if previous.replace(heading) != Some(heading) {
-            let _ = write!(text, "\n## {}\n\n", escape(heading));
+            let _ = write!(text, "\n## {}\n\n", escape_markdown(heading));
         }
         let title = link(&exercise.title, &exercise.main_path());
         let _ = write!(text, "{number}. {title} (`{}`)", exercise.name);
@@ -92,12 +92,5 @@ fn index(course: &Course, progress: &Progress) -> String {
 }
 
 fn link(text: &str, path: &str) -> String {
-    format!("[{}]({})", escape(text), path.replace(' ', "%20"))
-}
-
-/// Keeps a title such as `Option<T>` from being read as Markdown.
-fn escape(text: &str) -> String {
-    let special = ['\\', '[', ']', '<', '*', '_', '`', '&'];
-    let escape = |text: String, it| text.replace(it, &format!("\\{it}"));
-    special.into_iter().fold(text.into(), escape)
+    format!("[{}]({})", escape_markdown(text), path.replace(' ', "%20"))
 }

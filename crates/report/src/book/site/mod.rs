@@ -9,6 +9,7 @@ mod starter_code;
 
 use std::fmt::Write as _;
 
+use backlings_base::text::escape_markdown;
 use backlings_course::{Course, CourseError, Exercise, File};
 
 use crate::book::html::{BLOCKS_CSS, Renderer};
@@ -95,16 +96,4 @@ fn file(name: &str, text: String) -> File {
         name: name.into(),
         bytes: text.into_bytes(),
     }
-}
-
-/// Escapes text for use in one line of Markdown.
-fn escape_markdown(text: &str) -> String {
-    let mut escaped = String::new();
-    for each in text.chars() {
-        if each.is_ascii_punctuation() {
-            escaped.push('\\');
-        }
-        escaped.push(if each.is_control() { ' ' } else { each });
-    }
-    escaped
 }
