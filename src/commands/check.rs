@@ -5,6 +5,7 @@ use backlings_base::supervise::cores;
 use backlings_base::text::count;
 use backlings_course::{Exercise, no_match};
 use backlings_judge::{Rechecked, unavailable};
+use backlings_study::Optional;
 use backlings_study::labs::{self, SkippedLabs};
 use backlings_ui::{Mark, Style, Tone, output, verdict};
 use backlings_workspace::Context;
@@ -51,7 +52,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
     // A project is built only on request, because that can take minutes and need the network.
     let mut stages = labs::remove_unless_requested(&mut selected, filters, Exercise::edits_project);
-    let is_extra = |it: &Exercise| it.is_optional_stage() && context.is_optional(it);
+    let is_extra = |it: &Exercise| context.why_optional(it) == Some(Optional::ExtraStage);
     labs::remove_unless_requested(&mut selected, filters, is_extra);
     // Opening a ticket would replace the one that the learner is working on.
     let is_put_aside = |it: &Exercise| context.workspace.is_put_aside(it);

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Language};
 use backlings_progress::Progress;
+use backlings_study::Optional;
 use backlings_workspace::{Context, LanguageChoice};
 
 /// Returns the number of exercises in which the learner writes Rust.
@@ -33,7 +34,7 @@ pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
     let exercises = backlings_study::offered_exercises(course, context.store.progress(), roadmap);
     let (optional, own): (Vec<_>, Vec<_>) = exercises
         .into_iter()
-        .filter(|it| !(it.is_optional_stage() && context.is_optional(it)))
+        .filter(|it| context.why_optional(it) != Some(Optional::ExtraStage))
         .partition(|it| context.is_optional(it));
     let (accepted, alternative) = (languages.accepted(), alternative_to_rust(course));
     if alternative.is_none() && optional.is_empty() {
@@ -125,7 +126,7 @@ fn command_to_add(accepted: &[Language], language: Language) -> String {
 
 /// Returns the mark for an exercise that isn't in one of the learner's main languages.
 pub fn language_mark(progress: &Progress, exercise: &Exercise) -> Option<String> {
-    if backlings_study::is_optional(progress, exercise) && !exercise.is_optional_stage() {
+    if backlings_study::why_optional(progress, exercise) == Some(Optional::OtherLanguage) {
         return Some(format!("optional, in {}", offered_in(&[exercise])));
     }
     backlings_study::requires_switch_to_rust(progress, exercise).then(|| "in Rust".into())

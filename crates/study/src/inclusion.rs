@@ -11,11 +11,30 @@ pub(crate) fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
         && unavailable(exercise).is_none()
 }
 
-/// Returns whether an exercise is left out of the learner's roadmap because it has no version in
-/// their languages, or is an optional stage. It counts once they have passed it.
+/// Why an exercise is left out of a learner's roadmap.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Optional {
+    /// It is a side stage that the course doesn't require of anyone.
+    ExtraStage,
+    /// It has no version in the learner's languages.
+    OtherLanguage,
+}
+
+/// Returns why an exercise is optional, if it is. Any exercise counts once it has been passed.
+pub fn why_optional(progress: &Progress, exercise: &Exercise) -> Option<Optional> {
+    let reason = if exercise.is_optional_stage() {
+        Optional::ExtraStage
+    } else if progress.languages.version_of(exercise).is_none() {
+        Optional::OtherLanguage
+    } else {
+        return None;
+    };
+    (!progress.is_done(&exercise.name)).then_some(reason)
+}
+
+/// Returns whether an exercise is left out of the learner's roadmap [for any reason](Optional).
 pub fn is_optional(progress: &Progress, exercise: &Exercise) -> bool {
-    (exercise.is_optional_stage() || progress.languages.version_of(exercise).is_none())
-        && !progress.is_done(&exercise.name)
+    why_optional(progress, exercise).is_some()
 }
 
 /// Returns whether an exercise teaches Go itself to someone who doesn't write it. Unlike other

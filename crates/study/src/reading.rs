@@ -94,9 +94,14 @@ pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<
 /// Returns how long each block's chapters take to read, including those of its exercises. A chapter
 /// counts in the first block that has it.
 pub fn minutes(course: &Course, progress: &Progress, roadmap: &str) -> Vec<u32> {
+    minutes_of(course, progress, &steps(course, progress, roadmap))
+}
+
+/// Like [`minutes`], for a caller that already has the roadmap's [`steps`].
+pub fn minutes_of(course: &Course, progress: &Progress, blocks: &[BlockSteps<'_>]) -> Vec<u32> {
     let mut counted = HashSet::new();
-    let each = steps(course, progress, roadmap).into_iter().map(|block| {
-        let kept = block.steps.into_iter().filter(|step| match step {
+    let each = blocks.iter().map(|block| {
+        let kept = block.steps.iter().filter(|step| match step {
             Step::Exercise(it) => !is_skipped(progress, it),
             Step::Reading(section) => !is_section_skipped(progress, section),
         });

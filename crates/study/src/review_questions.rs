@@ -1,9 +1,10 @@
 //! The questions at the end of a chapter for which the learner has no exercise.
 
+use backlings_base::text::escape_markdown;
 use backlings_course::{Course, CourseError, Section};
 use backlings_progress::Progress;
 
-use super::{is_optional, reading};
+use super::{Optional, reading, why_optional};
 
 const MAX_QUESTIONS: usize = 4;
 
@@ -16,7 +17,8 @@ pub fn review_questions(
     chapter: &str,
 ) -> Result<String, CourseError> {
     let mut exercises = section.exercises().filter_map(|name| course.exercise(name));
-    let has_exercise = exercises.any(|it| it.is_optional_stage() || !is_optional(progress, it));
+    let has_exercise =
+        exercises.any(|it| why_optional(progress, it) != Some(Optional::OtherLanguage));
     if has_exercise && !reading::is_reading(course, progress, &section.id) {
         return Ok(String::new());
     }
@@ -26,17 +28,11 @@ pub fn review_questions(
     };
     let (mut questions, mut answers) = (String::new(), String::new());
     for (number, card) in (1..=MAX_QUESTIONS).zip(&cards) {
-        questions += &format!("{number}. {}\n", escaped(&card.question));
-        answers += &format!("{number}. {}\n", escaped(&card.answer));
+        questions += &format!("{number}. {}\n", escape_markdown(&card.question));
+        answers += &format!("{number}. {}\n", escape_markdown(&card.answer));
     }
     Ok(format!(
         "\n## Check your understanding\n\nAnswer from memory before you read on.\n\n{questions}\n\
          To keep practicing these, run `backlings quiz {topic}`.\n\n### Answers\n\n{answers}"
     ))
-}
-
-/// Converts plain text to Markdown.
-fn escaped(text: &str) -> String {
-    let special = ['\\', '`', '*', '_', '<', '[', '&'].into_iter();
-    special.fold(text.into(), |text, it| text.replace(it, &format!("\\{it}")))
 }

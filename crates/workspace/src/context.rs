@@ -181,6 +181,10 @@ impl Context {
         backlings_study::is_optional(self.store.progress(), exercise)
     }
 
+    pub fn why_optional(&self, exercise: &Exercise) -> Option<backlings_study::Optional> {
+        backlings_study::why_optional(self.store.progress(), exercise)
+    }
+
     /// Returns a roadmap's exercises by block, as they are for this learner.
     pub fn blocks(&self, roadmap: &str) -> Vec<BlockExercises<'_>> {
         backlings_study::blocks(&self.course, self.store.progress(), roadmap)

@@ -6,7 +6,7 @@ use backlings_base::text::{self, count};
 use backlings_course::{Course, Exercise, Language, Level, Status};
 use backlings_judge::needs::missing_software;
 use backlings_study::plan::rank;
-use backlings_study::today;
+use backlings_study::{Optional, today};
 use backlings_ui::{Style, Tone, output};
 use backlings_workspace::Context;
 
@@ -43,17 +43,20 @@ pub fn search_results(
         count(selected.len(), "exercise"),
         done.count()
     );
-    let (optional, required): (Vec<&Exercise>, Vec<&Exercise>) =
-        selected.iter().partition(|it| context.is_optional(it));
+    let with_reason = |reason| {
+        let exercises = selected.iter().copied();
+        Vec::from_iter(exercises.filter(|it| context.why_optional(it) == reason))
+    };
+    let required = with_reason(None);
     let skipped = required.iter().filter(|it| context.is_skipped(it)).count();
     if skipped > 0 {
         summary += &format!(", {skipped} skipped");
     }
-    let (stages, optional): (Vec<&Exercise>, Vec<&Exercise>) =
-        optional.iter().partition(|it| it.is_optional_stage());
+    let stages = with_reason(Some(Optional::ExtraStage));
     if !stages.is_empty() {
         summary += &format!(", {}", count(stages.len(), "optional stage"));
     }
+    let optional = with_reason(Some(Optional::OtherLanguage));
     if !optional.is_empty() {
         let languages = crate::language::offered_in(&optional);
         summary += &format!(", {} optional (in {languages})", optional.len());

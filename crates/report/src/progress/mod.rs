@@ -9,7 +9,7 @@ use backlings_course::{BlockExercises, Difficulty, Exercise, Guide, Status};
 use backlings_progress::Activity;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::Mock;
-use backlings_study::{Completion, today};
+use backlings_study::{Completion, Optional, today};
 use backlings_workspace::Context;
 use jiff::civil::Date;
 use serde::Serialize;
@@ -34,7 +34,7 @@ struct Tally {
 impl Tally {
     fn count<'a>(context: &Context, exercises: impl IntoIterator<Item = &'a Exercise>) -> Self {
         let mut exercises = Vec::from_iter(exercises);
-        exercises.retain(|it| !(it.is_optional_stage() && context.is_optional(it)));
+        exercises.retain(|it| context.why_optional(it) != Some(Optional::ExtraStage));
         let all = || exercises.iter().copied();
         Self {
             done: all()

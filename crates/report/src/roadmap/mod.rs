@@ -9,7 +9,7 @@ use backlings_course::{
     Block, BlockExercises, Exercise, Language, Phase, Roadmap, ScheduledBlock, Status, Topic,
 };
 use backlings_study::reading::{self, Step};
-use backlings_study::today;
+use backlings_study::{Optional, today};
 use backlings_workspace::Context;
 use jiff::civil::Date;
 use serde::Serialize;
@@ -122,7 +122,7 @@ impl<'a> RoadmapJson<'a> {
         let (entries, schedule) = scheduled_blocks(context, name);
         let standing = context.schedule_status(&schedule);
         let steps = reading::steps(&context.course, context.store.progress(), name);
-        let reading = reading::minutes(&context.course, context.store.progress(), name);
+        let reading = reading::minutes_of(&context.course, context.store.progress(), &steps);
         let mut blocks: Vec<BlockJson<'_>> = entries
             .iter()
             .zip(&steps)
@@ -290,7 +290,7 @@ fn block<'a>(
         reading_minutes,
         optional_exercises: (entry.block.iter().flat_map(|block| &block.except))
             .filter_map(|name| course.exercise(name))
-            .filter(|it| it.is_optional_stage() || !context.is_optional(it))
+            .filter(|it| context.why_optional(it) != Some(Optional::OtherLanguage))
             .map(|it| it.name.as_str())
             .collect(),
         reading: (steps.iter().filter_map(|step| step.reading()))
