@@ -7,8 +7,9 @@ mod shared_kit;
 mod stray_files;
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
+use backlings_course::python;
 use serde_json::Value;
 
 use crate::support::{Exercise, TestProject, stderr, stdout, write};
@@ -63,16 +64,13 @@ fn course() -> TestProject {
         ),
         (format!("{SOLUTION_DIR}/double.py"), &answer("return 2 * n")),
         (format!("{SOLUTION_DIR}/wrong/squares.diff"), SQUARES),
-        (
-            "kit/python/practice.py".into(),
-            include_str!("../../kit/python/practice.py"),
-        ),
-        (
-            "kit/python/prelude.py".into(),
-            include_str!("../../kit/python/prelude.py"),
-        ),
     ] {
         write(&project.course_dir().join(path), text);
+    }
+    for module in python::modules() {
+        let path = Path::new(python::KIT).join(module);
+        let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(&path));
+        write(&project.course_dir().join(path), &text.unwrap());
     }
     project
 }

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use backlings_base::fs_util::create_parent;
+use backlings_course::python::HELPER_PARTS;
 use backlings_course::{Course, CourseError, Exercise, File, Language};
 use backlings_progress::{Languages, write_atomically};
 use serde::{Deserialize, Serialize};
@@ -65,10 +66,12 @@ impl Layout {
         self.is_configured_for(Language::Rust)
     }
 
-    /// Returns whether a file is test code in a language that the learner doesn't use, such as the
-    /// `tests.rs` of a SQL exercise. The judge reads its own copy, so nothing needs such a file.
+    /// Returns whether an exercise's directory can do without a file, given that the judge reads its
+    /// own copy. That applies to test code in a language that the learner doesn't use, such as the
+    /// `tests.rs` of a SQL exercise, and to the modules that only the shared Python kit imports.
     pub(super) fn omits(&self, version: &Exercise, name: &str) -> bool {
-        if version.hides(name) {
+        let is_helper_part = version.is_from_python_kit(name) && HELPER_PARTS.contains(&name);
+        if version.hides(name) || (is_helper_part && *self != Self::Full) {
             return true;
         }
         let tests = version.runner().language();

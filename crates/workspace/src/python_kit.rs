@@ -1,8 +1,9 @@
 //! The single copy of the Python kit in a minimal workspace.
 //!
 //! Python looks for `practice` and `prelude` next to the file that imports them, so each exercise
-//! has a *forwarder* of a few lines for each module. Symbolic links wouldn't survive Windows, an
-//! archive or a sync program. The kit is at the root, where editors find it without any settings.
+//! has a *forwarder* of a few lines for each module that it imports. Symbolic links wouldn't survive
+//! Windows, an archive or a sync program. The kit is at the root, where editors find it without any
+//! settings.
 
 use backlings_course::{Course, File, python};
 
@@ -24,7 +25,7 @@ impl Workspace {
         if self.is_newer_than(course) {
             return Ok(Vec::new());
         }
-        let files = python::MODULES.iter().filter_map(|name| {
+        let files = python::modules().filter_map(|name| {
             let bytes = course.bundle().file(python::KIT, name).ok()?.bytes;
             let name = format!("{PYTHON_KIT}/{name}");
             Some(File { name, bytes })

@@ -11,9 +11,14 @@ pub const PRELUDE: &str = "prelude.py";
 /// The name of the module that runs threads in a chosen order. An exercise gets a copy if its tests
 /// import it.
 const SCHEDULER: &str = "thread_scheduler.py";
-/// The files of the Python kit.
-pub const MODULES: [&str; 3] = [HELPER, PRELUDE, SCHEDULER];
-/// The course directory that contains those three modules.
+/// The modules that the helper imports, and that an exercise gets along with it.
+pub const HELPER_PARTS: [&str; 4] = [
+    "practice_budgets.py",
+    "practice_inputs.py",
+    "practice_interpreter.py",
+    "practice_results.py",
+];
+/// The course directory that contains all of those modules.
 pub const KIT: &str = "kit/python";
 
 /// Returns whether a course file belongs to the Python kit, which cargo has no use for.
@@ -24,8 +29,13 @@ pub fn is_in_kit(path: &str) -> bool {
     name.is_some_and(|name| is_from_kit(name) || name == "ruff.toml")
 }
 
+/// Returns the names of the kit's files.
+pub fn modules() -> impl Iterator<Item = &'static str> {
+    [HELPER, PRELUDE, SCHEDULER].into_iter().chain(HELPER_PARTS)
+}
+
 fn is_from_kit(name: &str) -> bool {
-    MODULES.contains(&name)
+    modules().any(|module| module == name)
 }
 
 impl Exercise {
@@ -43,11 +53,14 @@ pub(super) fn add_kit(bundle: &Bundle, python: &mut Exercise) -> Result<(), Cour
         source.map(|source| imports(&source, module))
     };
     let has_helper = file_imports(&python.tests_file(), HELPER)?;
-    // A course with an older copy of the helper has no prelude.
-    let has_prelude = bundle.contains(&format!("{KIT}/{PRELUDE}"))
+    // A course with an older copy of the helper has neither its parts nor the prelude.
+    let is_in_course = |module: &str| bundle.contains(&format!("{KIT}/{module}"));
+    let has_prelude = is_in_course(PRELUDE)
         && (has_helper || file_imports(&python.files[0], PRELUDE).unwrap_or_default());
     if has_helper {
         python.given.push(HELPER.into());
+        let parts = HELPER_PARTS.into_iter().filter(|it| is_in_course(it));
+        python.given.extend(parts.map(String::from));
     }
     if has_prelude {
         python.given.push(PRELUDE.into());

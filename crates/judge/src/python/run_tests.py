@@ -147,7 +147,7 @@ def frames(error: BaseException) -> list[tuple[str, int, str]]:
         if code.co_filename.startswith(DIRECTORY + os.sep):
             file = code.co_filename[len(DIRECTORY) + 1 :].replace(os.sep, "/")
             entry = (file, line or code.co_firstlineno, code.co_name)
-            if file != HELPER and found[-1:] != [entry]:
+            if "__unittest" not in frame.f_globals and found[-1:] != [entry]:
                 found.append(entry)
     return found
 
