@@ -180,6 +180,24 @@ fn a_readiness_line_that_needs_another_language_says_so() {
     assert!(!run(&project, &["checklist", "readiness"]).contains("Rust"));
 }
 
+#[test]
+fn a_substitute_meets_a_readiness_line_in_the_learners_language() {
+    let project = crate::languages::course();
+    let guide = "[[metric]]\nline = 'ready'\nrequires = ['rust_only']\nfilters = []\nshare = 1\n\
+                 substitutes = { rust_only = 'both' }\n";
+    write(&project.course_dir().join("guide.toml"), guide);
+    assert!(project.init(&["--language=python"]).status.success());
+    let assert_shows = |expected| {
+        let text = run(&project, &["checklist", "readiness"]);
+        assert!(text.contains(expected), "{text}");
+    };
+    assert_shows("both");
+    run(&project, &["roadmap", "--rust"]);
+    assert_shows("rust_only");
+    project.mark_done("both");
+    assert_shows("1 of 1 done");
+}
+
 #[cfg(unix)]
 #[test]
 fn watch_mode_says_how_to_leave_a_project_that_is_not_on_the_new_roadmap() {

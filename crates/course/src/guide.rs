@@ -80,9 +80,13 @@ pub struct Metric {
     pub line: String,
     /// An exercise counts if it matches any of these filters.
     pub filters: Vec<String>,
-    /// The names of the exercises and project stages that no others can substitute for.
+    /// The names of the exercises and project stages that must be among those that are done.
     #[serde(default)]
     pub requires: Vec<String>,
+    /// What takes the place of a required exercise that isn't in the learner's languages, or once
+    /// the learner has passed the substitute.
+    #[serde(default)]
+    pub substitutes: BTreeMap<String, String>,
     /// The fraction that must be done, from 0 to 1.
     pub share: f64,
 }
@@ -262,7 +266,9 @@ impl Course {
                 .filter_map(|filter| Filter::from_course_file(filter, self).err());
             errors.extend(invalid.map(|error| format!("metric \"{}\": {error}", metric.line)));
             let is_unknown = |name: &&String| self.exercise(name).is_none();
-            errors.extend(metric.requires.iter().filter(is_unknown).map(|name| {
+            let substitutes = metric.substitutes.iter().flat_map(|(from, to)| [from, to]);
+            let names = metric.requires.iter().chain(substitutes);
+            errors.extend(names.filter(is_unknown).map(|name| {
                 format!(
                     "metric \"{}\" requires the exercise \"{name}\", which does not exist",
                     metric.line
@@ -310,6 +316,7 @@ mod tests {
             line: String::new(),
             filters: Vec::new(),
             requires: Vec::new(),
+            substitutes: BTreeMap::new(),
             share,
         };
         assert_eq!(metric(0.8).needed(100), 80);

@@ -54,7 +54,7 @@ pub use filter::{COMPANIES, Filter, FilterError, Status, no_match};
 pub use flashcards::{Flashcard, FlashcardKind};
 pub use glossary::bare_term;
 pub use group::Group;
-pub use guide::{Countdown, Design, Guide, Scope, Step, Term};
+pub use guide::{Countdown, Design, Guide, Metric, Scope, Step, Term};
 pub use hash::ContentHash;
 pub use house_rules::HouseRule;
 pub use language::Language;

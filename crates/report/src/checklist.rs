@@ -1,7 +1,7 @@
 //! The learner's progress on the interview preparation checklists and readiness metrics.
 
 use backlings_base::text;
-use backlings_course::{Countdown, Exercise, Guide, Practice, Status};
+use backlings_course::{Countdown, Exercise, Guide, Metric, Practice, Status};
 use backlings_study::{practice, today};
 use backlings_ui::{Mark, Style, Tone, invocation, output};
 use backlings_workspace::Context;
@@ -177,6 +177,16 @@ impl<'a> ItemJson<'a> {
     }
 }
 
+/// Returns a required exercise, or its substitute if that applies to the learner.
+fn requirement<'a>(context: &'a Context, metric: &Metric, name: &str) -> Option<&'a Exercise> {
+    let required = context.course.exercise(name)?;
+    let is_done = |it| context.status(it) == Status::Done;
+    let substitute = (metric.substitutes.get(name))
+        .and_then(|name| context.course.exercise(name))
+        .filter(|it| !is_done(required) && (context.is_optional(required) || is_done(it)));
+    Some(substitute.unwrap_or(required))
+}
+
 /// Returns the learner's progress on each interview readiness metric.
 pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJson<'a>> {
     let each = guide.metrics.iter().map(|metric| {
@@ -184,7 +194,7 @@ pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJ
         let required = metric
             .requires
             .iter()
-            .filter_map(|name| course.exercise(name));
+            .filter_map(|name| requirement(context, metric, name));
         let mut required = Vec::from_iter(required);
         let mut found = course.matching_exercises(&metric.filters);
         for list in [&mut required, &mut found] {
