@@ -23,6 +23,9 @@ const TASK_OPENINGS: [&str; 12] = [
     "Your task ",
 ];
 
+/// Words that refer to an earlier sentence.
+const REFERENCES: [&str; 5] = ["it", "such", "them", "they", "this"];
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Role {
     Story,
@@ -100,7 +103,7 @@ pub fn lines(
     let first_rule = passages.iter().find(|it| it.role == Role::Rule);
     let first_rule = first_rule.map_or(0, |it| it.lines.len());
     for (role, limit) in [
-        (Role::Task, room.div_ceil(2)),
+        (Role::Task, room * 2 / 3),
         (Role::Example, room / 2),
         (Role::Rule, first_rule),
         (Role::Task, room),
@@ -159,6 +162,7 @@ fn join(passages: &[Passage], mark_cut: impl Fn(&str) -> String) -> Vec<String> 
     for passage in passages.iter().filter(|it| it.shown > 0) {
         match (previous.replace(passage.role), passage.role) {
             (None, _)
+            | (Some(Role::Task), Role::Task)
             | (Some(Role::Task | Role::Rule), Role::Rule)
             | (Some(Role::Example), Role::Example) => {}
             _ => lines.push(String::new()),
@@ -281,6 +285,11 @@ fn mark_task(blocks: &mut Vec<Block<'_>>) {
     let Some((index, start)) = stated.or(paragraphs.first().map(|&(index, _)| (index, 0))) else {
         return;
     };
+    // A task often introduces the code, table or list that follows it.
+    blocks[index + 1..]
+        .iter_mut()
+        .take_while(|it| it.role == Role::Story && matches!(it.kind, Kind::Verbatim | Kind::Item))
+        .for_each(|it| it.role = Role::Task);
     let (story, source) = blocks[index].source.split_at(start);
     blocks[index].source = story;
     blocks.insert(
@@ -294,13 +303,42 @@ fn mark_task(blocks: &mut Vec<Block<'_>>) {
     );
 }
 
-/// Returns the offset of the first sentence that reads like a task. If that sentence names no code,
-/// as in "Write its codec", it needs the one before it.
+/// Returns the offset of the first sentence that reads like a task. If that sentence can't stand
+/// alone, as in "Write its codec" or "Write it with `asyncio`", the task is the whole paragraph.
 fn task_start(paragraph: &str) -> Option<usize> {
     let text = paragraph.replace('\n', " ").replace('?', ".");
     let sentences = Vec::from_iter(text.split_inclusive(". "));
     let is_task = |sentence: &&str| TASK_OPENINGS.iter().any(|it| sentence.starts_with(it));
     let task = sentences.iter().position(is_task)?;
-    let first = task.saturating_sub(usize::from(!sentences[task].contains('`')));
+    let mut words = sentences[task].split([' ', ',', '.']);
+    let stands_alone = sentences[task].contains('`') && !words.any(|it| REFERENCES.contains(&it));
+    let first = if stands_alone { task } else { 0 };
     Some(sentences[..first].iter().map(|it| it.len()).sum())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the first screen of a statement that has too many rules to fit.
+    fn screen(introduction: &str) -> Vec<String> {
+        let statement = format!("{introduction}\n\n{}", "1. A rule.\n".repeat(20));
+        lines(&statement, 80, 8, "more", &Style::plain())
+    }
+
+    #[test]
+    fn a_task_keeps_its_paragraph_unless_it_stands_alone() {
+        let story = "Jobs are lost. Workers crash.";
+        assert_eq!(screen(&format!("{story} Write `run`."))[0], "Write `run`.");
+        for task in ["Write the fixes.", "Write it with `asyncio`."] {
+            let paragraph = format!("{story} {task}");
+            assert_eq!(screen(&paragraph)[0], paragraph);
+        }
+    }
+
+    #[test]
+    fn a_task_keeps_the_list_that_it_introduces() {
+        let screen = screen("Write `run`. The tables are:\n\n- jobs\n- workers");
+        assert_eq!(screen[1..4], ["• jobs", "• workers", "1. A rule."]);
+    }
 }
