@@ -226,6 +226,7 @@ impl ExerciseList {
             difficulty: exercise.difficulty,
             minutes: exercise.minutes,
             path: exercise.edit_path(),
+            files: exercise.files.clone(),
             kind: self.kind(exercise, progress),
             hints: exercise.hints.clone(),
             is_extra,

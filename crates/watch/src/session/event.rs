@@ -47,6 +47,8 @@ pub struct Item {
     pub minutes: u32,
     /// The path of its main file or, for a stage, of its project, relative to the workspace.
     pub path: String,
+    /// The names of the files that the learner edits.
+    pub files: Vec<String>,
     /// How it is presented.
     pub kind: Kind,
     /// Its hints.

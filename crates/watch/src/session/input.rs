@@ -305,6 +305,7 @@ impl Session {
             .filter(|one| !one.is_todo())
             .filter_map(|one| one.location.as_ref())
             .filter(|place| self.item().is_cause(place));
-        errors.chain(failures).next().cloned()
+        let part = self.file_of_part().map(|file| format!("{file}:1"));
+        errors.chain(&part).chain(failures).next().cloned()
     }
 }

@@ -9,6 +9,14 @@ impl Session {
         self.verdict.as_ref()?.verdict.current_part()
     }
 
+    /// Returns the path of the file that the current part is named after, as in a shell exercise.
+    pub(crate) fn file_of_part(&self) -> Option<String> {
+        let parts = &self.verdict.as_ref()?.verdict.parts;
+        let (title, item) = (&parts.get(self.current_part()? - 1)?.title, self.item());
+        let (dir, _) = item.path.rsplit_once('/')?;
+        item.files.contains(title).then(|| format!("{dir}/{title}"))
+    }
+
     /// Whether a failure is in a part that the previous verdict hadn't reached.
     pub(super) fn is_in_later_part(&self, failure: &Failure) -> bool {
         let part = self

@@ -128,10 +128,11 @@ fn footer(session: &Session, rows: usize) -> Vec<String> {
     let (style, width) = (&session.style, session.size.width);
     let keys = key_line(session);
     let progress = bar::bar(session.done(), session.total(), width, style);
-    let item = session.item();
-    let path = style.shorten_path(&item.path, width);
-    let path = path.unwrap_or_else(|| style.cut(&item.path, width).into());
-    let path = style.link(&session.root.join(&item.path), &path);
+    let file = session.file_of_part();
+    let file = file.as_ref().unwrap_or(&session.item().path);
+    let path = style.shorten_path(file, width);
+    let path = path.unwrap_or_else(|| style.cut(file, width).into());
+    let path = style.link(&session.root.join(file), &path);
     let polling = session.watching.as_ref().map_or("", |_| "polling");
     match rows {
         0 => Vec::new(),

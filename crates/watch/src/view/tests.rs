@@ -205,6 +205,21 @@ fn a_long_path_keeps_its_file_name() {
 }
 
 #[test]
+fn a_part_that_is_named_after_a_file_leads_to_that_file() {
+    let mut play = TestSession::new(&[false]);
+    play.session.items[0].files.push("b.sh".into());
+    let mut failed = verdict(VerdictKind::TestsFailed, "v");
+    failed.expected = vec![failed.failures[0].test.clone()];
+    let parts =
+        r#"[{"title": "a.rs", "tests": ["a_*"]}, {"title": "b.sh", "tests": ["deleted_*"]}]"#;
+    failed.parts = serde_json::from_str(parts).unwrap();
+    play.judgement(Some(failed), Some(hash("v")));
+    let path = "exercises/01_data_structures/a/b.sh";
+    assert!(play.screen().contains(path), "{}", play.screen());
+    assert!(play.keys("o").concat().contains(path));
+}
+
+#[test]
 fn meaning_never_depends_on_color_alone() {
     let mut play = failed();
     assert!(!play.screen().contains('\x1b'));

@@ -33,6 +33,7 @@ pub fn item(name: &str, done: bool) -> Item {
         difficulty: Difficulty::Medium,
         minutes: 30,
         path: format!("exercises/01_data_structures/{name}/{name}.rs"),
+        files: vec![format!("{name}.rs")],
         kind: Kind::Stub,
         hints: vec![
             "Look at `get`.".into(),
