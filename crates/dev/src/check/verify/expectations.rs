@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use backlings_course::project::ticket::REGRESSION_TEST;
-use backlings_course::{Exercise, ExerciseKind, File, HouseRule, Runner};
+use backlings_course::{Exercise, ExerciseKind, File, HouseRule, Runner, escape_controls};
 use backlings_judge::{Diagnostic, Failure, Level, Verdict, VerdictKind};
 
 use crate::check::finding::{Finding, Rule};
@@ -68,6 +68,7 @@ fn first_line(text: &str) -> String {
         .map(str::trim)
         .find(|first_line| !first_line.is_empty())
         .unwrap_or_default();
+    let first = escape_controls(first);
     match first.char_indices().nth(MAX_CHARS) {
         Some((end, _)) => format!("{}…", &first[..end]),
         None => first.to_string(),
