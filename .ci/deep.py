@@ -359,13 +359,19 @@ def git(repository: Path, *args: str) -> str:
     return result.stdout.strip() if result.returncode == 0 else ""
 
 
-def find_changes(repository: Path, base: str) -> tuple[list[str], bool]:
-    """Returns the paths that changed since `base`, and whether that is known to be all of them."""
+def find_fork(repository: Path, base: str) -> tuple[str, bool]:
+    """Returns the commit to compare with, and whether the change is known to start there."""
     fork = git(repository, "merge-base", "HEAD", base or "origin/main")
     # In a fresh clone of main, origin/main doesn't say how many of the commits are new.
     is_known = bool(fork) and (bool(base) or fork != git(repository, "rev-parse", "HEAD"))
     if not is_known:
         fork = git(repository, "rev-parse", "--verify", "HEAD^") or "HEAD"
+    return fork, is_known
+
+
+def find_changes(repository: Path, base: str) -> tuple[list[str], bool]:
+    """Returns the paths that changed since `base`, and whether that is known to be all of them."""
+    fork, is_known = find_fork(repository, base)
     changed = git(repository, "diff", "--name-only", "--no-renames", "-z", fork, "--")
     untracked = git(repository, "ls-files", "--others", "--exclude-standard", "-z")
     return [path for path in f"{changed}\0{untracked}".split("\0") if path], is_known
@@ -418,8 +424,12 @@ def run(checks: list[Check]) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(prog=".ci/run")
     parser.add_argument("--dry-run", action="store_true", help="only list the deep checks")
+    parser.add_argument("--print-fork", action="store_true", help=argparse.SUPPRESS)
     parser.add_argument("base", nargs="?", default="", help="the commit to compare with")
     options = parser.parse_args()
+    if options.print_fork:
+        print(find_fork(ROOT, options.base)[0])
+        return
 
     changed, is_complete = find_changes(ROOT, options.base)
     if not is_complete:
