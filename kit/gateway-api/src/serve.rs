@@ -58,22 +58,19 @@ pub fn serve(config: Value) {
         .ok()
         .and_then(|it| it.parse().ok());
     let port: u16 = port.expect("BACKLINGS_PORT is not set. Run this with `backlings serve`.");
+    let mut ports = Ports::next_to(port);
     let mut backends = Backends::new();
     for (name, offset) in BACKENDS.into_iter().zip(1..) {
         let mode = Arc::new(Mutex::new(Mode::Ok));
         let shared = mode.clone();
-        let backend = Backend::start(port_after(port, offset), move |it| {
-            drop(echo(name, &shared, &it))
-        });
+        let backend = Backend::start(ports.pick(offset), move |it| drop(echo(name, &shared, &it)));
         let backend = backend.expect("a backend can't listen on 127.0.0.1");
         println!("Backend {name} is at {}.", backend.address);
         backends.insert(name, (backend, mode));
     }
     let mut config = config::complete(config, |name| backends[name].0.address.to_string());
     let backends = Mutex::new(backends);
-    let switch = Server::start(port_after(port, 4), move |it| {
-        drop(set_mode(&backends, &it))
-    });
+    let switch = Server::start(ports.pick(4), move |it| drop(set_mode(&backends, &it)));
     let switch = switch.expect("the backends' control port can't be opened on 127.0.0.1");
     print!(
         "To break one, run `curl -X PUT {}/a/down`. The modes are:\n{}",
@@ -87,7 +84,7 @@ pub fn serve(config: Value) {
         .map(PathBuf::from);
     let path = own.unwrap_or_else(|| {
         if let Some(admin_port) = config.get_mut("admin_port") {
-            *admin_port = port_after(port, 5).into();
+            *admin_port = ports.pick(5).into();
             println!("admin_port is {admin_port}.");
         }
         let path = dir.path().join("gateway.json");
@@ -106,12 +103,32 @@ pub fn serve(config: Value) {
     }
 }
 
-/// Prefers a port next to the gateway's, so that the learner's commands still work after a restart.
-fn port_after(port: u16, offset: u16) -> u16 {
-    let is_free = |port: &u16| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok();
-    port.checked_add(offset)
-        .filter(is_free)
-        .unwrap_or_else(|| Port::reserve().number())
+/// Picks the ports other than the gateway's own.
+struct Ports {
+    gateway: u16,
+    /// These keep other processes' tests from picking a port while nothing listens on it.
+    reservations: Vec<Port>,
+}
+
+impl Ports {
+    fn next_to(gateway: u16) -> Self {
+        Self {
+            gateway,
+            reservations: Vec::new(),
+        }
+    }
+
+    /// Prefers a port next to the gateway's, so that the learner's commands still work after a restart.
+    fn pick(&mut self, offset: u16) -> u16 {
+        let is_free = |port: &u16| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok();
+        if let Some(port) = self.gateway.checked_add(offset).filter(is_free) {
+            return port;
+        }
+        let reservation = Port::reserve();
+        let port = reservation.number();
+        self.reservations.push(reservation);
+        port
+    }
 }
 
 fn modes() -> String {
@@ -206,4 +223,22 @@ fn respond(mut stream: &TcpStream, method: &str, status: &str, text: &str) -> io
         &headers,
         body.as_bytes(),
     ))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::UdpSocket;
+
+    use super::*;
+
+    #[test]
+    fn the_replacement_for_a_busy_port_stays_reserved() {
+        let busy = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
+        let busy_port = busy.local_addr().unwrap().port();
+        let mut ports = Ports::next_to(busy_port - 1);
+        let port = ports.pick(1);
+        assert_ne!(port, busy_port);
+        // A `Port` holds the UDP port of the same number.
+        assert!(UdpSocket::bind((Ipv4Addr::LOCALHOST, port)).is_err());
+    }
 }
