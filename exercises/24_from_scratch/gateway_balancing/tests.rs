@@ -1,7 +1,7 @@
 use std::time::Instant;
 
 use gateway_api::Reply::{self, Close, Garbage, Hang, Status};
-use gateway_api::{CROWD, Gateway, OK, get, health_check, with_interval};
+use gateway_api::{CROWD, Gateway, OK, Trickle, get, health_check, with_interval};
 use serde_json::json;
 
 const ALL: [&str; 3] = ["a", "b", "c"];
@@ -162,6 +162,22 @@ fn a_probe_that_times_out_fails() {
         gateway.reply_to_probes("a", &[OK, Hang]);
         gateway.forward(&get("/orders"));
         gateway.reply_to_probes("a", &[FAIL]);
+        gateway.expect(&get("/orders"), &[], 503);
+    });
+}
+
+#[test]
+fn a_slow_head_does_not_extend_a_probes_timeout() {
+    with_interval(|ms| {
+        let mut check = health_check(2, 1);
+        check["timeout_ms"] = ms.into();
+        let gateway = Gateway::orders(json!({"backends": ["a"], "health_check": check}));
+        gateway.reply_to_probes("a", &[OK]);
+        for trickle in [Trickle::Bytes, Trickle::Lines] {
+            gateway.probe("a").trickle_head(trickle, ms);
+        }
+        gateway.reply_to_probes("a", &[]);
+        gateway.note("Neither head arrived within timeout_ms, so backend a should be unhealthy.");
         gateway.expect(&get("/orders"), &[], 503);
     });
 }

@@ -2,8 +2,8 @@ use std::collections::BTreeSet;
 
 use gateway_api::Reply::{self, Close, Garbage, Hang, Reset, Status};
 use gateway_api::{
-    CROWD, Gateway, LARGE, NEVER_MS, OK, Request, get, health_check, request, retry, sleep_until,
-    with_interval,
+    CROWD, Gateway, LARGE, NEVER_MS, OK, Request, Trickle, get, health_check, request, retry,
+    sleep_until, with_interval,
 };
 use seeded::Rng;
 use serde_json::{Value, json};
@@ -249,6 +249,33 @@ fn all_attempts_share_one_deadline() {
         );
         pending.expect(&[], 504);
         retry.expect_closed();
+    });
+}
+
+#[test]
+fn a_slow_head_extends_neither_timeout() {
+    with_interval(|ms| {
+        let mut impatient = retry(3);
+        impatient["try_timeout_ms"] = ms.into();
+        let gateway = Gateway::start(json!({"services": {
+            "orders": {"backends": ALL, "retry": impatient},
+            "users": {"backends": ALL, "retry": retry(3), "timeout_ms": ms},
+        }}));
+        let (pending, call) = gateway.hold(&get("/orders"));
+        gateway.check(
+            call.trickle_head(Trickle::Lines, ms),
+            "an attempt must end after try_timeout_ms, even if the head is still arriving",
+            "",
+        );
+        pending.expect(&[OK], 200);
+        let (pending, call) = gateway.hold(&get("/users"));
+        call.reply(BUSY);
+        gateway.check(
+            pending.call().trickle_head(Trickle::Lines, ms),
+            "a retry must end at the deadline, even if the head is still arriving",
+            "",
+        );
+        pending.expect(&[], 504);
     });
 }
 

@@ -1,6 +1,7 @@
 use gateway_api::Reply::{Close, Garbage, Status};
 use gateway_api::{
-    CHUNKED, CROWD, Gateway, LARGE, Message, OK, chunk, get, request, sleep_until, with_interval,
+    CHUNKED, CROWD, Gateway, LARGE, Message, OK, Trickle, chunk, get, request, sleep_until,
+    with_interval,
 };
 use seeded::Rng;
 use serde_json::json;
@@ -300,6 +301,28 @@ fn a_late_response_is_504() {
         call.expect_closed();
         gateway.release(&[patient], 200);
         gateway.forward(&get("/orders"));
+    });
+}
+
+#[test]
+fn a_slow_head_does_not_extend_the_timeout() {
+    with_interval(|ms| {
+        let gateway = Gateway::start(json!({"services": {
+            "orders": {"backends": ["a"], "timeout_ms": ms},
+            "users": {"backends": ["b"]},
+        }}));
+        for trickle in [Trickle::Bytes, Trickle::Lines] {
+            let (pending, call) = gateway.hold(&get("/orders"));
+            gateway.check(
+                call.trickle_head(trickle, ms),
+                "the gateway must give up after timeout_ms, even if the head is still arriving",
+                "",
+            );
+            pending.expect(&[], 504);
+        }
+        let (pending, call) = gateway.hold(&get("/users"));
+        call.trickle_head(Trickle::Bytes, 10);
+        pending.expect(&[], 200);
     });
 }
 

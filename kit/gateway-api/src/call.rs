@@ -7,7 +7,7 @@ use std::time::Duration;
 use socket2::SockRef;
 
 use crate::message::{self, encode};
-use crate::traffic::Cause;
+use crate::traffic::{Cause, State};
 use crate::{CHUNKED, Gateway, LARGE, Message, chunk};
 
 /// What a backend does with a call, once it has read the body.
@@ -27,6 +27,15 @@ pub enum Reply {
 
 /// A response with status 200.
 pub const OK: Reply = Reply::Status(200);
+
+/// What a backend sends at a time when it drags out the head of its response.
+#[derive(Clone, Copy, Debug)]
+pub enum Trickle {
+    /// One byte of a header, which defeats a deadline that is only checked between lines.
+    Bytes,
+    /// One header line, which defeats a timeout that restarts with each line.
+    Lines,
+}
 
 /// A call whose head has arrived at a backend.
 pub struct Call<'a> {
@@ -105,6 +114,31 @@ impl<'a> Call<'a> {
             &headers,
             bytes,
         ));
+    }
+
+    /// Responds with 200, but takes twice `timeout_ms` for the head, without ever pausing long enough for a
+    /// single read to time out. Returns whether the gateway closed the connection before the head ended.
+    pub fn trickle_head(&self, trickle: Trickle, timeout_ms: u64) -> bool {
+        let (unit, bytes) = match trickle {
+            Trickle::Bytes => ("byte", "x"),
+            Trickle::Lines => ("line", "x\r\nX-Slow: x"),
+        };
+        let pause = Duration::from_millis(timeout_ms / 5);
+        self.record(&format!(
+            "begins a 200 response, and sends one more {unit} of its head every {pause:?}"
+        ));
+        self.send(b"HTTP/1.1 200 Status\r\nConnection: close\r\nContent-Length: 0\r\nX-Slow: ");
+        for _ in 0..10 {
+            let is_closed = |state: &mut State| state.incoming[self.index].is_closed.then_some(());
+            if self.gateway.traffic.wait(pause, is_closed).is_some() {
+                self.record("finds the connection closed");
+                return true;
+            }
+            self.send(bytes.as_bytes());
+        }
+        self.record("ends the head");
+        self.send(b"\r\n\r\n");
+        false
     }
 
     /// Sends a head and the first [`LARGE`] bytes of a chunked body.

@@ -33,7 +33,7 @@ mod scenarios;
 mod serve;
 mod traffic;
 
-pub use call::{Call, OK, Reply};
+pub use call::{Call, OK, Reply, Trickle};
 pub use config::{NEVER_MS, health_check, retry};
 pub use gateway::Gateway;
 pub use interval::{sleep_until, with_interval};

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import socket
-import time
 from collections.abc import Callable
 from contextlib import suppress
 from http.client import HTTPConnection, HTTPException, HTTPResponse
 
+from deadline import connect
 from messages import Request
 
 
@@ -35,7 +35,7 @@ class Attempt:
 
     def exchange(self, request: Request, deadline: float) -> HTTPResponse:
         connection = self.connection
-        connection.timeout = time_left(deadline)
+        sock = connect(connection, deadline)
         connection.putrequest(
             request.method,
             request.target,
@@ -46,15 +46,12 @@ class Attempt:
             connection.putheader(name, value)
         connection.putheader("traceparent", request.trace.new_traceparent())
         connection.endheaders()
-        sock = connection.sock
         # A backend may respond and disconnect without reading the whole body.
         with suppress(ConnectionError):
             for block in request.body:
-                sock.settimeout(time_left(deadline))
                 sock.sendall(block)
-        sock.settimeout(time_left(deadline))
         response = connection.getresponse()
-        sock.settimeout(None)
+        sock.deadline = None
         return response
 
     def close(self) -> None:
@@ -62,10 +59,3 @@ class Attempt:
             self.response.close()
         self.connection.close()
         self.on_close()
-
-
-def time_left(deadline: float) -> float:
-    seconds = deadline - time.monotonic()
-    if seconds <= 0:
-        raise socket.timeout
-    return seconds

@@ -5,6 +5,7 @@ import time
 from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPException
 
+from deadline import connect
 from pool import Backend
 
 
@@ -31,8 +32,9 @@ class HealthCheck:
             time.sleep(self.interval_ms / 1000)
 
     def probe(self, address: str) -> bool:
-        connection = HTTPConnection(address, timeout=self.timeout_ms / 1000)
+        connection = HTTPConnection(address)
         try:
+            connect(connection, time.monotonic() + self.timeout_ms / 1000)
             connection.request("GET", self.path)
             with connection.getresponse() as response:
                 return 200 <= response.status < 300
