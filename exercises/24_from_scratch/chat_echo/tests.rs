@@ -192,6 +192,8 @@ fn the_server_listens_only_on_host() {
             server.fail("expected the server to listen on HOST, but it listens on every address");
         }
     }
+    // Otherwise, a failure below would show how to reproduce this server's traffic.
+    drop(server);
     expect_host(None);
 }
 
