@@ -14,7 +14,10 @@ const OUTAGE_CALLS: usize = 12;
 const RANDOM_FAULTS: usize = 8;
 
 /// A call in a run without faults.
+#[derive(Clone)]
 struct Point {
+    function: Function,
+    /// The number of calls that the function made before this one.
     index: usize,
     operation: String,
     is_read: bool,
@@ -110,9 +113,10 @@ impl Stage {
     /// Runs `scenario` once for each of `functions`, killing its process after a write that the seed
     /// selects. Each kill costs a cold start, so [`Fault::Disconnected`] covers the other writes.
     pub fn with_sampled_kills(self, functions: &[Function], scenario: impl Fn(&Shop)) {
+        let all = self.all_points(&scenario);
         seeded::cases(1, |rng| {
             for &function in functions {
-                let mut writes = self.points(function, &scenario);
+                let mut writes = points_of(function, &all);
                 writes.retain(|point| !point.is_read);
                 let shop = self.shop();
                 shop.at_call(function, rng.pick(&writes).index, |_, _| {
@@ -145,23 +149,32 @@ impl Stage {
     }
 
     fn points(self, function: Function, scenario: &dyn Fn(&Shop)) -> Vec<Point> {
-        let (shop, points) = (self.shop(), Rc::new(RefCell::new(Vec::new())));
+        points_of(function, &self.all_points(scenario))
+    }
+
+    fn all_points(self, scenario: &dyn Fn(&Shop)) -> Vec<Point> {
+        let (shop, points) = (self.shop(), Rc::new(RefCell::new(Vec::<Point>::new())));
         let seen = points.clone();
         shop.intercept(move |_, call| {
-            if call.invocation.function == function {
-                let index = seen.borrow().len();
-                seen.borrow_mut().push(Point {
-                    index,
-                    operation: call.operation.clone(),
-                    is_read: call.is_read(),
-                });
-            }
+            let (mut seen, function) = (seen.borrow_mut(), call.invocation.function);
+            let index = seen.iter().filter(|it| it.function == function).count();
+            seen.push(Point {
+                function,
+                index,
+                operation: call.operation.clone(),
+                is_read: call.is_read(),
+            });
             None
         });
         scenario(&shop);
-        assert!(!points.borrow().is_empty(), "{function} made no calls");
         points.take()
     }
+}
+
+fn points_of(function: Function, all: &[Point]) -> Vec<Point> {
+    let points = Vec::from_iter(all.iter().filter(|it| it.function == function).cloned());
+    assert!(!points.is_empty(), "{function} made no calls");
+    points
 }
 
 impl Shop {
