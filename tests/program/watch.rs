@@ -1,6 +1,7 @@
 //! Tests watch mode end to end by running backlings in a pseudo-terminal.
 
 mod agenda;
+mod early_builds;
 mod first_hour;
 mod first_screen;
 mod new_learner;

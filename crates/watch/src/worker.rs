@@ -295,8 +295,7 @@ impl WorkerThread {
             .map(|next| self.exercise_list.exercise(next))
             .find(|it| it.runner() == backlings_course::Runner::Go);
         for exercise in stages.take(PROJECT_AHEAD).chain(next).chain(go) {
-            // Build one group at a time, because a learner who jumps elsewhere has to wait for that
-            // build.
+            // Build one group at a time, so that the learner's own runs keep a core.
             if !self.judge.prepare(course, exercise) {
                 break;
             }

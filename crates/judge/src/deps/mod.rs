@@ -34,8 +34,16 @@ pub(super) struct Groups {
     /// `cache/deps`, cargo's target directory.
     pub(super) target: PathBuf,
     shared: Arc<Shared>,
-    builds: Mutex<Vec<JoinHandle<()>>>,
-    quit: Cancel,
+    builds: Mutex<Vec<Builder>>,
+}
+
+/// The thread that builds a group.
+struct Builder {
+    group: String,
+    /// Whether no exercise has asked for the group yet.
+    is_early: bool,
+    stop: Cancel,
+    thread: JoinHandle<()>,
 }
 
 #[derive(Default)]
@@ -78,7 +86,6 @@ impl Groups {
             cache,
             shared: Arc::default(),
             builds: Mutex::default(),
-            quit: Cancel::new(),
         }
     }
 
@@ -95,8 +102,27 @@ impl Groups {
         if group.crates.is_empty() {
             return Ok(Arc::default());
         }
-        self.start(group, bundle, toolchain, None)?;
-        self.wait(group, cancel, on)
+        loop {
+            self.start(group, bundle, toolchain, None)?;
+            self.make_way_for(group);
+            if let Some(artifacts) = self.wait(group, cancel, on)? {
+                return Ok(artifacts);
+            }
+        }
+    }
+
+    /// Stops the early builds that `group` would have to wait for. Cargo resumes them later.
+    fn make_way_for(&self, group: &Group) {
+        if let Some(State::Ready(_)) = lock(&self.shared.states).get(&group.name) {
+            return;
+        }
+        for builder in lock(&self.builds).iter_mut() {
+            if builder.group == group.name {
+                builder.is_early = false;
+            } else if builder.is_early {
+                builder.stop.cancel();
+            }
+        }
     }
 
     /// Starts a single-core background build of a group that will be needed soon. Returns whether
@@ -217,9 +243,9 @@ impl Groups {
         mut record: Record,
         path: PathBuf,
     ) -> Result<(), EnvironmentError> {
-        let (shared, quit) = (Arc::clone(&self.shared), self.quit.clone());
-        let group = build.group.clone();
-        let failed = group.clone();
+        let (shared, stop) = (Arc::clone(&self.shared), Cancel::new());
+        let (group, quit) = (build.group.clone(), stop.clone());
+        let (own_group, is_early) = (group.clone(), build.jobs.is_some());
         let canary = self.canary(&build.toolchain);
         let name = format!("group {group}");
         let work = move || {
@@ -243,17 +269,23 @@ impl Groups {
                     let _ = serde_json::to_vec(&record).map(|json| fs::write(&path, json));
                     State::Ready(Arc::new(record.artifacts))
                 }
+                Err(_) if quit.is_cancelled() => return shared.remove(&group),
                 Err(environment) => State::Failed(environment),
             };
             shared.set(&group, state);
         };
         match std::thread::Builder::new().name(name).spawn(work) {
-            Ok(handle) => {
-                lock(&self.builds).push(handle);
+            Ok(thread) => {
+                lock(&self.builds).push(Builder {
+                    group: own_group,
+                    is_early,
+                    stop,
+                    thread,
+                });
                 Ok(())
             }
             Err(error) => {
-                lock(&self.shared.states).remove(&failed);
+                self.shared.remove(&own_group);
                 Err(EnvironmentError::no_thread(&error))
             }
         }
@@ -264,17 +296,18 @@ impl Groups {
         (record.key == key && record.artifacts.usable()).then_some(record.artifacts)
     }
 
+    /// Returns `None` if the build was stopped or discarded, and has to be started again.
     fn wait(
         &self,
         group: &Group,
         cancel: &Cancel,
         on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<Arc<Artifacts>, JudgeError> {
+    ) -> Result<Option<Arc<Artifacts>>, JudgeError> {
         const POLL_INTERVAL: Duration = Duration::from_millis(50);
         let mut states = lock(&self.shared.states);
         loop {
             match states.get(&group.name) {
-                Some(State::Ready(artifacts)) => return Ok(Arc::clone(artifacts)),
+                Some(State::Ready(artifacts)) => return Ok(Some(Arc::clone(artifacts))),
                 Some(State::Failed(environment)) => return Err(environment.clone().into()),
                 Some(State::Building { done, total, name }) => on(JudgeStep::Dependencies {
                     group: group.name.clone(),
@@ -282,7 +315,7 @@ impl Groups {
                     total: *total,
                     name: name.clone(),
                 }),
-                None => on(JudgeStep::Waiting),
+                None => return Ok(None),
             }
             if cancel.is_cancelled() {
                 return Err(JudgeError::Cancelled);
@@ -329,9 +362,10 @@ fn build_and_verify(
 
 impl Drop for Groups {
     fn drop(&mut self) {
-        self.quit.cancel();
-        for build in std::mem::take(&mut *lock(&self.builds)) {
-            let _ = build.join();
+        let builders = std::mem::take(&mut *lock(&self.builds));
+        builders.iter().for_each(|it| it.stop.cancel());
+        for builder in builders {
+            let _ = builder.thread.join();
         }
     }
 }
@@ -339,6 +373,11 @@ impl Drop for Groups {
 impl Shared {
     fn set(&self, group: &str, state: State) {
         lock(&self.states).insert(group.to_string(), state);
+        self.changed.notify_all();
+    }
+
+    fn remove(&self, group: &str) {
+        lock(&self.states).remove(group);
         self.changed.notify_all();
     }
 }
