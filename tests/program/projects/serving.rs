@@ -86,6 +86,15 @@ fn serve_looks_for_the_service_on_host() {
 }
 
 #[test]
+fn serve_does_not_announce_another_program_that_took_the_port() {
+    let project = project_with("");
+    let (terminal, _other_program) = serve(&project, "one");
+    write(&project.own("notes.txt"), "This save restarts the service.");
+    let screen = terminal.wait_for_text("Another program is listening");
+    assert!(!screen.contains("Restarted"), "{screen}");
+}
+
+#[test]
 fn the_web_client_serves_its_files_and_forwards_the_api() {
     let project = project_with("web_client = { from = \"two\", dir = \"web\" }\n");
     assert_has(
@@ -157,11 +166,18 @@ fn the_web_client_serves_its_files_and_forwards_the_api() {
 #[test]
 fn saving_a_test_does_not_restart_the_service() {
     let project = project_with("");
-    let (terminal, _service) = serve(&project, "one");
+    let (terminal, service) = serve(&project, "one");
     write(&project.own("tests/test_api.py"), "");
     let screen = terminal.wait_for_text("Only tests changed");
     assert!(!screen.contains("Restarted"), "{screen}");
+    let address = service.local_addr().unwrap();
+    drop(service);
+    eventually("the port to be free", || {
+        TcpStream::connect(address).is_err()
+    });
     write(&project.own("testimonials.txt"), "");
+    terminal.wait_for("a second start", |it| it.matches("bind http").count() == 2);
+    let _service = TcpListener::bind(address).unwrap();
     terminal.wait_for_text("Restarted");
 }
 

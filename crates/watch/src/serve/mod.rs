@@ -190,6 +190,14 @@ impl Session {
             self.status(Mark::Passed, &announcement);
             return self.supervise(server, stop);
         }
+        // Otherwise, the other program would be announced as the learner's service.
+        if TcpStream::connect_timeout(&address, QUIT_INTERVAL).is_ok() {
+            let message = format!(
+                "Another program is listening on {address}. Stop it and save again, or press \
+                 Ctrl-C and choose another port with `--port`."
+            );
+            return self.status(Mark::Attention, &message);
+        }
         // A whole system takes longer, and explains by itself why a process doesn't start.
         let patience = matches!(server, Server::Project(_)).then_some(SLOW_START);
         thread::scope(|scope| {
