@@ -129,7 +129,9 @@ pub fn blocked_stage_note(
         .nth(1)?;
     let is_open = |it: &&Exercise| !progress.is_done(&it.name) && it.name != passed.name;
     pending_previous_stage(course, progress, next).filter(is_open)?;
-    let first = course.earlier_stages(next).into_iter().find(is_open)?;
+    // The stages before the roadmap joins the project come with its starting code.
+    let mut earlier = course.earlier_stages(next).into_iter().filter(is_open);
+    let first = earlier.find(|it| is_in_roadmap(course, progress, it))?;
     (is_open(next) && !progress.is_skipped(&first.name)).then(|| {
         format!(
             "The project's stage {} would come next, but it builds on earlier stages. Run \

@@ -67,6 +67,14 @@ fn one_key_gets_the_starting_code_and_its_map() {
 }
 
 #[test]
+fn catching_up_starts_where_the_roadmap_joins_the_project() {
+    let project = late_roadmap();
+    project.solve("plain");
+    let text = project.succeed(&["run", "plain"]);
+    assert_has(&text, "`backlings watch two` to catch up");
+}
+
+#[test]
 fn the_learners_own_code_is_only_put_aside_if_they_agree() {
     let project = late_roadmap();
     write(&project.own("main.sh"), &script("mine"));
