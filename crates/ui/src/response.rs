@@ -199,7 +199,8 @@ fn compare(effect: &Effect) -> (Mark, String) {
     let counts = with.bad_events.zip(without.bad_events);
     let change = counts.map_or(with.met.cmp(&without.met), |(now, then)| then.cmp(&now));
     let (mark, result) = match change {
-        Ordering::Greater => (Mark::Passed, "Better"),
+        Ordering::Greater if with.met => (Mark::Passed, "Better"),
+        Ordering::Greater => (Mark::Attention, "Better, but not enough"),
         Ordering::Equal => (Mark::Attention, "No effect"),
         Ordering::Less => (Mark::Failed, "Worse"),
     };

@@ -221,7 +221,7 @@ fn inspect_replays_the_chosen_scenario_with_the_learners_actions() {
     let expected = [
         "Scenario sale: A sale",
         "14:15:00 scale to 2; restart",
-        "Better: 25 bad events instead of 100. The SLO's error budget allows 10.",
+        "Better, but not enough: 25 bad events instead of 100. The SLO's error budget allows 10.",
         "No effect: 100 bad events either way.",
         "Worse: 120 bad events instead of 100.",
         "SLO missed",
@@ -230,7 +230,14 @@ fn inspect_replays_the_chosen_scenario_with_the_learners_actions() {
     assert_mentions(&outcome, &expected);
     assert!(outcome.lines().count() < 24, "{outcome}");
     let all = stdout(&inspect(&project, &[&args[..], &["--all"]].concat()));
-    assert_mentions(&all, &["Better: 25", "3 s ┤", "--do restart --metrics"]);
+    assert_mentions(
+        &all,
+        &[
+            "Better, but not enough: 25",
+            "3 s ┤",
+            "--do restart --metrics",
+        ],
+    );
     let listed = stdout(&inspect(&project, &["--scenarios"]));
     assert_mentions(&listed, &["today Today sale A sale"]);
     let listed = stdout(&inspect(&project, &["--actions"]));
