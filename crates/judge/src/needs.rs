@@ -1,5 +1,6 @@
 //! Finds out whether this machine has what an exercise [needs](backlings_course::Needs).
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::LazyLock;
 
@@ -17,7 +18,13 @@ pub fn unavailable(exercise: &Exercise) -> Option<EnvironmentError> {
 
 /// Returns the reason that `exercise` can't run, if it needs a server or a program that isn't usable.
 pub fn missing_software(exercise: &Exercise) -> Option<EnvironmentError> {
-    missing_products(exercise).next().map(|(_, error)| error)
+    let mut missing = missing_products(exercise);
+    let (first, mut error) = missing.next()?;
+    let others = BTreeSet::from_iter(missing.map(|(name, _)| name).filter(|it| *it != first));
+    if !others.is_empty() {
+        error.help += &format!(" You also need {}.", Vec::from_iter(others).join(" and "));
+    }
+    Some(error)
 }
 
 /// Returns the name of each server or program to install for `exercise`, and what is wrong with it.
