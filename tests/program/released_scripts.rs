@@ -71,9 +71,10 @@ fn scripts_that_choose_a_language_still_work() {
         .join(TWO_SUM)
         .with_file_name("python/practice.py");
     assert_eq!(
-        fs::read(helper).unwrap(),
+        fs::read(&helper).unwrap(),
         include_bytes!("../../kit/python/practice.py")
     );
+    assert!(helper.with_file_name("practice_inputs.py").exists());
     assert_exist(
         &project,
         &[

@@ -67,6 +67,9 @@ impl Workspace {
                     self.record_installed(course)?;
                     format!("{name} was updated")
                 }
+                Contents::Missing if !self.has_base_version(exercise, name) => {
+                    format!("{name} was added")
+                }
                 Contents::Missing => format!("{name} was missing and has been restored"),
                 _ => format!("{name} was modified, so the original was restored"),
             };
