@@ -1,7 +1,7 @@
 //! `backlings` without a subcommand: starts watch mode, first creating a workspace if needed.
 
 use backlings_base::exit::{Exit, UsageError};
-use backlings_ui::{Style, Tone, markdown, output, prompt, terminal};
+use backlings_ui::{Style, Tone, invocation, markdown, output, prompt, terminal};
 
 use super::shared::open;
 use super::shared::open::{DEFAULT_WORKSPACE_DIR, current_dir, find_workspace};
@@ -22,10 +22,13 @@ pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
     let style = Style::stdout();
     let folder = style.strong(Tone::Info, format!("./{DEFAULT_WORKSPACE_DIR}"));
     let mut lines = markdown::lines(&course.messages().welcome, output::page(), &style);
-    lines.extend([
-        format!("Your files will be in {folder}. Open that directory in your editor."),
-        String::new(),
-    ]);
+    lines.push(format!(
+        "Your files will be in {folder}. Open that directory in your editor."
+    ));
+    if invocation::is_cargo_run() {
+        lines.push("Keep running the `cargo run` commands from this directory.".into());
+    }
+    lines.push(String::new());
     output::lines(lines)?;
     let Some(created) = init::create(global, &course, &init::Options::default())? else {
         return Ok(Exit::Passed);

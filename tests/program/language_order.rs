@@ -95,6 +95,24 @@ fn the_first_accepted_version_is_selected_and_no_language_ranks_last() {
     }
 }
 
+#[cfg(unix)]
+#[test]
+fn watch_mode_marks_the_exercises_in_a_go_learners_second_language() {
+    let project = workspace(&["--language=go"]);
+    let terminal = crate::pty::Terminal::spawn(&project.workspace(), &["watch", "package"]);
+    terminal.wait_for_text("in Python");
+    terminal.send("l");
+    let list = terminal.wait_for_text("go_only");
+    let is_marked = |name| {
+        let mut rows = list.lines().filter(|row| row.contains(name));
+        rows.any(|row| row.contains("[Python]"))
+    };
+    assert!(
+        is_marked("package") && !is_marked("go_only") && !is_marked("config"),
+        "{list}"
+    );
+}
+
 #[test]
 fn declining_a_second_language_says_what_is_left_out_and_how_to_get_it() {
     let project = workspace(&["--language=go", "--problem-language=none"]);

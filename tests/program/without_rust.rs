@@ -342,6 +342,7 @@ fn watch_mode_offers_a_chapter_in_the_place_of_its_exercises() {
     let terminal = Terminal::spawn(&project.workspace(), &["watch"]);
     let screen = terminal.wait_for_text("Press Enter to read \"Hashing\" (7 min)");
     assert!(screen.contains("both.rs"), "{screen}");
+    terminal.wait_for_text("Press t to read this exercise's chapter, \"Sums\"");
     terminal.send("\r");
     terminal.wait_for_text("Buckets.");
     terminal.send("q");
@@ -392,7 +393,7 @@ fn an_optional_exercise_leads_back_to_the_first_pending_one() {
     let mut watch = project.command(&["watch", "rust_only"]);
     watch.env("PATH", project.path());
     let terminal = Terminal::run(&project.workspace(), watch);
-    terminal.wait_for_text("optional. Press n to return to your roadmap");
+    terminal.wait_for_text("You can skip this exercise. Press n to return to your roadmap");
     terminal.send("n");
     terminal.wait_for_text("exercise 2/2");
 }

@@ -1,6 +1,6 @@
 //! Decides whether an exercise counts for a learner, given their languages, skips and servers.
 
-use backlings_course::{Course, Exercise, ExerciseKind, Section};
+use backlings_course::{Course, Exercise, ExerciseKind, Language, Section};
 use backlings_judge::needs::missing_software;
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
@@ -56,6 +56,17 @@ pub fn teaches_other_language(course: &Course, progress: &Progress, section: &Se
 /// Returns whether a learner whose language isn't Rust would write Rust in an exercise.
 pub fn requires_switch_to_rust(progress: &Progress, exercise: &Exercise) -> bool {
     exercise.needs().writes_rust() && !progress.languages.problems().is_rust()
+}
+
+/// Returns an exercise's language if it may surprise the learner: Rust, or the second language of
+/// someone whose first one has only some of the exercises.
+pub fn other_language(progress: &Progress, exercise: &Exercise) -> Option<Language> {
+    if requires_switch_to_rust(progress, exercise) {
+        return Some(Language::Rust);
+    }
+    let (first, language) = (progress.languages.first(), exercise.language());
+    let is_second = !first.has_coding_problems() && ![first, Language::Any].contains(&language);
+    (is_second && !exercise.builds_on_own_code()).then_some(language)
 }
 
 /// Returns whether plans and mock interviews may use an exercise, given the learner's language.

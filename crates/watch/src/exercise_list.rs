@@ -222,7 +222,7 @@ impl ExerciseList {
                 .filter(|_| !is_extra)
                 .cloned()
                 .unwrap_or_default(),
-            is_in_rust: backlings_study::requires_switch_to_rust(progress, exercise),
+            other_language: backlings_study::other_language(progress, exercise),
             difficulty: exercise.difficulty,
             minutes: exercise.minutes,
             path: exercise.edit_path(),

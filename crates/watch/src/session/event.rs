@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use backlings_course::{ContentHash, Difficulty};
+use backlings_course::{ContentHash, Difficulty, Language};
 use backlings_judge::real_tools::Report;
 use backlings_judge::{JudgeStep, Sources, TestPlan, Verdict};
 use backlings_study::agenda::Agenda;
@@ -39,8 +39,8 @@ pub struct Item {
     pub chapter: Option<Chapter>,
     /// The weeks of the roadmap that it belongs to, such as "weeks 1-4", or an empty string.
     pub weeks: String,
-    /// Whether it is in Rust although the learner has chosen another language.
-    pub is_in_rust: bool,
+    /// Its language, if the learner gets that one only because it lacks the one that they chose.
+    pub other_language: Option<Language>,
     /// Its difficulty.
     pub difficulty: Difficulty,
     /// The estimated time to solve it.

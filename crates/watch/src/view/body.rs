@@ -48,7 +48,7 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
             // The tests can't run, but the learner can already read the statement.
             let mut lines = verdict_body(session, rows);
             if session.item().is_extra {
-                let way_back = "This exercise is optional. Press n to return to your roadmap.";
+                let way_back = "You can skip this exercise. Press n to return to your roadmap.";
                 lines.extend(Notice::info(way_back).lines(session.size.width, &session.style));
             }
             lines.push(String::new());
@@ -194,13 +194,24 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
             Mark::Bullet,
             &format!("{which} \"{title}\" ({minutes} min)."),
         ));
-    } else if let Some(Chapter { title, minutes }) = &item.chapter
+    }
+    if let Some(Chapter { title, minutes }) = &item.chapter
         && session.is_new_chapter(session.current)
     {
-        let message = format!("Press t to read the chapter \"{title}\" ({minutes} min).");
+        let which = if session.reading.is_empty() {
+            "the chapter"
+        } else {
+            "this exercise's chapter,"
+        };
+        let message = format!("Press t to read {which} \"{title}\" ({minutes} min).");
         parts.push(wrapped(Mark::Bullet, &message));
     }
     let how_to_open = match item.kind {
+        // In a Rust ticket, `cargo run` would start the ticket's service instead of backlings.
+        Kind::Ticket if invocation::is_cargo_run() => Some(
+            "Open that directory in your editor and in a terminal. Commands that start with \
+             `cargo run --` only work in the backlings clone.",
+        ),
         Kind::Ticket => Some("Open that directory in your editor and in a terminal."),
         Kind::Stage(_) if session.code_offers.start.is_some() => None,
         Kind::Stage(_) if session.is_following_project() => {

@@ -100,6 +100,9 @@ fn header(session: &Session, rows: usize) -> Vec<String> {
     let name = style.paint(Tone::Dim, format!("{dot} {}", item.name));
     let title = format!("{} {name}", style.paint(Tone::Strong, &item.title));
     let mut facts = format!("{} {dot} {} min", item.difficulty.name(), item.minutes);
+    if let Some(language) = item.other_language {
+        facts = format!("in {language} {dot} {facts}");
+    }
     if item.done && session.in_review && index == session.current {
         facts = format!("review {dot} {facts}");
     } else if item.done {

@@ -147,7 +147,7 @@ fn list_line(session: &Session, index: usize, selected: bool, names: usize) -> S
     let name = text::pad(&style.cut(&item.name, names), names);
     let mark = style.mark(mark);
     let difficulty = item.difficulty.name();
-    let language = if item.is_in_rust { "[Rust] " } else { "" };
+    let language = (item.other_language).map_or_else(String::new, |it| format!("[{it}] "));
     let line = format!(
         "{cursor}{here} {mark} {name}  {word:4}  {difficulty:6}  {language}{}",
         item.title

@@ -23,7 +23,7 @@ pub struct TestSession {
 pub fn item(name: &str, done: bool) -> Item {
     Item {
         weeks: String::new(),
-        is_in_rust: false,
+        other_language: None,
         name: name.into(),
         title: format!("All about {name}"),
         other_titles: Vec::new(),
