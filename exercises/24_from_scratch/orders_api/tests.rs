@@ -18,11 +18,19 @@ fn with_body(body: &str) -> Request {
 #[track_caller]
 fn expect_rejected(shop: &Shop, request: &Request, case: &str) {
     shop.send(request).expect(400, case);
-    assert!(shop.orders().is_empty(), "an invalid order was stored");
+    assert!(shop.orders().is_empty(), "an order was stored for {case}");
 }
 
 fn invalid_names() -> [String; 7] {
     ["", "a b", "a/b", "a.", "é", "٣", &"k".repeat(65)].map(String::from)
+}
+
+/// Quotes a key or a SKU, or gives its length if that is what makes it invalid.
+fn describe(name: &str) -> String {
+    match name.len() {
+        0..=64 => format!("{name:?}"),
+        length => format!("of {length} characters"),
+    }
 }
 
 #[test]
@@ -57,7 +65,7 @@ fn get_of_an_unknown_order_is_404() {
     let shop = STAGE.shop();
     shop.place("ab", "visa", ITEMS);
     for id in ["a", "abc", "AB"] {
-        get(&shop, id).expect(404, "an unknown order");
+        get(&shop, id).expect(404, &format!("the unknown order {id:?}"));
     }
 }
 
@@ -82,7 +90,8 @@ fn an_invalid_key_is_400() {
         .retain(|(name, _)| name != "Idempotency-Key");
     expect_rejected(&shop, &request, "a missing key");
     for key in invalid_names() {
-        expect_rejected(&shop, &order_request(&key, "visa", ITEMS), "an invalid key");
+        let case = format!("the invalid key {}", describe(&key));
+        expect_rejected(&shop, &order_request(&key, "visa", ITEMS), &case);
     }
 }
 
@@ -98,9 +107,13 @@ fn an_invalid_body_is_400() {
         r#"{"card":"visa"}"#,
         r#"{"items":{"book":1}}"#,
     ] {
-        expect_rejected(&shop, &with_body(body), "a body that isn't an order");
+        expect_rejected(
+            &shop,
+            &with_body(body),
+            &format!("the invalid body '{body}'"),
+        );
     }
-    let reject = |card, items, case| {
+    let reject = |card, items, case: &str| {
         expect_rejected(
             &shop,
             &with_body(&json!({"card": card, "items": items}).to_string()),
@@ -108,14 +121,18 @@ fn an_invalid_body_is_400() {
         );
     };
     for card in [json!(""), json!(7), json!(null), json!(["visa"])] {
-        reject(card, json!({"book": 1}), "an invalid card");
+        let case = format!("the invalid card {card}");
+        reject(card, json!({"book": 1}), &case);
+    }
+    for items in [json!({}), json!([1]), json!("book"), json!(null)] {
+        let case = format!("the invalid items {items}");
+        reject(json!("visa"), items, &case);
     }
     let eleven = (0..11).map(|n| (format!("sku-{n}"), 1)).collect();
-    for items in [json!({}), json!([1]), json!("book"), json!(null), eleven] {
-        reject(json!("visa"), items, "invalid items");
-    }
+    reject(json!("visa"), eleven, "a request with 11 SKUs");
     for sku in invalid_names().into_iter().chain(["pen\n".into()]) {
-        reject(json!("visa"), json!({"book": 1, sku: 1}), "an invalid SKU");
+        let case = format!("the invalid SKU {}", describe(&sku));
+        reject(json!("visa"), json!({"book": 1, sku: 1}), &case);
     }
     for quantity in json!([0, -1, 101, 4_294_967_297_u64, 1.5, "2", true, null])
         .as_array()
@@ -124,7 +141,7 @@ fn an_invalid_body_is_400() {
         reject(
             json!("visa"),
             json!({"book": 1, "lamp": quantity, "pen": 1}),
-            "an invalid quantity",
+            &format!("the invalid quantity {quantity}"),
         );
     }
     shop.place("a", "visa", ITEMS);

@@ -160,7 +160,10 @@ impl Shop {
             }
             _ => "ok".into(),
         };
-        let line = format!("  {}{subject}", call.operation);
+        let mut line = format!("  {}{subject}", call.operation);
+        if matches!(&*call.operation, "GetItem" | "Query") && call.input["ConsistentRead"] != true {
+            line += " (eventually consistent)";
+        }
         let details = format!("request:  {}\nresponse: {body}", call.input);
         if line.len() + outcome.len() > 70 && outcome != "ok" {
             self.trace.add(&line);

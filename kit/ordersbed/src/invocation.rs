@@ -55,6 +55,7 @@ impl Shop {
         self.invocations.borrow_mut().push(invocation.clone());
         let line = format!("{function} is invoked{}", describe_event(event));
         self.trace.add_detailed(&line, event.to_string());
+        self.trace.last_error.take();
 
         let mut environment = self
             .idle
@@ -76,6 +77,8 @@ impl Shop {
         };
         environment.waiting = Some(waiting);
         self.idle.borrow_mut().push(environment);
+        let error = result.as_ref().err();
+        *self.trace.last_error.borrow_mut() = error.map(|it| format!("{function} fails: {it}"));
         match result
             .as_ref()
             .map(|it| list(&it["batchItemFailures"]).len())

@@ -23,6 +23,8 @@ struct Entry {
 pub(crate) struct Trace {
     entries: RefCell<Vec<Entry>>,
     log: RefCell<Vec<String>>,
+    /// The error of the latest invocation, if it failed.
+    pub(crate) last_error: RefCell<Option<String>>,
     /// The number of invocations that are being held back.
     pub(crate) depth: Cell<usize>,
     /// Whether lines are printed right away instead of being kept.
@@ -65,6 +67,10 @@ impl Trace {
         let legend = fault.map_or("", |_| " (! marks what the test injected)");
         // The judge ignores everything from this heading on when it looks for a known mistake.
         println!("  transcript for this scenario{legend}:");
+        // A small terminal only has room for the first few lines.
+        if let Some(error) = &*self.last_error.borrow() {
+            println!("  (at the end, {})", shorten(error));
+        }
         for (index, entry) in entries.iter().enumerate() {
             if is_shown(index) {
                 println!("  {}", entry.line);
