@@ -77,7 +77,12 @@ fn the_longest_prefix_wins() {
         ("/api/v1.0/orders7", "c"),
         ("/api/v1x0/orders", "a"),
     ] {
-        gateway.expect_turns(&[gateway.forward(&get(target)).receiver], &[backend]);
+        let receiver = gateway.forward(&get(target)).receiver;
+        gateway.check(
+            receiver == backend,
+            &format!("GET {target} must go to backend {backend}"),
+            format!("It went to backend {receiver}."),
+        );
     }
 }
 

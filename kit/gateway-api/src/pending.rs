@@ -1,5 +1,6 @@
 //! The client's side of a request.
 
+use std::cell::Cell;
 use std::net::{Shutdown, TcpStream};
 use std::sync::Arc;
 use std::thread;
@@ -24,6 +25,7 @@ pub struct Pending<'a> {
     stream: Arc<TcpStream>,
     number: usize,
     index: usize,
+    has_reached_backend: Cell<bool>,
 }
 
 /// A response, and the calls that led to it.
@@ -85,6 +87,7 @@ impl<'a> Pending<'a> {
             stream,
             number,
             index,
+            has_reached_backend: Cell::new(false),
         }
     }
 
@@ -110,6 +113,7 @@ impl<'a> Pending<'a> {
                 (call.is_some() || state.incoming[self.index].has_ended).then_some(call)
             },
         )?;
+        self.has_reached_backend.set(true);
         Some(Call::new(self.gateway, cause, index))
     }
 
@@ -150,6 +154,18 @@ impl<'a> Pending<'a> {
     pub fn expect(&self, replies: &[Reply], status: u16) -> Outcome {
         let outcome = self.finish(replies);
         let Outcome { response, calls } = &outcome;
+        // When the test has already handled the calls, mentioning further ones would only mislead.
+        if self.has_reached_backend.get() && replies.is_empty() && calls.is_empty() {
+            self.gateway.check(
+                response.status == Some(status),
+                &format!("the client must get status {status}"),
+                format!(
+                    "Request #{} reached a backend, but the client got {}.",
+                    self.number,
+                    self.describe_status()
+                ),
+            );
+        }
         let expected = format!(
             "the client must get status {status} {}",
             after(replies.len())
@@ -237,11 +253,17 @@ impl<'a> Pending<'a> {
     }
 
     fn describe(&self, calls: usize) -> String {
-        let status = self
-            .response()
+        let (number, status) = (self.number, self.describe_status());
+        match calls {
+            0 => format!("Request #{number} got {status} and caused no new call to a backend."),
+            _ => format!("Request #{number} got {status} {}.", after(calls)),
+        }
+    }
+
+    fn describe_status(&self) -> String {
+        self.response()
             .status
-            .map_or("no response".into(), |it| format!("status {it}"));
-        format!("Request #{} got {status} {}.", self.number, after(calls))
+            .map_or("no response".into(), |it| format!("status {it}"))
     }
 
     fn focus(&self) -> Cause {
