@@ -88,9 +88,11 @@ fn a_stage_without_its_server_is_skipped_along_with_the_later_ones() {
 fn every_missing_server_is_named_at_once() {
     let project = TestProject::with_redis_stage();
     project.extend_stage("three", "exercise.toml", "server = 'rabbitmq'\n");
-    let output = backlings_base::text::one_line(&labs::run(&project, &["serve", "three"]).1);
-    assert_has(&output, "Redis was not found");
-    assert_has(&output, "You also need RabbitMQ.");
+    for command in ["serve", "run"] {
+        let output = backlings_base::text::one_line(&labs::run(&project, &[command, "three"]).1);
+        assert_has(&output, "Redis was not found");
+        assert_has(&output, "You also need RabbitMQ.");
+    }
 }
 
 #[test]

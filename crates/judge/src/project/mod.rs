@@ -47,6 +47,7 @@ use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, Exercise};
 
 use super::labs::with_servers;
+use super::needs::missing_software;
 use super::{Diagnostic, Judge, JudgeError, JudgeStep, Sources, Verdict, mistakes, needed_servers};
 use build::Build;
 use build_lock::BuildLock;
@@ -72,7 +73,8 @@ pub(crate) fn attempt(
     let mut leases = match judge.servers.lease_all(&needed_servers(stage, sources)) {
         Ok(leases) => leases,
         Err(error) => {
-            built.blame(error);
+            // That error is only about the first server.
+            built.blame(missing_software(stage).unwrap_or(error));
             return Ok(vec![built]);
         }
     };
