@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::interview_prep::run;
 use crate::languages::{INFO, course};
-use crate::support::{TestProject, stderr, write};
+use crate::support::{TestProject, stderr, stdout, write};
 
 const FILES: &str = "title = 'Files'\ndifficulty = 'easy'\nminutes = 5\nkind = 'files'\n";
 const TESTS: &str = r#"#[test]
@@ -111,6 +111,18 @@ fn watch_mode_marks_the_exercises_in_a_go_learners_second_language() {
         is_marked("package") && !is_marked("go_only") && !is_marked("config"),
         "{list}"
     );
+}
+
+#[test]
+fn list_and_show_mark_the_exercises_in_a_go_learners_second_language() {
+    let project = workspace(&["--language=go"]);
+    let list = stdout(&project.run(&["list"]));
+    for (name, is_marked) in [("package", true), ("go_only", false), ("config", false)] {
+        let row = list.lines().find(|row| row.contains(name)).unwrap();
+        assert_eq!(row.contains("[Python]"), is_marked, "{list}");
+        let details = run(&project, &["show", name]);
+        assert_eq!(details.contains("in Python"), is_marked, "{details}");
+    }
 }
 
 #[test]

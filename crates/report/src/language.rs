@@ -129,5 +129,5 @@ pub fn language_mark(progress: &Progress, exercise: &Exercise) -> Option<String>
     if backlings_study::why_optional(progress, exercise) == Some(Optional::OtherLanguage) {
         return Some(format!("optional, in {}", offered_in(&[exercise])));
     }
-    backlings_study::requires_switch_to_rust(progress, exercise).then(|| "in Rust".into())
+    backlings_study::other_language(progress, exercise).map(|it| format!("in {it}"))
 }

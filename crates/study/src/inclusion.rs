@@ -53,15 +53,10 @@ pub fn teaches_other_language(course: &Course, progress: &Progress, section: &Se
         || (exercises.peek().is_some() && exercises.all(|it| is_for_go_learners(progress, it)))
 }
 
-/// Returns whether a learner whose language isn't Rust would write Rust in an exercise.
-pub fn requires_switch_to_rust(progress: &Progress, exercise: &Exercise) -> bool {
-    exercise.needs().writes_rust() && !progress.languages.problems().is_rust()
-}
-
 /// Returns an exercise's language if it may surprise the learner: Rust, or the second language of
 /// someone whose first one has only some of the exercises.
 pub fn other_language(progress: &Progress, exercise: &Exercise) -> Option<Language> {
-    if requires_switch_to_rust(progress, exercise) {
+    if exercise.needs().writes_rust() && !progress.languages.problems().is_rust() {
         return Some(Language::Rust);
     }
     let (first, language) = (progress.languages.first(), exercise.language());

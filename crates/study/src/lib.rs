@@ -25,8 +25,8 @@ pub use choices::{follow_languages, set_rust_exercises, set_skipped, set_warm_up
 pub use completion::Completion;
 use inclusion::is_in_language;
 pub use inclusion::{
-    Optional, is_for_go_learners, is_optional, is_skipped, other_language, requires_switch_to_rust,
-    skipped_lab_note, teaches_other_language, why_optional,
+    Optional, is_for_go_learners, is_optional, is_skipped, other_language, skipped_lab_note,
+    teaches_other_language, why_optional,
 };
 pub use project::{
     blocked_stage_note, current_project, off_roadmap_note, open_stage, project_note,
