@@ -430,3 +430,14 @@ fn only_go_learners_are_offered_the_chapters_and_cards_about_go() {
         );
     }
 }
+
+#[test]
+fn every_line_of_the_official_readiness_list_can_be_met_in_python() {
+    let project = official(&["--minimal", "--language=python"]);
+    let text = run(&project, &["progress", "--all"]);
+    assert!(
+        text.contains("trade-offs of an architecture 0 of"),
+        "{text}"
+    );
+    assert!(!text.contains("can't be met"), "{text}");
+}
