@@ -1,19 +1,24 @@
 //! After `cargo run`, messages suggest `cargo run -- ...` instead of `backlings ...`.
 
 use std::fs;
+use std::path::Path;
 use std::process::Command;
 
 use crate::support::{Exercise, TestProject, stderr, stdout};
 
 /// Builds a command with the environment that `cargo run` sets. The project directory acts as the Git clone.
-fn cargo_run(project: &TestProject, args: &[&str]) -> Command {
+pub fn cargo_run(project: &TestProject, args: &[&str]) -> Command {
     let mut command = project.command(&[&["-C", "workspace"], args].concat());
+    as_if_by_cargo_run(&mut command, project.path());
     command
-        .current_dir(project.path())
+}
+
+fn as_if_by_cargo_run(command: &mut Command, clone: &Path) {
+    command
+        .current_dir(clone)
         .env("CARGO_PKG_NAME", "backlings")
-        .env("CARGO_MANIFEST_DIR", project.path())
+        .env("CARGO_MANIFEST_DIR", clone)
         .env_remove("CARGO_BIN_EXE_backlings");
-    command
 }
 
 /// Runs a command and returns its output, without the flag that `cargo test --release` would add.
@@ -69,6 +74,16 @@ fn init_does_not_suggest_leaving_the_clone() {
             "{text}"
         );
     }
+}
+
+#[cfg(unix)]
+#[test]
+fn the_welcome_says_where_to_run_cargo() {
+    let dir = tempfile::tempdir().unwrap();
+    let mut command = Command::new(env!("CARGO_BIN_EXE_backlings"));
+    as_if_by_cargo_run(&mut command, dir.path());
+    let terminal = crate::pty::Terminal::run(dir.path(), command);
+    terminal.wait_for_text("`cargo run` commands from this directory");
 }
 
 #[test]

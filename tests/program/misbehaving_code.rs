@@ -262,6 +262,20 @@ fn skipping_the_required_tests_is_not_a_pass() {
 }
 
 #[test]
+fn a_provided_file_is_only_called_missing_if_the_workspace_once_had_it() {
+    let project = project();
+    let tests = project.folder("unruly").join("tests.rs");
+    fs::remove_file(&tests).unwrap();
+    assert_mentions(&project.verdict("unruly").1, "tests.rs was missing");
+
+    let base = ".backlings/laid/exercises/01_basics/unruly/tests.rs";
+    fs::remove_file(project.workspace().join(base)).unwrap();
+    fs::remove_file(&tests).unwrap();
+    assert_mentions(&project.verdict("unruly").1, "tests.rs was added");
+    assert_eq!(fs::read_to_string(&tests).unwrap(), TESTS);
+}
+
+#[test]
 fn edited_tests_are_restored_and_the_edits_are_saved() {
     let project = project();
     project.save("unruly", "pub fn answer() -> u32 {\n    41\n}");

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use super::assert_has;
 use super::fixture::diff;
+use crate::cargo_run::cargo_run;
 use crate::pty::Terminal;
 use crate::support::{Exercise, TestProject, skip_without_git, stderr, stdout, write};
 
@@ -274,6 +275,16 @@ fn restore_undoes_the_reset_of_a_ticket_along_with_its_commits() {
     assert_eq!(read(&project, "../app-python/main.sh"), BUGGY);
     assert_eq!(read(&project, "main.sh"), FIXED);
     project.succeed(&["update"]);
+}
+
+#[test]
+fn after_cargo_run_a_ticket_says_where_that_command_works() {
+    if skip_without_git() {
+        return;
+    }
+    let project = workspace();
+    let terminal = Terminal::run(project.path(), cargo_run(&project, &["watch", "typo"]));
+    terminal.wait_for_text("only work in the backlings clone");
 }
 
 #[test]

@@ -90,12 +90,15 @@ impl Terminal {
             .unwrap();
         tcsetwinsize(&master, size(80, 24)).unwrap();
         let modes = modes(&slave);
+        // Unless the test has set it, it's inherited from `cargo test`.
+        if command.get_envs().all(|(name, _)| name != "CARGO_PKG_NAME") {
+            command.env_remove("CARGO_PKG_NAME");
+        }
         command
             .current_dir(dir)
             .env("TERM", "xterm-256color")
             .env("TZ", "UTC0")
             .env_remove("NO_COLOR")
-            .env_remove("CARGO_PKG_NAME")
             .stdin(slave.try_clone().unwrap())
             .stdout(slave.try_clone().unwrap())
             .stderr(slave.try_clone().unwrap());
