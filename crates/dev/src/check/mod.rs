@@ -25,6 +25,7 @@ pub use select::{default_seed, languages, select};
 pub use verify::shadowing::enabled_by_default as checks_shadowing_by_default;
 
 use std::cell::LazyCell;
+use std::collections::BTreeMap;
 use std::path::Path;
 use verify::{calibration, command_parity, expectations, run};
 
@@ -129,7 +130,7 @@ impl Checker<'_> {
             .flat_map(|it| it.variants_in(&options.languages));
         let variants: Vec<Exercise> = variants.collect();
         let keys = Keys::new(self.course, self.judge, &variants)?;
-        let checks = variants.iter().map(|exercise| {
+        let prepare = |_, exercise| {
             let known = &match options.scope {
                 Scope::Records => TargetResults::new(),
                 _ => cache.get(exercise),
@@ -154,9 +155,14 @@ impl Checker<'_> {
             if can_run(exercise) {
                 plan::schedule(&mut check, keys.compiler(exercise), options);
             }
-            check
+            Some(check)
+        };
+        // Hashing the targets is most of the work when nothing has to be judged.
+        let mut checks = BTreeMap::new();
+        run_parallel(&variants, options.jobs, &prepare, &mut |index, check| {
+            checks.insert(index, check);
         });
-        let mut checks: Vec<ExerciseCheck<'_>> = checks.collect();
+        let mut checks = Vec::from_iter(checks.into_values());
         let load = options.load.then(Load::start);
         self.judge_scheduled(&mut checks, &keys, options, &cache, on);
         drop(load);
