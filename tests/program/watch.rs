@@ -325,8 +325,8 @@ fn a_shell_can_suspend_and_resume_watch_mode() {
     shell.send("echo alive $((6*7))\n");
     shell.wait_for_text("alive 42");
     shell.send("fg\n");
-    shell.wait_for_text("Not started");
-    assert!(shell.is_screen_modified());
+    // SIGCONT reenters full-screen mode once more, so a separate check could see the main screen.
+    shell.wait_for_full_screen_text("Not started");
     shell.send("h");
     shell.wait_for_text("It is less than four.");
     shell.send("q");

@@ -181,6 +181,14 @@ impl Terminal {
         self.wait_for(expected, |text| text.contains(expected))
     }
 
+    /// Waits until `expected` appears on the alternate screen.
+    #[track_caller]
+    pub fn wait_for_full_screen_text(&self, expected: &str) {
+        self.wait(expected, |state| {
+            state.parser.screen().alternate_screen() && state.text().contains(expected)
+        });
+    }
+
     /// Returns the text currently on the screen.
     pub fn text(&self) -> String {
         self.screen.state.lock().unwrap().text()
