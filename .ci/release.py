@@ -10,6 +10,7 @@ import hashlib
 import json
 import os
 import re
+import signal
 import subprocess
 import sys
 import time
@@ -262,6 +263,8 @@ def main() -> int:
 
 
 if __name__ == "__main__":
+    # Exit quietly when the reader has gone, as in `.ci/release --list | head`.
+    signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     try:
         sys.exit(main())
     except KeyboardInterrupt:

@@ -1,8 +1,10 @@
 """Tests when release.py reuses a result, mostly with fake steps in a temporary repository."""
 
 import fnmatch
+import os
 import signal
 import subprocess
+import sys
 import tempfile
 import unittest
 from dataclasses import replace
@@ -156,3 +158,11 @@ class RealSteps(unittest.TestCase):
     def test_the_shards_cover_each_step_once(self):
         sharded = [step for number in range(8) for step in release.shard(self.steps, number, 8)]
         self.assertCountEqual(sharded, [step for step in self.steps if step.in_shards])
+
+    def test_listing_into_a_closed_pipe_prints_no_traceback(self):
+        reader, writer = os.pipe()
+        os.close(reader)
+        self.addCleanup(os.close, writer)
+        command = [sys.executable, release.__file__, "--list"]
+        listing = subprocess.run(command, stdout=writer, stderr=subprocess.PIPE, check=False)
+        self.assertEqual((listing.returncode, listing.stderr), (-signal.SIGPIPE, b""))
