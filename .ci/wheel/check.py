@@ -128,8 +128,8 @@ def summarize(verdict: Json, kind: str) -> str:
     """Returns what must be the same in two runs. Other messages may have ports and times."""
     failures = sorted(verdict["failures"], key=lambda it: str(it["test"]))
     for failure in failures:
-        # A lab's schema is named after the process.
-        failure["message"] = re.sub(r"\blab_\d+_\d+", "lab_N", failure["message"])
+        # A lab's schema or key prefix is named after the process.
+        failure["message"] = re.sub(r"\blab[_:]\d+[_:]\d+", "lab_N", failure["message"])
         if kind == "python":
             # A time limit can interrupt the code at any line.
             del failure["location"]
