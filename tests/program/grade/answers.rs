@@ -3,14 +3,7 @@
 use std::fs;
 
 use super::{Class, FILE, answer};
-use crate::support::{Exercise, TestProject, skip_without_git, stderr, write};
-
-#[track_caller]
-fn assert_contains(report: &str, expected: &[&str]) {
-    for part in expected {
-        assert!(report.contains(part), "{part:?} is not in:\n{report}");
-    }
-}
+use crate::support::{Exercise, TestProject, assert_has_all, skip_without_git, stderr, write};
 
 #[test]
 fn renamed_answers_are_found_and_doubtful_choices_are_flagged() {
@@ -30,7 +23,7 @@ fn renamed_answers_are_found_and_doubtful_choices_are_flagged() {
         ("tie/a.rs", right),
         ("tie/b.rs", wrong),
     ]);
-    assert_contains(
+    assert_has_all(
         &class.dry_run(&[]),
         &[
             "beside\n    first: first (1).rs\n",
@@ -70,7 +63,7 @@ fn nested_archives_are_read_up_to_the_depth_limit() {
     class.write(&[("rar/work.rar", "Rar!")]);
     class.submit("with_backup", "1");
     class.zip("with_backup/old.zip", &[(FILE, answer("2"))]);
-    assert_contains(
+    assert_has_all(
         &class.dry_run(&[]),
         &[
             "3.zip\n    first: in.zip!/in.zip!/in.zip!/first.rs\n",
@@ -93,7 +86,7 @@ fn a_file_in_another_exercises_directory_counts_unless_it_is_a_module() {
         ("b/first/first.rs", "mod second;"),
         ("b/first/second.rs", ""),
     ]);
-    assert_contains(
+    assert_has_all(
         &class.dry_run(&[]),
         &["second: first/second.rs\nb\n", "second: missing"],
     );
@@ -110,7 +103,7 @@ fn a_provided_file_in_an_exported_project_is_not_an_answer() {
     let output = class.0.run(&["export", "second", dir.to_str().unwrap()]);
     assert!(output.status.success(), "{}", stderr(&output));
     fs::remove_dir_all(class.0.workspace()).unwrap();
-    assert_contains(
+    assert_has_all(
         &class.dry_run(&[]),
         &["a\n    first: missing", "second: src/second.rs\n"],
     );
@@ -127,7 +120,7 @@ fn the_answer_that_a_review_set_aside_is_graded() {
     write(&class.0.file("first"), "half finished");
     fs::create_dir(class.path("")).unwrap();
     fs::rename(class.0.workspace(), class.path("a")).unwrap();
-    assert_contains(&class.dry_run(&[]), &["a review is in progress"]);
+    assert_has_all(&class.dry_run(&[]), &["a review is in progress"]);
     class.expect(0, &[("a", "passed", "")]);
 }
 
@@ -152,7 +145,7 @@ fn a_bare_repository_without_commits_on_head_is_graded_by_its_only_branch() {
             .output();
         assert!(output.unwrap().status.success(), "git {line}");
     }
-    assert_contains(
+    assert_has_all(
         &class.dry_run(&[]),
         &[&format!("b.git\n    first: {FILE}\n"), "branch work"],
     );

@@ -3,7 +3,7 @@
 use std::net::TcpListener;
 
 use super::Class;
-use crate::skip::skip;
+use crate::support::skip;
 use crate::support::stderr;
 
 #[test]

@@ -1,32 +1,16 @@
 //! Installs the real servers and runs labs against them. This needs micromamba.
 
 use std::fs;
-use std::path::PathBuf;
 use std::process::Command;
-use std::sync::LazyLock;
 
 use backlings::course::Course;
 
-use super::{lab, result, save_answer};
-use crate::pty::Terminal;
-use crate::real_tools::Decoy;
+use super::fixture::result;
+use super::{lab, save_answer};
+use crate::support::decoy::Decoy;
+use crate::support::installers::{SERVERS, with_servers};
+use crate::support::pty::Terminal;
 use crate::support::{TestProject, stderr, stdout};
-
-/// The directory that contains the servers and their clients.
-pub static SERVERS: LazyLock<PathBuf> = LazyLock::new(|| {
-    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/common/lab-servers.sh");
-    let output = Command::new(script).output().unwrap();
-    assert!(output.status.success(), "{}", stderr(&output));
-    stdout(&output).trim_end().into()
-});
-
-pub fn command(project: &TestProject, args: &[&str]) -> Command {
-    let mut command = project.command(args);
-    let path = std::env::var("PATH").unwrap();
-    command.env("PATH", format!("{path}:{}", SERVERS.display()));
-    command.env("BACKLINGS_SERVER_PATH", &*SERVERS);
-    command
-}
 
 /// Each run checks that the server is clean, and then leaves paused replay, a schema, a database,
 /// a setting and a key behind.
@@ -63,7 +47,7 @@ fn deep_labs_start_every_run_with_a_clean_server() {
     for server in ["postgres-replica", "redis"] {
         let project = TestProject::new(&[lab("untidy", server, UNTIDY_TESTS)]);
         save_answer(&project, "untidy", 1);
-        let watch = Terminal::run(&project.workspace(), command(&project, &["watch"]));
+        let watch = Terminal::run(&project.workspace(), with_servers(&project, &["watch"]));
         let url = |screen: String| {
             let mut words = screen.split_whitespace();
             words
@@ -102,7 +86,7 @@ fn deep_labs_pass_with_every_official_solution() {
             let path = project.workspace().join(lab.dir()).join(&file.name);
             fs::write(path, &file.bytes).unwrap();
         }
-        let mut command = command(&project, &["run", &lab.name]);
+        let mut command = with_servers(&project, &["run", &lab.name]);
         decoy.configure_labs(&mut command, &project.path().join("decoy"));
         let (code, text) = result(&command.output().unwrap());
         assert_eq!(code, 0, "{}: {text}", lab.name);
@@ -122,11 +106,15 @@ fn deep_labs_without_rust_pass_and_serve_their_data() {
             let path = project.workspace().join(lab.dir()).join(&file.name);
             fs::write(path, &file.bytes).unwrap();
         }
-        let (code, text) = result(&command(&project, &["run", &lab.name]).output().unwrap());
+        let (code, text) = result(
+            &with_servers(&project, &["run", &lab.name])
+                .output()
+                .unwrap(),
+        );
         assert_eq!(code, 0, "{}: {text}", lab.name);
     }
 
-    let serve = command(&project, &["serve", "pg_slow_database"]);
+    let serve = with_servers(&project, &["serve", "pg_slow_database"]);
     let serve = Terminal::run(&project.workspace(), serve);
     assert!(!serve.wait_for_text("Start with").contains("cargo"));
     let output = serve.raw();

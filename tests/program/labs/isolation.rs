@@ -7,12 +7,13 @@ use std::process::Command;
 
 use rustix::process::Signal;
 
-use super::deep::{SERVERS, command};
-use super::{lab, result};
-use crate::pty::Terminal;
-use crate::pty::workspace::eventually;
-use crate::real_tools::Decoy;
+use super::fixture::result;
+use super::lab;
 use crate::support::TestProject;
+use crate::support::decoy::Decoy;
+use crate::support::installers::{SERVERS, with_servers};
+use crate::support::pty::Terminal;
+use crate::support::pty::eventually;
 
 #[test]
 #[ignore = "deep tier"]
@@ -20,7 +21,7 @@ fn deep_labs_are_private_and_end_when_backlings_is_killed() {
     // RabbitMQ listens for AMQP, for epmd and for Erlang distribution.
     for (server, min_ports) in [("postgres-replica", 2), ("redis", 1), ("rabbitmq", 3)] {
         let project = TestProject::new(&[lab("private", server, "")]);
-        let (decoy, mut command) = (Decoy::new(), command(&project, &["serve", "private"]));
+        let (decoy, mut command) = (Decoy::new(), with_servers(&project, &["serve", "private"]));
         decoy.configure_labs(&mut command, &project.path().join("decoy"));
         let serve = Terminal::run(&project.workspace(), command);
         serve.wait_for_text("cargo test");
@@ -66,7 +67,7 @@ fn deep_labs_leak_no_shared_memory_when_initdb_is_interrupted() {
     let project = TestProject::new(&[lab("private", "postgres", "")]);
     let serve = Terminal::run(
         &project.workspace(),
-        command(&project, &["serve", "private"]),
+        with_servers(&project, &["serve", "private"]),
     );
     // Returns whether one of the processes created a System V segment that still exists.
     let has_segment = |processes: &[PathBuf]| {

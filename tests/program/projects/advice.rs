@@ -2,8 +2,7 @@
 
 use std::fs;
 
-use super::assert_has;
-use crate::support::{TestProject, stderr, write};
+use crate::support::{TestProject, assert_has, stderr, write};
 
 /// Runs a stage that must fail, and returns the output as one line.
 fn failure(project: &TestProject, stage: &str) -> String {

@@ -3,9 +3,8 @@
 use std::fs;
 use std::process::Command;
 
-use super::assert_has;
 use super::fixture::{diff, rust, script};
-use crate::support::{TestProject, skip_without_git, write};
+use crate::support::{TestProject, assert_has, skip_without_git, write};
 
 fn course() -> (TestProject, String) {
     let project = TestProject::course(&[]);

@@ -4,10 +4,9 @@ use std::fs;
 
 use backlings::course::Course;
 
-use super::assert_has;
 use super::fixture::diff;
-use crate::pty::Terminal;
-use crate::support::{TestProject, skip_without_git, write};
+use crate::support::pty::Terminal;
+use crate::support::{TestProject, assert_has, skip_without_git, write};
 
 const OLD: &str = "# old\n";
 const NEW: &str = "# new\n";

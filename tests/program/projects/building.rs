@@ -2,11 +2,10 @@
 
 use std::fs;
 
-use super::assert_has;
 use super::fixture::{rust, script};
-use crate::pty::Terminal;
-use crate::pty::workspace::eventually;
-use crate::support::{TestProject, stderr, stdout, write};
+use crate::support::pty::Terminal;
+use crate::support::pty::eventually;
+use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
 fn set_build(project: &TestProject, script: &str) {
     let config = format!("build = [\"sh\", \"-c\", {script:?}]\nstart = [\"./main.sh\"]\n");

@@ -5,9 +5,8 @@ use std::os::unix::process::ExitStatusExt;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use super::assert_has;
 use super::trees::{TAKE, Tree, tree};
-use crate::support::{TestProject, stderr, write};
+use crate::support::{TestProject, assert_has, stderr, write};
 
 /// A workspace that can be rewound, and whose commands run with `faults.c`.
 struct Faulty(TestProject);

@@ -3,28 +3,11 @@
 //! last tests here install them. This needs Python and micromamba, and libsqlite3-dev on Debian.
 
 use std::fs;
-use std::path::Path;
-use std::process::Command;
 
 use backlings::course::{Course, Language};
 
-use super::assert_has;
-use crate::labs::deep::SERVERS;
-use crate::support::{TestProject, stderr, stdout, write};
-
-/// Installs Go and the reference's modules, and returns the variables that use them.
-pub fn go_env() -> Vec<(String, String)> {
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/common/go_env.py");
-    let prefix = Path::new(env!("CARGO_TARGET_TMPDIR")).join("go");
-    let mut install = Command::new(script);
-    let output = install.arg(prefix).output().unwrap();
-    assert!(output.status.success(), "{}", stderr(&output));
-    stdout(&output)
-        .lines()
-        .map(|line| line.split_once('=').unwrap())
-        .map(|(name, value)| (name.to_string(), value.to_string()))
-        .collect()
-}
+use crate::support::installers::{SERVERS, go_env};
+use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
 /// A workspace of the official course.
 pub struct Learner {
@@ -163,7 +146,7 @@ fn deep_production_stages_pass_on_real_servers() {
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git", "--roadmap=mid"]);
     project.succeed(&["solution", &last.name, "--spoil", "--take"]);
-    let mut run = crate::labs::deep::command(&project, &["run", &last.name]);
+    let mut run = crate::support::installers::with_servers(&project, &["run", &last.name]);
     let output = run.output().unwrap();
     assert!(
         output.status.success(),

@@ -4,11 +4,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::assert_has;
 use super::fixture::script;
 use super::released::released_workspace;
 use super::trees::chmod;
-use crate::support::{TestProject, skip_without_git, stderr, stdout, write};
+use crate::support::{TestProject, assert_has, skip_without_git, stderr, stdout, write};
 
 const IDENTITY: &str = "[user]\nname = Ada\nemail = ada@example.com\n";
 

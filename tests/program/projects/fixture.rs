@@ -166,22 +166,4 @@ impl TestProject {
     pub fn read_own(&self, name: &str) -> String {
         fs::read_to_string(self.own(name)).unwrap()
     }
-
-    /// Runs a command that must succeed, and returns its output.
-    #[track_caller]
-    pub fn succeed(&self, args: &[&str]) -> String {
-        let output = self.run(args);
-        let text = crate::support::stdout(&output) + &stderr(&output);
-        assert!(output.status.success(), "{args:?}: {text}");
-        text
-    }
-
-    /// Runs a command that must exit with `code`, and returns its output.
-    #[track_caller]
-    pub fn fail(&self, code: i32, args: &[&str]) -> String {
-        let output = self.run(args);
-        let text = crate::support::stdout(&output) + &stderr(&output);
-        assert_eq!(output.status.code(), Some(code), "{args:?}: {text}");
-        text
-    }
 }

@@ -5,8 +5,7 @@ use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
-use super::assert_has;
-use crate::support::{TestProject, stderr, stdout, write};
+use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
 #[track_caller]
 fn expect_exit(code: i32, command: &mut Command) -> String {

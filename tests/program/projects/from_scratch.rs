@@ -5,7 +5,8 @@ use std::process::Command;
 
 use backlings::course::Course;
 
-use super::deep::{Learner, go_env};
+use super::deep::Learner;
+use crate::support::installers::go_env;
 
 fn assert_references_pass(language: &str, env: &[(String, String)]) {
     let course = Course::official().unwrap();

@@ -5,11 +5,10 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use super::assert_has;
 use super::fixture::{rust, script};
 use super::trees::{TAKE, tree};
-use crate::pty::Terminal;
-use crate::support::{TestProject, stdout, write};
+use crate::support::pty::Terminal;
+use crate::support::{TestProject, assert_has, stdout, write};
 
 /// Returns the names of the files in an export.
 fn exported(project: &TestProject) -> BTreeSet<String> {

@@ -6,10 +6,9 @@ use backlings::course::{Course, Language};
 use backlings::progress::Store;
 use backlings_workspace::Workspace;
 
-use super::assert_has;
 use super::fixture::script;
-use crate::pty::Terminal;
-use crate::support::{TestProject, stderr, write};
+use crate::support::pty::Terminal;
+use crate::support::{TestProject, assert_has, stderr, write};
 
 /// Creates a workspace whose roadmap begins at the stage `two`.
 fn late_roadmap() -> TestProject {

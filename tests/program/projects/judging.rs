@@ -3,9 +3,8 @@
 use std::fs;
 use std::time::SystemTime;
 
-use super::assert_has;
 use super::fixture::{SH_CONFIG, rust, script};
-use crate::support::{TestProject, stdout, write};
+use crate::support::{TestProject, assert_has, stdout, write};
 
 #[test]
 fn a_cargo_project_is_rebuilt_whenever_its_files_change() {

@@ -2,8 +2,7 @@
 
 use std::fs;
 
-use super::assert_has;
-use crate::support::{TestProject, write};
+use crate::support::{TestProject, assert_has, write};
 
 /// Returns a project whose first stage has a CPU limit of one second, and `service` as its script.
 fn with_one_second(service: &str) -> TestProject {

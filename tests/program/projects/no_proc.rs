@@ -3,8 +3,7 @@
 use std::os::unix::fs::symlink;
 use std::{env, fs};
 
-use super::assert_has;
-use crate::support::{TestProject, stderr, stdout, write};
+use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
 #[test]
 #[ignore = "deep tier"]

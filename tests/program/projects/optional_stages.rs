@@ -4,10 +4,9 @@ use std::fs;
 
 use backlings::course::Course;
 
-use super::assert_has;
 use super::exporting::{assert_log, pass};
 use super::fixture::{script, stage_of};
-use crate::support::{TestProject, skip_without_git, stderr, write};
+use crate::support::{TestProject, assert_has, skip_without_git, stderr, write};
 
 /// Puts the optional stage `extra` between `one` and `two`. It changes the same line as `two` does.
 fn add_optional_stage(project: &TestProject) {

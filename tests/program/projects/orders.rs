@@ -5,8 +5,9 @@ use std::process::Command;
 
 use backlings::course::Course;
 
-use super::deep::{Learner, go_env};
-use crate::real_tools::deep::{MOTO, install};
+use super::deep::Learner;
+use crate::support::installers::go_env;
+use crate::support::installers::{MOTO, install};
 use crate::support::{TestProject, stderr};
 
 #[test]

@@ -2,8 +2,7 @@
 
 use std::process::Command;
 
-use super::assert_has;
-use crate::support::{TestProject, stdout, write};
+use crate::support::{TestProject, assert_has, stdout, write};
 
 /// A correct node for the first stage. Like Node's `readline`, `splitlines` ends a line at U+2028.
 const NODE: &str = r#"

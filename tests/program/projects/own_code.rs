@@ -3,10 +3,9 @@
 use std::fs;
 use std::os::unix::fs::symlink;
 
-use super::assert_has;
 use super::fixture::{rust, script};
 use super::trees::{TAKE, chmod, tree};
-use crate::support::{Exercise, TestProject, write};
+use crate::support::{Exercise, TestProject, assert_has, write};
 
 #[test]
 fn reset_returns_to_the_learners_own_code_and_restore_undoes_it() {

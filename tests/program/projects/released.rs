@@ -3,8 +3,7 @@
 
 use std::fs;
 
-use super::assert_has;
-use crate::support::{TestProject, write};
+use crate::support::{TestProject, assert_has, write};
 
 const CODE: [(&str, &str); 4] = [
     (".env", "OLD=1\n"),

@@ -3,9 +3,8 @@
 
 use std::process::Command;
 
-use super::assert_has;
-use super::deep::go_env;
-use crate::support::{TestProject, stderr, stdout, write};
+use crate::support::installers::go_env;
+use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
 #[test]
 #[ignore = "deep tier"]

@@ -5,12 +5,11 @@ use std::fs;
 
 use rustix::process::Signal;
 
-use super::assert_has;
 use super::fixture::{SH_CONFIG, script};
-use crate::labs::{self, install_fake_redis};
-use crate::pty::Terminal;
-use crate::pty::workspace::eventually;
-use crate::support::{TestProject, stdout, write};
+use crate::labs::fixture::{self as labs, install_fake_redis};
+use crate::support::pty::Terminal;
+use crate::support::pty::eventually;
+use crate::support::{TestProject, assert_has, stdout, write};
 
 /// Ignored tests that report what a version of the project prints, and whether there is a server.
 const SYSTEM: &str = r#"

@@ -7,11 +7,10 @@ use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::{fs, thread};
 
-use super::assert_has;
-use crate::labs;
-use crate::pty::workspace::eventually;
-use crate::pty::{DEADLINE, Terminal};
-use crate::support::{TestProject, write};
+use crate::labs::fixture as labs;
+use crate::support::pty::eventually;
+use crate::support::pty::{DEADLINE, Terminal};
+use crate::support::{TestProject, assert_has, write};
 
 /// Creates a project with `setting` in its `[[project]]`. Its service leaves the port to the test.
 fn project_with(setting: &str) -> TestProject {

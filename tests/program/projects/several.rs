@@ -5,10 +5,9 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use super::assert_has;
 use super::fixture::{STAGES, stage_of};
-use crate::pty::Terminal;
-use crate::support::{Exercise, TestProject, stderr, write};
+use crate::support::pty::Terminal;
+use crate::support::{Exercise, TestProject, assert_has, stderr, write};
 
 const ECHO_STAGES: [&str; 2] = ["ping", "pong"];
 

@@ -1,8 +1,7 @@
 //! Side stages, and stages that run the learner's own tests.
 
-use super::assert_has;
 use super::fixture::{SH_CONFIG, diff, rust, script};
-use crate::support::{Exercise, TestProject, write};
+use crate::support::{Exercise, TestProject, assert_has, write};
 
 const TESTS: &str = r#"#[test]
 fn the_learners_tests_pass() {

@@ -3,11 +3,10 @@
 use std::fs;
 use std::path::PathBuf;
 
-use super::assert_has;
 use super::fixture::diff;
-use crate::cargo_run::cargo_run;
-use crate::pty::Terminal;
-use crate::support::{Exercise, TestProject, skip_without_git, stderr, stdout, write};
+use crate::support::programs::cargo_run;
+use crate::support::pty::Terminal;
+use crate::support::{Exercise, TestProject, assert_has, skip_without_git, stderr, stdout, write};
 
 const HELPERS: &str = r#"fn setting(name: &str) -> String {
     std::env::var(format!("BACKLINGS_{name}")).unwrap()

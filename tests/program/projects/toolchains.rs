@@ -4,13 +4,11 @@ use std::fs;
 use std::path::Path;
 use std::time::{Duration, SystemTime};
 
-use super::assert_has;
 use super::building::run_with;
-use super::deep::go_env;
 use super::fixture::{rust, script};
-use crate::environment::{for_each_file, newer_rust, path_with, write_script};
-use crate::interview_prep::official;
-use crate::support::{TestProject, stdout, write};
+use crate::support::installers::go_env;
+use crate::support::scripts::{newer_rust, path_with, write_script};
+use crate::support::{TestProject, assert_has, for_each_file, stdout, write};
 
 const GO_BUILD: &str = r#"build = ["go", "build", "-mod=mod", "-o", "target/counter", "."]
 start = ["target/counter"]"#;
@@ -92,7 +90,7 @@ echo "go.mod:3: invalid go version '1.24.0': must match format 1.23"; exit 1"#;
 
 #[test]
 fn doctor_starts_with_the_learners_language_and_knows_what_their_roadmap_needs() {
-    let project = official(&["--language", "go", "--roadmap", "mid"]);
+    let project = TestProject::official(&["--language", "go", "--roadmap", "mid"]);
     let doctor = || {
         let env = ["PATH", "BACKLINGS_SERVER_PATH"].map(|it| (it, project.path().join("bin")));
         let text = stdout(&project.command(&["doctor"]).envs(env).output().unwrap());

@@ -5,11 +5,10 @@ use std::net::TcpStream;
 
 use rustix::process::Signal;
 
-use super::assert_has;
 use super::fixture::{rust, script};
-use crate::pty::workspace::eventually;
-use crate::pty::{DEADLINE, Terminal};
-use crate::support::{TestProject, write};
+use crate::support::pty::eventually;
+use crate::support::pty::{DEADLINE, Terminal};
+use crate::support::{TestProject, assert_has, write};
 
 fn start(project: &TestProject, args: &[&str]) -> Terminal {
     Terminal::run(&project.workspace(), project.command(args))

@@ -9,10 +9,10 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::{fs, thread};
 
-use super::{Decoy, install, real};
-use crate::projects::assert_has;
-use crate::pty::workspace::eventually;
-use crate::support::{TestProject, write};
+use super::{install, real};
+use crate::support::decoy::Decoy;
+use crate::support::pty::eventually;
+use crate::support::{TestProject, assert_has, write};
 
 const CHECK: &str = r#"
 [real]

@@ -9,7 +9,9 @@ use std::sync::LazyLock;
 use backlings::course::Course;
 use serde_json::Value;
 
-use super::{Decoy, real};
+use super::real;
+use crate::support::decoy::Decoy;
+use crate::support::installers::{MOTO, install};
 use crate::support::{TestProject, processes_of, stderr, stdout, write};
 
 /// The directories that contain the tools, in `PATH` syntax.
@@ -33,11 +35,6 @@ static TOOLS: LazyLock<String> = LazyLock::new(|| {
     ])
 });
 
-pub const MOTO: (&str, &str) = (
-    "moto/bin",
-    "python3 -m venv moto && moto/bin/pip install --disable-pip-version-check 'moto[server]'",
-);
-
 /// The directories that contain the servers for the exercises written in Rust.
 static SERVERS: LazyLock<String> = LazyLock::new(|| {
     install(&[
@@ -48,24 +45,6 @@ static SERVERS: LazyLock<String> = LazyLock::new(|| {
         MOTO,
     ])
 });
-
-/// Runs each script whose directory doesn't exist yet, and returns the directories.
-pub fn install(installers: &[(&str, &str)]) -> String {
-    let default = || Path::new(env!("CARGO_TARGET_TMPDIR")).join("real-tools");
-    let cache = std::env::var_os("BACKLINGS_REAL_TOOLS").map_or_else(default, PathBuf::from);
-    fs::create_dir_all(&cache).unwrap();
-    let dirs = installers.iter().map(|(dir, script)| {
-        let dir = cache.join(dir);
-        if !dir.is_dir() {
-            let mut shell = Command::new("sh");
-            let output = shell.args(["-c", script]).current_dir(&cache).output();
-            let output = output.unwrap();
-            assert!(output.status.success(), "{script}\n{}", stderr(&output));
-        }
-        dir.display().to_string()
-    });
-    dirs.collect::<Vec<_>>().join(":")
-}
 
 /// The exercises whose check compiles the learner's code.
 const RUST_EXERCISES: [&str; 2] = ["redis_cache_layer", "aws_order_system"];

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::pty::Terminal;
+use crate::support::pty::Terminal;
 use crate::support::{Exercise, TestProject, stderr, stdout, write};
 
 const INFO: &str = r#"
@@ -108,7 +108,7 @@ fn skipping_in_another_terminal_changes_the_list() {
     let watch = watch(&project, &[]);
     watch.wait_for_text("Not started");
     watch.send("n");
-    crate::pty::workspace::eventually("the second exercise", || {
+    crate::support::pty::eventually("the second exercise", || {
         project.json(&["progress"]).1["current"] == "second"
     });
     project.run(&["skip", "early"]);

@@ -5,8 +5,8 @@ use std::fs;
 use std::io::Read;
 use std::net::TcpListener;
 
-use crate::pty::workspace::eventually;
-use crate::pty::{DEADLINE, Terminal};
+use crate::support::pty::eventually;
+use crate::support::pty::{DEADLINE, Terminal};
 use crate::support::{Exercise, TestProject, write};
 
 /// Adds a dependency group whose only crate has the same name.

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::pty::Terminal;
+use crate::support::pty::Terminal;
 
 #[test]
 fn the_screen_shows_the_task_and_then_the_input_of_each_failure() {

@@ -1,6 +1,6 @@
 //! Tests that watch mode introduces its keys gradually.
 
-use crate::pty::Terminal;
+use crate::support::pty::Terminal;
 use crate::support::{Exercise, TestProject};
 
 #[test]

@@ -2,7 +2,8 @@
 
 use std::fs;
 
-use crate::pty::workspace::{Workspace, eventually, stub};
+use super::fixture::{Workspace, stub};
+use crate::support::pty::eventually;
 
 #[test]
 fn exercises_open_at_the_missing_code() {

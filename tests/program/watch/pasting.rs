@@ -1,6 +1,6 @@
 //! Tests that pasted text isn't a series of commands.
 
-use crate::pty::workspace::Workspace;
+use super::fixture::Workspace;
 
 const IGNORED: &str = "Pasted text was ignored";
 

@@ -3,8 +3,8 @@
 use std::fs;
 use std::process::Command;
 
-use crate::pty::Terminal;
-use crate::pty::workspace::Workspace;
+use super::fixture::Workspace;
+use crate::support::pty::Terminal;
 
 #[test]
 fn watch_mode_reports_an_upgrade_and_keeps_working() {

@@ -6,13 +6,13 @@ use std::process::Command;
 
 use rustix::process::Signal;
 
-use super::{address_after, assert_has, call};
-use crate::labs::deep::SERVERS;
-use crate::progress_html::browser;
-use crate::pty::Terminal;
-use crate::pty::workspace::eventually;
-use crate::real_tools::deep::install;
-use crate::support::{TestProject, stderr, stdout, write};
+use super::{address_after, call};
+use crate::support::browser::browser;
+use crate::support::installers::SERVERS;
+use crate::support::installers::install;
+use crate::support::pty::Terminal;
+use crate::support::pty::eventually;
+use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
 /// Installing Debian's packages would start system services, so this only unpacks them. The programs
 /// have the path of their templates built in, which is replaced with a relative one of equal length.
@@ -99,7 +99,8 @@ fn deep_monitoring_pages_for_an_outage_and_resolves() {
     let programs = install(&[("monitoring/bin", UNPACK_MONITORING)]);
     let project = workspace();
     project.succeed(&["solution", stage, "--spoil", "--take"]);
-    let mut inspect = crate::labs::deep::command(&project, &["inspect", stage, "--format=json"]);
+    let mut inspect =
+        crate::support::installers::with_servers(&project, &["inspect", stage, "--format=json"]);
     let output = inspect.output().unwrap();
     assert!(output.status.success(), "{}", stderr(&output));
     let dashboard: serde_json::Value = stdout(&output).parse().unwrap();

@@ -1,0 +1,124 @@
+//! Smoke tests for `dev bench`. They check that each measurement runs, but not how long it takes.
+
+use std::path::Path;
+
+use backlings::dev::bench::{self, Plan};
+
+use crate::projects::fixture::{MANIFEST, diff};
+use crate::support::{Exercise, TestProject, assert_has, stderr, stdout, write};
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_every_benchmark_produces_a_value() {
+    let binary = Path::new(env!("CARGO_BIN_EXE_backlings"));
+    let plan = Plan {
+        samples: 1,
+        verdicts: 4,
+        exercises: 12,
+    };
+    let rows = bench::run(binary, &plan, &mut |_| {}).unwrap();
+    let row = |start: &str| {
+        let found = rows.iter().find(|row| row.name.starts_with(start));
+        found.unwrap_or_else(|| panic!("no row \"{start}\" in {rows:#?}"))
+    };
+    let bare = row("bare rustc and run, a test fails");
+    let verdict = row("save to verdict, a test fails");
+    let share = row("  of bare, a test fails");
+    assert!((share.value - verdict.value / bare.value).abs() < 1e-9);
+    for name in [
+        "save to verdict, all tests pass",
+        "our own share",
+        "  next verdicts after 200 MB",
+        "first screen of watch, 12 exercises, all done",
+        "list, 12 exercises, none done",
+        "progress, 12 exercises, all done",
+        "check, each of 12 exercises",
+    ] {
+        assert!(row(name).value.is_finite(), "{:?}", row(name));
+        assert!(row(name).holds.is_some() || name.starts_with("save"));
+    }
+    if cfg!(target_os = "linux") {
+        // This is the only target that does not depend on machine load or the build profile.
+        let memory = row("  heap and stacks after printing 200 MB");
+        assert!(memory.value > 1.0);
+        assert_eq!(memory.holds, Some(true), "{memory:?}");
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_sample_compares_two_binaries_and_keeps_their_caches() {
+    let mut exercise = Exercise::answer("first").with_toml("files = [\"first.rs\", \"part.rs\"]\n");
+    exercise
+        .files
+        .push(("part.rs".into(), "// Empty.\n".into()));
+    exercise.solution = vec![
+        (
+            "first.rs".into(),
+            "mod part;\npub fn answer() -> u32 {\n    part::ANSWER\n}\n#[cfg(test)]\nmod tests;\n"
+                .into(),
+        ),
+        ("part.rs".into(), "pub const ANSWER: u32 = 42;\n".into()),
+    ];
+    let project = TestProject::course(&[exercise]);
+    let earlier = project.path().join("kept/bench-other");
+    write(&earlier.join("exercises/outdated"), "");
+    write(&earlier.join(".backlings/cache/deps/library"), "");
+
+    let other = env!("CARGO_BIN_EXE_backlings");
+    let (code, report) = project.json(&[
+        "--track",
+        "track",
+        "dev",
+        "bench",
+        "--sample",
+        "--quick",
+        "--offline",
+        "--keep",
+        "kept",
+        "--against",
+        other,
+    ]);
+    assert_eq!(code, 0, "{report:#}");
+    let sample = &report["sample"];
+    let total = |binary: &str| sample[binary]["exercises"][0]["total_ms"].as_f64().unwrap();
+    let ratio = sample["ratio"]["p90"].as_f64().unwrap();
+    assert!((ratio - total("this") / total("other")).abs() < 1e-9);
+    let edited = std::fs::read_to_string(earlier.join("exercises/01_basics/first/first.rs"));
+    assert!(edited.unwrap().contains("{\nlet _edit = 1;\n"));
+    assert!(earlier.join(".backlings/cache/deps/library").exists());
+    assert!(!earlier.join("exercises/outdated").exists());
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_project_benchmark_ignores_the_toolchain_file_of_a_dependency() {
+    let project = TestProject::course(&[]);
+    project.write_project_course();
+    let pinned = project.path().join("pinned");
+    let package = "[package]\nname = \"pinned\"\nedition = \"2024\"\n";
+    write(&pinned.join("Cargo.toml"), package);
+    write(&pinned.join("src/lib.rs"), "");
+    let toolchain = "[toolchain]\npath = \"/no/such/toolchain\"\n";
+    write(&pinned.join("rust-toolchain.toml"), toolchain);
+
+    let manifest = format!(
+        "{MANIFEST}\n[dependencies]\npinned.path = '{}'\n",
+        pinned.display()
+    );
+    let reference = project
+        .course_dir()
+        .join("solutions/01_basics/one/rust.diff");
+    let changes = std::fs::read_to_string(&reference).unwrap();
+    write(
+        &reference,
+        &(diff("Cargo.toml", MANIFEST, &manifest) + &changes),
+    );
+
+    let mut bench = project.command(&["--track", "track", "dev", "bench", "--quick"]);
+    bench.args(["--project", "counter", "--stages", "one"]);
+    // `cargo test` sets this, and it overrides every toolchain file.
+    let output = bench.env_remove("RUSTUP_TOOLCHAIN").output().unwrap();
+    let text = stdout(&output) + &stderr(&output);
+    assert_has(&text, "one, later than cargo build");
+}

@@ -1,0 +1,760 @@
+//! Tests the output and exit codes of the everyday commands.
+
+use std::fs;
+
+use crate::support::{Exercise, TestProject, skip_without_git, stderr, stdout, write};
+
+#[test]
+fn init_creates_a_workspace_that_works_with_cargo() {
+    let project = TestProject::with_two_exercises();
+    let root = project.workspace();
+    for path in [
+        "Cargo.toml",
+        ".gitignore",
+        ".vscode/settings.json",
+        "exercises/01_basics/first/first.rs",
+        "exercises/01_basics/first/tests.rs",
+    ] {
+        assert!(root.join(path).is_file(), "{path} is missing");
+    }
+    assert!(
+        !root
+            .join("exercises/01_basics/first/exercise.toml")
+            .exists()
+    );
+    let test = std::process::Command::new("cargo")
+        .args(["test", "--quiet", "--offline", "--test", "first"])
+        .current_dir(&root)
+        .env_remove("CARGO_TARGET_DIR")
+        .output()
+        .unwrap();
+    assert!(!test.status.success());
+    assert!(
+        stdout(&test).contains("not yet implemented: step 1: give the answer"),
+        "{}{}",
+        stdout(&test),
+        stderr(&test)
+    );
+}
+
+#[test]
+fn init_overwrites_nothing() {
+    let project = TestProject::with_two_exercises();
+    let again = project.init(&[]);
+    assert_eq!(again.status.code(), Some(2));
+    assert!(
+        stderr(&again).contains("is already a workspace"),
+        "{}",
+        stderr(&again)
+    );
+
+    let inner = project.run(&["init", "inner", "--no-git"]);
+    assert_eq!(inner.status.code(), Some(2));
+    assert!(
+        stderr(&inner).contains("is inside the workspace"),
+        "{}",
+        stderr(&inner)
+    );
+
+    let full = project.path().join("full");
+    write(&full.join("thesis.txt"), "years of work");
+    let rejected = project.run(&["init", full.to_str().unwrap(), "--no-git"]);
+    assert_eq!(rejected.status.code(), Some(2));
+    assert!(
+        stderr(&rejected).contains("is not empty"),
+        "{}",
+        stderr(&rejected)
+    );
+    assert_eq!(fs::read_dir(&full).unwrap().count(), 1);
+
+    let file = project.run(&[
+        "init",
+        full.join("thesis.txt").to_str().unwrap(),
+        "--no-git",
+    ]);
+    assert_eq!(file.status.code(), Some(2));
+    assert!(
+        stderr(&file).contains("is not a directory"),
+        "{}",
+        stderr(&file)
+    );
+}
+
+#[test]
+fn init_rejects_an_unknown_roadmap_before_creating_anything() {
+    let project = TestProject::course(&[Exercise::answer("first")]);
+    let rejected = project.init(&["--roadmap", "ful"]);
+    assert_eq!(rejected.status.code(), Some(2));
+    assert!(
+        stderr(&rejected).contains("did you mean \"full\"?"),
+        "{}",
+        stderr(&rejected)
+    );
+    assert!(!project.workspace().exists());
+}
+
+#[test]
+fn commands_outside_a_workspace_suggest_init() {
+    let project = TestProject::course(&[Exercise::answer("first")]);
+    let bare = project.run(&[]);
+    assert_eq!(bare.status.code(), Some(2));
+    assert!(
+        stderr(&bare).contains("backlings init my-backlings"),
+        "{}",
+        stderr(&bare)
+    );
+    assert!(!project.path().join("my-backlings").exists());
+    let run = project.run(&["run"]);
+    assert_eq!(run.status.code(), Some(2));
+    assert!(stderr(&run).contains("backlings init"), "{}", stderr(&run));
+}
+
+#[test]
+fn a_pass_is_recorded_and_advances_to_the_next_exercise() {
+    let project = TestProject::with_two_exercises();
+    let (code, verdict) = project.verdict("first");
+    assert_eq!(
+        (code, verdict["verdict"].as_str()),
+        (1, Some("tests_failed"))
+    );
+    assert_eq!(
+        (
+            verdict["failed"].as_u64(),
+            verdict["format_version"].as_u64()
+        ),
+        (Some(2), Some(1))
+    );
+    assert_eq!(
+        verdict["failures"][0]["location"],
+        "exercises/01_basics/first/first.rs:4:5"
+    );
+    assert_eq!(verdict["misconception"], serde_json::Value::Null);
+
+    project.solve("first");
+    let passed = project.run(&["run"]);
+    assert_eq!(passed.status.code(), Some(0));
+    assert!(
+        stdout(&passed).contains("next: second"),
+        "{}",
+        stdout(&passed)
+    );
+    assert!(project.is_done("first"));
+    assert!(!project.is_done("second"));
+    assert!(
+        project
+            .workspace()
+            .join("solutions/01_basics/first/after.md")
+            .is_file()
+    );
+    assert_eq!(project.json(&["progress"]).1["current"], "second");
+
+    // An exercise that breaks after a pass fails when it is run, but stays done.
+    project.save("first", "pub fn answer() -> u32 { 1 }");
+    assert_eq!(project.run(&["run", "first"]).status.code(), Some(1));
+    assert!(project.is_done("first"));
+}
+
+#[test]
+fn read_only_commands_do_not_change_progress() {
+    let project = TestProject::with_two_exercises();
+    let before = fs::read(project.workspace().join(".backlings/progress.toml")).unwrap();
+    for args in [
+        vec!["list"],
+        vec!["show", "second"],
+        vec!["progress"],
+        vec!["hint", "second", "--again"],
+        vec!["restore", "second", "--list"],
+        vec!["update", "--dry-run"],
+    ] {
+        assert_eq!(project.run(&args).status.code(), Some(0), "{args:?}");
+    }
+    assert_eq!(
+        fs::read(project.workspace().join(".backlings/progress.toml")).unwrap(),
+        before
+    );
+}
+
+#[test]
+fn exercises_are_selected_by_name_path_or_current_directory() {
+    let project = TestProject::with_two_exercises();
+    for word in [
+        "second",
+        "exercises/01_basics/second",
+        "exercises/01_basics/second/tests.rs",
+        "./exercises/../exercises/01_basics/second/second.rs",
+    ] {
+        assert_eq!(
+            project.json(&["show", word]).1["exercise"]["name"],
+            "second",
+            "{word}"
+        );
+    }
+    let here = project
+        .command(&["show"])
+        .current_dir(project.folder("second"))
+        .output()
+        .unwrap();
+    assert!(stdout(&here).contains("second"), "{}", stdout(&here));
+    let dot = project
+        .command(&["show", "."])
+        .current_dir(project.folder("second"))
+        .output()
+        .unwrap();
+    assert!(stdout(&dot).contains("second"), "{}", stdout(&dot));
+    let unknown = project.run(&["show", "secnod"]);
+    assert_eq!(unknown.status.code(), Some(2));
+    assert!(
+        stderr(&unknown).contains("did you mean \"second\"?"),
+        "{}",
+        stderr(&unknown)
+    );
+}
+
+#[test]
+fn filters_select_exercises_and_invalid_filters_are_explained() {
+    let hard = Exercise::answer("hard_one");
+    let hard = Exercise {
+        toml: hard
+            .toml
+            .replace("easy", "hard")
+            .replace("[\"numbers\"]", "[\"hash tables\"]"),
+        ..hard
+    };
+    let project = TestProject::new(&[Exercise::answer("first"), hard]);
+    let names = |filters: &[&str]| -> Vec<String> {
+        let (code, list) = project.json(&[&["list"], filters].concat());
+        assert_eq!(code, 0);
+        list["exercises"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|one| one["name"].as_str().unwrap().to_string())
+            .collect()
+    };
+    assert_eq!(names(&[]), ["first", "hard_one"]);
+    assert_eq!(names(&["difficulty=hard"]), ["hard_one"]);
+    assert_eq!(names(&["difficulty=hard,easy"]), ["first", "hard_one"]);
+    assert_eq!(names(&["concept=Hash Tables"]), ["hard_one"]);
+    assert_eq!(names(&["topic=1", "irs"]), ["first"]);
+    assert_eq!(
+        names(&["topic=basics", "status=done"]),
+        Vec::<String>::new()
+    );
+    assert_eq!(
+        names(&[
+            "roadmap=full",
+            "company=google",
+            "kind=rust",
+            "status=pending"
+        ]),
+        ["first", "hard_one"]
+    );
+    for (filter, expected) in [
+        ("difficulty=heard", "did you mean \"hard\"?"),
+        ("dificulty=hard", "did you mean \"difficulty\"?"),
+        (
+            "topic=sql",
+            "there is no topic \"sql\"; choose one of: basics",
+        ),
+        ("status=", "no value"),
+        ("zzz", "no exercise has \"zzz\" in its name"),
+        (
+            "company=acme",
+            "choose one of: amazon, apple, google, meta, netflix",
+        ),
+    ] {
+        let rejected = project.run(&["list", filter]);
+        assert_eq!(rejected.status.code(), Some(2), "{filter}");
+        assert!(
+            stderr(&rejected).contains(expected),
+            "{filter}: {}",
+            stderr(&rejected)
+        );
+    }
+}
+
+#[test]
+fn hints_are_revealed_one_at_a_time() {
+    let project = TestProject::with_two_exercises();
+    let hint = |args: &[&str]| stdout(&project.run(&[&["hint"], args].concat()));
+    assert!(hint(&["--again"]).contains("You haven't seen any hints for first yet"));
+    let first = hint(&[]);
+    assert!(
+        first.contains("hint 1 of 2")
+            && first.contains("Look at first.")
+            && !first.contains("It is a number"),
+        "{first}"
+    );
+    let second = hint(&[]);
+    assert!(
+        second.contains("hint 2 of 2")
+            && second.contains("It is a number")
+            && !second.contains("Look at"),
+        "{second}"
+    );
+    let all = hint(&["--again"]);
+    assert!(
+        all.contains("Look at first.") && all.contains("It is a number."),
+        "{all}"
+    );
+    assert!(hint(&[]).contains("That was the last hint"));
+}
+
+#[test]
+fn the_solution_is_hidden_until_the_exercise_passes() {
+    let project = TestProject::with_two_exercises();
+    let early = project.run(&["solution", "first"]);
+    assert_eq!(early.status.code(), Some(2));
+    assert!(stdout(&early).is_empty());
+    assert!(stdout(&project.run(&["solution", "first", "--spoil"])).contains("42"));
+
+    project.save("first", "pub fn answer() -> u32 {\n    40 + 2\n}");
+    project.run(&["run", "first"]);
+    let solution = stdout(&project.run(&["solution", "first"]));
+    assert!(
+        solution.contains("42") && solution.contains("That proved it."),
+        "{solution}"
+    );
+    let diff = stdout(&project.run(&["solution", "first", "--diff"]));
+    assert!(
+        diff.contains("-    40 + 2") && diff.contains("+    42"),
+        "{diff}"
+    );
+}
+
+#[test]
+fn reset_and_restore_lose_nothing() {
+    let project = TestProject::with_two_exercises();
+    let stub = fs::read_to_string(project.file("first")).unwrap();
+    let nothing = project.run(&["restore", "first"]);
+    assert_eq!(nothing.status.code(), Some(2), "{}", stderr(&nothing));
+
+    project.solve("first");
+    let mine = fs::read_to_string(project.file("first")).unwrap();
+    project.run(&["run", "first"]);
+    let reset = project.run(&["reset", "first"]);
+    assert_eq!(reset.status.code(), Some(0), "{}", stderr(&reset));
+    assert!(
+        stdout(&reset).contains("backlings restore first"),
+        "{}",
+        stdout(&reset)
+    );
+    assert_eq!(fs::read_to_string(project.file("first")).unwrap(), stub);
+    assert!(
+        !project.is_done("first"),
+        "a reset exercise should no longer be done"
+    );
+
+    let restored = project.run(&["restore", "first"]);
+    assert_eq!(restored.status.code(), Some(0), "{}", stderr(&restored));
+    assert_eq!(fs::read_to_string(project.file("first")).unwrap(), mine);
+
+    // Code that never passed is saved too, and each snapshot has a number.
+    project.save("second", "// version one");
+    project.run(&["reset", "second"]);
+    project.save("second", "// version two");
+    project.run(&["reset", "second"]);
+    let list = stdout(&project.run(&["restore", "second", "--list"]));
+    assert_eq!(list.lines().count(), 2, "{list}");
+    assert_eq!(
+        project
+            .run(&["restore", "second", "--version", "2"])
+            .status
+            .code(),
+        Some(0)
+    );
+    assert!(
+        fs::read_to_string(project.file("second"))
+            .unwrap()
+            .starts_with("// version one")
+    );
+    assert_eq!(
+        project
+            .run(&["restore", "second", "--version", "9"])
+            .status
+            .code(),
+        Some(2)
+    );
+}
+
+#[test]
+fn reset_recreates_deleted_files() {
+    let project = TestProject::with_two_exercises();
+    fs::remove_dir_all(project.folder("first")).unwrap();
+    assert_eq!(project.run(&["reset", "first"]).status.code(), Some(0));
+    assert_eq!(project.verdict("first").1["verdict"], "tests_failed");
+}
+
+#[test]
+fn check_skips_unchanged_passes_unless_forced() {
+    let project = TestProject::with_two_exercises();
+    project.solve("first");
+    let (code, check) = project.json(&["check"]);
+    assert_eq!(code, 1);
+    let verdicts = |check: &serde_json::Value| -> Vec<(String, bool)> {
+        let results = check["results"].as_array().unwrap();
+        results
+            .iter()
+            .map(|one| {
+                (
+                    one["verdict"].as_str().unwrap().to_string(),
+                    one["compile_ms"] == 0,
+                )
+            })
+            .collect()
+    };
+    assert_eq!(
+        verdicts(&check),
+        [("passed".into(), false), ("tests_failed".into(), false)]
+    );
+    assert!(project.is_done("first"));
+    let (_, again) = project.json(&["check"]);
+    assert_eq!(
+        verdicts(&again),
+        [("passed".into(), true), ("tests_failed".into(), false)]
+    );
+    let (code, forced) = project.json(&["check", "first", "--force"]);
+    assert_eq!(
+        (code, verdicts(&forced)),
+        (0, vec![("passed".into(), false)])
+    );
+    let text = project.run(&["check"]);
+    assert!(
+        stdout(&text).contains("second") && stdout(&text).contains("1 of 2 exercises passed"),
+        "{}",
+        stdout(&text)
+    );
+}
+
+#[test]
+fn progress_counts_completed_exercises() {
+    let project = TestProject::with_two_exercises();
+    project.mark_done("first");
+    let (_, progress) = project.json(&["progress"]);
+    assert_eq!(
+        (&progress["done"], &progress["total"]),
+        (&1.into(), &2.into())
+    );
+    assert_eq!(progress["roadmap"], "full");
+    assert_eq!(
+        progress["topics"][0],
+        serde_json::json!({"topic": "basics", "title": "Basics", "done": 1, "skipped": 0, "total": 2})
+    );
+    assert_eq!(
+        progress["difficulty"]["easy"],
+        serde_json::json!({"done": 1, "skipped": 0, "total": 2})
+    );
+    let text = stdout(&project.run(&["progress"]));
+    assert!(
+        text.contains("1/2 done") && text.lines().all(|line| line.chars().count() <= 80),
+        "{text}"
+    );
+}
+
+#[test]
+fn help_starts_with_the_everyday_commands() {
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    let help = stdout(&project.run(&["--help"]));
+    let (introduction, rest) = help.split_once("Every day:\n").unwrap();
+    assert!(introduction.contains("`backlings` without a command"));
+    let group = rest.lines().take_while(|line| !line.is_empty());
+    let names: Vec<&str> = group.flat_map(|it| it.split_whitespace().next()).collect();
+    assert_eq!(
+        names,
+        ["watch", "list", "progress", "hint", "read", "reset"]
+    );
+    assert_eq!(stdout(&project.run(&["help"])), help);
+}
+
+#[test]
+fn progress_starts_with_what_is_done_and_leaves_out_what_is_not_started() {
+    let project = TestProject::new(&["first", "second", "third"].map(Exercise::answer));
+    assert!(!stdout(&project.run(&["progress"])).contains("Basics"));
+    assert!(stdout(&project.run(&["progress", "--all"])).contains("Basics"));
+    project.mark_done("first");
+    project.run(&["skip", "third"]);
+    let text = stdout(&project.run(&["progress"]));
+    let top: Vec<&str> = text.lines().take(3).collect();
+    assert!(top[1].ends_with(" 1/2 done"), "{text}");
+    assert_eq!(top[2], "  Recently passed: The title of first");
+    // The only other count is that of the one topic.
+    assert_eq!(text.matches(" done").count(), 2, "{text}");
+    assert!(stdout(&project.run(&["roadmap"])).contains(" 1/2 done"));
+    assert_eq!(project.json(&["progress"]).1["total"], 3);
+}
+
+#[test]
+fn piped_output_has_no_escape_codes() {
+    let project = TestProject::with_two_exercises();
+    for args in [
+        vec!["list"],
+        vec!["run", "first"],
+        vec!["check"],
+        vec!["progress"],
+        vec!["progress", "--exercises"],
+        vec!["roadmap"],
+        vec!["checklist"],
+        vec!["glossary"],
+        vec!["review"],
+        vec!["mock"],
+        vec!["doctor"],
+        vec!["hint"],
+    ] {
+        let output = project.run(&args);
+        let both = stdout(&output) + &stderr(&output);
+        assert!(!both.contains('\x1b'), "{args:?}: {both:?}");
+    }
+    // A closed pipe is not an error.
+    let mut child = project
+        .command(&["list"])
+        .stdout(std::process::Stdio::piped())
+        .stderr(std::process::Stdio::piped())
+        .spawn()
+        .unwrap();
+    drop(child.stdout.take());
+    let output = child.wait_with_output().unwrap();
+    assert!(
+        output.status.success() && output.stderr.is_empty(),
+        "{}",
+        stderr(&output)
+    );
+}
+
+#[test]
+fn watch_requires_a_terminal() {
+    let project = TestProject::with_two_exercises();
+    let watch = project.run(&["watch"]);
+    assert_eq!(watch.status.code(), Some(2));
+    assert!(
+        stderr(&watch).contains("backlings run"),
+        "{}",
+        stderr(&watch)
+    );
+}
+
+#[test]
+fn invalid_arguments_are_usage_errors() {
+    let project = TestProject::with_two_exercises();
+    for args in [
+        vec!["runn"],
+        vec!["run", "--nonsense"],
+        vec!["reset"],
+        vec!["list", "--format", "yaml"],
+        vec!["completions", "tcsh"],
+        vec!["check", "--jobs", "0"],
+    ] {
+        let output = project.run(&args);
+        assert_eq!(
+            output.status.code(),
+            Some(2),
+            "{args:?}: {}",
+            stderr(&output)
+        );
+        assert!(!stderr(&output).is_empty());
+    }
+}
+
+#[test]
+fn shell_completions_and_the_man_page_are_generated() {
+    let project = TestProject::with_two_exercises();
+    for shell in ["bash", "zsh", "fish", "elvish", "powershell"] {
+        let script = stdout(&project.run(&["completions", shell]));
+        assert!(script.contains("backlings"), "{shell}: {script}");
+    }
+    let man = stdout(&project.run(&["man"]));
+    assert!(
+        man.contains(".TH backlings") && man.contains("Exit codes"),
+        "{man}"
+    );
+    let mut names = project.command(&["--", "backlings", "show", "sec"]);
+    names
+        .env("COMPLETE", "bash")
+        .env("_CLAP_COMPLETE_INDEX", "2")
+        .env("_CLAP_COMPLETE_COMP_TYPE", "9")
+        .env("_CLAP_COMPLETE_SPACE", "true")
+        .env("_CLAP_IFS", "\n");
+    let names = names.output().unwrap();
+    assert!(
+        stdout(&names).contains("second"),
+        "{}{}",
+        stdout(&names),
+        stderr(&names)
+    );
+}
+
+#[test]
+fn doctor_reports_a_missing_toolchain() {
+    let project = TestProject::with_two_exercises();
+    let (code, report) = project.json(&["doctor"]);
+    assert_eq!((code, &report["healthy"]), (0, &true.into()), "{report:#}");
+    let output = project
+        .command(&["doctor"])
+        .env("PATH", project.path())
+        .output()
+        .unwrap();
+    assert_eq!(output.status.code(), Some(3));
+    assert!(
+        stdout(&output).contains("https://rustup.rs"),
+        "{}",
+        stdout(&output)
+    );
+}
+
+#[test]
+fn init_does_not_create_a_nested_git_repository() {
+    if skip_without_git() {
+        return;
+    }
+    let project = TestProject::course(&[Exercise::answer("first")]);
+    let init = |name: &str| {
+        let workspace = project.path().join(name);
+        let course = project.course_dir();
+        let args = [
+            "init",
+            workspace.to_str().unwrap(),
+            "--track",
+            course.to_str().unwrap(),
+        ];
+        let output = project.command(&args).output().unwrap();
+        assert!(output.status.success(), "{}", stderr(&output));
+        workspace.join(".git").exists()
+    };
+    assert!(init("alone"));
+    fs::create_dir(project.path().join(".git")).unwrap();
+    assert!(!init("inside"));
+}
+
+#[test]
+fn a_run_with_a_single_seed_is_not_recorded() {
+    let tests = "#[test]\nfn random() {\n    assert_eq!(std::env::var(\"SEEDED_CASE\").as_deref(), Ok(\"77\"), \"`backlings run EXERCISE --seed 5`\");\n}\n";
+    let project = TestProject::new(&[Exercise::rust("randomized", "", "", tests)]);
+    let run = |args: &[&str]| project.run(&[&["run", "randomized"], args].concat());
+    let alone = run(&["--seed", "77"]);
+    assert_eq!(alone.status.code(), Some(0), "{}", stdout(&alone));
+    assert!(
+        stdout(&alone).contains("ran only with seed 77"),
+        "{}",
+        stdout(&alone)
+    );
+    assert!(!project.is_done("randomized"));
+    assert_eq!(run(&["--seed", "78"]).status.code(), Some(1));
+    let all = run(&[]);
+    assert_eq!(all.status.code(), Some(1));
+    assert!(
+        stdout(&all).contains("run randomized --seed 5"),
+        "{}",
+        stdout(&all)
+    );
+}
+
+#[test]
+fn failures_fit_in_twenty_lines_and_duplicates_are_grouped() {
+    let log = "let log: String = (0..90).map(|step| format!(\"step {step}\\n\")).collect();";
+    let test = |name: &str, body: &str| format!("#[test]\nfn {name}() {{\n    {body}\n}}\n");
+    let mut tests = test("long", &format!("{log}\n    panic!(\"{{log}}the error\");"));
+    for name in ["one", "two", "three", "four"] {
+        tests.push_str(&test(name, "panic!(\"for the same reason\");"));
+    }
+    for name in ["five", "six", "seven"] {
+        tests.push_str(&test(
+            name,
+            &format!("panic!(\"{name}\\nfails\\notherwise\");"),
+        ));
+    }
+    let project = TestProject::new(&[Exercise::rust("verbose", "", "", &tests)]);
+    let brief = stdout(&project.run(&["run", "verbose"]));
+    assert!(brief.lines().count() <= 20, "{brief}");
+    let order = [
+        "step 0",
+        "step 2",
+        "lines",
+        "step 89",
+        "the error",
+        "one",
+        "two",
+        "three",
+        "\n  and 1 more test with this message:",
+        "for the same reason",
+        "--all",
+    ];
+    let mut rest = brief.as_str();
+    for expected in order {
+        let at = rest.find(expected);
+        assert!(
+            at.is_some(),
+            "{expected} is missing or out of order:\n{brief}"
+        );
+        rest = &rest[at.unwrap_or(0)..];
+    }
+    assert_eq!(brief.matches("for the same reason").count(), 1, "{brief}");
+    let all = stdout(&project.run(&["run", "verbose", "--all"]));
+    for expected in ["step 45", "four", "seven"] {
+        assert!(all.contains(expected), "{expected} is missing:\n{all}");
+    }
+}
+
+#[test]
+fn a_panic_in_the_standard_library_points_to_the_learners_line() {
+    let tests = "use super::total;\n\n#[test]\nfn sums() {\n    assert_eq!(total(&[1, 2]), 3);\n    total(&[200, 100]);\n}\n";
+    let body = "pub fn total(bytes: &[u8]) -> u8 {\n    bytes.iter().sum()\n}";
+    let project = TestProject::new(&[Exercise::rust("sum", body, body, tests)]);
+    let (_, verdict) = project.verdict("sum");
+    let failure = &verdict["failures"][0];
+    assert_eq!(failure["message"], "attempt to add with overflow");
+    assert_eq!(
+        failure["location"], "exercises/01_basics/sum/sum.rs:4:18",
+        "{verdict:#}"
+    );
+}
+
+#[test]
+fn check_accepts_a_status_filter_that_selects_nothing() {
+    let project = TestProject::new(&["first", "second"].map(Exercise::answer));
+    let cases: [(&[&str], i32); 4] = [
+        (&["check", "status=done"], 0),
+        (&["check", "topic=basics", "status=done"], 0),
+        (&["check", "difficulty=hard"], 2),
+        (&["check", "difficulty=hard", "status=pending"], 2),
+    ];
+    for (args, expected) in cases {
+        let (code, json) = project.json(args);
+        assert_eq!(code, expected, "{args:?}");
+        assert_eq!(json["results"], serde_json::json!([]), "{args:?}");
+        assert_eq!(project.run(args).status.code(), Some(expected), "{args:?}");
+    }
+}
+
+#[test]
+fn the_diff_of_a_huge_file_replaces_it_entirely() {
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    project.solve("first");
+    let solution = fs::read_to_string(project.file("first")).unwrap();
+    let own = format!("{solution}{}// no newline", "// filler\n".repeat(5_000));
+    fs::write(project.file("first"), &own).unwrap();
+    let diff = stdout(&project.run(&["solution", "first", "--diff", "--spoil"]));
+    let patch = diffy::Patch::from_str(&diff).unwrap();
+    assert_eq!(patch.hunks()[0].old_range().len(), own.lines().count());
+    assert_eq!(diffy::apply(&own, &patch).unwrap(), solution);
+}
+
+#[test]
+fn an_exercise_newer_than_the_workspace_points_to_update() {
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    project.write_course(&["first", "second"].map(Exercise::answer));
+    let commands: [&[&str]; 4] = [
+        &["run", "second"],
+        &["run", "second", "--format", "json"],
+        &["solution", "second", "--diff", "--spoil"],
+        &["check", "second"],
+    ];
+    for args in commands {
+        let output = project.run(args);
+        let text = stdout(&output) + &stderr(&output);
+        assert_eq!(output.status.code(), Some(3), "{text}");
+        assert!(text.contains("`backlings update`"), "{args:?}: {text}");
+    }
+    assert!(project.run(&["update"]).status.success());
+    fs::remove_file(project.file("second")).unwrap();
+    let deleted = stderr(&project.run(&["run", "second"]));
+    assert!(deleted.contains("`backlings reset second`"), "{deleted}");
+}

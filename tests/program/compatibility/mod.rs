@@ -1,0 +1,4 @@
+//! Tests the workspaces and scripts of earlier releases.
+
+mod first_workspace;
+mod scripts;

@@ -1,0 +1,17 @@
+//! Tests how an exercise is compiled, run and given a verdict.
+
+mod cache;
+mod debugging;
+#[cfg(unix)]
+mod environment;
+#[cfg(unix)]
+mod misbehaving_code;
+mod parts;
+mod pass_cache;
+mod practical;
+#[cfg(unix)]
+mod prebuilt;
+mod required_tests;
+mod typed_files;
+#[cfg(target_os = "linux")]
+mod wine;

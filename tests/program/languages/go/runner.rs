@@ -1,0 +1,189 @@
+//! Tests the verdicts of Go exercises. They are in the slow tier, because a cold cache takes a minute.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use backlings_judge::GoToolchain;
+
+use super::{DIR, STEP, answer, assert_says, dev, own_file, workspace};
+use crate::support::pty::Terminal;
+use crate::support::{TestProject, stderr, stdout, write};
+
+const RACE: &str = "var wg sync.WaitGroup; sum := 0\nfor range n { wg.Go(func() {\nsum++\n}) }\n\
+    wg.Wait(); return sum";
+const LOST_UPDATE: &str = "var wg sync.WaitGroup; var sum atomic.Int64\n\
+    for range n { wg.Go(func() { sum.Store(sum.Load() + 1) }) }\nwg.Wait(); return int(sum.Load())";
+/// Correct code with the statements that are the hardest to add yields to.
+const AWKWARD: &str = "m := map[int]uint8{}; var s []int\nouter: for i := 0; ; i++ {\n\
+    switch { case i == n: break outer; case i > 0: fallthrough; default: m[0]++;m[1] -= 2 - 1 }\n\
+    s = append(s, func() int { m[len(s)+2] += 1 << i; return i }()); select { default: }; for false {} }\n\
+    fmt.Fprint(os.Stderr, \"panic: only a log line\"); goto end; end: return int(m[0]+m[1]) + len(s);;";
+
+fn learner() -> Option<(TestProject, GoToolchain)> {
+    let go = GoToolchain::find(Path::new("."));
+    let go = go
+        .map_err(|it| crate::support::skip("a Go test", it.what))
+        .ok()?;
+    Some((workspace(&["--language=go"]), go))
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_go_failures_show_the_learners_lines() {
+    let Some((project, _)) = learner() else {
+        return;
+    };
+    let recovers = format!("defer func() {{ recover() }}()\n{STEP}");
+    let cases: [(&str, &[&str]); 10] = [
+        (&recovers, &["TODO", "step 1: count"]),
+        (
+            "_ = n; x := 1; return n",
+            &["declared and not used", "count.go:5:8"],
+        ),
+        (
+            "fmt.Print(\"mine\"); return 1",
+            &["1 of 2", "mine", "expected: 3"],
+        ),
+        (
+            "go func() { _ = []int{}[n] }(); select {}",
+            &["out of range", "count.go:5"],
+        ),
+        ("return Count(n) + 1", &["stack overflow", "count.go:5"]),
+        ("os.Exit(0); return n", &["2 of 2", "os.Exit"]),
+        ("for range 9 { runtime.GC() }; panic(7)", &["panic: 7"]),
+        ("for {}", &["Timed out", "One"]),
+        (
+            RACE,
+            &["data race", "write at count.go:7: sum++", "go test -race"],
+        ),
+        (
+            LOST_UPDATE,
+            &["Plain `go test` can pass", "run count --test Many"],
+        ),
+    ];
+    for (body, parts) in cases {
+        write(&own_file(&project), &answer(body));
+        let output = project.run(&["run", "count"]);
+        for part in parts {
+            assert_says(&(stdout(&output) + &stderr(&output)), part);
+        }
+        assert_eq!(output.status.code(), Some(1), "{body}");
+    }
+    project.unwrapped(&["run", "count", "--test", "One"]);
+    assert!(!project.is_done("count"));
+
+    write(&own_file(&project), &answer("return n"));
+    let helper = own_file(&project).with_file_name("helper.go");
+    for (source, part) in [
+        (&b"// caf\xe9\npackage count"[..], "save it as UTF-8"),
+        (b"// A long\ncomment\npackage count", "helper.go:2:1"),
+        (
+            b"package\tcount;import \"internal/race\"",
+            "internal package",
+        ),
+    ] {
+        fs::write(&helper, source).unwrap();
+        let output = project.run(&["run", "count"]);
+        assert_says(&stdout(&output), part);
+        assert_eq!(output.status.code(), Some(1), "{part}");
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_go_settings_and_stray_files_do_not_affect_a_correct_answer() {
+    let Some((project, _)) = learner() else {
+        return;
+    };
+    let (own, code) = (
+        own_file(&project),
+        answer(AWKWARD).replace("Count", "helper"),
+    );
+    write(&own, &answer("return helper(n)"));
+    write(
+        &own.with_file_name("helper.go"),
+        &format!("\u{feff}{}", code.replace('\n', "\r\n")),
+    );
+    write(
+        &own.with_file_name("old.go"),
+        &format!("\u{feff}// # Count\n\n{}", answer(STEP)),
+    );
+    write(&own.with_file_name("scratch.go"), "package main\nbroken");
+    write(&own.with_file_name("go.test"), &"x".repeat(20 << 20));
+    write(&project.workspace().join("go.work"), "go 1.25.0\n");
+    let mut command = project.command(&["run", "count"]);
+    let output = command
+        .envs([
+            ("GOFLAGS", "-mod=vendor"),
+            ("GOOS", "plan9"),
+            ("CGO_ENABLED", "0"),
+        ])
+        .output()
+        .unwrap();
+    let text = format!("{output:?}");
+    assert!(output.status.success(), "{text}");
+    assert!(
+        !text.contains("yields") && !text.contains("Data races"),
+        "{text}"
+    );
+}
+
+#[test]
+#[ignore = "slow tier"]
+#[cfg(target_os = "linux")]
+fn slow_go_needs_neither_rust_nor_a_c_compiler() {
+    let Some((project, go)) = learner() else {
+        return;
+    };
+    std::os::unix::fs::symlink(go.path, project.path().join("go")).unwrap();
+    for (body, code) in [(RACE, 1), ("return n", 0)] {
+        write(&own_file(&project), &answer(body));
+        let mut command = project.command(&["run", "count"]);
+        let output = command
+            .env("PATH", project.path())
+            .env_remove("CC")
+            .output()
+            .unwrap();
+        assert_says(&stdout(&output), "Data races weren't checked");
+        assert_eq!(output.status.code(), Some(code));
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_go_is_checked_watched_exported_and_graded() {
+    let Some((project, go)) = learner() else {
+        return;
+    };
+    dev(
+        &project,
+        &["check", "--write", "--agree", "--repeat=1", "version=go"],
+    );
+    // This builds the kit, which can take longer than the terminal waits.
+    project.run(&["run", "count"]);
+    let terminal = Terminal::spawn(&project.workspace(), &["watch", "count"]);
+    terminal.wait_for_text("Not started");
+    write(&own_file(&project), &answer("return n*n"));
+    terminal.wait_for_text("Likely cause: Count once.");
+    drop(terminal);
+
+    write(&own_file(&project), &answer("return n"));
+    project.unwrapped(&["run", "count"]);
+    project.unwrapped(&["export", "count", "../class/ann"]);
+    let class = project.path().join("class");
+    for dir in [class.join("ann"), project.workspace().join(DIR)] {
+        let output = Command::new(&go.path)
+            .arg("test")
+            .current_dir(dir)
+            .output()
+            .unwrap();
+        assert!(output.status.success(), "{output:?}");
+    }
+    write(&class.join("bob/homework.go"), &answer(RACE));
+    fs::remove_dir_all(project.workspace()).unwrap();
+    let args = ["--track=track", "grade", "class", "count", "--language=go"];
+    let report = project.json(&args).1.to_string();
+    assert_says(&report, "\"verdict\":\"passed\"");
+    assert_says(&report, "\"verdict\":\"tests_failed\"");
+}

@@ -1,0 +1,82 @@
+//! Tests what the official course's exercises need, in a Python developer's workspace.
+
+use crate::support::{TestProject, stderr, stdout, write};
+
+fn python_workspace() -> TestProject {
+    TestProject::official(&["--language", "python"])
+}
+
+#[cfg(unix)]
+#[test]
+fn an_exercise_waits_for_a_missing_program() {
+    use crate::support::Exercise;
+
+    let first = Exercise::answer("first").with_toml("programs = [\"jq\"]");
+    let project = TestProject::new(&[first, Exercise::answer("second")]);
+    let run = |args: &[&str]| {
+        let mut command = project.command(args);
+        let output = command.env("PATH", project.path()).output().unwrap();
+        let text = stdout(&output) + &stderr(&output);
+        let words = Vec::from_iter(text.split_whitespace());
+        (output.status.code(), words.join(" "))
+    };
+    for args in [&["run", "first"][..], &["doctor"], &["roadmap"]] {
+        let (_, text) = run(args);
+        assert!(text.contains("`apt install jq`"), "{args:?}: {text}");
+    }
+    assert_eq!(run(&["run", "first"]).0, Some(3));
+    let (_, text) = run(&["list"]);
+    assert!(text.contains("0 done, 1 skipped"), "{text}");
+}
+
+#[test]
+fn serving_a_python_problem_is_a_usage_error() {
+    let output = python_workspace().run(&["serve", "two_sum"]);
+    assert_eq!(output.status.code(), Some(2), "{}", stderr(&output));
+    assert!(stderr(&output).contains("a server"), "{}", stderr(&output));
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_python_stub_from_before_the_prelude_is_graded_as_not_begun() {
+    let project = TestProject::course(&[]);
+    let stub = include_str!("../../../exercises/01_data_structures/two_sum/python/two_sum.py");
+    let (statement, rest) = stub.split_once("# ruff").unwrap();
+    let released = format!("{statement}\n{}", rest.split_once("\n\n\n").unwrap().1);
+    write(&project.path().join("class/ada/two_sum.py"), &released);
+    let mut grade = project.command(&[
+        "grade",
+        "class",
+        "two_sum",
+        "--language=python",
+        "--format=csv",
+    ]);
+    let output = grade.current_dir(project.path()).output().unwrap();
+    assert!(stdout(&output).contains("not_begun"), "{}", stderr(&output));
+}
+
+#[cfg(unix)]
+#[test]
+#[ignore = "deep tier"]
+fn deep_python_check_skips_what_needs_rust_if_that_is_missing() {
+    let project = python_workspace();
+    let mut python = std::process::Command::new("python3");
+    let python = python.args(["-c", "import sys; print(sys.executable)"]);
+    let (python, bin) = (
+        stdout(&python.output().unwrap()),
+        project.path().join("bin"),
+    );
+    std::fs::create_dir(&bin).unwrap();
+    std::os::unix::fs::symlink(python.trim(), bin.join("python3")).unwrap();
+    // The filter also matches trie_autocomplete, which only exists in Rust.
+    let mut check = project.command(&["check", "topic=data_structures", "trie"]);
+    let output = check.env("PATH", &bin).output().unwrap();
+    assert_eq!(output.status.code(), Some(1), "{}", stderr(&output));
+    for part in [
+        "Skipped trie_autocomplete",
+        "rustc",
+        "0 of 1 exercise passed",
+    ] {
+        assert!(stdout(&output).contains(part), "{}", stdout(&output));
+    }
+}

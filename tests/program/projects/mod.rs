@@ -1,0 +1,33 @@
+//! Tests projects: one codebase that the learner owns, with stages that test it from outside.
+
+mod advice;
+mod authoring;
+mod build_script;
+mod building;
+#[cfg(all(target_os = "linux", target_env = "gnu"))]
+mod crashes;
+mod deep;
+mod exporting;
+pub mod fixture;
+mod flask;
+mod from_scratch;
+mod ignored_files;
+mod joining;
+mod judging;
+mod limits;
+#[cfg(target_os = "linux")]
+mod no_proc;
+mod optional_stages;
+mod orders;
+mod output;
+mod own_code;
+mod released;
+mod released_go;
+mod servers;
+mod serving;
+mod several;
+mod side_stages;
+mod tickets;
+mod toolchains;
+mod trees;
+mod watching;

@@ -1,0 +1,218 @@
+//! Tests what happens to a roadmap when the course rearranges it, or when a server or a language is
+//! missing.
+
+use std::fs;
+
+#[cfg(unix)]
+use backlings_base::text::one_line;
+use serde_json::{Value, json};
+
+#[cfg(unix)]
+use crate::support::pty::Terminal;
+use crate::support::{Exercise, TestProject, write};
+
+/// Gives the course a roadmap called `short`, with one block for each list of exercises.
+fn arrange(project: &TestProject, blocks: &[&[&str]]) {
+    let mut info = "format_version = 1\nname = 'sandbox'\n[[topic]]\nid = 'basics'\nnumber = 1\n\
+        title = 'Basics'\ncategory = 'All'\nweeks = '1'\n"
+        .to_string();
+    let mut roadmap = "[[roadmap]]\nname = 'short'\ntitle = 'Short'\ngoal = 'all'\n\
+        [[roadmap.phase]]\ntitle = 'All'\n"
+        .to_string();
+    for (names, week) in blocks.iter().zip(1..) {
+        info += &format!(
+            "[[topic.section]]\nid = 's{week}'\ntitle = 'S'\nminutes = 5\ncore = {names:?}\n"
+        );
+        roadmap += &format!(
+            "[[roadmap.phase.block]]\nweeks = '{week}'\ntopics = ['basics']\nsections = ['s{week}']\n"
+        );
+    }
+    write(&project.course_dir().join("info.toml"), &(info + &roadmap));
+}
+
+/// Leaves the progress as release 0.12 would have written it.
+fn write_old_progress(project: &TestProject, roadmap: &str, current: &str, done: &[&str]) {
+    let path = project.workspace().join(".backlings/progress.toml");
+    let mut progress: toml::Table = fs::read_to_string(&path).unwrap().parse().unwrap();
+    progress.remove("roadmap_revision");
+    progress.remove("kept_places");
+    progress.insert("roadmap".into(), roadmap.into());
+    progress.insert("current".into(), current.into());
+    let pass = toml::toml! { at = "2020-01-05T10:00:00Z" hash = "ab" };
+    let done = done
+        .iter()
+        .map(|name| (name.to_string(), pass.clone().into()));
+    progress.insert("done".into(), toml::Table::from_iter(done).into());
+    write(&path, &progress.to_string());
+}
+
+fn blocks(project: &TestProject) -> Vec<Value> {
+    project.json(&["roadmap"]).1["blocks"]
+        .as_array()
+        .unwrap()
+        .clone()
+}
+
+#[test]
+fn work_that_a_finished_block_gains_is_postponed_if_needed_and_otherwise_optional() {
+    let mut exercises =
+        Vec::from(["passed", "current", "moved", "basis", "added", "later"].map(Exercise::answer));
+    exercises.push(Exercise::answer("builds").with_toml("prerequisites = ['basis']\n"));
+    let project = TestProject::new(&exercises);
+    arrange(
+        &project,
+        &[
+            &["added", "basis", "moved"],
+            &["builds"],
+            &["passed", "later", "current"],
+        ],
+    );
+    write(
+        &project.course_dir().join("former_roadmaps.toml"),
+        "revision = 1\nblock = [{ roadmap = 'short', weeks = '1', exercises = ['passed'] },\n\
+         { roadmap = 'short', weeks = '2', exercises = ['current', 'moved', 'later'] }]",
+    );
+    write_old_progress(&project, "short", "current", &["passed"]);
+    assert_eq!(
+        Value::from_iter(blocks(&project).iter().map(|it| it["exercises"].clone())),
+        json!([
+            ["passed"],
+            ["current", "basis", "moved", "builds"],
+            ["later"]
+        ])
+    );
+    assert!(
+        project
+            .unwrapped(&["roadmap"])
+            .contains("had finished: added.")
+    );
+}
+
+#[test]
+fn a_lab_without_its_server_stays_in_its_finished_block() {
+    let lab = Exercise::answer("lab").with_toml("server = 'redis'\n");
+    let project = TestProject::new(&[Exercise::answer("one"), lab, Exercise::answer("two")]);
+    arrange(&project, &[&["one"], &["two", "lab"]]);
+    write(
+        &project.course_dir().join("former_roadmaps.toml"),
+        "revision = 1\nblock = [{ roadmap = 'short', weeks = '1', exercises = ['one', 'lab'] },\n\
+         { roadmap = 'short', weeks = '2', exercises = ['two'] }]",
+    );
+    write_old_progress(&project, "short", "two", &["one", "two"]);
+    let mut first = project.command(&["progress"]);
+    first
+        .env("BACKLINGS_SERVER_PATH", project.path())
+        .output()
+        .unwrap();
+    assert_eq!(blocks(&project)[0]["exercises"], json!(["one", "lab"]));
+}
+
+#[test]
+fn the_released_roadmaps_keep_their_finished_blocks() {
+    let former = backlings::course::Course::official()
+        .unwrap()
+        .former_roadmaps()
+        .unwrap();
+    let project = TestProject::official(&[]);
+    for (roadmap, finished) in [("junior", 3), ("mid", 5), ("senior", 1)] {
+        let old = former.blocks.iter().filter(|it| it.roadmap == roadmap);
+        let old = Vec::from_iter(old.map(|it| {
+            Vec::from_iter(it.with_rust.iter().chain(&it.exercises).map(String::as_str))
+        }));
+        let current = old[finished][0];
+        write_old_progress(&project, roadmap, current, &old[..finished].concat());
+        let new = blocks(&project);
+        for (old, new) in old.iter().zip(&new).take(finished) {
+            assert!(
+                new["done"] == new["total"] && new["done"].as_u64() >= Some(old.len() as u64),
+                "{new}"
+            );
+        }
+        assert_eq!(new[finished]["exercises"][0], current);
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn setup_and_watch_mode_say_which_server_is_missing() {
+    let lab = Exercise::answer("lab").with_toml("server = 'redis'\n");
+    let project = TestProject::course(&[Exercise::answer("one"), lab, Exercise::answer("two")]);
+    arrange(&project, &[&["one", "lab", "two"]]);
+    let command = |args: &[&str]| {
+        let mut command = project.command(args);
+        command.env("BACKLINGS_SERVER_PATH", project.path());
+        command
+    };
+    let init = ["init", "workspace", "--track=track", "--roadmap=short"];
+    let summary = "Skipping 1 exercise (about 1 h) until you install Redis.";
+    for args in [&init[..], &["roadmap"]] {
+        let text = one_line(&crate::support::stdout(&command(args).output().unwrap()));
+        assert!(
+            text.contains(summary) && text.contains("brew install redis"),
+            "{text}"
+        );
+    }
+    let doctor = one_line(&crate::support::stdout(
+        &command(&["doctor"]).output().unwrap(),
+    ));
+    assert!(
+        doctor.contains("for 1 exercise on your roadmap: Redis"),
+        "{doctor}"
+    );
+    let terminal = Terminal::run(&project.workspace(), command(&["watch"]));
+    terminal.wait_for_text(summary);
+    project.solve("one");
+    terminal.wait_for_text("lab would come first, but Redis was not found");
+}
+
+#[test]
+fn a_readiness_line_that_needs_another_language_says_so() {
+    let project = crate::languages::fixture::course();
+    let metric = |names| {
+        format!(
+            "[[metric]]\nline = 'ready'\nrequires = [{names}]\nfilters = ['topic=basics']\nshare = 0.5\n"
+        )
+    };
+    let guide = metric("'rust_only'") + &metric("'rust_only', 'both'");
+    write(&project.course_dir().join("guide.toml"), &guide);
+    assert!(project.init(&["--language=python"]).status.success());
+    let text = project.unwrapped(&["checklist", "readiness"]);
+    assert!(text.contains("ready can't be met without Rust"), "{text}");
+    assert!(text.contains("0 of 1 done, 1 more in Rust"), "{text}");
+    project.unwrapped(&["roadmap", "--rust"]);
+    assert!(
+        !project
+            .unwrapped(&["checklist", "readiness"])
+            .contains("Rust")
+    );
+}
+
+#[test]
+fn a_substitute_meets_a_readiness_line_in_the_learners_language() {
+    let project = crate::languages::fixture::course();
+    let guide = "[[metric]]\nline = 'ready'\nrequires = ['rust_only']\nfilters = []\nshare = 1\n\
+                 substitutes = { rust_only = 'both' }\n";
+    write(&project.course_dir().join("guide.toml"), guide);
+    assert!(project.init(&["--language=python"]).status.success());
+    let assert_shows = |expected| {
+        let text = project.unwrapped(&["checklist", "readiness"]);
+        assert!(text.contains(expected), "{text}");
+    };
+    assert_shows("both");
+    project.unwrapped(&["roadmap", "--rust"]);
+    assert_shows("rust_only");
+    project.mark_done("both");
+    assert_shows("1 of 1 done");
+}
+
+#[cfg(unix)]
+#[test]
+fn watch_mode_says_how_to_leave_a_project_that_is_not_on_the_new_roadmap() {
+    let project = TestProject::official(&["--language=go", "--roadmap=junior"]);
+    project.unwrapped(&["roadmap", "--project-first"]);
+    project.unwrapped(&["roadmap", "senior"]);
+    let mut watch = project.command(&["watch"]);
+    // Without a toolchain, nothing is built.
+    watch.env("PATH", project.path());
+    Terminal::run(&project.workspace(), watch).wait_for_text("Press Tab for the senior roadmap");
+}

@@ -1,0 +1,62 @@
+//! Installs the real servers and tools that the deep tier uses.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::LazyLock;
+
+use super::{TestProject, stderr, stdout};
+
+pub const MOTO: (&str, &str) = (
+    "moto/bin",
+    "python3 -m venv moto && moto/bin/pip install --disable-pip-version-check 'moto[server]'",
+);
+
+/// Runs each script whose directory doesn't exist yet, and returns the directories.
+pub fn install(installers: &[(&str, &str)]) -> String {
+    let default = || Path::new(env!("CARGO_TARGET_TMPDIR")).join("real-tools");
+    let cache = std::env::var_os("BACKLINGS_REAL_TOOLS").map_or_else(default, PathBuf::from);
+    fs::create_dir_all(&cache).unwrap();
+    let dirs = installers.iter().map(|(dir, script)| {
+        let dir = cache.join(dir);
+        if !dir.is_dir() {
+            let mut shell = Command::new("sh");
+            let output = shell.args(["-c", script]).current_dir(&cache).output();
+            let output = output.unwrap();
+            assert!(output.status.success(), "{script}\n{}", stderr(&output));
+        }
+        dir.display().to_string()
+    });
+    dirs.collect::<Vec<_>>().join(":")
+}
+
+/// Installs Go and the reference's modules, and returns the variables that use them.
+pub fn go_env() -> Vec<(String, String)> {
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/common/go_env.py");
+    let prefix = Path::new(env!("CARGO_TARGET_TMPDIR")).join("go");
+    let mut install = Command::new(script);
+    let output = install.arg(prefix).output().unwrap();
+    assert!(output.status.success(), "{}", stderr(&output));
+    stdout(&output)
+        .lines()
+        .map(|line| line.split_once('=').unwrap())
+        .map(|(name, value)| (name.to_string(), value.to_string()))
+        .collect()
+}
+
+/// The directory that contains the servers and their clients.
+pub static SERVERS: LazyLock<PathBuf> = LazyLock::new(|| {
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/common/lab-servers.sh");
+    let output = Command::new(script).output().unwrap();
+    assert!(output.status.success(), "{}", stderr(&output));
+    stdout(&output).trim_end().into()
+});
+
+/// Returns a command that finds the real servers and their clients.
+pub fn with_servers(project: &TestProject, args: &[&str]) -> Command {
+    let mut command = project.command(args);
+    let path = std::env::var("PATH").unwrap();
+    command.env("PATH", format!("{path}:{}", SERVERS.display()));
+    command.env("BACKLINGS_SERVER_PATH", &*SERVERS);
+    command
+}

@@ -1,0 +1,30 @@
+//! The helpers that tests of several subjects share. A subject's own course is in its `fixture` module.
+
+pub mod browser;
+#[cfg(unix)]
+pub mod decoy;
+mod exercise;
+mod files;
+#[cfg(unix)]
+pub mod installers;
+pub mod plans;
+#[cfg(unix)]
+mod processes;
+pub mod programs;
+mod project;
+#[cfg(unix)]
+pub mod pty;
+#[cfg(unix)]
+pub mod scripts;
+#[path = "../../common/skip.rs"]
+mod skip;
+mod text;
+
+pub use exercise::Exercise;
+pub use files::{for_each_file, write};
+#[cfg(unix)]
+pub use processes::processes_of;
+pub use programs::skip_without_git;
+pub use project::TestProject;
+pub use skip::skip;
+pub use text::{assert_has, assert_has_all, one_line, stderr, stdout};

@@ -1,0 +1,233 @@
+//! A temporary course and workspace, in which tests run the real binary.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output, Stdio};
+
+use backlings::course::Course;
+use backlings::progress::Store;
+use backlings_judge::{Sources, Verdict, VerdictKind};
+use backlings_workspace::Workspace;
+use serde_json::Value;
+use tempfile::TempDir;
+
+use super::{Exercise, one_line, stderr, stdout, write};
+
+/// A temporary directory that contains a course and a workspace.
+pub struct TestProject {
+    dir: TempDir,
+}
+
+impl TestProject {
+    /// Creates a course without a workspace.
+    pub fn course(exercises: &[Exercise]) -> Self {
+        let project = Self {
+            dir: TempDir::with_prefix("backlings-").unwrap(),
+        };
+        project.write_course(exercises);
+        project
+    }
+
+    /// Creates a course and initializes a workspace from it.
+    pub fn new(exercises: &[Exercise]) -> Self {
+        let project = Self::course(exercises);
+        let output = project.init(&[]);
+        assert!(output.status.success(), "init: {}", stderr(&output));
+        project
+    }
+
+    /// Creates a workspace with the exercises `first` and `second`.
+    pub fn with_two_exercises() -> Self {
+        Self::new(&["first", "second"].map(Exercise::answer))
+    }
+
+    /// Creates a workspace for the official course.
+    pub fn official(args: &[&str]) -> Self {
+        let project = Self::course(&[]);
+        project.succeed(&[&["init", "workspace", "--no-git"], args].concat());
+        project
+    }
+
+    /// Writes the course, replacing any existing one. Call it again to simulate a new release.
+    pub fn write_course(&self, exercises: &[Exercise]) {
+        let course = self.course_dir();
+        let _ = fs::remove_dir_all(&course);
+        let names: Vec<String> = exercises
+            .iter()
+            .map(|exercise| format!("\"{}\"", exercise.name))
+            .collect();
+        let info = format!(
+            "format_version = 1\nname = \"sandbox\"\n\n[messages]\nwelcome = \"Welcome.\"\nfarewell = \"Farewell.\"\n\n[lints]\nallow = [\"dead_code\", \"unused_imports\", \"unused_mut\", \"unused_variables\"]\n\n[[topic]]\nid = \"basics\"\nnumber = 1\ntitle = \"Basics\"\ncategory = \"Fundamentals\"\nweeks = \"1\"\nexercises = [{}]\n",
+            names.join(", ")
+        );
+        write(&course.join("info.toml"), &info);
+        for exercise in exercises {
+            let dir = course.join("exercises/01_basics").join(exercise.name);
+            write(&dir.join("exercise.toml"), &exercise.toml);
+            for (name, text) in &exercise.files {
+                write(&dir.join(name), text);
+            }
+            for (name, text) in &exercise.solution {
+                write(
+                    &course
+                        .join("solutions/01_basics")
+                        .join(exercise.name)
+                        .join(name),
+                    text,
+                );
+            }
+        }
+    }
+
+    pub fn path(&self) -> &Path {
+        self.dir.path()
+    }
+
+    pub fn course_dir(&self) -> PathBuf {
+        self.path().join("track")
+    }
+
+    pub fn workspace(&self) -> PathBuf {
+        self.path().join("workspace")
+    }
+
+    /// Returns the path of the file that the learner edits.
+    pub fn file(&self, exercise: &str) -> PathBuf {
+        self.folder(exercise).join(format!("{exercise}.rs"))
+    }
+
+    pub fn folder(&self, exercise: &str) -> PathBuf {
+        self.workspace().join("exercises/01_basics").join(exercise)
+    }
+
+    pub fn init(&self, extra_args: &[&str]) -> Output {
+        let (course, workspace) = (self.course_dir(), self.workspace());
+        let mut args = vec![
+            "init",
+            workspace.to_str().unwrap(),
+            "--no-git",
+            "--track",
+            course.to_str().unwrap(),
+        ];
+        args.extend(extra_args);
+        self.command(&args)
+            .current_dir(self.path())
+            .output()
+            .unwrap()
+    }
+
+    /// Writes `body` to the learner's file, followed by the `mod tests` declaration.
+    pub fn save(&self, exercise: &str, body: &str) {
+        write(
+            &self.file(exercise),
+            &format!("{body}\n\n#[cfg(test)]\nmod tests;\n"),
+        );
+    }
+
+    /// Copies the solution over the learner's file.
+    pub fn solve(&self, exercise: &str) {
+        let file = format!("{exercise}.rs");
+        let solution = self
+            .course_dir()
+            .join("solutions/01_basics")
+            .join(exercise)
+            .join(&file);
+        fs::copy(solution, self.file(exercise)).unwrap();
+    }
+
+    /// Solves an exercise and records a pass, as `backlings run` would, but without compiling it.
+    pub fn mark_done(&self, exercise: &str) {
+        self.solve(exercise);
+        let course = Course::from_dir(&self.course_dir()).unwrap();
+        let exercise = course.exercise(exercise).unwrap();
+        let workspace = Workspace::find(&self.workspace()).unwrap();
+        let sources = Sources::read(workspace.root(), exercise).unwrap();
+        let mut verdict = Verdict::empty(&exercise.name, sources.hash);
+        verdict.kind = VerdictKind::Passed;
+        let (mut store, _) = Store::open(&workspace.state()).unwrap();
+        let recorded = workspace.record(&course, exercise, &mut verdict, &sources, &mut store);
+        assert!(recorded, "{:?}", verdict.notes);
+    }
+
+    /// Returns a command that runs backlings in the workspace. Environment variables that would
+    /// affect its output are cleared.
+    pub fn command(&self, args: &[&str]) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_backlings"));
+        command.args(args).stdin(Stdio::null());
+        for name in [
+            "NO_COLOR",
+            "CLICOLOR",
+            "CLICOLOR_FORCE",
+            "EDITOR",
+            "VISUAL",
+            "TERM_PROGRAM",
+            "COLUMNS",
+            "CARGO_PKG_NAME",
+            "CARGO_TARGET_DIR",
+        ] {
+            command.env_remove(name);
+        }
+        command.env("TZ", "UTC0");
+        let dir = if self.workspace().is_dir() {
+            self.workspace()
+        } else {
+            self.path().into()
+        };
+        command.current_dir(dir);
+        command
+    }
+
+    /// Runs backlings in the workspace.
+    pub fn run(&self, args: &[&str]) -> Output {
+        self.command(args).output().unwrap()
+    }
+
+    /// Runs a command that must exit with `code`, and returns its stdout followed by its stderr.
+    #[track_caller]
+    pub fn fail(&self, code: i32, args: &[&str]) -> String {
+        let output = self.run(args);
+        let text = stdout(&output) + &stderr(&output);
+        assert_eq!(output.status.code(), Some(code), "{args:?}: {text}");
+        text
+    }
+
+    /// Runs a command that must succeed, and returns its stdout followed by its stderr.
+    #[track_caller]
+    pub fn succeed(&self, args: &[&str]) -> String {
+        self.fail(0, args)
+    }
+
+    /// Runs a command that must succeed, and returns only its stdout.
+    #[track_caller]
+    pub fn stdout_of(&self, args: &[&str]) -> String {
+        let output = self.run(args);
+        assert!(output.status.success(), "{args:?}: {}", stderr(&output));
+        stdout(&output)
+    }
+
+    /// Like [`Self::stdout_of`], but on one line, so that it doesn't matter where the text wraps.
+    #[track_caller]
+    pub fn unwrapped(&self, args: &[&str]) -> String {
+        one_line(&self.stdout_of(args))
+    }
+
+    /// Runs backlings with `--format json` and returns the exit code and the parsed output.
+    pub fn json(&self, args: &[&str]) -> (i32, Value) {
+        let output = self.run(&[args, &["--format", "json"]].concat());
+        let value = serde_json::from_slice(&output.stdout)
+            .unwrap_or_else(|error| panic!("{error}\n{}\n{}", stdout(&output), stderr(&output)));
+        (output.status.code().unwrap(), value)
+    }
+
+    /// Judges an exercise and returns the exit code and the JSON verdict.
+    pub fn verdict(&self, exercise: &str) -> (i32, Value) {
+        self.json(&["run", exercise])
+    }
+
+    /// Returns whether `backlings list` reports the exercise as done.
+    pub fn is_done(&self, exercise: &str) -> bool {
+        let (_, list) = self.json(&["list"]);
+        let all = list["exercises"].as_array().unwrap();
+        all.iter().find(|entry| entry["name"] == exercise).unwrap()["status"] == "done"
+    }
+}

@@ -1,0 +1,10 @@
+//! Tests the learner's directory: its files, its stored state and the commands that change them.
+
+mod editor;
+mod export;
+mod fixture;
+mod integration;
+mod reset;
+mod reworded;
+mod state;
+mod update;

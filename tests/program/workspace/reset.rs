@@ -1,0 +1,69 @@
+//! Tests resetting several exercises, and exercises with added files.
+
+mod nothing_lost;
+mod saved_files;
+
+use std::fs;
+
+use crate::support::{Exercise, TestProject, stderr, stdout, write};
+
+fn edited_project() -> TestProject {
+    let names = ["first", "second", "third"];
+    let project = TestProject::new(&names.map(Exercise::answer));
+    for name in names {
+        project.save(name, "// my work");
+    }
+    project
+}
+
+fn is_edited(project: &TestProject, name: &str) -> bool {
+    let text = fs::read_to_string(project.file(name)).unwrap();
+    text.contains("my work")
+}
+
+#[test]
+fn a_script_must_confirm_a_reset_of_several_exercises() {
+    let project = edited_project();
+    for (args, expected) in [
+        (&["reset", "first", "second"][..], "--yes"),
+        (&["reset", "topic=basics"], "--yes"),
+        (&["reset", "first", "secon", "--yes"], "did you mean"),
+    ] {
+        let output = project.run(args);
+        assert_eq!(output.status.code(), Some(2));
+        assert!(stderr(&output).contains(expected), "{}", stderr(&output));
+        assert!(is_edited(&project, "first"));
+    }
+    project.run(&["reset", "first", "second", "--yes"]);
+    let edited = ["first", "second", "third"].map(|name| is_edited(&project, name));
+    assert_eq!(edited, [false, false, true]);
+    let text = stdout(&project.run(&["reset", "topic=basics", "--yes"]));
+    assert!(
+        text.contains("Reset third") && !text.contains("first"),
+        "{text}"
+    );
+    project.run(&["restore", "second"]);
+    assert!(is_edited(&project, "second"));
+}
+
+#[cfg(unix)]
+#[test]
+fn a_reset_of_several_exercises_asks_first() {
+    let project = edited_project();
+    for (answer, edited) in [("\r", true), ("y\r", false)] {
+        let args = ["reset", "first", "third"];
+        let mut terminal = crate::support::pty::Terminal::spawn(&project.workspace(), &args);
+        terminal.wait_for_text("Reset 2 exercises?");
+        terminal.send(answer);
+        assert!(terminal.wait_for_exit().success());
+        assert_eq!(is_edited(&project, "third"), edited);
+    }
+}
+
+#[test]
+fn a_reset_says_when_added_files_still_block_the_tests() {
+    let project = edited_project();
+    write(&project.folder("first").join("a/b/c/d/e/f/g/h/i/j.rs"), "");
+    let text = stdout(&project.run(&["reset", "first"]));
+    assert!(text.contains("move it somewhere else"), "{text}");
+}

@@ -1,0 +1,61 @@
+//! Tests that a file counts as untouched if only its line endings or formatting have changed.
+
+use std::fs;
+
+use super::{STUB, exercise};
+use crate::support::{TestProject, stdout, write};
+use crate::workspace::fixture::update;
+
+/// Creates a workspace in which `change` has been applied to the stub and the tests.
+fn project(change: impl Fn(String) -> String) -> TestProject {
+    let project = TestProject::new(&[exercise("first", STUB)]);
+    for name in ["first.rs", "tests.rs"] {
+        let path = project.folder("first").join(name);
+        write(&path, &change(fs::read_to_string(&path).unwrap()));
+    }
+    project
+}
+
+fn reformat(text: String) -> String {
+    let text = text.replace("    ", "\t").replace("42)", "42,\n)");
+    text.replace('\n', "\r\n")
+}
+
+fn release_a_new_signature(project: &TestProject) {
+    let mut new = exercise("first", &STUB.replace("answer()", "answer(fee: u32)"));
+    new.files[1].1 = new.files[1].1.replace("answer()", "answer(0)");
+    project.write_course(&[new]);
+}
+
+#[test]
+fn a_reformatted_exercise_is_not_started() {
+    let project = project(reformat);
+    let text = stdout(&project.run(&["run", "first"]));
+    assert!(text.contains("Not started"), "{text}");
+    assert!(!text.contains("tests.rs was"), "{text}");
+    let tests = fs::read_to_string(project.folder("first").join("tests.rs")).unwrap();
+    assert!(tests.contains('\t'), "{tests}");
+    assert!(update(&project).contains("up to date"));
+}
+
+#[test]
+fn a_reformatted_stub_gets_the_new_code_and_keeps_its_line_endings() {
+    let project = project(reformat);
+    release_a_new_signature(&project);
+    let text = update(&project);
+    assert!(!text.contains("saved"), "{text}");
+    let stub = fs::read_to_string(project.file("first")).unwrap();
+    assert!(stub.contains("answer(fee: u32) -> u32 {\r\n"), "{stub}");
+}
+
+#[test]
+fn a_comment_is_an_edit() {
+    let project = project(|text| reformat(text) + "// mine\n");
+    let text = stdout(&project.run(&["run", "first"]));
+    assert!(!text.contains("Not started"), "{text}");
+    assert!(text.contains("tests.rs was modified"), "{text}");
+    release_a_new_signature(&project);
+    update(&project);
+    let stub = fs::read_to_string(project.file("first")).unwrap();
+    assert!(stub.contains("// mine"), "{stub}");
+}
