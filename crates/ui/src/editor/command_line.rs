@@ -21,26 +21,8 @@ pub(super) fn program(name: &str) -> Command {
 
 /// Splits a command into words using shell quoting rules, without any expansion.
 pub(super) fn split(command: &str) -> Option<Vec<String>> {
-    let mut words = Vec::new();
-    let mut word: Option<String> = None;
-    let mut quote: Option<char> = None;
-    let mut rest = command.chars();
-    while let Some(character) = rest.next() {
-        match (quote, character) {
-            (Some(open), _) if character == open => quote = None,
-            // On Windows, a backslash is a path separator.
-            (None | Some('"'), '\\') if cfg!(not(windows)) => {
-                word.get_or_insert_default().push(rest.next()?)
-            }
-            (Some(_), _) => word.get_or_insert_default().push(character),
-            (None, '"' | '\'') => {
-                quote = Some(character);
-                word.get_or_insert_default();
-            }
-            (None, _) if character.is_whitespace() => words.extend(word.take()),
-            (None, _) => word.get_or_insert_default().push(character),
-        }
-    }
-    words.extend(word);
-    quote.is_none().then_some(words)
+    // On Windows, a backslash is a path separator. NUL stands in for it, since no command has one.
+    let backslash = if cfg!(windows) { "\0" } else { "\\" };
+    let words = shell_words::split(&command.replace('\\', backslash)).ok()?;
+    Some(words.iter().map(|word| word.replace('\0', "\\")).collect())
 }
