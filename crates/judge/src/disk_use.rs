@@ -8,7 +8,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use backlings_base::fs_util::entries;
 use backlings_base::supervise::Cancel;
+use walkdir::WalkDir;
 
 use super::Judge;
 use super::compile::{BINARIES, INCREMENTAL};
@@ -52,10 +54,10 @@ pub fn evict_old_builds(judge: &Judge, cancel: &Cancel) {
 fn build_outputs(judge: &Judge) -> BTreeMap<String, Vec<PathBuf>> {
     let mut outputs: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for dir in [BINARIES, INCREMENTAL] {
-        for entry in entries(&judge.cache.join(dir)) {
-            if let Some(name) = entry.path().file_prefix() {
+        for path in entries(&judge.cache.join(dir)) {
+            if let Some(name) = path.file_prefix() {
                 let name = name.to_string_lossy().into_owned();
-                outputs.entry(name).or_default().push(entry.path());
+                outputs.entry(name).or_default().push(path);
             }
         }
     }
@@ -68,10 +70,10 @@ pub fn cache_size(judge: &Judge) -> CacheSize {
         total: 0,
         dependencies: 0,
     };
-    for entry in entries(&judge.cache) {
-        let bytes = tree_size(&entry);
+    for path in entries(&judge.cache) {
+        let bytes = tree_size(&path);
         size.total += bytes;
-        if judge.groups.target.ends_with(entry.file_name()) {
+        if judge.groups.target.file_name() == path.file_name() {
             size.dependencies += bytes;
         }
     }
@@ -89,22 +91,14 @@ fn remove(path: &Path) {
 }
 
 /// Returns the size of a file or directory tree, without following symbolic links.
-fn tree_size(entry: &fs::DirEntry) -> u64 {
-    let Ok(metadata) = entry.metadata() else {
-        return 0;
-    };
-    if metadata.is_dir() {
-        return entries(&entry.path()).map(|entry| tree_size(&entry)).sum();
-    }
+fn tree_size(path: &Path) -> u64 {
+    let entries = WalkDir::new(path).follow_root_links(false).into_iter();
+    let found = entries.filter_map(|entry| entry.ok()?.metadata().ok());
     // Cargo and rustc use hard links, so each link counts for its share of the file.
     #[cfg(unix)]
-    let links = std::os::unix::fs::MetadataExt::nlink(&metadata).max(1);
+    let share =
+        |file: fs::Metadata| file.len() / std::os::unix::fs::MetadataExt::nlink(&file).max(1);
     #[cfg(not(unix))]
-    let links = 1;
-    metadata.len() / links
-}
-
-/// Lists a directory. The result is empty if it is missing or unreadable.
-fn entries(dir: &Path) -> impl Iterator<Item = fs::DirEntry> + use<> {
-    fs::read_dir(dir).into_iter().flatten().flatten()
+    let share = |file: fs::Metadata| file.len();
+    found.filter(|it| !it.is_dir()).map(share).sum()
 }

@@ -134,11 +134,7 @@ fn init(program: &Path, dir: &Path) -> anyhow::Result<PathBuf> {
 }
 
 fn find(dir: &Path, name: &str) -> Option<PathBuf> {
-    let entries = std::fs::read_dir(dir).ok()?.filter_map(Result::ok);
-    entries.map(|entry| entry.path()).find_map(|path| {
-        if path.is_dir() {
-            return find(&path, name);
-        }
-        (path.file_name()?.to_str()? == format!("{name}.rs")).then_some(path)
-    })
+    let entries = walkdir::WalkDir::new(dir).into_iter().flatten();
+    let mut paths = entries.map(walkdir::DirEntry::into_path);
+    paths.find(|path| path.ends_with(format!("{name}.rs")))
 }
