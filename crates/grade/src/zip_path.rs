@@ -4,7 +4,10 @@ use std::borrow::Cow;
 
 use rawzip::ZipFileHeaderRecord;
 use rawzip::extra_fields::ExtraFieldId;
-use yore::code_pages::CP850;
+
+/// The characters of code page 850, from byte 128 on.
+const CP850: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐\
+                     └┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u{ad}±‗¾¶§÷¸°¨·¹³²■\u{a0}";
 
 /// Returns an entry's `/`-separated path. Everything in a `.git` directory gets the path of that
 /// directory, which keeps its many files out of the index.
@@ -42,5 +45,7 @@ fn unicode_path<'a>(record: &'a ZipFileHeaderRecord<'_>) -> Option<&'a [u8]> {
 /// system's code page. Code page 850 has all the Latin letters of 437, and those that Western Europe
 /// adds.
 fn decode(name: &[u8]) -> Cow<'_, str> {
-    str::from_utf8(name).map_or_else(|_| CP850.decode(name), Cow::Borrowed)
+    let table = || ('\0'..='\x7f').chain(CP850.chars());
+    let legacy = name.iter().filter_map(|&byte| table().nth(byte.into()));
+    str::from_utf8(name).map_or_else(|_| legacy.collect(), Cow::Borrowed)
 }
