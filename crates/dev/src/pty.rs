@@ -79,7 +79,7 @@ impl Terminal {
         let master = File::from(master);
         let output = Arc::new(Output::default());
         let (mut from, to) = (master.try_clone()?, Arc::clone(&output));
-        std::thread::spawn(move || {
+        backlings_base::sync::spawn("pty", move || {
             let mut buffer = [0; 16 << 10];
             // Linux reports a closed terminal as a read error, so treat errors as EOF.
             while let Ok(count @ 1..) = from.read(&mut buffer) {
@@ -88,7 +88,7 @@ impl Terminal {
             }
             to.lock().closed = true;
             to.changed.notify_all();
-        });
+        })?;
         Ok(Self {
             child,
             master,

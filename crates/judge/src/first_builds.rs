@@ -8,7 +8,7 @@ use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 use backlings_base::supervise::Cancel;
-use backlings_base::sync::lock;
+use backlings_base::sync::{self, lock};
 
 use crate::{EnvironmentError, JudgeError, JudgeStep};
 
@@ -139,9 +139,7 @@ impl FirstBuilds {
                 });
             *lock(&shared) = State::Finished(result);
         };
-        let thread = thread::Builder::new()
-            .name("first build".into())
-            .spawn(work);
+        let thread = sync::spawn("first build", work);
         let thread = thread.map_err(|error| EnvironmentError::no_thread(&error))?;
         Ok(FirstBuild { key, state, thread })
     }

@@ -18,8 +18,7 @@ impl BackgroundTask {
     ) -> io::Result<Self> {
         let cancel = Cancel::new();
         let token = cancel.clone();
-        let builder = std::thread::Builder::new().name(name.into());
-        let thread = Some(builder.spawn(move || work(&token))?);
+        let thread = Some(backlings_base::sync::spawn(name, move || work(&token))?);
         Ok(Self { cancel, thread })
     }
 }

@@ -105,11 +105,7 @@ impl EffectRunner {
             }
         };
         // The editor still works if the thread can't be spawned.
-        drop(
-            std::thread::Builder::new()
-                .name("editor".into())
-                .spawn(wait),
-        );
+        drop(backlings_base::sync::spawn("editor", wait));
     }
 }
 

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Sender, channel};
 use std::sync::{Arc, Mutex};
 
-use backlings_base::sync::lock;
+use backlings_base::sync::{self, lock};
 use backlings_ui::keyboard;
 use backlings_ui::terminal::Restorer;
 
@@ -26,9 +26,7 @@ pub(super) type KeyHandled = Sender<()>;
 pub(super) fn send_keys_to(tx: Sender<Message>) -> io::Result<()> {
     let mut session = lock(&SESSION);
     if session.replace(tx).is_none() {
-        std::thread::Builder::new()
-            .name("keys".into())
-            .spawn(read)?;
+        sync::spawn("keys", read)?;
     }
     Ok(())
 }
@@ -98,9 +96,7 @@ impl Signals {
                 }
             }
         };
-        std::thread::Builder::new()
-            .name("signals".into())
-            .spawn(listen)?;
+        sync::spawn("signals", listen)?;
         Ok(Self { editor_active })
     }
 

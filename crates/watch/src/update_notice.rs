@@ -42,11 +42,7 @@ pub(super) fn check_in_background(
         let _ = tx.send(Message::DeferredNotice(notice));
     };
     // If the thread can't be spawned, `backlings update` still reports the same information.
-    drop(
-        std::thread::Builder::new()
-            .name("update-check".into())
-            .spawn(check),
-    );
+    drop(backlings_base::sync::spawn("update-check", check));
 }
 
 /// The running executable's path and modification time, until it is replaced.

@@ -6,7 +6,7 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::thread::JoinHandle;
 
 use backlings_base::supervise::{Cancel, cores, run_parallel};
-use backlings_base::sync::lock;
+use backlings_base::sync::{self, lock};
 use backlings_course::Exercise;
 use backlings_judge::labs::client_command;
 use backlings_judge::{
@@ -75,9 +75,7 @@ impl Worker {
             exercise_list,
             tx,
         };
-        let thread = std::thread::Builder::new()
-            .name("judge".into())
-            .spawn(move || worker.run())?;
+        let thread = sync::spawn("judge", move || worker.run())?;
         Ok(Self {
             queue,
             thread: Some(thread),

@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use backlings_base::fs_util;
 use backlings_base::supervise::{Cancel, Supervisor};
-use backlings_base::sync::lock;
+use backlings_base::sync::{self, lock};
 use backlings_course::{Bundle, ContentHash, CourseError, Group};
 use serde::{Deserialize, Serialize};
 
@@ -274,7 +274,7 @@ impl Groups {
             };
             shared.set(&group, state);
         };
-        match std::thread::Builder::new().name(name).spawn(work) {
+        match sync::spawn(&name, work) {
             Ok(thread) => {
                 lock(&self.builds).push(Builder {
                     group: own_group,

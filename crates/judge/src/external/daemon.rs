@@ -1,7 +1,7 @@
 //! Keeps a server running in the background, under the supervisor.
 
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
-use std::thread::{self, JoinHandle};
+use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use backlings_base::supervise::{Cancel, Job, Outcome, SuperviseError, Supervisor};
@@ -47,7 +47,7 @@ impl Daemon {
                 recent.drain(..recent.len().saturating_sub(marker.len()));
             })
         };
-        let thread = thread::Builder::new().name(name.into()).spawn(serve);
+        let thread = backlings_base::sync::spawn(name, serve);
         Ok(Self {
             name,
             stop,

@@ -5,7 +5,6 @@ use std::io::{self, Read as _, Write as _};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::thread;
 use std::time::Duration;
 
 /// Clients don't retry a 403.
@@ -24,7 +23,7 @@ impl Blackhole {
         let address = listener.local_addr()?;
         let closed = Arc::new(AtomicBool::new(false));
         let stop = Arc::clone(&closed);
-        thread::Builder::new().spawn(move || {
+        backlings_base::sync::spawn("blackhole", move || {
             while let Ok((mut stream, _)) = listener.accept()
                 && !stop.load(Ordering::SeqCst)
             {

@@ -3,7 +3,6 @@
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::sync::Arc;
-use std::thread;
 use std::time::Duration;
 
 /// How long to wait for the other end of a connection.
@@ -78,11 +77,11 @@ pub(super) fn spawn(
     handler: impl Fn(&Request<'_>, &TcpStream) -> io::Result<()> + Send + Sync + 'static,
 ) -> io::Result<u16> {
     let (port, handler) = (listener.local_addr()?.port(), Arc::new(handler));
-    thread::Builder::new().name("http".into()).spawn(move || {
+    backlings_base::sync::spawn("http", move || {
         for client in listener.incoming().flatten() {
             let handler = Arc::clone(&handler);
             // A failure closes this connection and affects no other.
-            let _ = thread::Builder::new().spawn(move || receive(&client, &*handler));
+            let _ = backlings_base::sync::spawn("http", move || receive(&client, &*handler));
         }
     })?;
     Ok(port)

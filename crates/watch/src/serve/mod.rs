@@ -38,9 +38,9 @@ pub fn quit_on_signal() -> std::io::Result<Cancel> {
     let quit = Cancel::new();
     let mut signals = signal_hook::iterator::Signals::new([SIGINT, SIGTERM, SIGHUP])?;
     let token = quit.clone();
-    thread::Builder::new()
-        .name("signals".into())
-        .spawn(move || signals.forever().for_each(|_| token.cancel()))?;
+    backlings_base::sync::spawn("signals", move || {
+        signals.forever().for_each(|_| token.cancel())
+    })?;
     Ok(quit)
 }
 

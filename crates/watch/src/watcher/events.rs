@@ -37,13 +37,11 @@ pub(crate) type EventSink = Arc<dyn Fn(FsEvent) + Send + Sync>;
 
 /// Starts the watcher on a separate thread, because watching many directories is slow.
 pub(super) fn listen(exercises: PathBuf, on_event: EventSink) {
-    let started = std::thread::Builder::new()
-        .name("watcher".into())
-        .spawn(move || {
-            let touched = Arc::clone(&on_event);
-            let ready = start(&exercises, move |what| touched(FsEvent::Touched(what)));
-            on_event(FsEvent::Ready(ready));
-        });
+    let started = backlings_base::sync::spawn("watcher", move || {
+        let touched = Arc::clone(&on_event);
+        let ready = start(&exercises, move |what| touched(FsEvent::Touched(what)));
+        on_event(FsEvent::Ready(ready));
+    });
     // If the thread can't be spawned, the once-per-second scan still detects saves.
     drop(started);
 }
