@@ -1,6 +1,6 @@
 //! Computes course statistics and finds guide items that no exercise covers.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use backlings_course::{Course, Exercise};
 use serde::Serialize;
@@ -162,7 +162,7 @@ fn lines(course: &Course, exercise: &Exercise) -> usize {
 
 /// Returns the guide items that no exercise lists in `covers` or `concepts`.
 fn missing(course: &Course, guide: &[String]) -> Vec<String> {
-    let covered: BTreeSet<String> = course
+    let covered: HashSet<String> = course
         .exercises()
         .iter()
         .flat_map(|exercise| exercise.covers.iter().chain(&exercise.concepts))
@@ -199,7 +199,7 @@ pub fn guide_lines(text: &str) -> Result<Vec<String>, toml::de::Error> {
         &KEYS,
         &mut lines,
     );
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     lines.retain(|line| seen.insert(normalize(line)));
     Ok(lines)
 }

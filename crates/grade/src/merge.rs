@@ -1,6 +1,6 @@
 //! Merges the journals of all partitions into one result, regardless of their order.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::fs::File;
 use std::path::{Path, PathBuf};
 
@@ -95,7 +95,7 @@ fn partition_errors(partitions: &[(Header, String)]) -> Vec<String> {
         return Vec::new();
     };
     let mut errors = Vec::new();
-    let mut files: BTreeMap<u16, Vec<&str>> = BTreeMap::new();
+    let mut files: HashMap<u16, Vec<&str>> = HashMap::new();
     for (header, file) in partitions {
         let part = header.partition;
         if part.of != of {

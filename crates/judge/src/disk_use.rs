@@ -4,7 +4,7 @@
 //! only speed up the next save, so the least recently used (LRU) ones are evicted.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -51,8 +51,8 @@ pub fn evict_old_builds(judge: &Judge, cancel: &Cancel) {
 }
 
 /// Returns the files and directories that rustc has written, grouped by exercise name.
-fn build_outputs(judge: &Judge) -> BTreeMap<String, Vec<PathBuf>> {
-    let mut outputs: BTreeMap<_, Vec<_>> = BTreeMap::new();
+fn build_outputs(judge: &Judge) -> HashMap<String, Vec<PathBuf>> {
+    let mut outputs: HashMap<_, Vec<_>> = HashMap::new();
     for dir in [BINARIES, INCREMENTAL] {
         for path in entries(&judge.cache.join(dir)) {
             if let Some(name) = path.file_prefix() {

@@ -3,7 +3,7 @@
 //!
 //! Whatever depends on a file's meaning, such as an unknown key, is left to the exercise's tests.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 use std::path::Path;
 
 use backlings_base::invisible;
@@ -137,7 +137,7 @@ fn repeated_json_key(text: &str) -> Option<(usize, String)> {
     loop {
         rest = &rest[rest.find(['{', '}', '"'])?..];
         if let Some(after) = rest.strip_prefix('{') {
-            objects.push(BTreeSet::new());
+            objects.push(HashSet::new());
             rest = after;
         } else if let Some(after) = rest.strip_prefix('}') {
             objects.pop();

@@ -155,7 +155,7 @@ impl Workspace {
         versions: impl IntoIterator<Item = Exercise>,
     ) -> Result<(), StateError> {
         let versions = versions.into_iter();
-        let hashes = BTreeSet::from_iter(versions.filter_map(|it| self.answer_hash(course, &it)));
+        let hashes = Vec::from_iter(versions.filter_map(|it| self.answer_hash(course, &it)));
         if hashes.is_empty() && self.tracks_old_answers() {
             return Ok(());
         }

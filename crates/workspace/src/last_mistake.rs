@@ -1,7 +1,7 @@
 //! Caches the known mistake from each exercise's latest verdict, so that `backlings hint` can show
 //! its hint.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::path::PathBuf;
 
 use backlings_base::fs_util::write;
@@ -25,7 +25,7 @@ struct CachedMistake {
     hint_shown: bool,
 }
 
-type Cache = BTreeMap<String, CachedMistake>;
+type Cache = HashMap<String, CachedMistake>;
 
 impl Workspace {
     /// Caches a verdict's known mistake, or clears the entry if it has none.

@@ -48,8 +48,7 @@ impl Growth {
     }
 
     /// Adds up `terms`, dropping each one that another term dominates.
-    fn sum(terms: impl IntoIterator<Item = Term>) -> Self {
-        let terms: BTreeSet<Term> = terms.into_iter().collect();
+    fn sum(terms: Vec<Term>) -> Self {
         let is_dominated = |term: &Term| {
             let mut others = terms.iter().filter(|other| *other != term);
             others.any(|other| dominates(other, term))
@@ -67,31 +66,33 @@ impl Growth {
     }
 
     pub(super) fn plus(self, other: Self) -> Self {
-        Self::sum(self.0.into_iter().chain(other.0))
+        Self::sum(self.0.into_iter().chain(other.0).collect())
     }
 
     /// Returns `None` if the product has too many terms.
     pub(super) fn times(&self, other: &Self) -> Option<Self> {
         let row = |one| other.0.iter().map(move |two| product(one, two, 1));
-        (self.0.len() * other.0.len() <= MAX_TERMS).then(|| Self::sum(self.0.iter().flat_map(row)))
+        let terms = self.0.iter().flat_map(row);
+        (self.0.len() * other.0.len() <= MAX_TERMS).then(|| Self::sum(terms.collect()))
     }
 
     /// Returns `None` if the divisor is a sum.
     pub(super) fn over(&self, divisor: &Self) -> Option<Self> {
         let divisor = divisor.0.first().filter(|_| divisor.0.len() == 1)?;
         let terms = self.0.iter().map(|term| product(term, divisor, -1));
-        Some(Self::sum(terms))
+        Some(Self::sum(terms.collect()))
     }
 
     /// Raises each term to a constant power, because `(n + m)²` grows like `n² + m²`.
     pub(super) fn pow(self, power: f64) -> Self {
-        Self::sum(self.0.into_iter().map(|mut term| {
+        let terms = self.0.into_iter().map(|mut term| {
             term.retain(|_, exponent| {
                 *exponent = (f64::from(*exponent) * power).round() as i32;
                 *exponent != 0
             });
             term
-        }))
+        });
+        Self::sum(terms.collect())
     }
 
     pub(super) fn raised_to(self, exponent: Self) -> Self {

@@ -3,7 +3,7 @@
 mod growth;
 mod notation;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{HashMap, HashSet};
 
 use serde::Deserialize;
 
@@ -84,7 +84,7 @@ impl Complexity {
         let graph = graph_synonyms(&used);
         let mut tokens = notation::tokens(answer)?;
         for token in &mut tokens {
-            *token = match (*token, used.first()) {
+            *token = match (*token, used.iter().next()) {
                 (Token::Variable(name), _) if used.contains(&name) || defined.contains(&name) => {
                     continue;
                 }
@@ -106,7 +106,7 @@ impl Complexity {
         Ok(accepted.any(|one| one == growth || (linear && one.is_sum_of_variables())))
     }
 
-    fn used_variables(&self) -> BTreeSet<char> {
+    fn used_variables(&self) -> HashSet<char> {
         let values = Resource::ALL.into_iter().flat_map(|of| self.accepted(of));
         let variable = |token| match token {
             Token::Variable(name) => Some(name),
@@ -117,7 +117,7 @@ impl Complexity {
     }
 
     /// Returns the one-letter words of `where`.
-    fn defined_variables(&self) -> BTreeSet<char> {
+    fn defined_variables(&self) -> HashSet<char> {
         let words = self.variables.split(|c: char| !c.is_alphanumeric());
         let letters = words.filter_map(|word| word.parse::<char>().ok());
         letters.map(|letter| letter.to_ascii_lowercase()).collect()
@@ -125,11 +125,11 @@ impl Complexity {
 }
 
 /// A graph's size is written either as V and E or as n and m. Maps the other pair to the one in use.
-fn graph_synonyms(used: &BTreeSet<char>) -> BTreeMap<char, char> {
+fn graph_synonyms(used: &HashSet<char>) -> HashMap<char, char> {
     const NOTATIONS: [[char; 2]; 2] = [['v', 'e'], ['n', 'm']];
     let is_used = |pair: &[char; 2]| pair.iter().all(|name| used.contains(name));
     let Some(own) = NOTATIONS.into_iter().find(is_used) else {
-        return BTreeMap::new();
+        return HashMap::new();
     };
     NOTATIONS
         .into_iter()

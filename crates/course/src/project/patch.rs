@@ -1,6 +1,6 @@
 //! Creates and applies unified diffs of whole directory trees.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use diffy::patch_set::{FileOperation, ParseOptions, PatchSet};
 
@@ -67,8 +67,8 @@ fn is_plain_path(path: &str) -> bool {
 }
 
 /// Maps each added file that is at least half the same as a deleted one to that file's name.
-fn renames<'a>(old: &'a [File], new: &'a [File]) -> BTreeMap<&'a str, &'a str> {
-    let only_in = |files: &'a [File], others: &[File]| -> Vec<(&'a str, BTreeSet<&'a [u8]>)> {
+fn renames<'a>(old: &'a [File], new: &'a [File]) -> HashMap<&'a str, &'a str> {
+    let only_in = |files: &'a [File], others: &[File]| -> Vec<(&'a str, HashSet<&'a [u8]>)> {
         let lines = |file: &'a File| {
             let lines = file.bytes.split(|&byte| byte == b'\n');
             lines.map(<[u8]>::trim_ascii).filter(|it| !it.is_empty())
@@ -88,7 +88,7 @@ fn renames<'a>(old: &'a [File], new: &'a [File]) -> BTreeMap<&'a str, &'a str> {
         }
     }
     candidates.sort_unstable();
-    let mut renames = BTreeMap::new();
+    let mut renames = HashMap::new();
     for (percent, from, to) in candidates.into_iter().rev() {
         if percent >= 50 && renames.values().all(|&it| it != from) {
             renames.entry(to).or_insert(from);

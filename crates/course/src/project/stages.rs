@@ -1,13 +1,13 @@
 //! The order of a project's stages, and which of them an exercise builds on.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::{Course, CourseError, Exercise, LabServer};
 
 /// Adds the servers of each numbered stage to all later stages of its project, and to its tickets.
 pub(crate) fn inherit_servers(exercises: &mut [Exercise]) {
-    let mut by_project: BTreeMap<String, Vec<LabServer>> = BTreeMap::new();
-    let mut by_stage: BTreeMap<String, Vec<LabServer>> = BTreeMap::new();
+    let mut by_project: HashMap<String, Vec<LabServer>> = HashMap::new();
+    let mut by_stage: HashMap<String, Vec<LabServer>> = HashMap::new();
     for exercise in exercises {
         let inherited = match (exercise.ticket(), exercise.project()) {
             (Some(ticket), _) => by_stage.get(&ticket.after),

@@ -4,7 +4,7 @@
 
 mod listing;
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::fs;
 use std::path::Path;
 
@@ -107,7 +107,7 @@ enum Fate {
 }
 
 /// Cached scores by exercise name, each with the key of the content it was computed for.
-type ScoreCache = BTreeMap<String, (String, Score)>;
+type ScoreCache = HashMap<String, (String, Score)>;
 
 impl MutantRunner<'_> {
     /// Runs mutation testing on the selected exercises, skipping those of kind `files`.
@@ -130,7 +130,7 @@ impl MutantRunner<'_> {
             .copied()
             .filter(|exercise| exercise.has_steps() && exercise.declares_tests())
             .collect();
-        let mut failed: BTreeMap<String, String> = BTreeMap::new();
+        let mut failed: HashMap<String, String> = HashMap::new();
         let mut pending = Vec::new();
         let fingerprints = Fingerprints::new(self.course);
         for exercise in &selected {

@@ -1,6 +1,6 @@
 //! Finds the answer that `review` or `reset` set aside in a submitted workspace.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use backlings_workspace::STATE;
 
@@ -18,7 +18,7 @@ fn workspace(path: &str) -> Option<&str> {
 }
 
 /// The exercises that are being reviewed, keyed by the path of their workspace.
-pub(super) struct Reviews<'f>(BTreeMap<&'f str, toml::Table>);
+pub(super) struct Reviews<'f>(HashMap<&'f str, toml::Table>);
 
 impl<'f> Reviews<'f> {
     pub(super) fn read(all: &'f [Found]) -> Self {

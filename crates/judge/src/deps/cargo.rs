@@ -1,6 +1,6 @@
 //! Builds a dependency group with cargo.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -77,10 +77,10 @@ pub fn build(
     let total = tree
         .iter()
         .map(|package| (&package.name, &package.version))
-        .collect::<BTreeSet<_>>()
+        .collect::<HashSet<_>>()
         .len();
     on(0, total, "");
-    let mut done = BTreeSet::new();
+    let mut done = HashSet::new();
     let mut artifacts = Artifacts::default();
     let mut found = Vec::new();
     let mut lines = LineBuffer::default();

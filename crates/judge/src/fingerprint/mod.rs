@@ -6,7 +6,7 @@
 
 mod kit;
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::sync::Mutex;
 
 use backlings_base::sync::lock;
@@ -27,7 +27,7 @@ const PYTHON_JUDGE_VERSION: u32 = 1;
 pub struct Fingerprints<'a> {
     course: &'a Course,
     /// Each group is hashed on first use, because most commands need only a few.
-    groups: Mutex<BTreeMap<&'a str, ContentHash>>,
+    groups: Mutex<HashMap<&'a str, ContentHash>>,
 }
 
 impl<'a> Fingerprints<'a> {

@@ -2,7 +2,7 @@
 
 pub(super) mod recheck;
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -14,12 +14,12 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Default)]
 pub struct PassCache {
     path: PathBuf,
-    passed: BTreeMap<String, (String, usize)>,
+    passed: HashMap<String, (String, usize)>,
 }
 
 #[derive(Default, Serialize, Deserialize)]
 struct Stored {
-    passed: BTreeMap<String, (String, usize)>,
+    passed: HashMap<String, (String, usize)>,
 }
 
 impl PassCache {

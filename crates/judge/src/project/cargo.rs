@@ -1,6 +1,6 @@
 //! Builds a project with cargo, whose JSON messages say what it has compiled.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 
 use backlings_base::supervise::{Cancel, ExitKind, Outcome, Stream, Termination};
@@ -43,7 +43,7 @@ impl Build {
         let mut args = args.to_vec();
         args.insert(1, "--message-format=json-diagnostic-rendered-ansi".into());
         let mut buffers = [LineBuffer::default(), LineBuffer::default()];
-        let (mut messages, mut executables, mut done) = (Vec::new(), Vec::new(), BTreeSet::new());
+        let (mut messages, mut executables, mut done) = (Vec::new(), Vec::new(), HashSet::new());
         let outcome = self.execute(self.cargo_program(), &args, cancel, &mut |stream, bytes| {
             buffers[stream as usize].push(bytes, &mut |line| {
                 if stream == Stream::Err && is_blocked(&String::from_utf8_lossy(&line.head)) {
@@ -106,7 +106,7 @@ impl Build {
         }
         let tree = outcome.stdout.text();
         let crates = tree.lines().map(|line| line.trim_end_matches(" (*)"));
-        Ok(crates.collect::<BTreeSet<_>>().len())
+        Ok(crates.collect::<HashSet<_>>().len())
     }
 
     /// Returns `target`, and any other directories that cargo is configured to build in.

@@ -3,7 +3,7 @@
 //! The operating system doesn't say who wrote a file. Most output is ignored by `.gitignore`, and
 //! lock files are known by name. Any other file is classified by how it changes from build to build.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
@@ -35,7 +35,7 @@ enum Writer {
 struct Record {
     command: Vec<String>,
     hashes: BTreeMap<String, String>,
-    writers: BTreeMap<String, Writer>,
+    writers: HashMap<String, Writer>,
     /// The files that existed when the latest build started.
     inputs: BTreeSet<String>,
     /// The files that changed during the latest tests.
@@ -151,7 +151,7 @@ impl Tracker {
         let mut written = differing(&before.modified, &self.latest.modified);
         let changed = differing(&before.hashes, &self.latest.hashes);
         written.extend(changed.iter().cloned());
-        let names: BTreeSet<&String> = written.iter().chain(before.hashes.keys()).collect();
+        let names: HashSet<&String> = written.iter().chain(before.hashes.keys()).collect();
         for name in names {
             let writer = match self.record.writer(name) {
                 Writer::Unknown(_) if !written.contains(name) => Writer::Learner,
@@ -184,7 +184,7 @@ impl Tracker {
         let changed = differing(&before.hashes, &self.latest.hashes);
         let own = before.hashes.keys();
         let own = own.filter(|name| self.record.writer(name) == Writer::Learner);
-        let kinds: BTreeSet<_> = own.map(|name| Path::new(name).extension()).collect();
+        let kinds: HashSet<_> = own.map(|name| Path::new(name).extension()).collect();
         for name in &changed {
             // The service writes data files, and types of files that the learner has none of.
             let is_new = !before.hashes.contains_key(name);

@@ -1,6 +1,6 @@
 //! Writes a version of a project that exists only in memory, such as a reference, to a directory.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::path::Path;
 use std::{fs, io};
 
@@ -24,7 +24,7 @@ pub(super) fn sync(dir: &Path, files: &[File]) -> io::Result<()> {
 
     // If we are killed below, the next call must not trust any of the hashes.
     let names = known.keys().chain(wanted.keys());
-    let untrusted: BTreeMap<&String, &str> = names.map(|name| (name, "")).collect();
+    let untrusted: HashMap<&String, &str> = names.map(|name| (name, "")).collect();
     fs::write(&record, serde_json::to_vec(&untrusted)?)?;
     for name in known.keys().filter(|name| !wanted.contains_key(*name)) {
         remove(dir, name);

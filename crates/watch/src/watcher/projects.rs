@@ -3,7 +3,7 @@
 //! Each directory is watched on its own. A recursive watch would include `target` and
 //! `node_modules`, whose thousands of directories could exhaust the system's limit on watches.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
 use backlings_course::project::PROJECTS;
@@ -22,9 +22,9 @@ pub(super) fn may_be_save(path: &Path) -> bool {
 #[derive(Default)]
 pub(super) struct ProjectDirs {
     /// Each directory's project, as a path in the workspace, and its path within that project.
-    dirs: BTreeMap<PathBuf, (String, PathBuf)>,
+    dirs: HashMap<PathBuf, (String, PathBuf)>,
     /// Each project as it was last seen.
-    listings: BTreeMap<String, ProjectListing>,
+    listings: HashMap<String, ProjectListing>,
 }
 
 impl ProjectDirs {

@@ -1,6 +1,6 @@
 //! File metadata for detecting changes without reading the files.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
@@ -9,7 +9,7 @@ use std::time::SystemTime;
 pub(super) type Stamp = (Option<SystemTime>, u64, [i64; 3]);
 
 /// The stamps of everything in a directory tree.
-pub(super) type Stamps = BTreeMap<PathBuf, Stamp>;
+pub(super) type Stamps = HashMap<PathBuf, Stamp>;
 
 /// The device and inode numbers, which distinguish directories that have had the same path.
 pub(super) type Identity = [u64; 2];

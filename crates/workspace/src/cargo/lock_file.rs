@@ -1,6 +1,6 @@
 //! Distinguishes the learner's changes to `Cargo.lock` from cargo's.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 /// Returns whether a lock file has no comments or pinned versions other than those in `complete`.
 /// cargo rewrites the file whenever it builds, so comparing the bytes would always find an edit.
@@ -8,7 +8,7 @@ pub(super) fn is_subset(lock: &[u8], complete: &[u8]) -> bool {
     let (Ok(lock), Ok(complete)) = (str::from_utf8(lock), str::from_utf8(complete)) else {
         return false;
     };
-    let known: BTreeSet<&str> = complete.lines().collect();
+    let known: HashSet<&str> = complete.lines().collect();
     let is_chosen = |line: &&str| {
         line.contains('#') || line.starts_with("source") || line.starts_with("checksum")
     };

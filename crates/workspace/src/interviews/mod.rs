@@ -7,7 +7,7 @@ mod design;
 mod repair;
 mod stubs;
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 use std::io;
 use std::path::PathBuf;
 
@@ -86,7 +86,7 @@ impl Workspace {
         let mut mocks = self.mocks(course).unwrap_or_default();
         mocks.retain(|mock| mock.kind == MockKind::Coding && mock.ended.is_some());
         let problems = mocks.into_iter().flat_map(|mock| mock.problems);
-        let mut seen = BTreeSet::new();
+        let mut seen = HashSet::new();
         problems
             .filter(|problem| problem.passed.is_none())
             .map(|problem| problem.name)

@@ -1,6 +1,6 @@
 //! Works out what has to change for a project to have new code.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
 
 use backlings_base::fs_util::entries;
@@ -71,7 +71,7 @@ impl Current {
             self.first_non_dir(name)
                 .is_none_or(|found| self.is_saved(found))
         });
-        let names: BTreeSet<&String> = new.names().collect();
+        let names: HashSet<&String> = new.names().collect();
         let delete = self.tree.names().filter(|name| !names.contains(name));
         Ok(Changes {
             write,

@@ -1,6 +1,6 @@
 //! Tells the code and the READMEs that came from the course from the learner's own.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use backlings_course::project::export::{FORMER_HASHES, README, readme_hashes, text_hash};
 use backlings_course::{ContentHash, Course, CourseError, Exercise, File};
@@ -13,14 +13,14 @@ use super::joining::MAP;
 use crate::formatting::without_indirect_modules;
 
 /// The hashes of everything that this or an earlier release has put in a project.
-pub(crate) struct Provided(BTreeSet<String>);
+pub(crate) struct Provided(HashSet<String>);
 
 impl Provided {
     pub(crate) fn load(course: &Course, stage: &Exercise) -> Result<Self, CourseError> {
         let former = course
             .export_file(stage, FORMER_HASHES)?
             .unwrap_or_default();
-        let mut hashes: BTreeSet<String> = former.lines().map(String::from).collect();
+        let mut hashes: HashSet<String> = former.lines().map(String::from).collect();
         for language in course.project_of(stage).iter().flat_map(|it| &it.languages) {
             let versions = course.project_versions(stage, *language)?;
             hashes.extend(readme_hashes(&versions));

@@ -1,7 +1,7 @@
 //! The `terms` house rule: chapters define the terms they list, and each roadmap explains a term
 //! before a section `needs` it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use backlings_course::{Course, Exercise, Roadmap, Section, Topic};
 
@@ -56,9 +56,9 @@ pub fn order(course: &Course) -> Vec<Finding> {
 type Step<'t> = (&'t Topic, &'t Section, Vec<&'t Exercise>);
 
 /// Returns the terms explained by the roadmaps that this one builds on.
-fn terms_before<'t>(course: &'t Course, roadmap: &Roadmap) -> BTreeSet<&'t str> {
+fn terms_before<'t>(course: &'t Course, roadmap: &Roadmap) -> HashSet<&'t str> {
     let Some(before) = course.roadmap(&roadmap.after) else {
-        return BTreeSet::new();
+        return HashSet::new();
     };
     let mut known = terms_before(course, before);
     let sections = before.sections();

@@ -4,7 +4,7 @@
 //! every exercise in the batch and tests them all with a single cargo invocation, which is several
 //! times faster than starting cargo for each version.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap};
 use std::path::Path;
 use std::time::Duration;
 
@@ -173,7 +173,7 @@ impl CargoParity<'_> {
         &self,
         workspace: &Workspace,
         entries: &[RoundEntry<'_>],
-    ) -> BTreeMap<String, Result<PlainOutcome, String>> {
+    ) -> HashMap<String, Result<PlainOutcome, String>> {
         for (ParityJob { exercise, .. }, version) in entries {
             for file in version.files {
                 let path = workspace.dir(exercise).join(&file.name);
@@ -203,7 +203,7 @@ impl CargoParity<'_> {
         &self,
         workspace: &Workspace,
         names: &[&str],
-    ) -> BTreeMap<String, Result<PlainOutcome, String>> {
+    ) -> HashMap<String, Result<PlainOutcome, String>> {
         let mut job = self.job(workspace, names);
         // A lab is always alone in its batch.
         let first = names.first().and_then(|name| self.course.exercise(name));
@@ -314,7 +314,7 @@ pub(super) struct PlainOutcome {
 
 /// Parses cargo's output. The nth `Running tests/NAME.rs (…/NAME-hash)` line on stderr corresponds
 /// to the nth `running …` line on stdout.
-fn read(out: &str, err: &str) -> BTreeMap<String, PlainOutcome> {
+fn read(out: &str, err: &str) -> HashMap<String, PlainOutcome> {
     let names = err.lines().filter_map(|line| {
         let path = line.trim().strip_prefix("Running ")?;
         let binary = path.rsplit(['/', '\\']).next()?.trim_end_matches(')');

@@ -4,7 +4,7 @@
 //! `use super::*`. Macros are not checked, because a macro defined above `mod tests;` is visible in
 //! `tests.rs` regardless of its imports.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use backlings_course::{Course, Exercise, File};
 
@@ -68,7 +68,7 @@ pub(crate) fn with_shadowed_prelude(
         .iter()
         .map(|file| String::from_utf8_lossy(&file.bytes).into_owned())
         .collect();
-    let used: BTreeSet<&str> = texts.iter().flat_map(|text| words(text)).collect();
+    let used: HashSet<&str> = texts.iter().flat_map(|text| words(text)).collect();
     let mut text = texts.first()?.clone();
     for name in PRELUDE_NAMES.iter().filter(|name| !used.contains(*name)) {
         text.push_str(&format!("\n#[allow(warnings)]\npub struct {name};\n"));

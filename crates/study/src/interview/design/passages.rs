@@ -2,7 +2,7 @@
 //! closest to a rubric point. The match is by words alone, so it only helps the learner look.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 /// The number of passages to show for a rubric point.
 const MAX_PASSAGES: usize = 2;
@@ -22,7 +22,7 @@ pub struct Answer {
 impl Answer {
     /// Keeps the lines of `file` that aren't in `template`.
     pub fn new(step: &str, file: &str, template: &str) -> Self {
-        let given: BTreeSet<&str> = template.lines().map(str::trim).collect();
+        let given: HashSet<&str> = template.lines().map(str::trim).collect();
         let lines = file
             .trim_start_matches('\u{feff}')
             .lines()
@@ -77,7 +77,7 @@ pub fn closest_passages(answers: &[Answer], point: &str) -> Vec<String> {
     best.map(|(_, passage)| passage).collect()
 }
 
-fn stems(text: &str) -> BTreeSet<String> {
+fn stems(text: &str) -> HashSet<String> {
     let text = text.to_lowercase();
     text.split(|c: char| !c.is_alphanumeric())
         .filter(|word| word.len() > 2 && STOP_WORDS.split(' ').all(|stop| stop != *word))

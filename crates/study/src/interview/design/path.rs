@@ -1,6 +1,6 @@
 //! Decides whether a request can travel along a path, and where a write's data ends up.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use super::component::Kind;
 use super::sheet::Sheet;
@@ -105,7 +105,7 @@ impl Sheet {
 
     /// A read has no reason to return to a store, but a service may write to one again.
     fn repeat_error(&self, path: &[usize], is_read: bool) -> Option<String> {
-        let mut seen = BTreeSet::new();
+        let mut seen = HashSet::new();
         for at in path {
             let component = &self.components[*at];
             if component.kind != Kind::Service {

@@ -1,6 +1,6 @@
 //! Splits Rust source into items, without parsing their contents.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 use std::ops::Range;
 
 use proc_macro2::{Delimiter, Group, TokenStream, TokenTree};
@@ -21,7 +21,7 @@ pub(super) struct Item {
     header: Vec<String>,
     pub(super) body: Option<Group>,
     /// The identifiers anywhere in the item.
-    pub(super) uses: BTreeSet<String>,
+    pub(super) uses: HashSet<String>,
     /// The items in an `impl` block.
     pub(super) members: Vec<Item>,
 }
@@ -132,11 +132,11 @@ pub(super) fn items(stream: TokenStream) -> Vec<Item> {
     tokens.chunk_by(same_item).filter_map(Item::new).collect()
 }
 
-pub(super) fn identifiers(stream: TokenStream) -> BTreeSet<String> {
+pub(super) fn identifiers(stream: TokenStream) -> HashSet<String> {
     let each = stream.into_iter().flat_map(|token| match token {
-        TokenTree::Ident(name) => BTreeSet::from([name.to_string()]),
+        TokenTree::Ident(name) => HashSet::from([name.to_string()]),
         TokenTree::Group(group) => identifiers(group.stream()),
-        _ => BTreeSet::new(),
+        _ => HashSet::new(),
     });
     each.collect()
 }

@@ -3,7 +3,7 @@
 mod items;
 pub mod python;
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 use std::ops::Range;
 
 use proc_macro2::{TokenStream, TokenTree};
@@ -133,7 +133,7 @@ fn blank_body(function: &Item, text: &str, markers: &[String]) -> Option<Edit> {
 }
 
 /// Returns the names that the tests may take from the stub.
-fn needed_by(tests: &str) -> BTreeSet<String> {
+fn needed_by(tests: &str) -> HashSet<String> {
     if tests.contains("super::*") {
         return identifiers(parse(tests));
     }
@@ -164,7 +164,7 @@ fn todo_arguments(stream: TokenStream, found: &mut Vec<Range<usize>>) {
 
 /// Finds a private item that nothing else uses. Returns its range and those of its `impl` blocks,
 /// in file order.
-fn find_unused(all: &[Item], needed: &BTreeSet<String>) -> Option<Vec<Range<usize>>> {
+fn find_unused(all: &[Item], needed: &HashSet<String>) -> Option<Vec<Range<usize>>> {
     let members = all.iter().flat_map(|item| &item.members);
     all.iter().chain(members).find_map(|item| {
         let names = item.removable_names();

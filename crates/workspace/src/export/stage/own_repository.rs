@@ -1,6 +1,6 @@
 //! Copies the repository of a project that has its own.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use backlings_base::text::first_few;
 use backlings_judge::{ProjectListing, ProjectTree};
@@ -43,7 +43,7 @@ pub(super) fn copy(
     export.run(&["reset", "--quiet"])?;
 
     // A committed file that is ignored or too large for an export would look deleted.
-    let exported: BTreeSet<&str> = current.names().map(String::as_str).collect();
+    let exported: HashSet<&str> = current.names().map(String::as_str).collect();
     let tracked = export.run(&["ls-files", "-z"])?;
     let is_left_out = |name: &&str| !exported.contains(name) && listing.root.join(name).is_file();
     let left_out = Vec::from_iter(tracked.split_terminator('\0').filter(is_left_out));
