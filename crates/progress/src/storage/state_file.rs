@@ -23,6 +23,9 @@ const LAST_LINE: &str = "# end of file";
 
 /// The contents of a [`StateFile`].
 pub trait StateData: Serialize + DeserializeOwned {
+    /// Whether the file is JSON rather than TOML.
+    const IS_JSON: bool = true;
+
     /// Adds what only a conflict copy has. Merging the same copy again must change nothing.
     fn merge(&mut self, copy: Self);
 }
@@ -37,7 +40,7 @@ impl StateDir {
     }
 }
 
-/// A file that holds one `T`, as JSON or TOML depending on its extension.
+/// A file that holds one `T`.
 pub struct StateFile<T> {
     path: PathBuf,
     data: PhantomData<T>,
@@ -147,10 +150,6 @@ impl<T: StateData> StateFile<T> {
         self.path.with_added_extension("bak")
     }
 
-    fn is_json(&self) -> bool {
-        self.path.extension().is_some_and(|kind| kind == "json")
-    }
-
     /// Fails with `InvalidData` if the file is corrupted.
     fn load(&self, path: &Path) -> io::Result<Option<T>> {
         let parsed = match atomic_write::read(&RealDisk, path, MAX_BYTES) {
@@ -172,7 +171,7 @@ impl<T: StateData> StateFile<T> {
         if text.is_empty() {
             return Err("it is empty".into());
         }
-        if self.is_json() {
+        if T::IS_JSON {
             return serde_json::from_str(text).map_err(|error| error.to_string());
         }
         let is_enclosed = text.starts_with(FIRST_LINE) || FIRST_LINE.starts_with(text);
@@ -183,7 +182,7 @@ impl<T: StateData> StateFile<T> {
     }
 
     fn render(&self, data: &T) -> io::Result<String> {
-        if self.is_json() {
+        if T::IS_JSON {
             return Ok(serde_json::to_string(data)?);
         }
         let body = toml::to_string(data).map_err(io::Error::other)?;

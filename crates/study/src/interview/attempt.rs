@@ -43,6 +43,8 @@ pub struct Tally {
 }
 
 impl StateData for DesignAttempt {
+    const IS_JSON: bool = false;
+
     fn merge(&mut self, copy: Self) {
         // Prefer the result of an interview that ended with answers.
         let rank = |one: &Self| (one.capacity_problems.is_some(), !one.blank);

@@ -203,6 +203,8 @@ impl Mock {
 }
 
 impl StateData for Mock {
+    const IS_JSON: bool = false;
+
     fn merge(&mut self, mut copy: Self) {
         if self.ended.is_none() && copy.ended.is_some() {
             std::mem::swap(self, &mut copy);
