@@ -1,7 +1,7 @@
 //! Measures, wraps and escapes text that may contain colors and wide characters, and formats counts
 //! and durations.
 
-use console::AnsiCodeIterator;
+use console::{Alignment, AnsiCodeIterator};
 
 /// Returns the display width of `text` in terminal columns.
 pub fn width(text: &str) -> usize {
@@ -10,14 +10,12 @@ pub fn width(text: &str) -> usize {
 
 /// Pads `text` on the right to at least `columns` columns.
 pub fn pad(text: &str, columns: usize) -> String {
-    let missing = columns.saturating_sub(width(text));
-    format!("{text}{:missing$}", "")
+    console::pad_str(text, columns, Alignment::Left, None).into_owned()
 }
 
 /// Pads `text` on the left to at least `columns` columns.
 pub fn pad_left(text: &str, columns: usize) -> String {
-    let missing = columns.saturating_sub(width(text));
-    format!("{:missing$}{text}", "")
+    console::pad_str(text, columns, Alignment::Right, None).into_owned()
 }
 
 /// Escapes plain text, such as `Option<T>`, for use within one line of Markdown.

@@ -47,6 +47,20 @@ impl Bundle {
         }
     }
 
+    /// Joins a relative path to a directory of the course. The result has no `..`, so it can't point
+    /// outside the course.
+    pub fn join(dir: &str, relative: &str) -> String {
+        let mut parts: Vec<&str> = dir.split('/').collect();
+        for part in relative.split(['/', '\\']) {
+            match part {
+                "" | "." => {}
+                ".." => drop(parts.pop()),
+                _ => parts.push(part),
+            }
+        }
+        parts.join("/")
+    }
+
     /// Formats the path of a course file for use in messages.
     pub fn describe(&self, path: &str) -> String {
         match self {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use diffy::patch_set::{FileOperation, ParseOptions, PatchSet};
+use diffy::{DiffOptions, Line};
 
 use crate::File;
 
@@ -64,6 +65,27 @@ pub fn apply(diff: &str, files: &mut Vec<File>) -> Result<(), PatchError> {
 fn is_plain_path(path: &str) -> bool {
     let is_plain = |part: &str| !["", ".", "..", ".git"].contains(&part);
     !path.contains(['\\', ':']) && path.split('/').all(is_plain)
+}
+
+/// Returns the index pairs of the lines that a diff leaves unchanged.
+pub fn align(old: &[impl AsRef<str>], new: &[impl AsRef<str>]) -> Vec<(usize, usize)> {
+    let old_text: String = old.iter().map(AsRef::as_ref).collect();
+    let new_text: String = new.iter().map(AsRef::as_ref).collect();
+    if old_text == new_text {
+        return (0..old.len()).zip(0..).collect();
+    }
+    let patch = DiffOptions::new()
+        .set_context_len(old.len() + new.len())
+        .create_patch(&old_text, &new_text);
+    let (mut pairs, mut one, mut two) = (Vec::new(), 0, 0);
+    for line in patch.hunks().iter().flat_map(diffy::Hunk::lines) {
+        if matches!(line, Line::Context(_)) {
+            pairs.push((one, two));
+        }
+        one += usize::from(!matches!(line, Line::Insert(_)));
+        two += usize::from(!matches!(line, Line::Delete(_)));
+    }
+    pairs
 }
 
 /// Maps each added file that is at least half the same as a deleted one to that file's name.

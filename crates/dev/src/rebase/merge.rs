@@ -134,24 +134,11 @@ fn without_comment<'a>(line: &'a str, markers: &[&str]) -> &'a str {
 /// For each line of `base`, returns its index in `other`, or `None` if its code was changed or
 /// removed.
 fn align(base: &[Line<'_>], other: &[Line<'_>]) -> Vec<Option<usize>> {
-    let code = |lines: &[Line<'_>]| -> String {
-        lines.iter().flat_map(|line| [line.code, "\n"]).collect()
-    };
-    let (before, after) = (code(base), code(other));
-    // With this much context, one hunk covers the whole file.
-    let patch = diffy::DiffOptions::new()
-        .set_context_len(base.len() + other.len())
-        .create_patch(&before, &after);
-    let Some(hunk) = patch.hunks().first() else {
-        return (0..base.len()).map(Some).collect();
-    };
-    let (mut indexes, mut next) = (Vec::new(), 0..);
-    for line in hunk.lines() {
-        match line {
-            diffy::Line::Context(_) => indexes.push(next.next()),
-            diffy::Line::Delete(_) => indexes.push(None),
-            diffy::Line::Insert(_) => next.start += 1,
-        }
+    let code = |line: &Line<'_>| format!("{}\n", line.code);
+    let [before, after] = [base, other].map(|lines| Vec::from_iter(lines.iter().map(code)));
+    let mut indexes = vec![None; base.len()];
+    for (from, to) in backlings_course::project::patch::align(&before, &after) {
+        indexes[from] = Some(to);
     }
     indexes
 }

@@ -144,24 +144,11 @@ fn add_path_dependencies(
         let dependencies = manifest.get(table).and_then(toml::Value::as_table);
         for dependency in dependencies.into_iter().flat_map(toml::Table::values) {
             if let Some(path) = dependency.get("path").and_then(toml::Value::as_str) {
-                add_path_dependencies(bundle, &join(dir, path), found)?;
+                add_path_dependencies(bundle, &Bundle::join(dir, path), found)?;
             }
         }
     }
     Ok(())
-}
-
-/// Resolves a relative path: `kit/groups/core` joined with `../../counted` is `kit/counted`.
-fn join(dir: &str, path: &str) -> String {
-    let mut parts: Vec<&str> = dir.split('/').collect();
-    for part in path.split('/') {
-        match part {
-            "" | "." => {}
-            ".." => drop(parts.pop()),
-            part => parts.push(part),
-        }
-    }
-    parts.join("/")
 }
 
 /// Returns the lock file entries reachable from the package `root`, one per line.

@@ -8,3 +8,4 @@ mod formatting;
 pub(crate) mod tokens;
 
 pub use formatting::is_equivalent;
+pub use tokens::is_punct;

@@ -126,7 +126,7 @@ fn write_group(code: &mut String, group: &Group, before: Option<&TokenTree>) {
     code.push(close);
 }
 
-pub(crate) fn is_punct(tree: &TokenTree, wanted: char) -> bool {
+pub fn is_punct(tree: &TokenTree, wanted: char) -> bool {
     matches!(tree, TokenTree::Punct(punct) if punct.as_char() == wanted)
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Bundle, Course, Exercise, File};
 
 use crate::cargo::packages::{Package, needs_registry};
 
@@ -30,7 +30,7 @@ impl Dependencies {
         let mut pending = Vec::new();
         for (_, dependency) in &mut table {
             if let Some(toml::Value::String(path)) = dependency.get_mut("path") {
-                *path = resolve(&group_dir, path);
+                *path = Bundle::join(&group_dir, path);
                 pending.push(path.clone());
             }
         }
@@ -75,20 +75,6 @@ fn path_dependencies(course: &Course, dir: &str) -> anyhow::Result<Vec<String>> 
         .filter_map(|key| manifest.get(key)?.as_table())
         .flat_map(toml::Table::values)
         .filter_map(|dependency| dependency.get("path")?.as_str())
-        .map(|path| resolve(dir, path))
+        .map(|path| Bundle::join(dir, path))
         .collect())
-}
-
-/// Joins a relative path to a directory of the course. The result has no `..`, so it can't point
-/// outside the project.
-fn resolve(dir: &str, relative: &str) -> String {
-    let mut parts: Vec<&str> = dir.split('/').collect();
-    for part in relative.split(['/', '\\']) {
-        match part {
-            "" | "." => {}
-            ".." => drop(parts.pop()),
-            _ => parts.push(part),
-        }
-    }
-    parts.join("/")
 }

@@ -5,8 +5,8 @@
 
 use std::ops::Range;
 
+use backlings_course::project::patch::align;
 use backlings_course::{Language, problem_text, steps};
-use diffy::{DiffOptions, Line};
 
 /// An exercise file after a merge.
 pub struct Merged {
@@ -281,27 +281,6 @@ fn is_directive(line: &str) -> bool {
 
 fn lines(text: &str) -> Vec<&str> {
     text.split_inclusive('\n').collect()
-}
-
-/// Returns the index pairs of the lines that a diff leaves unchanged.
-fn align(old: &[impl AsRef<str>], new: &[impl AsRef<str>]) -> Vec<(usize, usize)> {
-    let old_text: String = old.iter().map(AsRef::as_ref).collect();
-    let new_text: String = new.iter().map(AsRef::as_ref).collect();
-    if old_text == new_text {
-        return (0..old.len()).zip(0..).collect();
-    }
-    let patch = DiffOptions::new()
-        .set_context_len(old.len() + new.len())
-        .create_patch(&old_text, &new_text);
-    let (mut pairs, mut one, mut two) = (Vec::new(), 0, 0);
-    for line in patch.hunks().iter().flat_map(diffy::Hunk::lines) {
-        if matches!(line, Line::Context(_)) {
-            pairs.push((one, two));
-        }
-        one += usize::from(!matches!(line, Line::Insert(_)));
-        two += usize::from(!matches!(line, Line::Delete(_)));
-    }
-    pairs
 }
 
 /// Replaces whole lines, preferring the longest block that matches. A block with two different

@@ -7,6 +7,7 @@
 use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
+use backlings_base::text::capitalized;
 use backlings_course::{Course, Exercise, Section, Topic, bare_term};
 
 use super::words::{Word, slug, words};
@@ -276,7 +277,7 @@ impl Mention<'_> {
                     .any(|known| known.eq_ignore_ascii_case(word.text))
             })
         };
-        let is_capitalized = |text: &str| self.before.is_none() && text == capitalize(name.text);
+        let is_capitalized = |text: &str| self.before.is_none() && text == capitalized(name.text);
         let spelled = singulars(&self.text).find(|text| *text == name.text || is_capitalized(text));
         let Some(singular) = spelled else {
             return false;
@@ -311,10 +312,4 @@ pub(super) fn singulars(text: &str) -> impl Iterator<Item = &str> {
 /// Returns whether `name` is one word with several capitals, such as "TCP" or "GraphQL".
 fn is_acronym(name: &str) -> bool {
     !name.contains(' ') && name.chars().filter(|each| each.is_uppercase()).count() >= 2
-}
-
-fn capitalize(text: &str) -> String {
-    let mut chars = text.chars();
-    let first = chars.next().into_iter().flat_map(char::to_uppercase);
-    first.chain(chars).collect()
 }

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 use std::ops::Range;
 
+pub(super) use backlings_judge::rust_source::is_punct;
 use proc_macro2::{Delimiter, Group, TokenStream, TokenTree};
 
 /// Source that can't be tokenized has no items, so it is left as it is.
@@ -109,10 +110,6 @@ fn braces(token: &TokenTree) -> Option<&Group> {
         TokenTree::Group(group) if group.delimiter() == Delimiter::Brace => Some(group),
         _ => None,
     }
-}
-
-pub(super) fn is_punct(token: &TokenTree, wanted: char) -> bool {
-    matches!(token, TokenTree::Punct(punct) if punct.as_char() == wanted)
 }
 
 /// Splits a file or the body of an `impl` block into items.
