@@ -2,6 +2,8 @@
 //! signaling other processes. Uses Landlock and namespaces, so it works only on Linux.
 
 #[cfg(target_os = "linux")]
+mod landlock;
+#[cfg(target_os = "linux")]
 mod network;
 
 use std::path::PathBuf;
@@ -42,15 +44,10 @@ impl Sandbox {
 
 #[cfg(target_os = "linux")]
 mod linux {
-    use landlock::{
-        ABI, Access as _, AccessFs, CompatLevel, Compatible as _, Ruleset, RulesetAttr as _,
-        RulesetCreatedAttr as _, RulesetError, Scope, path_beneath_rules,
-    };
+    use std::path::Path;
 
+    use super::landlock::{self, READ, WRITE};
     use super::network::{Isolation, can_isolate};
-
-    /// The first Landlock version that can restrict signals (Linux 6.12).
-    const VERSION: ABI = ABI::V6;
 
     /// The paths that compilers, linkers and tests need. Landlock hides other processes' private
     /// data in `/proc`.
@@ -78,15 +75,13 @@ mod linux {
     impl super::Sandbox {
         /// Describes what the sandbox cannot prevent on this system.
         pub fn gap() -> Option<&'static str> {
-            let strict = || Ruleset::default().set_compatibility(CompatLevel::HardRequirement);
-            if strict().handle_access(AccessFs::from_all(ABI::V3)).is_err() {
+            if landlock::version() < 3 {
                 return Some(
                     "a submission can damage your files on this system: the sandbox requires \
                      Linux 6.2 with Landlock",
                 );
             }
-            let open = strict().scope(Scope::Signal).is_err();
-            open.then_some(
+            (landlock::version() < 6).then_some(
                 "a submission can send signals to your processes on this system: blocking them \
                  requires Linux 6.12",
             )
@@ -107,20 +102,11 @@ mod linux {
             if self.offline {
                 Isolation::new().enter()?;
             }
-            let (read, all) = (AccessFs::from_read(VERSION), AccessFs::from_all(VERSION));
-            let write = all & !(AccessFs::MakeBlock | AccessFs::MakeChar);
-            let restrict = || -> Result<_, RulesetError> {
-                Ruleset::default()
-                    .handle_access(all)?
-                    .scope(Scope::from_all(VERSION))?
-                    .create()?
-                    .add_rules(path_beneath_rules(SYSTEM, read))?
-                    .add_rules(path_beneath_rules(&self.read, read))?
-                    .add_rules(path_beneath_rules(["/dev/null"], write))?
-                    .add_rules(path_beneath_rules(&self.write, write))?
-                    .restrict_self()
-            };
-            restrict().map(drop).map_err(std::io::Error::other)
+            let system = SYSTEM.iter().map(|path| (Path::new(path), READ));
+            let read = self.read.iter().map(|path| (path.as_path(), READ));
+            let write = self.write.iter().map(|path| (path.as_path(), WRITE));
+            let null = [(Path::new("/dev/null"), WRITE)];
+            landlock::restrict(system.chain(read).chain(null).chain(write))
         }
     }
 }
