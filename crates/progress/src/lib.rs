@@ -25,6 +25,7 @@ mod storage;
 
 mod activity;
 mod error;
+mod fsrs;
 mod history;
 mod interview_plan;
 mod languages;

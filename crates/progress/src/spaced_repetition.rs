@@ -5,14 +5,13 @@
 //! steps. FSRS needs a recall rating for each review. For exercises, we derive it from the
 //! history. In the quiz, the learner chooses it.
 
-use chrono::{DateTime, Utc};
 use jiff::civil::{self, Date};
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan};
-use rs_fsrs::{Card, FSRS, Parameters};
 use serde::{Deserialize, Serialize};
 
 use super::activity::{Activity, Effort, Round};
+use super::fsrs::Memory;
 
 /// How well the learner remembered something. The variants describe how a round of work on an
 /// exercise is rated.
@@ -127,30 +126,14 @@ pub(super) fn next_due(
         // There is no telling how long ago the ratings were given.
         return ratings.first().map(|_| zone.to_datetime(now));
     };
-    let scheduler = FSRS::new(Parameters {
-        enable_short_term: false,
-        enable_fuzz: false,
-        ..Parameters::default()
-    });
-    let noon_of = |at: Timestamp| noon(zone.to_datetime(at).date());
-    let mut last = first;
-    let mut card = Card {
-        due: noon_of(first),
-        last_review: noon_of(first),
-        ..Card::default()
-    };
+    let (mut last, mut memory, mut interval) = (first, None, 0);
     for (&(_, rating), at) in ratings.iter().zip(trusted) {
+        let before = zone.to_datetime(last).date();
         // A rating with a wrong time counts as given together with the one before it.
         last = at.unwrap_or(last);
-        let rating = match rating {
-            Rating::Again => rs_fsrs::Rating::Again,
-            Rating::Hard => rs_fsrs::Rating::Hard,
-            Rating::Good => rs_fsrs::Rating::Good,
-            Rating::Easy => rs_fsrs::Rating::Easy,
-        };
-        card = scheduler.next(card, noon_of(last), rating).card;
+        let days = (zone.to_datetime(last).date() - before).get_days();
+        interval = Memory::review(&mut memory, days.into(), rating);
     }
-    let interval = card.due.signed_duration_since(noon_of(last)).num_days();
     Some(zone.to_datetime(last).saturating_add(interval.days()))
 }
 
@@ -174,13 +157,6 @@ fn trusted_times(times: &[Timestamp], now: Timestamp) -> Vec<Option<Timestamp>> 
         trusted[index] = Some(times[index]);
     }
     trusted
-}
-
-/// Converts a date to noon UTC, because the scheduler works with timestamps.
-fn noon(day: Date) -> DateTime<Utc> {
-    let noon = day.at(12, 0, 0, 0).to_zoned(TimeZone::UTC);
-    let second = noon.map_or(0, |noon| noon.timestamp().as_second());
-    DateTime::from_timestamp(second, 0).unwrap_or_default()
 }
 
 #[cfg(test)]
