@@ -1,9 +1,10 @@
 //! Small additions to `std::fs`. Nothing here is crash-safe, unlike `progress::write_atomically`.
 
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use std::{fs, io};
 
 use anyhow::Context as _;
+use walkdir::{DirEntry, WalkDir};
 
 /// Creates the directories above `path`.
 pub fn create_parent(path: &Path) -> io::Result<()> {
@@ -25,4 +26,20 @@ pub fn save(path: &Path, contents: impl AsRef<[u8]>) -> anyhow::Result<()> {
 pub fn entries(dir: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(dir).into_iter().flatten().flatten();
     entries.map(|entry| entry.path()).collect()
+}
+
+/// Lists the files under `dir` as relative paths with `/` separators, except in the subdirectories
+/// whose names `skip` matches. A symbolic link counts as a file.
+pub fn list_files(dir: &Path, skip: fn(&str) -> bool) -> io::Result<Vec<String>> {
+    let keep = |it: &DirEntry| !it.file_type().is_dir() || !skip(&it.file_name().to_string_lossy());
+    let mut files = Vec::new();
+    let entries = WalkDir::new(dir).min_depth(1).into_iter();
+    for entry in entries.filter_entry(keep) {
+        let entry = entry?;
+        let path = entry.path().strip_prefix(dir).map_err(io::Error::other)?;
+        if !entry.file_type().is_dir() {
+            files.push(path.to_string_lossy().replace(MAIN_SEPARATOR, "/"));
+        }
+    }
+    Ok(files)
 }

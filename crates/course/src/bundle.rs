@@ -145,12 +145,13 @@ impl Bundle {
     pub fn list(&self, folder: &str) -> Result<Vec<String>, CourseError> {
         match self {
             Self::Embedded(files) => Ok(files.list(folder)),
+            Self::Folder(dir) if matches!(dir.join(folder).try_exists(), Ok(false)) => Ok(vec![]),
             Self::Folder(dir) => {
-                let mut found = Vec::new();
-                walk(&dir.join(folder), folder, &mut found)
+                let skip = |name: &str| name == "target" || name.starts_with('.');
+                let mut found = backlings_base::fs_util::list_files(&dir.join(folder), skip)
                     .map_err(|source| self.failed(folder, source))?;
                 found.sort();
-                Ok(found)
+                Ok(found.iter().map(|it| format!("{folder}/{it}")).collect())
             }
         }
     }
@@ -187,26 +188,6 @@ impl Bundle {
             error: source,
         }
     }
-}
-
-fn walk(dir: &Path, shown: &str, found: &mut Vec<String>) -> std::io::Result<()> {
-    let entries = match std::fs::read_dir(dir) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(()),
-        entries => entries?,
-    };
-    for entry in entries {
-        let entry = entry?;
-        let name = entry.file_name().to_string_lossy().into_owned();
-        let path = format!("{shown}/{name}");
-        if entry.file_type()?.is_dir() {
-            if name != "target" && !name.starts_with('.') {
-                walk(&entry.path(), &path, found)?;
-            }
-        } else {
-            found.push(path);
-        }
-    }
-    Ok(())
 }
 
 #[cfg(test)]

@@ -55,7 +55,7 @@ impl OutputDir {
     /// Replaces the previous website with a copy of `site`. Files that the user added are kept.
     pub fn replace_with(&self, site: &Path) -> anyhow::Result<()> {
         let copy = || -> io::Result<()> {
-            let files = list(site, "")?;
+            let files = backlings_base::fs_util::list_files(site, |_| false)?;
             for old in &self.old_files {
                 // The user may have deleted it already.
                 let _ = fs::remove_file(self.path.join(old));
@@ -72,19 +72,4 @@ impl OutputDir {
         };
         copy().with_context(|| cannot_write(&self.path))
     }
-}
-
-/// Lists the files below `dir` recursively, with `prefix` before each relative path.
-fn list(dir: &Path, prefix: &str) -> io::Result<Vec<String>> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(dir)? {
-        let entry = entry?;
-        let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
-        if entry.file_type()?.is_dir() {
-            files.extend(list(&entry.path(), &format!("{name}/"))?);
-        } else {
-            files.push(name);
-        }
-    }
-    Ok(files)
 }

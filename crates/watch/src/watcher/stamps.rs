@@ -41,8 +41,7 @@ pub(super) fn of_project(dir: &Path) -> Stamps {
 const MAX_ENTRIES: usize = 512;
 
 fn collect(dir: &Path, stamps: &mut Stamps) {
-    let entries = fs::read_dir(dir).into_iter().flatten().flatten();
-    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
+    let mut paths = backlings_base::fs_util::entries(dir);
     // Files come first, so that a virtual environment next to the answer can't use up the limit.
     paths.sort_by_cached_key(|path| path.is_dir());
     for path in paths {
