@@ -1,6 +1,7 @@
 //! Small additions to `std::fs`. Nothing here is crash-safe, unlike `progress::write_atomically`.
 
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
+use std::time::SystemTime;
 use std::{fs, io};
 
 use anyhow::Context as _;
@@ -20,6 +21,11 @@ pub fn write(path: &Path, contents: impl AsRef<[u8]>) -> io::Result<()> {
 /// Like [`write`], with an error that names the file.
 pub fn save(path: &Path, contents: impl AsRef<[u8]>) -> anyhow::Result<()> {
     write(path, contents).with_context(|| format!("cannot write {}", path.display()))
+}
+
+/// Returns when a file was last modified, following symbolic links.
+pub fn modified(path: &Path) -> Option<SystemTime> {
+    path.metadata().ok()?.modified().ok()
 }
 
 /// Returns the paths in a directory. An unreadable directory has none.

@@ -206,12 +206,9 @@ pub(crate) fn identify(rustc: &Path) -> String {
 /// Returns a file's size and its modification time in nanoseconds, following symbolic links.
 fn stamp(path: &Path) -> Option<(u64, u128)> {
     let found = std::fs::metadata(path).ok()?;
-    let changed = found
-        .modified()
-        .ok()
-        .and_then(|time| time.duration_since(UNIX_EPOCH).ok())
-        .map_or(0, |since| since.as_nanos());
-    Some((found.len(), changed))
+    let changed = found.modified().unwrap_or(UNIX_EPOCH);
+    let since = changed.duration_since(UNIX_EPOCH).unwrap_or_default();
+    Some((found.len(), since.as_nanos()))
 }
 
 /// Prefixes of the Rust variables that are passed through because they don't affect the build

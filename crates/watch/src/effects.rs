@@ -417,20 +417,9 @@ impl EffectRunner {
 
     fn reset(&mut self, item: usize) -> Vec<Event> {
         let exercise = self.exercise_list.exercise(item);
-        match self
-            .workspace
-            .reset(self.exercise_list.course(), exercise, &mut self.store)
-        {
-            Ok(saved) => {
-                let backup_note = self.backup_note(&saved);
-                let notice = format!("Reset {}.{backup_note}", exercise.name);
-                vec![
-                    Event::Done(self.exercise_list.done(self.store.progress())),
-                    Event::Replaced(Notice::good(notice)),
-                ]
-            }
-            Err(error) => vec![Event::Notice(Notice::warn(error.to_string()))],
-        }
+        let course = self.exercise_list.course();
+        let saved = self.workspace.reset(course, exercise, &mut self.store);
+        self.replaced(saved, &format!("Reset {}", exercise.name))
     }
 
     /// Undoes a reset. Asks for confirmation first if that would replace newer work.
@@ -447,14 +436,18 @@ impl EffectRunner {
     }
 
     fn restore(&mut self, item: usize) -> Vec<Event> {
-        let (course, exercise) = (
-            self.exercise_list.course(),
-            self.exercise_list.exercise(item),
-        );
-        match self.workspace.restore(course, exercise, 1, &mut self.store) {
+        let exercise = self.exercise_list.exercise(item);
+        let course = self.exercise_list.course();
+        let saved = self.workspace.restore(course, exercise, 1, &mut self.store);
+        let action = format!("Restored your version of {}", exercise.name);
+        self.replaced(saved, &action)
+    }
+
+    /// Reports the result of an `action` that replaces the learner's files.
+    fn replaced(&self, saved: Result<Saved, impl ToString>, action: &str) -> Vec<Event> {
+        match saved {
             Ok(saved) => {
-                let backup_note = self.backup_note(&saved);
-                let notice = format!("Restored your version of {}.{backup_note}", exercise.name);
+                let notice = format!("{action}.{}", self.backup_note(&saved));
                 vec![
                     Event::Done(self.exercise_list.done(self.store.progress())),
                     Event::Replaced(Notice::good(notice)),

@@ -1,10 +1,11 @@
 //! Notices about updates to the course and to backlings itself.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::mpsc::Sender;
 use std::time::SystemTime;
 
+use backlings_base::fs_util::modified;
 use backlings_course::Course;
 use backlings_progress::Store;
 use backlings_workspace::{Workspace, older_course_warning};
@@ -63,8 +64,4 @@ impl Installation {
             "backlings was upgraded or moved. Quit and start it again to use the new version.",
         ))
     }
-}
-
-fn modified(path: &Path) -> Option<SystemTime> {
-    path.metadata().and_then(|it| it.modified()).ok()
 }

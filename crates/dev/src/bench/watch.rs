@@ -259,11 +259,7 @@ pub(super) fn settle(terminal: &Terminal, timeout: Duration) {
 }
 
 fn has_children(pid: u32) -> bool {
-    let Ok(threads) = std::fs::read_dir(format!("/proc/{pid}/task")) else {
-        return false;
-    };
-    threads.filter_map(Result::ok).any(|thread| {
-        std::fs::read_to_string(thread.path().join("children"))
-            .is_ok_and(|children| !children.trim().is_empty())
-    })
+    let threads = backlings_base::fs_util::entries(format!("/proc/{pid}/task").as_ref());
+    let mut lists = threads.iter().map(|thread| thread.join("children"));
+    lists.any(|list| std::fs::read_to_string(list).is_ok_and(|it| !it.trim().is_empty()))
 }

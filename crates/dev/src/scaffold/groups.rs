@@ -27,12 +27,10 @@ pub fn make(course: &Course, dir: &Path) -> anyhow::Result<()> {
     if declaring.is_empty() && !is_generated(&groups_dir) {
         return Ok(());
     }
-    for entry in fs::read_dir(&groups_dir).into_iter().flatten().flatten() {
-        let wanted = declaring
-            .iter()
-            .any(|group| entry.file_name() == *group.name);
-        if !wanted && is_generated(&entry.path()) {
-            fs::remove_dir_all(entry.path())?;
+    for dir in backlings_base::fs_util::entries(&groups_dir) {
+        let wanted = declaring.iter().any(|group| dir.ends_with(&group.name));
+        if !wanted && is_generated(&dir) {
+            fs::remove_dir_all(dir)?;
         }
     }
     let groups = course

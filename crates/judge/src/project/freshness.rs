@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::{Duration, SystemTime};
 use std::{fs, io};
 
-use backlings_base::fs_util;
+use backlings_base::fs_util::{self, modified};
 use backlings_course::File;
 
 use super::changes::Difference;
@@ -69,8 +69,4 @@ fn touch(path: &Path) -> io::Result<SystemTime> {
     let times = fs::FileTimes::new().set_accessed(now).set_modified(now);
     fs::File::open(path)?.set_times(times)?;
     path.metadata()?.modified()
-}
-
-fn modified(path: &Path) -> Option<SystemTime> {
-    fs::metadata(path).and_then(|found| found.modified()).ok()
 }

@@ -22,8 +22,7 @@ impl Workspace {
         }
         // Checking this once avoids listing the directory for every interview.
         let has_record = |dir: &Path| dir.with_added_extension("toml").exists();
-        let entries = std::fs::read_dir(self.mocks_dir()).into_iter().flatten();
-        let mut dirs = entries.flatten().map(|entry| entry.path());
+        let mut dirs = backlings_base::fs_util::entries(&self.mocks_dir()).into_iter();
         let has_stray_dirs = dirs.any(|dir| dir.is_dir() && !has_record(&dir));
         for mut mock in mocks {
             if let Some(original) = mock.original() {

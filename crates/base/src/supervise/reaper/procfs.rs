@@ -37,9 +37,8 @@ pub(crate) fn descendants() -> Vec<Pid> {
 
 /// Returns the children of all threads of a process.
 fn children_of(process: Pid) -> Vec<Pid> {
-    let threads = fs::read_dir(format!("/proc/{process}/task"));
-    let lists = threads.into_iter().flatten().flatten();
-    let lists = lists.filter_map(|thread| fs::read_to_string(thread.path().join("children")).ok());
+    let threads = crate::fs_util::entries(format!("/proc/{process}/task").as_ref()).into_iter();
+    let lists = threads.filter_map(|thread| fs::read_to_string(thread.join("children")).ok());
     lists
         .flat_map(|list| pids(&list).collect::<Vec<_>>())
         .collect()
