@@ -5,7 +5,21 @@ use console::{Alignment, AnsiCodeIterator};
 
 /// Returns the display width of `text` in terminal columns.
 pub fn width(text: &str) -> usize {
-    console::measure_text_width(text)
+    if is_printable_ascii(text) {
+        text.len()
+    } else {
+        console::measure_text_width(text)
+    }
+}
+
+/// Returns whether `text` is only ASCII, without control characters. Nearly every string is, so this
+/// is a fast path, and it uses a loop that is also fast in an unoptimized build.
+fn is_printable_ascii(text: &str) -> bool {
+    let mut rest = text.as_bytes();
+    while let [b' '..=b'~', others @ ..] = rest {
+        rest = others;
+    }
+    rest.is_empty()
 }
 
 /// Pads `text` on the right to at least `columns` columns.

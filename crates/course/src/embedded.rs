@@ -5,7 +5,7 @@ use std::fmt;
 
 /// Where a file's path starts, where its contents start and where they end in [`Embedded::data`],
 /// each as a little-endian `u32`.
-type Entry = [u8; 12];
+type Entry = [[u8; 4]; 3];
 
 /// The files of an embedded course. They are uncompressed, so nothing is unpacked at startup.
 #[derive(Clone, Copy)]
@@ -23,33 +23,37 @@ pub struct Embedded {
 impl Embedded {
     /// Returns the contents of a file.
     pub(crate) fn get(&self, path: &str) -> Option<&'static [u8]> {
-        let (found, contents) = self.files_from(path).next()?;
-        (found == path.as_bytes()).then_some(contents)
+        let entry = self.entries_from(path).first()?;
+        (self.path(entry) == path.as_bytes()).then(|| self.contents(entry))
     }
 
     /// Returns the sorted paths of all files under `folder`.
     pub(crate) fn list(&self, folder: &str) -> Vec<String> {
         let prefix = format!("{folder}/");
-        self.files_from(&prefix)
-            .take_while(|(path, _)| path.starts_with(prefix.as_bytes()))
-            .map(|(path, _)| String::from_utf8_lossy(path).into_owned())
+        let paths = self.entries_from(&prefix).iter().map(|it| self.path(it));
+        paths
+            .take_while(|path| path.starts_with(prefix.as_bytes()))
+            .map(|path| String::from_utf8_lossy(path).into_owned())
             .collect()
     }
 
-    /// Returns the path and contents of each file that doesn't sort before `first`.
-    fn files_from(&self, first: &str) -> impl Iterator<Item = (&'static [u8], &'static [u8])> {
-        let (entries, _) = self.index.as_chunks();
-        let start = entries.partition_point(|entry| self.file(entry).0 < first.as_bytes());
-        entries[start..].iter().map(|entry| self.file(entry))
+    /// Returns the entries whose paths don't sort before `first`.
+    fn entries_from(&self, first: &str) -> &'static [Entry] {
+        let (entries, _) = self.index.as_chunks::<4>().0.as_chunks();
+        let start = entries.partition_point(|entry| self.path(entry) < first.as_bytes());
+        &entries[start..]
     }
 
-    fn file(&self, entry: &Entry) -> (&'static [u8], &'static [u8]) {
-        let (offsets, _) = entry.as_chunks();
-        let offset = |at: usize| u32::from_le_bytes(offsets[at]) as usize;
-        (
-            &self.data[offset(0)..offset(1)],
-            &self.data[offset(1)..offset(2)],
-        )
+    fn path(&self, &[start, end, _]: &Entry) -> &'static [u8] {
+        self.between(start, end)
+    }
+
+    fn contents(&self, &[_, start, end]: &Entry) -> &'static [u8] {
+        self.between(start, end)
+    }
+
+    fn between(&self, start: [u8; 4], end: [u8; 4]) -> &'static [u8] {
+        &self.data[u32::from_le_bytes(start) as usize..u32::from_le_bytes(end) as usize]
     }
 }
 

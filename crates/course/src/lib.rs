@@ -87,6 +87,8 @@ pub struct Course {
     manifest: Manifest,
     exercises: Vec<Exercise>,
     by_name: HashMap<String, usize>,
+    /// The index of each section's topic, and its index within that topic, by id.
+    section_places: HashMap<String, (usize, usize)>,
     faults: Vec<BrokenExercise>,
 }
 
@@ -134,6 +136,7 @@ impl Course {
         project::stages::inherit_servers(&mut exercises);
         let by_name = exercise::load::index(&manifest, &exercises)?;
         Ok(Self {
+            section_places: section::places(&manifest.topics),
             bundle,
             manifest,
             exercises,

@@ -1,6 +1,19 @@
 //! Looks up sections and reads their chapters.
 
+use std::collections::HashMap;
+
 use super::{Course, CourseError, Exercise, Section, Topic};
+
+/// Builds an index of the sections by id.
+pub(super) fn places(topics: &[Topic]) -> HashMap<String, (usize, usize)> {
+    let mut places = HashMap::new();
+    for (topic_index, topic) in topics.iter().enumerate() {
+        for (index, section) in topic.sections.iter().enumerate() {
+            places.insert(section.id.clone(), (topic_index, index));
+        }
+    }
+    places
+}
 
 impl Course {
     /// Returns every section with its topic, in course order.
@@ -11,7 +24,9 @@ impl Course {
 
     /// Finds a section by id.
     pub fn section(&self, id: &str) -> Option<(&Topic, &Section)> {
-        self.sections().find(|(_, section)| section.id == id)
+        let &(topic, index) = self.section_places.get(id)?;
+        let topic = &self.topics()[topic];
+        Some((topic, &topic.sections[index]))
     }
 
     /// Returns the section that lists an exercise, if there is one.

@@ -29,6 +29,7 @@ struct Spec {
 /// Returns the version of `exercise` for `runner`, if it has one.
 pub(super) fn version(
     bundle: &Bundle,
+    python_kit: &python::Kit,
     exercise: &Exercise,
     runner: Runner,
 ) -> Result<Option<Exercise>, CourseError> {
@@ -73,11 +74,12 @@ pub(super) fn version(
     match runner {
         Runner::Rust => {}
         Runner::Python => {
-            python::add_kit(bundle, &mut version)?;
-            let stub = bundle.text(&version.main_path());
-            version.is_repair = stub.is_ok_and(|it| {
-                it.contains("TODO step ") && !it.contains("raise NotImplementedError")
-            });
+            let tests = bundle.text(&format!("{}/{}", version.dir(), version.tests_file()))?;
+            let stub = bundle.text(&version.main_path()).unwrap_or_default();
+            let modules = python_kit.needed_by(&stub, &tests).into_iter();
+            version.given.extend(modules.map(String::from));
+            version.is_repair =
+                !stub.contains("raise NotImplementedError") && stub.contains("TODO step ");
         }
         Runner::Go => {
             let stub = bundle.text(&version.main_path());

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::spec::Spec;
-use super::{Exercise, ExerciseKind, Runner, code_version, files_version, practical};
+use super::{Exercise, ExerciseKind, Runner, code_version, files_version, practical, python};
 use crate::manifest::Manifest;
 use crate::project::ticket;
 use crate::{Bundle, CourseError, Language};
@@ -34,8 +34,9 @@ pub(crate) fn read_each(
                 .map(|name| (topic_index, name.as_str())),
         );
     }
+    let python_kit = python::Kit::of(bundle);
     in_parallel(&wanted, |&(topic_index, name)| {
-        read(bundle, manifest, topic_index, name).map_err(|error| BrokenExercise {
+        read(bundle, manifest, &python_kit, topic_index, name).map_err(|error| BrokenExercise {
             name: name.to_string(),
             topic_index,
             error,
@@ -70,6 +71,7 @@ fn in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> 
 fn read(
     bundle: &Bundle,
     manifest: &Manifest,
+    python_kit: &python::Kit,
     topic_index: usize,
     name: &str,
 ) -> Result<Exercise, CourseError> {
@@ -81,7 +83,7 @@ fn read(
         .map_err(|what| bundle.wrong(&path, what))?;
     let mut versions = match &exercise.kind {
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {
-            versions(bundle, manifest, exercise)?
+            versions(bundle, manifest, python_kit, exercise)?
         }
         ExerciseKind::Ticket(it) => ticket::versions(bundle, &exercise, it),
         ExerciseKind::Stage(_) => vec![exercise],
@@ -99,6 +101,7 @@ fn read(
 fn versions(
     bundle: &Bundle,
     manifest: &Manifest,
+    python_kit: &python::Kit,
     base: Exercise,
 ) -> Result<Vec<Exercise>, CourseError> {
     let mut versions = Vec::new();
@@ -108,7 +111,7 @@ fn versions(
         } else if !base.is_incident() {
             versions.extend(match Runner::of(language) {
                 Some(runner @ (Runner::Python | Runner::Go)) => {
-                    code_version::version(bundle, &base, runner)?
+                    code_version::version(bundle, python_kit, &base, runner)?
                 }
                 Some(Runner::Rust) | None => None,
             });

@@ -8,14 +8,14 @@ impl Exercise {
     /// `exercises/01_data_structures/two_sum`.
     pub fn dir(&self) -> String {
         match self.subdirectory() {
-            Some(name) => format!("{}/{name}", self.shared_dir()),
+            Some(name) => format!("exercises/{}/{}/{name}", self.topic_dir, self.name),
             None => self.shared_dir(),
         }
     }
 
     /// Returns the directory that contains the versions in all languages.
     pub fn shared_dir(&self) -> String {
-        format!("exercises/{}", self.short_dir())
+        format!("exercises/{}/{}", self.topic_dir, self.name)
     }
 
     /// Returns the topic directory and the name, such as `01_data_structures/two_sum`.

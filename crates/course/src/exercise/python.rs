@@ -1,7 +1,7 @@
 //! The conventions of Python versions, and their kit.
 
 use super::{Exercise, Runner};
-use crate::{Bundle, CourseError};
+use crate::Bundle;
 
 /// The name of the test helper. An exercise gets a copy if its tests import it.
 pub const HELPER: &str = "practice.py";
@@ -35,7 +35,7 @@ pub fn modules() -> impl Iterator<Item = &'static str> {
 }
 
 fn is_from_kit(name: &str) -> bool {
-    modules().any(|module| module == name)
+    matches!(name, HELPER | PRELUDE | SCHEDULER) || HELPER_PARTS.contains(&name)
 }
 
 impl Exercise {
@@ -45,30 +45,33 @@ impl Exercise {
     }
 }
 
-/// Adds the kit's modules that a version imports to its provided files.
-pub(super) fn add_kit(bundle: &Bundle, python: &mut Exercise) -> Result<(), CourseError> {
-    let dir = python.dir();
-    let file_imports = |file: &str, module: &str| {
-        let source = bundle.text(&format!("{dir}/{file}"));
-        source.map(|source| imports(&source, module))
-    };
-    let has_helper = file_imports(&python.tests_file(), HELPER)?;
-    // A course with an older copy of the helper has neither its parts nor the prelude.
-    let is_in_course = |module: &str| bundle.contains(&format!("{KIT}/{module}"));
-    let has_prelude = is_in_course(PRELUDE)
-        && (has_helper || file_imports(&python.files[0], PRELUDE).unwrap_or_default());
-    if has_helper {
-        python.given.push(HELPER.into());
-        let parts = HELPER_PARTS.into_iter().filter(|it| is_in_course(it));
-        python.given.extend(parts.map(String::from));
+/// The kit's modules that a course has. One with an older copy of the helper has neither its parts
+/// nor the prelude.
+pub(super) struct Kit(Vec<&'static str>);
+
+impl Kit {
+    pub(super) fn of(bundle: &Bundle) -> Self {
+        let is_in_course = |module: &&str| bundle.contains(&format!("{KIT}/{module}"));
+        Self(modules().filter(is_in_course).collect())
     }
-    if has_prelude {
-        python.given.push(PRELUDE.into());
+
+    /// Returns the modules that a version gets, given the sources of its stub and its tests.
+    pub(super) fn needed_by(&self, stub: &str, tests: &str) -> Vec<&'static str> {
+        let imported = import_lines(tests);
+        let has_helper = imports(&imported, HELPER);
+        let mut needed = Vec::new();
+        if has_helper {
+            needed.push(HELPER);
+            needed.extend(HELPER_PARTS.into_iter().filter(|it| self.0.contains(it)));
+        }
+        if self.0.contains(&PRELUDE) && (has_helper || imports(&import_lines(stub), PRELUDE)) {
+            needed.push(PRELUDE);
+        }
+        if imports(&imported, SCHEDULER) {
+            needed.push(SCHEDULER);
+        }
+        needed
     }
-    if file_imports(&python.tests_file(), SCHEDULER)? {
-        python.given.push(SCHEDULER.into());
-    }
-    Ok(())
 }
 
 /// Returns the names of the test methods in a test file, without `test_`, for display only.
@@ -84,9 +87,19 @@ pub(crate) fn apparent_tests(source: &str) -> Vec<String> {
     names.collect()
 }
 
-fn imports(source: &str, file: &str) -> bool {
+/// Returns the lines that may be top-level imports.
+fn import_lines(source: &str) -> Vec<&str> {
+    let mut lines = Vec::new();
+    for line in source.split('\n') {
+        if let [b'f' | b'i', ..] = line.as_bytes() {
+            lines.push(line);
+        }
+    }
+    lines
+}
+
+fn imports(lines: &[&str], file: &str) -> bool {
     let module = file.trim_end_matches(".py");
     let imports = [format!("from {module} import "), format!("import {module}")];
-    let mut lines = source.lines();
-    lines.any(|line| imports.iter().any(|import| line.starts_with(import)))
+    (lines.iter()).any(|line| imports.iter().any(|import| line.starts_with(import)))
 }
