@@ -30,7 +30,7 @@ pub(crate) fn run(global: &Global) -> anyhow::Result<Exit> {
     }
     lines.push(String::new());
     output::lines(lines)?;
-    let Some(created) = init::create(global, &course, &init::Options::default())? else {
+    let Some(created) = init::create(global, course, &init::Options::default())? else {
         return Ok(Exit::Passed);
     };
     if !created.overview.is_empty() {
@@ -59,7 +59,7 @@ pub(crate) fn in_workspace(
         "Your results are saved in a workspace, and you don't have one yet. Answer a few \
          questions to create one in ./{DEFAULT_WORKSPACE_DIR}. You can change your answers later."
     )))?;
-    if init::create(global, &course, &init::Options::default())?.is_none() {
+    if init::create(global, course, &init::Options::default())?.is_none() {
         return Ok(Exit::Passed);
     }
     output::lines([&format!("Created ./{DEFAULT_WORKSPACE_DIR}."), ""])?;

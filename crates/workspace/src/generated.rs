@@ -53,6 +53,14 @@ impl Workspace {
         why: &str,
         is_untouched: &IsUntouched<'_>,
     ) -> Result<Vec<String>, StateError> {
+        for file in files {
+            // A new file replaces nothing, so it needn't wait for the disk. If it can't be written,
+            // `overwrite` reports why.
+            let path = self.root.join(&file.name);
+            if path.symlink_metadata().is_err() {
+                let _ = write(&path, &file.bytes);
+            }
+        }
         let is_current = |file: &File| Contents::of(&self.root.join(&file.name)).is(&file.bytes);
         if files.iter().all(is_current) {
             return Ok(Vec::new());

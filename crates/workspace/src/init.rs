@@ -175,7 +175,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
         }
         if languages.project().is_some() {
             // `reset` has to return to the same language.
-            workspace.begin_stage(starter.stage, &starter.files.into())?;
+            workspace.install_start(starter.stage, &starter.files.into())?;
         }
     }
     workspace.install_topic_readmes(course)?;

@@ -67,7 +67,8 @@ pub(super) struct NewWorkspace {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let course = load_course::from_options(global)?;
-    let Some(created) = create(global, &course, options)? else {
+    let welcome = course.messages().welcome.clone();
+    let Some(created) = create(global, course, options)? else {
         return Ok(Exit::Passed);
     };
     let dir = &options.dir;
@@ -86,7 +87,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         ),
         String::new(),
     ];
-    let welcome = markdown::lines(&course.messages().welcome, output::page(), &style);
+    let welcome = markdown::lines(&welcome, output::page(), &style);
     if !welcome.is_empty() {
         lines.extend(welcome);
         lines.push(String::new());
@@ -147,23 +148,23 @@ pub(super) fn require_warm_up(course: &Course) -> Result<(), UsageError> {
 /// by the arguments are reported as usage errors.
 pub(super) fn create(
     global: &Global,
-    course: &Course,
+    course: Course,
     options: &Options,
 ) -> anyhow::Result<Option<NewWorkspace>> {
     if options.warm_up {
-        require_warm_up(course)?;
+        require_warm_up(&course)?;
     }
-    let Some(choices) = questions::ask(course, options)? else {
+    let Some(choices) = questions::ask(&course, options)? else {
         output::lines(["Canceled. No workspace was created."])?;
         return Ok(None);
     };
     let init = InitOptions {
-        roadmap: choices.roadmap.to_string(),
+        roadmap: choices.roadmap.clone(),
         git: !options.no_git,
         minimal: (options.minimal || prompt::possible())
             .then(|| choices.languages.clone().unwrap_or_default()),
     };
-    let created = Workspace::init(&options.dir, course, &init).map_err(|error| match error {
+    let created = Workspace::init(&options.dir, &course, &init).map_err(|error| match error {
         InitError::Failed { .. } => anyhow::Error::from(error),
         error => UsageError(error.to_string()).into(),
     })?;
@@ -173,11 +174,11 @@ pub(super) fn create(
         || choices.languages.is_some()
         || choices.roadmap != FULL_ROADMAP
     {
-        let mut context = open::again(&created.workspace, global)?;
+        let mut context = open::created(created.workspace, course, global)?;
         if let Some(choice) = &choices.languages {
             let mut sentences = context.choose_languages(choice)?;
             if choices.first == FirstStep::Roadmap {
-                sentences.extend(language::roadmap_note(&context, choices.roadmap));
+                sentences.extend(language::roadmap_note(&context, &choices.roadmap));
             }
             if !choice.project.is_rust() || !choice.problems.is_rust() {
                 language_note = output::paragraph(&sentences.join(" "));

@@ -16,8 +16,8 @@ use super::Options;
 use crate::commands::shared::options::parse_date;
 
 /// What a new learner has chosen to work on.
-pub(super) struct Choices<'a> {
-    pub(super) roadmap: &'a str,
+pub(super) struct Choices {
+    pub(super) roadmap: String,
     /// `None` if the learner wasn't asked.
     pub(super) languages: Option<LanguageChoice>,
     pub(super) first: FirstStep,
@@ -41,10 +41,7 @@ enum Answer {
 
 /// Asks for what the options leave open. With `--roadmap`, the defaults apply instead. Returns
 /// `None` if the learner cancels.
-pub(super) fn ask<'a>(
-    course: &'a Course,
-    options: &'a Options,
-) -> anyhow::Result<Option<Choices<'a>>> {
+pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<Choices>> {
     let named = options
         .roadmap
         .as_ref()
@@ -79,7 +76,7 @@ pub(super) fn ask<'a>(
         Some(FirstStep::Roadmap)
     };
     Ok(first.map(|first| Choices {
-        roadmap,
+        roadmap: roadmap.into(),
         languages,
         first,
     }))

@@ -18,7 +18,10 @@ pub(crate) fn from_options(global: &Global) -> anyhow::Result<Course> {
 
 /// Removes exercises with missing files from the course and reports them.
 pub(crate) fn without_broken(mut course: Course) -> Course {
-    report_broken(course.drop_broken());
+    // This reads every file, and the test suite has already done that for the official course.
+    if course.bundle().dir().is_some() {
+        report_broken(course.drop_broken());
+    }
     course
 }
 

@@ -46,11 +46,37 @@ pub(crate) fn course(global: &Global) -> anyhow::Result<Course> {
     }
 }
 
+/// Opens a workspace that has just been created from `course`.
+pub(crate) fn created(
+    workspace: Workspace,
+    course: Course,
+    global: &Global,
+) -> anyhow::Result<Context> {
+    let (store, cwd) = (open_store(&workspace)?, workspace.root().to_path_buf());
+    Ok(with_course(workspace, store, course, global, cwd))
+}
+
 /// Opens the given workspace.
 fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Context> {
-    let (mut store, notices) = Store::open(&workspace.state())?;
-    notices.iter().for_each(output::note);
+    let mut store = open_store(&workspace)?;
     let course = load_course::for_workspace(&workspace, &mut store, global)?;
+    Ok(with_course(workspace, store, course, global, cwd))
+}
+
+fn open_store(workspace: &Workspace) -> anyhow::Result<Store> {
+    let (store, notices) = Store::open(&workspace.state())?;
+    notices.iter().for_each(output::note);
+    Ok(store)
+}
+
+/// Repairs the workspace's state and adapts it to the course.
+fn with_course(
+    workspace: Workspace,
+    store: Store,
+    course: Course,
+    global: &Global,
+    cwd: PathBuf,
+) -> Context {
     let notices = workspace.repair_state(&course, &store);
     notices.iter().for_each(output::note);
     workspace
@@ -73,7 +99,7 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
     }
     // A failure only affects cargo and the editor, and the next command tries again.
     let _ = context.workspace.follow_move(&context.course);
-    Ok(context)
+    context
 }
 
 /// Describes what another command needs to open the same workspace from the current directory.

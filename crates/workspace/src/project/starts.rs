@@ -57,6 +57,11 @@ impl Workspace {
             .try_for_each(|next| self.begin_stage(next, code))
     }
 
+    /// Like [`Self::begin_stage`], for a workspace that is being created and has nothing to lose.
+    pub(crate) fn install_start(&self, stage: &Exercise, code: &ProjectTree) -> io::Result<()> {
+        write(code, &self.starts_dir().join(&stage.name))
+    }
+
     pub(crate) fn begin_stage(
         &self,
         stage: &Exercise,
