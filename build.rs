@@ -10,14 +10,7 @@ use std::{env, fs};
 const PACKAGED_KIT: &str = ".package/kit";
 const PACKAGED_MANIFEST: &str = "manifest.toml";
 /// The licenses are embedded because `export` copies them.
-const TOP_LEVEL_FILES: [&str; 6] = [
-    "former_roadmaps.toml",
-    "guide.toml",
-    "info.toml",
-    "placement.toml",
-    "LICENSE-APACHE",
-    "LICENSE-MIT",
-];
+const TOP_LEVEL_FILES: [&str; 3] = ["info.toml", "LICENSE-APACHE", "LICENSE-MIT"];
 const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
 
 fn main() {
@@ -38,6 +31,7 @@ fn main() {
         files.push((file.to_string(), root.join(file)));
     }
     for (part, from) in [
+        ("course", "course"),
         ("exercises", "exercises"),
         ("solutions", "solutions"),
         ("kit", kit),

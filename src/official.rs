@@ -34,7 +34,7 @@ mod tests {
     #[test]
     fn embedded_course_matches_the_source_directory() {
         let folder = Bundle::folder(Path::new(env!("CARGO_MANIFEST_DIR"))).unwrap();
-        for part in ["exercises", "solutions", "kit"] {
+        for part in ["course", "exercises", "solutions", "kit"] {
             let there = folder.list(part).unwrap();
             assert_eq!(bundle().list(part).unwrap(), there);
             for path in there {

@@ -58,7 +58,7 @@ fn run(program: &str, args: &[&str]) -> Output {
 
 fn course_files() -> BTreeSet<String> {
     let mut course = BTreeSet::new();
-    for part in ["exercises", "solutions", "kit"] {
+    for part in ["course", "exercises", "solutions", "kit"] {
         files(part, &mut course);
     }
     assert!(course.len() > 1000, "only {} files found", course.len());

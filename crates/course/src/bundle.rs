@@ -77,6 +77,14 @@ impl Bundle {
         }
     }
 
+    /// Returns the path of an optional course file, such as `guide.toml`. It is either next to
+    /// `info.toml` or in the `course` directory, and the former takes precedence.
+    pub fn locate(&self, name: &str) -> Option<String> {
+        [name.to_string(), format!("course/{name}")]
+            .into_iter()
+            .find(|path| self.contains(path))
+    }
+
     /// Reads a file. `path` is relative to the course root and uses `/`.
     ///
     /// # Errors
@@ -202,6 +210,19 @@ mod tests {
         let bundle = Bundle::folder(dir.path()).unwrap();
         assert_eq!(bundle.text("info.toml").unwrap(), "one\n\ntwo\n");
         assert_eq!(bundle.read("info.toml").unwrap(), saved.as_bytes());
+    }
+
+    #[test]
+    fn optional_file_is_next_to_the_manifest_or_in_the_course_directory() {
+        let dir = tempfile::tempdir().unwrap();
+        std::fs::create_dir(dir.path().join("course")).unwrap();
+        std::fs::write(dir.path().join("info.toml"), "").unwrap();
+        let bundle = Bundle::folder(dir.path()).unwrap();
+        assert_eq!(bundle.locate("guide.toml"), None);
+        for path in ["course/guide.toml", "guide.toml"] {
+            std::fs::write(dir.path().join(path), "").unwrap();
+            assert_eq!(bundle.locate("guide.toml").as_deref(), Some(path));
+        }
     }
 
     #[test]

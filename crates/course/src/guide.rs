@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::filter::{COMPANIES, Filter};
 use super::{Course, CourseError, Exercise, Practice, Status};
 
-const PATH: &str = "guide.toml";
+const FILE: &str = "guide.toml";
 
 /// The contents of `guide.toml`. Empty if the course has no such file.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -186,11 +186,10 @@ impl Course {
     /// # Errors
     /// Fails if `guide.toml` is malformed.
     pub fn guide(&self) -> Result<Guide, CourseError> {
-        let bundle = self.bundle();
-        if !bundle.contains(PATH) {
-            return Ok(Guide::default());
+        match self.bundle().locate(FILE) {
+            Some(path) => self.bundle().toml(&path),
+            None => Ok(Guide::default()),
         }
-        bundle.toml(PATH)
     }
 
     /// Returns the exercises that match any of the filters, in course order.

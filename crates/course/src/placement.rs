@@ -6,7 +6,7 @@ use serde::Deserialize;
 
 use super::{Course, CourseError};
 
-const PATH: &str = "placement.toml";
+const FILE: &str = "placement.toml";
 /// The most wrong choices that a question can have, which keeps it on one screen.
 const MAX_DISTRACTORS: usize = 5;
 
@@ -66,10 +66,10 @@ impl Course {
     /// # Errors
     /// Fails if `placement.toml` is malformed.
     pub fn placement(&self) -> Result<Vec<Subject>, CourseError> {
-        if !self.bundle().contains(PATH) {
-            return Ok(Vec::new());
+        match self.bundle().locate(FILE) {
+            Some(path) => Ok(self.bundle().toml::<PlacementFile>(&path)?.subjects),
+            None => Ok(Vec::new()),
         }
-        Ok(self.bundle().toml::<PlacementFile>(PATH)?.subjects)
     }
 
     /// Validates the placement test and returns a message for each error.

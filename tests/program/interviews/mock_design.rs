@@ -365,7 +365,7 @@ fn official_designs() -> (TestProject, Vec<String>) {
     let project = project();
     let (root, course) = (Path::new(env!("CARGO_MANIFEST_DIR")), project.course_dir());
     let official = |path: &str| fs::read_to_string(root.join(path)).unwrap();
-    let mut guide: toml::Table = official("guide.toml").parse().unwrap();
+    let mut guide: toml::Table = official("course/guide.toml").parse().unwrap();
     guide.retain(|key, _| key == "design" || key == "step");
     write(&course.join("guide.toml"), &guide.to_string());
     let mut names = Vec::new();

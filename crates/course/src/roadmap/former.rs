@@ -4,7 +4,7 @@ use serde::Deserialize;
 
 use crate::{Course, CourseError};
 
-const PATH: &str = "former_roadmaps.toml";
+const FILE: &str = "former_roadmaps.toml";
 
 /// The blocks of all roadmaps before the latest revision.
 #[derive(Debug, Default, Deserialize)]
@@ -37,9 +37,9 @@ impl Course {
     /// # Errors
     /// Fails if the file is malformed.
     pub fn former_roadmaps(&self) -> Result<FormerRoadmaps, CourseError> {
-        if !self.bundle.contains(PATH) {
-            return Ok(FormerRoadmaps::default());
+        match self.bundle.locate(FILE) {
+            Some(path) => self.bundle.toml(&path),
+            None => Ok(FormerRoadmaps::default()),
         }
-        self.bundle.toml(PATH)
     }
 }

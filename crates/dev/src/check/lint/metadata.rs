@@ -12,7 +12,9 @@ const MIN_HINT_WORDS: usize = 8;
 /// Checks the roadmaps and the guide for invalid filters, unknown names and items without
 /// exercises.
 pub fn roadmaps(course: &Course) -> Vec<Finding> {
-    let of = |place: &str, errors: Vec<String>| {
+    let of = |file: &str, errors: Vec<String>| {
+        let path = course.bundle().locate(file);
+        let place = path.as_deref().unwrap_or(file);
         let errors = errors.into_iter();
         errors
             .map(|error| Finding::new(Rule::Metadata, place, error))
