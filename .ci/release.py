@@ -29,7 +29,7 @@ DOCUMENTATION = (
 # `dev check` uses none of these.
 NOT_FOR_THE_COURSE = (
     *DOCUMENTATION,
-    *("reference/*", "tests/*.rs", "tests/*.py", "tests/*.diff", ".ci/*.py", ".ci/lint", ".ci/run"),
+    *("finished-projects/*", "tests/*.rs", "tests/*.py", "tests/*.diff", ".ci/*.py", ".ci/lint", ".ci/run"),
 )
 
 SIDES = ("exercises", "solutions")

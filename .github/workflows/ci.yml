@@ -144,18 +144,18 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version-file: reference/conduit/go/go.mod
+          go-version-file: finished-projects/conduit/go/go.mod
           cache: false
       - name: Check that every listed version exists
         shell: bash
         run: grep -v '^#' tests/common/go-modules.txt | tr ' ' @ | xargs go list -m
       - name: Build Conduit's image, which has to work without go.sum
-        run: docker build reference/conduit/go
+        run: docker build finished-projects/conduit/go
       - name: Build each reference, and check that tidying only adds indirect requirements
         shell: bash
         run: |
           direct() { go -C "$1" mod edit -json | jq '.Go, (.Require[]? | select(.Indirect | not))'; }
-          for project in reference/*/go; do
+          for project in finished-projects/*/go; do
             committed=$(direct "$project")
             go -C "$project" build -mod=mod ./...
             go -C "$project" mod tidy

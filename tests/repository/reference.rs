@@ -1,4 +1,4 @@
-//! Keeps the source trees in `reference` equal to what the stages' diffs produce.
+//! Keeps the source trees in `finished-projects` equal to what the stages' diffs produce.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::{env, fs};
@@ -30,7 +30,11 @@ fn expected_files() -> BTreeMap<String, Vec<u8>> {
             let last = stages.iter().rfind(|it| course.has_reference(it, language));
             for file in course.reference_after(last.unwrap(), language).unwrap() {
                 let name = stored_name(&file.name);
-                let path = format!("reference/{}/{}/{name}", project.name, language.name());
+                let path = format!(
+                    "finished-projects/{}/{}/{name}",
+                    project.name,
+                    language.name()
+                );
                 expected.insert(path, file.bytes);
             }
         }
@@ -41,10 +45,10 @@ fn expected_files() -> BTreeMap<String, Vec<u8>> {
 #[test]
 fn the_reference_trees_match_the_stages() {
     let expected = expected_files();
-    assert!(expected.contains_key("reference/conduit/rust/manifest.toml"));
+    assert!(expected.contains_key("finished-projects/conduit/rust/manifest.toml"));
     let mut paths: BTreeSet<String> = expected.keys().cloned().collect();
-    files("reference", &mut paths);
-    paths.remove("reference/README.md");
+    files("finished-projects", &mut paths);
+    paths.remove("finished-projects/README.md");
     paths.retain(|path| fs::read(root().join(path)).ok().as_ref() != expected.get(path));
 
     if env::var_os(UPDATE).is_none() {
