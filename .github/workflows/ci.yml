@@ -1,5 +1,6 @@
-# The scripts in .ci define the checks. Every change gets `.ci/run`, and the quick tier on each system. `.ci/release`
-# runs weekly, and so do the tests on the newest toolchains, which catch a change before it reaches learners.
+# The scripts in tools/ci define the checks. Every change gets `.ci/run`, and the quick tier on each system.
+# `tools/ci/release` runs weekly, and so do the tests on the newest toolchains, which catch a change before it reaches
+# learners.
 name: CI
 
 on:
@@ -86,7 +87,7 @@ jobs:
         run: cargo test --workspace --locked --no-fail-fast
       - name: Solve an exercise and a project stage
         shell: bash
-        run: .ci/smoke target/debug/backlings${{ runner.os == 'Windows' && '.exe' || '' }}
+        run: tools/ci/smoke target/debug/backlings${{ runner.os == 'Windows' && '.exe' || '' }}
 
   newest:
     name: Rust ${{ matrix.rust }} with the newest Python and Go
@@ -123,7 +124,7 @@ jobs:
         run: cargo test --workspace --locked --no-fail-fast
       - name: Solve an exercise and a project stage
         if: ${{ !cancelled() }}
-        run: .ci/smoke target/debug/backlings
+        run: tools/ci/smoke target/debug/backlings
       - name: Run the deep tests that depend on a toolchain's behavior
         if: ${{ !cancelled() }}
         run: >-
@@ -148,7 +149,7 @@ jobs:
           cache: false
       - name: Check that every listed version exists
         shell: bash
-        run: grep -v '^#' tests/common/go-modules.txt | tr ' ' @ | xargs go list -m
+        run: grep -v '^#' tools/setup/go-modules.txt | tr ' ' @ | xargs go list -m
       - name: Build Conduit's image, which has to work without go.sum
         run: docker build finished-projects/conduit/go
       - name: Build each reference, and check that tidying only adds indirect requirements
@@ -194,7 +195,7 @@ jobs:
       - name: Allow unprivileged user namespaces
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the checks
-        run: .ci/release --shard ${{ strategy.job-index }}/${{ strategy.job-total }}
+        run: tools/ci/release --shard ${{ strategy.job-index }}/${{ strategy.job-total }}
       - name: Upload the logs
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7

@@ -95,12 +95,12 @@ jobs:
         with:
           name: notices
       - name: Build the wheel
-        run: python3 .ci/wheel/build.py
+        run: python3 tools/wheel/build.py
       - name: Check that the tag matches the version
         if: github.ref_type == 'tag'
         run: test "$("$BINARY" --version)" = "backlings ${GITHUB_REF_NAME#v}"
       - name: Solve an exercise and a project stage in Rust
-        run: .ci/smoke "$BINARY"
+        run: tools/ci/smoke "$BINARY"
       - name: Create the archive
         run: |
           name=backlings-$TARGET
@@ -113,7 +113,7 @@ jobs:
             tar czf "dist/$name.tar.gz" "$name"
           fi
       - name: Install the wheel and use it without Rust
-        run: python3 .ci/wheel/smoke.py dist/*.whl
+        run: python3 tools/wheel/smoke.py dist/*.whl
       - uses: actions/upload-artifact@v7
         with:
           name: backlings-${{ matrix.target }}

@@ -1,12 +1,12 @@
 //! Tests that the workspace compiles without warnings on the oldest supported Rust, for macOS and
-//! Windows. `.ci/lint` covers Linux.
+//! Windows. `tools/ci/lint` covers Linux.
 
 use super::{root, run};
 
 #[test]
 #[ignore = "deep tier"]
 fn deep_cross_clippy_accepts_macos_and_windows_on_the_oldest_rust() {
-    let script = root().join("tests/cross/with-rust.sh");
+    let script = root().join("tools/cross/with-rust.sh");
     let clippy = [
         "cargo",
         "clippy",
@@ -27,7 +27,7 @@ fn deep_cross_clippy_accepts_macos_and_windows_on_the_oldest_rust() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_cross_check_accepts_the_kit_for_macos_and_windows() {
-    let script = root().join("tests/cross/with-rust.sh");
+    let script = root().join("tools/cross/with-rust.sh");
     let check = [
         "cargo",
         "check",

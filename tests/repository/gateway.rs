@@ -92,7 +92,7 @@ fn deep_gateway_matches_nginx() {
             &["create", "-y", "-p", prefix, "-c", "conda-forge", "nginx"],
         );
     }
-    let script = root().join("tests/common/nginx_gateway.py");
+    let script = root().join("tools/checks/nginx_gateway.py");
     let start = toml::Value::from(vec![
         "python3",
         script.to_str().unwrap(),

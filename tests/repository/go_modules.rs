@@ -5,7 +5,7 @@ use std::fs;
 
 use super::{course_files, root};
 
-const RELEASES: &str = include_str!("../common/go-modules.txt");
+const RELEASES: &str = include_str!("../../tools/setup/go-modules.txt");
 
 /// Returns whether a line of `go.mod` is free of anything but a listed, direct requirement.
 fn is_allowed(line: &str) -> bool {
@@ -40,7 +40,7 @@ fn go_projects_have_only_released_direct_requirements_and_no_checksums() {
         assert!(
             lines.is_empty(),
             "{path} adds {lines:#?}\nLeave out go.sum and indirect requirements, and use the \
-             versions in tests/common/go-modules.txt."
+             versions in tools/setup/go-modules.txt."
         );
     }
 }

@@ -37,7 +37,7 @@ fn deep_registry_kit_crates_pass_their_tests_and_clippy() {
     cargo.arg("--message-format=json-render-diagnostics");
     // `cargo clippy` lints only workspace members, so use a wrapper instead.
     if cfg!(unix) {
-        cargo.env("RUSTC_WRAPPER", root().join("tests/repository/lint.sh"));
+        cargo.env("RUSTC_WRAPPER", root().join("tools/ci/clippy-wrapper.sh"));
         cargo.env("CLIPPY_DRIVER", toolchain.clippy.unwrap());
         cargo.env("CLIPPY_ARGS", "-Dwarnings");
     }

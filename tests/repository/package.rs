@@ -73,5 +73,5 @@ fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_packages_install_on_their_own_and_judge_an_exercise_and_a_stage() {
-    succeed(Command::new(root().join(".ci/install")).args(["package", "--debug"]));
+    succeed(Command::new(root().join("tools/ci/install")).args(["package", "--debug"]));
 }

@@ -5,6 +5,6 @@ use crate::run;
 #[test]
 #[ignore = "deep tier"]
 fn deep_samples_in_the_chapters_compile() {
-    let script = "tests/repository/samples.py";
+    let script = "tools/checks/samples.py";
     run("python3", &[script, "python", "go", "rust"]);
 }

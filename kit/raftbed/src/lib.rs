@@ -26,7 +26,7 @@
 //! - A failure writes its timeline, a diagram and each process's input to a directory in `BACKLINGS_REPLAY_DIR`.
 //! - `SEEDED_CASE`, which `backlings run --seed` sets, selects one seed.
 //! - `RAFTBED_SEEDS=200` runs every test with the seeds 1 to 200 instead of its usual ones. That many
-//!   exceed a stage's time limit, so use `tests/common/raft_soak.py` in backlings' repository.
+//!   exceed a stage's time limit, so use `tools/checks/raft_soak.py` in backlings' repository.
 //! - With `RAFTBED_REQUIRE_SETUP`, a scenario that ends early does fail. This checks the scenarios.
 //! - With `RAFTBED_TRACE_DIR`, each run that passes writes its timeline to that directory. Compare two
 //!   such directories with `diff -r`, or search one for `ends early` to find the avoided scenarios.

@@ -1,5 +1,5 @@
 //! Builds `backlings.exe` and uses it under Wine, with a Windows Rust toolchain. The scripts in
-//! `tests/cross` install the toolchains, and explain what to do if something else is missing.
+//! `tools/cross` install the toolchains, and explain what to do if something else is missing.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -15,7 +15,7 @@ const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 /// Returns a command that runs `program` in the environment that Wine needs.
 fn with_wine(program: &str) -> Command {
-    let mut command = Command::new(Path::new(ROOT).join("tests/cross/with-wine.sh"));
+    let mut command = Command::new(Path::new(ROOT).join("tools/cross/with-wine.sh"));
     command.arg(program).stdin(Stdio::null());
     command
 }

@@ -33,7 +33,7 @@ fn deep_from_scratch_references_pass_in_rust() {
 fn deep_raft_scenarios_reach_their_setup_with_three_designs() {
     let mut check = Command::new("python3");
     check
-        .arg("tests/common/raft_references.py")
+        .arg("tools/checks/raft_references.py")
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .envs(go_env());
     assert!(check.status().unwrap().success());
@@ -46,7 +46,7 @@ fn deep_reference_servers_handle_real_clients_and_rare_input() {
     let config = tempfile::tempdir().unwrap();
     crate::support::write(&config.path().join("go/telemetry/mode"), "off");
     let output = Command::new("python3")
-        .arg("tests/common/reference_servers.py")
+        .arg("tools/checks/reference_servers.py")
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .envs(go_env())
         .env("XDG_CONFIG_HOME", config.path())

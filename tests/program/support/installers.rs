@@ -32,7 +32,7 @@ pub fn install(installers: &[(&str, &str)]) -> String {
 
 /// Installs Go and the reference's modules, and returns the variables that use them.
 pub fn go_env() -> Vec<(String, String)> {
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/common/go_env.py");
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tools/setup/go_env.py");
     let prefix = Path::new(env!("CARGO_TARGET_TMPDIR")).join("go");
     let mut install = Command::new(script);
     let output = install.arg(prefix).output().unwrap();
@@ -46,7 +46,7 @@ pub fn go_env() -> Vec<(String, String)> {
 
 /// The directory that contains the servers and their clients.
 pub static SERVERS: LazyLock<PathBuf> = LazyLock::new(|| {
-    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/common/lab-servers.sh");
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tools/setup/lab-servers.sh");
     let output = Command::new(script).output().unwrap();
     assert!(output.status.success(), "{}", stderr(&output));
     stdout(&output).trim_end().into()

@@ -19,7 +19,7 @@ pub fn path_with(dir: &Path) -> String {
 
 /// Returns a `PATH` whose rustc and cargo have the defaults of Rust 1.100. They are written to `dir`.
 pub fn newer_rust(dir: &Path) -> String {
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/common/newer-rust.sh");
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tools/setup/newer-rust.sh");
     let output = Command::new(script).arg(dir).output().unwrap();
     assert!(output.status.success(), "{}", stderr(&output));
     path_with(Path::new(stdout(&output).trim()))

@@ -1,4 +1,4 @@
-//! What SDKs rely on, and `tests/common/moto_comparison.py` can't compare.
+//! What SDKs rely on, and `tools/checks/moto_comparison.py` can't compare.
 
 use crate::http::Request;
 use crate::{Aws, Fault};

@@ -1,4 +1,4 @@
-//! Starts backlings from the directories that Python's tools install it in. `.ci/wheel/smoke.py`
+//! Starts backlings from the directories that Python's tools install it in. `tools/wheel/smoke.py`
 //! does the same with the real tools.
 
 use std::fs;

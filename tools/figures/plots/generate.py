@@ -9,7 +9,8 @@ from pathlib import Path
 import chart
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parent.parent
+ROOT = HERE.parents[2]
+RELATIVE = HERE.relative_to(ROOT).as_posix()
 IMAGES = ROOT / "kit" / "book" / "plots"
 FENCE = re.compile(r"^(```figure plot=(\S+)[^\n]*\n).*?^```$", re.MULTILINE | re.DOTALL)
 
@@ -33,7 +34,7 @@ def generate() -> tuple[dict[Path, str], list[str]]:
         if FENCE.search(source):
             files[path] = FENCE.sub(fill, source)
     wanted = used | {path.stem for path in IMAGES.glob("*.svg")}
-    problems = [f"docs/plots/definitions/{name}.py is missing" for name in wanted - plots.keys()]
+    problems = [f"{RELATIVE}/definitions/{name}.py is missing" for name in wanted - plots.keys()]
     problems += [f"no chapter has a ```figure plot={name} fence" for name in plots.keys() - used]
     return files, sorted(problems)
 
@@ -47,7 +48,7 @@ def main() -> int:
         if path.exists() and path.read_text(encoding="utf-8") == contents:
             continue
         if check:
-            problems.append(f"{path.relative_to(ROOT)} is outdated; run docs/plots/generate.py")
+            problems.append(f"{path.relative_to(ROOT)} is outdated; run {RELATIVE}/generate.py")
         else:
             path.write_text(contents, encoding="utf-8", newline="\n")
             print(f"wrote {path.relative_to(ROOT)}")

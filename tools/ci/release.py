@@ -18,18 +18,19 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 DEV_CHECK = ("cargo", "run", "--locked", "--", "dev", "check")
 
 # Patterns match whole paths, and `*` also matches a slash.
 DOCUMENTATION = (
-    *("docs/*", ".github/*"),
+    *("docs/*", ".github/*", "tools/figures/*", "tools/README.md"),
     *("ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "README.md"),
 )
 # `dev check` uses none of these.
 NOT_FOR_THE_COURSE = (
     *DOCUMENTATION,
-    *("finished-projects/*", "tests/*.rs", "tests/*.py", "tests/*.diff", ".ci/*.py", ".ci/lint", ".ci/run"),
+    *("finished-projects/*", "tests/*.rs", "tests/*.py", "tests/*.diff"),
+    *("tools/*.py", "tools/ci/lint", ".ci/run"),
 )
 
 SIDES = ("exercises", "solutions")
@@ -103,16 +104,16 @@ def release_steps() -> list[Step]:
     test = "cargo test --workspace --locked --no-fail-fast"
     publish = "cargo publish --dry-run --locked --allow-dirty"
     scripts = {
-        "lint": "cargo build --locked && .ci/lint",
-        "ci_scripts": "python3 -m unittest discover --start-directory .ci",
-        "quick_tier_on_oldest_rust": f"tests/cross/with-rust.sh {test}",
+        "lint": "cargo build --locked && tools/ci/lint",
+        "ci_scripts": "python3 -m unittest discover --start-directory tools/ci",
+        "quick_tier_on_oldest_rust": f"tools/cross/with-rust.sh {test}",
         "slow_tier": f"{test} -- --ignored slow_",
-        "kit_api": ".ci/kit-api",
+        "kit_api": "tools/ci/kit-api",
         "publish_dry_run": f"{publish} --package 'backlings*' --target-dir target/publish",
-        **{f"install_from_{it}": f".ci/install {it}" for it in ("path", "git", "package")},
+        **{f"install_from_{it}": f"tools/ci/install {it}" for it in ("path", "git", "package")},
         "wheel": (
-            "python3 .ci/wheel/build.py && python3 .ci/wheel/smoke.py target/wheel/dist/*.whl"
-            " && cargo build --locked && python3 .ci/wheel/check.py"
+            "python3 tools/wheel/build.py && python3 tools/wheel/smoke.py target/wheel/dist/*.whl"
+            " && cargo build --locked && python3 tools/wheel/check.py"
         ),
     }
     return [
@@ -226,7 +227,7 @@ def parse_shard(text: str) -> tuple[int, int]:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(prog=".ci/release", description=__doc__)
+    parser = argparse.ArgumentParser(prog="tools/ci/release", description=__doc__)
     parser.add_argument(
         "prefix",
         nargs="?",
@@ -246,15 +247,15 @@ def main() -> int:
     steps = shard(everything, *options.shard) if options.shard else everything
     steps = [step for step in steps if step.name.startswith(options.prefix)]
     if not steps:
-        parser.error("no step has such a name; run `.ci/release --list` to see the names")
+        parser.error("no step has such a name; run `tools/ci/release --list` to see the names")
     compiler = subprocess.check_output(["rustc", "--version"], text=True)
     release = Release(ROOT, compiler, lambda line: print(line, flush=True))
     if not options.list:
-        servers = subprocess.check_output([ROOT / "tests/common/lab-servers.sh"], text=True).strip()
+        servers = subprocess.check_output([ROOT / "tools/setup/lab-servers.sh"], text=True).strip()
         os.environ.update(
             BACKLINGS_SERVER_PATH=servers, BACKLINGS_NO_SKIPS="1", BACKLINGS_GROUPS="all"
         )
-        install_go = (ROOT / "tests/common/go_env.py", ROOT / "target/tmp/go")
+        install_go = (ROOT / "tools/setup/go_env.py", ROOT / "target/tmp/go")
         for line in subprocess.check_output(install_go, text=True).splitlines():
             name, value = line.split("=", 1)
             os.environ[name] = value
@@ -263,10 +264,10 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    # Exit quietly when the reader has gone, as in `.ci/release --list | head`.
+    # Exit quietly when the reader has gone, as in `tools/ci/release --list | head`.
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     try:
         sys.exit(main())
     except KeyboardInterrupt:
-        print("\nInterrupted. Run `.ci/release` to resume.", file=sys.stderr)
+        print("\nInterrupted. Run `tools/ci/release` to resume.", file=sys.stderr)
         sys.exit(130)

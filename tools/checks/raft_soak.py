@@ -1,7 +1,7 @@
 """Runs the tests of raftkv's stages against a program, without backlings' time limits.
 
-    python3 tests/common/raft_soak.py --seeds 200 PROJECT_DIR python3 main.py
-    python3 tests/common/raft_soak.py --traces /tmp/a PROJECT_DIR target/raftkv
+    python3 tools/checks/raft_soak.py --seeds 200 PROJECT_DIR python3 main.py
+    python3 tools/checks/raft_soak.py --traces /tmp/a PROJECT_DIR target/raftkv
 
 To check that runs are reproducible, write the traces of two runs, one of them under
 CPU load, and compare them with `diff -r`.

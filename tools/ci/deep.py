@@ -18,7 +18,7 @@ from dataclasses import dataclass, field
 from fnmatch import fnmatch
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 DEV_CHECK = ("target/debug/backlings", "dev", "check", "--allow-stale")
 
 # All costs are wall-clock seconds on two idle cores. The rest of `.ci/run` takes about 12 minutes.
@@ -79,8 +79,8 @@ CHAPTERS = tuple(
     it.relative_to(ROOT).as_posix() for it in ROOT.glob("exercises/22_conduit/conduit_*.md")
 )
 SHARED_CODE = (
-    *("src/*", "crates/*", "kit/*", "build.rs", "Cargo.*", "info.toml", ".ci/*"),
-    *("tests/common/*", "tests/repository/stages.rs"),
+    *("src/*", "crates/*", "kit/*", "build.rs", "Cargo.*", "info.toml"),
+    *(".ci/*", "tools/ci/*", "tools/setup/*", "tests/common/*", "tests/repository/stages.rs"),
 )
 # A change to these can make another exercise's record stale.
 SHARED_INPUTS = ("kit/*", "info.toml", "exercises/*", "solutions/*", "crates/*/fingerprint/*")
@@ -137,12 +137,12 @@ OPTIONAL = (
     Check(
         "deep_samples",
         200,
-        paths=(*CHAPTERS, "*/conduit_health/starter/*", "tests/repository/samples*"),
+        paths=(*CHAPTERS, "*/conduit_health/starter/*", "tests/*/samples.rs", "tools/*/samples.py"),
     ),
     Check(
         "deep_cross",
         180,
-        paths=("Cargo.*", "build.rs", "crates/base/*", "kit/subprocess/*", "tests/cross/*"),
+        paths=("Cargo.*", "build.rs", "crates/base/*", "kit/subprocess/*", "tools/cross/*"),
         nearby=("src/*", "crates/*", "tests/*"),
     ),
     Check("deep_package", 250, paths=("Cargo.*", "crates/*/Cargo.toml", "build.rs", ".package/*")),
@@ -166,7 +166,7 @@ OPTIONAL = (
         paths=(
             "kit/gateway-api/*",
             "exercises/24_from_scratch/gateway_*/tests.rs",
-            "tests/common/nginx_gateway.py",
+            "tools/checks/nginx_gateway.py",
             "tests/repository/gateway.rs",
         ),
     ),
@@ -178,16 +178,16 @@ OPTIONAL = (
     ),
     Check("deep_flask_sample", 90, ("production",), paths=(PYTHON_REFERENCE,)),
     Check("deep_projects_pass_in_python", 150, paths=(*PROJECTS, PYTHON_REFERENCE)),
-    Check("deep_projects_pass_in_go", 150, paths=(*PROJECTS, GO_REFERENCE, "tests/common/go[_-]*")),
+    Check("deep_projects_pass_in_go", 150, paths=(*PROJECTS, GO_REFERENCE, "tools/setup/go[_-]*")),
     Check("deep_go_reference_opens", 60, paths=(GO_REFERENCE, "*/released_go*")),
     Check("deep_go_settings", 40, paths=("crates/judge/src/project/*", "*/toolchains.rs")),
     Check(
         "deep_orders_is_isolated",
         150,
-        paths=("kit/ordersbed/*", "kit/awssim/*", "tests/*/orders*", "tests/common/moto_*"),
+        paths=("kit/ordersbed/*", "kit/awssim/*", "tests/*/orders*", "tools/checks/orders_*", "tools/checks/moto_*"),
     ),
     Check("deep_orders_references", 240, paths=("finished-projects/orders/*", "*/orders_*/tests.rs")),
-    Check("deep_raft", 240, paths=("kit/raftbed/*", "finished-projects/raftkv/*", "tests/common/raft_*")),
+    Check("deep_raft", 240, paths=("kit/raftbed/*", "finished-projects/raftkv/*", "tools/checks/raft_*")),
     Check(
         "deep_reference_servers",
         40,
@@ -195,8 +195,8 @@ OPTIONAL = (
             "finished-projects/chat/*",
             "finished-projects/httpd/*",
             "finished-projects/respd/*",
-            "tests/common/reference_servers.py",
-            "tests/common/redis_clients.mjs",
+            "tools/checks/reference_servers.py",
+            "tools/checks/redis_clients.mjs",
         ),
     ),
     Check("deep_from_scratch", 475, paths=FROM_SCRATCH),
@@ -228,7 +228,7 @@ OPTIONAL = (
     Check("deep_podman", RELEASE_ONLY, paths=("*/real_tools*",)),
     Check("deep_promtool", RELEASE_ONLY, paths=("*/real_tools*", "kit/promsim/*")),
     Check("deep_nightly", RELEASE_ONLY, paths=("crates/judge/src/deps/*", "tests/*/environment*")),
-    Check("deep_wine", RELEASE_ONLY, paths=("*/windows*", "tests/cross/*", "tests/program/wine*")),
+    Check("deep_wine", RELEASE_ONLY, paths=("*/windows*", "tools/cross/*", "tests/program/wine*")),
 )
 
 
@@ -241,7 +241,7 @@ def kit_checks() -> list[Check]:
     workspace = tomllib.loads((ROOT / "Cargo.toml").read_text("utf-8"))["workspace"]
     crates = tuple(f"{path}/*" for path in workspace["exclude"] if path.startswith("kit/"))
     return [
-        Check("deep_registry_kit", 180, paths=(*crates, "tests/repository/kit.rs", "*/lint.sh")),
+        Check("deep_registry_kit", 180, paths=(*crates, "tests/repository/kit.rs", "*/clippy-wrapper.sh")),
         Check("deep_book_crate", 120, paths=("kit/book/*", "tests/repository/kit.rs")),
     ]
 
@@ -404,7 +404,7 @@ def describe_stale(stale: list[Version]) -> str:
 def run(checks: list[Check]) -> None:
     exercises = [check for check in checks if not check.is_test]
     tests = [check.name for check in checks if check.is_test]
-    servers = subprocess.check_output([ROOT / "tests/common/lab-servers.sh"], text=True).strip()
+    servers = subprocess.check_output([ROOT / "tools/setup/lab-servers.sh"], text=True).strip()
     env = {**os.environ, "BACKLINGS_SERVER_PATH": servers, "BACKLINGS_NO_SKIPS": "1"}
     programs = {PROGRAMS[test] for test in tests if test in PROGRAMS}
     if missing := sorted(it for it in programs if not shutil.which(it)):
@@ -436,12 +436,12 @@ def main() -> None:
         print("The base is unknown, so the deep checks cover the last commit and the fixed sample.")
     stale = find_stale()
     if stale:
-        print(f"Stale records, left to .ci/release: {describe_stale(stale)}")
+        print(f"Stale records, left to tools/ci/release: {describe_stale(stale)}")
     plan = choose(changed, is_complete, stale)
     chosen = " ".join(map(str, plan.chosen)) or "none"
     print(f"Deep checks (about {total_cost(plan.chosen):.0f} s): {chosen}", flush=True)
     if plan.postponed:
-        print("Left to .ci/release:", *plan.postponed, flush=True)
+        print("Left to tools/ci/release:", *plan.postponed, flush=True)
     if plan.chosen and not options.dry_run:
         try:
             run(plan.chosen)

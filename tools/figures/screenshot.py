@@ -13,7 +13,7 @@ import sys
 import tempfile
 import time
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXERCISE = "01_data_structures/two_sum"
 MISTAKE = "pairs_with_itself"
 COLUMNS, ROWS = 88, 22

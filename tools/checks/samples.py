@@ -119,7 +119,7 @@ def with_go_imports(code: str) -> str:
 def check_go(samples: Samples) -> None:
     files = {name: with_go_imports(code) for name, code in samples.files.items()}
     project = create_project("go", files)
-    setup = [ROOT / "tests/common/go_env.py", ROOT / "target/tmp/go"]
+    setup = [ROOT / "tools/setup/go_env.py", ROOT / "target/tmp/go"]
     variables = subprocess.check_output(setup, text=True)
     env = dict(line.split("=", 1) for line in variables.splitlines())
     run(project, "go", "vet", "-mod=mod", "./...", env=env)

@@ -2,7 +2,7 @@
 # Writes wrappers that give the installed rustc and cargo the defaults of Rust 1.100, and prints their directory.
 # The rustc wrapper also rejects unstable features.
 #
-# Usage: PATH=$(tests/common/newer-rust.sh DIR):$PATH
+# Usage: PATH=$(tools/setup/newer-rust.sh DIR):$PATH
 set -eu
 sysroot=$(rustc --print sysroot)
 cargo=$(PATH=$sysroot/bin:$PATH command -v cargo)
