@@ -378,7 +378,6 @@ fn an_unsupported_test_harness_is_an_environment_error() {
 #[ignore = "deep tier"]
 fn deep_nightly_builds_every_kind_of_crate() {
     require_nightly();
-    // Reuse the compiled dependencies across runs of this test.
     let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("every-group");
     let backlings = |args: &[&str]| -> Output {
         let mut command = Command::new(env!("CARGO_BIN_EXE_backlings"));
@@ -390,13 +389,18 @@ fn deep_nightly_builds_every_kind_of_crate() {
         ]);
         command.output().unwrap()
     };
+    // Keep only the cache of an earlier run, because its progress would change what `solution` does.
+    let cache = workspace.join(".backlings/cache");
+    let kept = workspace.with_extension("cache");
+    let _ = fs::rename(&cache, &kept);
+    let _ = fs::remove_dir_all(&workspace);
     fs::create_dir_all(&workspace).unwrap();
-    let output = if workspace.join(".backlings").is_dir() {
-        backlings(&["update"])
-    } else {
-        backlings(&["init", ".", "--no-git", "--roadmap", "full"])
-    };
+    let output = backlings(&["init", ".", "--no-git", "--roadmap", "full"]);
     assert!(output.status.success(), "{}", stderr(&output));
+    if kept.is_dir() {
+        let _ = fs::remove_dir_all(&cache);
+        fs::rename(&kept, &cache).unwrap();
+    }
     let settings = workspace.join(".cargo/config.toml");
     let course = Course::official().unwrap();
     let all = std::env::var("BACKLINGS_GROUPS").is_ok_and(|which| which == "all");
