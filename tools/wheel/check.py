@@ -195,9 +195,10 @@ def main() -> None:
         if options.times:
             return
         cargo = Backlings(ROOT / "target/debug/backlings", dict(os.environ), backlings.workspace)
-        # build.py has already compiled the crates that the tests use.
+        # build.py has already compiled the crates that the tests use. This workspace gets a copy,
+        # because cargo may rebuild some of them, which would invalidate the repository's cache.
         dependencies = backlings.workspace / ".backlings/cache/deps"
-        dependencies.symlink_to(ROOT / "target/backlings/cache/deps")
+        shutil.copytree(ROOT / "target/backlings/cache/deps", dependencies, symlinks=True)
 
         chosen = [
             it for it in choose_exercises(backlings) if re.search(options.pattern, it["name"])
