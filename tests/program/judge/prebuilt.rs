@@ -243,6 +243,46 @@ fn only_a_project_in_rust_needs_the_toolchain() {
     assert_eq!(installed.verdict_without_rust(0, "two")["passed"], 2);
 }
 
+/// Another build in the same target directory can replace a crate that a recorded group depends on.
+#[test]
+fn prebuild_rebuilds_an_outdated_indirect_dependency() {
+    let tests = "#[test]\nfn t() { assert_eq!(outer::ANSWER, 42); }\n";
+    let exercise = files_exercise("number", &[("tests.rs", tests)]);
+    let project = TestProject::course(&[exercise.with_toml("group = 'core'\n")]);
+    let course = project.course_dir();
+    let info = fs::read_to_string(course.join("info.toml")).unwrap();
+    let group = "\n[[group]]\nname = 'core'\nabout = 'a crate'\ncrates = ['outer']\n";
+    write(&course.join("info.toml"), &(info + group));
+    let write_crate = |dir: &str, name: &str, dependencies: &str, code: &str| {
+        let package = format!("[package]\nname = '{name}'\nedition = '2024'\n");
+        let manifest = format!("{package}[dependencies]\n{dependencies}\n");
+        write(&course.join(dir).join("Cargo.toml"), &manifest);
+        write(&course.join(dir).join("src/lib.rs"), code);
+    };
+    write_crate("kit/inner", "inner", "", "pub const ANSWER: u32 = 42;");
+    let (inner, code) = ("inner.path = '../inner'", "pub use inner::ANSWER;");
+    write_crate("kit/outer", "outer", inner, code);
+    let outer = "outer.path = '../../outer'\n[workspace]";
+    write_crate("kit/groups/core", "group-core", outer, "");
+    let mut lock = Command::new(env!("CARGO"));
+    lock.args(["generate-lockfile", "--offline", "--quiet"]);
+    lock.current_dir(course.join("kit/groups/core"));
+    assert!(lock.status().unwrap().success());
+    // `prebuild` writes a new compiler wrapper each time, which would invalidate the record.
+    let prebuild = || {
+        let mut command = project.command(&["dev", "prebuild", "programs", "--track"]);
+        let output = command.arg(&course).output().unwrap();
+        assert!(output.status.success(), "{}", stderr(&output));
+    };
+    prebuild();
+
+    let mut remove = Command::new("find");
+    remove.arg(course.join("target/backlings/cache/deps"));
+    remove.args(["-name", "libinner-*", "-print", "-delete"]);
+    assert_has(&stdout(&remove.output().unwrap()), "libinner-");
+    prebuild();
+}
+
 #[test]
 fn a_test_program_that_is_replaced_broken_or_missing_is_reported() {
     let installed = Installation::new();

@@ -180,6 +180,12 @@ impl Groups {
         }
     }
 
+    /// Deletes the record of every build, so that cargo checks each group before its next use and
+    /// rebuilds only what is outdated.
+    pub(super) fn discard_records(&self) {
+        let _ = fs::remove_dir_all(&self.records);
+    }
+
     fn record(&self, group: &Group) -> PathBuf {
         self.records.join(format!("{}.json", group.name))
     }

@@ -41,6 +41,8 @@ pub fn build(judge: &Judge, course: &Course, dir: &Path) -> anyhow::Result<Summa
     let versions = versions.filter(|it| cfg!(unix) || !it.needs().signals);
 
     let toolchain = judge.toolchain()?;
+    // Another build in the same target directory may have replaced a recorded group's dependencies.
+    judge.groups.discard_records();
     let sources = judge.cache.join("prebuilt");
     let _ = fs::remove_dir_all(&sources);
     let mut root = String::from(ROOT);
