@@ -27,11 +27,17 @@ pub(super) fn cargo_test(toolchain: &Toolchain) -> Command {
 #[ignore = "deep tier"]
 fn deep_registry_kit_crates_pass_their_tests_and_clippy() {
     let manifest: toml::Table = include_str!("../../Cargo.toml").parse().unwrap();
-    let outside = manifest["workspace"]["exclude"].as_array().unwrap().iter();
-    let outside = outside.filter_map(|path| path.as_str()?.strip_prefix("kit/"));
-    let mut crates: Vec<&str> = outside.filter(|name| *name != "groups").collect();
+    let members = manifest["workspace"]["members"].as_array().unwrap();
+    let mut crates: Vec<String> = fs::read_dir(root().join("kit"))
+        .unwrap()
+        .map(Result::unwrap)
+        .filter(|entry| entry.path().join("Cargo.toml").is_file())
+        .map(|entry| entry.file_name().into_string().unwrap())
+        .filter(|name| name != "book" && name != "groups")
+        .filter(|name| !members.contains(&format!("kit/{name}").into()))
+        .collect();
     crates.sort_unstable();
-    assert!(crates.contains(&"webcall"), "{crates:?}");
+    assert!(crates.contains(&"webcall".into()), "{crates:?}");
     let toolchain = Toolchain::find(root()).unwrap();
     let mut cargo = cargo_test(&toolchain);
     cargo.arg("--message-format=json-render-diagnostics");

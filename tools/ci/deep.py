@@ -184,10 +184,22 @@ OPTIONAL = (
     Check(
         "deep_orders_is_isolated",
         150,
-        paths=("kit/ordersbed/*", "kit/awssim/*", "tests/*/orders*", "tools/checks/orders_*", "tools/checks/moto_*"),
+        paths=(
+            "kit/ordersbed/*",
+            "kit/awssim/*",
+            "tests/*/orders*",
+            "tools/checks/orders_*",
+            "tools/checks/moto_*",
+        ),
     ),
-    Check("deep_orders_references", 240, paths=("finished-projects/orders/*", "*/orders_*/tests.rs")),
-    Check("deep_raft", 240, paths=("kit/raftbed/*", "finished-projects/raftkv/*", "tools/checks/raft_*")),
+    Check(
+        "deep_orders_references", 240, paths=("finished-projects/orders/*", "*/orders_*/tests.rs")
+    ),
+    Check(
+        "deep_raft",
+        240,
+        paths=("kit/raftbed/*", "finished-projects/raftkv/*", "tools/checks/raft_*"),
+    ),
     Check(
         "deep_reference_servers",
         40,
@@ -239,9 +251,14 @@ def matches(path: str, patterns: Iterable[str]) -> bool:
 def kit_checks() -> list[Check]:
     """Returns the tests that lint the kit crates outside the workspace."""
     workspace = tomllib.loads((ROOT / "Cargo.toml").read_text("utf-8"))["workspace"]
-    crates = tuple(f"{path}/*" for path in workspace["exclude"] if path.startswith("kit/"))
+    paths = {f"kit/{it.parent.name}" for it in ROOT.glob("kit/*/Cargo.toml")}
+    crates = tuple(f"{path}/*" for path in sorted(paths - {*workspace["members"], "kit/book"}))
     return [
-        Check("deep_registry_kit", 180, paths=(*crates, "tests/repository/kit.rs", "*/clippy-wrapper.sh")),
+        Check(
+            "deep_registry_kit",
+            180,
+            paths=(*crates, "tests/repository/kit.rs", "*/clippy-wrapper.sh"),
+        ),
         Check("deep_book_crate", 120, paths=("kit/book/*", "tests/repository/kit.rs")),
     ]
 
