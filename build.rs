@@ -15,15 +15,15 @@ const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
 
 fn main() {
     let root = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("set by cargo"));
-    let kit = if root.join("kit").is_dir() {
-        "kit"
+    let (exercises, kit) = if root.join("kit").is_dir() {
+        ("exercises", "kit")
     } else {
-        PACKAGED_KIT
+        (backlings_exercises::DIR, PACKAGED_KIT)
     };
     assert!(
-        root.join(kit).join("seeded/src").is_dir(),
-        "{kit} is incomplete. If this package was made from a checkout that has plain files in \
-         place of symlinks, make it again from a clone with `core.symlinks=true`."
+        root.join(exercises).is_dir() && root.join(kit).join("seeded/src").is_dir(),
+        "the course is incomplete. If the packages were made from a checkout that has plain files \
+         in place of symlinks, make them again from a clone with `core.symlinks=true`."
     );
     let mut files = Vec::new();
     for file in TOP_LEVEL_FILES {
@@ -32,7 +32,7 @@ fn main() {
     }
     for (part, from) in [
         ("course", "course"),
-        ("exercises", "exercises"),
+        ("exercises", exercises),
         ("solutions", "solutions"),
         ("kit", kit),
     ] {
@@ -42,6 +42,7 @@ fn main() {
     println!("cargo:rerun-if-changed=build.rs");
     let opt_level = env::var("OPT_LEVEL").expect("set by cargo");
     println!("cargo:rustc-env=OPT_LEVEL={opt_level}");
+    files.retain(|(name, _)| name != "solutions/README.md");
     files.sort();
 
     let (mut index, mut data) = (Vec::new(), Vec::new());

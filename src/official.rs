@@ -35,7 +35,8 @@ mod tests {
     fn embedded_course_matches_the_source_directory() {
         let folder = Bundle::folder(Path::new(env!("CARGO_MANIFEST_DIR"))).unwrap();
         for part in ["course", "exercises", "solutions", "kit"] {
-            let there = folder.list(part).unwrap();
+            let mut there = folder.list(part).unwrap();
+            there.retain(|path| path != "solutions/README.md");
             assert_eq!(bundle().list(part).unwrap(), there);
             for path in there {
                 assert!(

@@ -33,6 +33,8 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
 
+const COURSE_DIRS: [&str; 4] = ["course", "exercises", "solutions", "kit"];
+
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
@@ -58,7 +60,7 @@ fn run(program: &str, args: &[&str]) -> Output {
 
 fn course_files() -> BTreeSet<String> {
     let mut course = BTreeSet::new();
-    for part in ["course", "exercises", "solutions", "kit"] {
+    for part in COURSE_DIRS {
         files(part, &mut course);
     }
     assert!(course.len() > 1000, "only {} files found", course.len());

@@ -1,10 +1,11 @@
 //! Tests that the published crates contain the whole course, build on their own and can judge an
 //! exercise.
 
-use std::collections::BTreeSet;
 use std::process::{Command, Output};
 
-use super::{course_files, root, succeed};
+use super::{COURSE_DIRS, course_files, root, succeed};
+
+const REGENERATE: &str = "Run tools/ci/package-links to regenerate the links in .package/kit.";
 
 fn package(more: &[&str]) -> Output {
     let mut command = Command::new(env!("CARGO"));
@@ -19,28 +20,43 @@ fn package(more: &[&str]) -> Output {
     windows,
     ignore = "Git for Windows checks out the symlinks in .package as plain files"
 )]
-fn the_package_contains_every_course_file() {
-    let listed = package(&["--list"]);
-    let listed = String::from_utf8(listed.stdout).unwrap().replace('\\', "/");
-    let listed: BTreeSet<&str> = listed.lines().collect();
-    // Cargo excludes subdirectories that contain a `Cargo.toml`, so the kit is packaged through
-    // symlinks, with its manifests renamed.
-    let packaged = |path: &String| match path.strip_prefix("kit/") {
-        Some(rest) => format!(
-            ".package/kit/{}",
-            rest.replace("Cargo.toml", "manifest.toml")
-        ),
-        None => path.clone(),
-    };
-    let missing: Vec<String> = course_files()
-        .iter()
-        .map(packaged)
-        .filter(|path| !listed.contains(path.as_str()))
-        .collect();
+fn the_packages_contain_every_course_file_once() {
+    let list = |name| String::from_utf8(package(&["--list", "--package", name]).stdout).unwrap();
+    let listed = (list("backlings") + &list("backlings-exercises")).replace('\\', "/");
+    let mut missing = course_files();
+    for path in listed.lines() {
+        let path = match path.strip_prefix(".package/kit/") {
+            Some(rest) => format!("kit/{}", rest.replace("manifest.toml", "Cargo.toml")),
+            None => path.to_string(),
+        };
+        let is_course_file = COURSE_DIRS.contains(&path.split('/').next().unwrap());
+        assert!(
+            missing.remove(&path) || !is_course_file,
+            "{path} is packaged twice, or isn't part of the course"
+        );
+    }
     assert!(
         missing.is_empty(),
-        "missing from the package (a new kit crate needs symlinks in .package/kit, like the \
-         existing ones): {missing:#?}"
+        "these files are in no package: {missing:#?}\n{REGENERATE}"
+    );
+}
+
+/// The previous test finds missing links. This one finds those that are broken or point elsewhere.
+#[cfg(unix)]
+#[test]
+fn every_link_in_the_packaged_kit_points_to_its_original() {
+    let mut links = std::collections::BTreeSet::new();
+    super::files(".package/kit", &mut links);
+    assert!(links.contains(".package/kit/seeded/manifest.toml"));
+    let resolve = |path: &str| root().join(path).canonicalize().ok();
+    links.retain(|link| {
+        let original = link.replace(".package/", "");
+        let original = resolve(&original.replace("manifest.toml", "Cargo.toml"));
+        original.is_none() || original != resolve(link)
+    });
+    assert!(
+        links.is_empty(),
+        "these links are outdated: {links:#?}\n{REGENERATE}"
     );
 }
 
@@ -48,8 +64,8 @@ fn the_package_contains_every_course_file() {
 #[test]
 #[ignore = "slow tier"]
 fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
-    /// The package size limit on crates.io.
-    const MAX_PACKAGE_BYTES: u64 = 10 << 20;
+    /// crates.io allows 10 MiB, so this fails while there is still time to split a package.
+    const MAX_PACKAGE_BYTES: u64 = 7 << 20;
 
     let dir = tempfile::tempdir().unwrap();
     let target = format!("--target-dir={}", dir.path().display());
@@ -59,7 +75,7 @@ fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
         .map(Result::unwrap)
         .filter(|entry| entry.path().is_dir())
         .map(|entry| format!("backlings-{}", entry.file_name().display()));
-    for name in internal.chain(["backlings".into()]) {
+    for name in internal.chain(["backlings".into(), "backlings-exercises".into()]) {
         let name = format!("{name}-{}", env!("CARGO_PKG_VERSION"));
         let packed = dir.path().join(format!("package/{name}.crate"));
         let size = std::fs::metadata(&packed).expect(&name).len();

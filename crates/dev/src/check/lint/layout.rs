@@ -48,6 +48,7 @@ pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
             let (first, second, third) = (parts.next(), parts.next(), parts.next());
             let known = match (first, second, third) {
                 (Some(".keep"), None, None) => true,
+                (Some("README.md"), None, None) if part == "solutions" => true,
                 _ if path == FULL_RUN || path == go::MODULE || material.contains(&path) => true,
                 _ if web_clients.iter().any(|it| it.file_name(&path).is_some()) => true,
                 (Some(topic), Some("README.md"), None) if part == "exercises" => {
