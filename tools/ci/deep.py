@@ -132,7 +132,7 @@ OPTIONAL = (
     ),
     Check("deep_interpreters", 90, paths=("kit/python/*", "crates/judge/src/python/*")),
     Check("deep_kernel", 10, paths=("crates/base/*", "crates/grade/*", "tests/program/grade*")),
-    Check("deep_shell", 45, paths=("kit/shellbed/*", "*/untrusted/*", "tests/program/shell.rs")),
+    Check("deep_shell", 45, paths=("kit/shellbed/*", "*/untrusted/*", "tests/*/shell.rs")),
     Check("deep_no_proc", 50, paths=("kit/subprocess/*", "*/conduit_health/*", "*/no_proc.*")),
     Check(
         "deep_samples",
@@ -225,7 +225,7 @@ OPTIONAL = (
     Check(
         "deep_browser",
         200,
-        paths=("crates/report/*", "kit/book/*", "tests/program/book*", "tests/program/progress_h*"),
+        paths=("crates/report/*", "kit/book/*", "tests/*/book*", "tests/*/progress_h*"),
     ),
     Check("deep_chat_page", 60, paths=("*/chat_websocket/*", "*/chat_page.py")),
     Check("deep_web_client", 150, paths=("*/web_client*", "crates/watch/src/serve/*")),
@@ -240,7 +240,7 @@ OPTIONAL = (
     Check("deep_podman", RELEASE_ONLY, paths=("*/real_tools*",)),
     Check("deep_promtool", RELEASE_ONLY, paths=("*/real_tools*", "kit/promsim/*")),
     Check("deep_nightly", RELEASE_ONLY, paths=("crates/judge/src/deps/*", "tests/*/environment*")),
-    Check("deep_wine", RELEASE_ONLY, paths=("*/windows*", "tools/cross/*", "tests/program/wine*")),
+    Check("deep_wine", RELEASE_ONLY, paths=("*/windows*", "tools/cross/*", "tests/*/wine*")),
 )
 
 
