@@ -8,6 +8,7 @@
 mod authoring;
 mod cli;
 mod compatibility;
+mod crash;
 mod grade;
 mod incidents;
 mod interviews;

@@ -3,4 +3,5 @@
 mod courses;
 #[cfg(unix)]
 mod dev_bench;
+mod dev_check;
 mod dev_rebase;

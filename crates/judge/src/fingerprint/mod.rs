@@ -17,8 +17,8 @@ use super::Sources;
 use crate::rust_source::tokens;
 
 /// The version of the judge's behavior. Increment it when a verdict in
-/// `tests/dev_check/verdicts.rs` changes, or when `dev check` becomes stricter about verdicts. That
-/// invalidates every cached verdict and verification record.
+/// `tests/program/authoring/dev_check/verdicts.rs` changes, or when `dev check` becomes stricter
+/// about verdicts. That invalidates every cached verdict and verification record.
 const JUDGE_VERSION: u32 = 3;
 /// The same for Python versions, so that a change to one judge doesn't invalidate the other's.
 const PYTHON_JUDGE_VERSION: u32 = 1;

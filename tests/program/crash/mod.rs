@@ -1,8 +1,6 @@
 //! Tests that a crash never loses a learner's progress or code. The tests inject every kind of
 //! fault at every disk operation, and also kill real processes.
 
-#![expect(clippy::unwrap_used, reason = "a test may panic")]
-
 mod disk;
 mod fuzz;
 mod kill;

@@ -1,8 +1,7 @@
 //! Tests verification records. Verified code is not judged again, on any machine, until something
 //! that affects its verdict changes.
 
-use crate::small_course::{Course, HEADER, exercise, words};
-use crate::violations::replace_once;
+use super::fixture::{Course, HEADER, exercise, replace_once, words};
 
 const NO_PARITY: [&str; 3] = ["--format", "json", "--no-agree"];
 
@@ -129,7 +128,7 @@ fn slow_a_record_from_release_0_4_is_verified_again_and_replaced() {
     course.write(&file("solution/proof.toml"), &old);
     course.write(
         &file("solution/wrong/failing.toml"),
-        crate::legacy_records::FAILING,
+        super::fixture::LEGACY_FAILURES,
     );
     assert_eq!(judged(&course, &["--write"]), 6);
     assert_eq!(read(&course, "solution/verification.toml"), current);
@@ -300,7 +299,7 @@ fn slow_tests_that_break_when_a_learner_shadows_a_name_are_reported() {
 fn slow_an_edited_solution_becomes_a_judged_wrong_answer() {
     let course = verified_course();
     let run = |args: &[&str]| {
-        let output = crate::small_course::backlings(
+        let output = super::fixture::backlings(
             course.dir.path(),
             &[&["dev", "wrong", "one"], args].concat(),
         );

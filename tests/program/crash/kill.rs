@@ -93,7 +93,7 @@ struct Worker {
 impl Worker {
     fn start(workspace: &Path, prefix: &str, count: usize) -> Self {
         let mut process = Command::new(env::current_exe().unwrap())
-            .args(["--ignored", "--exact", "kill::child", "--nocapture"])
+            .args(["--ignored", "--exact", "crash::kill::child", "--nocapture"])
             .env(WORK, format!("{}:{prefix}:{count}", workspace.display()))
             .stdout(Stdio::piped())
             .spawn()

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use backlings::progress::{Disk, StateError, Store};
 
-use crate::LOSSES;
-use crate::machine::{Fault, Machine, Torn};
+use super::LOSSES;
+use super::machine::{Fault, Machine, Torn};
 
 const STATE: &str = "/w";
 

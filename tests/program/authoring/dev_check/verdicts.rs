@@ -1,7 +1,7 @@
 //! Pins the verdicts for a fixed set of answers. Verification records are valid only as long as
 //! these verdicts stay the same.
 
-use crate::small_course::{Course, HEADER, STUB, backlings, exercise};
+use super::fixture::{Course, HEADER, STUB, backlings, exercise};
 
 const TWO: &[&str] = &[
     "negative_numbers_stay_negative",

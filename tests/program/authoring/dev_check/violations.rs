@@ -1,14 +1,8 @@
 //! Exercises that each violate one `dev check` rule, with the expected findings.
 
-use crate::small_course::{Files, words};
+use super::fixture::{Files, replace_once, words};
 
 /// Replaces the first occurrence of `from` in a file, and panics if there is none.
-pub fn replace_once(files: &mut Files, path: &str, from: &str, to: &str) {
-    let text = files.get_mut(path).unwrap();
-    assert!(text.contains(from), "{path} does not contain {from:?}");
-    *text = text.replacen(from, to, 1);
-}
-
 pub type Break = fn(&mut Files);
 
 /// An exercise name, the edit that breaks the exercise, and a prefix and substring of each expected

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::small_course::{Course, HEADER, SOLUTION, backlings, exercise};
+use super::fixture::{Course, HEADER, SOLUTION, backlings, exercise};
 
 const KIT: &str = "kit/checks/src/lib.rs";
 const RECORD: &str = "solution/verification.toml";

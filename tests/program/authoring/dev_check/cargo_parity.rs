@@ -1,7 +1,6 @@
 //! Tests cargo parity, the check that `cargo test` gives the same result as the judge.
 
-use crate::small_course::{Course, exercise};
-use crate::violations::replace_once;
+use super::fixture::{Course, exercise, replace_once};
 
 /// An expression that is true if cargo built the code. The judge names the package after the
 /// exercise, while cargo names it after the dependency group.

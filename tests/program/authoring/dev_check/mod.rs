@@ -1,20 +1,17 @@
 //! Tests `backlings dev check` and related authoring commands on small generated courses.
 
-// Test helpers may panic, just like tests.
-#![allow(clippy::unwrap_used)]
-
 mod cargo_parity;
+mod fixture;
 mod legacy_records;
 mod records;
-mod small_course;
 mod stale_records;
 mod verdicts;
 mod violations;
 
-use small_course::{
-    Course, Files, HEADER, STUB, TESTS, backlings, exercise, format_findings, wrong,
+use fixture::{
+    Course, Files, HEADER, STUB, TESTS, backlings, exercise, format_findings, replace_once, wrong,
 };
-use violations::{Case, IN_THE_RESULTS, IN_THE_TEXT, replace_once};
+use violations::{Case, IN_THE_RESULTS, IN_THE_TEXT};
 
 #[test]
 fn each_violation_in_the_text_produces_exactly_the_expected_findings() {
@@ -211,7 +208,7 @@ fn slow_a_figure_needs_alt_text_and_must_fit_in_a_terminal() {
     ];
     let blocks = blocks.map(|(info, drawing)| format!("```{info}\n{drawing}\n```\n"));
     let readme = "exercises/01_numbers/README.md";
-    course.write(readme, &(blocks.concat() + &small_course::words(300)));
+    course.write(readme, &(blocks.concat() + &fixture::words(300)));
     let checked = course.check(&["--format", "json", "--no-agree", "--write"]);
     let found = format_findings(&checked.json["track"]);
     assert_eq!(found.len(), 2, "{found:#?}");
