@@ -205,6 +205,27 @@ impl Course {
         std::fs::remove_dir_all(self.path("target")).unwrap();
     }
 
+    /// Creates a learner's workspace inside the course's directory.
+    pub fn init(&self) {
+        let dir = self.dir.path().to_str().unwrap();
+        let init = backlings(
+            self.dir.path(),
+            &["--track", dir, "init", "mine", "--no-git"],
+        );
+        assert!(init.status.success(), "{init:?}");
+    }
+
+    /// Judges `body` as the learner's `double` in the exercise `one`, and returns the verdict.
+    pub fn judge(&self, body: &str) -> Value {
+        let code = SOLUTION.replace("number + number", body);
+        self.write(
+            "mine/exercises/01_numbers/one/one.rs",
+            &format!("{HEADER}{code}"),
+        );
+        let output = backlings(&self.path("mine"), &["run", "one", "--format", "json"]);
+        serde_json::from_slice(&output.stdout).unwrap()
+    }
+
     pub fn check(&self, args: &[&str]) -> Checked {
         let output = backlings(self.dir.path(), &[&["dev", "check"], args].concat());
         let json = serde_json::from_slice(&output.stdout)

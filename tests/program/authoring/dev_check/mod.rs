@@ -2,15 +2,14 @@
 
 mod cargo_parity;
 mod fixture;
+mod known_mistakes;
 mod legacy_records;
 mod records;
 mod stale_records;
 mod verdicts;
 mod violations;
 
-use fixture::{
-    Course, Files, HEADER, STUB, TESTS, backlings, exercise, format_findings, replace_once, wrong,
-};
+use fixture::{Course, Files, TESTS, backlings, exercise, format_findings, replace_once, wrong};
 use violations::{Case, IN_THE_RESULTS, IN_THE_TEXT};
 
 #[test]
@@ -229,104 +228,6 @@ fn an_unmatched_filter_or_a_missing_course_is_a_usage_error() {
     let output = backlings(outside.path(), &["dev", "check"]);
     assert_eq!(output.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("--track"));
-}
-
-#[test]
-fn a_known_mistake_is_recognized_whether_or_not_its_panic_is_the_first() {
-    let at_zero = |code: &str| format!("if number == 0 {{ {code} }} else {{ number * 2 }}");
-    let after_a_panic = |value| {
-        at_zero(&format!(
-            "std::panic::catch_unwind(|| panic!()).unwrap_or({value})"
-        ))
-    };
-    let mut files = exercise("one");
-    replace_once(
-        &mut files,
-        "tests.rs",
-        "assert_eq!(double(0), 0, \"double(0)\");",
-        r#"if let Err(panic) = std::panic::catch_unwind(|| assert_eq!(double(0), 0)) {
-        eprintln!("while testing: double(0)");
-        std::panic::resume_unwind(panic);
-    }"#,
-    );
-    for (name, body) in [("same", at_zero("1")), ("square", after_a_panic(2))] {
-        let diff = wrong(&body).replace("NAME", "one");
-        files.insert(format!("solution/wrong/{name}.diff"), diff);
-    }
-    let course = Course::new(&[("one", files)]);
-    course.check(&["--format", "json", "--no-agree", "--write"]);
-    let dir = course.dir.path();
-    let track = dir.to_str().unwrap();
-    let init = backlings(dir, &["--track", track, "init", "mine", "--no-git"]);
-    assert!(init.status.success(), "{init:?}");
-    let mine = course.path("mine");
-    for (body, known) in [
-        (after_a_panic(1), true),
-        (at_zero("2"), true),
-        (after_a_panic(3), false),
-    ] {
-        let text = STUB.replace("todo!(\"step 1: add the number to itself\")", &body);
-        std::fs::write(mine.join("exercises/01_numbers/one/one.rs"), text).unwrap();
-        let output = backlings(&mine, &["run", "one", "--format", "json"]);
-        let json: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
-        assert_eq!(json["verdict"], "tests_failed", "{body}");
-        assert_eq!(json["misconception"].is_string(), known, "{body}");
-    }
-}
-
-#[test]
-fn a_known_mistake_shows_its_hint() {
-    let mut files = exercise("one");
-    let same = "solution/wrong/same.diff";
-    replace_once(&mut files, same, "+    number", "+    number.abs() * 2");
-    let course = Course::new(&[("one", files)]);
-    assert_eq!(
-        course
-            .check(&["--format", "json", "--no-agree", "--write"])
-            .code,
-        Some(0)
-    );
-    let dir = course.dir.path().to_str().unwrap();
-    let init = backlings(
-        course.dir.path(),
-        &["--track", dir, "init", "mine", "--no-git"],
-    );
-    assert!(init.status.success(), "{init:?}");
-    let mine = course.path("mine");
-    let hint = |body: &str| {
-        let text =
-            format!("{HEADER}{STUB}").replace("todo!(\"step 1: add the number to itself\")", body);
-        std::fs::write(mine.join("exercises/01_numbers/one/one.rs"), text).unwrap();
-        let output = backlings(&mine, &["run", "one", "--format", "json"]);
-        let json: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
-        assert_eq!(json["verdict"], "tests_failed", "{body}");
-        json["misconception"].as_str().map(str::to_string)
-    };
-    // Any way of squaring fails the same assertions: 7 * 7 is not 14, and -1 * -1 is not -2.
-    let known = "Try the line with two and with minus one.";
-    assert_eq!(hint("number.pow(2)").as_deref(), Some(known));
-    // Fails the same tests, but with different messages.
-    assert_eq!(hint("if number == 0 { 0 } else { 9 }"), None);
-    // Fails every test, like the stub.
-    assert_eq!(hint("number + 1"), None);
-    // Fails a set of tests that no wrong answer fails.
-    assert_eq!(hint("if number > 2 { 0 } else { number * 2 }"), None);
-    // The match is ambiguous when two wrong answers fail in the same way.
-    let other = wrong("number.pow(2)").replace("NAME", "one");
-    course.write(
-        &Course::exercise_path("one", "solution/wrong/power.diff"),
-        &other,
-    );
-    course.check(&["--format", "json", "--no-agree", "--write"]);
-    assert_eq!(hint("number.pow(2)"), None);
-    std::fs::remove_file(course.path(&Course::exercise_path("one", "solution/wrong/power.diff")))
-        .unwrap();
-    course.check(&["--format", "json", "--no-agree", "--write"]);
-    // Fails the same tests as squaring, but at a `todo!`.
-    assert_eq!(
-        hint("if number == 0 { 0 } else { todo!(\"step 1: the rest\") }"),
-        None
-    );
 }
 
 #[test]

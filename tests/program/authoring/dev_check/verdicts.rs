@@ -1,7 +1,7 @@
 //! Pins the verdicts for a fixed set of answers. Verification records are valid only as long as
 //! these verdicts stay the same.
 
-use super::fixture::{Course, HEADER, STUB, backlings, exercise};
+use super::fixture::{Course, exercise};
 
 const TWO: &[&str] = &[
     "negative_numbers_stay_negative",
@@ -9,11 +9,16 @@ const TWO: &[&str] = &[
 ];
 
 /// The function body, the expected verdict and the tests that should fail.
-const CASES: &[(&str, &str, &[&str])] = &[
+type Case = (&'static str, &'static str, &'static [&'static str]);
+
+const ORDINARY: &[Case] = &[
     ("2 * number", "passed", &[]),
     ("number.pow(2)", "tests_failed", TWO),
     ("if number == 0 { 0 } else { todo!() }", "tests_failed", TWO),
     ("numbre", "compile_failed", &[]),
+];
+
+const ABNORMAL_EXITS: &[Case] = &[
     (
         "if number == 0 { loop {} } else { 2 * number }",
         "timed_out",
@@ -38,21 +43,24 @@ const CASES: &[(&str, &str, &[&str])] = &[
 
 #[test]
 fn verdicts_are_unchanged() {
+    assert_verdicts(ORDINARY);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_verdicts_for_abnormal_exits_are_unchanged() {
+    assert_verdicts(ABNORMAL_EXITS);
+}
+
+fn assert_verdicts(cases: &[Case]) {
     let mut files = exercise("one");
     let spec = files.get_mut("exercise.toml").unwrap();
-    spec.push_str("[limits]\nseconds = 3\n");
+    spec.push_str("[limits]\nseconds = 2\n");
     let course = Course::new(&[("one", files)]);
-    let dir = course.dir.path().to_str().unwrap();
-    let args = ["--track", dir, "init", "mine", "--no-git"];
-    assert!(backlings(course.dir.path(), &args).status.success());
-    let mine = course.path("mine");
+    course.init();
     let mut changed = String::new();
-    for (body, verdict, failed) in CASES {
-        let text = format!("{HEADER}{STUB}");
-        let text = text.replace("todo!(\"step 1: add the number to itself\")", body);
-        std::fs::write(mine.join("exercises/01_numbers/one/one.rs"), text).unwrap();
-        let output = backlings(&mine, &["run", "one", "--format", "json"]);
-        let json: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    for (body, verdict, failed) in cases {
+        let json = course.judge(body);
         let failures = json["failures"].as_array().unwrap().iter();
         let mut tests: Vec<&str> = failures.filter_map(|each| each["test"].as_str()).collect();
         tests.sort_unstable();
