@@ -1,6 +1,7 @@
 //! Fuzzes the state files. Opening them must never panic, fail or discard their contents.
 
 use std::path::Path;
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use backlings::progress::{Disk, Passed, Store};
@@ -35,8 +36,8 @@ fn get(machine: &Machine, path: &str) -> Option<Vec<u8>> {
     Some(bytes)
 }
 
-/// Returns a machine with valid state files that record three passes, some hints and a roadmap.
-fn sample() -> Machine {
+/// A valid progress file, backup and history that record three passes, some hints and a roadmap.
+static SAMPLE: LazyLock<[Vec<u8>; 3]> = LazyLock::new(|| {
     let machine = Machine::new();
     machine.create_dir(Path::new(STATE)).unwrap();
     let (mut store, _) = Store::open_on(Box::new(machine.clone()), Path::new(STATE)).unwrap();
@@ -47,8 +48,8 @@ fn sample() -> Machine {
     store
         .update(|progress| progress.set_roadmap("mid"))
         .unwrap();
-    machine
-}
+    [PROGRESS, BACKUP, HISTORY].map(|path| get(&machine, path).unwrap())
+});
 
 /// Returns a machine whose state files have the given contents.
 fn machine(progress: Option<&[u8]>, backup: Option<&[u8]>, history: Option<&[u8]>) -> Machine {
@@ -117,10 +118,9 @@ fn edits() -> impl Strategy<Value = Vec<(Index, u8)>> {
 }
 
 #[test]
-fn truncating_the_progress_file_at_any_byte_loses_nothing() {
-    let sample = sample();
-    let [progress, backup, history] =
-        [PROGRESS, BACKUP, HISTORY].map(|path| get(&sample, path).unwrap());
+#[ignore = "slow tier"]
+fn slow_truncating_the_progress_file_at_any_byte_loses_nothing() {
+    let [progress, backup, history] = &*SAMPLE;
     for len in 0..progress.len() {
         let cut = &progress[..len];
         // Either the backup or the history is enough to recover. Without both, the truncated part
@@ -160,17 +160,17 @@ proptest! {
         third in edits(),
         cuts: [Option<Index>; 3],
     ) {
-        let sample = sample();
-        let progress = mutate(get(&sample, PROGRESS).unwrap(), &first, cuts[0]);
-        let backup = mutate(get(&sample, BACKUP).unwrap(), &second, cuts[1]);
-        let history = mutate(get(&sample, HISTORY).unwrap(), &third, cuts[2]);
+        let [progress, backup, history] = SAMPLE.clone();
+        let progress = mutate(progress, &first, cuts[0]);
+        let backup = mutate(backup, &second, cuts[1]);
+        let history = mutate(history, &third, cuts[2]);
         survives(&machine(Some(&progress), Some(&backup), Some(&history)));
     }
 
     #[test]
     fn an_intact_history_restores_all_progress(progress: Option<Vec<u8>>, backup: Option<Vec<u8>>) {
-        let history = get(&sample(), HISTORY).unwrap();
-        let machine = machine(progress.as_deref(), backup.as_deref(), Some(&history));
+        let [_, _, history] = &*SAMPLE;
+        let machine = machine(progress.as_deref(), backup.as_deref(), Some(history));
         let done = survives(&machine);
         for name in ["one", "two", "three"] {
             prop_assert!(done.iter().any(|done| done == name), "{name} is lost");

@@ -10,6 +10,7 @@ mod merge;
 mod random;
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use learner::{EXERCISES, Guarantees, Learner, Step};
 use machine::{Fault, Loss, Operation, Torn, Tree};
@@ -107,7 +108,8 @@ impl Checker {
 }
 
 #[test]
-fn a_crash_at_any_operation_loses_nothing() {
+#[ignore = "slow tier"]
+fn slow_a_crash_at_any_operation_loses_nothing() {
     let operations = operations();
     assert!(operations.len() > 300, "{} operations", operations.len());
     let mut checker = Checker::default();
@@ -125,7 +127,8 @@ fn a_crash_at_any_operation_loses_nothing() {
 }
 
 #[test]
-fn an_io_error_at_any_operation_loses_nothing() {
+#[ignore = "slow tier"]
+fn slow_an_io_error_at_any_operation_loses_nothing() {
     let mut checker = Checker::default();
     for at in 0..operations().len() {
         let mut learner = Learner::new();
@@ -144,7 +147,8 @@ fn an_io_error_at_any_operation_loses_nothing() {
 }
 
 #[test]
-fn a_full_disk_is_reported_and_preserves_the_old_state() {
+#[ignore = "slow tier"]
+fn slow_a_full_disk_is_reported_and_preserves_the_old_state() {
     let operations = operations();
     let mut checker = Checker::default();
     for (from, &operation) in operations.iter().enumerate() {
@@ -208,7 +212,17 @@ fn retrying_an_interrupted_write_makes_it_durable() {
 
 #[test]
 fn repeated_random_crashes_lose_nothing() {
-    for seed in 0..400 {
+    crash_repeatedly(0..40);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_repeated_random_crashes_lose_nothing_with_more_seeds() {
+    crash_repeatedly(40..400);
+}
+
+fn crash_repeatedly(seeds: Range<u64>) {
+    for seed in seeds {
         let mut random = Random::new(seed);
         let mut learner = Learner::new();
         for _ in 0..8 {
