@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use backlings::supervise::{Cancel, ExitKind, Supervisor, Termination};
 
+use crate::fixture::{WORK, workload};
 use crate::support::{run, set, sh};
 
 #[test]
@@ -70,13 +71,11 @@ fn a_low_soft_limit_on_open_files_is_raised() {
 fn cpu_time_includes_children_and_excludes_sleep() {
     let idle = run(&sh("sleep 1")).cpu;
     assert!(idle < Duration::from_millis(500), "{idle:?}");
-    // The kernel kills each of the two shells after about one second of CPU time.
-    let busy = run(&sh(
-        "(ulimit -St 1; while :; do :; done); ulimit -St 1; while :; do :; done",
-    ));
+    let busy = run(&workload("work in a child, then work and be killed"));
     assert_eq!(
         busy.termination,
         Termination::Exited(ExitKind::Signal(libc::SIGXCPU))
     );
-    assert!(busy.cpu >= Duration::from_millis(1_300), "{:?}", busy.cpu);
+    // Neither process uses this much on its own.
+    assert!(busy.cpu >= WORK * 3 / 2, "{:?}", busy.cpu);
 }

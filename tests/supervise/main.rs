@@ -1,6 +1,7 @@
 //! Tests process supervision with real processes, using the backlings binary as the reaper.
 #![expect(clippy::unwrap_used, reason = "a test may panic")]
 
+mod fixture;
 mod portable;
 mod support;
 

@@ -1,65 +1,16 @@
-//! Tests the behavior that Linux, macOS and Windows have in common. These tests need no shell,
-//! because this test binary provides the workloads.
+//! Tests the behavior that Linux, macOS and Windows have in common.
 
-use std::hint::black_box;
-use std::process::Command;
 use std::time::Duration;
 
-use backlings::supervise::{ExitKind, Job, LimitExceeded, Termination};
+use backlings::supervise::{ExitKind, LimitExceeded, Termination};
 
-use crate::support::{program, run, run_until, set};
-
-/// The environment variable that selects the workload of [`as_job`].
-const WORKLOAD: &str = "BACKLINGS_TEST_WORKLOAD";
-const ARGS: [&str; 5] = [
-    "portable::as_job",
-    "--ignored",
-    "--exact",
-    "--nocapture",
-    "--quiet",
-];
-
-/// Runs a workload when started by [`workload`].
-#[test]
-#[ignore = "runs as a child process of the other tests in this file"]
-fn as_job() {
-    let child = |name| {
-        let mut child = Command::new(std::env::current_exe().unwrap());
-        child.args(ARGS).env(WORKLOAD, name).spawn().unwrap()
-    };
-    match std::env::var(WORKLOAD).as_deref() {
-        Ok("spin") => loop {
-            black_box(());
-        },
-        Ok("block") => block(),
-        Ok("allocate") => {
-            let _all = black_box(vec![1_u8; 96 << 20]);
-            block();
-        }
-        Ok("spin in a child") => drop(child("spin").wait()),
-        Ok("allocate in a child") => drop(child("allocate").wait()),
-        Ok("leave a child") => drop(child("block")),
-        _ => {}
-    }
-}
-
-fn block() {
-    loop {
-        std::thread::park();
-    }
-}
-
-fn workload(name: &str) -> Job {
-    let mut job = program(std::env::current_exe().unwrap());
-    job.args = ARGS.map(Into::into).into();
-    set(&mut job, WORKLOAD, name);
-    job
-}
+use crate::fixture::workload;
+use crate::support::{run, run_until};
 
 #[test]
 fn the_cpu_limit_covers_child_processes() {
     let mut job = workload("spin in a child");
-    job.limits.cpu = Some(Duration::from_secs(1));
+    job.limits.cpu = Some(Duration::from_millis(500));
     let ended = run(&job).termination;
     assert!(
         matches!(ended, Termination::Exceeded(LimitExceeded::Cpu(_))),
