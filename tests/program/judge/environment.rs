@@ -137,7 +137,8 @@ fn deep_nightly_build_directory_layouts_are_supported() {
 }
 
 #[test]
-fn dependencies_in_cargos_new_layout_stay_off_the_command_line() {
+#[ignore = "slow tier"]
+fn slow_dependencies_in_cargos_new_layout_stay_off_the_command_line() {
     let project = project();
     let path = newer_rust(&project.path().join("rust"));
     let rustc = project.path().join("rust/bin/rustc");
@@ -150,7 +151,8 @@ fn dependencies_in_cargos_new_layout_stay_off_the_command_line() {
 }
 
 #[test]
-fn cargo_config_in_a_parent_directory_does_not_affect_the_verdict() {
+#[ignore = "slow tier"]
+fn slow_cargo_config_in_a_parent_directory_does_not_affect_the_verdict() {
     for settings in [
         SETTINGS,
         "build.target = [\"x86_64-unknown-linux-gnu\", \"wasm32-unknown-unknown\"]\nbuild.rustc = \"/bin/false\"",
@@ -188,7 +190,8 @@ fn environment_variables_do_not_affect_the_verdict() {
 }
 
 #[test]
-fn a_project_in_a_parent_directory_does_not_affect_the_verdict() {
+#[ignore = "slow tier"]
+fn slow_a_project_in_a_parent_directory_does_not_affect_the_verdict() {
     for (file, text) in [
         ("Cargo.toml", "[package]\nname = \"broken\"\n"),
         ("Cargo.toml", "no TOML"),
@@ -207,7 +210,8 @@ fn a_project_in_a_parent_directory_does_not_affect_the_verdict() {
 }
 
 #[test]
-fn a_failing_linker_is_an_environment_error() {
+#[ignore = "slow tier"]
+fn slow_a_failing_linker_is_an_environment_error() {
     let bin = tempfile::tempdir().unwrap();
     let cc = bin.path().join("cc");
     let path = path_with(bin.path());
@@ -229,7 +233,8 @@ fn a_failing_linker_is_an_environment_error() {
 }
 
 #[test]
-fn a_linker_that_breaks_after_a_pass_is_an_environment_error() {
+#[ignore = "slow tier"]
+fn slow_a_linker_that_breaks_after_a_pass_is_an_environment_error() {
     let project = project();
     assert_passes(&project, &[], "on the first run");
     let history = project.workspace().join(".backlings/history.jsonl");
@@ -246,7 +251,7 @@ fn a_linker_that_breaks_after_a_pass_is_an_environment_error() {
 
 #[test]
 fn link_errors_caused_by_the_learner_are_compile_errors() {
-    let project = project();
+    let project = TestProject::new(&[Exercise::answer("question")]);
     for (body, expected) in [
         (
             "unsafe extern \"C\" {\n    fn nowhere_to_be_found() -> u32;\n}\n\npub fn answer() -> u32 {\n    unsafe { nowhere_to_be_found() }\n}",
@@ -270,7 +275,8 @@ fn link_errors_caused_by_the_learner_are_compile_errors() {
 
 /// Some systems can only link with the linker named in the learner's cargo configuration.
 #[test]
-fn the_configured_linker_is_used_if_the_default_one_fails() {
+#[ignore = "slow tier"]
+fn slow_the_configured_linker_is_used_if_the_default_one_fails() {
     let project = project();
     let default_linker = which::which("cc").unwrap();
     let custom_linker = project.path().join("own-linker");
@@ -291,7 +297,8 @@ fn the_configured_linker_is_used_if_the_default_one_fails() {
 }
 
 #[test]
-fn corrupted_dependencies_are_rebuilt() {
+#[ignore = "slow tier"]
+fn slow_corrupted_dependencies_are_rebuilt() {
     let project = project();
     assert_passes(&project, &[], "on the first run");
     let deps = project.workspace().join(".backlings/cache/deps");
@@ -341,7 +348,8 @@ done"#,
 }
 
 #[test]
-fn text_output_is_parsed_if_the_test_harness_lacks_json() {
+#[ignore = "slow tier"]
+fn slow_text_output_is_parsed_if_the_test_harness_lacks_json() {
     let project = project();
     let path = toolchain_rejecting(&project, "*json*");
     assert_passes(&project, &[("PATH", &path)], "in plain text");
@@ -357,14 +365,16 @@ fn text_output_is_parsed_if_the_test_harness_lacks_json() {
 }
 
 #[test]
-fn the_tests_are_found_if_the_test_harness_cannot_list_them() {
+#[ignore = "slow tier"]
+fn slow_the_tests_are_found_if_the_test_harness_cannot_list_them() {
     let project = project();
     let path = toolchain_rejecting(&project, "*--list*");
     assert_passes(&project, &[("PATH", &path)], "without a list");
 }
 
 #[test]
-fn an_unsupported_test_harness_is_an_environment_error() {
+#[ignore = "slow tier"]
+fn slow_an_unsupported_test_harness_is_an_environment_error() {
     let project = project();
     let path = toolchain_rejecting(&project, "*format*");
     assert_environment_error(&project, &[("PATH", &path)], "rustup default stable");

@@ -284,7 +284,8 @@ fn prebuild_rebuilds_an_outdated_indirect_dependency() {
 }
 
 #[test]
-fn a_test_program_that_is_replaced_broken_or_missing_is_reported() {
+#[ignore = "slow tier"]
+fn slow_a_test_program_that_is_replaced_broken_or_missing_is_reported() {
     let installed = Installation::new();
     let (project, program) = (&installed.project, installed.tests_program());
     let by_hand = Command::new(&program).output().unwrap();
