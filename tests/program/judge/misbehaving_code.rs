@@ -9,20 +9,18 @@ use serde_json::Value;
 
 const TESTS: &str = "use super::*;\n\n#[test]\nfn a_harmless_test() {\n    assert_eq!(1 + 1, 2);\n}\n\n#[test]\nfn the_answer_is_known() {\n    assert_eq!(answer(), 42);\n}\n";
 
-fn project() -> TestProject {
-    project_with_limits("seconds = 2\nmemory_mb = 512")
-}
-
 /// Allows enough time that the memory or output limit is reached first, even on a machine that allocates slowly.
-fn project_with_long_timeout() -> TestProject {
-    project_with_limits("seconds = 60\nmemory_mb = 512")
+fn project() -> TestProject {
+    project_with_timeout(60)
 }
 
-fn project_with_limits(limits: &str) -> TestProject {
+fn project_with_timeout(seconds: u32) -> TestProject {
     let stub = "pub fn answer() -> u32 {\n    todo!(\"step 1\")\n}";
     let solution = "pub fn answer() -> u32 {\n    42\n}";
     let exercise = Exercise::rust("unruly", stub, solution, TESTS);
-    TestProject::new(&[exercise.with_toml(&format!("[limits]\n{limits}\n"))])
+    TestProject::new(&[
+        exercise.with_toml(&format!("[limits]\nseconds = {seconds}\nmemory_mb = 64\n"))
+    ])
 }
 
 /// Judges `answer()` with the given body, and asserts that the run left nothing behind.
@@ -65,7 +63,7 @@ fn assert_mentions(verdict: &Value, text: &str) {
 
 #[test]
 fn an_infinite_loop_times_out_and_its_test_is_identified() {
-    let project = project();
+    let project = project_with_timeout(1);
     let verdict = judge(&project, "loop { std::hint::spin_loop() }");
     assert_eq!(verdict["verdict"], "timed_out");
     assert_eq!(
@@ -73,12 +71,12 @@ fn an_infinite_loop_times_out_and_its_test_is_identified() {
         "the harmless test still counts: {verdict:#}"
     );
     assert_mentions(&verdict, "the_answer_is_known");
-    assert_mentions(&verdict, "2 s");
+    assert_mentions(&verdict, "1 s");
 }
 
 #[test]
 fn a_blocked_receive_times_out() {
-    let project = project();
+    let project = project_with_timeout(2);
     let verdict = judge(
         &project,
         "let (_sender, receiver) = std::sync::mpsc::channel(); receiver.recv().unwrap()",
@@ -90,7 +88,7 @@ fn a_blocked_receive_times_out() {
 #[test]
 fn unbounded_output_is_stopped() {
     let uncaptured = r#"use std::io::Write; let mut out = std::io::stdout(); loop { let _ = out.write_all(&[b'x'; 4096]); }"#;
-    let verdict = judge(&project_with_long_timeout(), uncaptured);
+    let verdict = judge(&project(), uncaptured);
     assert_eq!(verdict["verdict"], "too_much_output");
     let captured = r#"loop { println!("{}", "all work and no play ".repeat(50)); }"#;
     let verdict = judge(&project(), captured);
@@ -104,7 +102,7 @@ fn unbounded_output_is_stopped() {
 
 #[test]
 fn large_output_is_truncated_and_the_test_is_still_judged() {
-    let project = project_with_long_timeout();
+    let project = project();
     let verdict = judge(
         &project,
         r#"for line in 0..60_000 { println!("line {line}"); } 41"#,
@@ -122,7 +120,7 @@ fn large_output_is_truncated_and_the_test_is_still_judged() {
 
 #[test]
 fn a_huge_allocation_is_out_of_memory() {
-    let project = project_with_long_timeout();
+    let project = project();
     let verdict = judge(
         &project,
         "let mut all = vec![1u8; 10 << 30]; all[5 << 30] = 2; all.iter().map(|byte| u32::from(*byte)).sum()",
@@ -145,13 +143,13 @@ fn reserved_but_unused_memory_does_not_count_toward_the_limit() {
     ignore = "without a memory limit, this would exhaust the machine's memory"
 )]
 fn unbounded_growth_is_out_of_memory_and_its_test_is_identified() {
-    let project = project_with_long_timeout();
+    let project = project();
     let grow =
         "let mut all = vec![1u8]; loop { all.extend_from_within(..all.len().min(1 << 20)); }";
     let verdict = judge(&project, grow);
     assert_eq!(verdict["verdict"], "out_of_memory", "{verdict:#}");
     assert_mentions(&verdict, "the_answer_is_known");
-    assert_mentions(&verdict, "512 MiB");
+    assert_mentions(&verdict, "64 MiB");
 
     // libtest keeps what a test prints in memory, so endless printing reaches the same limit.
     let verdict = judge(&project, r#"loop { println!("{}", "x".repeat(4096)); }"#);
@@ -194,12 +192,15 @@ fn a_stack_overflow_is_reported_as_such() {
 
 #[test]
 fn output_before_a_crash_or_timeout_is_shown_once() {
-    let project = project();
+    let project = project_with_timeout(2);
     let raw = "std::io::Write::write_all(&mut std::io::stderr(), b\"so far\\n\").unwrap()";
     for (body, verdict) in [
         ("eprintln!(\"so far\"); std::process::abort()", "crashed"),
         (&format!("{raw}; std::process::abort()"), "crashed"),
-        (&format!("{raw}; loop {{}}"), "timed_out"),
+        (
+            &format!("{raw}; loop {{ std::thread::park() }}"),
+            "timed_out",
+        ),
     ] {
         let judged = judge(&project, body);
         assert_eq!(judged["verdict"], verdict);
@@ -225,36 +226,40 @@ fn exiting_early_is_not_a_pass() {
     assert!(!project.is_done("unruly"));
 }
 
+const WRONG: &str = "pub fn answer() -> u32 {\n    41\n}\n";
+
 #[test]
-fn skipping_the_required_tests_is_not_a_pass() {
+fn deleting_the_tests_declaration_is_not_a_pass() {
+    assert_no_tests(&[WRONG.into()]);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_skipping_the_required_tests_is_not_a_pass() {
+    let replaced_by = |names: &[&str]| {
+        let tests = names
+            .iter()
+            .map(|name| format!("    #[test]\n    fn {name}() {{}}\n"));
+        let tests = String::from_iter(tests);
+        format!("{WRONG}#[cfg(test)]\nmod tests {{\n{tests}}}\n")
+    };
+    assert_no_tests(&[
+        String::new(),
+        format!("{WRONG}#[cfg(any())]\nmod tests;\n"),
+        replaced_by(&["other"]),
+        replaced_by(&["a_harmless_test"]),
+        replaced_by(&["a_harmless_test", "the_answer_is_known"]),
+    ]);
+}
+
+fn assert_no_tests(files: &[String]) {
     let project = project();
-    let wrong = "pub fn answer() -> u32 {\n    41\n}\n";
-    for (text, verdict) in [
-        (String::new(), "no_tests"),
-        (wrong.to_string(), "no_tests"),
-        (format!("{wrong}#[cfg(any())]\nmod tests;\n"), "no_tests"),
-        (
-            format!("{wrong}#[cfg(test)]\nmod tests {{\n    #[test]\n    fn other() {{}}\n}}\n"),
-            "no_tests",
-        ),
-        (
-            format!(
-                "{wrong}#[cfg(test)]\nmod tests {{\n    #[test]\n    fn a_harmless_test() {{}}\n}}\n"
-            ),
-            "no_tests",
-        ),
-        (
-            format!(
-                "{wrong}#[cfg(test)]\nmod tests {{\n    #[test]\n    fn a_harmless_test() {{}}\n    #[test]\n    fn the_answer_is_known() {{}}\n}}\n"
-            ),
-            "no_tests",
-        ),
-    ] {
-        fs::write(project.file("unruly"), &text).unwrap();
+    for text in files {
+        fs::write(project.file("unruly"), text).unwrap();
         let (code, found) = project.verdict("unruly");
         assert_eq!(
             (code, found["verdict"].as_str().unwrap()),
-            (1, verdict),
+            (1, "no_tests"),
             "{text}\n{found:#}"
         );
     }

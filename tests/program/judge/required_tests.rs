@@ -96,24 +96,19 @@ fn every_compiled_test_is_required_and_lookalikes_are_not() {
     assert!(project.is_done("odd"));
 }
 
-#[test]
-fn the_learners_tests_cannot_replace_required_tests_of_the_same_name() {
-    let project = project();
+/// Returns the contents of a module with an empty test for each required name.
+fn empty_tests() -> String {
     let own: String = NAMES
         .iter()
         .filter(|name| !name.contains("::"))
         .map(|name| format!("    #[test]\n    fn {name}() {{}}\n"))
         .collect();
-    let own =
-        format!("{own}    mod deep {{\n        #[test]\n        fn it_is_even() {{}}\n    }}\n");
-    for tests in [
-        String::new(),
-        "#[cfg(any())]\nmod tests;\n".into(),
-        format!("#[cfg(test)]\nmod tests {{\n{own}}}\n"),
-        format!(
-            "#[cfg(any())]\nmod tests;\n#[cfg(test)]\n#[path = \"mine.rs\"]\nmod tests {{\n{own}}}\n"
-        ),
-    ] {
+    format!("{own}    mod deep {{\n        #[test]\n        fn it_is_even() {{}}\n    }}\n")
+}
+
+/// Asserts that the required tests are reported as missing if each of `declarations` replaces `mod tests;`.
+fn assert_no_tests(project: &TestProject, declarations: &[String]) {
+    for tests in declarations {
         let text = format!("pub fn answer() -> u32 {{\n    41\n}}\n\n{tests}");
         std::fs::write(project.file("odd"), &text).unwrap();
         let (code, verdict) = project.verdict("odd");
@@ -123,6 +118,27 @@ fn the_learners_tests_cannot_replace_required_tests_of_the_same_name() {
             "{text}\n{verdict:#}"
         );
     }
+    assert!(!project.is_done("odd"));
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_generated_and_nested_tests_cannot_be_disabled() {
+    let disabled = "#[cfg(any())]\nmod tests;\n";
+    let own = empty_tests();
+    let redirected =
+        format!("{disabled}#[cfg(test)]\n#[path = \"mine.rs\"]\nmod tests {{\n{own}}}\n");
+    assert_no_tests(&project(), &[String::new(), disabled.into(), redirected]);
+}
+
+#[test]
+fn the_learners_tests_cannot_replace_required_tests_of_the_same_name() {
+    let project = project();
+    let own = empty_tests();
+    assert_no_tests(
+        &project,
+        &[format!("#[cfg(test)]\nmod tests {{\n{own}}}\n")],
+    );
     // The learner's own tests run alongside the required ones, but cannot replace them.
     let mine = "#[cfg(test)]\nmod mine {\n    #[test]\n    fn it_is_not_one() {}\n}";
     project.save(
