@@ -3,7 +3,8 @@
 use std::fs;
 use std::process::Output;
 
-use crate::support::{Exercise, TestProject, stderr, stdout, write};
+use crate::support::programs::cargo_test;
+use crate::support::{Exercise, TestProject, assert_has_all, stderr, stdout, write};
 
 const FIRST: &str = "exercises/01_basics/first";
 
@@ -12,9 +13,7 @@ const FIRST: &str = "exercises/01_basics/first";
 fn assert_output(output: Output, code: i32, expected: &[&str]) -> String {
     let printed = stdout(&output) + &stderr(&output);
     assert_eq!(output.status.code(), Some(code), "{printed}");
-    for part in expected {
-        assert!(printed.contains(part), "{part:?} not found in:\n{printed}");
-    }
+    assert_has_all(&printed, expected);
     printed
 }
 
@@ -92,8 +91,11 @@ fn a_course_saved_on_windows_reads_the_same() {
     assert_eq!(read(), before);
 }
 
-#[test]
-fn dependencies_features_and_data_work_as_in_cargo() {
+const RENAMED_DEPENDENCY: &str =
+    "dev-dependencies.other = { package = 'two', path = 'kit/two', features = ['on'] }";
+
+/// Creates a course whose exercise uses a feature, a data directory and two kit crates.
+fn course_with_dependencies() -> TestProject {
     let tests = r#"#[cfg(feature = "bonus")]
 #[test]
 fn data_and_dependencies_are_available() {
@@ -122,34 +124,43 @@ fn data_and_dependencies_are_available() {
             "#[cfg(feature = \"on\")] pub const ON: u8 = 1;",
         );
     }
-    let other = "dev-dependencies.other = { package = 'two', path = 'kit/two', features = ['on'] }";
     let group = format!("house_rules = []\n[[group]]\nname = 'own'\nabout = 'two'
-dependencies.one = {{ path = 'kit/one', features = ['on'] }}\ndev-dependencies.one.path = 'kit/one'\n{other}\n[messages]");
+dependencies.one = {{ path = 'kit/one', features = ['on'] }}\ndev-dependencies.one.path = 'kit/one'\n{RENAMED_DEPENDENCY}\n[messages]");
     edit(&project, "info.toml", "[messages]", &group);
-    assert_output(dev_check(&project), 0, &["no problems found"]);
+    project
+}
+
+#[track_caller]
+fn assert_passes_in_cargo(project: &TestProject) {
+    assert_output(cargo_test(&project.workspace(), "first"), 0, &["2 passed"]);
+}
+
+#[test]
+fn dependencies_features_and_data_work_as_in_cargo() {
+    let project = course_with_dependencies();
+    // This generates the group's Cargo package without judging anything.
+    project.fail(1, &["dev", "check", "--records", "--track", "track"]);
     assert_output(project.init(&[]), 0, &[]);
     project.solve("first");
-    let cargo = || {
-        let mut cargo = std::process::Command::new("cargo");
-        cargo
-            .args(["test", "--test", "first"])
-            .env_remove("CARGO_TARGET_DIR");
-        assert_output(
-            cargo.current_dir(project.workspace()).output().unwrap(),
-            0,
-            &["2 passed"],
-        );
-    };
-    cargo();
+    assert_passes_in_cargo(&project);
     write(&project.folder("first").join("data/deep/it.txt"), "7");
     assert_output(project.run(&["run", "first"]), 0, &[]);
     fs::remove_dir_all(project.folder("first").join("data")).unwrap();
     assert_output(project.run(&["reset", "first"]), 0, &[]);
     assert!(project.folder("first").join("data/deep/it.txt").exists());
-    project.solve("first");
+}
 
-    // A crate that the course no longer needs is removed from the workspace.
-    edit(&project, "info.toml", other, "");
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_crate_that_the_course_no_longer_needs_is_removed_from_the_workspace() {
+    let project = course_with_dependencies();
+    assert_output(dev_check(&project), 0, &["no problems found"]);
+    assert_output(project.init(&[]), 0, &[]);
+    project.solve("first");
+    assert_passes_in_cargo(&project);
+    assert_output(project.run(&["run", "first"]), 0, &[]);
+
+    edit(&project, "info.toml", RENAMED_DEPENDENCY, "");
     edit(&project, &format!("{FIRST}/tests.rs"), "other::ON", "1");
     fs::remove_dir_all(project.course_dir().join("kit/two")).unwrap();
     assert_output(dev_check(&project), 0, &[]);
@@ -162,7 +173,7 @@ dependencies.one = {{ path = 'kit/one', features = ['on'] }}\ndev-dependencies.o
             .exists()
     });
     assert_eq!(installed, [true, false]);
-    cargo();
+    assert_passes_in_cargo(&project);
 }
 
 #[test]
@@ -194,9 +205,8 @@ fn all_manifest_errors_are_reported_at_once() {
 fn a_broken_exercise_does_not_affect_the_others() {
     for file in ["exercise.toml", "tests.rs"] {
         let project = TestProject::with_two_exercises();
-        project.solve("first");
+        project.mark_done("first");
         project.solve("second");
-        assert_output(project.run(&["run", "first"]), 0, &[]);
         let (path, backup) = (
             project.course_dir().join(FIRST).join(file),
             project.path().join("backup"),

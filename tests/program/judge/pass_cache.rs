@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::support::{Exercise, TestProject, stderr, stdout, write};
+use crate::support::{Exercise, TestProject, stderr, write};
 
 const EXERCISE: &str = "exercises/01_basics/first";
 
@@ -62,9 +62,9 @@ fn a_code_change_in_a_kit_crate_invalidates_a_pass() {
     let group = "[[group]]\nname = 'own'\nabout = ''\ndependencies.expected.path = 'kit/expected'";
     let text = fs::read_to_string(&info).unwrap();
     write(&info, &format!("house_rules = []\n{text}{group}"));
-    // `dev check` generates the group's Cargo package.
-    let generated = project.run(&["dev", "check", "--no-agree", "--track", "track"]);
-    assert!(generated.status.success(), "{}", stdout(&generated));
+    // `dev check` generates the group's Cargo package, even if it judges nothing.
+    let records = project.fail(1, &["dev", "check", "--records", "--track", "track"]);
+    assert!(course.join("kit/groups/own").is_dir(), "{records}");
     let init = project.init(&[]);
     assert!(init.status.success(), "{}", stderr(&init));
     project.solve("first");
