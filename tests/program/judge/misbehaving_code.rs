@@ -4,7 +4,7 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 
-use crate::support::{Exercise, TestProject, processes_of, stderr, stdout};
+use crate::support::{Exercise, TestProject, assert_has, processes_of, stderr, stdout};
 use serde_json::Value;
 
 const TESTS: &str = "use super::*;\n\n#[test]\nfn a_harmless_test() {\n    assert_eq!(1 + 1, 2);\n}\n\n#[test]\nfn the_answer_is_known() {\n    assert_eq!(answer(), 42);\n}\n";
@@ -90,13 +90,18 @@ fn unbounded_output_is_stopped() {
     let uncaptured = r#"use std::io::Write; let mut out = std::io::stdout(); loop { let _ = out.write_all(&[b'x'; 4096]); }"#;
     let verdict = judge(&project(), uncaptured);
     assert_eq!(verdict["verdict"], "too_much_output");
-    let captured = r#"loop { println!("{}", "all work and no play ".repeat(50)); }"#;
+}
+
+/// libtest keeps what a test prints in memory, so endless printing reaches the memory limit first.
+#[test]
+#[cfg_attr(
+    not(any(target_os = "linux", target_os = "macos")),
+    ignore = "without a memory limit, this would exhaust the machine's memory"
+)]
+fn endless_printing_is_too_much_output_and_its_test_is_identified() {
+    let captured = r#"loop { println!("{}", "all work and no play ".repeat(200)); }"#;
     let verdict = judge(&project(), captured);
-    assert!(
-        ["too_much_output", "out_of_memory", "timed_out"]
-            .contains(&verdict["verdict"].as_str().unwrap()),
-        "{verdict:#}"
-    );
+    assert_eq!(verdict["verdict"], "too_much_output", "{verdict:#}");
     assert_mentions(&verdict, "the_answer_is_known");
 }
 
@@ -150,10 +155,6 @@ fn unbounded_growth_is_out_of_memory_and_its_test_is_identified() {
     assert_eq!(verdict["verdict"], "out_of_memory", "{verdict:#}");
     assert_mentions(&verdict, "the_answer_is_known");
     assert_mentions(&verdict, "64 MiB");
-
-    // libtest keeps what a test prints in memory, so endless printing reaches the same limit.
-    let verdict = judge(&project, r#"loop { println!("{}", "x".repeat(4096)); }"#);
-    assert_eq!(verdict["verdict"], "too_much_output", "{verdict:#}");
 }
 
 #[test]
@@ -194,17 +195,18 @@ fn a_stack_overflow_is_reported_as_such() {
 fn output_before_a_crash_or_timeout_is_shown_once() {
     let project = project_with_timeout(2);
     let raw = "std::io::Write::write_all(&mut std::io::stderr(), b\"so far\\n\").unwrap()";
-    for (body, verdict) in [
-        ("eprintln!(\"so far\"); std::process::abort()", "crashed"),
-        (&format!("{raw}; std::process::abort()"), "crashed"),
+    for (body, headline) in [
+        ("eprintln!(\"so far\"); std::process::abort()", "Crashed"),
+        (&format!("{raw}; std::process::abort()"), "Crashed"),
         (
             &format!("{raw}; loop {{ std::thread::park() }}"),
-            "timed_out",
+            "Timed out",
         ),
     ] {
-        let judged = judge(&project, body);
-        assert_eq!(judged["verdict"], verdict);
-        let printed = stdout(&project.run(&["run", "unruly"]));
+        project.save("unruly", &format!("pub fn answer() -> u32 {{ {body} }}"));
+        let printed = project.fail(1, &["run", "unruly"]);
+        assert_no_leftovers(&project);
+        assert_has(&printed, headline);
         assert_eq!(printed.matches("so far").count(), 1, "{printed}");
     }
 }
