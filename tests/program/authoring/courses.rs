@@ -203,33 +203,41 @@ fn all_manifest_errors_are_reported_at_once() {
 
 #[test]
 fn a_broken_exercise_does_not_affect_the_others() {
-    for file in ["exercise.toml", "tests.rs"] {
-        let project = TestProject::with_two_exercises();
-        project.mark_done("first");
-        project.solve("second");
-        let (path, backup) = (
-            project.course_dir().join(FIRST).join(file),
-            project.path().join("backup"),
-        );
-        fs::rename(&path, &backup).unwrap();
-        assert_output(project.run(&["run", "first"]), 3, &[file]);
-        assert_output(project.run(&["run", "second"]), 0, &[]);
-        assert_output(project.run(&["check"]), 3, &[file]);
-        assert_output(
-            project.run(&["update"]),
-            0,
-            &["first is skipped", "up to date"],
-        );
-        let another = project.path().join("another");
-        assert_output(
-            project.run(&["--track=../track", "init", another.to_str().unwrap()]),
-            0,
-            &["1 exercise"],
-        );
-        fs::rename(&backup, &path).unwrap();
-        assert_output(project.run(&["update"]), 0, &["up to date"]);
-        assert!(project.is_done("first"));
-    }
+    assert_others_work_without("exercise.toml");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_an_exercise_without_tests_does_not_affect_the_others() {
+    assert_others_work_without("tests.rs");
+}
+
+fn assert_others_work_without(file: &str) {
+    let project = TestProject::with_two_exercises();
+    project.mark_done("first");
+    project.solve("second");
+    let (path, backup) = (
+        project.course_dir().join(FIRST).join(file),
+        project.path().join("backup"),
+    );
+    fs::rename(&path, &backup).unwrap();
+    assert_output(project.run(&["run", "first"]), 3, &[file]);
+    assert_output(project.run(&["run", "second"]), 0, &[]);
+    assert_output(project.run(&["check"]), 3, &[file]);
+    assert_output(
+        project.run(&["update"]),
+        0,
+        &["first is skipped", "up to date"],
+    );
+    let another = project.path().join("another");
+    assert_output(
+        project.run(&["--track=../track", "init", another.to_str().unwrap()]),
+        0,
+        &["1 exercise"],
+    );
+    fs::rename(&backup, &path).unwrap();
+    assert_output(project.run(&["update"]), 0, &["up to date"]);
+    assert!(project.is_done("first"));
 }
 
 #[test]

@@ -249,28 +249,30 @@ fn slow_a_linker_that_breaks_after_a_pass_is_an_environment_error() {
     assert_environment_error(&project, &[("PATH", &path)], "simulated linker failure");
 }
 
-#[test]
-fn link_errors_caused_by_the_learner_are_compile_errors() {
+#[track_caller]
+fn assert_compile_error(code: &str, expected: &str) {
     let project = TestProject::new(&[Exercise::answer("question")]);
-    for (body, expected) in [
-        (
-            "unsafe extern \"C\" {\n    fn nowhere_to_be_found() -> u32;\n}\n\npub fn answer() -> u32 {\n    unsafe { nowhere_to_be_found() }\n}",
-            "nowhere_to_be_found",
-        ),
-        (
-            "extern crate no_such_crate;\n\npub fn answer() -> u32 {\n    42\n}",
-            "no_such_crate",
-        ),
-    ] {
-        project.save("question", body);
-        let (code, verdict) = judge(&project, &[]);
-        assert_eq!(
-            (code, verdict["verdict"].as_str()),
-            (1, Some("compile_failed")),
-            "{verdict:#}"
-        );
-        assert!(verdict.to_string().contains(expected), "{verdict:#}");
-    }
+    project.save("question", code);
+    let (code, verdict) = judge(&project, &[]);
+    assert_eq!(
+        (code, verdict["verdict"].as_str()),
+        (1, Some("compile_failed")),
+        "{verdict:#}"
+    );
+    assert!(verdict.to_string().contains(expected), "{verdict:#}");
+}
+
+#[test]
+fn an_unknown_crate_is_a_compile_error() {
+    let code = "extern crate no_such_crate;\n\npub fn answer() -> u32 {\n    42\n}";
+    assert_compile_error(code, "no_such_crate");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_link_error_caused_by_the_learner_is_a_compile_error() {
+    let code = "unsafe extern \"C\" {\n    fn nowhere_to_be_found() -> u32;\n}\n\npub fn answer() -> u32 {\n    unsafe { nowhere_to_be_found() }\n}";
+    assert_compile_error(code, "nowhere_to_be_found");
 }
 
 /// Some systems can only link with the linker named in the learner's cargo configuration.

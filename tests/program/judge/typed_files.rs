@@ -129,11 +129,23 @@ fn a_formatted_stub_is_not_started() {
 #[cfg(unix)]
 #[test]
 fn a_misspelled_project_language_gets_a_note() {
+    assert_language_notes(&[("Pyton", true)]);
+}
+
+#[cfg(unix)]
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_languages_nickname_gets_a_note_but_another_language_does_not() {
+    assert_language_notes(&[("golang", true), ("ruby", false)]);
+}
+
+#[cfg(unix)]
+fn assert_language_notes(cases: &[(&str, bool)]) {
     let project = TestProject::course(&[]);
     project.write_project_course_with(Vec::new());
     assert!(project.init(&[]).status.success());
     let config = project.workspace().join("projects/counter/backlings.toml");
-    for (name, is_typo) in [("Pyton", true), ("golang", true), ("ruby", false)] {
+    for &(name, is_typo) in cases {
         write(
             &config,
             &format!("language = '{name}'\nbuild = ['false']\nstart = ['true']"),
