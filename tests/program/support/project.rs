@@ -48,6 +48,22 @@ impl TestProject {
         project
     }
 
+    /// Creates a workspace for the official course without the exercises' thousands of files, which
+    /// is enough for roadmaps, plans and chapters. `backlings reset` installs a single exercise.
+    ///
+    /// `choices` are passed to `backlings roadmap`. Unlike with `init`, `--language go` keeps the
+    /// coding problems in Rust, so ask for `go,python` instead.
+    pub fn official_without_files(choices: &[&str]) -> Self {
+        let project = Self::course(&[]);
+        fs::create_dir_all(project.workspace().join("exercises")).unwrap();
+        let (mut store, _) = Store::open(&Workspace::at(&project.workspace()).state()).unwrap();
+        store.update(|it| it.course = "official".into()).unwrap();
+        if !choices.is_empty() {
+            project.succeed(&[&["roadmap"], choices].concat());
+        }
+        project
+    }
+
     /// Writes the course, replacing any existing one. Call it again to simulate a new release.
     pub fn write_course(&self, exercises: &[Exercise]) {
         let course = self.course_dir();
@@ -138,12 +154,17 @@ impl TestProject {
     /// Solves an exercise and records a pass, as `backlings run` would, but without compiling it.
     pub fn mark_done(&self, exercise: &str) {
         self.solve(exercise);
+        self.record(exercise, VerdictKind::Passed);
+    }
+
+    /// Records a verdict for the learner's current files, without compiling them.
+    pub fn record(&self, exercise: &str, kind: VerdictKind) {
         let course = Course::from_dir(&self.course_dir()).unwrap();
         let exercise = course.exercise(exercise).unwrap();
         let workspace = Workspace::find(&self.workspace()).unwrap();
         let sources = Sources::read(workspace.root(), exercise).unwrap();
         let mut verdict = Verdict::empty(&exercise.name, sources.hash);
-        verdict.kind = VerdictKind::Passed;
+        verdict.kind = kind;
         let (mut store, _) = Store::open(&workspace.state()).unwrap();
         let recorded = workspace.record(&course, exercise, &mut verdict, &sources, &mut store);
         assert!(recorded, "{:?}", verdict.notes);
