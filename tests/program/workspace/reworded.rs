@@ -5,47 +5,24 @@ use std::fs;
 use super::fixture::update;
 use crate::support::{Exercise, TestProject, stdout, write};
 
-/// A stub in the style of release d81f3c9f.
-const OLD: &str = r#"//! # The ends of a row
-//!
-//! 1. `first` gives what stands in front.
-//! 2. `last` gives what stands behind.
-//!
-//! How it is judged: examples.
+const OLD: &str = r#"//! # The front of a row
 
 /// What stands in front.
 pub fn first<T: Copy>(items: &[T]) -> T {
     todo!("step 1: give the front")
 }
 
-/// What stands behind.
-pub fn last<T: Copy>(items: &[T]) -> T {
-    todo!(
-        "step 2: give the \"back\""
-    )
-}
-
 #[cfg(test)]
 mod tests;
 "#;
 
-const NEW: &str = r#"//! # First and last element
-//!
-//! 1. `first` returns the first element.
-//! 2. `last` returns the last element.
-//!
-//! How it's tested: with examples.
+const NEW: &str = r#"//! # First element
 
 use std::fmt::Debug;
 
 /// Returns the first element.
 pub fn first<T: Copy + Debug>(items: &[T]) -> T {
     todo!("step 1: return the first element")
-}
-
-/// Returns the last element.
-pub fn last<T: Copy + Debug>(items: &[T]) -> T {
-    todo!("step 2: return the last element")
 }
 
 #[cfg(test)]
@@ -68,9 +45,8 @@ hash = "dea5ecacf15882505f17b02f323f79ce"
 "#;
 
 fn ends(stub: &str, test: &str) -> Exercise {
-    let tests = format!(
-        "use super::*;\n#[test]\nfn {test}() {{\n    assert_eq!((first(&[1, 2]), last(&[1, 2])), (1, 2));\n}}\n"
-    );
+    let tests =
+        format!("use super::*;\n#[test]\nfn {test}() {{\n    assert_eq!(first(&[1, 2]), 1);\n}}\n");
     let mut exercise = Exercise::rust("ends", "", "", &tests);
     exercise.files[0].1 = stub.into();
     exercise
@@ -82,72 +58,30 @@ fn statement(stub: &str) -> &str {
 
 /// Creates a workspace that contains the learner's file, and then rewords its course.
 fn reworded(learner: &str) -> TestProject {
-    let project = TestProject::new(&[ends(OLD, "both_ends_are_given")]);
+    let project = TestProject::new(&[ends(OLD, "the_front_is_given")]);
     write(&project.file("ends"), learner);
-    project.write_course(&[ends(NEW, "returns_both_ends")]);
+    project.write_course(&[ends(NEW, "returns_the_first_element")]);
     project
 }
 
-fn updated(learner: &str) -> String {
-    let project = reworded(learner);
-    update(&project);
-    assert!(!project.folder("ends").join("ends.rs.new").exists());
-    fs::read_to_string(project.file("ends")).unwrap()
-}
-
-fn half_solved(stub: &str) -> String {
-    stub.replace("todo!(\"step 1: give the front\")", "items[0]")
-}
-
 #[test]
-fn a_half_solved_exercise_gets_the_new_text_and_keeps_its_code() {
-    let body = r#"/// Returns the first element.
-pub fn first<T: Copy>(items: &[T]) -> T {
-    items[0]
-}
-
-/// Returns the last element.
-pub fn last<T: Copy>(items: &[T]) -> T {
-    todo!(
-        "step 2: return the last element"
-    )
-}
-
-#[cfg(test)]
-mod tests;
-"#;
-    let (learner, expected) = (half_solved(OLD), format!("{}{body}", statement(NEW)));
-    assert_eq!(updated(&learner), expected);
+fn an_untouched_stub_is_replaced_and_keeps_its_encoding() {
     let windows = |text: &str| format!("\u{feff}{}", text.replace('\n', "\r\n"));
-    assert_eq!(updated(&windows(&learner)), windows(&expected));
-    assert_eq!(updated(&learner.replace(statement(OLD), "")), expected);
-    // Simulate an interrupted update that wrote the file but did not save the new base version.
-    assert_eq!(updated(&expected), expected);
-    // If the learner has not changed the code, the new stub can replace the whole file.
-    assert_eq!(updated(&windows(OLD)), windows(NEW));
-}
-
-#[test]
-fn the_learners_notes_are_kept() {
-    let learner = half_solved(OLD)
-        .replace("//! 2.", "//! Can it be empty?\n//! 2.")
-        .replace("/// What stands behind.", "/// My own words.");
-    let merged = updated(&learner);
-    let notes = format!("{}\n//! Can it be empty?\n\n", statement(NEW).trim_end());
-    assert!(merged.starts_with(&notes), "{merged}");
-    assert!(
-        merged.contains("}\n\n/// My own words.\npub fn last"),
-        "{merged}"
+    let project = reworded(&windows(OLD));
+    update(&project);
+    assert_eq!(
+        fs::read_to_string(project.file("ends")).unwrap(),
+        windows(NEW)
     );
-    assert!(!merged.contains("stands"), "{merged}");
+    assert!(!project.folder("ends").join("ends.rs.new").exists());
 }
 
 #[test]
 fn a_solved_exercise_still_passes_and_can_be_restored() {
     // With the new stub's bounds, `at` would not compile.
-    let learner = half_solved(OLD).replace(
-        "todo!(\n        \"step 2: give the \\\"back\\\"\"\n    )\n}",
-        "at(items, items.len() - 1)\n}\n\nfn at<T: Copy>(items: &[T], index: usize) -> T {\n    first(&items[index..])\n}",
+    let learner = OLD.replace(
+        "todo!(\"step 1: give the front\")\n}",
+        "items[0]\n}\n\npub fn at<T: Copy>(items: &[T], index: usize) -> T {\n    first(&items[index..])\n}",
     );
     let project = reworded(&learner);
     let progress = PROGRESS.replace("TRACK", project.course_dir().to_str().unwrap());
@@ -158,6 +92,7 @@ fn a_solved_exercise_still_passes_and_can_be_restored() {
     let output = update(&project);
     assert!(output.contains("the new stub's code differs"), "{output}");
     assert!(project.is_done("ends"));
+    assert!(!project.folder("ends").join("ends.rs.new").exists());
     let read = || fs::read_to_string(project.file("ends")).unwrap();
     assert!(read().starts_with(statement(NEW)), "{}", read());
     let (code, verdict) = project.verdict("ends");

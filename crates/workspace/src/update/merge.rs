@@ -347,3 +347,6 @@ fn todo_messages(text: &str) -> Vec<Range<usize>> {
     }
     messages
 }
+
+#[cfg(test)]
+mod tests;
