@@ -194,3 +194,29 @@ impl Languages {
         self.exercises.extend(later.exercises);
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the list of a learner whose progress has these keys in its `languages` table.
+    fn accepted(keys: &str) -> Vec<&'static str> {
+        let languages: Languages = toml::from_str(keys).unwrap();
+        languages.accepted().iter().map(|it| it.name()).collect()
+    }
+
+    #[test]
+    fn the_list_is_derived_from_the_keys_of_earlier_releases() {
+        for (problems, starter, rust, expected) in [
+            ("python", "go", false, &["go", "python"][..]),
+            ("python", "go", true, &["go", "python", "rust"]),
+            ("go", "go", false, &["go"]),
+            ("rust", "python", false, &["rust"]),
+            ("python", "rust", false, &["python"]),
+        ] {
+            let keys =
+                format!("problems = '{problems}'\nproject = '{starter}'\nrust_exercises = {rust}");
+            assert_eq!(accepted(&keys), expected, "{keys}");
+        }
+    }
+}

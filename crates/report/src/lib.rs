@@ -10,3 +10,5 @@ pub mod list;
 pub mod plan;
 pub mod progress;
 pub mod roadmap;
+#[cfg(test)]
+mod tests;

@@ -130,3 +130,40 @@ fn with_prerequisites<'c>(
     }
     names
 }
+
+#[cfg(test)]
+mod tests {
+    use jiff::Timestamp;
+
+    use super::*;
+    use crate::fixture::course;
+
+    #[test]
+    fn the_released_roadmaps_keep_their_finished_blocks() {
+        let former = course().former_roadmaps().unwrap();
+        for (roadmap, finished) in [("junior", 3), ("mid", 5), ("senior", 1)] {
+            let old = former.blocks.iter().filter(|it| it.roadmap == roadmap);
+            let old = old.map(|it| Vec::from_iter(it.with_rust.iter().chain(&it.exercises)));
+            let old = Vec::from_iter(old);
+            let current = old[finished][0];
+            let mut progress = Progress::default();
+            progress.set_roadmap(roadmap);
+            for name in old[..finished].concat() {
+                progress.pass(name, Timestamp::UNIX_EPOCH, "ab");
+            }
+            progress.set_current(current);
+
+            record(course(), &mut progress, &former, |_| true);
+            let new = crate::blocks(course(), &progress, roadmap);
+            for (old, new) in old.iter().zip(&new).take(finished) {
+                let names = Vec::from_iter(new.exercises.iter().map(|it| &it.name));
+                let is_finished = names.iter().all(|name| progress.is_done(name));
+                assert!(
+                    is_finished && names.len() >= old.len(),
+                    "{roadmap}: {names:?}"
+                );
+            }
+            assert_eq!(new[finished].exercises[0].name, *current);
+        }
+    }
+}

@@ -4,6 +4,8 @@
 pub mod agenda;
 mod choices;
 mod completion;
+#[cfg(test)]
+mod fixture;
 mod inclusion;
 pub mod interview;
 pub mod kept_places;

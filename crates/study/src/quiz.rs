@@ -115,3 +115,39 @@ pub fn session<'d, 'c>(
     let cards = due.iter().chain(new).copied();
     cards.take(count.unwrap_or(DEFAULT_CARDS)).collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use backlings_course::Language::{Go, Python};
+
+    use super::*;
+    use crate::fixture::{course, learner};
+
+    #[test]
+    fn only_go_learners_are_offered_the_cards_about_go() {
+        let cards = course().flashcards().unwrap().into_iter();
+        let cards = cards.filter(|it| it.topic.id == "programming_concepts");
+        let deck = Vec::from_iter(cards.map(|content| Card {
+            content,
+            schedule: None,
+        }));
+        let is_about_go = |card: &Card<'_>| {
+            (card.content.section).is_some_and(|it| it.id == "concurrency_go_context")
+        };
+        for (languages, is_offered) in [(&[Python][..], false), (&[Go, Python], true)] {
+            let new = new_cards(
+                course(),
+                &deck,
+                &learner(languages),
+                &Activity::default(),
+                true,
+            );
+            let session = session(&[], &new, Some(200));
+            assert_eq!(
+                session.into_iter().any(is_about_go),
+                is_offered,
+                "{languages:?}"
+            );
+        }
+    }
+}

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::json;
 
-use crate::support::{Exercise, TestProject, assert_has, stderr, stdout, write};
+use crate::support::{Exercise, TestProject, assert_has, one_line, stderr, stdout, write};
 
 const GUIDE: &str = r#"
 [[checklist]]
@@ -84,10 +84,7 @@ fn project() -> TestProject {
 
 /// Runs backlings, checks its exit code and returns its output with the line wrapping removed.
 fn run(project: &TestProject, args: &[&str], code: i32) -> String {
-    let output = project.run(args);
-    let text = stdout(&output) + &stderr(&output);
-    assert_eq!(output.status.code(), Some(code), "{args:?}: {text}");
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
+    one_line(&project.fail(code, args))
 }
 
 /// Starts the first interview about a design and returns the path of its capacity sheet.
@@ -98,45 +95,12 @@ fn start(project: &TestProject, design: &str) -> PathBuf {
 }
 
 #[test]
-fn the_capacity_check_names_each_kind_of_mistake() {
+fn a_sheet_must_be_small_and_in_utf8() {
     let project = project();
     let sheet = start(&project, "notes");
-    #[rustfmt::skip]
-    let mistakes = [
-        ("2k", "2401", "Wrong estimate: `save_qps` = 2.4k is too high"),
-        ("3 TB", "3 GB", "`save_storage` = 3 GB is too low"),
-        ("2 MB/s", "2 Mb/s", "`save_bandwidth` = 250 KB/s is too low"),
-        ("2k", "", "Missing: `save_qps` has no estimate"),
-        ("replicas=16", "replicas=15", "Bottleneck: `api` gets 1.47k requests/s per machine"),
-        ("api -> hot -> db", "api -> db", "Bottleneck: `db` gets 6k requests/s"),
-        ("balancer replicas=2", "balancer", "Single point of failure: `lb`"),
-        ("balancer replicas=2", "balancer", "`load` is 99.8998% available"),
-        ("shards=2 replicas=2", "replicas=4", "`db` must hold 3 TB, but its shards hold 2 TB"),
-        ("shards=3", "shards=2", "`hot` must hold 173 GB"),
-        ("api -> db", "api -> api -> db", "`save` has a p99 of 51 ms"),
-        ("replicas=16", "replicas=29", "Over budget: you use 41 machines"),
-        ("api -> db", "api -> hot", "`save` must be durable"),
-        ("hot -> db", "hot", "`load` must end at `db`"),
-        ("save = lb -> api", "save = api", "must start at a balancer"),
-        ("save = lb -> api", "save = lb", "must pass through a service"),
-        ("api -> db", "db -> api", "`save` goes from `lb` to `db`"),
-        ("hot -> db", "hot -> hot -> db", "`load` passes through `hot` twice"),
-        ("[flows]", "[flows]\nstats = lb -> db", "`stats` goes from `lb` to `db`"),
-        ("[flows]", "spare = queue replicas=13\n[flows]", "you use 41 machines"),
-        ("load =", "loads =", "`load` has no path. Is `loads` a typo?"),
-        ("cache shards=3 replicas=2", "cdn", "`load` can't use a cdn there"),
-        ("3 TB", "3000", "line 3: expected a size with a unit"),
-        ("2k", "2,0k", "line 2: expected a number"),
-        ("2k", "NaN", "line 2: expected a number"),
-        ("= database", "= mainframe", "line 9: expected a type"),
-        ("hit=80%", "hit=99%", "line 8: `hit` must be a ratio from 0% to 95%"),
-        ("replicas=16", "shards=16", "line 7: a service has no option `shards`"),
-        ("api -> db", "apis -> db", "line 11: unknown component `apis`; did you mean `api`?"),
-        ("[flows]", "db = blob\n[flows]", "line 10: `db` is defined twice"),
-        ("[flows]", "[flow]", "line 10: expected [estimates], [components] or [flows]"),
-    ];
-    for (from, to, expected) in mistakes {
-        write(&sheet, &GOOD.replacen(from, to, 1));
+    let utf16: Vec<u8> = GOOD.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for (bytes, expected) in [(utf16, "save it as UTF-8"), (vec![b'#'; 64_001], "64 KB")] {
+        fs::write(&sheet, bytes).unwrap();
         assert_has(&run(&project, &["mock", "check"], 1), expected);
     }
 }
@@ -162,44 +126,6 @@ fn ignored_text_and_invisible_characters_in_a_sheet_are_named() {
     ] {
         write(&sheet, &GOOD.replacen(from, to, 1));
         assert_has(&run(&project, &["mock", "check"], code), expected);
-    }
-}
-
-#[test]
-fn a_sheet_can_be_written_and_saved_in_many_ways() {
-    let project = project();
-    let sheet = start(&project, "notes");
-    let asynchronous = GOOD
-        .replace("[flows]", "jobs = queue replicas=2\n[flows]")
-        .replace("api -> db", "api > jobs > hot > db");
-    let extras = GOOD
-        .replace(
-            "[components]",
-            "load_qps = 20k\n[components]\nspare = cache",
-        )
-        .replace(
-            "[flows]",
-            "events = queue replicas=2\n[flows]\nclicks = api -> events",
-        );
-    for text in [
-        format!("\u{feff}{}", GOOD.replace('\n', " # a comment\r\n")),
-        GOOD.to_uppercase(),
-        GOOD.replace("2k", "~2,400/s").replace("2 MB/s", "16Mbps"),
-        GOOD.replace("3 TB", "3e3gb").replace("80%", "0.8"),
-        GOOD.replace("2k", "2k requests/s"),
-        GOOD.replace("2k", "20*100")
-            .replace("= database", "= Postgres")
-            .replace("= lb", "= client -> lb"),
-        asynchronous,
-        extras,
-    ] {
-        write(&sheet, &text);
-        assert_has(&run(&project, &["mock", "check"], 0), "check: passed");
-    }
-    let utf16: Vec<u8> = GOOD.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    for (bytes, expected) in [(utf16, "save it as UTF-8"), (vec![b'#'; 64_001], "64 KB")] {
-        fs::write(&sheet, bytes).unwrap();
-        assert_has(&run(&project, &["mock", "check"], 1), expected);
     }
 }
 
@@ -359,8 +285,8 @@ fn dev_check_rejects_a_failing_model_answer_and_an_outdated_diagram() {
     assert!(!text.contains("not listed"), "{text}");
 }
 
-/// Creates a workspace with the official design problems, and returns it with their names.
-fn official_designs() -> (TestProject, Vec<String>) {
+/// Creates a workspace with the official design problems.
+fn official_designs() -> TestProject {
     // A small course with the official designs loads much faster than the official course.
     let project = project();
     let (root, course) = (Path::new(env!("CARGO_MANIFEST_DIR")), project.course_dir());
@@ -368,73 +294,14 @@ fn official_designs() -> (TestProject, Vec<String>) {
     let mut guide: toml::Table = official("course/guide.toml").parse().unwrap();
     guide.retain(|key, _| key == "design" || key == "step");
     write(&course.join("guide.toml"), &guide.to_string());
-    let mut names = Vec::new();
     for design in guide["design"].as_array().unwrap() {
         let name = design["name"].as_str().unwrap();
         for file in ["interview.toml", "answer.md", "capacity.ini"] {
             let path = format!("solutions/designs/{name}/{file}");
             write(&course.join(&path), &official(&path));
         }
-        names.push(name.to_string());
     }
-    (project, names)
-}
-
-/// The sheets are model-labelled. Except for those of `payments`, `notifications`, `autocomplete`
-/// and `ticket_sales`, they were written without sight of the checker.
-#[test]
-fn sound_sheets_pass_and_unsound_sheets_fail() {
-    let (project, names) = official_designs();
-    let sheets =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/program/interviews/capacity_sheets");
-    for name in &names {
-        for file in ["sound-1", "sound-2", "unsound-1", "unsound-2", "unsound-3"] {
-            let text = fs::read_to_string(sheets.join(format!("{name}/{file}.ini"))).unwrap();
-            let check = |text: &str, code| {
-                let sheet = format!("interviews/{name}-practice.ini");
-                write(&project.workspace().join(sheet), text);
-                run(&project, &["mock", "practice", name], code)
-            };
-            // These two overload a store with a flow of their own, without stating its rate.
-            let rate = match (name.as_str(), file) {
-                ("uber", "unsound-3") => "location_history_qps = 2.5M",
-                ("url_shortener", "unsound-3") => "analytics_qps = 35k",
-                _ => {
-                    let report = check(&text, i32::from(file.starts_with("unsound")));
-                    assert!(!report.contains("Syntax error"), "{report}");
-                    continue;
-                }
-            };
-            assert_has(&check(&text, 0), "isn't checked");
-            assert_has(
-                &check(&format!("{text}\n[estimates]\n{rate}"), 1),
-                "Bottleneck",
-            );
-        }
-    }
-}
-
-#[test]
-fn each_official_model_answer_passes_and_a_careless_answer_fails() {
-    let (project, names) = official_designs();
-    for name in &names {
-        let sheet = start(&project, name);
-        let model = format!("solutions/designs/{name}/capacity.ini");
-        let model = fs::read_to_string(project.course_dir().join(model)).unwrap();
-        write(&sheet, &model);
-        run(&project, &["mock", "check"], 0);
-
-        let (_, flows) = model.split_once("[flows]").unwrap();
-        let flows = flows.lines().filter_map(|line| line.split_once('='));
-        let mut careless =
-            "[components]\nlb = balancer\napi = service\ndb = database\n[flows]\n".to_string();
-        careless.extend(flows.map(|(flow, _)| format!("{flow} = lb -> api -> db\n")));
-        write(&sheet, &careless);
-        let ended = run(&project, &["mock", "end"], 0);
-        for expected in ["Bottleneck", "Single point of failure", "Missed target"] {
-            assert_has(&ended, expected);
-        }
-    }
+    project
 }
 
 #[cfg(unix)]
@@ -469,7 +336,7 @@ fn a_terminal_leads_from_the_steps_to_the_self_score() {
 
 #[test]
 fn a_script_gets_every_file_at_the_start() {
-    let (project, _) = official_designs();
+    let project = official_designs();
     let first_screen = run(&project, &["mock", "design", "ticket_sales"], 0);
     assert_has(&first_screen, "`backlings mock practice`");
     let dir = project.workspace().join("interviews/ticket_sales-1");
@@ -479,7 +346,7 @@ fn a_script_gets_every_file_at_the_start() {
 #[cfg(unix)]
 #[test]
 fn each_step_is_revealed_when_it_begins() {
-    let (project, _) = official_designs();
+    let project = official_designs();
     let args = ["mock", "design", "ticket_sales"];
     let terminal = crate::support::pty::Terminal::spawn(&project.workspace(), &args);
     terminal.wait_for_text("Step 1 of 5");
@@ -510,11 +377,30 @@ fn an_interviews_sheet_counts_as_practice() {
 fn the_interviewers_answers_stay_on_the_screen_until_they_are_read() {
     use crate::support::pty::{Terminal, eventually};
 
-    let (project, _) = official_designs();
+    let project = official_designs();
     let terminal = Terminal::spawn(&project.workspace(), &["mock", "design", "ticket_sales"]);
     terminal.wait_for_text("Step 1 of 5");
     eventually("the prompt to open", || terminal.is_raw());
     terminal.send("\r");
     let screen = terminal.wait_for_text("Press Enter to continue");
     assert_has(&screen, "Did you ask clarifying questions");
+}
+
+#[test]
+fn the_interviewer_answers_the_clarifying_questions() {
+    let project = official_designs();
+    assert_eq!(project.run(&["mock", "ask"]).status.code(), Some(2));
+    assert!(
+        project
+            .unwrapped(&["mock", "design", "url_shortener"])
+            .contains("mock ask")
+    );
+    let answers = project.unwrapped(&["mock", "ask"]);
+    for text in [
+        "Interviewer: Yes, codes must be hard to guess.",
+        "500 bytes",
+        "99.99%",
+    ] {
+        assert!(answers.contains(text), "{answers}");
+    }
 }

@@ -1,4 +1,4 @@
-//! Tests the official course's plans, placement results and design interviews.
+//! Tests the official course's plans and placement results.
 
 use serde_json::Value;
 
@@ -9,7 +9,7 @@ use crate::support::pty::Terminal;
 
 #[test]
 fn a_five_week_plan_has_the_classics_and_its_mocks_follow_the_company() {
-    let project = TestProject::official(&[]);
+    let project = TestProject::official_without_files(&[]);
     create_plan(&project, &["--company", "amazon"]);
     let tasks = tasks(&project);
     let has = |name: &str| tasks.iter().any(|task| task["name"] == name);
@@ -31,40 +31,19 @@ fn a_five_week_plan_has_the_classics_and_its_mocks_follow_the_company() {
         project.unwrapped(&[&["mock", "coding"], options].concat());
         project.unwrapped(&["mock", "end"]);
     }
+    project.unwrapped(&["mock", "coding", "--practical"]);
     let (_, list) = project.json(&["mock"]);
     assert_eq!(list["mocks"][0]["company"], "amazon");
     assert_eq!(list["mocks"][1]["company"], Value::Null);
-
     // A practical interview doesn't use up the problems that the plan has for later.
-    project.unwrapped(&["mock", "coding", "--practical"]);
-    let (_, list) = project.json(&["mock"]);
     let drawn = list["mocks"][2]["problems"][0]["name"].as_str().unwrap();
     assert!(drawn.starts_with("practical_") && !has(drawn), "{drawn}");
-}
-
-#[test]
-fn the_interviewer_answers_the_clarifying_questions() {
-    let project = TestProject::official(&[]);
-    assert_eq!(project.run(&["mock", "ask"]).status.code(), Some(2));
-    assert!(
-        project
-            .unwrapped(&["mock", "design", "url_shortener"])
-            .contains("mock ask")
-    );
-    let answers = project.unwrapped(&["mock", "ask"]);
-    for text in [
-        "Interviewer: Yes, codes must be hard to guess.",
-        "500 bytes",
-        "99.99%",
-    ] {
-        assert!(answers.contains(text), "{answers}");
-    }
 }
 
 #[cfg(unix)]
 #[test]
 fn placement_asks_once_and_progress_repeats_its_count() {
-    let project = TestProject::official(&["--roadmap", "senior"]);
+    let project = TestProject::official_without_files(&["senior"]);
     let path = project.workspace().join(".backlings/progress.toml");
     let answers =
         ["hashing", "dynamic_programming", "sql"].map(|id| format!("{id} = [true, true, true]\n"));

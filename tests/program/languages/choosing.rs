@@ -5,18 +5,11 @@ use std::path::PathBuf;
 
 use serde_json::Value;
 
-use super::fixture::{INFO, PROJECT_CHAPTER, course};
+use super::fixture::{INFO, PROJECT_CHAPTER, course, workspace_with};
 use crate::support::plans::{create_plan, tasks};
 #[cfg(unix)]
 use crate::support::pty::Terminal;
 use crate::support::{TestProject, stderr, write};
-
-fn workspace(args: &[&str]) -> TestProject {
-    let project = course();
-    let output = project.init(args);
-    assert!(output.status.success(), "{}", stderr(&output));
-    project
-}
 
 fn is_in_python(project: &TestProject) -> bool {
     project.unwrapped(&["show", "both"]).contains("both.py")
@@ -49,7 +42,7 @@ fn init_applies_the_language_to_the_problems_and_the_starter() {
             "go",
         ),
     ] {
-        let project = workspace(args);
+        let project = workspace_with(args);
         let has_stub = project.folder("both").join("python/both.py").exists();
         assert_eq!((has_stub, is_in_python(&project)), (in_python, in_python));
         assert!(has_starter(&project, starter), "{args:?}");
@@ -60,7 +53,7 @@ fn init_applies_the_language_to_the_problems_and_the_starter() {
 
 #[test]
 fn a_stage_has_its_projects_language_in_json() {
-    let project = workspace(&["--language", "go", "--problem-language", "python"]);
+    let project = workspace_with(&["--language", "go", "--problem-language", "python"]);
     let (_, list) = project.json(&["list"]);
     let languages = [0, 1, 2].map(|index| &list["exercises"][index]["language"]);
     assert_eq!(languages, ["python", "rust", "go"]);
@@ -100,7 +93,7 @@ fn an_unknown_language_changes_nothing() {
         assert!(stderr(&output).contains("python"), "{}", stderr(&output));
         assert!(!project.workspace().exists());
     }
-    let project = workspace(&[]);
+    let project = workspace_with(&[]);
     for args in [
         &["plan", "--language", "python", "--until", "2001-01-01"][..],
         &["reset", "both", "--language", "go"],
@@ -113,7 +106,7 @@ fn an_unknown_language_changes_nothing() {
 
 #[test]
 fn switching_keeps_the_work_in_both_languages_and_an_edited_project() {
-    let project = workspace(&[]);
+    let project = workspace_with(&[]);
     let python = project.folder("both").join("python/both.py");
     write(&project.file("both"), "// mine");
     let edited = "language = \"rust\"\nstart = [\"mine\"]\n";
@@ -134,7 +127,7 @@ fn switching_keeps_the_work_in_both_languages_and_an_edited_project() {
 
 #[test]
 fn switching_replans_and_plans_and_roadmaps_count_their_rust() {
-    let project = workspace(&[]);
+    let project = workspace_with(&[]);
     let plan = create_plan(&project, &[]);
     assert!(
         plan.contains("Rust is needed for 2 of the 2 exercises"),
@@ -176,7 +169,7 @@ fn rust_among_the_files_of_an_exercise_counts_as_writing_rust() {
 
 #[test]
 fn check_requires_the_toolchain_of_the_learners_language_and_of_a_named_exercise() {
-    let project = workspace(&[]);
+    let project = workspace_with(&[]);
     project.unwrapped(&["reset", "both", "--language", "python"]);
     let check = |filters: &[&str]| {
         let mut command = project.command(&[&["check", "--format=json"], filters].concat());
@@ -208,7 +201,7 @@ fn a_project_can_have_a_starter_in_any_language() {
 
 #[test]
 fn a_python_mock_draws_no_rust_and_blocks_switching() {
-    let project = workspace(&["--language", "python"]);
+    let project = workspace_with(&["--language", "python"]);
     let started = project.unwrapped(&["mock", "coding"]);
     assert!(
         started.contains("both.py") && !started.contains(".rs"),
@@ -221,7 +214,10 @@ fn a_python_mock_draws_no_rust_and_blocks_switching() {
 
 #[test]
 fn the_language_in_a_conflict_copy_is_merged() {
-    let (ours, theirs) = (workspace(&[]), workspace(&["--language", "python"]));
+    let (ours, theirs) = (
+        workspace_with(&[]),
+        workspace_with(&["--language", "python"]),
+    );
     let copy = theirs.workspace().join(".backlings/progress.toml");
     let state = ours.workspace().join(".backlings");
     fs::copy(copy, state.join("progress (conflicted copy).toml")).unwrap();
@@ -235,7 +231,7 @@ fn a_chapter_shows_one_half_of_a_pair_of_examples() {
         ("rust", "let paired", "paired = True"),
         ("python", "paired = True", "let paired"),
     ] {
-        let chapter = workspace(&["--language", language]).unwrapped(&["read", "sums"]);
+        let chapter = workspace_with(&["--language", language]).unwrapped(&["read", "sums"]);
         for text in [shown, "Between.", "let alone", "alone = None"] {
             assert!(chapter.contains(text), "{chapter}");
         }
@@ -245,7 +241,7 @@ fn a_chapter_shows_one_half_of_a_pair_of_examples() {
 
 #[test]
 fn a_python_learner_gets_the_rust_examples_for_a_rust_exercise() {
-    let project = workspace(&["--language", "python"]);
+    let project = workspace_with(&["--language", "python"]);
     let shown = |what: &str| {
         let chapter = project.unwrapped(&["read", what]);
         ["let paired", "paired = True"].map(|text| chapter.contains(text))
@@ -260,26 +256,32 @@ fn a_python_learner_gets_the_rust_examples_for_a_rust_exercise() {
 
 #[test]
 fn the_official_python_plan_has_no_rust_and_tracks_chapters_and_sheets() {
-    let project = TestProject::official(&["--language", "python", "--warm-up"]);
+    let project = TestProject::official_without_files(&["--language", "python", "--warm-up"]);
     project.unwrapped(&["skip", "--undo", "warm-up"]);
     create_plan(&project, &["--company", "amazon"]);
     assert_eq!(project.json(&["plan"]).1["plan"]["in_rust"], 0);
-    let first = |kind: &str| {
-        let mut tasks = tasks(&project).into_iter();
-        tasks.find(|task| task["kind"] == kind).unwrap()
+    let chapter_and_sheet = || {
+        let tasks = tasks(&project);
+        let first = |kind| {
+            tasks
+                .iter()
+                .find(|task| task["kind"] == kind)
+                .unwrap()
+                .clone()
+        };
+        ["reading", "capacity_sheet"].map(first)
     };
-    let (chapter, sheet) = (first("reading"), first("capacity_sheet"));
+    let are_done = || chapter_and_sheet().map(|task| task["done"].as_bool().unwrap());
+    let [chapter, sheet] = chapter_and_sheet();
     project.unwrapped(&["read", chapter["name"].as_str().unwrap()]);
-    assert_eq!(first("reading")["done"], true);
-
     let practice = ["mock", "practice", sheet["name"].as_str().unwrap()];
     let created = project.unwrapped(&practice);
     project.run(&practice);
-    assert_eq!(first("capacity_sheet")["done"], false);
+    assert_eq!(are_done(), [true, false]);
     let path = project.workspace().join(created.split(' ').nth(1).unwrap());
     write(&path, "[estimates]\nshorten_qps = 347\n");
     project.run(&practice);
-    assert_eq!(first("capacity_sheet")["done"], true);
+    assert_eq!(are_done(), [true, true]);
 
     // Earlier releases would take an unknown kind of task for corruption.
     let stored = fs::read_to_string(project.workspace().join(".backlings/progress.toml")).unwrap();
@@ -341,7 +343,7 @@ fn a_go_programmer_reaches_the_first_stage_without_the_warm_up() {
 
 #[test]
 fn a_projects_chapter_follows_the_projects_language() {
-    let project = workspace(&["--language", "go", "--problem-language", "python"]);
+    let project = workspace_with(&["--language", "go", "--problem-language", "python"]);
     let shown = |args: &[&str]| {
         let chapter = project.unwrapped(args);
         ["cargo", "pip", "modules", "Then start"].map(|text| chapter.contains(text))
@@ -354,7 +356,7 @@ fn a_projects_chapter_follows_the_projects_language() {
 
 #[test]
 fn solution_names_the_references_framework_unless_the_project_uses_it() {
-    let project = workspace(&[]);
+    let project = workspace_with(&[]);
     let notes = || stderr(&project.run(&["solution", "stage", "--spoil"]));
     write(&config(&project).with_file_name("README.md"), "Try axum.");
     assert!(notes().contains("The reference uses Axum"), "{}", notes());

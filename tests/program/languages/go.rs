@@ -1,16 +1,13 @@
 //! Tests the Go versions of exercises, in a course where `count` also has a Rust version and
 //! `go_only` doesn't. The tests in this file don't need Go.
 
-mod audience;
 #[cfg(unix)]
 mod runner;
 
 use std::fs;
 use std::path::PathBuf;
 
-use backlings_base::text::one_line;
-
-use crate::support::{Exercise, TestProject, stderr, write};
+use crate::support::{Exercise, TestProject, one_line, stderr, write};
 
 const DIR: &str = "exercises/01_basics/count/go";
 const STEP: &str = "panic(\"step 1: count\")";

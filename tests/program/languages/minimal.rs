@@ -3,23 +3,19 @@
 use std::fs;
 use std::path::Path;
 
+use backlings::course::Course;
+
 use super::fixture::{course, workspace_with};
-use crate::support::{TestProject, write};
+use crate::support::{TestProject, for_each_file, write};
 
 fn minimal(language: &str) -> TestProject {
     workspace_with(&["--minimal", "--language", language])
 }
 
 fn files(dir: &Path) -> Vec<String> {
-    let paths = fs::read_dir(dir).unwrap().map(|it| it.unwrap().path());
-    let below = |path: std::path::PathBuf| {
-        if path.is_dir() {
-            files(&path)
-        } else {
-            vec![path.display().to_string()]
-        }
-    };
-    paths.flat_map(below).collect()
+    let mut files = Vec::new();
+    for_each_file(dir, &mut |path| files.push(path.display().to_string()));
+    files
 }
 
 fn rust_files(project: &TestProject) -> Vec<String> {
@@ -50,6 +46,10 @@ fn the_official_course_has_no_rust_for_go_and_python_and_every_link_leads_to_a_f
     );
     assert_eq!(rust_files(&project), [""; 0]);
     assert!(files(&project.workspace()).len() <= 3000);
+    // This record keeps an older release from downgrading the workspace.
+    let fingerprint = Course::official().unwrap().bundle().fingerprint().unwrap();
+    let record = format!("{} {fingerprint}\n", env!("CARGO_PKG_VERSION"));
+    assert_eq!(read(&project, ".backlings/laid/courses"), record);
     let index = read(&project, "ROADMAP.md");
     assert!(index.contains("/two_sum/python/two_sum.py)"), "{index}");
     for link in index.split("](").skip(1) {

@@ -2,14 +2,10 @@
 
 use crate::support::{TestProject, stderr, stdout, write};
 
-fn python_workspace() -> TestProject {
-    TestProject::official(&["--language", "python"])
-}
-
 #[cfg(unix)]
 #[test]
 fn an_exercise_waits_for_a_missing_program() {
-    use crate::support::Exercise;
+    use crate::support::{Exercise, one_line};
 
     let first = Exercise::answer("first").with_toml("programs = [\"jq\"]");
     let project = TestProject::new(&[first, Exercise::answer("second")]);
@@ -17,8 +13,7 @@ fn an_exercise_waits_for_a_missing_program() {
         let mut command = project.command(args);
         let output = command.env("PATH", project.path()).output().unwrap();
         let text = stdout(&output) + &stderr(&output);
-        let words = Vec::from_iter(text.split_whitespace());
-        (output.status.code(), words.join(" "))
+        (output.status.code(), one_line(&text))
     };
     for args in [&["run", "first"][..], &["doctor"], &["roadmap"]] {
         let (_, text) = run(args);
@@ -31,7 +26,8 @@ fn an_exercise_waits_for_a_missing_program() {
 
 #[test]
 fn serving_a_python_problem_is_a_usage_error() {
-    let output = python_workspace().run(&["serve", "two_sum"]);
+    let project = TestProject::official_without_files(&["--language", "python"]);
+    let output = project.run(&["serve", "two_sum"]);
     assert_eq!(output.status.code(), Some(2), "{}", stderr(&output));
     assert!(stderr(&output).contains("a server"), "{}", stderr(&output));
 }
@@ -59,7 +55,7 @@ fn deep_python_stub_from_before_the_prelude_is_graded_as_not_begun() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_python_check_skips_what_needs_rust_if_that_is_missing() {
-    let project = python_workspace();
+    let project = TestProject::official(&["--language", "python"]);
     let mut python = std::process::Command::new("python3");
     let python = python.args(["-c", "import sys; print(sys.executable)"]);
     let (python, bin) = (

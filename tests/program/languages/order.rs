@@ -130,7 +130,7 @@ fn declining_a_second_language_says_what_is_left_out_and_how_to_get_it() {
     let project = workspace(&["--language=go", "--problem-language=none"]);
     assert_eq!(versions(&project), "- - - any go any");
     assert_eq!(project.json(&["progress"]).1["current"], "config");
-    let text = backlings_base::text::one_line(&project.unwrapped(&["roadmap"]));
+    let text = project.unwrapped(&["roadmap"]);
     assert!(
         text.contains("leaves out 3 exercises in Rust or Python"),
         "{text}"
@@ -139,29 +139,10 @@ fn declining_a_second_language_says_what_is_left_out_and_how_to_get_it() {
         text.contains("roadmap --language go,python` adds 2"),
         "{text}"
     );
-    let mock = crate::support::stderr(&project.run(&["mock", "coding"]));
+    let mock = stderr(&project.run(&["mock", "coding"]));
     assert!(mock.contains("no coding problems in Go"), "{mock}");
     project.unwrapped(&["roadmap", "--language", "go,python"]);
     assert_eq!(versions(&project), "python - python any go any");
-}
-
-#[test]
-fn the_list_is_derived_from_the_keys_of_earlier_releases() {
-    let project = workspace(&[]);
-    let path = project.workspace().join(".backlings/progress.toml");
-    let progress = fs::read_to_string(&path).unwrap();
-    for (problems, starter, rust, expected) in [
-        ("python", "go", false, json!(["go", "python"])),
-        ("python", "go", true, json!(["go", "python", "rust"])),
-        ("go", "go", false, json!(["go"])),
-        ("rust", "python", false, json!(["rust"])),
-        ("python", "rust", false, json!(["python"])),
-    ] {
-        let keys =
-            format!("problems = '{problems}'\nproject = '{starter}'\nrust_exercises = {rust}");
-        write(&path, &format!("{progress}\n[languages]\n{keys}\n"));
-        assert_eq!(project.json(&["roadmap"]).1["languages"], expected);
-    }
 }
 
 #[test]

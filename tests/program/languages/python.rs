@@ -91,15 +91,6 @@ fn judge(project: &TestProject, body: &str) -> Value {
     project.verdict("double").1
 }
 
-/// Runs a command that must succeed, and returns its output.
-#[track_caller]
-fn succeed(project: &TestProject, args: &[&str]) -> String {
-    let output = project.run(args);
-    let printed = stdout(&output) + &stderr(&output);
-    assert!(output.status.success(), "{args:?}: {printed}");
-    printed
-}
-
 /// Returns a command that runs in the course's directory.
 fn in_course(project: &TestProject, args: &[&str]) -> std::process::Command {
     let mut command = project.command(args);
@@ -114,18 +105,18 @@ fn python_files_are_added_on_request_and_updated_in_either_language() {
     assert!(!project.workspace().join(DIR).exists());
     assert!(!project.workspace().join(".backlings/kit/python").exists());
 
-    succeed(&project, &["reset", "double", "--language", "python"]);
+    project.succeed(&["reset", "double", "--language", "python"]);
     write(
         &own_file(&project),
         &(STATEMENT.to_string() + &answer("return 1")),
     );
-    succeed(&project, &["reset", "double", "--language", "rust"]);
+    project.succeed(&["reset", "double", "--language", "rust"]);
     let reworded = STATEMENT.replace("twice", "two times");
     write(
         &project.course_dir().join(DIR).join("double.py"),
         &(reworded.clone() + &answer(STEP)),
     );
-    succeed(&project, &["update"]);
+    project.succeed(&["update"]);
     assert_eq!(
         fs::read_to_string(own_file(&project)).unwrap(),
         reworded + &answer("return 1")
@@ -139,7 +130,7 @@ fn a_started_answer_keeps_a_statement_whose_details_move_to_docstrings() {
     write(&own_file(&project), &own);
     let stub = STATEMENT.replace("twice", "as documented") + &answer(r#""""Returns 2n.""""#);
     write(&project.course_dir().join(DIR).join("double.py"), &stub);
-    succeed(&project, &["update"]);
+    project.succeed(&["update"]);
     assert_eq!(fs::read_to_string(own_file(&project)).unwrap(), own);
 }
 
@@ -165,7 +156,7 @@ fn a_rename_moves_both_versions_and_keeps_the_cargo_package_valid() {
     edit("exercises/01_basics/twice/exercise.toml", |text| {
         text + "aliases = ['double']\n"
     });
-    succeed(&project, &["update"]);
+    project.succeed(&["update"]);
     let read = |path: &str| fs::read_to_string(project.workspace().join(path)).unwrap();
     assert_eq!(
         read("exercises/01_basics/twice/python/twice.py"),
@@ -182,10 +173,10 @@ fn each_language_has_its_own_seen_hints() {
         ("rust", "Rust one"),
         ("python", "Python two"),
     ] {
-        succeed(&project, &["reset", "double", "--language", language]);
-        assert_has_all(&succeed(&project, &["hint", "double"]), &[hint]);
+        project.succeed(&["reset", "double", "--language", language]);
+        assert_has_all(&project.succeed(&["hint", "double"]), &[hint]);
     }
-    let shown = succeed(&project, &["show", "double"]);
+    let shown = project.succeed(&["show", "double"]);
     assert_has_all(&shown, &["python/double.py", "2 of 2 shown", "small\n"]);
 }
 
@@ -302,7 +293,7 @@ fn deep_python_passes_only_if_the_courses_tests_report_it() {
     }
     write(&own_file(&project), &answer("return 100"));
     assert_has_all(
-        &succeed(&project, &["run", "double", "--test", "large"]),
+        &project.succeed(&["run", "double", "--test", "large"]),
         &["1 selected test"],
     );
     assert!(!project.is_done("double"));
@@ -352,15 +343,15 @@ fn deep_python_ignores_the_learners_environment_and_never_asks_for_rust() {
 fn deep_python_pass_survives_a_switch_a_reset_and_a_review() {
     let project = workspace();
     assert_eq!(judge(&project, "return n + n")["verdict"], "passed");
-    succeed(&project, &["reset", "double", "--language", "rust"]);
-    succeed(&project, &["check", "double"]);
+    project.succeed(&["reset", "double", "--language", "rust"]);
+    project.succeed(&["check", "double"]);
     assert!(project.is_done("double"));
 
-    succeed(&project, &["reset", "double", "--language", "python"]);
+    project.succeed(&["reset", "double", "--language", "python"]);
     for command in ["reset", "review"] {
-        succeed(&project, &[command, "double"]);
+        project.succeed(&[command, "double"]);
         assert_has_all(&fs::read_to_string(own_file(&project)).unwrap(), &[STEP]);
-        succeed(&project, &["restore", "double"]);
+        project.succeed(&["restore", "double"]);
         assert_eq!(
             fs::read_to_string(own_file(&project)).unwrap(),
             answer("return n + n")
@@ -368,7 +359,7 @@ fn deep_python_pass_survives_a_switch_a_reset_and_a_review() {
         assert!(project.is_done("double"));
     }
     let exported = project.path().join("exported");
-    succeed(&project, &["export", "double", exported.to_str().unwrap()]);
+    project.succeed(&["export", "double", exported.to_str().unwrap()]);
     let mut unittest = std::process::Command::new("python3");
     let output = unittest
         .args(["-m", "unittest"])

@@ -158,7 +158,7 @@ fn a_chapter_about_rust_itself_is_left_out() {
 
 #[test]
 fn one_flag_brings_the_exercises_back_and_mentions_the_warm_up() {
-    let project = TestProject::official(&["--language", "python", "--roadmap", "junior"]);
+    let project = TestProject::official_without_files(&["junior", "--language", "python"]);
     let total = || project.json(&["roadmap"]).1["total"].as_u64().unwrap();
     let without = total();
     assert!(!project.unwrapped(&["roadmap"]).contains("--warm-up"));
@@ -382,7 +382,8 @@ fn doctor_requires_rust_only_of_a_learner_who_writes_it() {
 #[cfg(unix)]
 #[test]
 fn without_the_toolchain_watch_mode_still_shows_the_statement() {
-    let project = TestProject::official(&["--language", "python"]);
+    let project = TestProject::official_without_files(&["--language", "python"]);
+    project.succeed(&["reset", "open_addressing_map"]);
     let mut watch = project.command(&["watch", "open_addressing_map"]);
     watch.env("PATH", project.path());
     let terminal = Terminal::run(&project.workspace(), watch);
@@ -408,7 +409,7 @@ fn an_optional_exercise_leads_back_to_the_first_pending_one() {
 #[test]
 fn a_chapter_without_an_exercise_for_the_learner_ends_with_its_flashcards() {
     let heading = "Check your understanding";
-    let project = TestProject::official(&["--roadmap", "junior", "--language", "python"]);
+    let project = TestProject::official_without_files(&["junior", "--language", "python"]);
     let chapter = project.unwrapped(&["read", "tls_handshake_proof"]);
     let (_, review) = chapter.split_once(heading).unwrap();
     let (questions, answers) = review.split_once("Answers").unwrap();
@@ -429,30 +430,10 @@ fn a_chapter_without_an_exercise_for_the_learner_ends_with_its_flashcards() {
 }
 
 #[test]
-fn only_go_learners_are_offered_the_chapters_and_cards_about_go() {
-    for (language, is_offered) in [("python", false), ("go", true)] {
-        let project = TestProject::official(&["--language", language]);
+fn only_go_learners_are_offered_the_chapters_about_go() {
+    for (language, is_offered) in [("python", false), ("go,python", true)] {
+        let project = TestProject::official_without_files(&["--language", language]);
         let contents = project.unwrapped(&["read", "programming_concepts"]);
         assert_eq!(contents.contains("concurrency_go_context"), is_offered);
-        let (_, quiz) = project.json(&["quiz", "programming_concepts", "--count=200"]);
-        let mut cards = quiz["cards"].as_array().unwrap().iter();
-        let card = cards
-            .find(|it| it["chapter"] == "concurrency_go_context")
-            .unwrap();
-        assert_eq!(
-            quiz["session"].as_array().unwrap().contains(&card["id"]),
-            is_offered
-        );
     }
-}
-
-#[test]
-fn every_line_of_the_official_readiness_list_can_be_met_in_python() {
-    let project = TestProject::official(&["--minimal", "--language=python"]);
-    let text = project.unwrapped(&["progress", "--all"]);
-    assert!(
-        text.contains("trade-offs of an architecture 0 of"),
-        "{text}"
-    );
-    assert!(!text.contains("can't be met"), "{text}");
 }

@@ -4,6 +4,7 @@
 use std::fs;
 
 use crate::support::{Exercise, TestProject, stderr, write};
+use backlings_judge::VerdictKind;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan, Zoned};
@@ -156,7 +157,7 @@ fn an_optional_topic_is_suggested_without_counting_toward_the_roadmap() {
     let file = "02_more/third/third.rs";
     let solution = project.course_dir().join("solutions").join(file);
     fs::copy(solution, project.workspace().join("exercises").join(file)).unwrap();
-    project.stdout_of(&["run", "third"]);
+    project.record("third", VerdictKind::Passed);
     let (_, roadmap) = project.json(&["roadmap"]);
     assert_eq!(roadmap["done"], 0);
     assert_eq!(roadmap["optional"][0]["done"], 1);

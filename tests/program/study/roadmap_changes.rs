@@ -3,13 +3,13 @@
 
 use std::fs;
 
-#[cfg(unix)]
-use backlings_base::text::one_line;
 use serde_json::{Value, json};
 
 #[cfg(unix)]
 use crate::support::pty::Terminal;
 use crate::support::{Exercise, TestProject, write};
+#[cfg(unix)]
+use crate::support::{one_line, stdout};
 
 /// Gives the course a roadmap called `short`, with one block for each list of exercises.
 fn arrange(project: &TestProject, blocks: &[&[&str]]) {
@@ -107,31 +107,6 @@ fn a_lab_without_its_server_stays_in_its_finished_block() {
     assert_eq!(blocks(&project)[0]["exercises"], json!(["one", "lab"]));
 }
 
-#[test]
-fn the_released_roadmaps_keep_their_finished_blocks() {
-    let former = backlings::course::Course::official()
-        .unwrap()
-        .former_roadmaps()
-        .unwrap();
-    let project = TestProject::official(&[]);
-    for (roadmap, finished) in [("junior", 3), ("mid", 5), ("senior", 1)] {
-        let old = former.blocks.iter().filter(|it| it.roadmap == roadmap);
-        let old = Vec::from_iter(old.map(|it| {
-            Vec::from_iter(it.with_rust.iter().chain(&it.exercises).map(String::as_str))
-        }));
-        let current = old[finished][0];
-        write_old_progress(&project, roadmap, current, &old[..finished].concat());
-        let new = blocks(&project);
-        for (old, new) in old.iter().zip(&new).take(finished) {
-            assert!(
-                new["done"] == new["total"] && new["done"].as_u64() >= Some(old.len() as u64),
-                "{new}"
-            );
-        }
-        assert_eq!(new[finished]["exercises"][0], current);
-    }
-}
-
 #[cfg(unix)]
 #[test]
 fn setup_and_watch_mode_say_which_server_is_missing() {
@@ -146,15 +121,15 @@ fn setup_and_watch_mode_say_which_server_is_missing() {
     let init = ["init", "workspace", "--track=track", "--roadmap=short"];
     let summary = "Skipping 1 exercise (about 1 h) until you install Redis.";
     for args in [&init[..], &["roadmap"]] {
-        let text = one_line(&crate::support::stdout(&command(args).output().unwrap()));
+        let text = one_line(&stdout(&command(args).output().unwrap()));
         assert!(
             text.contains(summary) && text.contains("brew install redis"),
             "{text}"
         );
     }
-    let doctor = one_line(&crate::support::stdout(
-        &command(&["doctor"]).output().unwrap(),
-    ));
+    // Without a toolchain, `doctor` has no test program to build.
+    let doctor = command(&["doctor"]).env("PATH", project.path()).output();
+    let doctor = one_line(&stdout(&doctor.unwrap()));
     assert!(
         doctor.contains("for 1 exercise on your roadmap: Redis"),
         "{doctor}"
@@ -208,11 +183,16 @@ fn a_substitute_meets_a_readiness_line_in_the_learners_language() {
 #[cfg(unix)]
 #[test]
 fn watch_mode_says_how_to_leave_a_project_that_is_not_on_the_new_roadmap() {
-    let project = TestProject::official(&["--language=go", "--roadmap=junior"]);
+    let project = TestProject::official_without_files(&["junior", "--language=go,python"]);
     project.unwrapped(&["roadmap", "--project-first"]);
     project.unwrapped(&["roadmap", "senior"]);
-    let mut watch = project.command(&["watch"]);
     // Without a toolchain, nothing is built.
-    watch.env("PATH", project.path());
+    let [mut run, watch] = ["run", "watch"].map(|name| {
+        let mut command = project.command(&[name]);
+        command.env("PATH", project.path());
+        command
+    });
+    // This installs the stage's files. Otherwise, watch mode's notice would be about those.
+    run.output().unwrap();
     Terminal::run(&project.workspace(), watch).wait_for_text("Press Tab for the senior roadmap");
 }

@@ -9,7 +9,6 @@ use backlings_course::{Difficulty, Exercise, Language};
 use backlings_judge::unavailable;
 use backlings_workspace::Workspace;
 use jiff::Timestamp;
-use jiff::civil::Date;
 use serde_json::Value;
 
 use crate::support::{TestProject, stderr};
@@ -70,10 +69,6 @@ fn names(list: &Value) -> Vec<&str> {
 
 fn blocks(roadmap: &Value) -> impl Iterator<Item = &Value> {
     roadmap["blocks"].as_array().unwrap().iter()
-}
-
-fn minutes(block: &Value) -> u64 {
-    block["minutes"].as_u64().unwrap() + block["reading_minutes"].as_u64().unwrap()
 }
 
 fn teaches(course: &Course, exercise: &Exercise, subject: &str) -> bool {
@@ -142,29 +137,6 @@ fn slow_every_block_starts_easy_fills_its_weeks_with_its_subject_and_schedules_i
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");
-}
-
-#[test]
-fn a_schedule_has_time_for_the_reading_and_none_for_optional_exercises() {
-    let project = TestProject::official(&["--roadmap", "junior"]);
-    // Seven hours a week is one hour a day.
-    let (_, roadmap) = project.json(&["roadmap", "--start", "2027-01-04", "--hours", "7"]);
-    let networks = &roadmap["blocks"][1];
-    assert!(names(&networks["optional_exercises"]).contains(&"http1_server"));
-    assert!(names(&networks["optional_exercises"]).contains(&"chat_websocket"));
-    assert!(!names(&networks["exercises"]).contains(&"http1_server"));
-    assert_eq!(networks["reading"][0]["section"], "websocket_talk");
-    // The first block only postpones this one.
-    assert!(!names(&roadmap["blocks"][0]["optional_exercises"]).contains(&"lru_cache_o1"));
-    assert!(names(&roadmap["blocks"][3]["exercises"]).contains(&"lru_cache_o1"));
-
-    // Windows skips the stages.
-    if cfg!(unix) {
-        let day = |key: &str| networks[key].as_str().unwrap().parse::<Date>().unwrap();
-        let days = (day("last_day") - day("first_day")).get_days() + 1;
-        assert!(networks["reading_minutes"].as_u64() > Some(60));
-        assert_eq!(days as u64, minutes(networks).div_ceil(60));
-    }
 }
 
 #[test]

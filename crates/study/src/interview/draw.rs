@@ -204,14 +204,14 @@ mod tests {
     #[test]
     fn no_problem_comes_up_in_more_than_a_tenth_of_the_interviews() {
         fastrand::seed(1);
-        let course = Course::in_repository();
+        let course = crate::fixture::course();
         for level in Level::ALL {
             let mut progress = Progress::default();
             progress.set_roadmap(level.name());
             for company in [None, Some("amazon")] {
                 let mut counts: HashMap<&str, usize> = HashMap::new();
                 for _ in 0..200 {
-                    let drawn = draw(&course, &progress, &Activity::default(), company, 45);
+                    let drawn = draw(course, &progress, &Activity::default(), company, 45);
                     let minutes: u32 = drawn.iter().map(|it| it.minutes).sum();
                     assert!((30..=45).contains(&minutes), "{minutes} minutes");
                     for exercise in drawn {

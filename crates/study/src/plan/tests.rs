@@ -2,37 +2,42 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use backlings_course::{Course, Guide, Language, Level};
+use backlings_course::{Course, Language, Level};
 use backlings_progress::{InterviewPlan, Progress, TaskKind};
 use jiff::ToSpan;
 use jiff::civil::{Date, date};
 use jiff::tz::TimeZone;
 
 use super::Planner;
+use crate::fixture::{self, GUIDE};
 
 const START: Date = date(2026, 3, 2);
 static COURSE_PACE: BTreeMap<TaskKind, u32> = BTreeMap::new();
 
-struct Learner {
-    course: Course,
-    guide: Guide,
+struct Learner<'c> {
+    course: &'c Course,
     progress: Progress,
 }
 
-impl Learner {
+impl Learner<'_> {
     fn new() -> Self {
-        let course = Course::in_repository();
         Self {
-            guide: course.guide().unwrap(),
-            course,
+            course: fixture::course(),
             progress: Progress::default(),
+        }
+    }
+
+    fn writing(language: Language) -> Self {
+        Self {
+            course: fixture::course_in(language),
+            progress: fixture::learner(&[language]),
         }
     }
 
     fn on(&self, today: Date) -> Planner<'_> {
         Planner {
-            course: &self.course,
-            guide: &self.guide,
+            course: self.course,
+            guide: &GUIDE,
             progress: &self.progress,
             mocks: &[],
             pace: &COURSE_PACE,
@@ -84,7 +89,7 @@ fn plans_fit_the_time_and_keep_the_last_day_light() {
 #[test]
 fn every_mock_follows_its_chapters_and_no_task_is_on_a_day_off() {
     let learner = Learner::new();
-    let guide = learner.guide.plan.as_ref().unwrap();
+    let guide = GUIDE.plan.as_ref().unwrap();
     for (company, days, days_off) in [
         ("amazon", 28, "none"),
         ("google", 10, "mon,thu"),
@@ -150,11 +155,9 @@ fn a_plan_only_changes_when_the_learner_is_behind_or_ahead() {
 
 #[test]
 fn above_the_junior_level_a_plan_has_one_exercise_for_each_round() {
-    let mut learner = Learner::new();
-    let guide = learner.guide.plan.clone().unwrap();
+    let guide = GUIDE.plan.clone().unwrap();
     for language in [Language::Rust, Language::Python] {
-        learner.progress.languages.choose(&[language], language);
-        learner.course.select_languages(|_| language);
+        let learner = Learner::writing(language);
         for (level, days) in [(Level::Mid, 14), (Level::Mid, 28), (Level::Senior, 28)] {
             let plan = learner.plan(days, 10, level, "amazon");
             for round in guide.coding.rounds.iter().chain(&guide.design.rounds) {
@@ -176,11 +179,9 @@ fn above_the_junior_level_a_plan_has_one_exercise_for_each_round() {
 
 #[test]
 fn every_level_practices_sql_and_a_longer_plan_has_more() {
-    let mut learner = Learner::new();
-    let sql = learner.guide.plan.clone().unwrap().sql;
+    let sql = GUIDE.plan.clone().unwrap().sql;
     for language in Language::FOR_EXERCISES {
-        learner.progress.languages.choose(&[language], language);
-        learner.course.select_languages(|_| language);
+        let learner = Learner::writing(language);
         for level in Level::ALL {
             let [short, long] = [14, 56].map(|days| {
                 let plan = learner.plan(days, 10, level, "amazon");
@@ -240,12 +241,7 @@ fn a_base_problem_comes_before_its_variant() {
 
 #[test]
 fn every_chapter_before_the_last_exercise_is_offered_on_the_way_to_one() {
-    let mut learner = Learner::new();
-    learner
-        .progress
-        .languages
-        .choose(&[Language::Python], Language::Python);
-    learner.course.select_languages(|_| Language::Python);
+    let mut learner = Learner::writing(Language::Python);
     let plan = learner.plan(28, 10, Level::Mid, "amazon");
     // This keeps the plan active, whatever the date.
     let until = crate::today();
@@ -253,9 +249,7 @@ fn every_chapter_before_the_last_exercise_is_offered_on_the_way_to_one() {
         until,
         ..plan.clone()
     });
-    let Learner {
-        course, progress, ..
-    } = &learner;
+    let Learner { course, progress } = &learner;
     let exercises = plan.exercises().filter_map(|name| course.exercise(name));
     let offered = exercises.flat_map(|it| crate::reading::leading_to(course, progress, it));
     let offered = Vec::from_iter(offered.map(|section| section.id.as_str()));
@@ -276,12 +270,7 @@ fn every_chapter_before_the_last_exercise_is_offered_on_the_way_to_one() {
 
 #[test]
 fn five_weeks_have_early_practical_problems_and_only_essential_reading() {
-    let mut learner = Learner::new();
-    learner
-        .progress
-        .languages
-        .choose(&[Language::Python], Language::Python);
-    learner.course.select_languages(|_| Language::Python);
+    let learner = Learner::writing(Language::Python);
     let today = crate::today();
     let plan = learner.on(today).rebuild(&InterviewPlan::new(
         today,
@@ -297,7 +286,7 @@ fn five_weeks_have_early_practical_problems_and_only_essential_reading() {
     let days = Vec::from_iter(practical.map(|it| (it.date - today).get_days()));
     assert!(matches!(days[..], [..=15, ..=28]), "{days:?}");
 
-    let guide = learner.guide.plan.as_ref().unwrap();
+    let guide = GUIDE.plan.as_ref().unwrap();
     let essential = [
         &guide.design.sections[..],
         &guide.design_without_rust.sections,
@@ -305,5 +294,21 @@ fn five_weeks_have_early_practical_problems_and_only_essential_reading() {
     .concat();
     for task in plan.tasks.iter().filter(|it| it.kind == TaskKind::Reading) {
         assert!(essential.contains(task.name.as_ref().unwrap()), "{task:?}");
+    }
+}
+
+#[test]
+fn an_earlier_go_learners_plan_has_the_go_exercises_only_after_the_switch() {
+    for has_switched in [false, true] {
+        let mut progress = fixture::earlier_go_learner();
+        if has_switched {
+            fixture::choose(&mut progress, &[Language::Go, Language::Python]);
+        }
+        let course = &fixture::course_for(&progress);
+        let plan = Learner { course, progress }.plan(16 * 7, 30, Level::Senior, "google");
+        // Before the switch, the second one would be in Rust.
+        for name in ["go_cpu_profile", "async_connection_pool"] {
+            assert_eq!(plan.includes(name), has_switched, "{name}");
+        }
     }
 }

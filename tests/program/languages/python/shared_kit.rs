@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
-use super::{DIR, answer, course, own_file, succeed};
+use super::{DIR, answer, course, own_file};
 use crate::support::{stderr, stdout, write};
 
 #[track_caller]
@@ -30,9 +30,13 @@ fn deep_python_runs_without_backlings_in_a_minimal_workspace_and_its_export() {
         &project.workspace().join("python_kit/practice.py"),
         "broken",
     );
-    assert!(succeed(&project, &["run", "double"]).contains("python_kit/practice.py"));
+    assert!(
+        project
+            .succeed(&["run", "double"])
+            .contains("python_kit/practice.py")
+    );
     let export = project.path().join("export");
-    succeed(&project, &["export", "double", export.to_str().unwrap()]);
+    project.succeed(&["export", "double", export.to_str().unwrap()]);
     for dir in [project.workspace().join(DIR), export] {
         assert_succeeds(&dir, "python3", &["-m", "unittest"]);
         assert_succeeds(&dir, "python3", &["double.py"]);

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use super::{DIR, STATEMENT, STEP, answer, in_course, judge, own_file, succeed};
+use super::{DIR, STATEMENT, STEP, answer, in_course, judge, own_file};
 use crate::support::{TestProject, assert_has_all, stderr, stdout, write};
 
 const USES_FILES: &str =
@@ -44,13 +44,13 @@ fn snapshots_and_exports_have_only_the_files_that_an_answer_uses() {
     let project = super::workspace();
     add_files(&project);
     let attempts = project.workspace().join(".backlings/attempts");
-    succeed(&project, &["reset", "double"]);
+    project.succeed(&["reset", "double"]);
     assert_eq!(files_in(&attempts), [""; 0]);
 
     write(&own_file(&project), &answer(USES_FILES));
     let exported = project.path().join("exported");
-    succeed(&project, &["export", "double", exported.to_str().unwrap()]);
-    succeed(&project, &["reset", "double"]);
+    project.succeed(&["export", "double", exported.to_str().unwrap()]);
+    project.succeed(&["reset", "double"]);
     for dir in [exported, attempts] {
         let names = files_in(&dir).join(" ");
         assert_has_all(&names, &["factors/read.py", "parse.py", "factor.txt"]);
@@ -62,7 +62,7 @@ fn snapshots_and_exports_have_only_the_files_that_an_answer_uses() {
     assert!(dir.join("random.py").exists() && dir.join("env/lib/0.py").exists());
 
     fs::remove_file(dir.join("parse.py")).unwrap();
-    succeed(&project, &["restore", "double"]);
+    project.succeed(&["restore", "double"]);
     assert!(dir.join("parse.py").exists());
 }
 
@@ -73,13 +73,13 @@ fn a_new_import_in_the_stub_updates_only_untouched_answers() {
     let stub = |imports: &str| format!("{STATEMENT}{imports}\n\n{}", answer(STEP));
     let new = stub("# ruff: noqa: F403\nfrom prelude import *\n");
     write(&course_file, &new);
-    succeed(&project, &["update"]);
+    project.succeed(&["update"]);
     assert_eq!(fs::read_to_string(own_file(&project)).unwrap(), new);
 
     let edited = new.replace(STEP, "return 2 * n");
     write(&own_file(&project), &edited);
     write(&course_file, &stub("import math\n"));
-    let printed = succeed(&project, &["update"]);
+    let printed = project.succeed(&["update"]);
     assert!(!printed.contains("differs"), "{printed}");
     assert_eq!(fs::read_to_string(own_file(&project)).unwrap(), edited);
 }
@@ -92,7 +92,7 @@ fn deep_python_ignores_stray_files_or_names_them() {
     for body in ["import random\nreturn random.choice([2]) * n", USES_FILES] {
         assert_eq!(judge(&project, body)["verdict"], "passed", "{body}");
     }
-    succeed(&project, &["check", "double"]);
+    project.succeed(&["check", "double"]);
 
     write(&project.workspace().join(DIR).join("queue.py"), "");
     write(&own_file(&project), &answer("import queue\nqueue.Queue()"));

@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use backlings_judge::VerdictKind;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
@@ -42,7 +43,7 @@ fn workspace_for_mocks() -> TestProject {
 fn give_up_mock(project: &TestProject) {
     project.stdout_of(&["mock", "coding"]);
     project.save("first", "pub fn answer() -> u32 {\n    40\n}");
-    project.verdict("first");
+    project.record("first", VerdictKind::TestsFailed);
     project.stdout_of(&["mock", "end"]);
 }
 
@@ -115,13 +116,7 @@ fn days_off_and_fractional_hours_apply_to_plans_and_schedules() {
 
 #[test]
 fn a_schedule_skips_days_off_across_new_year() {
-    let project = TestProject::course(&[]);
-    assert!(
-        project
-            .run(&["init", "workspace", "--no-git", "--roadmap=junior"])
-            .status
-            .success()
-    );
+    let project = TestProject::official_without_files(&["junior"]);
     let args = ["roadmap", "--start", "2026-12-26", "--days-off", "sat,sun"];
     let shown = project.stdout_of(&args);
     assert!(shown.contains("Dec 28, 2026 - Jan 22, 2027"), "{shown}");

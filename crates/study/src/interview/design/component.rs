@@ -256,7 +256,7 @@ mod tests {
 
     #[test]
     fn the_limits_are_those_that_the_design_doc_exercise_teaches() {
-        let course = backlings_course::Course::in_repository();
+        let course = crate::fixture::course();
         let exercise = course.exercise("prep_design_doc").unwrap();
         let path = format!("{}/capacity.rs", exercise.dir());
         let model = course.bundle().text(&path).unwrap().replace('_', "");

@@ -7,6 +7,8 @@ mod passages;
 mod path;
 pub mod problem;
 mod sheet;
+#[cfg(test)]
+mod tests;
 mod units;
 mod workload;
 
@@ -188,15 +190,5 @@ impl Material {
             )),
             None => Some(format!("the chapter \"{id}\" does not exist")),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn official_material_is_valid() {
-        assert_eq!(Material::errors(&Course::in_repository()), [""; 0]);
     }
 }

@@ -1,0 +1,124 @@
+//! Tests what the reports say about the official course to learners of each language.
+
+use backlings_course::Language::{self, Go, Python, Rust};
+use backlings_course::{Course, FULL_ROADMAP};
+use backlings_judge::Invocation;
+use backlings_progress::Store;
+use backlings_workspace::{Context, Workspace};
+use jiff::civil::{Date, date};
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use crate::checklist::readiness;
+use crate::progress::Progress;
+use crate::roadmap::RoadmapJson;
+
+/// A new learner. Reports don't read the exercises' files, so the workspace has none.
+struct Learner {
+    context: Context,
+    _dir: TempDir,
+}
+
+impl Learner {
+    fn new(roadmap: &str, languages: &[Language]) -> Self {
+        let dir = TempDir::new().unwrap();
+        let workspace = Workspace::at(dir.path());
+        let (mut store, _) = Store::open(&workspace.state()).unwrap();
+        let chosen = store.update(|progress| {
+            progress.set_roadmap(roadmap);
+            progress.languages.choose(languages, languages[0]);
+        });
+        chosen.unwrap();
+        let mut context = Context {
+            workspace,
+            store,
+            course: Course::in_repository(),
+            cwd: dir.path().into(),
+            invocation: Invocation::default(),
+        };
+        context.open_in_languages().unwrap();
+        Self { context, _dir: dir }
+    }
+
+    fn schedule(&mut self, start: Date, hours: &str) {
+        let (start, hours) = (Some(start), Some(hours.parse().unwrap()));
+        let store = &mut self.context.store;
+        let saved = store.update(|it| backlings_study::reschedule(it, start, hours, None));
+        saved.unwrap();
+    }
+
+    fn roadmap(&self) -> Value {
+        json!(RoadmapJson::new(&self.context, self.context.roadmap()))
+    }
+
+    fn progress(&self) -> Value {
+        let guide = self.context.course.guide().unwrap();
+        json!(Progress::new(&self.context, &guide).unwrap())
+    }
+
+    /// Returns each line of the readiness list, followed by its state.
+    fn readiness(&self) -> String {
+        let guide = self.context.course.guide().unwrap();
+        let items = readiness(&self.context, &guide).into_iter();
+        items
+            .map(|it| format!("{} {}\n", it.line, it.state()))
+            .collect()
+    }
+}
+
+#[test]
+fn only_go_learners_have_the_go_exercises_in_roadmaps_reading_and_readiness() {
+    for languages in [&[Rust][..], &[Python], &[Go, Python]] {
+        let learner = Learner::new(FULL_ROADMAP, languages);
+        for (name, report) in [
+            ("roadmap", learner.roadmap()),
+            ("progress", learner.progress()),
+        ] {
+            let report = report.to_string();
+            let has_exercise = report.contains("go_cpu_profile");
+            assert_eq!(has_exercise, languages[0] == Go, "{languages:?}: {name}");
+            // Other exercises that a learner can't do leave their chapters as reading.
+            let has_chapter = ["concurrency_go_", "perf_go_pprof"]
+                .iter()
+                .any(|it| report.contains(it));
+            assert!(has_exercise || !has_chapter, "{languages:?}: {name}");
+        }
+    }
+}
+
+#[test]
+fn every_line_of_the_readiness_list_can_be_met_in_python() {
+    let text = Learner::new(FULL_ROADMAP, &[Python]).readiness();
+    assert!(
+        text.contains("trade-offs of an architecture 0 of"),
+        "{text}"
+    );
+    assert!(!text.contains("can't be met"), "{text}");
+}
+
+#[test]
+fn a_schedule_has_time_for_the_reading_and_none_for_optional_exercises() {
+    let mut learner = Learner::new("junior", &[Rust]);
+    // Seven hours a week is one hour a day.
+    learner.schedule(date(2027, 1, 4), "7");
+    let blocks = &learner.roadmap()["blocks"];
+    let has = |list: &Value, name: &str| list.as_array().unwrap().contains(&json!(name));
+    let networks = &blocks[1];
+    assert!(has(&networks["optional_exercises"], "http1_server"));
+    assert!(has(&networks["optional_exercises"], "chat_websocket"));
+    assert!(!has(&networks["exercises"], "http1_server"));
+    assert_eq!(networks["reading"][0]["section"], "websocket_talk");
+    // The first block only postpones this one.
+    assert!(!has(&blocks[0]["optional_exercises"], "lru_cache_o1"));
+    assert!(has(&blocks[3]["exercises"], "lru_cache_o1"));
+
+    // Windows skips the stages.
+    if cfg!(unix) {
+        let day = |key: &str| networks[key].as_str().unwrap().parse::<Date>().unwrap();
+        let days = (day("last_day") - day("first_day")).get_days() + 1;
+        let [work, reading] =
+            ["minutes", "reading_minutes"].map(|it| networks[it].as_u64().unwrap());
+        assert!(reading > 60);
+        assert_eq!(days as u64, (work + reading).div_ceil(60));
+    }
+}

@@ -1,0 +1,57 @@
+//! The official course and its learners, which the unit tests share.
+
+use std::sync::{LazyLock, OnceLock};
+
+use backlings_course::{Course, Guide, Language};
+use backlings_progress::Progress;
+
+pub static GUIDE: LazyLock<Guide> = LazyLock::new(|| course().guide().unwrap());
+
+/// Returns the official course with its default versions selected.
+pub fn course() -> &'static Course {
+    course_in(Language::Rust)
+}
+
+/// Returns the official course with the versions in `language` selected. It is loaded once for each
+/// language.
+pub fn course_in(language: Language) -> &'static Course {
+    const COUNT: usize = Language::FOR_EXERCISES.len();
+    static COURSES: [OnceLock<Course>; COUNT] = [const { OnceLock::new() }; COUNT];
+    let mut languages = Language::FOR_EXERCISES.into_iter();
+    COURSES[languages.position(|it| it == language).unwrap()].get_or_init(|| {
+        let mut course = Course::in_repository();
+        course.select_languages(|_| language);
+        course
+    })
+}
+
+/// Loads the official course with a learner's own versions selected, as opening a workspace does.
+pub fn course_for(progress: &Progress) -> Course {
+    let mut course = Course::in_repository();
+    course.select_languages(|it| progress.languages.version_of(it));
+    course
+}
+
+/// Records a choice of languages, starting with the preferred one.
+pub fn choose(progress: &mut Progress, languages: &[Language]) {
+    progress.languages.choose(languages, languages[0]);
+    if !languages.contains(&Language::Rust) {
+        progress.languages.set_rust_exercises(false);
+    }
+}
+
+/// Returns the progress of a new learner who has chosen `languages`.
+pub fn learner(languages: &[Language]) -> Progress {
+    let mut progress = Progress::default();
+    choose(&mut progress, languages);
+    progress
+}
+
+/// Returns the progress of a learner who chose Go and Python before Go had coding exercises.
+pub fn earlier_go_learner() -> Progress {
+    let keys =
+        "order = ['go', 'python']\nproblems = 'python'\nproject = 'go'\nrust_exercises = false";
+    let mut progress = Progress::default();
+    progress.languages = toml::from_str(keys).unwrap();
+    progress
+}
