@@ -17,12 +17,6 @@ fn cargo(dir: &Path, subcommand: &str) -> String {
     stdout(&output)
 }
 
-#[track_caller]
-fn export(project: &TestProject, name: &str, dir: &str) {
-    let output = project.run(&["export", name, dir]);
-    assert!(output.status.success(), "{}", stderr(&output));
-}
-
 #[test]
 fn a_server_that_includes_another_solution_runs_with_plain_cargo() {
     let code = |offset: &str| {
@@ -41,7 +35,7 @@ fn a_server_that_includes_another_solution_runs_with_plain_cargo() {
     project.save("capstone", &code("1"));
 
     // The directory is inside the learner's own cargo workspace.
-    export(&project, "capstone", "portfolio/capstone");
+    project.succeed(&["export", "capstone", "portfolio/capstone"]);
     let dir = project.workspace().join("portfolio/capstone");
     assert_eq!(cargo(&dir, "run"), "serving 43\n");
     assert!(cargo(&dir, "test").contains("1 passed; 0 failed; 0 ignored"));
@@ -60,7 +54,7 @@ fn an_exercise_with_other_files_exports_the_learners_version() {
     query.solution = vec![("q.sql".into(), "SELECT 1;\n".into())];
     let project = TestProject::new(&[query]);
     write(&project.folder("query").join("q.sql"), "SELECT 1;\n");
-    export(&project, "query", "../out");
+    project.succeed(&["export", "query", "../out"]);
     assert!(cargo(&project.path().join("out"), "test").contains("1 passed"));
 }
 
@@ -85,14 +79,13 @@ fn never_writes_into_a_directory_that_is_in_use() {
 
 #[test]
 fn a_new_repository_gets_the_project_and_the_official_license() {
-    let project = TestProject::course(&[]);
-    assert!(project.run(&["init", "mine", "--no-git"]).status.success());
+    let project = TestProject::official_without_files(&[]);
+    project.succeed(&["reset", "two_sum"]);
     let dir = project.path().join("portfolio");
     for clutter in [".git/HEAD", ".DS_Store", "Thumbs.db"] {
         write(&dir.join(clutter), "kept");
     }
-    let output = project.run(&["-C", "mine", "export", "two_sum", dir.to_str().unwrap()]);
-    assert!(output.status.success(), "{}", stderr(&output));
+    project.succeed(&["export", "two_sum", dir.to_str().unwrap()]);
     let read = |name| fs::read_to_string(dir.join(name)).unwrap();
     assert_eq!(read(".git/HEAD"), "kept");
     assert_eq!(read("LICENSE-MIT"), include_str!("../../../LICENSE-MIT"));
@@ -107,7 +100,7 @@ fn a_new_repository_gets_the_project_and_the_official_license() {
 fn a_third_party_course_exports_its_own_license() {
     let project = TestProject::new(&[Exercise::answer("first")]);
     write(&project.course_dir().join("License.md"), "For students.");
-    export(&project, "first", "../out");
+    project.succeed(&["export", "first", "../out"]);
     let dir = project.path().join("out");
     assert_eq!(fs::read(dir.join("License.md")).unwrap(), b"For students.");
     assert!(!dir.join("LICENSE-MIT").exists());

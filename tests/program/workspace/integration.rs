@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::Path;
 
-use super::fixture::two_groups;
+use super::fixture::{two_groups, two_groups_with_build_script};
 use crate::support::programs::{cargo_test, program, succeeds};
 use crate::support::{Exercise, TestProject, skip_without_git, stderr, stdout, write};
 
@@ -167,7 +167,7 @@ fn cargo_test_works_for_every_group_from_the_start() {
     if skip_without_git() {
         return;
     }
-    let project = two_groups();
+    let project = two_groups_with_build_script(Some("fn main() {}"));
     let assert_cargo_passes = |dir: &Path| {
         for name in ["near", "far"] {
             let output = cargo_test(dir, name);
@@ -185,7 +185,7 @@ fn cargo_test_works_for_every_group_from_the_start() {
     // find it.
     let is_member = || {
         let args = ["metadata", "--no-deps", "--format-version", "1"];
-        succeeds(program("cargo", &project.workspace(), &args)).contains("exercises-random")
+        succeeds(program("cargo", &project.workspace(), &args)).contains("exercises-remote")
     };
     assert!(!is_member());
     assert_eq!(project.verdict("far").1["verdict"], "passed");
@@ -209,12 +209,13 @@ fn cargo_test_works_for_every_group_from_the_start() {
     ] {
         succeeds(program("git", &work, args));
     }
-    assert!(!clone.join(".backlings/packages/random").exists());
+    assert!(!clone.join(".backlings/packages/remote").exists());
     assert_cargo_passes(&clone);
 }
 
 #[test]
-fn groups_without_dependencies_work_offline() {
+#[ignore = "slow tier"]
+fn slow_groups_without_dependencies_work_offline() {
     let project = two_groups();
     let home = project.path().join("empty-home");
     fs::create_dir(&home).unwrap();
@@ -236,28 +237,29 @@ fn groups_without_dependencies_work_offline() {
         .unwrap();
     assert_eq!(attempt.status.code(), Some(3), "{}", stdout(&attempt));
     let far = test("far");
-    assert!(!far.status.success() && stderr(&far).contains("fastrand"));
+    assert!(!far.status.success() && stderr(&far).contains("cfg-if"));
     let near = test("near");
     assert!(near.status.success(), "{}", stderr(&near));
 }
 
 #[test]
-fn a_workspace_from_the_first_release_is_migrated() {
+#[ignore = "slow tier"]
+fn slow_a_workspace_from_the_first_release_is_migrated() {
     let project = two_groups();
     let state = project.workspace().join(".backlings");
     // Recreate the first release's layout. It had no separate cargo workspace, and a group became a
     // package on the first attempt, even if its dependencies couldn't be downloaded.
-    let package = fs::read_to_string(state.join("apart/random/Cargo.toml")).unwrap();
+    let package = fs::read_to_string(state.join("apart/remote/Cargo.toml")).unwrap();
     fs::remove_dir_all(state.join("apart")).unwrap();
     fs::remove_dir_all(state.join("packages/apart")).unwrap();
     fs::remove_file(state.join(".gitignore")).unwrap();
     fs::remove_file(project.workspace().join("exercises/Cargo.toml")).unwrap();
     let root = "[workspace]\nresolver = \"3\"\nmembers = [\".backlings/packages/*\"]\n";
     write(&project.workspace().join("Cargo.toml"), root);
-    write(&state.join("packages/random/Cargo.toml"), &package);
+    write(&state.join("packages/remote/Cargo.toml"), &package);
     for args in [&["run", "near"][..], &["update"]] {
         assert!(project.run(args).status.success());
-        assert!(!state.join("packages/random").exists());
+        assert!(!state.join("packages/remote").exists());
         for name in ["near", "far"] {
             let output = cargo_test(&project.workspace(), name);
             assert!(output.status.success(), "{name}: {}", stderr(&output));
@@ -367,11 +369,13 @@ fn a_failed_init_keeps_existing_files() {
 }
 
 /// An `flock` that always fails, as it does on some network file systems.
+#[cfg(target_os = "linux")]
 const NO_LOCKS: &str = "#[unsafe(no_mangle)]\nextern \"C\" fn flock(_: i32, _: i32) -> i32 {\n    unsafe extern \"C\" { fn __errno_location() -> *mut i32; }\n    unsafe { *__errno_location() = ERROR };\n    -1\n}\n";
 
+#[cfg(target_os = "linux")]
 #[test]
-#[cfg_attr(not(target_os = "linux"), ignore = "needs LD_PRELOAD")]
-fn a_file_system_without_locks_works_and_warns_once() {
+#[ignore = "slow tier"]
+fn slow_a_file_system_without_locks_works_and_warns_once() {
     for (name, error) in [("ENOLCK", "37"), ("EOPNOTSUPP", "95")] {
         let project = project();
         let source = project.path().join("no_locks.rs");

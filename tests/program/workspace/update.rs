@@ -5,6 +5,10 @@ mod reformatted;
 
 use std::fs;
 
+use backlings::course::Course;
+use backlings_judge::VerdictKind;
+use backlings_workspace::Workspace;
+
 use super::fixture::update;
 use crate::support::{Exercise, TestProject, stderr, stdout, write};
 
@@ -243,7 +247,7 @@ fn both_names_of_a_renamed_exercise_work_before_the_update() {
         project.stdout_of(&["reset", "old_name"]);
         project.stdout_of(&["hint", "old_name"]);
         project.save("old_name", ANSWER);
-        project.stdout_of(&["run", "old_name"]);
+        project.record("old_name", VerdictKind::Passed);
         let passed = read_state(&project, "progress.toml");
         let passed = passed
             .lines()
@@ -337,32 +341,28 @@ fn an_older_course_does_not_overwrite_newer_files() {
 
 #[test]
 fn an_older_backlings_does_not_downgrade_the_workspace() {
-    let dir = tempfile::tempdir().unwrap();
-    let run = |args: &[&str]| {
-        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_backlings"));
-        command.args(args).current_dir(dir.path()).output().unwrap()
+    let project = TestProject::official_without_files(&[]);
+    let courses = project.workspace().join(".backlings/laid/courses");
+    let course = Course::official().unwrap();
+    let fingerprint = course.bundle().fingerprint().unwrap();
+    let own = format!("{} {fingerprint}\n", env!("CARGO_PKG_VERSION"));
+    let is_newer = |record: &str| {
+        write(&courses, record);
+        Workspace::at(&project.workspace()).is_newer_than(&course)
     };
-    let output = run(&["init", "work", "--no-git", "--roadmap", "full"]);
-    assert!(output.status.success(), "{}", stderr(&output));
-    let courses = dir.path().join("work/.backlings/laid/courses");
-    let own = fs::read_to_string(&courses).unwrap();
-    let update = |record: &str| {
-        fs::write(&courses, record).unwrap();
-        run(&["update", "--dry-run", "--workspace", "work"])
-            .status
-            .code()
-    };
-    assert_eq!(update(&own), Some(0));
-    assert_eq!(update("0.0.9 ab\n"), Some(0), "this release is newer");
-    assert_eq!(update(&format!("0.0.9 ab\n{own}")), Some(0));
+    assert!(!is_newer(&own));
+    assert!(!is_newer("0.0.9 ab\n"), "this release is newer");
+    assert!(!is_newer(&format!("0.0.9 ab\n{own}")));
+    project.succeed(&["update", "--dry-run"]);
+
     let superseded = format!("{own}{}", own.replace(' ', " f"));
-    assert_eq!(update(&superseded), Some(3));
-    assert_eq!(
-        update("999.0.0 ab\n"),
-        Some(3),
+    assert!(is_newer(&superseded));
+    assert!(
+        is_newer("999.0.0 ab\n"),
         "a newer release updated the workspace"
     );
-    let rejected = run(&["update", "--workspace", "work"]);
+    project.fail(3, &["update", "--dry-run"]);
+    let rejected = project.run(&["update"]);
     assert!(stderr(&rejected).contains("nothing was changed: update backlings"));
 }
 
@@ -370,7 +370,7 @@ fn an_older_backlings_does_not_downgrade_the_workspace() {
 fn undoing_a_reset_leaves_passes_and_reviews_unchanged() {
     let project = TestProject::new(&[exercise("first", STUB), exercise("second", STUB)]);
     project.save("first", ANSWER);
-    project.stdout_of(&["run", "first"]);
+    project.record("first", VerdictKind::Passed);
     let done = |project: &TestProject| {
         let progress = read_state(project, "progress.toml");
         let (_, done) = progress

@@ -116,13 +116,11 @@ impl Learner {
                 self.write_course();
                 vec!["update".into()]
             }
-            _ => self.solve(),
+            _ => {
+                self.project.solve(name);
+                vec![format!("run {name}")]
+            }
         }
-    }
-
-    fn solve(&self) -> Vec<String> {
-        self.project.solve(self.name());
-        vec![format!("run {}", self.name())]
     }
 
     /// Runs the commands and checks the property. Returns how many versions they replaced.
@@ -184,7 +182,7 @@ fn every_replaced_version_can_be_found() {
         println!("seed {seed}");
         let mut learner = Learner::new(seed);
         // Reviews and mock interviews only reset an exercise that has been attempted.
-        learner.run(&learner.solve());
+        learner.project.mark_done(learner.name());
         let mut replaced = 0;
         for _ in 0..STEPS {
             let commands = learner.next_commands();

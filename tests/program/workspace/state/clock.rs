@@ -67,10 +67,7 @@ impl Machine {
 
     /// Creates a workspace for the official course, which has enough exercises to fill a plan.
     fn official() -> Self {
-        let project = TestProject::course(&[]);
-        let init = project.run(&["init", "workspace", "--no-git", "--roadmap", "junior"]);
-        assert!(init.status.success(), "{}", stderr(&init));
-        Self::new(project)
+        Self::new(TestProject::official_without_files(&["junior"]))
     }
 
     fn set_clock(&self, seconds: i64) {
@@ -140,7 +137,8 @@ impl Machine {
 const NEW_PLAN: [&str; 5] = ["plan", "--until", "2025-06-30", "--hours", "10"];
 
 #[test]
-fn plans_and_schedules_are_the_same_after_the_clock_was_wrong() {
+#[ignore = "slow tier"]
+fn slow_plans_and_schedules_are_the_same_after_the_clock_was_wrong() {
     let machine = Machine::official();
     machine.run(&["roadmap", "--hours", "8"]);
     machine.run(&NEW_PLAN);
@@ -163,7 +161,8 @@ fn plans_and_schedules_are_the_same_after_the_clock_was_wrong() {
 }
 
 #[test]
-fn a_plan_that_was_created_with_the_clock_ahead_starts_today() {
+#[ignore = "slow tier"]
+fn slow_a_plan_that_was_created_with_the_clock_ahead_starts_today() {
     let machine = Machine::official();
     machine.set_clock(10 * DAY);
     machine.run(&NEW_PLAN);
@@ -207,7 +206,8 @@ fn an_interview_continues_after_the_clock_was_set_back() {
 }
 
 #[test]
-fn watch_mode_keeps_the_time_through_a_sleep_and_a_jump_back() {
+#[ignore = "slow tier"]
+fn slow_watch_mode_keeps_the_time_through_a_sleep_and_a_jump_back() {
     let machine = Machine::new(project());
     let name = machine.start_interview();
     machine.set_clock(30 * MINUTE);
