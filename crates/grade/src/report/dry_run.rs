@@ -1,6 +1,6 @@
 //! `backlings grade --dry-run`: shows which file would be graded for whom.
 
-use std::io::{self, Write as _};
+use std::io::{self, Write};
 
 use backlings_base::exit::{Exit, bail_usage};
 use backlings_course::Exercise;
@@ -53,6 +53,19 @@ pub fn print(
     finder: &Finder<'_>,
     format: GradeFormat,
 ) -> anyhow::Result<Exit> {
+    let mut out = io::BufWriter::new(io::stdout().lock());
+    write(&mut out, class, exercises, finder, format)?;
+    out.flush()?;
+    Ok(Exit::Passed)
+}
+
+pub(crate) fn write(
+    out: &mut dyn Write,
+    class: &Class,
+    exercises: &[&Exercise],
+    finder: &Finder<'_>,
+    format: GradeFormat,
+) -> anyhow::Result<()> {
     let (header, footer) = match format {
         GradeFormat::Table => (String::new(), ""),
         GradeFormat::Csv => (
@@ -70,7 +83,6 @@ pub fn print(
             bail_usage!("--dry-run has no grades to report; use --format table, csv or json");
         }
     };
-    let mut out = io::BufWriter::new(io::stdout().lock());
     out.write_all(header.as_bytes())?;
     for (at, submission) in class.submissions.iter().enumerate() {
         let findings = exercises.iter().zip(finder.find(submission));
@@ -94,8 +106,7 @@ pub fn print(
         out.write_all(text.as_bytes())?;
     }
     out.write_all(footer.as_bytes())?;
-    out.flush()?;
-    Ok(Exit::Passed)
+    Ok(())
 }
 
 fn table(plan: &Plan<'_>) -> String {
