@@ -10,6 +10,8 @@ mod merge;
 mod record;
 pub mod report;
 mod source;
+#[cfg(test)]
+mod tests;
 mod verdict;
 mod zip_path;
 

@@ -32,7 +32,7 @@ fn answer(body: &str) -> String {
 impl Class {
     fn new() -> Self {
         let class = Self(TestProject::course(&[
-            Exercise::answer("first").with_toml("limits.seconds = 2\n")
+            Exercise::answer("first").with_toml("limits.seconds = 1\n")
         ]));
         fs::create_dir(class.path("")).unwrap();
         class
@@ -225,7 +225,7 @@ fn each_failure_has_a_reason_and_does_not_affect_other_submissions() {
             ("alone", "no_tests", "mod tests;"),
             ("own_tests", "tests_failed", "the_answer_is_known"),
             ("typo", "compile_failed", "forty_two"),
-            ("loops", "timed_out", "2 s"),
+            ("loops", "timed_out", "1 s"),
             ("exits", "crashed", "exit"),
             ("macro", "compile_failed", "`assert_eq` is ambiguous"),
             ("untouched", "not_begun", ""),

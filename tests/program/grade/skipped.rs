@@ -47,20 +47,3 @@ fn each_skipped_entry_is_named() {
         "not treated as submissions: .ana, ben.cache",
     );
 }
-
-#[cfg(unix)]
-#[test]
-fn a_link_is_named_but_the_usual_tool_files_need_no_note() {
-    let class = Class::new();
-    for name in ["a", "b"] {
-        class.write(&[(&format!("{name}/first.rs"), &answer("42"))]);
-    }
-    for path in [".git/HEAD", ".gitignore", "target/a", "._first.rs"] {
-        class.write(&[(&format!("a/{path}"), "")]);
-    }
-    std::os::unix::fs::symlink("../a", class.path("b/work")).unwrap();
-    let expected =
-        "a\n    first: first.rs\nb\n    first: first.rs\n    first: note: skipped work (links";
-    let report = class.dry_run(&[]);
-    assert!(report.starts_with(expected), "{report}");
-}
