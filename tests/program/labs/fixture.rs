@@ -6,9 +6,11 @@ use std::process::{Command, Output};
 
 use rustix::process::Pid;
 
-use crate::support::{TestProject, stderr, stdout, write};
+use crate::support::programs::{program, succeeds};
+use crate::support::scripts::write_script;
+use crate::support::{TestProject, shared_dir, stderr, stdout, write};
 
-/// Logs its PID and directory on every start, and acknowledges the commands that reset it.
+/// Logs its PID and directory to its second argument, and acknowledges the commands that reset it.
 const FAKE_REDIS: &str = r#"
 use std::io::{BufRead, BufReader, Write};
 fn main() {
@@ -19,7 +21,7 @@ fn main() {
     let config = std::fs::read_to_string(argument).unwrap();
     let port = config.lines().find_map(|line| line.strip_prefix("port ")).unwrap();
     let listener = std::net::TcpListener::bind(format!("127.0.0.1:{port}")).unwrap();
-    let log = std::env::current_exe().unwrap().with_file_name("starts");
+    let log = std::env::args().nth(2).unwrap();
     let mut log = std::fs::File::options().append(true).create(true).open(log).unwrap();
     let start = format!("{} {}\n", std::process::id(), std::env::current_dir().unwrap().display());
     log.write_all(start.as_bytes()).unwrap();
@@ -36,11 +38,13 @@ pub fn bin(project: &TestProject) -> PathBuf {
 }
 
 pub fn install_fake_redis(project: &TestProject) {
-    write(&bin(project).join("fake.rs"), FAKE_REDIS);
-    let mut rustc = Command::new("rustc");
-    rustc.args(["--edition=2024", "fake.rs", "-o", "redis-server"]);
-    let output = rustc.current_dir(bin(project)).output().unwrap();
-    assert!(output.status.success(), "{}", stderr(&output));
+    let dir = shared_dir("fake-redis", |dir| {
+        write(&dir.join("fake.rs"), FAKE_REDIS);
+        succeeds(program("rustc", dir, &["--edition=2024", "fake.rs"]));
+    });
+    let (fake, log) = (dir.join("fake"), bin(project).join("starts"));
+    let script = format!("exec {fake:?} \"$1\" {log:?}");
+    write_script(&bin(project).join("redis-server"), &script);
 }
 
 /// Returns a command that finds only the project's own servers.

@@ -7,7 +7,6 @@ mod isolation;
 mod serve;
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
 use rustix::process::{Signal, kill_process};
@@ -16,6 +15,7 @@ use serde_json::{Value, json};
 use crate::support::decoy::Decoy;
 use crate::support::pty::Terminal;
 use crate::support::pty::eventually;
+use crate::support::scripts::write_script;
 use crate::support::{Exercise, TestProject, write};
 use fixture::{bin, command, install_fake_redis, is_gone, result, run, starts};
 
@@ -46,9 +46,8 @@ fn project() -> TestProject {
 
 fn install_script(project: &TestProject, version: &str, body: &str) {
     let path = bin(project).join("redis-server");
-    let script = format!("#!/bin/sh\n[ $1 = --version ] && echo v={version} && exit\n{body}\n");
-    write(&path, &script);
-    fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
+    let script = format!("[ $1 = --version ] && echo v={version} && exit\n{body}");
+    write_script(&path, &script);
 }
 
 fn run_json(project: &TestProject, args: &[&str]) -> Value {
@@ -128,7 +127,8 @@ fn watch_mode_advances_past_a_lab_without_its_server() {
 }
 
 #[test]
-fn an_unusable_server_is_an_environment_error() {
+#[ignore = "slow tier"]
+fn slow_an_unusable_server_is_an_environment_error() {
     let project = project();
     install_script(&project, "6.2.1", "");
     let (code, text) = run(&project, &["run", "cache"]);

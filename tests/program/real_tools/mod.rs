@@ -4,7 +4,6 @@ mod container;
 mod deep;
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::Command;
 
@@ -12,7 +11,8 @@ use serde_json::Value;
 
 use crate::support::decoy::Decoy;
 use crate::support::pty::Terminal;
-use crate::support::{Exercise, TestProject, processes_of, stderr, stdout, write};
+use crate::support::scripts::{path_with, write_script};
+use crate::support::{Exercise, TestProject, one_line, processes_of, stderr, stdout, write};
 
 /// Creates a project whose exercise `config` has one editable file and a test that always passes.
 fn project(file: &str, real: &str) -> TestProject {
@@ -36,18 +36,16 @@ fn project_with_tests(file: &str, real: &str, tests: &str) -> TestProject {
 fn install(project: &TestProject, name: &str, version: &str, body: &str) {
     let path = project.path().join("bin").join(name);
     let script = format!(
-        "#!/bin/sh\nPATH=/usr/bin:/bin\ncase $1 in *version) echo {name} {version}; exit;; esac\n\
-         {body}\n"
+        "PATH=/usr/bin:/bin\ncase $1 in *version) echo {name} {version}; exit;; esac\n\
+         {body}"
     );
-    write(&path, &script);
-    fs::set_permissions(&path, fs::Permissions::from_mode(0o755)).unwrap();
+    write_script(&path, &script);
 }
 
 /// Returns a command that finds the scripts and the Rust toolchain.
 fn with_scripts(project: &TestProject, args: &[&str]) -> Command {
     let mut command = project.command(args);
-    let path = std::env::var("PATH").unwrap();
-    command.env("PATH", format!("{}/bin:{path}", project.path().display()));
+    command.env("PATH", path_with(&project.path().join("bin")));
     command
 }
 
@@ -303,10 +301,7 @@ fn a_missing_or_old_server_is_reported_with_its_install_command() {
         let (mut command, bin) = (project.command(args), project.path().join("bin"));
         command.env("PATH", &bin).env("BACKLINGS_SERVER_PATH", &bin);
         let output = command.output().unwrap();
-        let text = stdout(&output)
-            .split_whitespace()
-            .collect::<Vec<_>>()
-            .join(" ");
+        let text = one_line(&stdout(&output));
         (output.status.code().unwrap(), text)
     };
     let (redis, aws) = (rust_project("redis"), rust_project("aws"));

@@ -16,6 +16,7 @@ mod project;
 pub mod pty;
 #[cfg(unix)]
 pub mod scripts;
+mod shared_dir;
 #[path = "../../common/skip.rs"]
 mod skip;
 mod text;
@@ -26,5 +27,6 @@ pub use files::{for_each_file, write};
 pub use processes::processes_of;
 pub use programs::skip_without_git;
 pub use project::TestProject;
+pub use shared_dir::shared_dir;
 pub use skip::skip;
 pub use text::{assert_has, assert_has_all, one_line, stderr, stdout};

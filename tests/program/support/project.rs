@@ -173,7 +173,12 @@ impl TestProject {
     /// Returns a command that runs backlings in the workspace. Environment variables that would
     /// affect its output are cleared.
     pub fn command(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_backlings"));
+        self.command_with(env!("CARGO_BIN_EXE_backlings").as_ref(), args)
+    }
+
+    /// Like [`Self::command`], for a copy of backlings that is installed as `program`.
+    pub fn command_with(&self, program: &Path, args: &[&str]) -> Command {
+        let mut command = Command::new(program);
         command.args(args).stdin(Stdio::null());
         for name in [
             "NO_COLOR",
