@@ -1,16 +1,17 @@
 //! Tests production incidents and `backlings inspect`, using the example that `dev new` creates.
 
+mod evidence;
 mod on_call;
 #[cfg(unix)]
 mod without_rust;
 
 use std::fs;
 use std::path::PathBuf;
-use std::process::{Output, Stdio};
+use std::process::Output;
 
 use serde_json::{Value, json};
 
-use crate::support::{Exercise, TestProject, stderr, stdout, write};
+use crate::support::{Exercise, TestProject, one_line, stderr, stdout, write};
 
 const NAME: &str = "outage";
 
@@ -62,7 +63,7 @@ fn inspect(project: &TestProject, args: &[&str]) -> Output {
 
 #[track_caller]
 fn assert_mentions(text: &str, expected: &[&str]) {
-    let joined = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let joined = one_line(text);
     for expected in expected {
         assert!(joined.contains(expected), "no {expected:?} in:\n{text}");
     }
@@ -72,59 +73,6 @@ fn assert_mentions(text: &str, expected: &[&str]) {
 fn assert_fails(output: &Output, code: i32, expected: &str) {
     assert_mentions(&stderr(output), &[expected]);
     assert_eq!(output.status.code(), Some(code));
-}
-
-/// A workspace whose evidence test copies the files that [`stage`] writes, and echoes the request.
-fn staged_project() -> TestProject {
-    let project = course();
-    let tests = r#"#[test]
-#[ignore]
-fn collect_evidence() {
-    let dir = std::path::PathBuf::from(std::env::var("BACKLINGS_EVIDENCE_DIR").unwrap());
-    let variable = |name| std::env::var(name).unwrap_or_default().replace('\n', "; ");
-    for file in std::fs::read_dir(STAGED).unwrap().map(Result::unwrap) {
-        let text = std::fs::read_to_string(file.path()).unwrap();
-        let text = text.replace("$QUERY", &variable("BACKLINGS_PROMQL"));
-        let text = text.replace("$SCENARIO", &variable("BACKLINGS_SCENARIO"));
-        let text = text.replace("$ACTIONS", &variable("BACKLINGS_ACTIONS"));
-        std::fs::write(dir.join(file.file_name()), text).unwrap();
-    }
-}
-"#;
-    let tests = tests.replace("STAGED", &format!("{:?}", project.path().join("staged")));
-    write(&course_file(&project, "exercises", "tests.rs"), &tests);
-    stage(&project, "dashboard.json", &dashboard().to_string());
-    for file in ["logs.jsonl", "traces.jsonl", "metrics.prom"] {
-        stage(&project, file, "");
-    }
-    start(project)
-}
-
-fn stage(project: &TestProject, file: &str, text: &str) {
-    write(&project.path().join("staged").join(file), text);
-}
-
-/// A panel whose series `n` rises from 0 to `n` seconds.
-fn panel(title: &str, series: u32) -> Value {
-    let series = (1..=series).map(|n| {
-        let values: Value = (0..=60).map(|at| f64::from(at * n) / 60.0).collect();
-        json!({"name": format!("{{route=\"/r{n}\"}}"), "values": values})
-    });
-    json!({"title": title, "unit": "seconds", "query": "q($QUERY)", "series": series.collect::<Value>()})
-}
-
-fn dashboard() -> Value {
-    json!({
-        "format_version": 1, "service": "shop", "start": 1_790_000_000, "step_seconds": 5,
-        "alert": {"name": "Slow", "query": "latency > 1", "firing_since": 95, "firing": true},
-        "objectives": [{"objective": "fast", "measured": "3 s", "met": false}],
-        "changes": [
-            {"at": 60, "kind": "config", "summary": "smaller pool", "details": []},
-            {"at": -3600, "kind": "deploy", "summary": "shop v2", "details": ["Add coupons"]},
-        ],
-        "panels": [panel("Latency", 3), panel("Nothing", 0)],
-        "metrics": [{"name": "latency", "type": "gauge", "labels": ["route", "pod"], "series": 3}],
-    })
 }
 
 #[test]
@@ -273,265 +221,12 @@ fn failures_are_explained() {
 }
 
 #[test]
-fn graphs_are_readable_without_color_or_unicode() {
-    let project = staged_project();
-    let text = stdout(&inspect(&project, &["--all"]));
-    let expected = [
-        "shop: 2026-09-21 14:13:20 to 14:18:20 UTC",
-        "3 s ┤",
-        "── {route=\"/r3\"} last 3 s",
-        "━━ {route=\"/r2\"} last 2 s",
-        "No data",
-        "1 h earlier, deploy: shop v2",
-        "A 14:14:20, config: smaller pool",
-    ];
-    assert_mentions(&text, &expected);
-    assert!(
-        text.lines().all(|line| line.chars().count() <= 80),
-        "{text}"
-    );
-    let axis = text.lines().find(|line| line.contains('└')).unwrap();
-    let column = |marker| axis.chars().position(|it| it == marker).unwrap();
-    // The 70 columns after the margin of 10 cover 300 seconds.
-    assert_eq!((column('A'), column('!')), (24, 32));
-
-    let mut command = project.command(&["inspect", NAME, "--all"]);
-    let ascii = stdout(&command.env("LC_ALL", "C").output().unwrap());
-    assert!(ascii.is_ascii(), "{ascii}");
-    assert_mentions(&ascii, &["** {route=\"/r3\"}", "oo {route=\"/r2\"}"]);
-
-    let metrics = stdout(&inspect(&project, &["--metrics"]));
-    assert_mentions(&metrics, &["latency gauge 3 route, pod"]);
-    let (_, json) = project.json(&["inspect", NAME]);
-    assert_eq!(json["panels"][0]["series"][2]["values"][60], 3.0);
-}
-
-/// A dashboard with seven panels. The first has failures, a series that ends and two near zero.
-fn busy_dashboard() -> Value {
-    let series = |status: &str, value: fn(u32) -> Option<f64>| {
-        let values: Vec<_> = (0..=60).map(value).collect();
-        json!({"name": format!("{{status=\"{status}\"}}"), "values": values})
-    };
-    let mut panels = vec![panel("Latency", 3); 7];
-    panels[0] = json!({"title": "Requests", "unit": "per_second", "query": "q", "series": [
-        series("200", |_| Some(60.0)),
-        series("502", |at| (20..=30).contains(&at).then_some(30.0)),
-        series("404", |at| Some(f64::from(at % 2) * 6.0)),
-        series("201", |_| Some(1.0)),
-    ]});
-    let mut board = dashboard();
-    board["panels"] = panels.into();
-    board
-}
-
-#[test]
-fn the_first_screen_summarizes_the_incident() {
-    let project = staged_project();
-    stage(&project, "dashboard.json", &busy_dashboard().to_string());
-    let text = stdout(&inspect(&project, &[]));
-    let screen = text.lines().take(23).collect::<Vec<_>>().join("\n");
-    let expected = [
-        "Alert Slow",
-        "SLO missed",
-        "█ 30/s 502",
-        "─A─",
-        "A 14:14:20, config",
-        "! 14:14:55",
-    ];
-    assert_mentions(&screen, &expected);
-    assert_eq!(screen.matches("3 s /r3").count(), 6, "{screen}");
-
-    assert!(text.lines().count() <= 30, "{text}");
-
-    let text = stdout(&inspect(&project, &["--all"]));
-    assert_mentions(&text, &["Add coupons", "latency > 1", "grep "]);
-    assert_mentions(&text, &["{status=\"502\"} ended 14:15:50 max 30/s"]);
-    let bottom = text.lines().find(|line| line.contains(" 0/s ┤")).unwrap();
-    assert!(bottom.ends_with(&"═".repeat(70)), "{text}");
-
-    let page = stdout(&inspect(&project, &["--format", "html"]));
-    let lines = ["line s0 good", "line s1 bad", "line s2 warn"];
-    assert_mentions(&page, &lines);
-    let tooltip = page
-        .lines()
-        .find(|line| line.contains("\"tip\"") && line.contains("14:15:00"));
-    assert_mentions(tooltip.unwrap(), &[">502<", ">30/s<"]);
-}
-
-#[test]
-fn the_summary_lists_every_change_in_full() {
-    let project = staged_project();
-    let summary = |day| format!("{}change {day}", "very long ".repeat(8));
-    let change = |day: i32| json!({"at": -86_400 * day, "kind": "config", "summary": summary(day), "details": []});
-    let mut board = dashboard();
-    board["changes"] = (1..=5).map(change).collect();
-    stage(&project, "dashboard.json", &board.to_string());
-    assert_mentions(&stdout(&inspect(&project, &[])), &["change 5", "change 1"]);
-}
-
-#[test]
-fn queries_show_the_top_series_or_the_error() {
-    let project = staged_project();
-    let mut board = dashboard();
-    board["query"] = panel("Query", 1000);
-    stage(&project, "dashboard.json", &board.to_string());
-    let text = stdout(&inspect(&project, &["--query", "-up"]));
-    let top = "{route=\"/r1000\"} last 1000 s min 0 ms max 1000 s";
-    assert_mentions(&text, &["q(-up)", top, "and 990 more series"]);
-    let (_, json) = project.json(&["inspect", NAME, "--query", "up"]);
-    assert_eq!(json["query"]["series"].as_array().unwrap().len(), 1000);
-
-    board["query"] = panel("Query", 2);
-    board["query"]["sorted"] = true.into();
-    stage(&project, "dashboard.json", &board.to_string());
-    let text = stdout(&inspect(&project, &["--query", "sort(up)"]));
-    assert_mentions(&text, &["── {route=\"/r1\"}"]);
-
-    board["query"] = panel("Query", 0);
-    board["query"]["why_empty"] = "There is no $QUERY.".into();
-    stage(&project, "dashboard.json", &board.to_string());
-    let text = stdout(&inspect(&project, &["--query", "upp"]));
-    assert_mentions(&text, &["No data. There is no upp."]);
-
-    board["query"] = json!({"error": "cannot parse $QUERY"});
-    stage(&project, "dashboard.json", &board.to_string());
-    assert_fails(
-        &inspect(&project, &["--query", "up("]),
-        2,
-        "cannot parse up(",
-    );
-}
-
-#[test]
 fn inspect_defaults_to_the_last_incident_if_the_current_exercise_is_not_one() {
     let project = start(course());
     assert_fails(&project.run(&["inspect"]), 2, "plain is not an incident");
     assert!(inspect(&project, &[]).status.success());
     assert_eq!(project.json(&["inspect"]).1["exercise"], NAME);
     assert_fails(&project.run(&["inspect", "plain"]), 2, "not an incident");
-}
-
-#[test]
-fn traces_are_listed_and_drawn() {
-    let project = staged_project();
-    let span = |trace: &str, id: u32, parent: Option<&str>, name: &str, took: Option<u32>| {
-        let span = json!({
-            "trace_id": trace, "span_id": id.to_string(), "parent_id": parent, "name": name,
-            "start": "2026-09-21T14:13:20Z", "start_ms": id * 2, "duration_ms": took,
-            "error": name == "charge", "attributes": {"sql": format!("SELECT {id}")},
-        });
-        format!("{span}\n")
-    };
-    let mut spans = span("aa11", 0, None, "GET /orders", Some(90));
-    spans.extend((1..=40).map(|id| span("aa11", id, Some("0"), "db.query", Some(2))));
-    spans += &span("aa11", 41, Some("0"), "charge", Some(5));
-    spans += &span("aa22", 0, None, "GET /stuck", None);
-    spans += &span("bb33", 1, Some("1"), "its own parent", Some(1));
-    stage(&project, "traces.jsonl", &spans);
-
-    assert_mentions(&stdout(&inspect(&project, &[])), &["--traces"]);
-    assert_mentions(
-        &stdout(&inspect(&project, &["--all"])),
-        &["jq ", "--traces"],
-    );
-    let list = stdout(&inspect(&project, &["--traces"]));
-    let slowest = "aa11 14:13:20 90 ms 42 error GET /orders aa22 14:13:20 unfinished 1 open";
-    assert_mentions(&list, &[slowest, "1 trace with errors"]);
-    let waterfall = stdout(&inspect(&project, &["--trace", "aa1"]));
-    assert_mentions(
-        &waterfall,
-        &["db.query ×40 80 ms █", "2 ms each", "charge error 5 ms"],
-    );
-    assert_eq!(waterfall.matches("db.query").count(), 1);
-    assert_mentions(
-        &stdout(&inspect(&project, &["--trace", "aa2"])),
-        &["unfinished ░"],
-    );
-    assert_mentions(
-        &stdout(&inspect(&project, &["--trace", "b"])),
-        &["its own parent"],
-    );
-    assert_fails(
-        &inspect(&project, &["--trace", "aa"]),
-        2,
-        "2 trace IDs start with",
-    );
-    assert_fails(
-        &inspect(&project, &["--trace", "c"]),
-        2,
-        "no trace ID starts with",
-    );
-
-    let mut spans = span("retry", 0, None, "GET /quote", Some(90));
-    let names = ["backoff", "charge"];
-    spans.extend((1..=7).map(|id| span("retry", id, Some("0"), names[id as usize % 2], Some(2))));
-    spans += &span("retry", 8, Some("0"), "respond", Some(1));
-    stage(&project, "traces.jsonl", &spans);
-    let waterfall = stdout(&inspect(&project, &["--trace", "retry"]));
-    assert_mentions(
-        &waterfall,
-        &["charge ×4 error", "backoff ×3", "respond 1 ms"],
-    );
-    assert_eq!(waterfall.matches("charge").count(), 1);
-
-    // Many similar traces don't hide the others, and one that had only just started isn't slow.
-    let mut spans = span("late", 500, None, "GET /late", None);
-    spans += &span("rare", 0, None, "GET /rare", Some(5));
-    spans += &span("rare", 1, Some("0"), "leaked", None);
-    spans.extend((1..=21).map(|ms| span(&format!("t{ms}"), 0, None, "GET /busy", Some(ms * 10))));
-    stage(&project, "traces.jsonl", &spans);
-    assert_mentions(
-        &stdout(&inspect(&project, &["--traces"])),
-        &[
-            "t19 14:13:20 190 ms 1 ok GET /busy rare 14:13:20 5 ms 2 open GET /rare late",
-            "Typical successful traces trace start duration spans status name t11 ",
-        ],
-    );
-    stage(&project, "traces.jsonl", "{\n");
-    assert_fails(&inspect(&project, &["--traces"]), 3, "invalid traces.jsonl");
-}
-
-#[test]
-fn evidence_is_sanitized_and_bounded() {
-    let project = staged_project();
-    let nasty = "<script>\u{1b}[2J\u{9b}\u{202e}";
-    let mut board = dashboard();
-    board["service"] = nasty.into();
-    board["changes"][0]["details"] = json!([nasty.repeat(10_000)]);
-    board["panels"][0]["series"][0] = json!({"name": nasty, "values": [1e308, null, -1e308]});
-    stage(&project, "dashboard.json", &board.to_string());
-    let record = json!({"message": nasty});
-    stage(
-        &project,
-        "logs.jsonl",
-        &format!("{record}\n").repeat(20_000),
-    );
-
-    for args in [&[][..], &["--all"], &["--format", "html"], &["--logs"]] {
-        let text = stdout(&inspect(&project, args));
-        assert!(text.contains("script"), "{args:?}");
-        assert!(!text.contains(['\u{1b}', '\u{9b}', '\u{202e}']), "{args:?}");
-        match args {
-            ["--logs"] => {
-                let first = text.lines().next().unwrap();
-                assert_eq!(serde_json::from_str::<Value>(first).unwrap(), record);
-            }
-            [] | ["--all"] => assert!(text.len() < 20_000),
-            _ => assert!(!text.contains("<script")),
-        }
-    }
-
-    let mut command = project.command(&["inspect", NAME, "--logs"]);
-    let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
-    drop(child.stdout.take());
-    assert!(
-        child.wait().unwrap().success(),
-        "a closed pipe is not an error"
-    );
-
-    board["step_seconds"] = 0.into();
-    stage(&project, "dashboard.json", &board.to_string());
-    assert_fails(&inspect(&project, &[]), 3, "invalid dashboard.json");
 }
 
 #[cfg(unix)]

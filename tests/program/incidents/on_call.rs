@@ -2,10 +2,7 @@
 
 use std::fs;
 
-use serde_json::json;
-
-use super::{NAME, assert_fails, assert_mentions, author, course, course_file, inspect};
-use super::{replace, stage, staged_project, start};
+use super::{NAME, assert_fails, assert_mentions, author, course, course_file, replace, start};
 use crate::support::{TestProject, stderr, stdout, write};
 
 const CAUSES: [&str; 3] = ["bad_pod", "config_push", "hot_tenant"];
@@ -187,66 +184,6 @@ fn grade_uses_each_students_own_seed() {
         ["passed", "tests_failed", "not_begun"],
         "{report}"
     );
-}
-
-#[test]
-fn inspect_replays_the_chosen_scenario_with_the_learners_actions() {
-    let project = staged_project();
-    let rejected = inspect(&project, &["--do", "restart"]);
-    assert_fails(&rejected, 2, "has no scenarios or actions");
-
-    let effect = |objective, bad: u64| {
-        json!({
-            "objective": objective, "error_budget": 10,
-            "without": {"measured": "", "met": false, "bad_events": 100},
-            "with": {"measured": "", "met": false, "bad_events": bad},
-        })
-    };
-    let response = json!({
-        "scenario": "$SCENARIO", "paged_at": 95,
-        "scenarios": [{"name": "today", "description": "Today"}, {"name": "sale", "description": "A sale"}],
-        "available_actions": [{"action": "rollback shop", "description": "Deploy v1"}],
-        "actions": [{"at": 100, "action": "$ACTIONS"}],
-        "effects": [effect("fast", 25), effect("up", 100), effect("right", 120)],
-    });
-    stage(&project, "response.json", &response.to_string());
-    let args = [
-        "--scenario",
-        "sale",
-        "--do",
-        "scale to 2",
-        "--do",
-        "restart",
-    ];
-    let expected = [
-        "Scenario sale: A sale",
-        "14:15:00 scale to 2; restart",
-        "Better, but not enough: 25 bad events instead of 100. The SLO's error budget allows 10.",
-        "No effect: 100 bad events either way.",
-        "Worse: 120 bad events instead of 100.",
-        "SLO missed",
-    ];
-    let outcome = stdout(&inspect(&project, &args));
-    assert_mentions(&outcome, &expected);
-    assert!(outcome.lines().count() < 24, "{outcome}");
-    let all = stdout(&inspect(&project, &[&args[..], &["--all"]].concat()));
-    assert_mentions(
-        &all,
-        &[
-            "Better, but not enough: 25",
-            "3 s ┤",
-            "--do restart --metrics",
-        ],
-    );
-    let listed = stdout(&inspect(&project, &["--scenarios"]));
-    assert_mentions(&listed, &["today Today sale A sale"]);
-    let listed = stdout(&inspect(&project, &["--actions"]));
-    assert_mentions(&listed, &["Deploy v1", "14:14:55", "--do 'rollback shop'"]);
-    let (_, json) = project.json(&["inspect", NAME]);
-    assert_eq!(json["response"]["effects"][0]["with"]["bad_events"], 25);
-
-    stage(&project, "response.json", r#"{"error": "no such pod"}"#);
-    assert_fails(&inspect(&project, &args), 2, "no such pod");
 }
 
 /// Calls the Rust version's test, and adds one for the handover.
