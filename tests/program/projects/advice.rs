@@ -2,15 +2,25 @@
 
 use std::fs;
 
-use crate::support::{TestProject, assert_has, stderr, write};
+use crate::support::{TestProject, assert_has, one_line, stderr, write};
 
 /// Runs a stage that must fail, and returns the output as one line.
 fn failure(project: &TestProject, stage: &str) -> String {
-    Vec::from_iter(project.fail(1, &["run", stage]).split_whitespace()).join(" ")
+    one_line(&project.fail(1, &["run", stage]))
 }
 
 /// Creates a workspace whose first stage fails with the report in the project's `report.txt`.
 fn reporting_project() -> TestProject {
+    let project = uncompiled_reporting_project();
+    project.reuse_stage_tests("report", || {
+        let project = uncompiled_reporting_project();
+        failure(&project, "one");
+        project
+    });
+    project
+}
+
+fn uncompiled_reporting_project() -> TestProject {
     let project = TestProject::course(&[]);
     project.write_project_course();
     let tests = r#"#[test]

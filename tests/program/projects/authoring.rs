@@ -40,6 +40,7 @@ fn dev_check_verifies_a_stage_and_learners_get_its_known_mistakes() {
 
     // The mistake is recognized in any language.
     assert!(project.init(&[]).status.success());
+    project.reuse_counter_tests();
     project.succeed(&["reset", "one", "--language", "sh"]);
     write(&project.own("main.sh"), &script("one 2"));
     assert_eq!(
@@ -119,6 +120,7 @@ fn a_wrong_answer_for_one_language_gives_its_hint_only_in_that_language() {
     }
 
     assert!(project.init(&[]).status.success());
+    project.reuse_counter_tests();
     for (language, hint) in [("sh", "typo"), ("python", "typo.python")] {
         project.succeed(&["reset", "one", "--language", language, "--yes"]);
         write(&project.own("main.sh"), &script("uno"));

@@ -64,8 +64,7 @@ fn conduits_released_script_is_replaced_in_the_project_but_not_in_a_ticket() {
     let former = course.former_starters(course.stages("conduit")[0]).unwrap();
     let released = former.iter().flatten().find(|it| it.name == "build.py");
     let released = &released.unwrap().bytes;
-    let project = TestProject::course(&[]);
-    project.succeed(&["init", "workspace", "--no-git", "--language=python"]);
+    let project = TestProject::official(&["--minimal", "--language=python"]);
     project.succeed(&["reset", "ticket_lost_comments", "--language=python"]);
     let [own, ticket] = ["projects/conduit", "tickets/conduit-python"]
         .map(|dir| project.workspace().join(dir).join("build.py"));

@@ -2,28 +2,19 @@
 
 use std::fs;
 
-use super::fixture::{rust, script};
+use super::fixture::{run_with, rust, script};
 use crate::support::pty::Terminal;
 use crate::support::pty::eventually;
-use crate::support::{TestProject, assert_has, stderr, stdout, write};
+use crate::support::{TestProject, assert_has, write};
 
 fn set_build(project: &TestProject, script: &str) {
     let config = format!("build = [\"sh\", \"-c\", {script:?}]\nstart = [\"./main.sh\"]\n");
     write(&project.own("backlings.toml"), &config);
 }
 
-/// Runs the first stage with `variables`, checks the exit code and returns the output.
-#[track_caller]
-pub(super) fn run_with(project: &TestProject, variables: &[(&str, &str)], code: i32) -> String {
-    let mut command = project.command(&["run", "one"]);
-    let output = command.envs(variables.iter().copied()).output().unwrap();
-    let text = stdout(&output) + &stderr(&output);
-    assert_eq!(output.status.code(), Some(code), "{text}");
-    text
-}
-
 #[test]
-fn only_the_executable_that_cargo_has_just_built_is_started() {
+#[ignore = "slow tier"]
+fn slow_cargo_settings_in_the_shell_never_start_an_old_executable() {
     let project = TestProject::with_project();
     write(&project.own("src/main.rs"), &rust("one"));
     project.succeed(&["run", "one"]);
@@ -33,6 +24,13 @@ fn only_the_executable_that_cargo_has_just_built_is_started() {
     assert_has(&run_with(&project, &elsewhere, 1), "one is missing");
     let wrapper = [("RUSTC_WRAPPER", "no-such-wrapper")];
     assert_has(&run_with(&project, &wrapper, 3), "`rustc-wrapper`");
+}
+
+#[test]
+fn only_the_executable_that_cargo_has_just_built_is_started() {
+    let project = TestProject::with_project();
+    write(&project.own("src/main.rs"), &rust("one"));
+    project.succeed(&["run", "one"]);
 
     let manifest = project.read_own("Cargo.toml").replace("counter", "renamed");
     write(
@@ -133,7 +131,8 @@ fn a_data_file_that_the_service_rewrites_does_not_keep_watch_mode_busy() {
 }
 
 #[test]
-fn a_build_that_lacks_the_network_is_not_the_learners_mistake() {
+#[ignore = "slow tier"]
+fn slow_a_build_that_lacks_the_network_is_not_the_learners_mistake() {
     let project = TestProject::with_script_project();
     for (build, message) in [
         ("echo no network; echo plug it in; exit 69", "plug it in"),

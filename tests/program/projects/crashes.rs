@@ -5,7 +5,7 @@ use std::os::unix::process::ExitStatusExt;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use super::trees::{TAKE, Tree, tree};
+use super::fixture::trees::{TAKE, Tree, tree};
 use crate::support::{TestProject, assert_has, stderr, write};
 
 /// A workspace that can be rewound, and whose commands run with `faults.c`.
@@ -89,12 +89,14 @@ fn shell(dir: &Path, script: &str) {
 }
 
 #[test]
-fn taking_the_reference_survives_a_kill_at_any_step() {
+#[ignore = "slow tier"]
+fn slow_taking_the_reference_survives_a_kill_at_any_step() {
     Faulty::new(TestProject::with_awkward_project()).sweep(TAKE, "kill");
 }
 
 #[test]
-fn restoring_survives_a_full_disk_at_any_step() {
+#[ignore = "slow tier"]
+fn slow_restoring_survives_a_full_disk_at_any_step() {
     let project = TestProject::with_awkward_project();
     project.succeed(TAKE);
     Faulty::new(project).sweep(&["restore", "one"], "full");
@@ -117,7 +119,8 @@ fn slow_every_replacement_survives_every_fault() {
 }
 
 #[test]
-fn edits_between_a_crash_and_the_next_command_are_kept() {
+#[ignore = "slow tier"]
+fn slow_edits_between_a_crash_and_the_next_command_are_kept() {
     let faulty = Faulty::new(TestProject::with_script_project());
     let project = &faulty.0;
     for at in 0.. {

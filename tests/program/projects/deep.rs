@@ -6,55 +6,9 @@ use std::fs;
 
 use backlings::course::{Course, Language};
 
+use super::fixture::learner::Learner;
 use crate::support::installers::{SERVERS, go_env};
-use crate::support::{TestProject, assert_has, stderr, stdout, write};
-
-/// A workspace of the official course.
-pub struct Learner {
-    project: TestProject,
-    env: Vec<(String, String)>,
-}
-
-impl Learner {
-    fn new(language: &str, env: Vec<(String, String)>) -> Self {
-        Self::starting("conduit_health", language, env)
-    }
-
-    /// Creates a workspace in which the project of `first_stage` is the starter in `language`.
-    pub fn starting(first_stage: &str, language: &str, env: Vec<(String, String)>) -> Self {
-        let project = TestProject::course(&[]);
-        project.succeed(&["init", "workspace", "--no-git", "--roadmap=junior"]);
-        project.succeed(&["reset", first_stage, "--language", language]);
-        // This is where Go looks for its telemetry setting, given XDG_CONFIG_HOME.
-        write(&project.path().join("config/go/telemetry/mode"), "off");
-        Self { project, env }
-    }
-
-    #[track_caller]
-    fn run(&self, code: i32, args: &[&str]) -> String {
-        let mut command = self.project.command(args);
-        command.envs(self.env.clone());
-        command.env("XDG_CONFIG_HOME", self.project.path().join("config"));
-        let output = command.output().unwrap();
-        let text = stdout(&output) + &stderr(&output);
-        assert_eq!(output.status.code(), Some(code), "{args:?}: {text}");
-        text
-    }
-
-    /// Passes each stage's own tests with its reference, and all regression tests with the last.
-    pub fn pass(&self, stages: &[&str]) {
-        assert_has(&self.run(1, &["run", stages[0]]), "Not started");
-        self.pass_references(stages);
-    }
-
-    fn pass_references(&self, stages: &[&str]) {
-        for stage in stages {
-            self.run(0, &["solution", stage, "--spoil", "--take"]);
-            self.run(0, &["run", stage, "--test", ""]);
-        }
-        self.run(0, &["run", stages[stages.len() - 1]]);
-    }
-}
+use crate::support::{TestProject, assert_has, stderr, stdout};
 
 /// Returns the stages of the first part, which need no server.
 fn stages(course: &Course) -> Vec<&str> {

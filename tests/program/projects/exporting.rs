@@ -1,76 +1,12 @@
 //! Tests the README and the Git history of an exported project.
 
 use std::fs;
-use std::path::{Path, PathBuf};
-use std::process::Command;
 
-use super::fixture::script;
-use super::released::released_workspace;
-use super::trees::chmod;
-use crate::support::{TestProject, assert_has, skip_without_git, stderr, stdout, write};
-
-const IDENTITY: &str = "[user]\nname = Ada\nemail = ada@example.com\n";
-
-/// Hides the Git settings of whoever runs the tests.
-fn isolate(command: &mut Command, config: &Path) {
-    for (name, _) in std::env::vars().filter(|(name, _)| name.starts_with("GIT_")) {
-        command.env_remove(name);
-    }
-    command
-        .env("GIT_CONFIG_GLOBAL", config)
-        .env("GIT_CONFIG_NOSYSTEM", "1");
-}
-
-#[track_caller]
-fn git(dir: &Path, args: &str) -> String {
-    let mut git = Command::new("git");
-    isolate(&mut git, Path::new("/dev/null"));
-    git.args(["-c", "user.name=Own", "-c", "user.email=own@example.com"]);
-    let output = git.args(args.split(' ')).current_dir(dir).output().unwrap();
-    assert!(output.status.success(), "{args}: {}", stderr(&output));
-    stdout(&output).trim_end().into()
-}
-
-/// Returns the command for an export with the given global Git settings, and its new directory.
-fn export_command(project: &TestProject, settings: &str) -> (Command, PathBuf) {
-    let (config, dir) = (project.path().join("gitconfig"), project.path().join("out"));
-    write(&config, settings);
-    let _ = fs::remove_dir_all(&dir);
-    let mut command = project.command(&["export", "one", "../out", "--history"]);
-    isolate(&mut command, &config);
-    (command, dir)
-}
-
-#[track_caller]
-fn exit_with(code: i32, command: &mut Command) -> String {
-    let output = command.output().unwrap();
-    assert_eq!(output.status.code(), Some(code), "{output:?}");
-    stdout(&output) + &stderr(&output)
-}
-
-#[track_caller]
-fn export(project: &TestProject) -> (PathBuf, String) {
-    let (mut command, dir) = export_command(project, IDENTITY);
-    (dir, exit_with(0, &mut command))
-}
-
-/// Asserts that the export has one commit for each text, whose message contains it.
-#[track_caller]
-pub fn assert_log(project: &TestProject, expected: &[&str]) -> PathBuf {
-    let (dir, _) = export(project);
-    let log = git(&dir, "log --reverse -z --format=%B");
-    assert_eq!(log.matches('\0').count(), expected.len(), "{log}");
-    for (message, text) in log.split('\0').zip(expected) {
-        assert_has(message, text);
-    }
-    assert_eq!(git(&dir, "status --porcelain"), "");
-    dir
-}
-
-pub fn pass(project: &TestProject, stage: &str, names: &str) {
-    write(&project.own("main.sh"), &script(names));
-    project.succeed(&["run", stage]);
-}
+use super::fixture::export::{IDENTITY, assert_log, exit_with, export, export_command, git};
+use super::fixture::pass;
+use super::fixture::released::released_workspace;
+use super::fixture::trees::chmod;
+use crate::support::{TestProject, assert_has, skip_without_git, write};
 
 #[test]
 fn naming_the_project_suggests_the_stage_that_the_learner_has_reached() {
@@ -321,8 +257,7 @@ go run .
 
 #[test]
 fn conduits_readme_follows_the_code_unless_it_is_the_learners_own() {
-    let project = TestProject::course(&[]);
-    project.succeed(&["init", "workspace", "--no-git"]);
+    let project = TestProject::official(&["--minimal"]);
     let readme = || {
         let dir = tempfile::tempdir().unwrap();
         project.succeed(&["export", "conduit_health", dir.path().to_str().unwrap()]);

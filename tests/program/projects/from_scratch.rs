@@ -5,7 +5,7 @@ use std::process::Command;
 
 use backlings::course::Course;
 
-use super::deep::Learner;
+use super::fixture::learner::Learner;
 use crate::support::installers::go_env;
 
 fn assert_references_pass(language: &str, env: &[(String, String)]) {

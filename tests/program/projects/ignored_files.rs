@@ -5,8 +5,8 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use super::fixture::trees::{TAKE, tree};
 use super::fixture::{rust, script};
-use super::trees::{TAKE, tree};
 use crate::support::pty::Terminal;
 use crate::support::{TestProject, assert_has, stdout, write};
 

@@ -8,7 +8,7 @@ use crate::support::{TestProject, assert_has, stdout, write};
 
 #[test]
 fn a_cargo_project_is_rebuilt_whenever_its_files_change() {
-    let project = TestProject::with_project();
+    let project = TestProject::with_uncompiled_project();
     let output = project.fail(1, &["run", "one"]);
     assert_has(
         &output,
@@ -42,7 +42,8 @@ fn a_cargo_project_is_rebuilt_whenever_its_files_change() {
 }
 
 #[test]
-fn a_missing_network_is_not_the_learners_fault() {
+#[ignore = "slow tier"]
+fn slow_a_missing_network_is_not_the_learners_fault() {
     let project = TestProject::with_project();
     let manifest = project.read_own("Cargo.toml") + "\n[dependencies]\nitoa = \"1\"\n";
     write(&project.own("Cargo.toml"), &manifest);

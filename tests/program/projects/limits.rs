@@ -23,22 +23,14 @@ fn with_one_second(service: &str) -> TestProject {
 const BUSY: &str = "sh -c 'ulimit -t 2; while :; do :; done'";
 
 #[test]
-fn startup_time_does_not_count_against_the_cpu_limit() {
+#[ignore = "slow tier"]
+fn slow_startup_time_does_not_count_against_the_cpu_limit() {
     let service = format!("echo 3000 3000 >> \"$BACKLINGS_STARTUP_LOG\"\n{BUSY}");
     with_one_second(&service).succeed(&["run", "one"]);
 }
 
-#[test]
-fn a_timeout_says_what_was_slow_and_is_not_listed_as_a_failure() {
-    let project = with_one_second(&format!("[ $BACKLINGS_STAGE = two ] || {BUSY}"));
-    let output = project.fail(1, &["run", "two"]);
-    assert_has(&output, "Startup doesn't count");
-    assert_has(&output, "Didn't finish: one.");
-    assert!(!output.contains("Failing"), "{output}");
-}
-
-#[test]
-fn a_timeout_names_the_setting_for_slow_password_hashes() {
+/// Returns a project that times out in the first stage, and hashes passwords with Django.
+fn with_slow_password_hashes() -> TestProject {
     let project = with_one_second(&format!("[ $BACKLINGS_STAGE = two ] || {BUSY}"));
     let info = project.course_dir().join("info.toml");
     let toml = fs::read_to_string(&info).unwrap();
@@ -48,7 +40,21 @@ fn a_timeout_names_the_setting_for_slow_password_hashes() {
     );
     let views = "from django.contrib.auth.hashers import make_password\n";
     write(&project.own("views.py"), views);
-    assert_has(&project.fail(1, &["run", "two"]), "set PASSWORD_HASHERS");
+    project
+}
+
+#[test]
+fn a_timeout_says_what_was_slow_and_why_and_is_not_listed_as_a_failure() {
+    let output = with_slow_password_hashes().fail(1, &["run", "two"]);
+    assert_has(&output, "Startup doesn't count");
+    assert_has(&output, "Didn't finish: one.");
+    assert_has(&output, "set PASSWORD_HASHERS");
+    assert!(!output.contains("Failing"), "{output}");
+}
+
+#[test]
+fn password_hashes_are_not_blamed_for_a_timeout_if_the_code_reads_their_setting() {
+    let project = with_slow_password_hashes();
     write(&project.own("settings.py"), "environ['PASSWORD_HASHING']\n");
     assert!(!project.fail(1, &["run", "one"]).contains("Likely cause"));
 }

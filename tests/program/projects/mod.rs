@@ -29,5 +29,4 @@ mod several;
 mod side_stages;
 mod tickets;
 mod toolchains;
-mod trees;
 mod watching;

@@ -4,8 +4,8 @@ use std::fs;
 
 use backlings::course::Course;
 
-use super::exporting::{assert_log, pass};
-use super::fixture::{script, stage_of};
+use super::fixture::export::assert_log;
+use super::fixture::{pass, script, stage_of};
 use crate::support::{TestProject, assert_has, skip_without_git, stderr, write};
 
 /// Puts the optional stage `extra` between `one` and `two`. It changes the same line as `two` does.

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use backlings::course::Course;
 
-use super::deep::Learner;
+use super::fixture::learner::Learner;
 use crate::support::installers::go_env;
 use crate::support::installers::{MOTO, install};
 use crate::support::{TestProject, stderr};

@@ -3,8 +3,8 @@
 use std::fs;
 use std::os::unix::fs::symlink;
 
+use super::fixture::trees::{TAKE, chmod, tree};
 use super::fixture::{rust, script};
-use super::trees::{TAKE, chmod, tree};
 use crate::support::{Exercise, TestProject, assert_has, write};
 
 #[test]

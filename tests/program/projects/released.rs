@@ -1,34 +1,10 @@
 //! Tests the snapshots and stage starts of the first release with projects, which include ignored
-//! files and have no modes. The fixtures are exact copies of its files, so do not edit them.
+//! files and have no modes.
 
 use std::fs;
 
-use crate::support::{TestProject, assert_has, write};
-
-const CODE: [(&str, &str); 4] = [
-    (".env", "OLD=1\n"),
-    (".gitignore", ".env\n"),
-    ("backlings.toml", "start = [\"./main.sh\"]\n"),
-    ("main.sh", "#!/bin/sh\necho hello one\n"),
-];
-const SNAPSHOT: &str = "attempts/projects/counter/2026-12-27T23-46-57Z";
-const META: &str = "why = \"reset\"\nat = \"2026-12-27T23:46:57.910631916Z\"\nhash = \"\"\n";
-const HISTORY: &str = r#"{"at":"2026-12-27T23:46:57.669956904Z","exercise":"one","verdict":"passed","compile_ms":2,"run_ms":98,"hash":"87bc1f7827ac5138e4191512cc1e2738"}
-{"at":"2026-12-27T23:46:57.996437205Z","exercise":"one","event":"reset","hash":"87bc1f7827ac5138e4191512cc1e2738"}
-{"at":"2026-12-27T23:46:57.996437205Z","exercise":"one","event":"reopen"}
-"#;
-
-pub fn released_workspace() -> TestProject {
-    let project = TestProject::with_project();
-    let state = project.workspace().join(".backlings");
-    for (name, text) in CODE {
-        write(&state.join(SNAPSHOT).join(name), text);
-        write(&state.join("starts/two").join(name), text);
-    }
-    write(&state.join(SNAPSHOT).join("attempt.toml"), META);
-    write(&state.join("history.jsonl"), HISTORY);
-    project
-}
+use super::fixture::released::{CODE, released_workspace};
+use crate::support::{assert_has, write};
 
 #[test]
 fn an_old_snapshot_restores_completely_along_with_its_pass() {

@@ -9,7 +9,7 @@ use super::fixture::{SH_CONFIG, script};
 use crate::labs::fixture::{self as labs, install_fake_redis};
 use crate::support::pty::Terminal;
 use crate::support::pty::eventually;
-use crate::support::{TestProject, assert_has, stdout, write};
+use crate::support::{TestProject, assert_has, one_line, stdout, write};
 
 /// Ignored tests that report what a version of the project prints, and whether there is a server.
 const SYSTEM: &str = r#"
@@ -88,7 +88,7 @@ fn every_missing_server_is_named_at_once() {
     let project = TestProject::with_redis_stage();
     project.extend_stage("three", "exercise.toml", "server = 'rabbitmq'\n");
     for command in ["serve", "run"] {
-        let output = backlings_base::text::one_line(&labs::run(&project, &[command, "three"]).1);
+        let output = one_line(&labs::run(&project, &[command, "three"]).1);
         assert_has(&output, "Redis was not found");
         assert_has(&output, "You also need RabbitMQ.");
     }

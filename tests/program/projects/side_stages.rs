@@ -27,6 +27,7 @@ fn workspace() -> TestProject {
     let project = TestProject::course(&[]);
     project.write_project_course_with(vec![side]);
     assert!(project.init(&[]).status.success());
+    project.reuse_counter_tests();
     project
 }
 

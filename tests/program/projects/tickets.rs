@@ -110,6 +110,19 @@ fn course() -> TestProject {
 }
 
 fn workspace() -> TestProject {
+    let project = uncompiled_workspace();
+    project.reuse_stage_tests("tickets", || {
+        let project = uncompiled_workspace();
+        project.fail(1, &["run", "typo"]);
+        project.fail(1, &["run", "proposal"]);
+        write(&file(&project, "main.sh"), FIXED);
+        project.succeed(&["run", "proposal"]);
+        project
+    });
+    project
+}
+
+fn uncompiled_workspace() -> TestProject {
     let project = course();
     let output = project.init(&[]);
     assert!(output.status.success(), "{}", stderr(&output));
@@ -195,7 +208,7 @@ fn a_pull_request_is_upgraded_from_main_and_its_regression_test_gets_the_branch(
 
 #[test]
 fn a_spoiled_ticket_comes_with_its_explanation() {
-    let project = workspace();
+    let project = uncompiled_workspace();
     let after = project
         .course_dir()
         .join("solutions/01_basics/typo/after.md");
@@ -234,7 +247,8 @@ fn switching_keeps_commits_a_bisection_and_the_built_dependencies() {
 }
 
 #[test]
-fn an_interrupted_switch_loses_nothing() {
+#[ignore = "slow tier"]
+fn slow_an_interrupted_switch_loses_nothing() {
     if skip_without_git() {
         return;
     }
@@ -410,7 +424,7 @@ fn switching_the_language_only_mentions_code_that_exists() {
 
 #[test]
 fn a_missing_git_is_explained() {
-    let project = workspace();
+    let project = uncompiled_workspace();
     let output = project
         .command(&["run", "typo"])
         .env("PATH", "")

@@ -4,8 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::time::{Duration, SystemTime};
 
-use super::building::run_with;
-use super::fixture::{rust, script};
+use super::fixture::{run_with, rust, script};
 use crate::support::installers::go_env;
 use crate::support::scripts::{newer_rust, path_with, write_script};
 use crate::support::{TestProject, assert_has, for_each_file, stdout, write};
@@ -38,7 +37,8 @@ fn date_in_future(path: &Path) {
 }
 
 #[test]
-fn an_edit_is_built_after_the_clock_is_set_back() {
+#[ignore = "slow tier"]
+fn slow_an_edit_is_built_after_the_clock_is_set_back() {
     let project = TestProject::with_project();
     let path = newer_rust(&project.path().join("rust"));
     let elsewhere = project.path().join("elsewhere");
@@ -66,7 +66,8 @@ fn an_edit_is_built_after_the_clock_is_set_back() {
 }
 
 #[test]
-fn cargo_settings_that_break_every_project_are_named() {
+#[ignore = "slow tier"]
+fn slow_cargo_settings_that_break_every_project_are_named() {
     let project = TestProject::with_project();
     write(&project.own("src/main.rs"), "fn main() {}\nfn later() {}\n");
     for setting in [
@@ -80,7 +81,8 @@ fn cargo_settings_that_break_every_project_are_named() {
 }
 
 #[test]
-fn an_old_go_is_not_a_compile_error() {
+#[ignore = "slow tier"]
+fn slow_an_old_go_is_not_a_compile_error() {
     let project = go_project();
     let debian_12 = r#"[ "$1" = version ] && exec echo go version go1.19.8 linux/amd64
 echo "go.mod:3: invalid go version '1.24.0': must match format 1.23"; exit 1"#;
@@ -90,7 +92,7 @@ echo "go.mod:3: invalid go version '1.24.0': must match format 1.23"; exit 1"#;
 
 #[test]
 fn doctor_starts_with_the_learners_language_and_knows_what_their_roadmap_needs() {
-    let project = TestProject::official(&["--language", "go", "--roadmap", "mid"]);
+    let project = TestProject::official(&["--minimal", "--language=go", "--roadmap=mid"]);
     let doctor = || {
         let env = ["PATH", "BACKLINGS_SERVER_PATH"].map(|it| (it, project.path().join("bin")));
         let text = stdout(&project.command(&["doctor"]).envs(env).output().unwrap());
@@ -113,7 +115,8 @@ fn doctor_starts_with_the_learners_language_and_knows_what_their_roadmap_needs()
 }
 
 #[test]
-fn a_runtime_that_cannot_start_is_named_with_its_settings() {
+#[ignore = "slow tier"]
+fn slow_a_runtime_that_cannot_start_is_named_with_its_settings() {
     let project = TestProject::with_script_project();
     for (program, name) in [("python3", "PYTHONHOME"), ("node", "NODE_OPTIONS")] {
         write(
@@ -142,7 +145,8 @@ fn a_setting_that_the_tests_remove_does_not_hide_the_learners_mistake() {
 }
 
 #[test]
-fn a_surrounding_package_json_is_named_if_it_disables_require() {
+#[ignore = "slow tier"]
+fn slow_a_surrounding_package_json_is_named_if_it_disables_require() {
     let project = TestProject::with_script_project();
     let path = mock(&project, "node", "");
     write(
