@@ -301,7 +301,8 @@ fn a_submission_cannot_access_anything_outside_the_sandbox() {
 }
 
 #[test]
-fn a_failing_reference_solution_is_an_environment_error() {
+#[ignore = "slow tier"]
+fn slow_a_failing_reference_solution_is_an_environment_error() {
     let class = Class::new();
     class.submit("a", "42");
     class.expect(0, &[("a", "passed", "")]);

@@ -88,7 +88,11 @@ fn a_wrong_answer_for_one_language_gives_its_hint_only_in_that_language() {
     // The script stands in for a Python reference, so that the test needs no interpreter.
     write(
         &path("info.toml"),
-        &edited("info.toml", "\"sh\"]", "\"sh\", \"python\"]"),
+        &edited(
+            "info.toml",
+            "\"sh\"]",
+            "\"sh\", \"python\"]\nreference = \"sh\"",
+        ),
     );
     for file in [
         "exercises/01_basics/one/starter/sh.diff",
@@ -97,12 +101,9 @@ fn a_wrong_answer_for_one_language_gives_its_hint_only_in_that_language() {
         let text = edited(file, "language = \"sh\"", "language = \"python\"");
         write(&path(file).with_file_name("python.diff"), &text);
     }
-    for (name, file, text) in [
-        ("typo", "src/main.rs", rust("1")),
-        ("typo.python", "main.sh", script("1")),
-    ] {
-        let file = project.path().join(file);
-        write(&file, &text);
+    for name in ["typo", "typo.python"] {
+        let file = project.path().join("main.sh");
+        write(&file, &script("1"));
         let file = file.to_str().unwrap();
         project.succeed(&[
             "--track",

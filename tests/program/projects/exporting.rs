@@ -1,12 +1,16 @@
 //! Tests the README and the Git history of an exported project.
 
 use std::fs;
+use std::sync::LazyLock;
+
+use backlings::course::Course;
+use backlings_course::project::export::{FORMER_HASHES, README_TEMPLATE};
 
 use super::fixture::export::{IDENTITY, assert_log, exit_with, export, export_command, git};
-use super::fixture::pass;
 use super::fixture::released::released_workspace;
 use super::fixture::trees::chmod;
-use crate::support::{TestProject, assert_has, skip_without_git, write};
+use super::fixture::{pass, stage_of};
+use crate::support::{TestProject, assert_has, skip_without_git, stderr, write};
 
 #[test]
 fn naming_the_project_suggests_the_stage_that_the_learner_has_reached() {
@@ -255,20 +259,40 @@ go run .
 ```
 ";
 
+fn exported_readme(project: &TestProject) -> String {
+    let dir = tempfile::tempdir().unwrap();
+    project.succeed(&["export", "conduit_health", dir.path().to_str().unwrap()]);
+    fs::read_to_string(dir.path().join("README.md")).unwrap()
+}
+
+/// Creates a small course with the names of Conduit's stages, and with its README template.
+fn with_conduits_template() -> TestProject {
+    static OFFICIAL: LazyLock<Course> = LazyLock::new(|| Course::official().unwrap());
+    let conduit = OFFICIAL.stages("conduit");
+    let names = Vec::from_iter(conduit.iter().map(|it| it.name.as_str()));
+    let mut stages = Vec::from_iter((0..names.len()).map(|at| stage_of("conduit", &names, at)));
+    for name in [README_TEMPLATE, FORMER_HASHES] {
+        let text = OFFICIAL.export_file(conduit[0], name).unwrap().unwrap();
+        stages[0].files.push((name.into(), text));
+    }
+    let project = TestProject::course(&stages);
+    let info = project.course_dir().join("info.toml");
+    let table = "[[project]]\nname = 'conduit'\nlanguages = ['rust', 'sh']\n";
+    write(&info, &(fs::read_to_string(&info).unwrap() + table));
+    let output = project.init(&[]);
+    assert!(output.status.success(), "init: {}", stderr(&output));
+    project
+}
+
 #[test]
-fn conduits_readme_follows_the_code_unless_it_is_the_learners_own() {
+fn conduits_readme_follows_the_stage_that_the_code_has_reached() {
     let project = TestProject::official(&["--minimal"]);
-    let readme = || {
-        let dir = tempfile::tempdir().unwrap();
-        project.succeed(&["export", "conduit_health", dir.path().to_str().unwrap()]);
-        fs::read_to_string(dir.path().join("README.md")).unwrap()
-    };
     for (stage, present, absent) in [
         ("conduit_game_day", "export DATABASE_URL=", "DATA_DIR"),
         ("conduit_tokens", "export TOKEN_SECRET=", "/api/articles"),
     ] {
         project.succeed(&["solution", stage, "--spoil", "--take"]);
-        let text = readme();
+        let text = exported_readme(&project);
         assert_has(&text, present);
         assert_has(&text, "reference solution");
         assert!(!text.contains(absent) && !text.contains("<!--"), "{text}");
@@ -279,10 +303,15 @@ fn conduits_readme_follows_the_code_unless_it_is_the_learners_own() {
     let log = fs::read_to_string(&history).unwrap();
     let released = log.split_inclusive('\n').filter(|it| !it.contains("take"));
     write(&history, &released.collect::<String>());
-    assert_has(&readme(), "/api/users/login");
+    let text = exported_readme(&project);
+    assert_has(&text, "/api/users/login");
+    assert_has(&text, "written in Rust with axum.");
+}
 
+#[test]
+fn conduits_readme_names_the_framework_and_the_commands_unless_it_is_the_learners_own() {
+    let project = with_conduits_template();
     let own = project.workspace().join("projects/conduit");
-    assert_has(&readme(), "written in Rust with axum.");
     fs::remove_file(own.join("Cargo.toml")).unwrap();
     for (manifest, text, framework) in [
         ("requirements.txt", "flask==3\n# not django\n", "Flask"),
@@ -296,7 +325,7 @@ fn conduits_readme_follows_the_code_unless_it_is_the_learners_own() {
         ("package.json", "{\"express\": \"5\"}", "Express"),
     ] {
         write(&own.join(manifest), text);
-        let text = readme();
+        let text = exported_readme(&project);
         assert_has(&text, &format!("with {framework}."));
         assert_eq!(text.matches("It is written").count(), 1, "{text}");
         fs::remove_file(own.join(manifest)).unwrap();
@@ -310,8 +339,8 @@ fn conduits_readme_follows_the_code_unless_it_is_the_learners_own() {
         &own.join("README.md"),
         &format!("\u{feff}{RELEASED_README}").replace('\n', "\r\n"),
     );
-    assert_has(&readme(), r"./run 'it'\''s {{test}}'");
+    assert_has(&exported_readme(&project), r"./run 'it'\''s {{test}}'");
     let edited = format!("{RELEASED_README}My design.\n");
     write(&own.join("README.md"), &edited);
-    assert_eq!(readme(), edited);
+    assert_eq!(exported_readme(&project), edited);
 }
