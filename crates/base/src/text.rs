@@ -1,7 +1,7 @@
 //! Measures, wraps and escapes text that may contain colors and wide characters, and formats counts
 //! and durations.
 
-use console::{Alignment, AnsiCodeIterator};
+use console::AnsiCodeIterator;
 
 /// Returns the display width of `text` in terminal columns.
 pub fn width(text: &str) -> usize {
@@ -24,12 +24,14 @@ fn is_printable_ascii(text: &str) -> bool {
 
 /// Pads `text` on the right to at least `columns` columns.
 pub fn pad(text: &str, columns: usize) -> String {
-    console::pad_str(text, columns, Alignment::Left, None).into_owned()
+    let missing = columns.saturating_sub(width(text));
+    format!("{text}{:missing$}", "")
 }
 
 /// Pads `text` on the left to at least `columns` columns.
 pub fn pad_left(text: &str, columns: usize) -> String {
-    console::pad_str(text, columns, Alignment::Right, None).into_owned()
+    let missing = columns.saturating_sub(width(text));
+    format!("{:missing$}{text}", "")
 }
 
 /// Escapes plain text, such as `Option<T>`, for use within one line of Markdown.
