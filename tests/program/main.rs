@@ -27,4 +27,6 @@ mod projects;
 #[cfg(unix)]
 mod real_tools;
 #[cfg(unix)]
+mod snapshots;
+#[cfg(unix)]
 mod watch;

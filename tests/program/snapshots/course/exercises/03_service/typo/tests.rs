@@ -1,0 +1,2 @@
+#[test]
+fn the_greeting_is_correct() {}
