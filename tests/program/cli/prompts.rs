@@ -4,8 +4,8 @@ mod dumb;
 
 use std::path::Path;
 
-use crate::support::pty::Terminal;
-use crate::support::pty::eventually;
+use crate::snapshots::fixture::COURSE;
+use crate::support::pty::{Terminal, eventually};
 use rustix::process::Signal;
 
 /// The arguments that open each prompt, and the text that the prompt shows.
@@ -13,6 +13,11 @@ const PROMPTS: [(&[&str], &str); 2] = [
     (&["init", "mine"], "Which language?"),
     (&[], "Which language?"),
 ];
+
+/// Starts backlings on a small course.
+fn spawn(dir: &Path, args: &[&str]) -> Terminal {
+    Terminal::spawn(dir, &[&["--track", COURSE], args].concat())
+}
 
 fn is_empty(dir: &Path) -> bool {
     dir.read_dir().unwrap().next().is_none()
@@ -22,7 +27,7 @@ fn is_empty(dir: &Path) -> bool {
 fn esc_cancels_the_prompt() {
     for (args, prompt) in PROMPTS {
         let dir = tempfile::tempdir().unwrap();
-        let mut terminal = Terminal::spawn(dir.path(), args);
+        let mut terminal = spawn(dir.path(), args);
         terminal.wait_for_text(prompt);
         terminal.send("\x1b");
         terminal.wait_for_text("Canceled. No workspace was created.");
@@ -44,7 +49,7 @@ fn interrupting_a_prompt_restores_the_terminal() {
     for (args, prompt) in PROMPTS {
         for (name, interrupt, code) in interrupts {
             let dir = tempfile::tempdir().unwrap();
-            let mut terminal = Terminal::spawn(dir.path(), args);
+            let mut terminal = spawn(dir.path(), args);
             terminal.wait_for_text(prompt);
             eventually("the prompt to open", || {
                 terminal.is_raw() && terminal.is_screen_modified()
@@ -64,21 +69,25 @@ fn interrupting_a_prompt_restores_the_terminal() {
 #[test]
 fn rust_is_only_preselected_if_it_is_installed() {
     let dir = tempfile::tempdir().unwrap();
-    Terminal::spawn(dir.path(), &[]).wait_for_text("> Rust");
+    spawn(dir.path(), &[]).wait_for_text("> Rust");
     let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_backlings"));
-    command.env("PATH", dir.path());
+    command.args(["--track", COURSE]).env("PATH", dir.path());
     let screen = Terminal::run(dir.path(), command).wait_for_text("install or update Rust");
     assert!(screen.contains("> Python"), "{screen}");
 }
 
 #[test]
-fn the_selected_roadmap_is_saved() {
+fn typing_filters_the_roadmaps_and_the_selected_one_is_saved() {
     let dir = tempfile::tempdir().unwrap();
-    let mut terminal = Terminal::spawn(dir.path(), &["init", "mine", "--no-git"]);
+    let mut terminal = spawn(dir.path(), &["init", "mine", "--no-git"]);
     terminal.wait_for_text("Which language?");
     terminal.send("\r");
-    terminal.wait_for_text("5+ years of experience, continues mid");
-    terminal.send("senior\r");
+    terminal.wait_for_text("5+ years of experience, continues junior");
+    terminal.send("senior");
+    terminal.wait_for("the filtered list", |text| {
+        text.contains("5+ years") && !text.contains("0-2 years")
+    });
+    terminal.send("\r");
     terminal.wait_for_text("What comes first?");
     terminal.send("\r");
     terminal.wait_for_text("Created mine");
@@ -86,13 +95,13 @@ fn the_selected_roadmap_is_saved() {
     terminal.assert_restored();
     let progress = dir.path().join("mine/.backlings/progress.toml");
     let progress = std::fs::read_to_string(progress).unwrap();
-    assert!(progress.contains("senior"), "{progress}");
+    assert!(progress.contains("roadmap = \"senior\""), "{progress}");
 }
 
 #[test]
 fn a_learner_with_an_interview_is_asked_for_its_date() {
     let dir = tempfile::tempdir().unwrap();
-    let mut terminal = Terminal::spawn(dir.path(), &["init", "mine", "--no-git"]);
+    let mut terminal = spawn(dir.path(), &["init", "mine", "--no-git"]);
     let until = jiff::Zoned::now().date() + jiff::Span::new().days(20);
     for (question, keys) in [
         ("Which language?", "Python\r"),
@@ -116,7 +125,7 @@ fn a_learner_with_an_interview_is_asked_for_its_date() {
 #[test]
 fn enter_accepts_the_defaults_of_an_interview_plan_which_is_then_shown() {
     let dir = tempfile::tempdir().unwrap();
-    let mut terminal = Terminal::spawn(dir.path(), &[]);
+    let mut terminal = spawn(dir.path(), &[]);
     for (question, keys) in [
         ("Which language?", "\r"),
         ("Which roadmap?", "\r"),
@@ -152,7 +161,8 @@ fn the_first_run_shows_a_task_and_offers_its_chapter() {
         assert!(welcome.contains(expected), "{welcome}");
     }
     assert!(welcome.trim().lines().count() <= 8, "{welcome}");
-    for question in ["Which language?", "Which roadmap?", "What comes first?"] {
+    let senior = "5+ years of experience, continues mid";
+    for question in ["Which language?", senior, "What comes first?"] {
         terminal.wait_for_text(question);
         terminal.send("\r");
     }
@@ -177,19 +187,16 @@ fn the_first_run_shows_a_task_and_offers_its_chapter() {
 fn a_design_interview_step_can_be_canceled() {
     let dir = tempfile::tempdir().unwrap();
     let args = ["init", "mine", "--no-git", "--roadmap", "full"];
-    assert_eq!(
-        Terminal::spawn(dir.path(), &args).wait_for_exit().code(),
-        Some(0)
-    );
+    assert_eq!(spawn(dir.path(), &args).wait_for_exit().code(), Some(0));
     for (key, code) in [("\r\x1b", 0), ("\x03", 130)] {
-        let mut terminal = Terminal::spawn(&dir.path().join("mine"), &["mock", "design", "uber"]);
+        let mut terminal = spawn(&dir.path().join("mine"), &["mock", "design", "notes"]);
         terminal.wait_for_text("Write your answer in");
         eventually("the prompt to open", || terminal.is_raw());
         terminal.send(key);
         assert_eq!(terminal.wait_for_exit().code(), Some(code));
         terminal.assert_restored();
         let args = ["mock", "end"];
-        let status = Terminal::spawn(&dir.path().join("mine"), &args).wait_for_exit();
+        let status = spawn(&dir.path().join("mine"), &args).wait_for_exit();
         assert_eq!(status.code(), Some(0));
     }
 }

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use crate::snapshots::fixture::COURSE;
 use crate::support::pty::Terminal;
 
 /// Runs a command to completion, answering each expected question with a line. Returns its output.
@@ -13,6 +14,7 @@ fn converse(dir: &Path, args: &str, dialog: &[(&str, &str)]) -> String {
     let script = "TERM=dumb \"$0\" \"$@\"; echo \"[exit status $?]\"";
     let mut command = Command::new("sh");
     command.args(["-c", script, env!("CARGO_BIN_EXE_backlings")]);
+    command.args(["--track", COURSE]);
     command.args(args.split_whitespace());
     let terminal = Terminal::run(dir, command);
     for (question, reply) in dialog {
@@ -53,22 +55,22 @@ fn every_command_asks_its_questions() {
     let dir = &dir.path().join("mine");
 
     let dialog = [("Press Enter", ""), ("Rate", "3"), ("Card 2", "q")];
-    converse(dir, "quiz data_structures", &dialog);
+    converse(dir, "quiz basics", &dialog);
     let log = fs::read_to_string(dir.join(".backlings/quiz.jsonl")).unwrap();
     assert!(log.contains("good"), "{log}");
 
     converse(dir, "placement", &[("Your answer (1-", "q")]);
 
-    let file = dir.join("exercises/01_data_structures/two_sum/two_sum.rs");
+    let file = dir.join("exercises/01_basics/add/add.rs");
     fs::write(&file, "// Mine.").unwrap();
-    converse(dir, "reset topic=data_structures", &[("Reset 1", "y")]);
+    converse(dir, "reset topic=basics", &[("Reset 1", "y")]);
     assert!(fs::read_to_string(&file).unwrap().contains("todo!"));
 
     let dialog = [("q to leave", ""), ("Step 2 of", "q")];
-    let output = converse(dir, "mock design uber", &dialog);
+    let output = converse(dir, "mock design notes", &dialog);
     assert!(output.contains("still in progress"), "{output}");
     converse(dir, "mock end", &[]);
     let dialog = [("Did you cover this?", "maybe\ry\rn\rq")];
-    let output = converse(dir, "mock review uber", &dialog);
+    let output = converse(dir, "mock review notes", &dialog);
     assert_eq!(output.matches("Did you cover this?").count(), 4, "{output}");
 }
