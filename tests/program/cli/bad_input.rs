@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::Path;
+use std::sync::LazyLock;
 
 use crate::support::{Exercise, TestProject, stderr, stdout, write};
 use backlings::course::{Course, Filter};
@@ -298,11 +299,11 @@ proptest! {
 
     #[test]
     fn parsing_a_filter_never_panics(words in proptest::collection::vec("(?s)([a-z]{1,10}=)?.{0,12}", 0..4)) {
-        let project = course();
-        let course = load(&project.course_dir()).unwrap();
-        match Filter::parse(&words, &course) {
+        // Filters only read the manifests, which outlive the course's directory.
+        static COURSE: LazyLock<Course> = LazyLock::new(|| load(&course().course_dir()).unwrap());
+        match Filter::parse(&words, &COURSE) {
             Ok(filter) => {
-                let all = course.exercises().iter();
+                let all = COURSE.exercises().iter();
                 prop_assert!(all.filter(|one| filter.matches(one, backlings::course::Status::Pending)).count() <= 2);
             }
             Err(error) => prop_assert!(!error.to_string().is_empty()),

@@ -346,7 +346,7 @@ fn someone_elses_directory_is_left_alone() {
     );
     write(&page, "mine");
     for dir in ["mine", "mine/index.html"] {
-        let output = book(&project, &cache, &[dir])
+        let output = book(&project, &cache, &["--track", "track", dir])
             .env("PATH", "")
             .output()
             .unwrap();

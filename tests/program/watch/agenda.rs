@@ -126,7 +126,6 @@ fn the_agenda_never_cuts_off_a_compiler_error() {
         &format!("compile_error!(\"{message}\");\npub fn answer() -> u32 {{ 1 }}"),
     );
     let watch = watch(&project, &["watch", "second"]);
-    watch.resize(80, 24);
     watch.wait_for("the end of the error", |text| {
         text.contains("^^^") && !text.contains("Today")
     });

@@ -7,7 +7,14 @@ use crate::support::pty::Terminal;
 #[test]
 fn the_screen_shows_the_task_and_then_the_input_of_each_failure() {
     let dir = tempfile::tempdir().unwrap();
-    let init = ["init", "mine", "--no-git", "--roadmap", "junior"];
+    let init = [
+        "init",
+        "mine",
+        "--no-git",
+        "--minimal",
+        "--roadmap",
+        "junior",
+    ];
     assert!(Terminal::spawn(dir.path(), &init).wait_for_exit().success());
     let root = dir.path().join("mine");
     let list = Terminal::spawn(&root, &["list"]).wait_for_text("To see all");

@@ -1,10 +1,11 @@
 //! A small workspace for testing watch mode.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 use crate::support::pty::Terminal;
+use crate::support::write;
 
 /// A workspace with three trivial exercises: `one`, `two` and `three`.
 pub struct Workspace {
@@ -17,40 +18,41 @@ impl Workspace {
         let dir = tempfile::tempdir().unwrap();
         let course = dir.path().join("track");
         write(
-            &course,
-            "info.toml",
+            &course.join("info.toml"),
             "format_version = 1\nname = \"tiny\"\n\n[messages]\nfarewell = \"You finished the course.\"\n\n[[topic]]\nid = \"numbers\"\nnumber = 1\ntitle = \"Numbers\"\ncategory = \"Basics\"\nweeks = \"1\"\nexercises = [\"one\", \"two\", \"three\"]\n",
         );
         for (number, name) in (1..).zip(["one", "two", "three"]) {
             let exercise_dir = format!("exercises/01_numbers/{name}");
             write(
-                &course,
-                &format!("{exercise_dir}/exercise.toml"),
+                &course.join(format!("{exercise_dir}/exercise.toml")),
                 &format!(
                     "title = \"The number {name}\"\ndifficulty = \"easy\"\nminutes = 5\nhints = [\"It is less than four.\", \"Count to {name}.\"]\n"
                 ),
             );
-            write(&course, &format!("{exercise_dir}/{name}.rs"), &stub(name));
             write(
-                &course,
-                &format!("{exercise_dir}/tests.rs"),
+                &course.join(format!("{exercise_dir}/{name}.rs")),
+                &stub(name),
+            );
+            write(
+                &course.join(format!("{exercise_dir}/tests.rs")),
                 &format!(
                     "use super::*;\n\n#[test]\nfn it_is_{name}() {{\n    assert_eq!({name}(), {number}, \"what is {name}?\");\n}}\n"
                 ),
             );
             let solution = format!("solutions/01_numbers/{name}");
             write(
-                &course,
-                &format!("{solution}/{name}.rs"),
+                &course.join(format!("{solution}/{name}.rs")),
                 &answer(name, number),
             );
             write(
-                &course,
-                &format!("{solution}/after.md"),
+                &course.join(format!("{solution}/after.md")),
                 &format!("# About {name}\n\nYou showed that {name} is a *number*.\n"),
             );
         }
-        write(&course, "exercises/01_numbers/README.md", "# Numbers\n");
+        write(
+            &course.join("exercises/01_numbers/README.md"),
+            "# Numbers\n",
+        );
         let output = Command::new(env!("CARGO_BIN_EXE_backlings"))
             .args(["init", "work", "--no-git", "--track", "track"])
             .current_dir(dir.path())
@@ -104,10 +106,4 @@ pub fn stub(name: &str) -> String {
 /// Returns an implementation of the exercise that returns `number`.
 pub fn answer(name: &str, number: u32) -> String {
     stub(name).replace("todo!(\"the number\")", &number.to_string())
-}
-
-fn write(root: &Path, path: &str, text: &str) {
-    let path = root.join(path);
-    fs::create_dir_all(path.parent().unwrap()).unwrap();
-    fs::write(path, text).unwrap();
 }

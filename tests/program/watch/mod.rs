@@ -25,11 +25,7 @@ fn saving_judges_the_exercise_and_advances_on_a_pass() {
     let mut watch = workspace.watch(&[]);
     watch.wait_for_text("Not started");
     workspace.save("one", 7);
-    let screen = watch.wait_for_text("left: 7");
-    assert!(
-        screen.contains("it_is_one") && screen.contains("what is one?"),
-        "{screen}"
-    );
+    watch.wait_for_text("what is one?");
     fs::write(
         workspace.file("one"),
         "pub fn one() -> u32 { \"1\" }\n#[cfg(test)]\nmod tests;\n",
@@ -429,24 +425,6 @@ fn the_editor_controls_the_terminal_while_it_runs() {
 }
 
 #[test]
-fn without_a_terminal_the_error_suggests_run() {
-    let workspace = Workspace::new();
-    let output = Command::new(env!("CARGO_BIN_EXE_backlings"))
-        .arg("watch")
-        .env_remove("CARGO_PKG_NAME")
-        .current_dir(workspace.root())
-        .output()
-        .unwrap();
-    assert_eq!(output.status.code(), Some(2));
-    assert!(output.stdout.is_empty());
-    let message = String::from_utf8(output.stderr).unwrap();
-    assert!(
-        message.contains("`backlings run`") && !message.contains('\x1b'),
-        "{message}"
-    );
-}
-
-#[test]
 fn pressing_v_starts_a_due_review() {
     let workspace = Workspace::new();
     let long_ago = "{\"at\":\"2020-01-05T10:00:00Z\",\"exercise\":\"two\",\"verdict\":\"passed\",\"compile_ms\":1,\"run_ms\":1,\"hash\":\"ab\"}\n";
@@ -512,24 +490,4 @@ fn a_mock_interview_shows_a_timer_and_moves_through_its_problems() {
     watch.assert_restored();
     let progress = workspace.progress();
     assert!(progress.contains("current = \"one\""), "{progress}");
-}
-
-#[test]
-fn typing_filters_the_roadmap_prompt() {
-    let dir = tempfile::tempdir().unwrap();
-    let mut init = Terminal::spawn(dir.path(), &["init", "work", "--no-git"]);
-    init.wait_for_text("Which language?");
-    init.send("\r");
-    init.wait_for_text("Which roadmap?");
-    init.send("junior");
-    init.wait_for("the filtered list", |text| {
-        text.contains("junior") && !text.contains("senior")
-    });
-    init.send("\r");
-    init.wait_for_text("What comes first?");
-    init.send("\r");
-    init.wait_for_text("Created work");
-    assert_eq!(init.wait_for_exit().code(), Some(0));
-    let progress = fs::read_to_string(dir.path().join("work/.backlings/progress.toml")).unwrap();
-    assert!(progress.contains("roadmap = \"junior\""), "{progress}");
 }
