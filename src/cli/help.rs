@@ -50,20 +50,3 @@ pub(super) fn grouped(command: clap::Command) -> clap::Command {
         lines.join("\n")
     ))
 }
-
-#[cfg(test)]
-mod tests {
-    use clap::CommandFactory;
-
-    use super::GROUPS;
-
-    #[test]
-    fn every_command_is_in_exactly_one_group() {
-        let command = crate::cli::Cli::command();
-        let mut defined = Vec::from_iter(command.get_subcommands().map(clap::Command::get_name));
-        let mut grouped = GROUPS.map(|(_, names)| names).concat();
-        defined.sort_unstable();
-        grouped.sort_unstable();
-        assert_eq!(grouped, defined);
-    }
-}

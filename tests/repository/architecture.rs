@@ -100,6 +100,18 @@ fn the_judges_modules_for_servers_and_projects_import_one_way() {
 }
 
 #[test]
+fn the_command_layer_has_no_unit_tests_because_they_would_not_run() {
+    let mut paths = BTreeSet::new();
+    files("src", &mut paths);
+    assert!(paths.contains("src/cli.rs"));
+    paths.retain(|path| {
+        let text = fs::read_to_string(root().join(path)).unwrap();
+        text.contains("#[test]")
+    });
+    assert!(paths.is_empty(), "move the tests in {paths:?} to `tests`");
+}
+
+#[test]
 fn the_tests_reuse_every_crate_that_cargo_run_built() {
     let crates = |selection| {
         let mut tree = Command::new(env!("CARGO"));

@@ -5,9 +5,11 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 mod architecture;
+mod command_line;
 mod course;
 #[cfg(target_os = "linux")]
 mod cross;
+mod embedding;
 mod estimates;
 #[cfg(target_os = "linux")]
 mod gateway;

@@ -200,7 +200,7 @@ impl Judge {
             width: Arc::default(),
             seed: None,
             trust: Trust::Trusted,
-            incremental: true,
+            incremental: rustc::prefers_incremental(),
             plan: COMPLETE.clone(),
             invocation: Invocation::default(),
         }

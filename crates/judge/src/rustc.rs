@@ -23,6 +23,12 @@ const UNTRUSTED_LIMITS: (Duration, u64, u64) = (Duration::from_secs(60), 2 << 30
 /// The maximum number of diagnostics to retain.
 const MAX_DIAGNOSTICS: usize = 200;
 
+/// Returns whether to compile incrementally where possible. That makes an exercise's first
+/// compilation slower and the later ones faster, so a one-time job can turn it off.
+pub(crate) fn prefers_incremental() -> bool {
+    std::env::var_os("BACKLINGS_INCREMENTAL").is_none_or(|it| it != "0")
+}
+
 /// What to compile, and how.
 pub(super) struct Compilation<'a> {
     /// rustc or clippy-driver.

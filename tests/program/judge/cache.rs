@@ -6,6 +6,16 @@ use std::time::{Duration, SystemTime};
 use crate::support::{Exercise, TestProject, stdout, write};
 
 #[test]
+fn incremental_compilation_can_be_turned_off() {
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    let mut run = project.command(&["run", "first"]);
+    let output = run.env("BACKLINGS_INCREMENTAL", "0").output().unwrap();
+    assert_eq!(output.status.code(), Some(1));
+    let cache = project.workspace().join(".backlings/cache");
+    assert!(cache.join("stage").is_dir() && !cache.join("incremental/first").exists());
+}
+
+#[test]
 fn only_recent_and_running_builds_are_kept() {
     let project = TestProject::new(&[Exercise::answer("first")]);
     let cache = project.workspace().join(".backlings/cache");
@@ -30,7 +40,9 @@ fn only_recent_and_running_builds_are_kept() {
     other_instance.lock().unwrap();
 
     project.solve("first");
-    assert_eq!(project.verdict("first").0, 0);
+    let mut run = project.command(&["run", "first"]);
+    run.env_remove("BACKLINGS_INCREMENTAL");
+    assert!(run.output().unwrap().status.success());
 
     let outputs = |name: &str| {
         let paths = [

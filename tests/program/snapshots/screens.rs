@@ -1,7 +1,5 @@
 //! Snapshots the screens that learners see every day.
 
-use rustix::process::Signal;
-
 use super::fixture::{Learner, day};
 use crate::support::pty::{Terminal, eventually};
 use crate::support::{stderr, stdout};
@@ -126,19 +124,6 @@ fn review() {
     assert_screen("review", &transcript(&Learner::returning(), &lines));
 }
 
-/// Makes watch mode draw every row again, and returns the screen once it has.
-fn redrawn_screen(watch: &Terminal) -> String {
-    // Rows are drawn from the top, so a redraw is complete once its last key, `q`, has arrived.
-    watch.set_size(80, 24);
-    watch.signal(Signal::WINCH);
-    eventually("a redraw", || {
-        let raw = watch.raw();
-        let last_row = raw.rsplit_once("\x1b[24;1H");
-        last_row.is_some_and(|(_, row)| row.contains("quit") || row.contains("back"))
-    });
-    watch.text()
-}
-
 /// Waits until watch mode is idle and shows `expected`, and returns a completely drawn screen.
 fn settled_screen(watch: &Terminal, expected: &str) -> String {
     let is_settled = |text: &str| {
@@ -147,7 +132,7 @@ fn settled_screen(watch: &Terminal, expected: &str) -> String {
     };
     loop {
         watch.wait_for(expected, is_settled);
-        let text = redrawn_screen(watch);
+        let text = watch.redraw();
         if is_settled(&text) {
             return text;
         }
@@ -166,5 +151,5 @@ fn watch_mode_from_the_first_screen_to_a_pass() {
     assert_screen("watch_pass", &settled_screen(&watch, "1/5 done"));
     watch.send("?");
     watch.wait_for_text("q back");
-    assert_screen("watch_help", &redrawn_screen(&watch));
+    assert_screen("watch_help", &watch.redraw());
 }

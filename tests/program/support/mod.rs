@@ -20,6 +20,7 @@ mod shared_dir;
 #[path = "../../common/skip.rs"]
 mod skip;
 mod text;
+mod toolchain;
 
 pub use exercise::Exercise;
 pub use files::{for_each_file, write};
@@ -30,3 +31,4 @@ pub use project::TestProject;
 pub use shared_dir::shared_dir;
 pub use skip::skip;
 pub use text::{assert_has, assert_has_all, one_line, stderr, stdout};
+pub use toolchain::reuse_toolchain;

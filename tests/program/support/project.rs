@@ -11,7 +11,7 @@ use backlings_workspace::Workspace;
 use serde_json::Value;
 use tempfile::TempDir;
 
-use super::{Exercise, one_line, stderr, stdout, write};
+use super::{Exercise, one_line, reuse_toolchain, stderr, stdout, write};
 
 /// A temporary directory that contains a course and a workspace.
 pub struct TestProject {
@@ -126,10 +126,12 @@ impl TestProject {
             course.to_str().unwrap(),
         ];
         args.extend(extra_args);
-        self.command(&args)
-            .current_dir(self.path())
-            .output()
-            .unwrap()
+        let mut init = self.command(&args);
+        let output = init.current_dir(self.path()).output().unwrap();
+        if output.status.success() {
+            reuse_toolchain(&workspace);
+        }
+        output
     }
 
     /// Writes `body` to the learner's file, followed by the `mod tests` declaration.
@@ -194,6 +196,8 @@ impl TestProject {
             command.env_remove(name);
         }
         command.env("TZ", "UTC0");
+        // Most tests compile an exercise only once. Those of watch mode keep the default.
+        command.env("BACKLINGS_INCREMENTAL", "0");
         let dir = if self.workspace().is_dir() {
             self.workspace()
         } else {

@@ -211,6 +211,20 @@ impl Terminal {
         });
     }
 
+    /// Makes watch mode draw every row again, and returns the screen once it has.
+    #[track_caller]
+    pub fn redraw(&self) -> String {
+        self.screen.state.lock().unwrap().raw.clear();
+        self.signal(Signal::WINCH);
+        self.wait("a redraw", |state| {
+            // Rows are drawn from the top, and each one ends by erasing the rest of its line.
+            let last_row = format!("\x1b[{};1H", state.parser.screen().size().0);
+            let raw = state.raw();
+            raw.split_once(&last_row)
+                .is_some_and(|(_, row)| row.contains("\x1b[K"))
+        })
+    }
+
     /// Resizes the terminal without waiting for the process.
     pub fn set_size(&self, width: u16, height: u16) {
         let mut state = self.screen.state.lock().unwrap();

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use crate::support::pty::Terminal;
+use crate::support::reuse_toolchain;
 use crate::support::write;
 
 /// A workspace with three trivial exercises: `one`, `two` and `three`.
@@ -59,6 +60,7 @@ impl Workspace {
             .output()
             .unwrap();
         assert!(output.status.success(), "{output:?}");
+        reuse_toolchain(&dir.path().join("work"));
         Self { dir }
     }
 

@@ -129,7 +129,7 @@ impl Canary {
             linker,
             output: Output::Binary {
                 path: binary(dir),
-                incremental: Some(dir.join("incremental")),
+                incremental: rustc::prefers_incremental().then(|| dir.join("incremental")),
             },
             width: None,
         };

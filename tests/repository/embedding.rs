@@ -1,0 +1,37 @@
+//! Checks the copy of the course that `build.rs` embeds in the executable.
+
+use backlings::course::Course;
+use backlings_course::Bundle;
+
+use super::{COURSE_DIRS, root};
+
+fn embedded() -> Bundle {
+    Course::official().unwrap().bundle().clone()
+}
+
+#[test]
+fn embedded_files_are_sorted_and_readable() {
+    let bundle = embedded();
+    assert!(bundle.text("info.toml").unwrap().contains("format_version"));
+    let exercises = bundle.list("exercises").unwrap();
+    assert!(exercises.is_sorted_by(|one, two| one < two));
+    assert!(exercises.iter().any(|path| path.ends_with("/tests.rs")));
+    assert!(exercises.iter().all(|path| path.starts_with("exercises/")));
+    assert!(bundle.read("exercises/none").is_err());
+}
+
+#[test]
+fn embedded_course_matches_the_source_directory() {
+    let (bundle, folder) = (embedded(), Bundle::folder(root()).unwrap());
+    for part in COURSE_DIRS {
+        let mut there = folder.list(part).unwrap();
+        there.retain(|path| path != "solutions/README.md");
+        assert_eq!(bundle.list(part).unwrap(), there);
+        for path in there {
+            assert!(
+                bundle.read(&path).unwrap() == folder.read(&path).unwrap(),
+                "{path}"
+            );
+        }
+    }
+}
