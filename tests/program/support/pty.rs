@@ -217,11 +217,11 @@ impl Terminal {
         self.screen.state.lock().unwrap().raw.clear();
         self.signal(Signal::WINCH);
         self.wait("a redraw", |state| {
-            // Rows are drawn from the top, and each one ends by erasing the rest of its line.
+            // Rows are drawn from the top, and the last one ends with the key that leaves the screen.
             let last_row = format!("\x1b[{};1H", state.parser.screen().size().0);
             let raw = state.raw();
             raw.split_once(&last_row)
-                .is_some_and(|(_, row)| row.contains("\x1b[K"))
+                .is_some_and(|(_, row)| row.contains("quit") || row.contains("back"))
         })
     }
 
