@@ -215,7 +215,7 @@ impl Terminal {
     #[track_caller]
     pub fn redraw(&self) -> String {
         self.screen.state.lock().unwrap().raw.clear();
-        self.signal(Signal::WINCH);
+        self.send("\x0c");
         self.wait("a redraw", |state| {
             // Rows are drawn from the top, and the last one ends with the key that leaves the screen.
             let last_row = format!("\x1b[{};1H", state.parser.screen().size().0);
