@@ -189,7 +189,9 @@ pub fn main() -> ExitCode {
     }
     clap_complete::CompleteEnv::with_factory(Cli::command).complete();
     backlings_ui::invocation::detect();
-    let matches = help::grouped(Cli::command()).get_matches();
+    // Laying out the help takes longer than parsing, so it waits until clap has something to print.
+    let matches = (Cli::command().try_get_matches())
+        .unwrap_or_else(|_| help::grouped(Cli::command()).get_matches());
     let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     match run(cli) {
         Ok(exit) => exit.into(),

@@ -16,6 +16,7 @@ mod gateway;
 mod go_modules;
 mod install;
 mod kit;
+#[cfg(unix)]
 mod package;
 mod reference;
 #[cfg(unix)]

@@ -1,5 +1,5 @@
 //! Tests that the published crates contain the whole course, build on their own and can judge an
-//! exercise.
+//! exercise. They need Unix, because Git for Windows checks out the links in `.package` as plain files.
 
 use std::process::{Command, Output};
 
@@ -16,11 +16,8 @@ fn package(more: &[&str]) -> Output {
 }
 
 #[test]
-#[cfg_attr(
-    windows,
-    ignore = "Git for Windows checks out the symlinks in .package as plain files"
-)]
-fn the_packages_contain_every_course_file_once() {
+#[ignore = "slow tier"]
+fn slow_the_packages_contain_every_course_file_once() {
     let list = |name| String::from_utf8(package(&["--list", "--package", name]).stdout).unwrap();
     let listed = (list("backlings") + &list("backlings-exercises")).replace('\\', "/");
     let mut missing = course_files();
@@ -41,13 +38,16 @@ fn the_packages_contain_every_course_file_once() {
     );
 }
 
-/// The previous test finds missing links. This one finds those that are broken or point elsewhere.
-#[cfg(unix)]
 #[test]
-fn every_link_in_the_packaged_kit_points_to_its_original() {
+fn the_packaged_kit_links_to_every_file_of_the_kit() {
     let mut links = std::collections::BTreeSet::new();
     super::files(".package/kit", &mut links);
-    assert!(links.contains(".package/kit/seeded/manifest.toml"));
+    let mut originals = std::collections::BTreeSet::new();
+    super::files("kit", &mut originals);
+    assert!(originals.contains("kit/seeded/Cargo.toml"));
+    let link_to =
+        |path: &String| format!(".package/{}", path.replace("Cargo.toml", "manifest.toml"));
+    links.extend(originals.iter().map(link_to));
     let resolve = |path: &str| root().join(path).canonicalize().ok();
     links.retain(|link| {
         let original = link.replace(".package/", "");
@@ -56,11 +56,10 @@ fn every_link_in_the_packaged_kit_points_to_its_original() {
     });
     assert!(
         links.is_empty(),
-        "these links are outdated: {links:#?}\n{REGENERATE}"
+        "these links are missing or outdated: {links:#?}\n{REGENERATE}"
     );
 }
 
-#[cfg(unix)]
 #[test]
 #[ignore = "slow tier"]
 fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {

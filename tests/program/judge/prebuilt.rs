@@ -245,7 +245,8 @@ fn only_a_project_in_rust_needs_the_toolchain() {
 
 /// Another build in the same target directory can replace a crate that a recorded group depends on.
 #[test]
-fn prebuild_rebuilds_an_outdated_indirect_dependency() {
+#[ignore = "slow tier"]
+fn slow_prebuild_rebuilds_an_outdated_indirect_dependency() {
     let tests = "#[test]\nfn t() { assert_eq!(outer::ANSWER, 42); }\n";
     let exercise = files_exercise("number", &[("tests.rs", tests)]);
     let project = TestProject::course(&[exercise.with_toml("group = 'core'\n")]);
