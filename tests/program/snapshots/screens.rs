@@ -150,6 +150,5 @@ fn watch_mode_from_the_first_screen_to_a_pass() {
     learner.save_add("a + b");
     assert_screen("watch_pass", &settled_screen(&watch, "1/5 done"));
     watch.send("?");
-    watch.wait_for_text("q back");
-    assert_screen("watch_help", &watch.redraw());
+    assert_screen("watch_help", &settled_screen(&watch, "q back"));
 }
