@@ -150,5 +150,7 @@ fn watch_mode_from_the_first_screen_to_a_pass() {
     learner.save_add("a + b");
     assert_screen("watch_pass", &settled_screen(&watch, "1/5 done"));
     watch.send("?");
-    assert_screen("watch_help", &settled_screen(&watch, "q back"));
+    // While the next exercise is being judged, the title says so in parentheses.
+    watch.wait_for_text("Keys  ");
+    assert_screen("watch_help", &watch.redraw());
 }
