@@ -237,11 +237,12 @@ fn judge(
     let recorded = context.workspace.record(
         &context.course,
         exercise,
-        &mut verdict,
+        &verdict,
         sources,
         &mut context.store,
     );
-    Ok((verdict, recorded))
+    verdict.notes.extend(recorded.warnings);
+    Ok((verdict, !recorded.is_lost))
 }
 
 /// Returns the exit code for a verdict.

@@ -10,7 +10,7 @@ use backlings_judge::{Judge, TestPlan, Verdict};
 use backlings_progress::{Entry, Progress, StateError, Store};
 use backlings_study::interview::Help;
 use backlings_ui::terminal::{Terminal, with_default_stop};
-use backlings_workspace::{LearnerSpeed, Saved, Workspace, activity};
+use backlings_workspace::{LearnerSpeed, Recorded, Saved, Workspace, activity};
 use jiff::Timestamp;
 
 use super::Message;
@@ -361,35 +361,12 @@ impl EffectRunner {
         let Judged {
             verdict, sources, ..
         } = judged;
-        // Only a summary is recorded, so don't clone the messages and output.
-        let mut record = Verdict {
-            runner: verdict.runner,
-            of_project: verdict.of_project,
-            parts: verdict.parts.clone(),
-            exercise: verdict.exercise.clone(),
-            hash: verdict.hash,
-            updated_sources: verdict.updated_sources.clone(),
-            kind: verdict.kind.clone(),
-            expected: verdict.expected.clone(),
-            passed: verdict.passed.clone(),
-            failures: Vec::new(),
-            filter: verdict.filter.clone(),
-            unfinished: verdict.unfinished,
-            printed: Vec::new(),
-            known_mistake: verdict.known_mistake.clone(),
-            diagnostics: Vec::new(),
-            endpoints: Vec::new(),
-            notes: Vec::new(),
-            output: String::new(),
-            compile: verdict.compile,
-            run: verdict.run,
-            cpu: verdict.cpu,
-        };
         let exercise = self.exercise_list.exercise(item);
         let course = self.exercise_list.course();
         let known_parts = self.parts(item).len();
-        self.workspace
-            .record(course, exercise, &mut record, sources, &mut self.store);
+        let Recorded { warnings, .. } =
+            self.workspace
+                .record(course, exercise, verdict, sources, &mut self.store);
         let mut events: Vec<Event> = self.notices().collect();
         let new_parts = self.parts(item).into_iter().skip(known_parts);
         let new_parts: String = new_parts.collect();
@@ -409,8 +386,8 @@ impl EffectRunner {
             events.extend(note.map(|note| Event::Notice(Notice::info(note))));
             events.extend(self.load_agenda(Purpose::Refresh));
         }
-        if !record.notes.is_empty() {
-            events.push(Event::Notice(Notice::warn(record.notes.join("; "))));
+        if !warnings.is_empty() {
+            events.push(Event::Notice(Notice::warn(warnings.join("; "))));
         }
         events
     }

@@ -61,6 +61,7 @@ pub use project::build_script::OutdatedScript;
 pub use project::joining::{MAP, StartingCode};
 pub use project::provenance::code_hash;
 pub use python_kit::PYTHON_KIT;
+pub use record::Recorded;
 pub use restore::RestoreError;
 pub use seed::has_new_cause;
 pub use spoilers::Spoilers;

@@ -85,7 +85,8 @@ impl Context {
             } = &mut checked
             {
                 verdict.notes.append(&mut notes[index]);
-                workspace.record(course, exercise, verdict, sources, store);
+                let recorded = workspace.record(course, exercise, verdict, sources, store);
+                verdict.notes.extend(recorded.warnings);
                 if verdict.passed() {
                     pass_cache.remember(exercise, std::mem::take(key), verdict.passed.len());
                 }

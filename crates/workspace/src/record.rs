@@ -10,26 +10,34 @@ use super::overwrite::snapshot_entries;
 use super::project::snapshot;
 use super::update::renames::{current_names, hashes};
 
+/// The outcome of recording a verdict.
+#[derive(Debug)]
+pub struct Recorded {
+    /// Whether the result should have been stored, but wasn't.
+    pub is_lost: bool,
+    /// What went wrong, and which of the learner's files were saved before being replaced.
+    pub warnings: Vec<String>,
+}
+
 impl Workspace {
     /// Records a verdict, along with a snapshot if it is a pass. Judging an unmodified stub doesn't
     /// count as an attempt.
-    ///
-    /// If recording fails, this adds a note to the verdict and returns `false`.
     pub fn record(
         &self,
         course: &Course,
         exercise: &Exercise,
-        verdict: &mut Verdict,
+        verdict: &Verdict,
         sources: &Sources,
         store: &mut Store,
-    ) -> bool {
-        let updated = verdict.updated_sources.clone();
-        let sources = updated.as_deref().unwrap_or(sources);
-        let notes = self.join_group(course, exercise, verdict);
-        verdict.notes.extend(notes);
+    ) -> Recorded {
+        let sources = verdict.updated_sources.as_deref().unwrap_or(sources);
+        let mut warnings = self.join_group(course, exercise, verdict);
         let started = verdict.passed() || !self.is_untouched(course, exercise, sources);
         if !verdict.counts() || !started {
-            return true;
+            return Recorded {
+                is_lost: false,
+                warnings,
+            };
         }
         self.cache_mistake(exercise, verdict);
         let result = if verdict.passed() {
@@ -47,24 +55,22 @@ impl Workspace {
             let parts = verdict.current_part().map(|number| number - 1);
             store.record(&Entry { parts, ..entry })
         };
-        let recorded = result.is_ok();
+        let is_lost = result.is_err();
         if let Err(error) = result {
-            verdict
-                .notes
-                .push(format!("this result could not be recorded: {error}"));
+            warnings.push(format!("this result could not be recorded: {error}"));
         }
         if verdict.passed()
             && let Some(exercise) = &exercise.variant_in(&sources.files)
         {
             match self.write_solution(course, store.progress(), exercise) {
-                Ok(notes) => verdict.notes.extend(notes),
-                Err(error) => verdict.notes.push(format!(
+                Ok(notes) => warnings.extend(notes),
+                Err(error) => warnings.push(format!(
                     "the solution could not be written to {}: {error:#}",
                     exercise.solution_dir()
                 )),
             }
         }
-        recorded
+        Recorded { is_lost, warnings }
     }
 
     /// Makes an exercise's dependency group available to rust-analyzer, if the verdict shows that

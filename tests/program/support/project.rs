@@ -168,8 +168,8 @@ impl TestProject {
         let mut verdict = Verdict::empty(&exercise.name, sources.hash);
         verdict.kind = kind;
         let (mut store, _) = Store::open(&workspace.state()).unwrap();
-        let recorded = workspace.record(&course, exercise, &mut verdict, &sources, &mut store);
-        assert!(recorded, "{:?}", verdict.notes);
+        let recorded = workspace.record(&course, exercise, &verdict, &sources, &mut store);
+        assert!(!recorded.is_lost, "{:?}", recorded.warnings);
     }
 
     /// Returns a command that runs backlings in the workspace. Environment variables that would
