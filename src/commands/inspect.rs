@@ -8,10 +8,10 @@ use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::supervise::Cancel;
 use backlings_base::text;
 use backlings_course::Exercise;
-use backlings_judge::evidence::{
+use backlings_judge::{JudgeStep, Verdict};
+use backlings_ops::evidence::{
     CollectError, Dashboard, Evidence, PAGE, QueryResult, Request, Text, Trace,
 };
-use backlings_judge::{JudgeStep, Verdict};
 use backlings_ui::dashboard::{self, html, traces, waterfall};
 use backlings_ui::response::Replay;
 use backlings_ui::status_line::StepLine;

@@ -11,9 +11,9 @@ use backlings_course::{Course, LabServer, Runner, Utility, escape_controls};
 use backlings_judge::labs::find_server;
 use backlings_judge::needs::find_program;
 use backlings_judge::{
-    EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Python, Toolchain, disk_use, prebuilt,
-    real_tools, self_test,
+    EnvironmentError, INSTALL_C_TOOLCHAIN, Judge, Python, Toolchain, disk_use, prebuilt, self_test,
 };
+use backlings_ops::real_tools;
 use backlings_ui::output;
 use backlings_workspace::{Context, STATE, Workspace};
 use serde::Serialize;

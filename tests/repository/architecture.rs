@@ -11,20 +11,18 @@ use super::{files, root, succeed};
 const LAYERS: [&[&str]; 6] = [
     &["watch", "dev", "grade", "report"],
     &["ui", "workspace"],
-    &["study"],
+    &["study", "ops"],
     &["judge", "progress"],
     &["course"],
     &["base"],
 ];
 
 /// Modules that the rest of their crate must not use, each with the crate's source directory.
-const TOP_MODULES: [(&str, &str); 7] = [
+const TOP_MODULES: [(&str, &str); 5] = [
     ("src", "cli"),
     ("crates/report/src", "book"),
     ("crates/ui/src", "editor"),
     ("crates/study/src", "interview"),
-    ("crates/judge/src", "real_tools"),
-    ("crates/judge/src", "evidence"),
     ("crates/base/src", "supervise"),
 ];
 

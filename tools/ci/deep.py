@@ -85,7 +85,7 @@ SHARED_CODE = (
 # A change to these can make another exercise's record stale.
 SHARED_INPUTS = ("kit/*", "info.toml", "exercises/*", "solutions/*", "crates/*/fingerprint/*")
 LABS = ("crates/judge/src/labs/*", "tests/program/labs*")
-PROJECTS = ("crates/judge/src/project/*", "tests/program/projects*")
+PROJECTS = ("crates/judge/src/project/*", "crates/ops/src/serve/*", "tests/program/projects*")
 PYTHON_REFERENCE = "solutions/22_conduit/*/python.diff"
 GO_REFERENCE = "solutions/22_conduit/*/go.diff"
 FROM_SCRATCH = ("*/24_from_scratch/*.diff", "*/24_from_scratch/*/tests.rs", "*/from_scratch.rs")
@@ -228,12 +228,12 @@ OPTIONAL = (
         paths=("crates/report/*", "kit/book/*", "tests/*/book*", "tests/*/progress_h*"),
     ),
     Check("deep_chat_page", 60, paths=("*/chat_websocket/*", "*/chat_page.py")),
-    Check("deep_web_client", 150, paths=("*/web_client*", "crates/watch/src/serve/*")),
+    Check("deep_web_client", 150, paths=("*/web_client*", "crates/*/src/serve/*")),
     Check("deep_monitoring", 250, paths=("*/monitoring.rs", "*/pager.rs", "kit/conduit-system/*")),
     Check(
         "deep_incidents",
         RELEASE_ONLY,
-        paths=("kit/prodsim/*", "crates/judge/src/evidence*", "tests/program/incidents*"),
+        paths=("kit/prodsim/*", "crates/ops/src/evidence*", "tests/program/incidents*"),
     ),
     Check("deep_server_stages", RELEASE_ONLY, paths=(PYTHON_REFERENCE, GO_REFERENCE)),
     Check("deep_real_tools", RELEASE_ONLY, paths=("*/real_tools*",)),

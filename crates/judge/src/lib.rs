@@ -8,14 +8,13 @@ mod deps;
 pub mod disk_use;
 mod driver;
 mod environment_error;
-pub mod evidence;
-pub(crate) mod external;
+pub mod external;
 mod file_notes;
 pub mod fingerprint;
 mod first_builds;
 mod go;
 pub mod labs;
-mod line_buffer;
+pub mod line_buffer;
 mod mistakes;
 pub mod needs;
 mod parts;
@@ -23,7 +22,6 @@ mod pass_cache;
 pub mod prebuilt;
 pub mod project;
 mod python;
-pub mod real_tools;
 mod reproduction;
 mod runner;
 pub mod rust_source;
@@ -44,10 +42,11 @@ pub use go::GoToolchain;
 pub use needs::{needed_servers, unavailable};
 pub use pass_cache::PassCache;
 pub use pass_cache::recheck::{Rechecked, recheck};
-pub use project::{Service, own_port, system_stage};
+pub use project::Service;
 pub use python::Python;
 pub use reproduction::Invocation;
-pub(crate) use runner::failure::BACKTRACE_NOTE;
+pub use runner::MAX_OUTPUT;
+pub use runner::failure::BACKTRACE_NOTE;
 pub use runner::plan::{TestFilter, TestPlan};
 pub use server::ServerBuild;
 pub use sources::project::tree::ProjectTree;
@@ -58,7 +57,7 @@ pub use sources::project::{
 pub use sources::ticket::TicketDirs;
 pub use sources::walk::all_files;
 pub use sources::{Sources, Unreadable, added_files};
-pub use toolchain::{Toolchain, clean_env, set_env};
+pub use toolchain::{Overrides, Toolchain, clean_env, set_env};
 pub use untrusted::Confirmed;
 pub use verdict::{
     Diagnostic, EnvironmentError, Failure, KnownMistake, Level, TODO_PREFIX, TestOutput, TimeLimit,
@@ -281,6 +280,15 @@ impl Judge {
         Arc::clone(&self.width)
     }
 
+    /// Returns the directory whose toolchain the judge uses.
+    pub fn dir(&self) -> &Path {
+        &self.dir
+    }
+
+    pub fn supervisor(&self) -> &Supervisor {
+        &self.supervisor
+    }
+
     /// Returns the servers for labs, which run until this judge and all of its clones are dropped.
     pub fn servers(&self) -> &Servers {
         &self.servers
@@ -469,7 +477,8 @@ impl Judge {
         })
     }
 
-    fn cache_dir(&self, name: &str) -> io::Result<PathBuf> {
+    /// Creates a directory in the cache, and returns its path.
+    pub fn cache_dir(&self, name: &str) -> io::Result<PathBuf> {
         let path = self.cache.join(name);
         std::fs::create_dir_all(&path)?;
         Ok(path)

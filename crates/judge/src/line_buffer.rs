@@ -5,16 +5,16 @@ const KEEP: usize = 256 << 10;
 
 /// Assembles chunks of output into lines.
 #[derive(Default)]
-pub(super) struct LineBuffer {
+pub struct LineBuffer {
     head: Vec<u8>,
     tail: std::collections::VecDeque<u8>,
     dropped: usize,
 }
 
 /// A line without its newline.
-pub(super) struct Line {
+pub struct Line {
     /// The whole line, or its start if it was too long.
-    pub(super) head: Vec<u8>,
+    pub head: Vec<u8>,
     /// The end of a line that was too long.
     pub(super) tail: Vec<u8>,
     /// The number of bytes dropped between `head` and `tail`.
@@ -23,7 +23,7 @@ pub(super) struct Line {
 
 impl LineBuffer {
     /// Appends a chunk and calls `each` for every line that it completes.
-    pub(super) fn push(&mut self, mut bytes: &[u8], each: &mut dyn FnMut(Line)) {
+    pub fn push(&mut self, mut bytes: &[u8], each: &mut dyn FnMut(Line)) {
         while let Some(end) = bytes.iter().position(|&byte| byte == b'\n') {
             self.extend(&bytes[..end]);
             each(self.take());
@@ -33,7 +33,7 @@ impl LineBuffer {
     }
 
     /// Returns the final, unterminated line, if there is one.
-    pub(super) fn finish(&mut self) -> Option<Line> {
+    pub fn finish(&mut self) -> Option<Line> {
         (!self.head.is_empty()).then(|| self.take())
     }
 

@@ -227,7 +227,7 @@ const KEPT: [&str; 9] = [
 ];
 
 /// Environment variables to set (`Some`) or remove (`None`). The last entry for a name wins.
-pub(crate) type Overrides = Vec<(OsString, Option<OsString>)>;
+pub type Overrides = Vec<(OsString, Option<OsString>)>;
 
 /// Returns environment overrides that unset every variable that could make cargo, rustc or the
 /// tests behave differently than on other machines.

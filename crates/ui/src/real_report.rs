@@ -1,7 +1,7 @@
 //! Renders the result of a check with real tools.
 
 use backlings_base::text;
-use backlings_judge::real_tools::{Outcome, Report, Step};
+use backlings_ops::real_tools::{Outcome, Report, Step};
 
 use super::sanitize;
 use super::style::{Mark, Style, Tone};

@@ -3,8 +3,8 @@
 use std::cmp::Ordering;
 
 use backlings_base::text;
-use backlings_judge::evidence::Dashboard;
-use backlings_judge::evidence::response::{Effect, Response};
+use backlings_ops::evidence::Dashboard;
+use backlings_ops::evidence::response::{Effect, Response};
 
 use super::dashboard::timeline::clock;
 use super::{Mark, Style, Tone, dashboard, invocation};

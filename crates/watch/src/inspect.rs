@@ -5,8 +5,8 @@ use std::sync::mpsc::Sender;
 
 use backlings_base::supervise::Cancel;
 use backlings_course::{Course, Exercise};
-use backlings_judge::evidence::{CollectError, Request};
 use backlings_judge::{Judge, Sources};
+use backlings_ops::evidence::{CollectError, Request};
 use backlings_ui::dashboard::html;
 use backlings_workspace::Workspace;
 

@@ -81,7 +81,7 @@ enum Message {
     },
     Checked(u64, Option<Vec<(usize, Checked)>>),
     Advice(usize, Vec<String>),
-    RealCheck(usize, Box<backlings_judge::real_tools::Report>),
+    RealCheck(usize, Box<backlings_ops::real_tools::Report>),
     Inspected(usize, session::Inspection),
     EditorFailed(String),
     DeferredNotice(Notice),

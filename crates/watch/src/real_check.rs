@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use backlings_base::supervise::Cancel;
 use backlings_course::Exercise;
-use backlings_judge::real_tools::Request;
 use backlings_judge::{Sources, Verdict};
+use backlings_ops::real_tools::Request;
 
 use super::Message;
 use super::background::BackgroundTask;

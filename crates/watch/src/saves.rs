@@ -6,7 +6,7 @@ use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
 
 use backlings_course::{Course, Exercise};
-use backlings_judge::project::own_data_dir;
+use backlings_ops::serve::own_data_dir;
 
 use super::exercise_list::ExerciseList;
 use super::watcher::{Change, FileWatcher, FsEvent};

@@ -5,7 +5,7 @@ use std::time::SystemTime;
 
 use anyhow::Context as _;
 use backlings_course::{Course, Exercise, File};
-use backlings_judge::evidence::{Evidence, PAGE};
+use backlings_ops::evidence::{Evidence, PAGE};
 
 use super::Workspace;
 

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use backlings_base::exit::Exit;
 use backlings_course::Exercise;
-use backlings_judge::own_port;
+use backlings_ops::serve::own_port;
 use backlings_study::labs;
 use backlings_ui::{Style, output};
 use backlings_watch::serve::{Session, quit_on_signal};

@@ -1,6 +1,6 @@
 //! The `real` field in the JSON output of `run --real` (format version 1).
 
-use backlings_judge::real_tools::{Outcome, Report};
+use backlings_ops::real_tools::{Outcome, Report};
 use serde::Serialize;
 
 /// The result of a check with real tools.

@@ -58,7 +58,7 @@ impl Daemon {
     }
 
     /// Waits until the server is ready. If `cancel` interrupts the wait, the server keeps starting.
-    pub(crate) fn wait_until_ready(&mut self, cancel: &Cancel) -> Result<(), JudgeError> {
+    pub fn wait_until_ready(&mut self, cancel: &Cancel) -> Result<(), JudgeError> {
         let deadline = Instant::now() + STARTUP_TIMEOUT;
         while let Some(starting) = &self.starting {
             match starting.recv_timeout(CANCEL_INTERVAL) {
@@ -85,7 +85,7 @@ impl Daemon {
     }
 
     /// Returns the server's log once a failure has been reported, and an empty string until then.
-    pub(crate) fn failure_log(&self) -> &str {
+    pub fn failure_log(&self) -> &str {
         &self.failure_log
     }
 

@@ -1,24 +1,25 @@
 //! Finds and runs third-party programs, for labs and for `run --real`.
 
-pub(crate) mod daemon;
-mod limits;
-pub(crate) mod tool;
-
-pub(crate) use limits::{NO_TIME_LIMIT, server_limits};
+pub mod daemon;
+pub mod tool;
 
 use std::ffi::OsString;
 use std::hash::{BuildHasher as _, RandomState};
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};
+use std::time::Duration;
 
 use super::EnvironmentError;
+
+/// The supervisor needs a wall-clock limit, but a server runs until the learner stops it.
+pub const NO_TIME_LIMIT: Duration = Duration::from_secs(365 * 24 * 60 * 60);
 
 /// The only variables that a program inherits. Version managers and scripts need `PATH`, and
 /// Windows programs need the others.
 const INHERITED: [&str; 3] = ["PATH", "PATHEXT", "SYSTEMROOT"];
 
 /// Returns the overrides that hide the learner's environment variables from a job.
-pub(crate) fn empty_env() -> Vec<(OsString, Option<OsString>)> {
+pub fn empty_env() -> Vec<(OsString, Option<OsString>)> {
     let inherited = |name: &OsString| INHERITED.iter().any(|it| name.eq_ignore_ascii_case(it));
     // The supervisor replaces these with the job's own temporary directory.
     let temporary = |name: &OsString| ["TMPDIR", "TMP", "TEMP"].iter().any(|it| name == it);
@@ -30,14 +31,14 @@ pub(crate) fn empty_env() -> Vec<(OsString, Option<OsString>)> {
 }
 
 /// Returns 32 random hexadecimal digits, for use as a password.
-pub(crate) fn secret() -> String {
+pub fn secret() -> String {
     // `RandomState` is seeded by the operating system.
     let [high, low] = [0, 1].map(|part| RandomState::new().hash_one(part));
     format!("{high:016x}{low:016x}")
 }
 
 /// Returns distinct loopback ports that are currently free.
-pub(crate) fn free_ports<const N: usize>() -> Result<[u16; N], EnvironmentError> {
+pub fn free_ports<const N: usize>() -> Result<[u16; N], EnvironmentError> {
     let mut ports = [0; N];
     // Every listener stays open until the end, so that no port is returned twice.
     let mut listeners = Vec::new();
@@ -51,7 +52,7 @@ pub(crate) fn free_ports<const N: usize>() -> Result<[u16; N], EnvironmentError>
     Ok(ports)
 }
 
-pub(crate) fn cannot_listen(error: &io::Error) -> EnvironmentError {
+pub fn cannot_listen(error: &io::Error) -> EnvironmentError {
     EnvironmentError::new(
         format!("cannot listen on 127.0.0.1: {error}"),
         "check that the loopback interface is up and that no firewall blocks it",

@@ -8,15 +8,15 @@ use crate::EnvironmentError;
 /// A program that the learner may have installed.
 pub struct Tool {
     /// The names of its executable, in order of preference.
-    pub(crate) executables: &'static [&'static str],
+    pub executables: &'static [&'static str],
     /// The directories to search after `PATH`. A relative one is in the user's home directory,
     /// and `*` matches a version number.
-    pub(crate) fallback_dirs: &'static [&'static str],
-    pub(crate) version_args: &'static [&'static str],
+    pub fallback_dirs: &'static [&'static str],
+    pub version_args: &'static [&'static str],
     pub minimum: Version,
     pub install: &'static str,
     /// Replaces `install` if the tool is too old, because that may suggest the same package again.
-    pub(crate) upgrade: Option<&'static str>,
+    pub upgrade: Option<&'static str>,
 }
 
 pub const fn tool(
@@ -120,7 +120,7 @@ fn locate(name: &'static str, path: PathBuf) -> Option<Program> {
 
 /// A major, minor and patch version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Version(pub(crate) u32, pub(crate) u32, pub(crate) u32);
+pub struct Version(pub u32, pub u32, pub u32);
 
 impl Version {
     /// Finds the version number in the first line of `text`.

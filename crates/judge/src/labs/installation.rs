@@ -91,7 +91,7 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
 }
 
 /// Finds a server that needs nothing but its own executable.
-pub(super) fn find_program(product: &str, tool: &Tool) -> Result<Program, EnvironmentError> {
+pub fn find_program(product: &str, tool: &Tool) -> Result<Program, EnvironmentError> {
     search(product, tool, |program| version(program, None))
 }
 

@@ -5,7 +5,6 @@
 
 mod installation;
 mod instance;
-pub mod monitoring;
 mod postgres;
 mod rabbitmq;
 mod recipe;
@@ -15,8 +14,9 @@ mod script;
 use std::ffi::OsString;
 use std::sync::{Mutex, MutexGuard};
 
-pub use installation::{client_command, find_server};
+pub use installation::{client_command, find_program, find_server};
 pub use instance::Endpoint;
+pub use script::Script;
 
 use backlings_base::supervise::{Cancel, Cancelled, Job, Supervisor};
 use backlings_base::sync::lock;
@@ -72,7 +72,7 @@ impl Servers {
     }
 
     /// Gives a job the URLs of `servers`, which are reserved until the leases are dropped.
-    pub(super) fn connect(
+    pub fn connect(
         &self,
         servers: &[LabServer],
         job: &mut Job,

@@ -14,20 +14,20 @@ use crate::external::{NO_TIME_LIMIT, empty_env};
 use crate::{EnvironmentError, set_env};
 
 /// A script that ends by executing a server.
-pub(super) struct Script {
+pub struct Script {
     /// The server's name in error messages.
-    pub(super) name: &'static str,
+    pub name: &'static str,
     /// The script runs in an empty directory, which is also its home directory.
-    pub(super) text: &'static str,
+    pub text: &'static str,
     /// The script's inputs. Other users can read a command line, but not the environment.
-    pub(super) env: Vec<(&'static str, OsString)>,
+    pub env: Vec<(&'static str, OsString)>,
     /// The text that the server logs once it is listening.
-    pub(super) ready: &'static str,
-    pub(super) launch: Launch,
+    pub ready: &'static str,
+    pub launch: Launch,
 }
 
 impl Script {
-    pub(super) fn spawn(self, supervisor: &Supervisor) -> Result<Daemon, EnvironmentError> {
+    pub fn spawn(self, supervisor: &Supervisor) -> Result<Daemon, EnvironmentError> {
         let mut job = job(self.text, self.env, NO_TIME_LIMIT);
         if self.launch.user.is_some() {
             // Root's temporary directory may be out of another user's reach.

@@ -10,7 +10,7 @@ mod prefix;
 mod program;
 
 pub use build::{Summary, build};
-pub(crate) use prefix::run_tests;
+pub use prefix::run_tests;
 pub use program::Unavailable;
 
 use std::path::{Path, PathBuf};

@@ -16,7 +16,7 @@ use crate::EnvironmentError;
 pub(super) const PREFIX_VARIABLE: &str = "BACKLINGS_TEST_PREFIX";
 
 /// Like [`Supervisor::run`], for a test binary that may be prebuilt.
-pub(crate) fn run_tests(
+pub fn run_tests(
     supervisor: &Supervisor,
     job: &Job,
     cancel: &Cancel,

@@ -8,6 +8,6 @@ use crate::Judge;
 
 /// Returns the project's part of the cache. All workers share it, because each copy would need
 /// its own build of the dependencies.
-pub(super) fn project_cache(judge: &Judge, stage: &Exercise) -> PathBuf {
+pub fn project_cache(judge: &Judge, stage: &Exercise) -> PathBuf {
     judge.groups.cache.join(stage.code_dir())
 }

@@ -23,24 +23,22 @@ mod regressions;
 mod repetition;
 mod sample;
 mod selection;
-mod serve;
 mod service;
 mod slow_start;
 mod stage_tests;
 mod symptoms;
+mod system;
 mod ticket;
 mod triage;
 
+pub use cache::project_cache;
 pub use changes::{Cause, cause_of_change, changed_data_file, only_tests_changed};
 pub use environment::overridden_variables;
 pub use go::Go;
 pub use lock_files::is_lock_file;
-pub(crate) use serve::{System, build_system};
-pub use serve::{
-    build_project, invalid_port, own_data_dir, own_host, own_port, run_service, system_stage,
-    temporary_data_dir,
-};
 pub use service::Service;
+pub use system::build_project;
+pub(crate) use system::{System, build_system};
 
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::project::config::ProjectConfig;

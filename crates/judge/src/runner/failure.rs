@@ -9,7 +9,7 @@ use backlings_course::{Exercise, ExerciseLimits};
 use crate::{EnvironmentError, Failure, TimeLimit, VerdictKind};
 
 /// The start of the line that Rust prints after the first panic message.
-pub(crate) const BACKTRACE_NOTE: &str = "note: run with `RUST_BACKTRACE=1`";
+pub const BACKTRACE_NOTE: &str = "note: run with `RUST_BACKTRACE=1`";
 
 /// Why a test run did not finish.
 #[derive(Clone, Debug, PartialEq, Eq)]

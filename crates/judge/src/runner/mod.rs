@@ -29,7 +29,7 @@ use libtest::{Format, Reader, Report, TestResult};
 use plan::TestPlan;
 
 /// A run is killed after this many bytes of output.
-pub(super) const MAX_OUTPUT: u64 = 16 << 20;
+pub const MAX_OUTPUT: u64 = 16 << 20;
 /// The largest file that a test may write.
 pub(super) const MAX_FILE_SIZE: u64 = 256 << 20;
 

@@ -4,7 +4,7 @@
 //! color.
 
 use backlings_base::text;
-use backlings_judge::evidence::{Dashboard, Panel, Series};
+use backlings_ops::evidence::{Dashboard, Panel, Series};
 
 use super::palette::Color;
 use super::units::{self, Scale};

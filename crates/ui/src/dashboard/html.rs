@@ -1,6 +1,6 @@
 //! Renders a dashboard as a self-contained HTML page with inline SVG graphs and no scripts.
 
-use backlings_judge::evidence::{Dashboard, Panel, Series, Unit};
+use backlings_ops::evidence::{Dashboard, Panel, Series, Unit};
 
 use super::palette::Color;
 use super::units::{self, Scale};

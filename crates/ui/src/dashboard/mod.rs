@@ -10,7 +10,7 @@ mod units;
 pub mod waterfall;
 
 use backlings_base::text;
-use backlings_judge::evidence::{Change, DASHBOARD, Dashboard, LOGS, METRICS, PAGE, Panel, TRACES};
+use backlings_ops::evidence::{Change, DASHBOARD, Dashboard, LOGS, METRICS, PAGE, Panel, TRACES};
 
 use super::table::{Column, Table};
 use super::{Mark, Style, Tone, invocation};

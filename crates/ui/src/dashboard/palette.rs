@@ -1,6 +1,6 @@
 //! Chooses a series' color from its name, so that it is the same in every graph and every replay.
 
-use backlings_judge::evidence::{Panel, Series};
+use backlings_ops::evidence::{Panel, Series};
 
 use crate::{Style, Tone};
 

@@ -1,7 +1,7 @@
 //! Summarizes each panel in one line, so that all of them fit on the first screen.
 
 use backlings_base::text;
-use backlings_judge::evidence::{Dashboard, Panel, Series, Unit};
+use backlings_ops::evidence::{Dashboard, Panel, Series, Unit};
 
 use super::graph::{mark_axis, resample};
 use super::palette::Color;

@@ -1,7 +1,7 @@
 //! The time axis that all of a dashboard's graphs share.
 
 use backlings_base::text;
-use backlings_judge::evidence::{Change, Dashboard, Series};
+use backlings_ops::evidence::{Change, Dashboard, Series};
 use jiff::Timestamp;
 
 /// The label of the point at which the alert began to fire.

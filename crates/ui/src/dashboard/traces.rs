@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use backlings_base::text;
-use backlings_judge::evidence::Trace;
+use backlings_ops::evidence::Trace;
 
 use super::waterfall::duration;
 use crate::table::{Column, Table};

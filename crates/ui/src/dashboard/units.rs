@@ -1,6 +1,6 @@
 //! Formats measurements, and chooses round limits for a graph's value axis.
 
-use backlings_judge::evidence::{Series, Unit};
+use backlings_ops::evidence::{Series, Unit};
 
 /// Formats a value with about three significant digits: "120 ms", "61.2%", "1.5 MiB", "12k/s".
 pub(super) fn format(value: f64, unit: Unit) -> String {

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::iter::successors;
 
 use backlings_base::text;
-use backlings_judge::evidence::{Span, TRACES, Text, Trace, Unit};
+use backlings_ops::evidence::{Span, TRACES, Text, Trace, Unit};
 use serde_json::Value;
 
 use super::units;

@@ -13,8 +13,9 @@ use std::time::{Duration, Instant};
 use anyhow::Context as _;
 use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
 use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest, Utility};
-use backlings_judge::{
-    Judge, JudgeError, ServerBuild, Service, Sources, project, server, system_stage,
+use backlings_judge::{Judge, JudgeError, ServerBuild, Service, Sources, project, server};
+use backlings_ops::serve::{
+    invalid_port, own_host, run_server_test, run_service, system_stage, temporary_data_dir,
 };
 use backlings_ui::status_line::StepLog;
 use backlings_ui::verdict::{self, Viewport};
@@ -238,7 +239,7 @@ impl Session {
             }
             self.status(Mark::Attention, &message);
         }
-        if let Some(port) = project::invalid_port() {
+        if let Some(port) = invalid_port() {
             let message = format!(
                 "PORT={port} is not a port from 1 to 65535, so your service should reject it. To \
                  listen on any free port, unset PORT and use `--port 0`."
@@ -249,7 +250,7 @@ impl Session {
 
     /// Returns where a stage's server listens. A whole system's entrance doesn't depend on `HOST`.
     fn address(&self, server: &Server) -> SocketAddr {
-        let host = project::own_host().filter(|_| matches!(server, Server::Project(_)));
+        let host = own_host().filter(|_| matches!(server, Server::Project(_)));
         SocketAddr::new(host.unwrap_or(Ipv4Addr::LOCALHOST.into()), self.port)
     }
 
@@ -286,7 +287,7 @@ impl Session {
         let Some(project) = self.course.project_of(&self.exercise) else {
             return format!("{verb} {}. {keys}", self.exercise.name);
         };
-        let data = project::temporary_data_dir(&self.judge, &self.exercise, self.port);
+        let data = temporary_data_dir(&self.judge, &self.exercise, self.port);
         let data =
             data.filter(|_| matches!(server, Server::Project(_)) && project.may_use("DATA_DIR"));
         let data = data.map_or_else(String::new, |dir| {
@@ -386,9 +387,9 @@ impl Session {
         let is_project = matches!(server, Server::Project(_));
         let ended = match server {
             Server::Exercise(build, test) => {
-                server::run(judge, exercise, build, &test, port, stop, &mut print)
+                run_server_test(judge, exercise, build, &test, port, stop, &mut print)
             }
-            Server::Project(service) => project::run_service(
+            Server::Project(service) => run_service(
                 judge,
                 &self.course,
                 exercise,
@@ -405,7 +406,7 @@ impl Session {
                 format!("was stopped because it used {} MiB of memory", used >> 20)
             }
             Ok(Termination::Exited(ExitKind::Code(code))) if is_project => {
-                if project::invalid_port().is_some() {
+                if invalid_port().is_some() {
                     let message = format!(
                         "The server exited with status {code}, which is right for an invalid PORT. \
                          Press Ctrl-C to stop."

@@ -5,8 +5,9 @@ use std::thread;
 use backlings_base::supervise::Cancel;
 use backlings_base::text;
 use backlings_course::project::serving::Monitoring;
-use backlings_judge::labs::monitoring::{Daemon, Prometheus, Rules, start_alertmanager};
-use backlings_judge::{JudgeError, server};
+use backlings_judge::JudgeError;
+use backlings_ops::monitoring::{Daemon, Prometheus, Rules, start_alertmanager};
+use backlings_ops::serve::scrape_ports;
 use backlings_ui::{Mark, sanitize};
 
 use super::{QUIT_INTERVAL, Session, http, pager};
@@ -73,7 +74,7 @@ impl<'a> Monitor<'a> {
         let prometheus = Prometheus {
             port,
             job: session.exercise.project().unwrap_or_default(),
-            target_ports: server::scrape_ports(&session.judge, session.port)?,
+            target_ports: scrape_ports(&session.judge, session.port)?,
             alertmanager_port,
             project_dir: &session.workspace.root().join(session.exercise.code_dir()),
             rule_file,

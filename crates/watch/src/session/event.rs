@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use backlings_course::{ContentHash, Difficulty, Language};
-use backlings_judge::real_tools::Report;
 use backlings_judge::{JudgeStep, Sources, TestPlan, Verdict};
+use backlings_ops::real_tools::Report;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::ComplexityAnswers;
 use backlings_ui::Size;

@@ -1,6 +1,6 @@
 //! Shows an incident's dashboard in the pager.
 
-use backlings_judge::evidence::{Dashboard, Response};
+use backlings_ops::evidence::{Dashboard, Response};
 use backlings_ui::response::Replay;
 use backlings_ui::{Mark, dashboard, invocation, sanitize};
 

@@ -1,6 +1,6 @@
 //! A scrollable view of a long text.
 
-use backlings_judge::real_tools::Report;
+use backlings_ops::real_tools::Report;
 use backlings_ui::{Style, Tone, sanitize};
 
 use crate::keybindings::Key;

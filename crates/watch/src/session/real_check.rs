@@ -1,6 +1,6 @@
 //! Shows the check with the real tool in the pager.
 
-use backlings_judge::real_tools::{Outcome, Report};
+use backlings_ops::real_tools::{Outcome, Report};
 use backlings_ui::real_report;
 
 use super::{Effect, Notice, Overlay, Session, Source};

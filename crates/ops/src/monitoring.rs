@@ -6,13 +6,12 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use backlings_base::supervise::{Cancel, Launch};
+use backlings_judge::external::tool::{Tool, Version, tool};
+use backlings_judge::labs::{Script, find_program};
+use backlings_judge::{Judge, JudgeError};
 use serde_json::json;
 
-use super::installation::find_program;
-use super::script::Script;
-pub use crate::external::daemon::Daemon;
-use crate::external::tool::{Tool, Version, tool};
-use crate::{Judge, JudgeError};
+pub use backlings_judge::external::daemon::Daemon;
 
 const PROMETHEUS: Tool = tool(
     &["prometheus"],
@@ -79,7 +78,7 @@ pub fn start_alertmanager(
         ready: "TLS is disabled",
         launch: Launch::default(),
     };
-    let mut daemon = script.spawn(&judge.supervisor)?;
+    let mut daemon = script.spawn(judge.supervisor())?;
     daemon.wait_until_ready(cancel)?;
     Ok(daemon)
 }
@@ -156,7 +155,7 @@ impl Prometheus<'_> {
             ready: "Server is ready to receive web requests",
             launch: Launch::default(),
         };
-        Ok(script.spawn(&judge.supervisor)?)
+        Ok(script.spawn(judge.supervisor())?)
     }
 }
 

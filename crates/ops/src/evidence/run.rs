@@ -5,9 +5,7 @@ use std::path::Path;
 use backlings_base::supervise::{Cancel, Job, Limits, Outcome};
 use backlings_course::Exercise;
 use backlings_course::incident::{EVIDENCE_TEST, EVIDENCE_VARIABLE};
-
-use crate::runner::MAX_OUTPUT;
-use crate::{Judge, JudgeError, ServerBuild, clean_env, prebuilt, set_env};
+use backlings_judge::{Judge, JudgeError, MAX_OUTPUT, ServerBuild, clean_env, prebuilt, set_env};
 
 /// The size of the largest evidence file, in bytes.
 pub(super) const MAX_EVIDENCE_SIZE: u64 = 64 << 20;
@@ -58,7 +56,7 @@ pub(super) fn run_evidence_test(
             max_output: MAX_OUTPUT,
         },
     };
-    let _leases = judge.servers.connect(&build.servers, &mut job, cancel)?;
-    let outcome = prebuilt::run_tests(&judge.supervisor, &job, cancel, &mut |_, _| {})?;
+    let _leases = judge.servers().connect(&build.servers, &mut job, cancel)?;
+    let outcome = prebuilt::run_tests(judge.supervisor(), &job, cancel, &mut |_, _| {})?;
     Ok(outcome)
 }

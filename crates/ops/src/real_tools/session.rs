@@ -9,12 +9,12 @@ use std::time::Duration;
 use backlings_base::fs_util::{self, create_parent};
 use backlings_base::supervise::{self, Cancel, ExitKind, Job, Limits, Supervisor, Termination};
 use backlings_course::File;
+use backlings_judge::external::{cannot_listen, empty_env};
+use backlings_judge::{EnvironmentError, JudgeError};
 
 use super::blackhole::Blackhole;
 use super::report::{Report, Step};
 use super::tool::{Program, Tool, Version};
-use crate::external::{cannot_listen, empty_env};
-use crate::{EnvironmentError, JudgeError};
 
 /// There is no CPU limit, because it would also kill a server for being idle.
 const LIMITS: Limits = Limits {
@@ -39,15 +39,9 @@ pub(super) enum Stop {
     Cancelled,
 }
 
-impl<E: Into<EnvironmentError>> From<E> for Stop {
+impl<E: Into<JudgeError>> From<E> for Stop {
     fn from(error: E) -> Self {
-        Self::Environment(error.into())
-    }
-}
-
-impl From<JudgeError> for Stop {
-    fn from(error: JudgeError) -> Self {
-        match error {
+        match error.into() {
             JudgeError::Cancelled => Self::Cancelled,
             JudgeError::Environment(error) => Self::Environment(error),
         }

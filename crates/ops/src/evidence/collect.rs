@@ -9,10 +9,10 @@ use backlings_course::incident::{
     ACTIONS_VARIABLE, EVIDENCE_TEST, QUERY_VARIABLE, SCENARIO_VARIABLE,
 };
 use backlings_course::{Course, Exercise};
+use backlings_judge::{BACKTRACE_NOTE, Judge, JudgeError, JudgeStep, Sources, Verdict, server};
 
 use super::run::{self, MAX_EVIDENCE_SIZE};
 use super::{DASHBOARD, Dashboard, Evidence, LOGS, METRICS, RESPONSE, Response, TRACES, Text};
-use crate::{BACKTRACE_NOTE, Judge, JudgeError, JudgeStep, Sources, Verdict, server};
 
 /// How many lines of the program's output an error includes.
 const OUTPUT_LINES: usize = 12;

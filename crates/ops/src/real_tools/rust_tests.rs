@@ -3,13 +3,12 @@
 use std::time::Duration;
 
 use backlings_base::supervise::{ExitKind, Termination};
+use backlings_judge::{BACKTRACE_NOTE, EnvironmentError, Overrides, VerdictKind, prebuilt, server};
 
 use super::Request;
 use super::report::Step;
 use super::session::{Command, Session, Stop};
 use super::tool::Program;
-use crate::toolchain::Overrides;
-use crate::{BACKTRACE_NOTE, EnvironmentError, VerdictKind, prebuilt, server};
 
 /// The start of the name of every test that needs the server.
 const PREFIX: &str = "real_server_";

@@ -3,12 +3,12 @@
 use std::path::Path;
 
 use backlings_course::{ContainerCheck, ContentHash};
+use backlings_judge::EnvironmentError;
+use backlings_judge::external::free_ports;
 
 use super::build_failure::machine_problem;
 use super::client::Client;
 use super::stop_signal::StopSignal;
-use crate::EnvironmentError;
-use crate::external::free_ports;
 use crate::real_tools::session::{Session, Stop};
 
 /// How many lines to show from the end of a failed build or of the container's log.

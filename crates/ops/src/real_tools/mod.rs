@@ -24,8 +24,8 @@ pub use report::{Outcome, Report, Step};
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{ContainerCheck, Course, CourseError, Exercise, File, RealCheck};
+use backlings_judge::{EnvironmentError, Judge, Sources};
 
-use crate::{EnvironmentError, Judge, Sources};
 use session::{Session, Stop};
 
 /// A request to check one exercise.

@@ -1,11 +1,11 @@
 //! Tests the learner's code against a throwaway Redis or Valkey, started the same way as for a lab.
 
 use backlings_course::LabServer;
+use backlings_judge::labs::{Servers, find_server};
 
 use super::Request;
 use super::rust_tests::RustTests;
 use super::session::{Session, Stop};
-use crate::labs::{Servers, find_server};
 
 pub(super) fn check(session: &mut Session<'_>, request: &Request<'_>) -> Result<(), Stop> {
     let program = find_server(LabServer::Redis)?;

@@ -1,8 +1,8 @@
 //! The real tools: where to find them, which versions work and how to install them.
 
-pub(super) use crate::external::tool::{Program, Tool, Version};
+pub(super) use backlings_judge::external::tool::{Program, Tool, Version};
 
-use crate::external::tool::tool;
+use backlings_judge::external::tool::tool;
 
 pub(super) const ACTIONLINT: Tool = tool(
     &["actionlint"],

@@ -4,13 +4,13 @@
 use std::time::{Duration, Instant};
 
 use backlings_course::File;
+use backlings_judge::EnvironmentError;
+use backlings_judge::external::secret;
 use serde_json::json;
 
 use super::server::{Server, free_ports};
 use super::session::{Command, Session, Stop};
 use super::tool;
-use crate::EnvironmentError;
-use crate::external::secret;
 
 /// Like [`check`], but only adds a note if a tool is missing.
 pub(super) fn check_if_installed(session: &mut Session<'_>, file: &File) -> Result<(), Stop> {

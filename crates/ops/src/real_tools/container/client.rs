@@ -10,9 +10,9 @@ use std::process::{Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use backlings_base::supervise::{self, Cancel};
+use backlings_judge::EnvironmentError;
 
 use super::poll;
-use crate::EnvironmentError;
 use crate::real_tools::report::Step;
 use crate::real_tools::session::Stop;
 use crate::real_tools::tool::{self, Program};

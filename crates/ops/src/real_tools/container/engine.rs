@@ -1,9 +1,9 @@
 //! Finds a container engine on this machine, and rules out remote ones without connecting to them.
 
+use backlings_judge::EnvironmentError;
 use serde::Deserialize;
 
 use super::client::Client;
-use crate::EnvironmentError;
 use crate::real_tools::session::{Session, Stop};
 use crate::real_tools::tool::{self, Program};
 

@@ -1,10 +1,10 @@
 //! The result of a check with real tools.
 
 use backlings_base::supervise::Cancelled;
+use backlings_judge::EnvironmentError;
 
 use super::session::Stop;
 use super::tool::Program;
-use crate::EnvironmentError;
 
 /// What the tools said about the learner's files.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,9 +1,10 @@
 //! Runs a throwaway server for the duration of a check.
 
-pub(super) use crate::external::free_ports;
+pub(super) use backlings_judge::external::free_ports;
+
+use backlings_judge::external::daemon::Daemon;
 
 use super::session::{Command, Session, Stop};
-use crate::external::daemon::Daemon;
 
 /// A server to start. Its arguments must bind every port to loopback.
 pub(super) struct Server<'a> {

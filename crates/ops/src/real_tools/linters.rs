@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use backlings_course::File;
+use backlings_judge::external::tool::Version;
 
 use super::session::{Command, Session, Stop};
 use super::tool;
-use crate::external::tool::Version;
 
 pub(super) fn github_actions(session: &mut Session<'_>, files: &[File]) -> Result<(), Stop> {
     let actionlint = session.require(&tool::ACTIONLINT)?;

@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 
 use backlings_base::fs_util::entries;
+use backlings_judge::EnvironmentError;
 
-use crate::EnvironmentError;
 use crate::real_tools::tool::{Program, Version};
 
 pub(in crate::real_tools) const NAME: &str = "AWS provider";

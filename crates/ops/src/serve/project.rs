@@ -1,0 +1,107 @@
+//! Runs a learner's project.
+
+use std::net::IpAddr;
+use std::path::PathBuf;
+use std::{env, fs};
+
+use backlings_base::supervise::{Cancel, Termination};
+use backlings_course::{Course, Exercise};
+use backlings_judge::line_buffer::{Line, LineBuffer};
+use backlings_judge::project::project_cache;
+use backlings_judge::{Judge, JudgeError, Service, Sources, needed_servers, set_env};
+
+use super::server_limits;
+
+/// The environment variable that tells a service which address to listen on.
+const HOST_VARIABLE: &str = "HOST";
+/// The environment variable that tells a service which port to listen on.
+const PORT_VARIABLE: &str = "PORT";
+/// The environment variable that tells a service where to store its data.
+const DATA_VARIABLE: &str = "DATA_DIR";
+
+/// Returns the address that the learner's own environment tells the service to listen on, unless that
+/// is every address.
+pub fn own_host() -> Option<IpAddr> {
+    let host: IpAddr = env::var(HOST_VARIABLE).ok()?.parse().ok()?;
+    (!host.is_unspecified()).then_some(host)
+}
+
+/// Returns the port that the learner's own environment asks for.
+pub fn own_port() -> Option<u16> {
+    let port = env::var(PORT_VARIABLE).ok()?.parse().ok();
+    port.filter(|port| *port > 0)
+}
+
+/// Returns the value of `PORT` in the learner's environment if it isn't a port to listen on. The
+/// service gets it anyway, so that the learner can reproduce the test of an invalid port.
+pub fn invalid_port() -> Option<String> {
+    let value = env::var_os(PORT_VARIABLE).filter(|_| own_port().is_none())?;
+    Some(value.to_string_lossy().into())
+}
+
+/// Returns the data directory that the learner's own environment asks for. The path is absolute,
+/// because the service may run in another directory.
+pub fn own_data_dir() -> Option<PathBuf> {
+    Some(env::current_dir().ok()?.join(env::var_os(DATA_VARIABLE)?))
+}
+
+/// Returns the stage whose `serve_until_stopped` test starts the whole system for `stage`, or
+/// `None` if the service runs alone. A project that has come to depend on servers can't do that, so
+/// it uses a later stage's test.
+pub fn system_stage<'c>(
+    course: &'c Course,
+    stage: &'c Exercise,
+    sources: &Sources,
+) -> Option<&'c Exercise> {
+    let has_servers = !needed_servers(stage, sources).is_empty();
+    let next = |it: &&'c Exercise| {
+        if it.is_side_stage() {
+            course.previous_stage(it)
+        } else {
+            course.next_stage(it).filter(|_| has_servers)
+        }
+    };
+    std::iter::successors(Some(stage), next).find(|it| course.is_server(it).unwrap_or(false))
+}
+
+/// Returns the data directory that is emptied each time the service starts, or `None` if the
+/// learner has chosen a directory of their own.
+pub fn temporary_data_dir(judge: &Judge, stage: &Exercise, port: u16) -> Option<PathBuf> {
+    let dir = project_cache(judge, stage).join(format!("data-{port}"));
+    env::var_os(DATA_VARIABLE).is_none().then_some(dir)
+}
+
+/// Runs a service until it exits or is canceled, and passes each line that it prints to
+/// `print`.
+pub fn run_service(
+    judge: &Judge,
+    course: &Course,
+    stage: &Exercise,
+    service: Service,
+    port: u16,
+    cancel: &Cancel,
+    print: &mut dyn FnMut(&str),
+) -> Result<Termination, JudgeError> {
+    let mut job = service.into_job(course, stage, server_limits(stage));
+    job.scratch = Some(judge.cache_dir("tmp")?);
+    if invalid_port().is_none() {
+        set_env(&mut job.env, PORT_VARIABLE, port.to_string());
+    }
+    let data = match temporary_data_dir(judge, stage, port) {
+        Some(dir) => {
+            let _ = fs::remove_dir_all(&dir);
+            fs::create_dir_all(&dir)?;
+            dir
+        }
+        None => own_data_dir().unwrap_or_default(),
+    };
+    set_env(&mut job.env, DATA_VARIABLE, data);
+    let mut buffers = [LineBuffer::default(), LineBuffer::default()];
+    let mut forward = |line: Line| print(&String::from_utf8_lossy(&line.head));
+    let outcome = judge.supervisor().run(&job, cancel, &mut |stream, bytes| {
+        buffers[stream as usize].push(bytes, &mut forward);
+    });
+    let rest = buffers.iter_mut().filter_map(LineBuffer::finish);
+    rest.for_each(forward);
+    Ok(outcome?.termination)
+}

@@ -1,0 +1,153 @@
+//! Runs the ignored test that starts an exercise's server, or a stage's whole system.
+
+use std::fs;
+use std::path::PathBuf;
+
+use backlings_base::supervise::{Cancel, Job, Stream, Termination};
+use backlings_course::{Exercise, PORT_VARIABLE, ServerTest};
+use backlings_judge::line_buffer::{Line, LineBuffer};
+use backlings_judge::{
+    BACKTRACE_NOTE, Judge, JudgeError, ServerBuild, clean_env, prebuilt, set_env,
+};
+
+use super::server_limits;
+
+/// Names the file in which a stage's system can list the ports for Prometheus to scrape.
+const SCRAPE_PORTS_VARIABLE: &str = "BACKLINGS_SCRAPE_PORTS";
+
+/// Runs a server until it exits or is canceled, and passes each line that it prints to `print`.
+pub fn run_server_test(
+    judge: &Judge,
+    exercise: &Exercise,
+    build: ServerBuild,
+    test: &ServerTest,
+    port: u16,
+    cancel: &Cancel,
+    print: &mut dyn FnMut(&str),
+) -> Result<Termination, JudgeError> {
+    let program = judge.cache_dir("serve")?.join(format!("server-{port}"));
+    let (data, servers) = (build.data.clone(), build.servers.clone());
+    let mut env = clean_env();
+    let configuration = [&build.env[..], &build.shell_env].concat();
+    build.copy_to(&program)?;
+    set_env(&mut env, PORT_VARIABLE, port.to_string());
+    let scrape_ports = scrape_ports_file(judge, port)?;
+    set_env(&mut env, SCRAPE_PORTS_VARIABLE, &scrape_ports);
+    if let Some(data) = &data {
+        set_env(&mut env, "CARGO_MANIFEST_DIR", data);
+    }
+    let path = test.path();
+    // With a single thread, libtest doesn't warn about a test that runs for a long time.
+    let args = [
+        path.as_str(),
+        "--exact",
+        "--ignored",
+        "--nocapture",
+        "--quiet",
+        "--test-threads=1",
+    ];
+    let mut job = Job {
+        program,
+        args: args.map(Into::into).into(),
+        dir: data.unwrap_or_else(|| judge.dir().into()),
+        env,
+        scratch: Some(judge.cache_dir("tmp")?),
+        limits: server_limits(exercise),
+    };
+    let _leases = judge.servers().connect(&servers, &mut job, cancel)?;
+    job.env.extend(configuration);
+    let mut output = ServerOutput::new(&path);
+    let outcome = prebuilt::run_tests(judge.supervisor(), &job, cancel, &mut |stream, bytes| {
+        output.push(stream, bytes, print);
+    });
+    output.finish(print);
+    let _ = fs::remove_file(&job.program);
+    let _ = fs::remove_file(scrape_ports);
+    Ok(outcome?.termination)
+}
+
+/// Returns the ports that expose the metrics of the server that is listening on `port`.
+pub fn scrape_ports(judge: &Judge, port: u16) -> Result<Vec<u16>, JudgeError> {
+    Ok(match fs::read_to_string(scrape_ports_file(judge, port)?) {
+        Ok(text) => text
+            .lines()
+            .filter_map(|it| it.parse::<u16>().ok())
+            .collect(),
+        Err(_) => vec![port],
+    })
+}
+
+fn scrape_ports_file(judge: &Judge, port: u16) -> Result<PathBuf, JudgeError> {
+    Ok(judge.cache_dir("serve")?.join(format!("scrape-{port}")))
+}
+
+/// Splits a server's output into lines and removes what libtest adds to it.
+struct ServerOutput {
+    stdout: LineBuffer,
+    stderr: LineBuffer,
+    phase: Phase,
+    /// The line with which libtest starts its report if the server panics.
+    failed: String,
+}
+
+/// Who is writing to stdout.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Phase {
+    LibtestHeader,
+    Server,
+    LibtestReport,
+}
+
+impl ServerOutput {
+    fn new(test: &str) -> Self {
+        Self {
+            stdout: LineBuffer::default(),
+            stderr: LineBuffer::default(),
+            phase: Phase::LibtestHeader,
+            failed: format!("{test} --- FAILED"),
+        }
+    }
+
+    fn push(&mut self, stream: Stream, bytes: &[u8], print: &mut dyn FnMut(&str)) {
+        let mut lines = Vec::new();
+        let buffer = match stream {
+            Stream::Out => &mut self.stdout,
+            Stream::Err => &mut self.stderr,
+        };
+        buffer.push(bytes, &mut |line| lines.push(line));
+        for line in lines {
+            self.forward(stream, &line, print);
+        }
+    }
+
+    fn finish(mut self, print: &mut dyn FnMut(&str)) {
+        let rest = [
+            (Stream::Out, self.stdout.finish()),
+            (Stream::Err, self.stderr.finish()),
+        ];
+        for (stream, line) in rest {
+            if let Some(line) = line {
+                self.forward(stream, &line, print);
+            }
+        }
+    }
+
+    fn forward(&mut self, stream: Stream, line: &Line, print: &mut dyn FnMut(&str)) {
+        let text = String::from_utf8_lossy(&line.head);
+        match (stream, self.phase) {
+            // The binary has no debug info, so a backtrace would not help.
+            (Stream::Err, _) if text.starts_with(BACKTRACE_NOTE) => {}
+            (Stream::Err, _) => print(&text),
+            (Stream::Out, Phase::LibtestHeader) if text.starts_with("running ") => {
+                self.phase = Phase::Server;
+            }
+            (Stream::Out, Phase::Server)
+                if text.ends_with(&self.failed) || text.starts_with("test result: ") =>
+            {
+                self.phase = Phase::LibtestReport;
+            }
+            (Stream::Out, Phase::Server) => print(&text),
+            (Stream::Out, Phase::LibtestHeader | Phase::LibtestReport) => {}
+        }
+    }
+}
