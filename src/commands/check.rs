@@ -7,7 +7,7 @@ use backlings_course::{Exercise, no_match};
 use backlings_judge::{Rechecked, unavailable};
 use backlings_study::Optional;
 use backlings_study::labs::{self, SkippedLabs};
-use backlings_ui::{Mark, Style, Tone, output, verdict};
+use backlings_ui::{Mark, Style, Tone, note, output, verdict};
 use backlings_workspace::Context;
 use serde::Serialize;
 
@@ -77,7 +77,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let selected: Vec<Exercise> = selected.into_iter().cloned().collect();
     let workers = options.jobs.map_or_else(cores, usize::from);
     let bar = progress_bar(selected.len(), format);
-    let results = context.recheck(&selected, options.force, workers, &|exercise| {
+    let render = |it: &_| note::render(it, format.audience());
+    let results = context.recheck(&selected, options.force, workers, &render, &|exercise| {
         bar.set_message(exercise.name.clone());
         bar.inc(1);
     });

@@ -3,7 +3,8 @@
 use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::text::{self, count};
 use backlings_course::{Course, Exercise, Language, no_match};
-use backlings_ui::{output, prompt};
+use backlings_study::note::Audience;
+use backlings_ui::{note, output, prompt};
 use backlings_workspace::{Context, MAP, find_language};
 use clap_complete::engine::ArgValueCandidates;
 
@@ -98,7 +99,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         };
         let mut lines = vec![format!("Reset {what}.")];
         lines.extend(saved.describe(workspace, exercise));
-        lines.extend(workspace.added_files_note(exercise));
+        let added = workspace.added_files_note(exercise);
+        lines.extend(added.map(|it| note::render(&it, Audience::CommandLine)));
         output::lines(lines)?;
     }
     Ok(Exit::Passed)

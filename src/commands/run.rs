@@ -6,10 +6,11 @@ use backlings_base::supervise::Cancel;
 use backlings_course::{Exercise, RealCheck};
 use backlings_judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_use};
 use backlings_ops::real_tools::{Outcome, Report, Request};
+use backlings_study::note::{Audience, Note};
 use backlings_ui::status_line::{StepLine, StepLog};
 use backlings_ui::verdict::{self, Viewport};
-use backlings_ui::{Mark, Style, Tone, invocation, output, real_report};
-use backlings_workspace::{Context, compiler_error_note};
+use backlings_ui::{Mark, Style, Tone, invocation, note, output, real_report};
+use backlings_workspace::{Context, annotate};
 use serde::Serialize;
 
 use super::shared::json::VerdictJson;
@@ -76,34 +77,17 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     };
     let (mut verdict, recorded) = judge(&mut context, &exercise, &sources, options)?;
     interview_help::screen_verdict(&context, &exercise, &mut verdict)?;
-    let mut real = None;
-    match &exercise.real {
-        Some(check) if options.real => {
-            real = Some(check_real(&context, &exercise, check, &sources)?);
-        }
-        Some(check) if verdict.passed() && format == Format::Text => verdict.notes.push(format!(
-            "These tests use a simulator. To also check your work with {}, run `backlings run {} \
-             --real`.",
-            check.tools(),
-            exercise.name
-        )),
-        _ => {}
-    }
-    if verdict.passed() && format == Format::Text {
-        let note = backlings_study::skipped_lab_note(&context.course, &exercise);
-        verdict.notes.extend(note);
-        let progress = context.store.progress();
-        let note = backlings_study::project_note(&context.course, progress, &exercise);
-        verdict.notes.extend(note.filter(|_| verdict.counts()));
-    }
+    let check = exercise.real.as_ref().filter(|_| options.real);
+    let real = check
+        .map(|check| check_real(&context, &exercise, check, &sources))
+        .transpose()?;
     if format == Format::Text {
-        let ask = format!("Run `backlings hint {}`", exercise.name);
-        let note = compiler_error_note(&context.course, &exercise, &sources, &verdict, &ask);
-        verdict.notes.extend(note);
-        for failure in &mut verdict.failures {
-            context
-                .workspace
-                .relocate(&context.course, &exercise, &sources, failure);
+        if verdict.passed() && verdict.counts() {
+            let progress = context.store.progress();
+            let project = backlings_study::project_note(&context.course, progress, &exercise);
+            verdict
+                .notes
+                .extend(project.map(|it| note::render(&it, Audience::CommandLine)));
         }
         // A practical problem's later parts stay hidden.
         if options.all && !exercise.is_practical() {
@@ -182,36 +166,27 @@ fn judge(
     sources: &Sources,
     options: &Options,
 ) -> anyhow::Result<(Verdict, bool)> {
-    let mut notes = context
-        .workspace
-        .restore_tests(&context.course, exercise, &mut context.store);
-    notes.extend(
-        context
-            .workspace
-            .stray_copy_note(&context.course, exercise, sources),
-    );
-    let progress = context.store.progress();
-    notes.extend(
-        context
-            .workspace
-            .version_note(&context.course, exercise, progress),
-    );
+    let (workspace, course) = (&context.workspace, &context.course);
+    let restored = workspace.restore_tests(course, exercise, &mut context.store);
+    let version = workspace.version_note(course, exercise, context.store.progress());
     let filter = options.test.clone().map(TestFilter::Contains);
     let plan = TestPlan::interactive(filter, options.shows_everything());
     let judge = context.judge()?.with_plan(plan);
     let judge = judge.with_width(output::width()).with_seed(options.seed);
     let mut line =
         StepLog::stderr(exercise.edits_project() && options.format.format == Format::Text);
-    let verdict = judge.judge(
-        &context.course,
-        exercise,
-        sources,
-        &Cancel::new(),
-        &mut |step| line.show(&step),
-    );
+    let verdict = judge.judge(course, exercise, sources, &Cancel::new(), &mut |step| {
+        line.show(&step)
+    });
     line.clear();
     let mut verdict = verdict.context("the run was canceled")?;
-    verdict.notes.append(&mut notes);
+    verdict.notes.extend(restored);
+    let audience = options.format.format.audience();
+    let mut notes = annotate(workspace, course, exercise, sources, &mut verdict, audience);
+    notes.retain(|it| !(options.real && matches!(it, Note::RealCheck { .. })));
+    for it in notes.iter().chain(&version) {
+        verdict.notes.push(note::render(it, audience));
+    }
     if let Some(filter) = &options.test {
         if matches!(verdict.kind, VerdictKind::NoTests { .. }) && !verdict.expected.is_empty() {
             verdict.notes.iter().for_each(output::note);
@@ -234,13 +209,7 @@ fn judge(
         verdict.notes.push(note);
         return Ok((verdict, true));
     }
-    let recorded = context.workspace.record(
-        &context.course,
-        exercise,
-        &verdict,
-        sources,
-        &mut context.store,
-    );
+    let recorded = workspace.record(course, exercise, &verdict, sources, &mut context.store);
     verdict.notes.extend(recorded.warnings);
     Ok((verdict, !recorded.is_lost))
 }
@@ -370,8 +339,8 @@ fn next_step(context: &Context, exercise: &Exercise, verdict: &Verdict) -> Optio
         context
             .workspace
             .starting_code(&context.course, context.store.progress(), exercise)?;
-    let language = offer.language.name();
-    Some(offer.note(&format!(
-        "Run `backlings reset {name} --language {language}`"
-    )))
+    Some(note::render(
+        &Note::StartingCode(offer),
+        Audience::CommandLine,
+    ))
 }

@@ -98,6 +98,27 @@ fn the_judges_modules_for_servers_and_projects_import_one_way() {
 }
 
 #[test]
+fn no_layer_below_ui_names_a_key() {
+    let mut paths = BTreeSet::new();
+    for name in LAYERS[layer("ui")..].concat() {
+        if name != "ui" {
+            files(&format!("crates/{name}/src"), &mut paths);
+        }
+    }
+    assert!(paths.contains("crates/workspace/src/lib.rs"));
+    for path in paths.iter().filter(|path| path.ends_with(".rs")) {
+        let text = fs::read_to_string(root().join(path)).unwrap();
+        for line in text.lines().filter(|it| !it.trim_start().starts_with("//")) {
+            let mut words = line.split(|it: char| !it.is_alphanumeric());
+            assert!(
+                !words.any(|word| word.eq_ignore_ascii_case("press")),
+                "{path} names a key, so return a `Note` and word it in `ui::note`: {line}"
+            );
+        }
+    }
+}
+
+#[test]
 fn the_command_layer_has_no_unit_tests_because_they_would_not_run() {
     let mut paths = BTreeSet::new();
     files("src", &mut paths);

@@ -5,6 +5,8 @@ use backlings_judge::needs::missing_software;
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
 
+use super::note::Note;
+
 pub(crate) fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
     !progress.is_skipped(&exercise.name)
         && !is_optional(progress, exercise)
@@ -79,7 +81,7 @@ pub fn is_skipped(progress: &Progress, exercise: &Exercise) -> bool {
 }
 
 /// Returns the note that follows a pass if the course continues with a lab that has no server.
-pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<String> {
+pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<Note> {
     let all = course.exercises().iter();
     let mut later = all.skip_while(|it| it.name != passed.name).skip(1);
     let next = later.find(|it| !it.is_optional_stage())?;
@@ -91,8 +93,10 @@ pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<String> {
         ExerciseKind::Stage(_) => "project's stage",
         ExerciseKind::Ticket(_) => "ticket",
     };
-    Some(format!(
-        "The {kind} {} is skipped: {}. {}",
-        next.name, error.what, error.help
-    ))
+    let exercise = next.name.clone();
+    Some(Note::SkippedLab {
+        kind,
+        exercise,
+        error,
+    })
 }

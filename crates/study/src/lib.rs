@@ -10,6 +10,7 @@ mod inclusion;
 pub mod interview;
 pub mod kept_places;
 pub mod labs;
+pub mod note;
 pub mod placement;
 pub mod plan;
 pub mod practice;
@@ -47,7 +48,11 @@ use backlings_progress::Progress;
 use jiff::civil::Date;
 
 /// Returns a note for watch mode if the roadmap alone wouldn't have led to `exercise`.
-pub fn arrival_note(course: &Course, progress: &Progress, exercise: &Exercise) -> Option<String> {
+pub fn arrival_note(
+    course: &Course,
+    progress: &Progress,
+    exercise: &Exercise,
+) -> Option<note::Note> {
     project::detour_note(course, progress, exercise)
         .or_else(|| servers::passed_over_note(course, progress, exercise))
 }

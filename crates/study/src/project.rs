@@ -4,6 +4,7 @@ use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;
 
 use super::inclusion::is_included;
+use super::note::Note;
 use super::sequence::pending_previous_stage;
 use super::{
     comes_first, first_project, is_in_roadmap, main_project, next_pending, offered_exercises,
@@ -74,54 +75,48 @@ pub(crate) fn detour_note(
     course: &Course,
     progress: &Progress,
     current: &Exercise,
-) -> Option<String> {
+) -> Option<Note> {
     let (project, roadmap) = (current.project()?, &progress.roadmap);
     let is_on_roadmap = || {
         offered_exercises(course, progress, roadmap)
             .iter()
             .any(|it| it.name == current.name)
     };
-    (comes_first(course, progress, current) && !is_on_roadmap())
-        .then(|| format!("The {project} project comes first. Press Tab for the {roadmap} roadmap."))
+    (comes_first(course, progress, current) && !is_on_roadmap()).then(|| Note::Detour {
+        project: project.into(),
+        roadmap: roadmap.clone(),
+    })
 }
 
 /// Returns a note for watch mode if `passed` is a stage of a project that isn't on the learner's
 /// roadmap, so that they would otherwise leave it after one stage.
-pub fn off_roadmap_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<String> {
+pub fn off_roadmap_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<Note> {
     let next = course.next_stage(passed)?;
     let is_open = !progress.is_done(&next.name) && is_included(progress, next);
-    (is_open && !is_in_roadmap(course, progress, passed))
-        .then(|| format!("Press Tab to continue this project with {}.", next.name))
+    (is_open && !is_in_roadmap(course, progress, passed)).then(|| Note::OffRoadmap {
+        stage: next.name.clone(),
+    })
 }
 
 /// Returns the note that follows a pass if the learner could continue a project, but the sequence
 /// doesn't take them there.
-pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<String> {
+pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<Note> {
     let Some(stage) = course.next_stage(passed) else {
         return blocked_stage_note(course, progress, passed);
     };
     let next = next_pending(course, progress, Some(&passed.name));
     let name = &stage.name;
     (!progress.is_done(name) && next.is_none_or(|next| next.name != *name)).then(|| {
-        let always = if stage.project() == main_project(course) {
-            "run `backlings roadmap --project-first`"
-        } else {
-            "press Tab in watch mode"
-        };
-        format!(
-            "To continue the project right away, run `backlings watch {name}`. To always do \
-             that, {always}."
-        )
+        Note::NextStage {
+            stage: name.clone(),
+            in_main_project: stage.project() == main_project(course),
+        }
     })
 }
 
 /// Returns a note if the sequence continues with a stage that the learner isn't ready for, because
 /// they joined the project late or put a stage off.
-pub fn blocked_stage_note(
-    course: &Course,
-    progress: &Progress,
-    passed: &Exercise,
-) -> Option<String> {
+pub fn blocked_stage_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<Note> {
     let sequence = sequence(course, progress);
     let next = sequence
         .iter()
@@ -132,11 +127,8 @@ pub fn blocked_stage_note(
     // The stages before the roadmap joins the project come with its starting code.
     let mut earlier = course.earlier_stages(next).into_iter().filter(is_open);
     let first = earlier.find(|it| is_in_roadmap(course, progress, it))?;
-    (is_open(next) && !progress.is_skipped(&first.name)).then(|| {
-        format!(
-            "The project's stage {} would come next, but it builds on earlier stages. Run \
-             `backlings watch {}` to catch up.",
-            next.name, first.name
-        )
+    (is_open(next) && !progress.is_skipped(&first.name)).then(|| Note::BlockedStage {
+        stage: next.name.clone(),
+        first: first.name.clone(),
     })
 }

@@ -6,6 +6,7 @@ use backlings_judge::EnvironmentError;
 use backlings_judge::needs::{missing_products, missing_software};
 use backlings_progress::Progress;
 
+use super::note::Note;
 use super::{roadmap_exercises, today};
 
 /// The pending exercises that need a server or a program which this machine doesn't have.
@@ -112,18 +113,15 @@ pub(crate) fn passed_over_note(
     course: &Course,
     progress: &Progress,
     current: &Exercise,
-) -> Option<String> {
+) -> Option<Note> {
     let exercises = followed(course, progress);
     let position = exercises.iter().position(|it| it.name == current.name)?;
     let before = exercises[..position].iter().rev();
     let before = before.filter(|it| !progress.is_skipped(&it.name));
     let first = before.take_while(|it| is_waiting(progress, it)).last()?;
-    let error = missing_software(first)?;
-    Some(format!(
-        "{} would come first, but {}. {} You can also continue here. {}",
-        first.name,
-        error.what,
-        error.help,
-        Waiting::among(progress, &exercises)?.summary()
-    ))
+    Some(Note::PassedOver {
+        exercise: first.name.clone(),
+        error: missing_software(first)?,
+        waiting: Waiting::among(progress, &exercises)?.summary(),
+    })
 }

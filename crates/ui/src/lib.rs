@@ -12,6 +12,7 @@ pub mod html;
 pub mod invocation;
 pub mod keyboard;
 pub mod markdown;
+pub mod note;
 pub mod output;
 pub mod prompt;
 pub mod real_report;

@@ -135,7 +135,7 @@ impl EffectRunner {
                 });
                 let note = self.exercise_list.arrival_note(item, self.store.progress());
                 let mut events = error_notice(changed);
-                events.extend(note.map(|note| Event::DeferredNotice(Notice::info(note))));
+                events.extend(note.map(|note| Event::DeferredNotice(Notice::note(&note))));
                 return events;
             }
             Effect::PutProjectFirst(item) => return vec![self.put_project_first(item)],
@@ -381,9 +381,9 @@ impl EffectRunner {
             } else {
                 backlings_study::blocked_stage_note(course, progress, exercise)
             };
-            events.extend(note.map(|note| Event::DeferredNotice(Notice::info(note))));
+            events.extend(note.map(|note| Event::DeferredNotice(Notice::note(&note))));
             let note = backlings_study::off_roadmap_note(course, progress, exercise);
-            events.extend(note.map(|note| Event::Notice(Notice::info(note))));
+            events.extend(note.map(|note| Event::Notice(Notice::note(&note))));
             events.extend(self.load_agenda(Purpose::Refresh));
         }
         if !warnings.is_empty() {

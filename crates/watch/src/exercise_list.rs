@@ -8,6 +8,7 @@ use backlings_base::sync::lock;
 use backlings_course::{Block, Course, Exercise, ExerciseKind, FULL_ROADMAP};
 use backlings_progress::Progress;
 use backlings_study::interview::Mock;
+use backlings_study::note::Note;
 
 use super::session::{Chapter, Item, Kind, Stage};
 
@@ -77,7 +78,7 @@ impl ExerciseList {
     }
 
     /// Returns an item's [`backlings_study::arrival_note`], except in a mock interview.
-    pub(super) fn arrival_note(&self, item: usize, progress: &Progress) -> Option<String> {
+    pub(super) fn arrival_note(&self, item: usize, progress: &Progress) -> Option<Note> {
         backlings_study::arrival_note(&self.course, progress, self.exercise(item))
             .filter(|_| !self.interview)
     }

@@ -1,8 +1,10 @@
 //! Loads the texts that watch mode shows: chapters, problem statements and solutions.
 
 use backlings_course::{File, problem_text};
+use backlings_study::note::Audience;
 use backlings_study::reading::{self, leading_to};
 use backlings_ui::diff::stage_caption;
+use backlings_ui::note;
 use backlings_workspace::{Workspace, revealed_parts};
 
 use super::effects::EffectRunner;
@@ -93,7 +95,8 @@ impl EffectRunner {
                             .builds_on_own_code()
                             .then(|| stage_caption(language)),
                     );
-                    notes.extend(self.workspace.framework_note(course, exercise, language));
+                    let framework = self.workspace.framework_note(course, exercise, language);
+                    notes.extend(framework.map(|it| note::render(&it, Audience::Watch)));
                     Event::Reference { item, notes, diff }
                 }
                 Err(error) => Event::Notice(Notice::warn(error.to_string())),

@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use backlings_base::supervise::Cancel;
-use backlings_course::Exercise;
-use backlings_judge::{Sources, Verdict};
+use backlings_judge::Sources;
 use backlings_ops::real_tools::Request;
 
 use super::Message;
@@ -50,13 +49,4 @@ impl EffectRunner {
             Err(error) => Event::Notice(Notice::warn(format!("Couldn't start the check: {error}"))),
         }
     }
-}
-
-/// Returns the note that follows a pass by a simulator.
-pub(super) fn note(exercise: &Exercise, verdict: &Verdict) -> Option<String> {
-    let check = exercise.real.as_ref().filter(|_| verdict.passed())?;
-    Some(format!(
-        "These tests use a simulator. Press e to also check your work with {}.",
-        check.tools()
-    ))
 }

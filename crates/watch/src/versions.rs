@@ -40,7 +40,7 @@ impl EffectRunner {
         let note = self
             .workspace
             .version_note(list.course(), list.exercise(item), progress)?;
-        Some(Event::Notice(Notice::info(note)))
+        Some(Event::Notice(Notice::note(&note)))
     }
 
     /// Moves to the version that was saved, or explains why it isn't tested.
@@ -64,6 +64,6 @@ impl EffectRunner {
         let saved = listed.in_language(language)?;
         // Another terminal may have just installed or updated the stub.
         (item == current || self.workspace.is_started(course, &saved))
-            .then(|| Event::Notice(Notice::info(ignored_version_note(listed, &saved))))
+            .then(|| Event::Notice(Notice::note(&ignored_version_note(listed, &saved))))
     }
 }

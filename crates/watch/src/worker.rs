@@ -7,14 +7,13 @@ use std::thread::JoinHandle;
 
 use backlings_base::supervise::{Cancel, cores, run_parallel};
 use backlings_base::sync::{self, lock};
-use backlings_course::Exercise;
-use backlings_judge::labs::client_command;
 use backlings_judge::{
     Fingerprints, Judge, JudgeStep, PassCache, Rechecked, Sources, TestPlan, Unreadable, Verdict,
     VerdictKind, clippy, disk_use, needed_servers,
 };
-use backlings_study::skipped_lab_note;
-use backlings_workspace::{Workspace, finished_hints};
+use backlings_study::note::Audience;
+use backlings_ui::note;
+use backlings_workspace::{Workspace, annotate, finished_hints};
 
 use super::Message;
 use super::exercise_list::ExerciseList;
@@ -239,21 +238,16 @@ impl WorkerThread {
             self.exercise_list.course(),
             self.exercise_list.exercise(item),
         );
-        let note = self.workspace.stray_copy_note(course, exercise, &sources);
-        verdict.notes.extend(note);
-        verdict
-            .notes
-            .extend(super::real_check::note(exercise, &verdict));
-        verdict.notes.extend(connection_notes(exercise, &verdict));
-        let note = backlings_workspace::compiler_error_note(
-            course, exercise, &sources, &verdict, "Press h",
-        );
-        verdict.notes.extend(note);
-        if verdict.passed() {
-            verdict.notes.extend(skipped_lab_note(course, exercise));
-        }
-        for failure in &mut verdict.failures {
-            self.workspace.relocate(course, exercise, &sources, failure);
+        let (workspace, audience) = (&self.workspace, Audience::Watch);
+        for it in annotate(
+            workspace,
+            course,
+            exercise,
+            &sources,
+            &mut verdict,
+            audience,
+        ) {
+            verdict.notes.push(note::render(&it, audience));
         }
         let finished_hints = finished_hints(course, exercise, &sources, &verdict);
         Arc::new(Judged {
@@ -382,17 +376,4 @@ impl WorkerThread {
             Rechecked::Unreadable(_) => (Checked::Fails, None),
         })
     }
-}
-
-/// Says how to connect to the server that a lab's tests failed against.
-fn connection_notes(exercise: &Exercise, verdict: &Verdict) -> Vec<String> {
-    let Some(server) = exercise.lab_server().filter(|_| !verdict.passed()) else {
-        return Vec::new();
-    };
-    let client = client_command(server).map(|client| format!("{client} "));
-    let client = client.unwrap_or_default();
-    let endpoints = verdict.endpoints.iter().zip(["Server", "Replica"]);
-    endpoints
-        .map(|(endpoint, label)| format!("{label}: {client}{}", endpoint.url))
-        .collect()
 }

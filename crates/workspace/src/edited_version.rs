@@ -10,6 +10,7 @@ use backlings_course::{ContentHash, Course, Exercise};
 use backlings_judge::Sources;
 use backlings_progress::{Progress, StateData, StateError, StateFile};
 use backlings_study::interview::MockKind;
+use backlings_study::note::Note;
 use serde::{Deserialize, Serialize};
 
 use super::{Context, Workspace};
@@ -38,14 +39,13 @@ fn default_version(exercise: &Exercise, progress: &Progress) -> Exercise {
 }
 
 /// Explains why saving `other` has no effect while `judged` is the version that is tested.
-pub fn ignored_version_note(judged: &Exercise, other: &Exercise) -> String {
-    format!(
-        "The tests use {}, not {}. To switch, run `backlings reset {} --language {}`.",
-        short_path(judged),
-        short_path(other),
-        judged.name,
-        other.language().name()
-    )
+pub fn ignored_version_note(judged: &Exercise, other: &Exercise) -> Note {
+    Note::IgnoredVersion {
+        exercise: judged.name.clone(),
+        judged: short_path(judged),
+        ignored: short_path(other),
+        language: other.language(),
+    }
 }
 
 /// Returns the path of a version's main file within the exercise's directory.
@@ -75,13 +75,15 @@ impl Workspace {
         course: &Course,
         judged: &Exercise,
         progress: &Progress,
-    ) -> Option<String> {
+    ) -> Option<Note> {
         let default = default_version(judged, progress);
         if default.language() != judged.language() {
-            return self.is_started(course, judged).then(|| {
-                let (edited, untouched) = (short_path(judged), short_path(&default));
-                format!("The tests use {edited}, because you edited it instead of {untouched}.")
-            });
+            return self
+                .is_started(course, judged)
+                .then(|| Note::EditedVersion {
+                    edited: short_path(judged),
+                    default: short_path(&default),
+                });
         }
         let ignored = other_versions(judged).find(|other| {
             self.has_new_edit(course, other)

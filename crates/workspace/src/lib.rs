@@ -2,6 +2,7 @@
 //! goes through this module.
 
 mod agenda;
+mod annotate;
 mod cargo;
 mod clutter;
 mod compiler_errors;
@@ -44,9 +45,10 @@ mod tips;
 mod update;
 mod versions;
 
+pub use annotate::annotate;
 pub use cargo::packages::{needs_registry, package_of};
 pub use clutter::{is_clutter, is_new_or_empty};
-pub use compiler_errors::{compiler_error_note, hint_for_error};
+pub use compiler_errors::hint_for_error;
 pub use context::{Context, activity};
 pub use edited_version::ignored_version_note;
 pub use export::Project;
@@ -58,7 +60,7 @@ pub use learner_speed::LearnerSpeed;
 pub use overwrite::Saved;
 pub use parts::revealed_parts;
 pub use project::build_script::OutdatedScript;
-pub use project::joining::{MAP, StartingCode};
+pub use project::joining::MAP;
 pub use project::provenance::code_hash;
 pub use python_kit::PYTHON_KIT;
 pub use record::Recorded;

@@ -6,6 +6,7 @@ use backlings_base::supervise::{Cancel, run_parallel};
 use backlings_course::Exercise;
 use backlings_judge::{Fingerprints, PassCache, Rechecked, disk_use};
 use backlings_study::labs::SkippedLabs;
+use backlings_study::note::Note;
 
 use super::Context;
 
@@ -29,12 +30,13 @@ impl Context {
     }
 
     /// Skips the exercises that haven't changed since they passed, unless `force` is set. Calls `on`
-    /// after each exercise.
+    /// after each exercise, and `render` to add a note to its verdict.
     pub fn recheck(
         &mut self,
         selected: &[Exercise],
         force: bool,
         workers: usize,
+        render: &dyn Fn(&Note) -> String,
         on: &dyn Fn(&Exercise),
     ) -> anyhow::Result<Vec<Rechecked>> {
         let judge = self.judge()?;
@@ -51,7 +53,8 @@ impl Context {
             .map(|exercise| {
                 let (workspace, course) = (&self.workspace, &self.course);
                 let mut notes = workspace.restore_tests(course, exercise, &mut self.store);
-                notes.extend(workspace.version_note(course, exercise, self.store.progress()));
+                let version = workspace.version_note(course, exercise, self.store.progress());
+                notes.extend(version.as_ref().map(render));
                 notes
             })
             .collect();

@@ -5,6 +5,7 @@ use backlings_base::exit::bail_usage;
 use backlings_course::{Course, Exercise, Runner};
 use backlings_judge::Sources;
 use backlings_progress::{StateError, Store};
+use backlings_study::note::Note;
 use jiff::Timestamp;
 
 use super::contents::Contents;
@@ -113,16 +114,19 @@ impl Workspace {
 
     /// Returns a note about the files that the learner added to an exercise, because a reset leaves
     /// them in place.
-    pub fn added_files_note(&self, exercise: &Exercise) -> Option<String> {
+    pub fn added_files_note(&self, exercise: &Exercise) -> Option<Note> {
         if exercise.edits_project() {
             return None;
         }
         match Sources::read(self.root(), exercise) {
-            Ok(sources) => (sources.files.len() > exercise.files.len())
-                .then(|| format!("The files that you added to {} were kept.", exercise.dir())),
-            Err(error) => Some(format!(
-                "The files that you added were kept, so the tests still can't run: {error}."
-            )),
+            Ok(sources) => {
+                (sources.files.len() > exercise.files.len()).then(|| Note::AddedFilesKept {
+                    dir: exercise.dir(),
+                })
+            }
+            Err(error) => Some(Note::AddedFilesUnreadable {
+                error: error.to_string(),
+            }),
         }
     }
 

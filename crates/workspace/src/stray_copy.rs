@@ -2,29 +2,28 @@
 
 use backlings_course::{Course, Exercise, File};
 use backlings_judge::Sources;
+use backlings_study::note::Note;
 
 use super::Workspace;
 
 impl Workspace {
     /// Returns a note for the learner if the exercise's own files are unmodified but there is an
     /// edited copy of one next to them.
-    pub fn stray_copy_note(
+    pub(super) fn stray_copy_note(
         &self,
         course: &Course,
         exercise: &Exercise,
         sources: &Sources,
-    ) -> Option<String> {
+    ) -> Option<Note> {
         let (own, added) = sources.files.split_at_checked(exercise.files.len())?;
         let (copy, original) = added.iter().find_map(|copy| {
             let original = own.iter().find(|original| is_copy(copy, original))?;
             Some((&copy.name, &original.name))
         })?;
         self.is_untouched(course, exercise, &Sources::from_files(own.to_vec()))
-            .then(|| {
-                format!(
-                    "{original} still has the starting code. If your work is in \"{copy}\", \
-                     rename that file to {original}."
-                )
+            .then(|| Note::StrayCopy {
+                original: original.clone(),
+                copy: copy.clone(),
             })
     }
 }

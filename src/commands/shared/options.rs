@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use backlings_study::note::Audience;
 use clap::{Args, ValueEnum};
 use jiff::civil::Date;
 
@@ -38,6 +39,16 @@ pub enum Format {
     Text,
     /// JSON, versioned by its `format_version` field
     Json,
+}
+
+impl Format {
+    /// Returns who reads the notes in this format.
+    pub(crate) fn audience(self) -> Audience {
+        match self {
+            Self::Text => Audience::CommandLine,
+            Self::Json => Audience::Script,
+        }
+    }
 }
 
 /// The output format for commands that can also produce HTML.

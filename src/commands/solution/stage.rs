@@ -2,8 +2,9 @@
 
 use backlings_base::exit::bail_usage;
 use backlings_course::{Exercise, Language};
-use backlings_ui::{Style, diff, output};
-use backlings_workspace::{Context, StartingCode};
+use backlings_study::note::{Audience, StartingCode};
+use backlings_ui::{Style, diff, note, output};
+use backlings_workspace::Context;
 
 use super::Options;
 use crate::commands::shared::project;
@@ -73,6 +74,7 @@ pub(super) fn notes(
     let caption = (!options.diff && !options.take && stage.builds_on_own_code())
         .then(|| diff::stage_caption(language));
     let framework = workspace.framework_note(course, stage, language);
+    let framework = framework.map(|it| note::render(&it, Audience::CommandLine));
     caption.into_iter().chain(framework).collect()
 }
 

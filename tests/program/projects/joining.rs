@@ -4,6 +4,8 @@ use std::fs;
 
 use backlings::course::{Course, Language};
 use backlings::progress::Store;
+use backlings_study::note::{Audience, Note};
+use backlings_ui::note;
 use backlings_workspace::Workspace;
 
 use super::fixture::script;
@@ -143,11 +145,8 @@ fn slow_the_commands_for_joining_conduit_succeed_in_every_language() {
                 "{init}"
             );
 
-            let reset = format!(
-                "Run `backlings reset {name} --language {}`",
-                language.name()
-            );
-            for mut command in commands(&offer.note(&reset)) {
+            let text = note::render(&Note::StartingCode(offer), Audience::CommandLine);
+            for mut command in commands(&text) {
                 // Watch mode would build the project.
                 if command[0] == "watch" {
                     command[0] = "show";

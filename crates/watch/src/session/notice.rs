@@ -1,6 +1,7 @@
 //! Short messages at the bottom of the screen.
 
 use backlings_base::text;
+use backlings_study::note::{Audience, Note};
 use backlings_ui::{Mark, Style, Tone, invocation, sanitize};
 
 /// A message that stays on screen until the next key press or save.
@@ -27,6 +28,11 @@ impl Notice {
             tone: Tone::Info,
             text: text.into(),
         }
+    }
+
+    /// Creates an informational notice from a note.
+    pub fn note(note: &Note) -> Self {
+        Self::info(backlings_ui::note::render(note, Audience::Watch))
     }
 
     /// Creates a warning.

@@ -1,6 +1,6 @@
 //! Handles what is specific to the stages of a project.
 
-use backlings_workspace::StartingCode;
+use backlings_study::note::StartingCode;
 
 use super::{Effect, Session};
 

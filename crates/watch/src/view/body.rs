@@ -4,6 +4,7 @@
 use backlings_base::text::{self, count};
 use backlings_course::incident::RUNBOOK;
 use backlings_judge::JudgeStep;
+use backlings_study::note::Note;
 use backlings_ui::markdown::preview;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
@@ -241,8 +242,8 @@ fn statement(session: &Session, rows: usize) -> Vec<String> {
 }
 
 fn starting_code_offer(session: &Session) -> Option<Vec<String>> {
-    let note = session.code_offers.start.as_ref()?.note("Press j");
-    Some(Notice::info(note).lines(session.size.width, &session.style))
+    let note = Note::StartingCode(session.code_offers.start.clone()?);
+    Some(Notice::note(&note).lines(session.size.width, &session.style))
 }
 
 /// Renders a warning if the current item is a stage whose predecessor is pending.

@@ -9,6 +9,7 @@ use std::cmp::Reverse;
 
 use backlings_course::{Course, Exercise};
 use backlings_judge::{Diagnostic, Level, Sources, Verdict, VerdictKind};
+use backlings_study::note::{ErrorHelp, Note};
 
 use rule::Advice;
 
@@ -43,14 +44,12 @@ fn best_hint(hints: &[String], error: &Diagnostic) -> Option<usize> {
 }
 
 /// Explains the first compiler error if it is a common one, and says where to learn more.
-/// `ask_for_hint` tells the learner how to get a hint, as in "Press h".
-pub fn compiler_error_note(
+pub(super) fn compiler_error_note(
     course: &Course,
     exercise: &Exercise,
     sources: &Sources,
     verdict: &Verdict,
-    ask_for_hint: &str,
-) -> Option<String> {
+) -> Option<Note> {
     // The rules are about rustc's wording, and a build in another language can use similar words.
     if !sources.files.iter().any(|file| file.name.ends_with(".rs")) {
         return None;
@@ -63,16 +62,19 @@ pub fn compiler_error_note(
         .flatten()
         .or_else(|| rule::find(language::RULES, error));
     let chapter = advice.as_ref().and_then(|it| course.section(it.chapter?));
-    let pointer = if best_hint(&exercise.hints, error).is_some() {
-        Some(format!("{ask_for_hint} for a hint about this error."))
+    let help = if best_hint(&exercise.hints, error).is_some() {
+        let exercise = exercise.name.clone();
+        Some(ErrorHelp::Hint { exercise })
     } else if let Some((_, section)) = chapter {
-        Some(format!("See `backlings read {}`.", section.id))
+        Some(ErrorHelp::Lesson {
+            chapter: Some(section.id.clone()),
+            exercise: None,
+        })
     } else {
         lesson(course, exercise, error)
     };
-    let sentences = Vec::from_iter(advice.map(|it| it.text).into_iter().chain(pointer));
-    let prefix = error.code().map_or_else(String::new, |code| code + ": ");
-    (!sentences.is_empty()).then(|| prefix + &sentences.join(" "))
+    let (code, advice) = (error.code(), advice.map(|it| it.text));
+    (advice.is_some() || help.is_some()).then_some(Note::CompilerError { code, advice, help })
 }
 
 fn service_advice(error: &Diagnostic, sources: &Sources, verdict: &Verdict) -> Option<Advice> {
@@ -94,7 +96,7 @@ fn service_advice(error: &Diagnostic, sources: &Sources, verdict: &Verdict) -> O
 
 /// Points to the exercise that teaches an error, and to its chapter. If that exercise has hints
 /// for the error's code, they say which of its causes it covers.
-fn lesson(course: &Course, current: &Exercise, error: &Diagnostic) -> Option<String> {
+fn lesson(course: &Course, current: &Exercise, error: &Diagnostic) -> Option<ErrorHelp> {
     let code = error.code()?;
     let teaches = |exercise: &&Exercise| {
         let has_hints = exercise.hints.iter().any(|hint| hint.contains(&code));
@@ -102,9 +104,7 @@ fn lesson(course: &Course, current: &Exercise, error: &Diagnostic) -> Option<Str
             && (!has_hints || best_hint(&exercise.hints, error).is_some())
     };
     let exercise = course.exercises().iter().find(teaches)?;
-    let chapter = course.section_of(exercise);
-    let chapter = chapter.map(|section| format!("`backlings read {}`", section.id));
-    let other = (exercise.name != current.name).then(|| format!("the exercise {}", exercise.name));
-    let places = Vec::from_iter(chapter.into_iter().chain(other));
-    (!places.is_empty()).then(|| format!("See {}.", places.join(" and ")))
+    let chapter = course.section_of(exercise).map(|it| it.id.clone());
+    let exercise = (exercise.name != current.name).then(|| exercise.name.clone());
+    (chapter.is_some() || exercise.is_some()).then_some(ErrorHelp::Lesson { chapter, exercise })
 }

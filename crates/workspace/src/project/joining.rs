@@ -1,44 +1,13 @@
 //! Offers the course's code to a learner who joins a project midway, or is stuck in it.
 
-use backlings_base::text::count;
 use backlings_course::{Course, CourseError, Exercise, File, Language};
 use backlings_progress::Progress;
+use backlings_study::note::{CatchUp, JoinReason, StartingCode};
 
 use crate::Workspace;
 
 /// The file in a project that says where things are in its starting code.
 pub const MAP: &str = "MAP.md";
-
-/// The offer of the code that a stage builds on.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StartingCode {
-    pub language: Language,
-    /// Whether the project has changed since it was created.
-    pub replaces_work: bool,
-    /// Why the learner needs the code.
-    reason: String,
-    /// What they can do instead.
-    alternative: Option<String>,
-}
-
-impl StartingCode {
-    /// Explains the offer. `how` starts a sentence, as in "Press j".
-    pub fn note(&self, how: &str) -> String {
-        let Self {
-            reason, language, ..
-        } = self;
-        let backup = if self.replaces_work {
-            " (yours is saved first)"
-        } else {
-            ""
-        };
-        let offer = format!("{reason} {how} to get the starting code in {language}{backup}.");
-        match &self.alternative {
-            Some(alternative) => format!("{offer} {alternative}"),
-            None => offer,
-        }
-    }
-}
 
 impl Workspace {
     /// Returns the language of the reference to use for a stage: that of the learner's project, or
@@ -109,43 +78,37 @@ impl Workspace {
         }
         let earlier = course.earlier_stages(stage);
         let replaces_work = !self.has_only_starter(course, earlier[0]);
-        let catch_up = |from: usize| {
-            let (stages, name) = (count(earlier.len() - from, "stage"), &earlier[from].name);
-            format!("do the {stages} before this one with `backlings watch {name}`")
+        let catch_up = |from: usize| CatchUp {
+            first: earlier[from].name.clone(),
+            stages: earlier.len() - from,
         };
-        let (reason, alternative) = if replaces_work {
+        let reason = if replaces_work {
             let is_open = |it: &&Exercise| !progress.is_done(&it.name);
             let reached = earlier
                 .iter()
                 .rposition(|it| is_open(it) && self.has_begun(it));
             let from = reached.or(earlier.iter().position(is_open))?;
-            (
-                format!(
-                    "This stage builds on {}, which you haven't passed.",
-                    previous.name
-                ),
-                Some(format!("To go on with your own code, {}.", catch_up(from))),
-            )
+            JoinReason::NotPassed {
+                previous: previous.name.clone(),
+                catch_up: catch_up(from),
+            }
         } else if let Some(own) = self.project_language(stage).filter(|it| *it != language) {
             let from = earlier
                 .iter()
                 .position(|it| !course.has_reference(it, own))?;
-            let skip = format!("`backlings skip project={}`", stage.project()?);
-            (
-                format!("The code that this stage builds on isn't available in {own}."),
-                Some(format!(
-                    "To stay in {own}, {}, or leave the project out with {skip}.",
-                    catch_up(from)
-                )),
-            )
+            JoinReason::OtherLanguage {
+                own,
+                project: stage.project()?.into(),
+                catch_up: catch_up(from),
+            }
         } else {
-            ("You can join the project here.".into(), None)
+            JoinReason::NotStarted
         };
         Some(StartingCode {
+            stage: stage.name.clone(),
             language,
             replaces_work,
             reason,
-            alternative,
         })
     }
 }

@@ -19,6 +19,7 @@ use backlings_judge::gitignore::GITIGNORE;
 use backlings_judge::project::is_lock_file;
 use backlings_judge::{ProjectTree, Sources, Unreadable, list_project, read_project};
 use backlings_progress::Store;
+use backlings_study::note::Note;
 
 use super::Workspace;
 use super::error::ResetError;
@@ -98,19 +99,15 @@ impl Workspace {
         course: &Course,
         stage: &Exercise,
         language: Language,
-    ) -> Option<String> {
+    ) -> Option<Note> {
         let framework = course.project_of(stage)?.frameworks.get(&language)?;
         let files = self.project_files(stage).ok()?;
         let uses_it = files.iter().any(|file| {
             let text = String::from_utf8_lossy(&file.bytes).to_lowercase();
             !file.name.ends_with(".md") && text.contains(&framework.to_lowercase())
         });
-        (ProjectConfig::among(&files).ok()?.language == Some(language) && !uses_it).then(|| {
-            format!(
-                "The reference uses {framework}, unlike your code. You don't have to switch, \
-                 because the tests accept any framework or none."
-            )
-        })
+        (ProjectConfig::among(&files).ok()?.language == Some(language) && !uses_it)
+            .then(|| Note::Framework(framework.clone()))
     }
 
     /// Returns the file to open in the editor, relative to the workspace root. For a stage, that is

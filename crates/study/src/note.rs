@@ -1,0 +1,120 @@
+//! What backlings tells the learner besides a result. This crate and `workspace` decide which notes
+//! apply, and `ui::note` words them.
+
+use backlings_course::Language;
+use backlings_judge::EnvironmentError;
+
+/// Who reads a note. That decides whether it suggests a key or a command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Audience {
+    /// A program that reads JSON.
+    Script,
+    CommandLine,
+    Watch,
+}
+
+/// A note for the learner. Exercises, projects and files are given by name.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Note {
+    /// The learner's work seems to be in a copy of the file that is tested.
+    StrayCopy { original: String, copy: String },
+    /// The tests use the version that the learner edited instead of their default one.
+    EditedVersion { edited: String, default: String },
+    /// Saving the version in `language` has no effect.
+    IgnoredVersion {
+        exercise: String,
+        judged: String,
+        ignored: String,
+        language: Language,
+    },
+    /// The tests passed against a simulator, and real tools can check the work too.
+    RealCheck {
+        exercise: String,
+        tools: &'static str,
+    },
+    /// The command or URL that connects to a lab's server.
+    Server(String),
+    /// The same for its replica.
+    Replica(String),
+    /// There is advice or help for the first compiler error.
+    CompilerError {
+        code: Option<String>,
+        advice: Option<String>,
+        help: Option<ErrorHelp>,
+    },
+    /// The course's next exercise needs software that this machine lacks.
+    SkippedLab {
+        kind: &'static str,
+        exercise: String,
+        error: EnvironmentError,
+    },
+    /// The roadmap's previous exercise needs software that this machine lacks.
+    PassedOver {
+        exercise: String,
+        error: EnvironmentError,
+        waiting: String,
+    },
+    /// The learner is only at this exercise because they once put its project first.
+    Detour { project: String, roadmap: String },
+    /// A project that isn't on the roadmap continues with `stage`.
+    OffRoadmap { stage: String },
+    /// A project continues with `stage`, but the sequence goes elsewhere.
+    NextStage {
+        stage: String,
+        in_main_project: bool,
+    },
+    /// The sequence continues with `stage`, which builds on pending stages, starting with `first`.
+    BlockedStage { stage: String, first: String },
+    /// The learner lacks the code that a stage builds on.
+    StartingCode(StartingCode),
+    /// The reference uses this framework, and the learner's project doesn't.
+    Framework(String),
+    /// A reset left the files that the learner added to this directory.
+    AddedFilesKept { dir: String },
+    /// Those files still keep the tests from running.
+    AddedFilesUnreadable { error: String },
+}
+
+/// Where to learn more about a compiler error.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ErrorHelp {
+    /// One of this exercise's hints is about the error.
+    Hint { exercise: String },
+    /// A chapter, another exercise or both teach it.
+    Lesson {
+        chapter: Option<String>,
+        exercise: Option<String>,
+    },
+}
+
+/// The offer of the code that a stage builds on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StartingCode {
+    pub stage: String,
+    pub language: Language,
+    /// Whether the project has changed since it was created.
+    pub replaces_work: bool,
+    pub reason: JoinReason,
+}
+
+/// Why the learner needs a stage's starting code.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum JoinReason {
+    /// They haven't started the project.
+    NotStarted,
+    /// They have their own code, but it hasn't passed the previous stage.
+    NotPassed { previous: String, catch_up: CatchUp },
+    /// The code isn't available in their `own` language.
+    OtherLanguage {
+        own: Language,
+        project: String,
+        catch_up: CatchUp,
+    },
+}
+
+/// The stages that the learner can do instead of taking the starting code.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CatchUp {
+    pub first: String,
+    pub stages: usize,
+}

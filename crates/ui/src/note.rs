@@ -1,0 +1,169 @@
+//! Words the notes of the lower layers, with a key for watch mode and a command for everyone else.
+
+use backlings_base::text::count;
+use backlings_judge::EnvironmentError;
+use backlings_study::note::{Audience, CatchUp, ErrorHelp, JoinReason, Note, StartingCode};
+
+/// Returns the text of a note.
+pub fn render(note: &Note, audience: Audience) -> String {
+    match note {
+        Note::StrayCopy { original, copy } => format!(
+            "{original} still has the starting code. If your work is in \"{copy}\", rename that \
+             file to {original}."
+        ),
+        Note::EditedVersion { edited, default } => {
+            format!("The tests use {edited}, because you edited it instead of {default}.")
+        }
+        Note::IgnoredVersion {
+            exercise,
+            judged,
+            ignored,
+            language,
+        } => format!(
+            "The tests use {judged}, not {ignored}. To switch, run `backlings reset {exercise} \
+             --language {}`.",
+            language.name()
+        ),
+        Note::RealCheck { tools, .. } if audience == Audience::Watch => {
+            format!("These tests use a simulator. Press e to also check your work with {tools}.")
+        }
+        Note::RealCheck { exercise, tools } => format!(
+            "These tests use a simulator. To also check your work with {tools}, run `backlings run \
+             {exercise} --real`."
+        ),
+        Note::Server(command) => format!("Server: {command}"),
+        Note::Replica(command) => format!("Replica: {command}"),
+        Note::CompilerError { code, advice, help } => {
+            let code = code.as_ref().map(|code| format!("{code}:"));
+            let help = help.as_ref().map(|help| error_help(help, audience));
+            Vec::from_iter([code, advice.clone(), help].into_iter().flatten()).join(" ")
+        }
+        Note::SkippedLab {
+            kind,
+            exercise,
+            error,
+        } => {
+            let EnvironmentError { what, help } = error;
+            format!("The {kind} {exercise} is skipped: {what}. {help}")
+        }
+        Note::PassedOver {
+            exercise,
+            error,
+            waiting,
+        } => format!(
+            "{exercise} would come first, but {}. {} You can also continue here. {waiting}",
+            error.what, error.help
+        ),
+        Note::Detour { project, roadmap } => {
+            format!("The {project} project comes first. Press Tab for the {roadmap} roadmap.")
+        }
+        Note::OffRoadmap { stage } => format!("Press Tab to continue this project with {stage}."),
+        Note::NextStage {
+            stage,
+            in_main_project,
+        } => {
+            let always = if *in_main_project {
+                "run `backlings roadmap --project-first`"
+            } else {
+                "press Tab in watch mode"
+            };
+            format!(
+                "To continue the project right away, run `backlings watch {stage}`. To always do \
+                 that, {always}."
+            )
+        }
+        Note::BlockedStage { stage, first } => format!(
+            "The project's stage {stage} would come next, but it builds on earlier stages. Run \
+             `backlings watch {first}` to catch up."
+        ),
+        Note::StartingCode(offer) => starting_code(offer, audience),
+        Note::Framework(framework) => format!(
+            "The reference uses {framework}, unlike your code. You don't have to switch, because \
+             the tests accept any framework or none."
+        ),
+        Note::AddedFilesKept { dir } => format!("The files that you added to {dir} were kept."),
+        Note::AddedFilesUnreadable { error } => {
+            format!("The files that you added were kept, so the tests still can't run: {error}.")
+        }
+    }
+}
+
+/// Starts a sentence that asks for a key in watch mode, and for a subcommand elsewhere.
+fn press_or_run(audience: Audience, key: char, subcommand: &str) -> String {
+    match audience {
+        Audience::Watch => format!("Press {key}"),
+        Audience::CommandLine | Audience::Script => format!("Run `backlings {subcommand}`"),
+    }
+}
+
+fn error_help(help: &ErrorHelp, audience: Audience) -> String {
+    match help {
+        ErrorHelp::Hint { exercise } => {
+            let ask = press_or_run(audience, 'h', &format!("hint {exercise}"));
+            format!("{ask} for a hint about this error.")
+        }
+        ErrorHelp::Lesson { chapter, exercise } => {
+            let chapter = chapter.iter().map(|id| format!("`backlings read {id}`"));
+            let exercise = exercise.iter().map(|name| format!("the exercise {name}"));
+            let places = Vec::from_iter(chapter.chain(exercise));
+            format!("See {}.", places.join(" and "))
+        }
+    }
+}
+
+fn starting_code(offer: &StartingCode, audience: Audience) -> String {
+    let language = offer.language;
+    let reset = format!("reset {} --language {}", offer.stage, language.name());
+    let ask = press_or_run(audience, 'j', &reset);
+    let backup = if offer.replaces_work {
+        " (yours is saved first)"
+    } else {
+        ""
+    };
+    let get = format!("{ask} to get the starting code in {language}{backup}.");
+    let do_stages = |CatchUp { first, stages }: &CatchUp| {
+        let stages = count(*stages, "stage");
+        format!("do the {stages} before this one with `backlings watch {first}`")
+    };
+    match &offer.reason {
+        JoinReason::NotStarted => format!("You can join the project here. {get}"),
+        JoinReason::NotPassed { previous, catch_up } => format!(
+            "This stage builds on {previous}, which you haven't passed. {get} To go on with your \
+             own code, {}.",
+            do_stages(catch_up)
+        ),
+        JoinReason::OtherLanguage {
+            own,
+            project,
+            catch_up,
+        } => format!(
+            "The code that this stage builds on isn't available in {own}. {get} To stay in {own}, \
+             {}, or leave the project out with `backlings skip project={project}`.",
+            do_stages(catch_up)
+        ),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn watch_mode_gets_a_key_and_the_command_line_gets_a_command() {
+        let note = Note::CompilerError {
+            code: Some("E0382".into()),
+            advice: None,
+            help: Some(ErrorHelp::Hint {
+                exercise: "moves".into(),
+            }),
+        };
+        assert_eq!(
+            render(&note, Audience::Watch),
+            "E0382: Press h for a hint about this error."
+        );
+        assert_eq!(
+            render(&note, Audience::CommandLine),
+            "E0382: Run `backlings hint moves` for a hint about this error."
+        );
+    }
+}

@@ -1,0 +1,55 @@
+//! Prepares a verdict for display, in the same way for `run` and for watch mode.
+
+use backlings_course::{Course, Exercise};
+use backlings_judge::labs::client_command;
+use backlings_judge::{Sources, Verdict};
+use backlings_study::note::{Audience, Note};
+use backlings_study::skipped_lab_note;
+
+use super::Workspace;
+use super::compiler_errors::compiler_error_note;
+
+/// Points a verdict's failures to the learner's code, and returns the notes to show with it. A
+/// script keeps the original locations, and gets no suggestions.
+pub fn annotate(
+    workspace: &Workspace,
+    course: &Course,
+    exercise: &Exercise,
+    sources: &Sources,
+    verdict: &mut Verdict,
+    audience: Audience,
+) -> Vec<Note> {
+    let mut notes = Vec::from_iter(workspace.stray_copy_note(course, exercise, sources));
+    if audience == Audience::Script {
+        return notes;
+    }
+    for failure in &mut verdict.failures {
+        workspace.relocate(course, exercise, sources, failure);
+    }
+    if verdict.passed() {
+        notes.extend(exercise.real.as_ref().map(|check| Note::RealCheck {
+            exercise: exercise.name.clone(),
+            tools: check.tools(),
+        }));
+        notes.extend(skipped_lab_note(course, exercise));
+    } else if audience == Audience::Watch {
+        // Only watch mode keeps a server running after the verdict.
+        notes.extend(connection_notes(exercise, verdict));
+    }
+    notes.extend(compiler_error_note(course, exercise, sources, verdict));
+    notes
+}
+
+/// Says how to connect to the servers that a lab's tests ran against.
+fn connection_notes(exercise: &Exercise, verdict: &Verdict) -> Vec<Note> {
+    let Some(server) = exercise.lab_server() else {
+        return Vec::new();
+    };
+    let client = client_command(server);
+    let commands = verdict.endpoints.iter().map(|endpoint| match &client {
+        Some(client) => format!("{client} {}", endpoint.url),
+        None => endpoint.url.clone(),
+    });
+    let roles = [Note::Server, Note::Replica];
+    commands.zip(roles).map(|(it, role)| role(it)).collect()
+}
