@@ -9,7 +9,7 @@ use backlings_ops::real_tools::{Outcome, Report, Request};
 use backlings_study::note::{Audience, Note};
 use backlings_ui::status_line::{StepLine, StepLog};
 use backlings_ui::verdict::{self, Viewport};
-use backlings_ui::{Mark, Style, Tone, invocation, note, output, real_report};
+use backlings_ui::{Style, note, output, real_report};
 use backlings_workspace::{Context, annotate};
 use serde::Serialize;
 
@@ -241,106 +241,19 @@ fn print(
             more: "use --all to see everything",
         }
     };
-    let mut lines = verdict::lines(verdict, viewport, &style);
-    let (workspace, course) = (&context.workspace, &context.course);
-    let failed = verdict.kind == VerdictKind::TestsFailed;
-    if failed && let Some(runbook) = exercise.runbook_path() {
-        let advice = format!(
-            "{} Read {runbook}, and run `backlings inspect {}` to see the dashboard.",
-            style.sign(Mark::Current),
-            exercise.name
-        );
-        lines.push(String::new());
-        lines.push(output::wrap_message(
-            &invocation::message(&advice),
-            output::columns(),
-        ));
-    } else if failed && workspace.is_untouched(course, exercise, sources) {
-        // Don't present an untouched stub as a failure.
-        let (sign, main) = (style.sign(Mark::Current), exercise.main_path());
-        let headline = if exercise.has_repository() {
-            format!(
-                "{sign} Not started. Read {main}, then investigate in {}.",
-                exercise.code_dir()
-            )
-        } else if exercise.edits_project() {
-            let project = exercise.code_dir();
-            format!("{sign} Not started. Read {main}, then write your code in {project}.")
-        } else if exercise.is_repair {
-            format!("{sign} Not started. Fix the code in {main}, then run it again.")
-        } else {
-            format!("{sign} Not started. Fill in the missing code in {main}, then run it again.")
-        };
-        // The verdict's own headline may have been wrapped.
-        let rows = 1 + lines[1..]
-            .iter()
-            .take_while(|it| it.starts_with(' '))
-            .count();
-        lines.splice(..rows, [headline]);
-        if let Some(section) = course.section_of(exercise)
-            && !context.unsolved_problems().contains(&exercise.name)
-        {
-            let read = format!("  Read the chapter with `backlings read {}`.", section.id);
-            lines.insert(1, invocation::message(&read).into_owned());
-        }
-    }
-    if let Some(advice) = next_step(context, exercise, verdict) {
-        lines.push(String::new());
-        lines.push(output::wrap_message(
-            &invocation::message(&advice),
-            output::columns(),
-        ));
-    }
+    let mut lines =
+        backlings_report::verdict::lines(context, exercise, sources, verdict, viewport, &style);
     if let Some(real) = real {
         lines.push(String::new());
         let width = output::columns();
         lines.extend(real_report::lines(real, options.all, width, &style));
     }
     let passed = verdict.passed() && real.is_none_or(|real| real.outcome == Outcome::Passed);
-    let in_interview = context
-        .workspace
-        .live_coding_mock(&context.course)
-        .is_some();
-    if passed && !in_interview && options.seed.is_none() && options.test.is_none() {
-        if exercise.starts_with_fault() {
-            let name = &exercise.name;
-            let what = if exercise.is_incident() {
-                "the postmortem"
-            } else {
-                "an experienced engineer's approach"
-            };
-            let advice = format!("`backlings solution {name}` ends with {what}.");
-            lines.extend([String::new(), invocation::message(&advice).into_owned()]);
-        }
-        let progress = context.store.progress();
-        // Suggest the next exercise after this one, which may not be the learner's current one.
-        let next =
-            backlings_study::next_pending(&context.course, progress, Some(&verdict.exercise));
-        if let Some(next) = next {
-            lines.push(String::new());
-            lines.push(format!(
-                "next: {} {}",
-                style.strong(Tone::Info, &next.name),
-                style.paint(Tone::Dim, next.main_path())
-            ));
-        }
+    if passed && options.seed.is_none() && options.test.is_none() {
+        lines.extend(backlings_report::verdict::after_pass(
+            context, exercise, &style,
+        ));
     }
     // Printed verbatim, because the lines include the output of the learner's code.
     output::text(&(lines.join("\n") + "\n"))
-}
-
-/// Says how to get what the learner needs to go on: the next part's rules, or the starting code.
-fn next_step(context: &Context, exercise: &Exercise, verdict: &Verdict) -> Option<String> {
-    let name = &exercise.name;
-    if let Some(part @ 2..) = verdict.current_part().filter(|_| exercise.is_practical()) {
-        return Some(format!("Run `backlings show {name}` to read part {part}."));
-    }
-    let offer =
-        context
-            .workspace
-            .starting_code(&context.course, context.store.progress(), exercise)?;
-    Some(note::render(
-        &Note::StartingCode(offer),
-        Audience::CommandLine,
-    ))
 }

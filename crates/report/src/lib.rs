@@ -12,3 +12,4 @@ pub mod progress;
 pub mod roadmap;
 #[cfg(test)]
 mod tests;
+pub mod verdict;

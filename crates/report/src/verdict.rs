@@ -1,0 +1,111 @@
+//! Describes a verdict on the command line, and says what to do next.
+
+use backlings_course::{Exercise, ExerciseKind};
+use backlings_judge::{Sources, Verdict, VerdictKind};
+use backlings_study::note::{Audience, Note};
+use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::{Mark, Style, Tone, invocation, note, output};
+use backlings_workspace::Context;
+
+/// Renders a verdict, followed by what the learner needs to go on.
+pub fn lines(
+    context: &Context,
+    exercise: &Exercise,
+    sources: &Sources,
+    verdict: &Verdict,
+    viewport: Viewport,
+    style: &Style,
+) -> Vec<String> {
+    let mut lines = verdict::lines(verdict, viewport, style);
+    let (workspace, course) = (&context.workspace, &context.course);
+    let (sign, name) = (style.sign(Mark::Current), &exercise.name);
+    let failed = verdict.kind == VerdictKind::TestsFailed;
+    if failed && let Some(runbook) = exercise.runbook_path() {
+        lines.extend(paragraph(&format!(
+            "{sign} Read {runbook}, and run `backlings inspect {name}` to see the dashboard."
+        )));
+    } else if failed && workspace.is_untouched(course, exercise, sources) {
+        // Don't present an untouched stub as a failure. Its headline may have been wrapped.
+        let wrapped = lines[1..].iter().take_while(|it| it.starts_with(' '));
+        let headline = format!("{sign} Not started. {}", how_to_start(exercise));
+        lines.splice(..=wrapped.count(), [headline]);
+        if let Some(section) = course.section_of(exercise)
+            && !context.unsolved_problems().contains(name)
+        {
+            let read = format!("  Read the chapter with `backlings read {}`.", section.id);
+            lines.insert(1, invocation::message(&read).into_owned());
+        }
+    }
+    if let Some(advice) = next_step(context, exercise, verdict) {
+        lines.extend(paragraph(&advice));
+    }
+    lines
+}
+
+/// Renders what follows a pass: where to read more, and the next exercise. A mock interview has
+/// neither.
+pub fn after_pass(context: &Context, exercise: &Exercise, style: &Style) -> Vec<String> {
+    let mut lines = Vec::new();
+    if context
+        .workspace
+        .live_coding_mock(&context.course)
+        .is_some()
+    {
+        return lines;
+    }
+    let name = &exercise.name;
+    let ending = match exercise.kind {
+        ExerciseKind::Incident(_) => Some("the postmortem"),
+        ExerciseKind::Ticket(_) => Some("an experienced engineer's approach"),
+        ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Stage(_) => None,
+    };
+    if let Some(ending) = ending {
+        let advice = format!("`backlings solution {name}` ends with {ending}.");
+        lines.extend([String::new(), invocation::message(&advice).into_owned()]);
+    }
+    let progress = context.store.progress();
+    // Suggest the next exercise after this one, which may not be the learner's current one.
+    if let Some(next) = backlings_study::next_pending(&context.course, progress, Some(name)) {
+        let name = style.strong(Tone::Info, &next.name);
+        let path = style.paint(Tone::Dim, next.main_path());
+        lines.extend([String::new(), format!("next: {name} {path}")]);
+    }
+    lines
+}
+
+fn how_to_start(exercise: &Exercise) -> String {
+    let (main, dir) = (exercise.main_path(), exercise.code_dir());
+    match exercise.kind {
+        ExerciseKind::Ticket(_) => format!("Read {main}, then investigate in {dir}."),
+        ExerciseKind::Stage(_) => format!("Read {main}, then write your code in {dir}."),
+        ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {
+            let task = if exercise.is_repair {
+                "Fix the code"
+            } else {
+                "Fill in the missing code"
+            };
+            format!("{task} in {main}, then run it again.")
+        }
+    }
+}
+
+/// Says how to get what the learner needs to go on: the next part's rules, or the starting code.
+fn next_step(context: &Context, exercise: &Exercise, verdict: &Verdict) -> Option<String> {
+    let name = &exercise.name;
+    if let Some(part @ 2..) = verdict.current_part().filter(|_| exercise.is_practical()) {
+        return Some(format!("Run `backlings show {name}` to read part {part}."));
+    }
+    let (course, progress) = (&context.course, context.store.progress());
+    let offer = context
+        .workspace
+        .starting_code(course, progress, exercise)?;
+    Some(note::render(
+        &Note::StartingCode(offer),
+        Audience::CommandLine,
+    ))
+}
+
+fn paragraph(text: &str) -> [String; 2] {
+    let text = output::wrap_message(&invocation::message(text), output::columns());
+    [String::new(), text]
+}
