@@ -109,10 +109,7 @@ pub(crate) fn run(global: &Global, word: Option<&str>, again: bool) -> anyhow::R
 
 /// Says how to see the solution, unless the exercise is done or a mock interview is in progress.
 fn solution_offer(context: &Context, exercise: &Exercise) -> Option<String> {
-    let (name, mock) = (
-        &exercise.name,
-        context.workspace.live_coding_mock(&context.course),
-    );
+    let (name, mock) = (&exercise.name, context.mocks().live_coding());
     if mock.is_some() || context.store.progress().is_done(name) {
         return None;
     }

@@ -69,10 +69,7 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
             style.sign(Mark::Current)
         ));
     }
-    for name in context
-        .workspace
-        .failed_mock_problems(&context.course, progress)
-    {
+    for name in context.mocks().failed_problems(progress) {
         let (mark, shown) = (style.sign(Mark::Failed), style.strong(Tone::Info, &name));
         lines.push(format!("{mark} {shown}: not solved in a mock interview"));
     }

@@ -72,7 +72,7 @@ pub(crate) fn start(
         is_named: word.is_some(),
         ..options.session()
     };
-    if let Some(mock) = context.workspace.live_coding_mock(&context.course) {
+    if let Some(mock) = context.mocks().live_coding() {
         let current = context.store.progress().current.clone();
         session.notice = Some("Resumed your mock interview. Press q to leave or end it.".into());
         return run_interview(global, context, mock, current, session);
@@ -110,7 +110,7 @@ pub(crate) fn start(
         }
         context = open::again(&workspace, global)?;
         session = options.session();
-        match context.workspace.live_coding_mock(&context.course) {
+        match context.mocks().live_coding() {
             // The learner left the interview to resume it later, and has been told how.
             Some(_) if summary.end == End::Practiced => return Ok(Exit::Passed),
             Some(mock) => {
@@ -185,7 +185,7 @@ impl Options {
 /// Ends a coding interview whose time ran out while watch mode wasn't running, and returns a notice
 /// about it.
 fn end_expired_interview(context: &Context) -> Option<String> {
-    let mock = context.workspace.running_mock(&context.course).ok()??;
+    let mock = context.mocks().running().ok()??;
     if mock.kind != MockKind::Coding || Timestamp::now() <= mock.deadline() {
         return None;
     }

@@ -73,7 +73,7 @@ impl<'a> ItemJson<'a> {
         let (workspace, course) = (&context.workspace, &context.course);
         let mocks = practice.mock.as_ref().map(|goal| MocksJson {
             design: &goal.design,
-            done: workspace.design_attempts(course, &goal.design),
+            done: workspace.mocks(course).design_attempts(&goal.design),
             needed: goal.attempts,
         });
         Self {

@@ -46,11 +46,7 @@ pub fn lines(
 /// neither.
 pub fn after_pass(context: &Context, exercise: &Exercise, style: &Style) -> Vec<String> {
     let mut lines = Vec::new();
-    if context
-        .workspace
-        .live_coding_mock(&context.course)
-        .is_some()
-    {
+    if context.mocks().live_coding().is_some() {
         return lines;
     }
     let name = &exercise.name;

@@ -52,7 +52,7 @@ impl EffectRunner {
         // The command reports its own errors, so its exit code adds nothing.
         command.args(arguments(practice)).status()?;
         let course = self.exercise_list.course();
-        if self.workspace.live_coding_mock(course).is_none() {
+        if self.workspace.mocks(course).live_coding().is_none() {
             writeln!(io::stdout(), "\nPress Enter to return to your exercise.")?;
             prompt::enter()?;
         }

@@ -34,17 +34,19 @@ impl EffectRunner {
     /// Reports the interview's stored state, or that another terminal started or ended one.
     pub(super) fn follow_interview(&mut self) -> Option<Event> {
         let (workspace, list) = (&self.workspace, &self.exercise_list);
+        let mocks = workspace.mocks(list.course());
         match &mut self.following {
             Following::Course { mocks_seen } => {
-                let count = workspace.mock_count();
+                let count = mocks.count();
                 if std::mem::replace(mocks_seen, count) == count {
                     return None;
                 }
-                let started = workspace.live_coding_mock(list.course());
-                started.map(|_| Event::Leave(End::InterviewStarted))
+                mocks
+                    .live_coding()
+                    .map(|_| Event::Leave(End::InterviewStarted))
             }
             Following::Interview(mock, stopwatch) => {
-                let mock = workspace.reload_mock(list.course(), mock);
+                let mock = mocks.reload(mock);
                 if mock.ended.is_some() {
                     return Some(Event::Leave(End::InterviewOver));
                 }
@@ -71,7 +73,8 @@ impl EffectRunner {
         let name = &list.exercise(item).name;
         let saved = self
             .workspace
-            .update_problem(list.course(), mock, name, change);
+            .mocks(list.course())
+            .update_problem(mock, name, change);
         let warning = |error| Event::Notice(Notice::warn(format!("Not recorded: {error}")));
         Vec::from_iter(saved.err().map(warning))
     }

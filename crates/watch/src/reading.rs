@@ -5,7 +5,7 @@ use backlings_study::note::Audience;
 use backlings_study::reading::{self, leading_to};
 use backlings_ui::diff::stage_caption;
 use backlings_ui::note;
-use backlings_workspace::{Workspace, revealed_parts};
+use backlings_workspace::{neutral_problem, revealed_parts};
 
 use super::effects::EffectRunner;
 use super::following::Following;
@@ -44,7 +44,7 @@ impl EffectRunner {
         let (course, exercise) = (list.course(), list.exercise(item));
         let text = match self.following {
             // The usual statement may suggest an approach.
-            Following::Interview(..) => Workspace::neutral_problem(course, exercise),
+            Following::Interview(..) => neutral_problem(course, exercise),
             _ => self.workspace.problem(course, exercise),
         };
         let mut text = text.unwrap_or_else(|it| it.to_string());

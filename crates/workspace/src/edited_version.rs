@@ -118,7 +118,7 @@ impl Workspace {
         let sources = Sources::read(self.root(), default);
         sources.is_ok_and(|sources| self.is_untouched(course, default, &sources))
             && !progress.in_review(&default.name)
-            && !matches!(self.running_mock(course), Ok(Some(it)) if it.kind == MockKind::Coding)
+            && !matches!(self.mocks(course).running(), Ok(Some(it)) if it.kind == MockKind::Coding)
     }
 
     fn has_new_edit(&self, course: &Course, version: &Exercise) -> bool {

@@ -241,7 +241,7 @@ impl Context {
 
     /// An interview has prepared the files of one language, and the others may hold a solution.
     fn require_no_coding_mock(&self) -> anyhow::Result<()> {
-        if self.workspace.live_coding_mock(&self.course).is_some() {
+        if self.mocks().live_coding().is_some() {
             bail_usage!(
                 "the language can't change during a coding interview; run `backlings mock end` first"
             );

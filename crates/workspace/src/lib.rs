@@ -55,6 +55,7 @@ pub use export::Project;
 pub use go_module::GO_KIT;
 pub use hints::{HintAdvice, finished_hints, next_hint};
 pub use init::{Created, InitError, InitOptions};
+pub use interviews::{DesignInterview, Mocks, PracticeSheet, neutral_problem};
 pub use language_choice::{LanguageChoice, find_language};
 pub use learner_speed::LearnerSpeed;
 pub use overwrite::Saved;

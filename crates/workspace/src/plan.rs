@@ -103,7 +103,7 @@ impl Workspace {
     fn finished_mocks(&self, course: &Course) -> Vec<FinishedMock> {
         let zone = TimeZone::system();
         // `backlings mock` reports an unreadable directory. The plan works without it.
-        let mocks = self.mocks(course).unwrap_or_default().into_iter();
+        let mocks = self.mocks(course).all().unwrap_or_default().into_iter();
         let finished = mocks.filter_map(|mock| {
             let ended = mock.ended?;
             let mut finished = FinishedMock {

@@ -9,23 +9,19 @@ impl Workspace {
     /// Restores corrupted state files, merges conflict copies, and corrects the timer of a running
     /// interview. Returns a notice for each problem with a file, so readers can skip such files.
     pub fn repair_state(&self, course: &Course, store: &Store) -> Vec<Notice> {
-        let state = self.state_dir();
+        let (state, mocks) = (self.state_dir(), self.mocks(course));
         let mut notices = QuizLog::merge_conflict_copies(&state);
         notices.extend(self.hint_order_file().repair(&state));
         notices.extend(self.tips_file().repair(&state));
         notices.extend(self.old_answers_file().repair(&state));
-        notices.extend(self.repair_mocks(&state));
-        for dir in [
-            self.state(),
-            self.mocks_dir(),
-            self.state().join("attempts"),
-        ] {
+        notices.extend(mocks.repair(&state));
+        for dir in [self.state(), mocks.dir(), self.state().join("attempts")] {
             notices.extend(dir_copy_notices(&dir, |copy| {
                 // A similar name alone doesn't make a directory a copy of the whole state.
                 dir == self.state() && !copy.join("progress.toml").exists()
             }));
         }
-        if let Ok(Some(mock)) = self.running_mock(course) {
+        if let Ok(Some(mock)) = mocks.running() {
             // If this fails, the timer stays at its start until the next command tries again.
             let _ = mock.resume_timer(&state, store);
         }

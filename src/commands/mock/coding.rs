@@ -82,7 +82,8 @@ fn start(
     minutes: u32,
     company: Option<&str>,
 ) -> anyhow::Result<Exit> {
-    let mock = context.begin_coding(drawn, minutes, company, output::note)?;
+    let mocks = context.workspace.mocks(&context.course);
+    let mock = mocks.begin_coding(drawn, minutes, company, &mut context.store, output::note)?;
     if Terminal::unsupported_reason().is_some() {
         output::lines(announcement(drawn, &mock))?;
         return Ok(Exit::Passed);

@@ -129,11 +129,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
 /// Returns the most recent interview that hasn't ended.
 fn running(context: &Context) -> anyhow::Result<Option<Mock>> {
-    Ok(context.workspace.running_mock(&context.course)?)
+    Ok(context.mocks().running()?)
 }
 
 fn ensure_none_running(context: &Context) -> anyhow::Result<()> {
-    if let Some(mock) = context.workspace.live_coding_mock(&context.course) {
+    if let Some(mock) = context.mocks().live_coding() {
         bail_usage!(
             "a coding interview is still in progress, with {}; run `backlings` to resume it, or \
              `backlings mock end` to end it",
@@ -180,7 +180,7 @@ struct ProblemJson<'a> {
 }
 
 fn list(context: &Context, format: Format) -> anyhow::Result<Exit> {
-    let mocks = context.workspace.mocks(&context.course)?;
+    let mocks = context.mocks().all()?;
     if format == Format::Json {
         let each = mocks.iter().map(|mock| MockJson {
             kind: mock.kind.name(),

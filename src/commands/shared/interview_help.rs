@@ -44,11 +44,11 @@ fn allow_for(
     help: Help,
     applies: impl Fn(&Exercise) -> bool,
 ) -> anyhow::Result<bool> {
-    let (workspace, course) = (&context.workspace, &context.course);
-    let Some(mock) = workspace.live_coding_mock(course) else {
+    let (mocks, course) = (context.mocks(), &context.course);
+    let Some(mock) = mocks.live_coding() else {
         return Ok(true);
     };
-    let mut problems = context.locked_problems(&mock);
+    let mut problems = mock.locked_problems(context.store.progress());
     problems.retain(|problem| {
         !problem.help.contains(&help) && course.exercise(&problem.name).is_some_and(&applies)
     });
@@ -62,7 +62,7 @@ fn allow_for(
         }
     }
     for problem in problems {
-        let recorded = workspace.update_problem(course, &mock, &problem.name, |problem| {
+        let recorded = mocks.update_problem(&mock, &problem.name, |problem| {
             problem.help.insert(help);
         });
         match recorded {

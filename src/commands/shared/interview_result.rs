@@ -8,10 +8,10 @@ use backlings_workspace::Context;
 
 /// Ends the interview, unless it has already ended, and returns its summary.
 pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>> {
-    Ok(summary(
-        &context.course,
-        &context.end_coding(mock, output::note)?,
-    ))
+    let mock = context
+        .mocks()
+        .end_coding(mock, &context.store, output::note)?;
+    Ok(summary(&context.course, &mock))
 }
 
 fn summary(course: &Course, mock: &Mock) -> Vec<String> {

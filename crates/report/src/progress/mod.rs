@@ -196,7 +196,7 @@ impl<'a> Progress<'a> {
         let is_marked = |it: &&Exercise| context.store.progress().is_skipped(&it.name);
         let unmarked = ordered.iter().filter(|it| !is_marked(it));
         // Opening the workspace has already reported any problem with the records.
-        let mut mocks = context.workspace.mocks(course).unwrap_or_default();
+        let mut mocks = context.mocks().all().unwrap_or_default();
         mocks.retain(|mock| mock.ended.is_some());
         let mut passed = ordered
             .iter()

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use backlings_progress::{StateData, StateDir, StateError, StateFile};
+use backlings_progress::{Progress, StateData, StateDir, StateError, StateFile};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -121,7 +121,14 @@ impl Help {
 }
 
 impl Mock {
-    /// Creates an interview that starts now. `Workspace::begin_mock` saves it.
+    /// Returns the problems for which help is locked.
+    pub fn locked_problems(&self, progress: &Progress) -> Vec<&Problem> {
+        let is_unsolved = |name| !progress.is_done(name) || progress.in_review(name);
+        let problems = self.problems.iter();
+        problems.filter(|one| is_unsolved(&one.name)).collect()
+    }
+
+    /// Creates an interview that starts now, without saving it.
     pub fn new(
         kind: MockKind,
         minutes: u32,

@@ -7,48 +7,50 @@ use backlings_progress::{Activity, Store};
 use backlings_study::interview::{Mock, MockKind, Problem};
 use jiff::Timestamp;
 
-use crate::{Context, Saved, current_names};
+use super::Mocks;
+use crate::{Context, Saved, activity, current_names};
 
-impl Context {
+impl Mocks<'_> {
     /// Resets the drawn exercises and starts the clock.
     pub fn begin_coding(
-        &mut self,
+        &self,
         drawn: &[Exercise],
         minutes: u32,
         company: Option<&str>,
+        store: &mut Store,
         note: fn(String),
     ) -> anyhow::Result<Mock> {
-        let activity = self.activity()?;
+        let activity = activity(self.course, store)?;
         let mut problems = Vec::new();
         for exercise in drawn {
             problems.push(Problem {
-                earlier_work: self.prepare(&activity, exercise, note)?,
+                earlier_work: self.prepare(&activity, exercise, store, note)?,
                 ..Problem::new(&exercise.name)
             });
         }
         let mock = Mock::new(MockKind::Coding, minutes, company, problems);
-        Ok(self.workspace.begin_mock(&self.store, mock, None)?)
+        Ok(self.begin(store, mock, None)?)
     }
 
     /// Resets an exercise to its neutral stub. Returns the snapshot of the learner's code, if there
     /// was any, relative to the workspace.
     fn prepare(
-        &mut self,
+        &self,
         activity: &Activity,
         exercise: &Exercise,
+        store: &mut Store,
         note: fn(String),
     ) -> anyhow::Result<Option<PathBuf>> {
-        let progress = self.store.progress();
+        let progress = store.progress();
         let reset = if progress.is_done(&exercise.name) && !progress.in_review(&exercise.name) {
-            self.reset_for_review(exercise)?
+            self.workspace.review(self.course, exercise, store)?
         } else if activity.exercises.contains_key(&exercise.name) {
-            self.workspace
-                .reset(&self.course, exercise, &mut self.store)?
+            self.workspace.reset(self.course, exercise, store)?
         } else {
             Saved::default()
         };
-        let workspace = &self.workspace;
-        let replaced = workspace.write_neutral_stub(&self.course, exercise, &mut self.store)?;
+        let workspace = self.workspace;
+        let replaced = self.write_neutral_stub(exercise, store)?;
         for saved in [&reset, &replaced] {
             saved.moved_notes(workspace).into_iter().for_each(note);
         }
@@ -59,13 +61,13 @@ impl Context {
 
     /// Ends the interview, unless it has already ended. Only problems solved before the deadline
     /// count.
-    pub fn end_coding(&self, mock: &Mock, note: fn(String)) -> anyhow::Result<Mock> {
-        let activity = self.activity()?;
+    pub fn end_coding(&self, mock: &Mock, store: &Store, note: fn(String)) -> anyhow::Result<Mock> {
+        let activity = activity(self.course, store)?;
         let was_running = mock.reloaded().ended.is_none();
-        let mock = self.workspace.update_mock(&self.course, mock, |mock| {
+        let mock = self.update(mock, |mock| {
             if mock.ended.is_none() {
                 mock.ended = Some(Timestamp::now());
-                mock.score(&self.store, &activity, &current_names(&self.course))?;
+                mock.score(store, &activity, &current_names(self.course))?;
             }
             Ok(())
         })?;
@@ -79,30 +81,23 @@ impl Context {
 
     /// Brings back the steps of the problems that the learner didn't touch.
     fn restore_stubs(&self, mock: &Mock) -> anyhow::Result<()> {
-        let (workspace, course) = (&self.workspace, &self.course);
-        let (mut store, _) = Store::open(&workspace.state())?;
+        let (mut store, _) = Store::open(&self.workspace.state())?;
         for exercise in mock
             .problems
             .iter()
-            .filter_map(|problem| course.exercise(&problem.name))
+            .filter_map(|problem| self.course.exercise(&problem.name))
         {
-            workspace.restore_guided_stub(course, exercise, &mut store)?;
+            self.restore_guided_stub(exercise, &mut store)?;
         }
         Ok(())
     }
+}
 
+impl Context {
     /// Returns the unsolved problems of the current coding interview, whose pattern must stay hidden.
     pub fn unsolved_problems(&self) -> Vec<String> {
-        let mock = self.workspace.live_coding_mock(&self.course);
-        let problems = mock.iter().flat_map(|mock| self.locked_problems(mock));
+        let (mock, progress) = (self.mocks().live_coding(), self.store.progress());
+        let problems = mock.iter().flat_map(|it| it.locked_problems(progress));
         problems.map(|problem| problem.name.clone()).collect()
-    }
-
-    /// Returns the problems for which help is locked.
-    pub fn locked_problems<'m>(&self, mock: &'m Mock) -> Vec<&'m Problem> {
-        let progress = self.store.progress();
-        let is_unsolved = |name| !progress.is_done(name) || progress.in_review(name);
-        let problems = mock.problems.iter();
-        problems.filter(|one| is_unsolved(&one.name)).collect()
     }
 }

@@ -15,15 +15,39 @@ use backlings_course::Course;
 use backlings_progress::{Progress, StateError, StateFile, Store};
 use backlings_study::interview::{DesignAttempt, Mock, MockKind, Problem};
 
-use super::Workspace;
+use super::{Context, Workspace};
+pub use design::{DesignInterview, PracticeSheet};
+pub use stubs::neutral_problem;
+
+/// The mock interviews in a workspace.
+#[derive(Clone, Copy)]
+pub struct Mocks<'a> {
+    workspace: &'a Workspace,
+    course: &'a Course,
+}
 
 impl Workspace {
-    pub(super) fn mocks_dir(&self) -> PathBuf {
-        self.state().join("mocks")
+    pub fn mocks<'a>(&'a self, course: &'a Course) -> Mocks<'a> {
+        Mocks {
+            workspace: self,
+            course,
+        }
+    }
+}
+
+impl Context {
+    pub fn mocks(&self) -> Mocks<'_> {
+        self.workspace.mocks(&self.course)
+    }
+}
+
+impl Mocks<'_> {
+    pub(super) fn dir(&self) -> PathBuf {
+        self.workspace.state().join("mocks")
     }
 
-    fn mock_paths(&self) -> io::Result<Vec<PathBuf>> {
-        let entries = match std::fs::read_dir(self.mocks_dir()) {
+    fn paths(&self) -> io::Result<Vec<PathBuf>> {
+        let entries = match std::fs::read_dir(self.dir()) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
             entries => entries?,
         };
@@ -36,26 +60,26 @@ impl Workspace {
     }
 
     /// Counts the stored mock interviews without reading them.
-    pub fn mock_count(&self) -> usize {
-        self.mock_paths().map_or(0, |paths| paths.len())
+    pub fn count(&self) -> usize {
+        self.paths().map_or(0, |paths| paths.len())
     }
 
     /// Returns all readable mock interviews, oldest first. Renamed exercises appear under their
-    /// current names. [`Self::repair_state`] reports corrupted records and conflict copies, which
+    /// current names. [`Workspace::repair_state`] reports corrupted records and conflict copies, which
     /// are left out here.
     ///
     /// # Errors
     /// Fails if the directory is unreadable.
-    pub fn mocks(&self, course: &Course) -> io::Result<Vec<Mock>> {
+    pub fn all(&self) -> io::Result<Vec<Mock>> {
         let mut mocks = self.records()?;
         mocks
             .iter_mut()
-            .for_each(|mock| rename_problems(mock, course));
+            .for_each(|mock| rename_problems(mock, self.course));
         Ok(mocks)
     }
 
     fn records(&self) -> io::Result<Vec<Mock>> {
-        let paths = self.mock_paths()?;
+        let paths = self.paths()?;
         let mut mocks: Vec<Mock> = paths.iter().filter_map(|path| Mock::read(path)).collect();
         mocks.retain(|mock| mock.original().is_none());
         mocks.sort_by_key(Mock::sort_time);
@@ -66,24 +90,24 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if the directory is unreadable.
-    pub fn running_mock(&self, course: &Course) -> io::Result<Option<Mock>> {
-        let mocks = self.mocks(course)?;
+    pub fn running(&self) -> io::Result<Option<Mock>> {
+        let mocks = self.all()?;
         Ok(mocks.into_iter().rev().find(|mock| mock.ended.is_none()))
     }
 
     /// Returns the coding interview that is in progress and has time left. An unreadable record
     /// counts as no interview, so that it can't break other commands.
-    pub fn live_coding_mock(&self, course: &Course) -> Option<Mock> {
-        let mock = self.running_mock(course).ok()??;
-        let exists = |problem: &Problem| course.exercise(&problem.name).is_some();
+    pub fn live_coding(&self) -> Option<Mock> {
+        let mock = self.running().ok()??;
+        let exists = |problem: &Problem| self.course.exercise(&problem.name).is_some();
         let is_live = mock.kind == MockKind::Coding && !mock.left().is_negative();
         (is_live && mock.problems.iter().any(exists)).then_some(mock)
     }
 
     /// Returns the problems that the learner failed in a coding interview and hasn't solved or
     /// skipped since, oldest first. A problem that they solved earlier is in review instead.
-    pub fn failed_mock_problems(&self, course: &Course, progress: &Progress) -> Vec<String> {
-        let mut mocks = self.mocks(course).unwrap_or_default();
+    pub fn failed_problems(&self, progress: &Progress) -> Vec<String> {
+        let mut mocks = self.all().unwrap_or_default();
         mocks.retain(|mock| mock.kind == MockKind::Coding && mock.ended.is_some());
         let problems = mocks.into_iter().flat_map(|mock| mock.problems);
         let mut seen = HashSet::new();
@@ -91,15 +115,15 @@ impl Workspace {
             .filter(|problem| problem.passed.is_none())
             .map(|problem| problem.name)
             .filter(|name| !progress.is_done(name) && !progress.is_skipped(name))
-            .filter(|name| course.exercise(name).is_some() && seen.insert(name.clone()))
+            .filter(|name| self.course.exercise(name).is_some() && seen.insert(name.clone()))
             .collect()
     }
 
     /// Reads an interview again to pick up changes from other processes. Returns a copy of `mock`
     /// if its file has become unreadable.
-    pub fn reload_mock(&self, course: &Course, mock: &Mock) -> Mock {
+    pub fn reload(&self, mock: &Mock) -> Mock {
         let mut mock = mock.reloaded();
-        rename_problems(&mut mock, course);
+        rename_problems(&mut mock, self.course);
         mock
     }
 
@@ -109,12 +133,11 @@ impl Workspace {
     /// Fails if the file can't be written.
     pub fn update_problem(
         &self,
-        course: &Course,
         mock: &Mock,
         name: &str,
         change: impl FnOnce(&mut Problem),
     ) -> Result<(), StateError> {
-        let updated = self.update_mock(course, mock, |mock| {
+        let updated = self.update(mock, |mock| {
             if let Some(problem) = mock.problems.iter_mut().find(|one| one.name == name) {
                 change(problem);
             }
@@ -129,14 +152,13 @@ impl Workspace {
     /// # Errors
     /// Fails if `change` fails, or the file is corrupted or can't be written. The file is then left
     /// as it is.
-    pub fn update_mock(
+    fn update(
         &self,
-        course: &Course,
         mock: &Mock,
         change: impl FnOnce(&mut Mock) -> Result<(), StateError>,
     ) -> Result<Mock, StateError> {
-        mock.update(&self.state_dir(), |mock| {
-            rename_problems(mock, course);
+        mock.update(&self.workspace.state_dir(), |mock| {
+            rename_problems(mock, self.course);
             change(mock)
         })
     }
@@ -145,13 +167,13 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if another interview is in progress or a file can't be written.
-    pub fn begin_mock(
+    fn begin(
         &self,
         store: &Store,
         mut mock: Mock,
         attempt: Option<&DesignAttempt>,
     ) -> Result<Mock, MockError> {
-        let (lock, dir) = (self.state_dir().lock()?, self.mocks_dir());
+        let (lock, dir) = (self.workspace.state_dir().lock()?, self.dir());
         let earlier = std::fs::create_dir_all(&dir).and_then(|()| self.records());
         let earlier = earlier.map_err(|source| MockError::Folder {
             path: dir.clone(),

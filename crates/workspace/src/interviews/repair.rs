@@ -5,13 +5,13 @@ use std::path::Path;
 use backlings_progress::{Notice, StateDir, StateFile, dir_copy_notices};
 use backlings_study::interview::{Mock, MockKind};
 
-use crate::Workspace;
+use super::Mocks;
 
-impl Workspace {
+impl Mocks<'_> {
     /// Restores corrupted records and design results, and merges their conflict copies.
-    pub(crate) fn repair_mocks(&self, state: &StateDir) -> Vec<Notice> {
+    pub(crate) fn repair(&self, state: &StateDir) -> Vec<Notice> {
         // `backlings mock` reports an unreadable directory.
-        let mut paths = self.mock_paths().unwrap_or_default();
+        let mut paths = self.paths().unwrap_or_default();
         paths.sort();
         let (mut notices, mut mocks) = (Vec::new(), Vec::new());
         for path in &paths {
@@ -22,7 +22,7 @@ impl Workspace {
         }
         // Checking this once avoids listing the directory for every interview.
         let has_record = |dir: &Path| dir.with_added_extension("toml").exists();
-        let mut dirs = backlings_base::fs_util::entries(&self.mocks_dir()).into_iter();
+        let mut dirs = backlings_base::fs_util::entries(&self.dir()).into_iter();
         let has_stray_dirs = dirs.any(|dir| dir.is_dir() && !has_record(&dir));
         for mut mock in mocks {
             if let Some(original) = mock.original() {

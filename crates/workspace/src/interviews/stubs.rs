@@ -5,26 +5,26 @@ use backlings_judge::Sources;
 use backlings_progress::Store;
 use backlings_study::interview::{neutral_python, neutral_stub};
 
+use super::Mocks;
 use crate::formatting::is_equivalent;
 use crate::{Saved, Workspace};
 
-impl Workspace {
+impl Mocks<'_> {
     /// Writes an exercise's neutral stub, after saving a snapshot of the learner's files.
     ///
     /// # Errors
     /// Fails if a file can't be written. No file is replaced without a snapshot.
-    pub fn write_neutral_stub(
+    pub(super) fn write_neutral_stub(
         &self,
-        course: &Course,
         exercise: &Exercise,
         store: &mut Store,
     ) -> anyhow::Result<Saved> {
-        self.install_version(course, exercise)?;
-        self.prefer_version(course, exercise)?;
-        let mut files = self.starting_files(course, exercise)?.files;
+        self.workspace.install_version(self.course, exercise)?;
+        self.workspace.prefer_version(self.course, exercise)?;
+        let mut files = self.workspace.starting_files(self.course, exercise)?.files;
         let edited = self
-            .is_edited(course, exercise)
-            .then(|| self.edited_files(exercise, &files));
+            .is_edited(exercise)
+            .then(|| self.workspace.edited_files(exercise, &files));
         let tests = files.iter().find(|file| file.name == TESTS).cloned();
         let tests = tests.map(|file| file.bytes).unwrap_or_default();
         let originals = files.clone();
@@ -34,61 +34,50 @@ impl Workspace {
             }
         }
         let edited = edited.unwrap_or_default();
-        let saved = self.write_exercise_files(exercise, &files, &edited, "reset", store)?;
+        let saved = self
+            .workspace
+            .write_exercise_files(exercise, &files, &edited, "reset", store)?;
         for file in &originals {
-            self.save_base_version(exercise, file)?;
+            self.workspace.save_base_version(exercise, file)?;
         }
         Ok(saved)
-    }
-
-    /// Returns the neutral stub's problem statement as Markdown.
-    pub fn neutral_problem(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
-        let stub = course.bundle().text(&exercise.main_path())?;
-        let neutral = neutral(exercise, exercise.main_file(), stub.as_bytes(), b"");
-        let stub = neutral.as_deref().unwrap_or(stub.as_bytes());
-        Ok(exercise.problem_in(&String::from_utf8_lossy(stub)))
     }
 
     /// Brings back the steps in each of an exercise's files that is still a neutral stub.
     ///
     /// # Errors
     /// Fails if a file can't be written.
-    pub fn restore_guided_stub(
+    pub(super) fn restore_guided_stub(
         &self,
-        course: &Course,
         exercise: &Exercise,
         store: &mut Store,
     ) -> anyhow::Result<()> {
         let is_neutral = |file: &File| {
-            let current = std::fs::read(self.dir(exercise).join(&file.name));
-            current.is_ok_and(|bytes| self.is_neutral_stub(exercise, &file.name, &bytes))
+            let current = std::fs::read(self.workspace.dir(exercise).join(&file.name));
+            current.is_ok_and(|bytes| self.workspace.is_neutral_stub(exercise, &file.name, &bytes))
         };
-        let mut files = self.starting_files(course, exercise)?.files;
+        let mut files = self.workspace.starting_files(self.course, exercise)?.files;
         files.retain(is_neutral);
-        self.write_exercise_files(exercise, &files, &[], "reset", store)?;
+        self.workspace
+            .write_exercise_files(exercise, &files, &[], "reset", store)?;
         Ok(())
     }
 
-    /// Returns whether `bytes` is the neutral version of a file as backlings last installed it.
-    pub(crate) fn is_neutral_stub(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
-        // Most files can be ruled out without parsing anything.
-        let steps = ["todo!()", neutral_python::NEUTRAL_STEP.trim_end()];
-        if !str::from_utf8(bytes).is_ok_and(|text| steps.iter().any(|it| text.contains(it))) {
-            return false;
-        }
-        let tests = self.base_version(exercise, TESTS).unwrap_or_default();
-        let base = self.base_version(exercise, name);
-        base.and_then(|base| neutral(exercise, name, &base, &tests))
-            .is_some_and(|neutral| is_equivalent(name, &neutral, bytes))
-    }
-
-    fn is_edited(&self, course: &Course, exercise: &Exercise) -> bool {
-        let sources = Sources::read(self.root(), exercise);
-        !sources.is_ok_and(|sources| self.is_untouched(course, exercise, &sources))
+    fn is_edited(&self, exercise: &Exercise) -> bool {
+        let sources = Sources::read(self.workspace.root(), exercise);
+        !sources.is_ok_and(|sources| self.workspace.is_untouched(self.course, exercise, &sources))
     }
 }
 
 const TESTS: &str = "tests.rs";
+
+/// Returns the neutral stub's problem statement as Markdown.
+pub fn neutral_problem(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
+    let stub = course.bundle().text(&exercise.main_path())?;
+    let neutral = neutral(exercise, exercise.main_file(), stub.as_bytes(), b"");
+    let stub = neutral.as_deref().unwrap_or(stub.as_bytes());
+    Ok(exercise.problem_in(&String::from_utf8_lossy(stub)))
+}
 
 /// Returns the neutral version of a Rust or Python file that the learner edits.
 fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option<Vec<u8>> {
@@ -109,4 +98,19 @@ fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option
         }
     };
     neutral.map(String::into_bytes)
+}
+
+impl Workspace {
+    /// Returns whether `bytes` is the neutral version of a file as backlings last installed it.
+    pub(crate) fn is_neutral_stub(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
+        // Most files can be ruled out without parsing anything.
+        let steps = ["todo!()", neutral_python::NEUTRAL_STEP.trim_end()];
+        if !str::from_utf8(bytes).is_ok_and(|text| steps.iter().any(|it| text.contains(it))) {
+            return false;
+        }
+        let tests = self.base_version(exercise, TESTS).unwrap_or_default();
+        let base = self.base_version(exercise, name);
+        base.and_then(|base| neutral(exercise, name, &base, &tests))
+            .is_some_and(|neutral| is_equivalent(name, &neutral, bytes))
+    }
 }

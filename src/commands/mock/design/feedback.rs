@@ -7,14 +7,13 @@ use backlings_study::interview::design::documents::{MODEL_ANSWER, REVIEW, checkl
 use backlings_study::interview::{Mock, MockKind, Report, SHEET};
 use backlings_ui::{Mark, Style, Tone, output, prompt};
 use backlings_workspace::Context;
-use jiff::Timestamp;
 
 use super::review::{rubric_lines, score_text};
 use super::{marked, paragraph, shown_path};
 
 /// Checks the capacity sheet of the latest design interview without recording the result.
 pub(crate) fn check(context: &Context) -> anyhow::Result<Exit> {
-    let mut mocks = context.workspace.mocks(&context.course)?.into_iter();
+    let mut mocks = context.mocks().all()?.into_iter();
     let Some(mock) = mocks.rfind(|mock| mock.kind == MockKind::Design) else {
         bail_usage!(
             "there is no design interview to check; start one with `backlings mock design`, or \
@@ -23,7 +22,7 @@ pub(crate) fn check(context: &Context) -> anyhow::Result<Exit> {
     };
     let name = mock.design_name();
     let problem = DesignProblem::load(&context.course, name)?;
-    let Some(report) = context.check_whole_sheet(&mock, &problem) else {
+    let Some(report) = context.mocks().design(&mock, &problem).check_whole_sheet() else {
         bail_usage!("your latest design interview (\"{name}\") has no capacity sheet to check");
     };
 
@@ -51,11 +50,7 @@ pub(super) fn report_lines(report: &Report, reveal: bool) -> Vec<String> {
 
 /// Ends the interview, records the result and returns the feedback.
 pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>> {
-    let workspace = &context.workspace;
-    let mock = workspace.update_mock(&context.course, mock, |mock| {
-        mock.ended.get_or_insert_with(Timestamp::now);
-        Ok(())
-    })?;
+    let mock = context.mocks().end_design(mock)?;
     let took = mock.used().as_secs();
     let mut lines = vec![format!(
         "You took {} (target: {}).",
@@ -67,7 +62,7 @@ pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>>
         return Ok(lines);
     }
     let problem = DesignProblem::load(&context.course, mock.design_name())?;
-    let (report, blank) = context.finish_design(&mock, &problem)?;
+    let (report, blank) = context.mocks().design(&mock, &problem).finish()?;
     if blank {
         lines.push("You didn't write anything, so this doesn't count as an attempt.".into());
     } else if let Some(report) = &report {

@@ -47,10 +47,7 @@ pub(super) fn choose(
     };
     let rows = designs.iter().map(|design| {
         let row = format!("{:width$}  {}", design.name, design.title);
-        match context
-            .workspace
-            .design_attempts(&context.course, &design.name)
-        {
+        match context.mocks().design_attempts(&design.name) {
             0 => row,
             attempts => format!("{row} ({})", count(attempts, "attempt")),
         }
@@ -79,7 +76,8 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
         bail_usage!("this course does not define the steps of a design interview");
     }
     ensure_none_running(context)?;
-    let mock = context.begin_design(&problem)?;
+    let mock = context.mocks().begin_design(&problem, &context.store)?;
+    let interview = context.mocks().design(&mock, &problem);
     let mut lines = vec![Style::stdout().strong(Tone::Strong, &problem.design.title)];
     lines.extend(text::wrap(&problem.design.task, output::page(), "  ", "  "));
     if problem.material.is_some() && context.store.progress().capacity_sheets.is_empty() {
@@ -92,14 +90,14 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
     output::lines(lines)?;
     if !prompt::possible() {
         // Scripts expect every file from the start.
-        context.reveal_steps(&mock, &problem, problem.steps.len())?;
+        interview.reveal_steps(problem.steps.len())?;
         output::lines(schedule(context, &mock, &problem))?;
         return Ok(Exit::Passed);
     }
     let mut stopwatch = Stopwatch::start(&mock);
     let mut response = Vec::new();
     for (index, step) in problem.steps.iter().enumerate() {
-        context.reveal_steps(&mock, &problem, index + 1)?;
+        interview.reveal_steps(index + 1)?;
         let instructions = step_lines(context, &mock, &problem, index);
         if !show_step(&std::mem::take(&mut response), &instructions)?
             || !wait_with_timer(&context.workspace, &mock, &mut stopwatch, step)?
@@ -117,8 +115,7 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
         if problem::is_clarifying(step) {
             response.extend(interviewer_lines(&problem));
         }
-        if let (Some(scope), Some(material)) = (step.checks, &problem.material) {
-            let report = context.check_sheet(&mock, material, scope);
+        if let Some(report) = step.checks.and_then(|scope| interview.check_sheet(scope)) {
             response.push(String::new());
             response.extend(feedback::report_lines(&report, false));
             if !report.findings.is_empty() {
@@ -174,7 +171,7 @@ pub(super) fn ask(context: &Context) -> anyhow::Result<Exit> {
     let name = mock.design_name();
     let problem = DesignProblem::load(&context.course, name)?;
     let mut lines = interviewer_lines(&problem);
-    if let Some(index) = context.reveal_next_step(&mock, &problem)? {
+    if let Some(index) = context.mocks().design(&mock, &problem).reveal_next_step()? {
         let file = shown_path(context, &mock, &step_file(index, &problem.steps[index]));
         lines.extend([String::new(), format!("Step {} is in {file}.", index + 1)]);
     }
@@ -268,7 +265,7 @@ fn wait_with_timer(
 
 /// Returns the path of one of an interview's files, relative to the workspace.
 fn shown_path(context: &Context, mock: &Mock, file: &str) -> String {
-    let path = context.workspace.answers_dir(mock).join(file);
+    let path = context.mocks().answers_dir(mock).join(file);
     context.workspace.display_path(&path)
 }
 

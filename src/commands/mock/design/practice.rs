@@ -1,10 +1,10 @@
 //! Lets the learner fill in and check a capacity sheet without an interview.
 
 use backlings_base::exit::{Exit, bail_usage};
-use backlings_course::Scope;
+
 use backlings_study::interview::design::DesignProblem;
 use backlings_ui::output::{self, paragraph};
-use backlings_workspace::Context;
+use backlings_workspace::{Context, PracticeSheet};
 
 use super::feedback::print_report;
 
@@ -14,19 +14,16 @@ pub(crate) fn practice(context: &Context, name: &str, spoil: bool) -> anyhow::Re
     let Some(material) = &problem.material else {
         bail_usage!("this course has no capacity sheet for \"{name}\"");
     };
-    let workspace = &context.workspace;
-    let path = workspace.practice_sheet(name);
-    let shown = workspace.display_path(&path);
-    if path.exists() {
-        context.record_sheet(name, material, &path);
-        let report = context.check_file(&path, material, Scope::All);
-        return print_report(&shown, &report, spoil);
+    let sheet = PracticeSheet::new(&context.workspace, name);
+    let shown = context.workspace.display_path(&sheet.path);
+    if sheet.path.exists() {
+        return print_report(&shown, &sheet.check(material), spoil);
     }
     let command = format!("backlings mock practice {name}");
-    let sheet = material
+    let text = material
         .workload
         .blank_sheet(&problem.design.title, &command);
-    workspace.add_practice_sheet(name, &sheet)?;
+    sheet.create(&text)?;
     output::lines([format!("Created {shown}")])?;
     output::lines(paragraph(&format!(
         "Its comments explain the syntax. Fill it in at your own pace, and run `{command}` to \

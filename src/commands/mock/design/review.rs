@@ -31,15 +31,17 @@ pub(crate) fn review(
         return record(context, &mock, rubric, covered);
     }
     let answer = model_answer(material);
-    let workspace = &context.workspace;
-    workspace.add_answer_file(&mock, MODEL_ANSWER, &answer)?;
+    let mocks = context.mocks();
+    mocks
+        .design(&mock, &problem)
+        .add_file(MODEL_ANSWER, &answer)?;
     pager::page(&markdown::lines(&answer, output::page(), &Style::stdout()))?;
     output::lines([
         String::new(),
         format!("Your answers are in {}", shown_path(context, &mock, "")),
     ])?;
     let mut answers = Vec::new();
-    for answer in problem.answers(&workspace.answers_dir(&mock)) {
+    for answer in problem.answers(&mocks.answers_dir(&mock)) {
         match answer {
             Ok(answer) => answers.push(answer),
             Err(error) => output::note(error.to_string()),
@@ -74,7 +76,7 @@ pub(crate) fn review(
 
 /// Finds the interview to review, which must have ended.
 pub(super) fn latest(context: &Context, name: Option<&str>) -> anyhow::Result<Mock> {
-    let mut mocks = context.workspace.mocks(&context.course)?.into_iter();
+    let mut mocks = context.mocks().all()?.into_iter();
     let wanted =
         |mock: &Mock| mock.kind == MockKind::Design && name.is_none_or(|name| mock.is_design(name));
     let error = match (mocks.rfind(wanted), name) {
@@ -170,8 +172,9 @@ fn record(
     covered: &[usize],
 ) -> anyhow::Result<Exit> {
     let score = rubric.score(covered)?;
-    let workspace = &context.workspace;
-    workspace.update_attempt(mock, |attempt| attempt.self_score = Some(score))?;
+    context
+        .mocks()
+        .update_attempt(mock, |attempt| attempt.self_score = Some(score))?;
     let mut lines = vec![format!("Recorded your self-score: {}.", score_text(score))];
     let points = (1..).zip(rubric.mid.iter().chain(&rubric.senior));
     let mut missed = points.filter(|(number, _)| !covered.contains(number));
