@@ -75,10 +75,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
 /// Returns whether `names` has all of the exercises that the learner still has to do.
 fn leaves_nothing(context: &Context, names: &[String]) -> bool {
-    let progress = context.store.progress();
-    let mut pending = backlings_study::sequence(&context.course, progress);
-    pending.retain(|it| !progress.is_done(&it.name));
-    !pending.is_empty() && pending.iter().all(|it| names.contains(&it.name))
+    let sequence = backlings_study::Sequence::of(&context.course, context.store.progress());
+    let mut pending = sequence.pending().peekable();
+    pending.peek().is_some() && pending.all(|it| names.contains(&it.exercise))
 }
 
 /// Resolves the arguments to exercise names. Exercises, sections and topics are added together, and

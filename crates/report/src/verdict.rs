@@ -59,9 +59,10 @@ pub fn after_pass(context: &Context, exercise: &Exercise, style: &Style) -> Vec<
         let advice = format!("`backlings solution {name}` ends with {ending}.");
         lines.extend([String::new(), invocation::message(&advice).into_owned()]);
     }
-    let progress = context.store.progress();
+    let sequence = backlings_study::Sequence::of(&context.course, context.store.progress());
     // Suggest the next exercise after this one, which may not be the learner's current one.
-    if let Some(next) = backlings_study::next_pending(&context.course, progress, Some(name)) {
+    let next = sequence.next(Some(name));
+    if let Some(next) = next.and_then(|it| context.course.exercise(&it.exercise)) {
         let name = style.strong(Tone::Info, &next.name);
         let path = style.paint(Tone::Dim, next.main_path());
         lines.extend([String::new(), format!("next: {name} {path}")]);

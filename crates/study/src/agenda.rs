@@ -5,9 +5,9 @@ use backlings_progress::{Activity, Due, Progress, Task, TaskKind};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
-use super::Completion;
 use super::plan::Status;
 use super::reviews::{Reviews, reviewed_for};
+use super::{Completion, Sequence};
 
 /// What to tell a learner who comes back.
 #[derive(Clone, Debug)]
@@ -118,7 +118,7 @@ impl AgendaSources<'_> {
         let first_review = reviews.due.first().or(reviews.begun.first());
         let has_cards = !progress.done.is_empty() && !self.guide.terms.is_empty();
         Agenda {
-            completion: Completion::of_sequence(course, progress),
+            completion: Sequence::of(course, progress).completion(),
             streak: self.activity.streak(self.today),
             reviews_due: reviews.due.len(),
             review: first_review.and_then(|due| self.review(due)),

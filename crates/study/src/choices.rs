@@ -3,7 +3,7 @@
 use backlings_course::Course;
 use backlings_progress::Progress;
 
-use super::{follow_sequence, is_optional, next_pending, restart_sequence};
+use super::{advance_sequence, follow_sequence, is_optional, restart_sequence};
 
 /// Adds the exercises that only exist in Rust to the sequence, or makes them optional. The warm-up
 /// prepares for them, so it goes when they do.
@@ -52,9 +52,7 @@ pub fn set_skipped(
         progress.set_skipped(name, skip);
     }
     if let Some(current) = current {
-        if let Some(next) = next_pending(course, progress, Some(&current)) {
-            progress.set_current(&next.name);
-        }
+        advance_sequence(course, progress, &current);
         progress.set_skipped(&current, true);
     }
     changed

@@ -1,10 +1,9 @@
 //! Counts the learner's progress.
 
-use backlings_course::{Course, Exercise};
+use backlings_course::Exercise;
 use backlings_progress::Progress;
 
 use super::inclusion::is_included;
-use super::{roadmap_exercises, sequence};
 
 /// The count that every screen shows as the learner's progress. It includes the warm-up if they
 /// chose it, but no skipped or optional exercises, labs without a server or mock interviews.
@@ -15,21 +14,19 @@ pub struct Completion {
 }
 
 impl Completion {
-    /// Counts the exercises that watch mode steps through.
-    pub(crate) fn of_sequence(course: &Course, progress: &Progress) -> Self {
-        Self::of(progress, sequence(course, progress))
-    }
-
-    /// Counts the learner's roadmap, which is their sequence unless they have an interview plan.
-    pub fn of_roadmap(course: &Course, progress: &Progress) -> Self {
-        Self::of(progress, roadmap_exercises(course, progress))
-    }
-
-    /// Counts a part of the course.
+    /// Counts a part of the course. A [`Sequence`](super::Sequence) counts its own steps.
     pub fn of<'c>(progress: &Progress, exercises: impl IntoIterator<Item = &'c Exercise>) -> Self {
+        let included = exercises.into_iter().filter(|it| is_included(progress, it));
+        included.map(|it| progress.is_done(&it.name)).collect()
+    }
+}
+
+/// Counts steps, given whether each one is done.
+impl FromIterator<bool> for Completion {
+    fn from_iter<I: IntoIterator<Item = bool>>(steps: I) -> Self {
         let mut completion = Self { done: 0, total: 0 };
-        for exercise in exercises.into_iter().filter(|it| is_included(progress, it)) {
-            completion.done += usize::from(progress.is_done(&exercise.name));
+        for is_done in steps {
+            completion.done += usize::from(is_done);
             completion.total += 1;
         }
         completion

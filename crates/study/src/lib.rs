@@ -41,7 +41,9 @@ pub use roadmap::{
     roadmap_exercises, roadmap_order,
 };
 pub use schedule::{reschedule, schedule};
-pub use sequence::{follow_sequence, next_pending, restart_sequence, sequence};
+pub use sequence::{
+    Sequence, Step, advance_sequence, current_exercise, follow_sequence, restart_sequence,
+};
 
 use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;

@@ -5,10 +5,9 @@ use backlings_progress::Progress;
 
 use super::inclusion::is_included;
 use super::note::Note;
-use super::sequence::pending_previous_stage;
 use super::{
-    comes_first, first_project, is_in_roadmap, main_project, next_pending, offered_exercises,
-    restart_sequence, sequence,
+    Sequence, comes_first, first_project, is_in_roadmap, main_project, offered_exercises,
+    restart_sequence,
 };
 
 /// Returns the stage at which the learner would continue a project: the current exercise if it
@@ -104,9 +103,10 @@ pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> 
     let Some(stage) = course.next_stage(passed) else {
         return blocked_stage_note(course, progress, passed);
     };
-    let next = next_pending(course, progress, Some(&passed.name));
+    let sequence = Sequence::of(course, progress);
+    let next = sequence.next(Some(&passed.name));
     let name = &stage.name;
-    (!progress.is_done(name) && next.is_none_or(|next| next.name != *name)).then(|| {
+    (!progress.is_done(name) && next.is_none_or(|next| next.exercise != *name)).then(|| {
         Note::NextStage {
             stage: name.clone(),
             in_main_project: stage.project() == main_project(course),
@@ -117,17 +117,17 @@ pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> 
 /// Returns a note if the sequence continues with a stage that the learner isn't ready for, because
 /// they joined the project late or put a stage off.
 pub fn blocked_stage_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<Note> {
-    let sequence = sequence(course, progress);
-    let next = sequence
-        .iter()
-        .skip_while(|it| it.name != passed.name)
-        .nth(1)?;
+    let sequence = Sequence::of(course, progress);
+    let next = sequence.steps().get(sequence.position(&passed.name)? + 1)?;
+    let next = course.exercise(&next.exercise)?;
     let is_open = |it: &&Exercise| !progress.is_done(&it.name) && it.name != passed.name;
-    pending_previous_stage(course, progress, next).filter(is_open)?;
+    sequence
+        .blocked_by(&next.name)
+        .filter(|it| *it != passed.name)?;
     // The stages before the roadmap joins the project come with its starting code.
     let mut earlier = course.earlier_stages(next).into_iter().filter(is_open);
     let first = earlier.find(|it| is_in_roadmap(course, progress, it))?;
-    (is_open(next) && !progress.is_skipped(&first.name)).then(|| Note::BlockedStage {
+    (is_open(&next) && !progress.is_skipped(&first.name)).then(|| Note::BlockedStage {
         stage: next.name.clone(),
         first: first.name.clone(),
     })

@@ -63,10 +63,13 @@ impl EffectRunner {
             Effect::Watch(item) => {
                 let failure = self.install(item);
                 self.files.watch(item, std::time::Instant::now());
-                let events = [self.statement(item), self.reading_before(item)];
-                return events.into_iter().chain(failure).collect();
+                return Vec::from_iter(failure);
             }
-            Effect::Judge(id, item, plan) => return self.judge(id, item, plan),
+            Effect::Judge(id, item, plan) => {
+                let mut events = self.judge(id, item, plan);
+                events.insert(0, self.details(item));
+                return events;
+            }
             Effect::Add(name) => {
                 let item = self.exercise_list.add(&name, self.store.progress());
                 return Vec::from_iter(item.map(|item| Event::Added(Box::new(item))));
@@ -92,12 +95,9 @@ impl EffectRunner {
             Effect::Cancel => self.worker.cancel(),
             Effect::Advise(item, judged) => self.worker.advise(item, judged),
             Effect::LoadChapter(item) => return Vec::from_iter(self.chapter_of(item)),
-            Effect::LoadReading(section) => {
-                let mut events = Vec::from_iter(self.chapter(&section, None));
-                let current = self.store.progress().current.as_ref();
-                let current = current.and_then(|name| self.exercise_list.item(name));
-                events.extend(current.map(|item| self.reading_before(item)));
-                return events;
+            Effect::LoadReading(item, section) => {
+                let chapter = self.chapter(&section, None);
+                return chapter.into_iter().chain([self.details(item)]).collect();
             }
             Effect::LoadAfter(item) => {
                 let exercise = self.workspace.variant(self.exercise_list.exercise(item));
@@ -322,15 +322,7 @@ impl EffectRunner {
             Err(why) => return vec![Event::Unreadable(why)],
         };
         let untouched = self.workspace.is_untouched(course, exercise, &sources);
-        let mut events = vec![
-            Event::InReview(self.store.progress().in_review(&exercise.name)),
-            Event::CodeOffers(self.code_offers(item)),
-        ];
-        if untouched {
-            events.push(Event::Untouched);
-            // The project may have been started over in another language.
-            events.push(self.statement(item));
-        }
+        let mut events = Vec::from_iter(untouched.then_some(Event::Untouched));
         self.worker.submit(Job::Judge {
             id,
             item,
@@ -371,7 +363,7 @@ impl EffectRunner {
         let new_parts = self.parts(item).into_iter().skip(known_parts);
         let new_parts: String = new_parts.collect();
         if !new_parts.is_empty() && !verdict.passed() {
-            events.extend([self.statement(item), Event::NextPart(new_parts)]);
+            events.extend([self.details(item), Event::NextPart(new_parts)]);
         }
         if verdict.passed() {
             let (course, progress) = (self.exercise_list.course(), self.store.progress());

@@ -1,12 +1,12 @@
 //! The exercises that watch mode steps through. An *item* is an index into this list.
 
 use std::collections::{HashMap, HashSet};
-use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use backlings_base::sync::lock;
 use backlings_course::{Block, Course, Exercise, ExerciseKind, FULL_ROADMAP};
 use backlings_progress::Progress;
+use backlings_study::Sequence;
 use backlings_study::interview::Mock;
 use backlings_study::note::Note;
 
@@ -19,8 +19,8 @@ pub(super) struct ExerciseList {
     /// For each item, the exercise's index in the course. Items are only ever appended, so they
     /// stay valid across threads.
     indices: Mutex<Vec<usize>>,
-    /// The items that count toward the learner's progress. The others are extras.
-    counted: Range<usize>,
+    /// The steps that count toward the learner's progress. The other items are extras.
+    sequence: Sequence,
     /// Whether this is a mock interview, in which exercises under review count as not done.
     interview: bool,
     /// The weeks of each exercise, by name, if the list is in the roadmap's order.
@@ -31,12 +31,13 @@ impl ExerciseList {
     /// Lists the learner's sequence, or the whole course if the sequence is empty. If `start`
     /// isn't among them, it's inserted at the front.
     pub(super) fn new(course: Arc<Course>, progress: &Progress, start: Option<&str>) -> Self {
-        let mut names = sequence(&course, progress);
+        let sequence = sequence(&course, progress);
+        let mut names = Vec::from_iter(sequence.steps().iter().map(|it| it.exercise.as_str()));
         let extra =
             start.filter(|start| !names.contains(start) && course.exercise(start).is_some());
         names.splice(0..0, extra);
         let mut list = Self::of(&course, &names);
-        list.counted.start = usize::from(extra.is_some());
+        list.sequence = sequence;
         list.weeks = weeks(&course, progress);
         list
     }
@@ -62,7 +63,7 @@ impl ExerciseList {
             .collect();
         Self {
             course: Arc::clone(course),
-            counted: 0..indices.len(),
+            sequence: Sequence::new(indices.iter().map(|&it| &course.exercises()[it].name)),
             indices: Mutex::new(indices),
             interview: false,
             weeks: HashMap::new(),
@@ -71,10 +72,8 @@ impl ExerciseList {
 
     /// Whether the learner's sequence now has other pending exercises, or another order.
     pub(super) fn is_outdated(&self, progress: &Progress) -> bool {
-        let is_pending = |name: &&str| !progress.is_done(name);
-        let listed = self.counted.clone().map(|it| &*self.exercise(it).name);
-        let wanted = sequence(&self.course, progress).into_iter();
-        !self.interview && listed.filter(is_pending).ne(wanted.filter(is_pending))
+        let (listed, wanted) = (self.sequence(progress), sequence(&self.course, progress));
+        !self.interview && listed.pending().ne(wanted.pending())
     }
 
     /// Returns an item's [`backlings_study::arrival_note`], except in a mock interview.
@@ -98,9 +97,8 @@ impl ExerciseList {
     pub(super) fn add(&self, name: &str, progress: &Progress) -> Option<Item> {
         let mut all = self.course.exercises().iter();
         let position = all.position(|exercise| exercise.name == name)?;
-        let item = self.len();
         self.indices().push(position);
-        Some(self.describe(item, progress))
+        Some(self.describe(&self.course.exercises()[position], progress))
     }
 
     pub(super) fn course(&self) -> &Course {
@@ -133,17 +131,18 @@ impl ExerciseList {
             .filter(|&item| self.exercise(item).topic_dir == topic)
     }
 
-    fn is_done(&self, progress: &Progress, exercise: &Exercise) -> bool {
-        let name = &exercise.name;
-        progress.is_done(name) && !(self.interview && progress.in_review(name))
+    /// Returns the names of the exercises that are done, whether or not they are listed.
+    pub(super) fn done(&self, progress: &Progress) -> HashSet<String> {
+        let done = progress.done.keys();
+        let done = done.filter(|name| !(self.interview && progress.in_review(name)));
+        done.cloned().collect()
     }
 
-    /// Returns whether each item is done.
-    pub(super) fn done(&self, progress: &Progress) -> Vec<bool> {
-        let items = 0..self.len();
-        items
-            .map(|item| self.is_done(progress, self.exercise(item)))
-            .collect()
+    /// Returns the listed sequence with the learner's latest passes.
+    pub(super) fn sequence(&self, progress: &Progress) -> Sequence {
+        let mut sequence = self.sequence.clone();
+        sequence.done = self.done(progress);
+        sequence
     }
 
     /// Returns the exercise's chapter, if it has one.
@@ -166,13 +165,9 @@ impl ExerciseList {
 
     fn stage(&self, exercise: &Exercise, project: &str, progress: &Progress) -> Stage {
         let earlier = self.course.earlier_stages(exercise);
-        let previous = earlier.last();
-        let previous =
-            previous.filter(|it| backlings_study::is_in_roadmap(&self.course, progress, it));
         Stage {
             number: (!exercise.is_side_stage()).then_some(earlier.len() + 1),
             total: self.course.stages(project).len(),
-            previous: previous.map(|stage| stage.name.clone()),
             comes_first: backlings_study::comes_first(&self.course, progress, exercise),
             is_skipped: backlings_study::is_skipped(progress, exercise)
                 || exercise.is_optional_stage(),
@@ -184,7 +179,9 @@ impl ExerciseList {
     /// Returns the display data for every item.
     pub(super) fn items(&self, progress: &Progress) -> Vec<Item> {
         let items = 0..self.len();
-        items.map(|item| self.describe(item, progress)).collect()
+        items
+            .map(|item| self.describe(self.exercise(item), progress))
+            .collect()
     }
 
     /// Returns the display data for the rest of the course, which a search also covers.
@@ -195,16 +192,11 @@ impl ExerciseList {
         let listed: HashSet<usize> = self.indices().iter().copied().collect();
         let all = self.course.exercises().iter().enumerate();
         all.filter(|(index, _)| !listed.contains(index))
-            .map(|(_, exercise)| self.describe_exercise(exercise, true, progress))
+            .map(|(_, exercise)| self.describe(exercise, progress))
             .collect()
     }
 
-    fn describe(&self, item: usize, progress: &Progress) -> Item {
-        let is_extra = !self.counted.contains(&item);
-        self.describe_exercise(self.exercise(item), is_extra, progress)
-    }
-
-    fn describe_exercise(&self, exercise: &Exercise, is_extra: bool, progress: &Progress) -> Item {
+    fn describe(&self, exercise: &Exercise, progress: &Progress) -> Item {
         Item {
             name: exercise.name.clone(),
             title: exercise.title.clone(),
@@ -220,7 +212,7 @@ impl ExerciseList {
             weeks: self
                 .weeks
                 .get(&exercise.name)
-                .filter(|_| !is_extra)
+                .filter(|_| self.sequence.contains(&exercise.name))
                 .cloned()
                 .unwrap_or_default(),
             other_language: backlings_study::other_language(progress, exercise),
@@ -230,19 +222,16 @@ impl ExerciseList {
             files: exercise.files.clone(),
             kind: self.kind(exercise, progress),
             hints: exercise.hints.clone(),
-            is_extra,
-            done: self.is_done(progress, exercise),
         }
     }
 }
 
-fn sequence<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c str> {
-    let mut exercises = backlings_study::sequence(course, progress);
-    if exercises.is_empty() {
-        exercises = course.exercises_in_order(FULL_ROADMAP);
+fn sequence(course: &Course, progress: &Progress) -> Sequence {
+    let sequence = Sequence::of(course, progress);
+    if sequence.steps().is_empty() {
+        return Sequence::through(course, progress, course.exercises_in_order(FULL_ROADMAP));
     }
-    let names = exercises.into_iter().map(|exercise| exercise.name.as_str());
-    names.collect()
+    sequence
 }
 
 fn weeks(course: &Course, progress: &Progress) -> HashMap<String, String> {

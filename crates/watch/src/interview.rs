@@ -2,23 +2,25 @@
 
 use std::time::Duration;
 
+use backlings_study::Sequence;
 use backlings_study::interview::{Help, Mock, Problem};
 use jiff::SignedDuration;
 
 use super::effects::EffectRunner;
 use super::exercise_list::ExerciseList;
 use super::following::Following;
-use super::session::{End, Event, Interview, InterviewProblem, Item, Notice};
+use super::session::{End, Event, Interview, InterviewProblem, Notice};
 
 /// Returns the session's state for a new or resumed interview.
-pub(super) fn state(mock: &Mock, list: &ExerciseList, items: &[Item]) -> Interview {
-    let problems = items.iter().enumerate().map(|(index, item)| {
-        let stored = mock.problems.iter().find(|one| one.name == item.name);
-        let complexity = list.exercise(index).complexity.clone();
+pub(super) fn state(mock: &Mock, list: &ExerciseList, sequence: &Sequence) -> Interview {
+    let problems = (0..list.len()).map(|item| {
+        let exercise = list.exercise(item);
+        let stored = mock.problems.iter().find(|one| one.name == exercise.name);
+        let complexity = exercise.complexity.clone();
         let complexity = complexity.filter(|table| table.errors().is_empty());
         let answered = stored.is_some_and(|problem| problem.complexity.is_some());
         InterviewProblem {
-            debriefed: answered || (item.done && complexity.is_none()),
+            debriefed: answered || (sequence.is_done(&exercise.name) && complexity.is_none()),
             hints_unlocked: stored.is_some_and(|problem| problem.help.contains(&Help::Hint)),
             complexity,
         }

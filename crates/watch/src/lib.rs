@@ -118,10 +118,11 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         return Err(WatchError::Empty);
     }
     let items = exercise_list.items(progress);
-    let pending = || items.iter().position(|item| !item.done);
+    let sequence = exercise_list.sequence(progress);
+    let pending = || exercise_list.item(&sequence.next(None)?.exercise);
     let current = start
         .and_then(|name| exercise_list.item(name))
-        .filter(|&item| options.interview.is_none() || !items[item].done)
+        .filter(|&item| options.interview.is_none() || !sequence.is_done(&items[item].name))
         .or_else(pending)
         .unwrap_or(0);
     let plan = progress.active_interview_plan(backlings_study::today());
@@ -140,8 +141,9 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         interview: options
             .interview
             .as_ref()
-            .map(|mock| interview::state(mock, &exercise_list, &items)),
+            .map(|mock| interview::state(mock, &exercise_list, &sequence)),
         items,
+        sequence,
         current,
         advance: !options.no_advance,
         has_editor: Editor::find(options.edit_command.as_deref()).is_ok(),

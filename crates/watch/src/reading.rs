@@ -9,7 +9,7 @@ use backlings_workspace::{neutral_problem, revealed_parts};
 
 use super::effects::EffectRunner;
 use super::following::Following;
-use super::session::{Chapter, Event, Notice};
+use super::session::{Chapter, Details, Event, Notice};
 
 impl EffectRunner {
     pub(super) fn chapter_of(&mut self, item: usize) -> Option<Event> {
@@ -39,15 +39,32 @@ impl EffectRunner {
         )
     }
 
-    pub(super) fn statement(&self, item: usize) -> Event {
-        let list = &self.exercise_list;
+    /// Loads what the screen shows about an item besides its verdict.
+    pub(super) fn details(&self, item: usize) -> Event {
+        let (list, progress) = (&self.exercise_list, self.store.progress());
         let (course, exercise) = (list.course(), list.exercise(item));
-        let text = match self.following {
-            // The usual statement may suggest an approach.
-            Following::Interview(..) => neutral_problem(course, exercise),
-            _ => self.workspace.problem(course, exercise),
+        let (problem, reading) = match self.following {
+            // The usual statement and the chapters may suggest an approach.
+            Following::Interview(..) => (neutral_problem(course, exercise), Vec::new()),
+            Following::Course { .. } => (
+                self.workspace.problem(course, exercise),
+                leading_to(course, progress, exercise),
+            ),
         };
-        let mut text = text.unwrap_or_else(|it| it.to_string());
+        let reading = reading
+            .into_iter()
+            .map(|it| (it.id.clone(), Chapter::from(it)));
+        Event::Details(Box::new(Details {
+            statement: self.with_parts(item, problem.unwrap_or_else(|it| it.to_string())),
+            reading: reading.collect(),
+            in_review: progress.in_review(&exercise.name),
+            code_offers: self.code_offers(item),
+        }))
+    }
+
+    /// Adds the outline of an item's parts to its statement, and the parts that were revealed.
+    fn with_parts(&self, item: usize, mut text: String) -> String {
+        let exercise = self.exercise_list.exercise(item);
         if !exercise.parts.is_empty() && !exercise.is_practical() {
             let before_rules = text.find("\n## ").unwrap_or(text.len());
             text.insert_str(before_rules, &exercise.parts.outline());
@@ -55,7 +72,7 @@ impl EffectRunner {
         for part in self.parts(item) {
             text += &format!("\n\n{part}");
         }
-        Event::Statement(text)
+        text
     }
 
     /// Returns the later parts of a practical problem that the learner has reached.
@@ -63,20 +80,6 @@ impl EffectRunner {
         let list = &self.exercise_list;
         // The judge needs the same file, and reports it if it is unreadable.
         revealed_parts(list.course(), list.exercise(item), &self.store).unwrap_or_default()
-    }
-
-    pub(super) fn reading_before(&self, item: usize) -> Event {
-        if matches!(self.following, Following::Interview(..)) {
-            return Event::Reading(Vec::new());
-        }
-        let list = &self.exercise_list;
-        let sections = leading_to(list.course(), self.store.progress(), list.exercise(item));
-        Event::Reading(
-            sections
-                .into_iter()
-                .map(|it| (it.id.clone(), Chapter::from(it)))
-                .collect(),
-        )
     }
 
     pub(super) fn solution(&self, item: usize) -> Event {

@@ -8,7 +8,7 @@ use backlings_course::{
     BlockExercises, Course, Exercise, FULL_ROADMAP, Filter, ScheduleStatus, ScheduledBlock, Status,
     names, schedule_status,
 };
-use backlings_judge::{Invocation, Judge, Sources, Unreadable, unavailable};
+use backlings_judge::{Invocation, Judge, Sources, Unreadable};
 use backlings_progress::{Activity, StateError, Store};
 use backlings_study::{kept_places, today};
 use jiff::tz::TimeZone;
@@ -113,21 +113,7 @@ impl Context {
 
     /// Returns the current exercise, falling back to the next pending one.
     pub fn current(&self) -> Option<&Exercise> {
-        let progress = self.store.progress();
-        let current = progress
-            .current
-            .as_deref()
-            .and_then(|name| self.course.exercise(name));
-        current
-            .filter(|exercise| unavailable(exercise).is_none())
-            .or_else(|| {
-                backlings_study::next_pending(&self.course, progress, progress.current.as_deref())
-            })
-            .or_else(|| {
-                backlings_study::sequence(&self.course, progress)
-                    .first()
-                    .copied()
-            })
+        backlings_study::current_exercise(&self.course, self.store.progress())
     }
 
     /// Returns the learner's roadmap, or the full roadmap if theirs no longer exists.

@@ -144,9 +144,8 @@ impl Workspace {
                 .current
                 .as_deref()
                 .is_none_or(|current| current == exercise.name);
-            let next = backlings_study::next_pending(course, progress, Some(&exercise.name));
-            if let Some(next) = next.filter(|_| is_current) {
-                progress.set_current(&next.name);
+            if is_current {
+                backlings_study::advance_sequence(course, progress, &exercise.name);
             }
         })
     }

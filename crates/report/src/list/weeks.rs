@@ -3,7 +3,7 @@
 use backlings_course::Block;
 use backlings_judge::needs::missing_software;
 use backlings_study::reading::{Step, steps};
-use backlings_study::{Completion, roadmap_exercises, today};
+use backlings_study::{Completion, Sequence, roadmap_exercises, today};
 use backlings_ui::output;
 use backlings_workspace::Context;
 
@@ -38,7 +38,7 @@ pub fn by_week(context: &Context) -> Option<Vec<String>> {
             }
         }
     }
-    let Completion { done, total } = Completion::of_roadmap(course, progress);
+    let Completion { done, total } = Sequence::of_roadmap(course, progress).completion();
     let current = listing.current.map(|name| format!(" You're on {name}."));
     let needs_server =
         (roadmap_exercises(course, progress).iter()).any(|it| missing_software(it).is_some());

@@ -9,7 +9,7 @@ use backlings_course::{BlockExercises, Difficulty, Exercise, Guide, Status};
 use backlings_progress::Activity;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::Mock;
-use backlings_study::{Completion, Optional, today};
+use backlings_study::{Completion, Optional, Sequence, today};
 use backlings_workspace::Context;
 use jiff::civil::Date;
 use serde::Serialize;
@@ -32,7 +32,12 @@ struct Tally {
 }
 
 impl Tally {
-    fn count<'a>(context: &Context, exercises: impl IntoIterator<Item = &'a Exercise>) -> Self {
+    /// Counts some exercises of the learner's `roadmap`.
+    fn count<'a>(
+        context: &Context,
+        roadmap: &Sequence,
+        exercises: impl IntoIterator<Item = &'a Exercise>,
+    ) -> Self {
         let mut exercises = Vec::from_iter(exercises);
         exercises.retain(|it| context.why_optional(it) != Some(Optional::ExtraStage));
         let all = || exercises.iter().copied();
@@ -40,11 +45,17 @@ impl Tally {
             done: all()
                 .filter(|it| context.status(it) == Status::Done)
                 .count(),
-            skipped: all().filter(|it| context.is_skipped(it)).count(),
+            skipped: all().filter(|it| is_skipped(context, roadmap, it)).count(),
             total: exercises.len(),
-            shown: Completion::of(context.store.progress(), all()),
+            shown: roadmap.completion_of(all().map(|it| it.name.as_str())),
         }
     }
+}
+
+/// Returns whether the learner's `roadmap` leaves out one of its exercises.
+fn is_skipped(context: &Context, roadmap: &Sequence, exercise: &Exercise) -> bool {
+    let name = &exercise.name;
+    context.store.progress().is_skipped(name) || !(roadmap.contains(name) || roadmap.is_done(name))
 }
 
 #[derive(Serialize)]
@@ -162,9 +173,11 @@ impl<'a> Progress<'a> {
         let (course, activity) = (&context.course, &context.activity()?);
         let roadmap_blocks = &context.blocks(context.roadmap());
         let ordered = backlings_study::roadmap_exercises(course, context.store.progress());
+        let roadmap = &Sequence::of_roadmap(course, context.store.progress());
         let of = |keep: &dyn Fn(&Exercise) -> bool| {
             Tally::count(
                 context,
+                roadmap,
                 ordered.iter().copied().filter(|exercise| keep(exercise)),
             )
         };
@@ -177,12 +190,13 @@ impl<'a> Progress<'a> {
                 title: &topic.title,
                 tally: of(&|exercise| exercise.topic_index == index),
             });
-        let mut tracked = backlings_study::sequence(course, context.store.progress());
-        tracked.retain(|planned| ordered.iter().all(|other| other.name != planned.name));
-        let efforts = ordered
-            .iter()
-            .chain(&tracked)
-            .map(|exercise| effort(context, activity, exercise));
+        let sequence = Sequence::of(course, context.store.progress());
+        let planned = (sequence.steps().iter())
+            .filter(|step| !roadmap.contains(&step.exercise))
+            .filter_map(|step| course.exercise(&step.exercise));
+        let efforts = (ordered.iter())
+            .map(|it| effort(context, activity, it, is_skipped(context, roadmap, it)))
+            .chain(planned.map(|it| effort(context, activity, it, false)));
         let days = activity.days.iter().map(|(date, day)| DayJson {
             date: *date,
             seconds: day.seconds,
@@ -207,7 +221,9 @@ impl<'a> Progress<'a> {
                 .is_some()
                 && passed.all(|it| it.builds_on_own_code()),
             skipped_by_learner: course.exercises().iter().filter(is_marked).count(),
-            without_server: unmarked.filter(|it| context.is_skipped(it)).count(),
+            without_server: unmarked
+                .filter(|it| is_skipped(context, roadmap, it))
+                .count(),
             tally: of(&|_| true),
             current: context.current().map(|exercise| exercise.name.as_str()),
             roadmap: context.roadmap(),
@@ -225,7 +241,7 @@ impl<'a> Progress<'a> {
             streak: activity.streak(today()),
             longest_streak: activity.longest_streak(),
             topics: topics.filter(|topic| topic.tally.total > 0).collect(),
-            blocks: blocks(context, roadmap_blocks),
+            blocks: blocks(context, roadmap, roadmap_blocks),
             difficulty: Difficulty::ALL
                 .into_iter()
                 .map(|level| (level.name(), of(&|exercise| exercise.difficulty == level)))
@@ -249,7 +265,11 @@ fn recent_passes(context: &Context) -> Vec<&str> {
     titles.take(RECENT_PASSES).collect()
 }
 
-fn blocks<'a>(context: &'a Context, roadmap_blocks: &[BlockExercises<'a>]) -> Vec<BlockTally<'a>> {
+fn blocks<'a>(
+    context: &'a Context,
+    sequence: &Sequence,
+    roadmap_blocks: &[BlockExercises<'a>],
+) -> Vec<BlockTally<'a>> {
     let course = &context.course;
     let Some(roadmap) = course.roadmap(context.roadmap()) else {
         return Vec::new();
@@ -268,12 +288,17 @@ fn blocks<'a>(context: &'a Context, roadmap_blocks: &[BlockExercises<'a>]) -> Ve
             phase,
             weeks: &block.weeks,
             topics: block.topics.iter().filter_map(title).collect(),
-            tally: Tally::count(context, entry.exercises.iter().copied()),
+            tally: Tally::count(context, sequence, entry.exercises.iter().copied()),
         })
         .collect()
 }
 
-fn effort<'a>(context: &'a Context, activity: &Activity, exercise: &'a Exercise) -> EffortJson<'a> {
+fn effort<'a>(
+    context: &'a Context,
+    activity: &Activity,
+    exercise: &'a Exercise,
+    skipped: bool,
+) -> EffortJson<'a> {
     let effort = activity.exercises.get(&exercise.name);
     EffortJson {
         exercise: &exercise.name,
@@ -281,7 +306,7 @@ fn effort<'a>(context: &'a Context, activity: &Activity, exercise: &'a Exercise)
         topic: &context.course.topic(exercise).id,
         difficulty: exercise.difficulty.name(),
         status: context.status(exercise).name(),
-        skipped: context.is_skipped(exercise),
+        skipped,
         attempts: effort.map_or(0, |effort| effort.attempts),
         hints: context.store.progress().hints_shown(&exercise.name),
         seconds: effort.map_or(0, |effort| effort.seconds),

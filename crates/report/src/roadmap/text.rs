@@ -5,7 +5,7 @@ use backlings_judge::needs::missing_software;
 use backlings_study::labs::SkippedLabs;
 use backlings_study::plan::example_command;
 use backlings_study::servers::Waiting;
-use backlings_study::{Completion, today};
+use backlings_study::{Completion, Sequence, today};
 use backlings_ui::bar::bar;
 use backlings_ui::{Mark, Style, Tone, invocation, output};
 use backlings_workspace::{Context, LearnerSpeed};
@@ -46,7 +46,7 @@ pub fn lines(
         lines.extend(text::wrap(&note, page, "  continues: ", "    "));
     }
     let Completion { done, total } = if roadmap.chosen {
-        Completion::of_roadmap(&context.course, context.store.progress())
+        Sequence::of_roadmap(&context.course, context.store.progress()).completion()
     } else {
         let exercises =
             backlings_study::offered_exercises(course, context.store.progress(), roadmap.name);

@@ -51,7 +51,7 @@ impl Session {
             Purpose::Greet | Purpose::Refresh => return Vec::new(),
             Purpose::Show => {
                 self.agenda_panel = AgendaPanel::Requested;
-                self.hint_dismissed = true;
+                self.current.hint_dismissed = true;
                 return Vec::new();
             }
             Purpose::Review => match agenda.review {
@@ -90,7 +90,7 @@ impl Session {
             }) => return self.open_exercise(name),
             Work::Reading { section, .. } => {
                 return vec![
-                    Effect::LoadReading(section),
+                    Effect::LoadReading(self.current.item, section),
                     Effect::LoadAgenda(Purpose::Refresh),
                 ];
             }
@@ -107,7 +107,7 @@ impl Session {
     /// Switches to an exercise, which doesn't have to be in the list.
     pub(super) fn open_exercise(&mut self, name: String) -> Vec<Effect> {
         self.agenda_panel = AgendaPanel::Closed;
-        match self.items.iter().position(|item| item.name == name) {
+        match self.find(&name) {
             Some(item) => self.go(item),
             None => vec![Effect::Add(name)],
         }
@@ -117,6 +117,8 @@ impl Session {
     pub(super) fn is_chapter_done(&self, item: usize) -> bool {
         let item = &self.items[item];
         let mut chapter = self.items.iter().filter(|it| it.chapter == item.chapter);
-        item.chapter.is_some() && !item.is_extra && chapter.all(|it| it.done || it.is_extra)
+        item.chapter.is_some()
+            && !self.is_extra(item)
+            && chapter.all(|it| self.is_done(it) || self.is_extra(it))
     }
 }

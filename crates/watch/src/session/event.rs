@@ -1,5 +1,6 @@
 //! The session's inputs (events) and outputs (effects), as plain data.
 
+use std::collections::HashSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -53,10 +54,6 @@ pub struct Item {
     pub kind: Kind,
     /// Its hints.
     pub hints: Vec<String>,
-    /// Whether it is outside the learner's sequence, and so doesn't count toward their progress.
-    pub is_extra: bool,
-    /// Whether it has passed.
-    pub done: bool,
 }
 
 /// The kinds of exercises that watch mode presents differently.
@@ -173,14 +170,12 @@ pub enum Event {
     Key(Key),
     /// The current exercise's files are as it began.
     Untouched,
-    /// The course's code that the learner can get for the current exercise.
-    CodeOffers(super::CodeOffers),
+    /// The current exercise's details were loaded.
+    Details(Box<super::Details>),
     /// The starting code would replace the learner's work.
     ConfirmJoin,
     /// The map of the starting code, as Markdown, and where the project has it.
     Map { path: String, text: String },
-    /// Whether the exercise being judged is under review.
-    InReview(bool),
     /// A run made progress.
     Step(u64, JudgeStep),
     /// A run finished.
@@ -205,12 +200,8 @@ pub enum Event {
     Checked(u64, Option<Vec<(usize, Checked)>>),
     /// A chapter was loaded, as Markdown.
     Chapter { minutes: u32, text: String },
-    /// The current exercise's problem statement was loaded, as Markdown.
-    Statement(String),
     /// A practical problem's next part was revealed. This is its Markdown.
     NextPart(String),
-    /// The unread chapters that come before the current exercise, each with its section's id.
-    Reading(Vec<(String, Chapter)>),
     /// An item's explanation (`after.md`) was loaded.
     After(usize, String),
     /// An item's solution was loaded, as file names and contents.
@@ -229,8 +220,8 @@ pub enum Event {
     Notice(Notice),
     /// Clippy's rendered suggestions for an item that passed.
     Advice(usize, Vec<String>),
-    /// Progress changed outside the session. Contains a done flag for each item.
-    Done(Vec<bool>),
+    /// Progress changed outside the session. Contains the names of the exercises that are done.
+    Done(HashSet<String>),
     /// A reset or an undo replaced the current exercise's files.
     Replaced(Notice),
     /// Undoing the reset would replace newer work.
@@ -304,8 +295,8 @@ pub enum Effect {
     LoadAfter(usize),
     /// Load this item's chapter.
     LoadChapter(usize),
-    /// Load the chapter of the section with this id, as reading.
-    LoadReading(String),
+    /// Load the chapter of the section with this id, as reading while at this item.
+    LoadReading(usize, String),
     /// Load this item's solution.
     LoadSolution(usize),
     /// Check this item's files on disk with the real tool.

@@ -7,9 +7,9 @@ use super::{Effect, Notice, Session};
 impl Session {
     /// Returns the plan for the next run.
     pub(super) fn test_plan(&self) -> TestPlan {
-        let filter = self.focus.clone().map(TestFilter::Exact);
+        let filter = self.current.focus.clone().map(TestFilter::Exact);
         TestPlan {
-            first: self.failed_first.clone(),
+            first: self.current.failed_first.clone(),
             ..TestPlan::interactive(filter, self.show_output)
         }
     }
@@ -19,7 +19,7 @@ impl Session {
         if self.is_not_started() || self.passed.is_some() {
             return None;
         }
-        let verdict = &self.verdict.as_ref()?.verdict;
+        let verdict = &self.current.verdict.as_ref()?.verdict;
         match &verdict.kind {
             VerdictKind::TimedOut { test, .. }
             | VerdictKind::Crashed { test, .. }
@@ -30,7 +30,7 @@ impl Session {
     }
 
     pub(super) fn toggle_focus(&mut self) -> Vec<Effect> {
-        if self.focus.take().is_some() {
+        if self.current.focus.take().is_some() {
             return self.judge(false);
         }
         let Some(test) = self.failure_to_focus().map(str::to_string) else {
@@ -40,7 +40,7 @@ impl Session {
         self.notice = Some(Notice::info(
             "Only this test will run until it passes. Press f to run all tests again.",
         ));
-        self.focus = Some(test);
+        self.current.focus = Some(test);
         self.judge(false)
     }
 
@@ -61,7 +61,7 @@ impl Session {
             verdict.kind,
             VerdictKind::Passed | VerdictKind::NoTests { .. }
         );
-        let Some(test) = self.focus.take_if(|_| ended) else {
+        let Some(test) = self.current.focus.take_if(|_| ended) else {
             return false;
         };
         if verdict.passed() {

@@ -8,19 +8,21 @@ impl Session {
     /// Shows the hint about the compiler error, the dismissed hint or the next hint, in that order
     /// of preference.
     pub(super) fn next_hint(&mut self) -> Vec<Effect> {
-        let dismissed = std::mem::take(&mut self.hint_dismissed);
-        let (hints, judged) = (&self.item().hints, self.verdict.as_ref());
+        let dismissed = std::mem::take(&mut self.current.hint_dismissed);
+        let (hints, judged) = (&self.item().hints, self.current.verdict.as_ref());
         let for_error = judged.and_then(|judged| hint_for_error(hints, &judged.verdict));
-        if let Some(index) = for_error.filter(|index| dismissed || !self.hints.contains(index)) {
+        if let Some(index) =
+            for_error.filter(|index| dismissed || !self.current.hints.contains(index))
+        {
             return self.show_hint(index);
         }
-        if dismissed && !self.hints.is_empty() {
+        if dismissed && !self.current.hints.is_empty() {
             return Vec::new();
         }
         let total = hints.len();
         let finished = judged.map_or(&[][..], |judged| &judged.finished_hints);
-        if let Some(index) = next_hint(total, &self.hints, finished) {
-            if Some(index) != next_hint(total, &self.hints, &[]) {
+        if let Some(index) = next_hint(total, &self.current.hints, finished) {
+            if Some(index) != next_hint(total, &self.current.hints, &[]) {
                 self.notice = Some(Notice::info(
                     "Hints for the steps that you have finished come last.",
                 ));
@@ -39,33 +41,35 @@ impl Session {
     }
 
     fn show_hint(&mut self, index: usize) -> Vec<Effect> {
-        self.hints.retain(|&shown| shown != index);
-        self.hints.push(index);
+        self.current.hints.retain(|&shown| shown != index);
+        self.current.hints.push(index);
         if self.offers_solution() {
             self.notice = Some(Notice::info(
                 "There are no more hints. If you are still stuck, press s for the solution.",
             ));
         }
-        vec![Effect::ShowHint(self.current, index)]
+        vec![Effect::ShowHint(self.current.item, index)]
     }
 
     /// Whether the latest hint is on screen.
     pub(crate) fn is_hint_shown(&self) -> bool {
-        !self.hints.is_empty() && !self.hint_dismissed && self.passed.is_none()
+        !self.current.hints.is_empty() && !self.current.hint_dismissed && self.passed.is_none()
     }
 
     fn offers_solution(&self) -> bool {
         let item = self.item();
-        self.interview.is_none() && !item.done && self.hints.len() == item.hints.len()
+        self.interview.is_none()
+            && !self.is_done(item)
+            && self.current.hints.len() == item.hints.len()
     }
 
     /// Shows the solution to a completed exercise, or offers it once the hints have run out.
     pub(super) fn solution(&mut self) -> Vec<Effect> {
         let item = self.shown_item();
-        if self.items[item].done {
+        if self.is_done(&self.items[item]) {
             return vec![Effect::LoadSolution(item)];
         }
-        if item == self.current && self.offers_solution() {
+        if item == self.current.item && self.offers_solution() {
             self.overlay = Some(Overlay::Confirm(Question::ShowSolution));
             return Vec::new();
         }
@@ -89,7 +93,9 @@ impl Session {
 
     fn take_advice(&self) -> String {
         let advice = |command| format!(" To continue from its code, run `{command}`.");
-        self.code_offers
+        self.current
+            .details
+            .code_offers
             .take
             .as_ref()
             .map(advice)
@@ -98,8 +104,8 @@ impl Session {
 
     pub(super) fn reveal_solution(&self) -> Vec<Effect> {
         vec![
-            Effect::RecordSolutionUse(self.current),
-            Effect::LoadSolution(self.current),
+            Effect::RecordSolutionUse(self.current.item),
+            Effect::LoadSolution(self.current.item),
         ]
     }
 }

@@ -37,7 +37,8 @@ impl Session {
             }
             Some(Overlay::Confirm(question)) => self.answer(&question, key),
             None if key == Key::Enter && self.is_reading_next() => {
-                vec![Effect::LoadReading(self.reading[0].0.clone())]
+                let (section, _) = &self.current.details.reading[0];
+                vec![Effect::LoadReading(self.current.item, section.clone())]
             }
             None => match keybindings::action(key) {
                 Some(action) => self.act(action),
@@ -64,14 +65,14 @@ impl Session {
 
     /// Whether the screen offers a chapter to read before the exercise.
     fn is_reading_next(&self) -> bool {
-        self.passed.is_none() && self.is_not_started() && !self.reading.is_empty()
+        self.passed.is_none() && self.is_not_started() && !self.current.details.reading.is_empty()
     }
 
     fn list_key(&mut self, mut list: List, key: Key) -> Vec<Effect> {
-        match list.key(key, &[&self.items, &self.unlisted], self.page()) {
+        match list.key(key, &self.searchable(), self.page()) {
             Picked::Nothing => self.overlay = Some(Overlay::List(list)),
             Picked::Back => {}
-            Picked::Item(item) if item == self.current => self.passed = None,
+            Picked::Item(item) if item == self.current.item => self.passed = None,
             Picked::Item(item) => return self.open_exercise(self.listed(item).name.clone()),
         }
         Vec::new()
@@ -99,13 +100,13 @@ impl Session {
     fn answer(&mut self, question: &Question, key: Key) -> Vec<Effect> {
         let yes = matches!(key, Key::Char('y' | 'Y'));
         match (question, yes) {
-            (Question::Reset, true) => return vec![Effect::Reset(self.current)],
+            (Question::Reset, true) => return vec![Effect::Reset(self.current.item)],
             (Question::Review(review), true) => return vec![Effect::Review(review.name.clone())],
             (Question::Mock(mock), true) => {
                 return vec![Effect::Practice(Practice::Mock(mock.clone()))];
             }
             (Question::Mock(_), false) => {}
-            (Question::Restore, true) => return vec![Effect::Restore(self.current)],
+            (Question::Restore, true) => return vec![Effect::Restore(self.current.item)],
             (Question::Leave, true) => return vec![Effect::Quit(End::InterviewOver)],
             (Question::Leave, false) if matches!(key, Key::Char('q' | 'Q')) => {
                 return vec![Effect::Quit(End::Quit)];
@@ -164,7 +165,10 @@ impl Session {
             Action::Previous => effects.extend(self.previous()),
             Action::Project => effects.push(self.toggle_project()),
             Action::List => {
-                self.overlay = Some(Overlay::List(List::new(&self.items, self.current)))
+                self.overlay = Some(Overlay::List(List::new(
+                    &self.searchable(),
+                    self.current.item,
+                )))
             }
             Action::Run => effects.extend(self.judge(false)),
             Action::Focus => effects.extend(self.toggle_focus()),
@@ -180,12 +184,12 @@ impl Session {
             Action::PlanTask => effects.push(Effect::LoadAgenda(Purpose::PlanTask)),
             Action::Mock => effects.push(Effect::LoadAgenda(Purpose::Mock)),
             Action::Quiz => effects.push(Effect::Practice(Practice::Quiz)),
-            Action::Restore => effects.push(Effect::Undo(self.current)),
-            Action::Open => effects.push(Effect::Open(self.current, self.location())),
+            Action::Restore => effects.push(Effect::Undo(self.current.item)),
+            Action::Open => effects.push(Effect::Open(self.current.item, self.location())),
             Action::Check => effects.extend(self.check_key()),
             Action::GoToSaved => effects.extend(self.go_to_saved()),
             Action::Continue if self.passed.is_none() => {
-                self.hint_dismissed = true;
+                self.current.hint_dismissed = true;
                 self.agenda_panel = AgendaPanel::Closed;
             }
             Action::Continue => effects.extend(self.go_on()),
@@ -225,7 +229,7 @@ impl Session {
 
     fn chapter(&mut self) -> Vec<Effect> {
         if self.item().chapter.is_some() {
-            return vec![Effect::LoadChapter(self.current)];
+            return vec![Effect::LoadChapter(self.current.item)];
         }
         self.notice = Some(Notice::info("This exercise has no chapter."));
         Vec::new()
@@ -236,15 +240,15 @@ impl Session {
             return self.go_on();
         }
         // An extra has no place in the order, so it leads back to where the learner left off.
-        if self.item().is_extra
-            && let Some(pending) = self.items.iter().position(|it| !it.done && !it.is_extra)
+        if self.is_extra(self.item())
+            && let Some(pending) = self.pending_after(self.current.item)
         {
             return self.go(pending);
         }
-        if self.current + 1 < self.items.len() {
-            return self.go(self.current + 1);
+        if self.current.item + 1 < self.items.len() {
+            return self.go(self.current.item + 1);
         }
-        let text = match self.pending_after(self.current) {
+        let text = match self.pending_after(self.current.item) {
             Some(_) => "This is the last exercise. Press l to see what's still pending.",
             None => "This is the last exercise.",
         };
@@ -259,8 +263,8 @@ impl Session {
             let item = pass.item;
             return self.go(item);
         }
-        if self.current > 0 {
-            return self.go(self.current - 1);
+        if self.current.item > 0 {
+            return self.go(self.current.item - 1);
         }
         self.notice = Some(Notice::info("This is the first exercise."));
         Vec::new()
@@ -291,7 +295,11 @@ impl Session {
 
     /// Returns the location of the first error or failed test. Missing code doesn't count.
     pub(super) fn location(&self) -> Option<String> {
-        let judged = self.verdict.as_ref().filter(|_| !self.is_not_started())?;
+        let judged = self
+            .current
+            .verdict
+            .as_ref()
+            .filter(|_| !self.is_not_started())?;
         let verdict = &judged.verdict;
         let errors = verdict
             .diagnostics

@@ -30,14 +30,17 @@ impl Session {
 
     /// Whether there is a problem statement to show. An incident has a dashboard instead.
     pub(crate) fn has_statement(&self) -> bool {
-        !self.statement.trim().is_empty() && self.shown_incident().is_none()
+        !self.current.details.statement.trim().is_empty() && self.shown_incident().is_none()
     }
 
     /// Shows the problem statement or, for an incident, starts collecting the evidence.
     pub(super) fn inspect(&mut self) -> Option<Effect> {
         if self.has_statement() {
             let title = format!("Instructions for {}", self.item().name);
-            self.open_pager(Source::Statement(self.statement.clone()), title);
+            self.open_pager(
+                Source::Statement(self.current.details.statement.clone()),
+                title,
+            );
             self.scroll_to_current_part();
             return None;
         }

@@ -114,7 +114,7 @@ impl Session {
 
     /// Whether the interview ends when the debrief closes.
     pub(crate) fn is_interview_over(&self) -> bool {
-        self.left() == Some(Duration::ZERO) || self.done() == self.total()
+        self.left() == Some(Duration::ZERO) || self.sequence.next(None).is_none()
     }
 
     /// Opens the debrief for a newly solved problem, or ends the interview if it is over. A debrief
@@ -126,7 +126,8 @@ impl Session {
             return None;
         }
         let mut problems = interview.problems.iter_mut().zip(&self.items).enumerate();
-        let solved = problems.find(|(_, (problem, item))| item.done && !problem.debriefed);
+        let solved = problems
+            .find(|(_, (problem, item))| self.sequence.is_done(&item.name) && !problem.debriefed);
         let Some((item, (problem, _))) = solved.filter(|_| has_time) else {
             return is_over.then_some(Effect::Quit(End::InterviewOver));
         };
@@ -178,23 +179,23 @@ impl Session {
         if let Some(interview) = &mut self.interview {
             interview.debrief = None;
         }
-        let next = self.pending_after(self.current);
-        let next = next.filter(|_| self.item().done && !self.is_interview_over());
+        let next = self.pending_after(self.current.item);
+        let next = next.filter(|_| self.is_done(self.item()) && !self.is_interview_over());
         next.map_or_else(Vec::new, |next| self.go(next))
     }
 
     /// Whether showing a hint for the current problem needs the learner's confirmation.
     pub(super) fn are_hints_locked(&self) -> bool {
-        let locked = |interview: &Interview| !interview.problems[self.current].hints_unlocked;
+        let locked = |interview: &Interview| !interview.problems[self.current.item].hints_unlocked;
         let item = self.item();
-        self.interview.as_ref().is_some_and(locked) && !item.done && !item.hints.is_empty()
+        self.interview.as_ref().is_some_and(locked) && !self.is_done(item) && !item.hints.is_empty()
     }
 
     pub(super) fn unlock_hints(&mut self) -> Vec<Effect> {
         if let Some(interview) = &mut self.interview {
-            interview.problems[self.current].hints_unlocked = true;
+            interview.problems[self.current.item].hints_unlocked = true;
         }
-        let mut effects = vec![Effect::RecordHintUse(self.current)];
+        let mut effects = vec![Effect::RecordHintUse(self.current.item)];
         effects.extend(self.next_hint());
         effects
     }

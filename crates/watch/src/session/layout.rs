@@ -35,7 +35,7 @@ impl Session {
             return 0;
         }
         let (width, style) = (self.size.width, &self.style);
-        match (&self.work, &self.verdict) {
+        match (&self.work, &self.current.verdict) {
             (
                 Work::Judging {
                     failure: Some(early),
@@ -50,7 +50,11 @@ impl Session {
 
     /// Whether the latest hint can be shown without cutting off the first failure.
     pub(super) fn hint_fits(&self) -> bool {
-        let hint = self.hints.last().map(|&it| self.hint(it, self.size.width));
+        let hint = self
+            .current
+            .hints
+            .last()
+            .map(|&it| self.hint(it, self.size.width));
         hint.is_some_and(|hint| self.fits_below_failure(&hint))
     }
 

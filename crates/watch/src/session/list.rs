@@ -1,10 +1,27 @@
 //! The searchable list of exercises.
 
-use super::Item;
+use backlings_study::Sequence;
+
+use super::{Item, Session};
 use crate::keybindings::Key;
 
-/// The session's items, and the rest of the course, which only appears in search results.
-type Searchable<'a> = [&'a [Item]; 2];
+/// The exercises that the list can show.
+pub struct Searchable<'a> {
+    listed: &'a [Item],
+    /// The rest of the course, which only appears in search results.
+    unlisted: &'a [Item],
+    sequence: &'a Sequence,
+}
+
+impl Session {
+    pub(super) fn searchable(&self) -> Searchable<'_> {
+        Searchable {
+            listed: &self.items,
+            unlisted: &self.unlisted,
+            sequence: &self.sequence,
+        }
+    }
+}
 
 /// Which exercises the list shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,7 +63,7 @@ pub enum Picked {
 
 impl List {
     /// Creates an unfiltered list with `current` selected.
-    pub fn new(items: &[Item], current: usize) -> Self {
+    pub fn new(items: &Searchable<'_>, current: usize) -> Self {
         let mut list = Self {
             show: Show::All,
             query: String::new(),
@@ -54,7 +71,7 @@ impl List {
             selected: 0,
             visible: Vec::new(),
         };
-        list.refresh(&[items, &[]], Some(current));
+        list.refresh(items, Some(current));
         list
     }
 
@@ -140,13 +157,13 @@ impl List {
         let shown = |item: &Item| {
             let right = match self.show {
                 Show::All => true,
-                Show::Done => item.done,
-                Show::Pending => !item.done,
+                Show::Done => items.sequence.is_done(&item.name),
+                Show::Pending => !items.sequence.is_done(&item.name),
             };
             right && words.iter().all(|word| item.mentions(word))
         };
-        let [listed, unlisted] = *items;
-        let unlisted = unlisted.iter().filter(|_| !words.is_empty());
+        let listed = items.listed;
+        let unlisted = items.unlisted.iter().filter(|_| !words.is_empty());
         let visible = listed
             .iter()
             .chain(unlisted)

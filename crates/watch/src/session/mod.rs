@@ -4,6 +4,7 @@
 //! [`super::view`] renders the state.
 
 mod agenda;
+mod current;
 mod event;
 mod focus;
 mod hints;
@@ -23,16 +24,18 @@ mod tips;
 mod verdicts;
 
 use std::path::PathBuf;
-use std::sync::Arc;
 use std::time::Duration;
 
 use backlings_base::text;
 use backlings_judge::{Failure, JudgeStep, VerdictKind};
+use backlings_study::Sequence;
 use backlings_study::agenda::{Agenda, MockChoice, Review};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Size, Style, Tone, markdown, sanitize};
 
 pub use agenda::{AgendaPanel, Practice, Purpose};
+pub use current::Details;
+use current::{Current, Elsewhere};
 pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Kind, Signal};
 pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
@@ -60,14 +63,6 @@ pub(super) enum Work {
         done: usize,
         total: usize,
     },
-}
-
-/// An exercise other than the current one whose file was just saved.
-#[derive(Clone, Debug)]
-enum Elsewhere {
-    Item(usize),
-    /// The name of an exercise that isn't in the list.
-    Unlisted(String),
 }
 
 /// The contents of the pass screen.
@@ -133,52 +128,29 @@ pub struct Session {
     pub(super) agenda: Option<Agenda>,
     pub(super) agenda_panel: AgendaPanel,
     pub(super) items: Vec<Item>,
+    /// What is done and what comes next. An item that isn't one of its steps is an *extra*.
+    pub(super) sequence: Sequence,
     /// The rest of the course.
     pub(super) unlisted: Vec<Item>,
     pub(super) has_editor: bool,
-    pub(super) current: usize,
-    /// The current exercise's problem statement as Markdown, or an empty string.
-    pub(super) statement: String,
-    /// The unread chapters that come before the current exercise, each with its section's id.
-    pub(super) reading: Vec<(String, Chapter)>,
-    /// Whether the current exercise is under review.
-    pub(super) in_review: bool,
+    pub(super) current: Current,
     pub(super) advance: bool,
     pub(super) style: Style,
     pub(super) size: Size,
     pub(super) now: Duration,
     pub(super) work: Work,
-    pub(super) verdict: Option<Arc<Judged>>,
-    /// Whether the current exercise's files are the unmodified stub.
-    pub(super) untouched: bool,
-    pub(super) code_offers: CodeOffers,
-    /// A passing verdict for the next exercise that arrived while the previous pass screen was
-    /// still open.
-    held: Option<Arc<Judged>>,
-    pub(super) read_error: Option<String>,
     pub(super) passed: Option<Pass>,
     /// Whether every exercise is done and passed the final recheck.
     pub(super) finished: bool,
-    /// The only test to run, until it passes.
-    pub(super) focus: Option<String>,
     /// Whether to show the output of passing tests.
     show_output: bool,
-    /// The tests to start first in the next run.
-    failed_first: Vec<String>,
-    /// The indices of the hints that have been shown, oldest first.
-    pub(super) hints: Vec<usize>,
-    /// Whether the latest hint was dismissed.
-    pub(super) hint_dismissed: bool,
     pub(super) overlay: Option<Overlay>,
     pub(super) notice: Option<Notice>,
     /// A notice to show once no other notice is on screen.
     deferred_notice: Option<Notice>,
     /// The tips that the learner hasn't seen.
     tips: Vec<Tip>,
-    /// The number of saves that have failed since the learner came to the current exercise.
-    failed_saves: usize,
     pub(super) watching: Option<String>,
-    elsewhere: Option<Elsewhere>,
     last_id: u64,
 }
 
@@ -195,6 +167,8 @@ pub struct Start {
     pub interview: Option<Interview>,
     /// The exercises, in order. There must be at least one.
     pub items: Vec<Item>,
+    /// The learner's sequence. Each of its steps must be among the items.
+    pub sequence: Sequence,
     /// The item to start at.
     pub current: usize,
     /// Whether to advance automatically after a pass.
@@ -224,41 +198,27 @@ impl Session {
             agenda: None,
             agenda_panel: AgendaPanel::Closed,
             items: start.items,
+            sequence: start.sequence,
             unlisted: Vec::new(),
             has_editor: start.has_editor,
-            current,
-            statement: String::new(),
-            reading: Vec::new(),
-            in_review: false,
+            current: Current::default(),
             advance: start.advance,
             style: start.style,
             size: start.size,
             now: Duration::ZERO,
             work: Work::Idle,
-            verdict: None,
-            untouched: false,
-            code_offers: CodeOffers::default(),
-            held: None,
-            read_error: None,
             passed: None,
             finished: false,
-            focus: None,
             show_output: false,
-            failed_first: Vec::new(),
-            hints: Vec::new(),
-            hint_dismissed: false,
             overlay: None,
-            notice: start.notice,
+            notice: None,
             deferred_notice: None,
             tips: start.tips,
-            failed_saves: 0,
             watching: None,
-            elsewhere: None,
             last_id: 0,
         };
-        let notice = session.notice.take();
         let mut effects = session.go(current);
-        session.notice = notice;
+        session.notice = start.notice;
         effects.extend(session.advance_interview());
         (session, effects)
     }
@@ -289,8 +249,8 @@ impl Session {
             }
             Event::Unreadable(why) => return self.unreadable(why),
             Event::Key(key) => return self.key(key),
-            Event::Untouched => self.untouched = true,
-            Event::CodeOffers(offers) => self.code_offers = offers,
+            Event::Untouched => self.current.untouched = true,
+            Event::Details(details) => self.current.details = *details,
             Event::ConfirmJoin => self.overlay = Some(Overlay::Confirm(Question::Join)),
             Event::Map { path, text } => self.open_pager(Source::Map(text), path),
             Event::Step(id, step) => self.step(id, step),
@@ -308,10 +268,7 @@ impl Session {
                     format!("Chapter, {minutes} min read"),
                 );
             }
-            Event::Statement(text) => self.statement = text,
             Event::NextPart(text) => self.show_next_part(text),
-            Event::Reading(reading) => self.reading = reading,
-            Event::InReview(in_review) => self.in_review = in_review,
             Event::Reference { item, notes, diff } => {
                 let title = format!("Solution to {}", self.items[item].name);
                 self.open_pager(Source::Reference { notes, diff }, title);
@@ -326,14 +283,10 @@ impl Session {
             Event::DeferredNotice(notice) => self.deferred_notice = Some(notice),
             Event::ConfirmRestore => self.overlay = Some(Overlay::Confirm(Question::Restore)),
             Event::Advice(item, advice) => self.advice(item, advice),
-            Event::Done(done) => {
-                for (item, done) in self.items.iter_mut().zip(done) {
-                    item.done = done;
-                }
-            }
+            Event::Done(done) => self.sequence.done = done,
             Event::Replaced(notice) => {
-                self.focus = None;
-                self.hint_dismissed = true;
+                self.current.focus = None;
+                self.current.hint_dismissed = true;
                 self.show_verdict();
                 self.notice = Some(notice);
                 return self.judge(false);
@@ -360,17 +313,13 @@ impl Session {
         Vec::new()
     }
 
-    /// Returns the number of completed exercises, without the extras.
-    pub fn done(&self) -> usize {
-        self.items
-            .iter()
-            .filter(|it| it.done && !it.is_extra)
-            .count()
+    pub(super) fn is_done(&self, item: &Item) -> bool {
+        self.sequence.is_done(&item.name)
     }
 
-    /// Returns the total number of exercises, without the extras.
-    pub fn total(&self) -> usize {
-        self.items.iter().filter(|item| !item.is_extra).count()
+    /// Whether the item is outside the learner's sequence, and so doesn't count as progress.
+    pub(super) fn is_extra(&self, item: &Item) -> bool {
+        !self.sequence.contains(&item.name)
     }
 
     /// Returns the exercise that a row of the list refers to. See [`List::visible`].
@@ -386,7 +335,7 @@ impl Session {
 
     /// Returns the current item.
     pub fn current(&self) -> usize {
-        self.current
+        self.current.item
     }
 
     /// Whether the judge is running, in which case the elapsed time is shown.
@@ -400,12 +349,14 @@ impl Session {
     }
 
     pub(super) fn item(&self) -> &Item {
-        &self.items[self.current]
+        &self.items[self.current.item]
     }
 
     /// Returns the index of the item on screen, which is the one that just passed if there is one.
     fn shown_item(&self) -> usize {
-        self.passed.as_ref().map_or(self.current, |pass| pass.item)
+        self.passed
+            .as_ref()
+            .map_or(self.current.item, |pass| pass.item)
     }
 
     /// Switches to an item and judges its files.
@@ -417,44 +368,41 @@ impl Session {
     }
 
     fn arrive(&mut self, item: usize) {
-        self.current = item;
-        self.focus = None;
-        self.failed_first.clear();
-        self.failed_saves = 0;
-        self.hints.clear();
-        self.hint_dismissed = false;
-        self.verdict = None;
-        self.untouched = false;
-        self.held = None;
-        self.read_error = None;
+        self.current = Current {
+            item,
+            ..Current::default()
+        };
         self.passed = None;
         self.finished = false;
         self.overlay = None;
         self.notice = None;
-        self.elsewhere = None;
     }
 
     /// Whether to show the "Not started" screen. Environment errors and a stub that doesn't compile
     /// take priority.
     pub(super) fn is_not_started(&self) -> bool {
-        let verdict = self.verdict.as_ref().map(|judged| &judged.verdict.kind);
+        let verdict = self
+            .current
+            .verdict
+            .as_ref()
+            .map(|judged| &judged.verdict.kind);
         let error = matches!(
             verdict,
             Some(VerdictKind::Environment { .. } | VerdictKind::CompileFailed)
         );
-        self.untouched && self.read_error.is_none() && !error
+        self.current.untouched && self.current.read_error.is_none() && !error
     }
 
     /// Whether the item belongs to a chapter in which no exercise is done yet.
     pub(super) fn is_new_chapter(&self, item: usize) -> bool {
         let chapter = &self.items[item].chapter;
-        let known = |other: &Item| other.done && other.chapter == *chapter;
+        let known = |other: &Item| self.is_done(other) && other.chapter == *chapter;
         chapter.is_some() && !self.items.iter().any(known)
     }
 
     fn judge(&mut self, saved: bool) -> Vec<Effect> {
-        if std::mem::take(&mut self.untouched) {
-            self.verdict = None;
+        if std::mem::take(&mut self.current.untouched) {
+            self.current.verdict = None;
         }
         self.last_id += 1;
         self.work = Work::Judging {
@@ -464,15 +412,22 @@ impl Session {
             saved,
             failure: None,
         };
-        vec![Effect::Judge(self.last_id, self.current, self.test_plan())]
+        vec![Effect::Judge(
+            self.last_id,
+            self.current.item,
+            self.test_plan(),
+        )]
     }
 
-    /// Returns the next pending item after `item`, wrapping around if necessary. A stage whose
-    /// predecessor is pending comes last.
+    /// Returns the item of the sequence's next step, unless that is `item` itself.
     fn pending_after(&self, item: usize) -> Option<usize> {
-        let after = item + 1..self.items.len();
-        let pending = after.chain(0..item).filter(|&it| !self.items[it].done);
-        pending.min_by_key(|&it| self.pending_previous_stage(it).is_some())
+        let next = self.sequence.next(Some(&self.items[item].name))?;
+        self.find(&next.exercise).filter(|&next| next != item)
+    }
+
+    /// Returns the index of the named exercise's item.
+    fn find(&self, name: &str) -> Option<usize> {
+        self.items.iter().position(|item| item.name == name)
     }
 
     fn open_pager(&mut self, source: Source, title: String) {
@@ -523,7 +478,7 @@ impl Session {
                     lines.push(String::new());
                 }
                 lines.extend(self.hint_lines(width));
-                match &self.verdict {
+                match &self.current.verdict {
                     Some(judged) => {
                         // Only the verdict's own wrapping keeps the compiler's marks in place.
                         let is_error = judged.verdict.kind == VerdictKind::CompileFailed;
@@ -574,7 +529,7 @@ impl Session {
 
     /// Renders the hints shown so far, oldest first.
     fn hint_lines(&self, width: usize) -> Vec<String> {
-        let hints = self.hints.iter().flat_map(|&index| {
+        let hints = self.current.hints.iter().flat_map(|&index| {
             let mut lines = self.hint(index, width);
             lines.push(String::new());
             lines

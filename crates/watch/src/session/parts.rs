@@ -6,12 +6,12 @@ use super::{Overlay, Session, Source};
 
 impl Session {
     fn current_part(&self) -> Option<usize> {
-        self.verdict.as_ref()?.verdict.current_part()
+        self.current.verdict.as_ref()?.verdict.current_part()
     }
 
     /// Returns the path of the file that the current part is named after, as in a shell exercise.
     pub(crate) fn file_of_part(&self) -> Option<String> {
-        let parts = &self.verdict.as_ref()?.verdict.parts;
+        let parts = &self.current.verdict.as_ref()?.verdict.parts;
         let (title, item) = (&parts.get(self.current_part()? - 1)?.title, self.item());
         let (dir, _) = item.path.rsplit_once('/')?;
         item.files.contains(title).then(|| format!("{dir}/{title}"))
@@ -20,6 +20,7 @@ impl Session {
     /// Whether a failure is in a part that the previous verdict hadn't reached.
     pub(super) fn is_in_later_part(&self, failure: &Failure) -> bool {
         let part = self
+            .current
             .verdict
             .as_ref()
             .and_then(|it| it.verdict.part_of(&failure.test));

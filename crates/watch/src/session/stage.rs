@@ -13,8 +13,6 @@ pub struct Stage {
     pub number: Option<usize>,
     /// The number of stages in the project.
     pub total: usize,
-    /// The name of the stage that it builds on, if that is in the learner's roadmap.
-    pub previous: Option<String>,
     /// The names of the stages whose tests it runs as regression tests.
     pub earlier: Vec<String>,
     /// Whether the learner has put its project first.
@@ -37,25 +35,15 @@ pub struct CodeOffers {
 impl Session {
     pub(super) fn join(&self, is_confirmed: bool) -> Effect {
         Effect::Join {
-            item: self.current,
+            item: self.current.item,
             is_confirmed,
         }
     }
 
-    /// Returns the name of the stage that `item` builds on, if that is still pending.
-    pub(crate) fn pending_previous_stage(&self, item: usize) -> Option<&str> {
-        let previous = self.items[item].stage()?.previous.as_deref()?;
-        let is_done = |item: &super::Item| item.name == previous && item.done;
-        (!self.items.iter().any(is_done)).then_some(previous)
-    }
-
     /// Marks the stages that have passed as the regression tests of `item` as done.
     pub(super) fn credit_earlier_stages(&mut self, item: usize) {
-        let Some(stage) = self.items[item].stage().cloned() else {
-            return;
-        };
-        for other in self.items.iter_mut().chain(&mut self.unlisted) {
-            other.done |= stage.earlier.contains(&other.name);
+        if let Some(stage) = self.items[item].stage() {
+            self.sequence.done.extend(stage.earlier.iter().cloned());
         }
     }
 
@@ -69,7 +57,7 @@ impl Session {
     pub(super) fn toggle_project(&self) -> Effect {
         let passed = self.passed.as_ref().map(|pass| pass.item);
         let item = passed.filter(|&it| self.items[it].stage().is_some());
-        let item = item.unwrap_or(self.current);
+        let item = item.unwrap_or(self.current.item);
         if self.items[item].stage().is_some_and(|it| it.comes_first) {
             Effect::FollowRoadmap
         } else {
@@ -84,7 +72,7 @@ impl Session {
         };
         let is_open = |stage: &Stage| stage.project == own.project && !stage.is_skipped;
         let mut all = self.items.iter().chain(&self.unlisted);
-        all.any(|item| !item.done && item.stage().is_some_and(is_open))
+        all.any(|item| !self.is_done(item) && item.stage().is_some_and(is_open))
     }
 
     /// Handles a save in a project while the current exercise isn't one of its stages.
@@ -102,7 +90,7 @@ impl Session {
         };
         let pending = || {
             stages()
-                .filter(|&item| !self.items[item].done)
+                .filter(|&item| !self.is_done(&self.items[item]))
                 .min_by_key(is_side)
         };
         match just_passed

@@ -79,7 +79,7 @@ impl Session {
             .passed
             .as_ref()
             .and_then(|it| Some((it.item, it.next?)));
-        let verdict = self.verdict.as_ref().map(|judged| &judged.verdict);
+        let verdict = self.current.verdict.as_ref().map(|judged| &judged.verdict);
         let project = |item: usize| self.items[item].stage().map(|it| &it.project);
         match tip {
             Tip::Project => {
@@ -87,8 +87,12 @@ impl Session {
                     project(item) != project(next) && self.has_pending_stage(item)
                 }) && !self.is_following_project()
             }
-            Tip::Solution => pass.is_some() && self.done() >= PASSES_BEFORE_SOLUTION,
-            Tip::Agenda => pass.is_some() && self.done() >= PASSES_BEFORE_AGENDA,
+            Tip::Solution => {
+                pass.is_some() && self.sequence.completion().done >= PASSES_BEFORE_SOLUTION
+            }
+            Tip::Agenda => {
+                pass.is_some() && self.sequence.completion().done >= PASSES_BEFORE_AGENDA
+            }
             Tip::Editor => {
                 verdict.is_some_and(|it| it.kind == VerdictKind::CompileFailed)
                     && self.has_editor
@@ -96,7 +100,7 @@ impl Session {
             }
             Tip::Focus => {
                 verdict.is_some_and(|it| it.failures.iter().filter(|it| !it.is_todo()).count() > 1)
-                    && self.failed_saves >= SAVES_BEFORE_FOCUS
+                    && self.current.failed_saves >= SAVES_BEFORE_FOCUS
             }
         }
     }

@@ -35,10 +35,10 @@ impl Session {
             self.overlay = None;
         }
         self.passed = None;
-        self.held = None;
-        self.read_error = None;
+        self.current.held = None;
+        self.current.read_error = None;
         self.notice = None;
-        self.elsewhere = None;
+        self.current.elsewhere = None;
         self.finished = false;
     }
 
@@ -50,7 +50,7 @@ impl Session {
             .passed
             .as_ref()
             .is_some_and(|pass| pass.moved && pass.item == item);
-        if just_passed || (self.interview.is_some() && !self.items[item].done) {
+        if just_passed || (self.interview.is_some() && !self.is_done(&self.items[item])) {
             self.arrive(item);
             let mut effects = vec![Effect::Watch(item), Effect::SetCurrent(item)];
             effects.extend(self.judge(true));
@@ -69,11 +69,11 @@ impl Session {
         self.notice = Some(Notice::info(format!(
             "You saved {saved}, but the current exercise is {current}. Press g to switch to {saved}."
         )));
-        self.elsewhere = Some(elsewhere);
+        self.current.elsewhere = Some(elsewhere);
     }
 
     pub(super) fn go_to_saved(&mut self) -> Vec<Effect> {
-        match self.elsewhere.take() {
+        match self.current.elsewhere.take() {
             Some(Elsewhere::Item(item)) => self.go(item),
             Some(Elsewhere::Unlisted(name)) => vec![Effect::Add(name)],
             None => Vec::new(),
@@ -82,9 +82,9 @@ impl Session {
 
     pub(super) fn unreadable(&mut self, why: String) -> Vec<Effect> {
         self.show_verdict();
-        self.verdict = None;
+        self.current.verdict = None;
         self.work = Work::Idle;
-        self.read_error = Some(why);
+        self.current.read_error = Some(why);
         vec![Effect::Cancel]
     }
 
@@ -148,21 +148,21 @@ impl Session {
             return self.judge(saved);
         }
         if judged.verdict.filter.is_none() && judged.verdict.kind != VerdictKind::CompileFailed {
-            self.failed_first = TestPlan::failed_first(&judged.verdict);
+            self.current.failed_first = TestPlan::failed_first(&judged.verdict);
         }
         if judged.verdict.passed() && self.passed.as_ref().is_some_and(|pass| pass.moved) {
-            self.held = Some(judged);
+            self.current.held = Some(judged);
             return Vec::new();
         }
         self.accept(judged, saved)
     }
 
     fn accept(&mut self, judged: Arc<Judged>, saved: bool) -> Vec<Effect> {
-        let item = self.current;
-        self.read_error = None;
+        let item = self.current.item;
+        self.current.read_error = None;
         let mut effects = Vec::new();
         if judged.verdict.passed() {
-            let is_new = saved || !self.items[item].done;
+            let is_new = saved || !self.is_done(&self.items[item]);
             if is_new {
                 self.agenda = None;
                 self.credit_earlier_stages(item);
@@ -171,15 +171,15 @@ impl Session {
             effects.extend(self.pass(item, judged));
             effects.extend(is_new.then(|| self.show_tip()).flatten());
         } else {
-            if saved && !self.untouched && judged.verdict.counts() {
-                self.failed_saves += 1;
+            if saved && !self.current.untouched && judged.verdict.counts() {
+                self.current.failed_saves += 1;
                 effects.push(Effect::Record(item, Arc::clone(&judged)));
             }
             self.finished = false;
             let is_error = judged.verdict.kind == VerdictKind::CompileFailed;
-            self.verdict = Some(judged);
+            self.current.verdict = Some(judged);
             // Hide the hint to make room for the compiler errors or the first failure.
-            self.hint_dismissed |= saved && (is_error || !self.hint_fits());
+            self.current.hint_dismissed |= saved && (is_error || !self.hint_fits());
             effects.extend(saved.then(|| self.show_tip()).flatten());
         }
         if saved {
@@ -190,11 +190,11 @@ impl Session {
     }
 
     fn pass(&mut self, item: usize, judged: Arc<Judged>) -> Vec<Effect> {
-        let first_time = !std::mem::replace(&mut self.items[item].done, true);
-        self.in_review = false;
+        let first_time = self.sequence.done.insert(self.items[item].name.clone());
+        self.current.details.in_review = false;
         if self.interview.is_some() {
             // The debrief replaces the pass screen, whose explanation would reveal the complexity.
-            self.verdict = Some(judged);
+            self.current.verdict = Some(judged);
             return Vec::new();
         }
         let room = Viewport {
@@ -229,10 +229,10 @@ impl Session {
                 pass.moved = true;
             }
             None if first_time => {
-                self.verdict = Some(Arc::clone(&judged));
+                self.current.verdict = Some(Arc::clone(&judged));
                 effects.extend(self.check());
             }
-            _ => self.verdict = Some(Arc::clone(&judged)),
+            _ => self.current.verdict = Some(Arc::clone(&judged)),
         }
         self.passed = Some(pass);
         // This comes last, because submitting a job discards any pending Clippy run.
@@ -254,7 +254,7 @@ impl Session {
                 }
             };
         }
-        match self.held.take() {
+        match self.current.held.take() {
             Some(judged) => self.accept(judged, false),
             None => Vec::new(),
         }
@@ -281,7 +281,7 @@ impl Session {
     /// Rechecks all completed exercises.
     pub(super) fn check(&mut self) -> Vec<Effect> {
         let done: Vec<usize> = (0..self.items.len())
-            .filter(|&index| self.items[index].done)
+            .filter(|&index| self.is_done(&self.items[index]))
             .collect();
         if done.is_empty() {
             self.notice = Some(Notice::info("No completed exercises to check yet."));
@@ -328,7 +328,7 @@ impl Session {
         };
         let (failing, unknown) = (those(&Checked::Fails), those(&Checked::Unknown));
         for &item in &failing {
-            self.items[item].done = false;
+            self.sequence.done.remove(&self.items[item].name);
         }
         self.notice = Some(if !failing.is_empty() {
             let names = self.names(&failing);
@@ -348,7 +348,7 @@ impl Session {
             ))
         });
         if failing.is_empty() {
-            self.finished = unknown.is_empty() && self.items.iter().all(|item| item.done);
+            self.finished = unknown.is_empty() && self.sequence.next(None).is_none();
             return Vec::new();
         }
         if let Some(pass) = &mut self.passed {

@@ -45,10 +45,10 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
             new_incident(session, rows)
         }
         None if session.is_not_started() => not_started(session, rows),
-        None if session.untouched && session.has_statement() => {
+        None if session.current.untouched && session.has_statement() => {
             // The tests can't run, but the learner can already read the statement.
             let mut lines = verdict_body(session, rows);
-            if session.item().is_extra {
+            if session.is_extra(session.item()) {
                 let way_back = "You can skip this exercise. Press n to return to your roadmap.";
                 lines.extend(Notice::info(way_back).lines(session.size.width, &session.style));
             }
@@ -125,7 +125,7 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
     let mut lines = Vec::new();
     if room > 0
         && session.is_hint_shown()
-        && let Some(&latest) = session.hints.last()
+        && let Some(&latest) = session.current.hints.last()
     {
         let mut hint = session.hint(latest, width);
         if let Some(title) = hint.first_mut() {
@@ -174,7 +174,7 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
                 item.path
             )
         }
-        Kind::Stub | Kind::Incident if item.done => {
+        Kind::Stub | Kind::Incident if session.is_done(item) => {
             "You have passed this before. Solve it again in the file below.".into()
         }
         Kind::Stub | Kind::Incident if session.has_editor => {
@@ -186,8 +186,8 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
     };
     let mut parts = vec![wrapped(Mark::Current, &introduction)];
     parts.extend(starting_code_offer(session).or_else(|| previous_stage_warning(session)));
-    if let Some((_, Chapter { title, minutes })) = session.reading.first() {
-        let which = match session.reading.len() {
+    if let Some((_, Chapter { title, minutes })) = session.current.details.reading.first() {
+        let which = match session.current.details.reading.len() {
             1 => "A chapter comes first. Press Enter to read".into(),
             number => format!("{number} chapters come first. Press Enter to start with"),
         };
@@ -197,9 +197,9 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
         ));
     }
     if let Some(Chapter { title, minutes }) = &item.chapter
-        && session.is_new_chapter(session.current)
+        && session.is_new_chapter(session.current.item)
     {
-        let which = if session.reading.is_empty() {
+        let which = if session.current.details.reading.is_empty() {
             "the chapter"
         } else {
             "this exercise's chapter,"
@@ -214,7 +214,7 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
              `cargo run --` only work in the backlings clone.",
         ),
         Kind::Ticket => Some("Open that directory in your editor and in a terminal."),
-        Kind::Stage(_) if session.code_offers.start.is_some() => None,
+        Kind::Stage(_) if session.current.details.code_offers.start.is_some() => None,
         Kind::Stage(_) if session.is_following_project() => {
             Some("Open the project's directory in your editor.")
         }
@@ -238,19 +238,25 @@ fn statement(session: &Session, rows: usize) -> Vec<String> {
     let (style, width) = (&session.style, session.size.width);
     let key = keybindings::key_name(Action::Inspect);
     let more = format!("press {key} to see the rest");
-    preview::lines(&session.statement, width, rows, &more, style)
+    preview::lines(
+        &session.current.details.statement,
+        width,
+        rows,
+        &more,
+        style,
+    )
 }
 
 fn starting_code_offer(session: &Session) -> Option<Vec<String>> {
-    let note = Note::StartingCode(session.code_offers.start.clone()?);
+    let note = Note::StartingCode(session.current.details.code_offers.start.clone()?);
     Some(Notice::note(&note).lines(session.size.width, &session.style))
 }
 
 /// Renders a warning if the current item is a stage whose predecessor is pending.
 fn previous_stage_warning(session: &Session) -> Option<Vec<String>> {
-    let previous = session.pending_previous_stage(session.current)?;
+    let previous = session.sequence.blocked_by(&session.item().name)?;
     let mut warning = format!("This stage builds on {previous}. Pass that first.");
-    if let Some(command) = &session.code_offers.take_previous {
+    if let Some(command) = &session.current.details.code_offers.take_previous {
         warning += &format!(" If you're stuck, `{command}` gives you code that passes it.");
     }
     Some(Notice::warn(warning).lines(session.size.width, &session.style))
@@ -264,7 +270,7 @@ fn new_incident(session: &Session, rows: usize) -> Vec<String> {
          what you can do right now.",
         session.item().name
     );
-    if session.item().chapter.is_some() && session.is_new_chapter(session.current) {
+    if session.item().chapter.is_some() && session.is_new_chapter(session.current.item) {
         message += " Press t to read the chapter.";
     }
     let sign = format!("{} ", session.style.sign(Mark::Current));
@@ -303,7 +309,7 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
         return lines;
     }
     if let Some(mut status) = status(session) {
-        if session.verdict.is_some() && early_failure.is_none() {
+        if session.current.verdict.is_some() && early_failure.is_none() {
             status.push_str(" (previous result below)");
         }
         lines.extend(text::fold_hanging(&style.strong(Tone::Info, status), width));
@@ -311,7 +317,7 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
             lines.push(String::new());
         }
     }
-    if let Some(read_error) = &session.read_error {
+    if let Some(read_error) = &session.current.read_error {
         let read_error = sanitize::one_line(read_error, &Style::plain());
         let sign = format!("{} ", style.sign(Mark::Failed));
         lines.extend(text::wrap(&read_error, width, &sign, "  "));
@@ -326,7 +332,7 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
     );
     if let Some(failure) = early_failure {
         lines.extend(verdict::failure(failure, width, style));
-    } else if let Some(judged) = &session.verdict {
+    } else if let Some(judged) = &session.current.verdict {
         let verdict = &judged.verdict;
         let room = Viewport {
             width: Some(width),

@@ -11,6 +11,7 @@ use std::borrow::Cow;
 use std::time::Duration;
 
 use backlings_base::text;
+use backlings_study::Completion;
 use backlings_ui::{Mark, Style, Tone, bar};
 
 use super::keybindings::{self, Action, FOOTER};
@@ -61,14 +62,12 @@ fn header(session: &Session, rows: usize) -> Vec<String> {
     let (style, width) = (&session.style, session.size.width);
     let passed = session.passed.as_ref().map(|pass| pass.item);
     let solved = session.debrief().map(|debrief| debrief.item);
-    let index = passed.or(solved).unwrap_or(session.current);
+    let index = passed.or(solved).unwrap_or(session.current.item);
     let item = &session.items[index];
     let dot = style.mark(Mark::Dot);
-    let position = if item.is_extra {
-        "(extra)".into()
-    } else {
-        let counted = session.items[..=index].iter().filter(|it| !it.is_extra);
-        format!("{}/{}", counted.count(), session.total())
+    let position = match session.sequence.position(&item.name) {
+        Some(at) => format!("{}/{}", at + 1, session.sequence.steps().len()),
+        None => "(extra)".into(),
     };
     let clock = session.left().map(|left| {
         let tone = if left <= LOW_ON_TIME {
@@ -103,9 +102,9 @@ fn header(session: &Session, rows: usize) -> Vec<String> {
     if let Some(language) = item.other_language {
         facts = format!("in {language} {dot} {facts}");
     }
-    if item.done && session.in_review && index == session.current {
+    if session.is_done(item) && session.current.details.in_review && index == session.current.item {
         facts = format!("review {dot} {facts}");
-    } else if item.done {
+    } else if session.is_done(item) {
         facts = format!("{} done {dot} {facts}", style.mark(Mark::Passed));
     }
     let room = width.saturating_sub(text::width(&facts) + 2);
@@ -130,7 +129,8 @@ fn header(session: &Session, rows: usize) -> Vec<String> {
 fn footer(session: &Session, rows: usize) -> Vec<String> {
     let (style, width) = (&session.style, session.size.width);
     let keys = key_line(session);
-    let progress = bar::bar(session.done(), session.total(), width, style);
+    let Completion { done, total } = session.sequence.completion();
+    let progress = bar::bar(done, total, width, style);
     let file = session.file_of_part();
     let file = file.as_ref().unwrap_or(&session.item().path);
     let path = style.shorten_path(file, width);
@@ -177,7 +177,7 @@ fn key_line(session: &Session) -> String {
     let everyday = FOOTER.into_iter().filter(|it| !session.is_disabled(it.0));
     let everyday = fit_keys(everyday.map(named).collect(), width, style);
     // This key goes at the far end, where it can't move the others.
-    let extra = match session.focus {
+    let extra = match session.current.focus {
         Some(_) => Some((Action::Focus, "unfocus")),
         None => session.item().briefing().map(|it| (Action::Inspect, it)),
     };

@@ -58,7 +58,8 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
     let own = list.visible.partition_point(|&index| index < listed);
     let mut found = match list.show {
         Show::All if list.query.is_empty() => {
-            format!("{} of {} done", session.done(), session.total())
+            let completion = session.sequence.completion();
+            format!("{} of {} done", completion.done, completion.total)
         }
         _ => format!("{own} found"),
     };
@@ -133,13 +134,13 @@ fn rows<'s>(session: &'s Session, list: &List) -> Vec<Row<'s>> {
 fn list_line(session: &Session, index: usize, selected: bool, names: usize) -> String {
     let (style, width) = (&session.style, session.size.width);
     let item = session.listed(index);
-    let (mark, word) = if item.done {
+    let (mark, word) = if session.is_done(item) {
         (Mark::Passed, "done")
     } else {
         (Mark::Pending, "")
     };
     let cursor = if selected { ">" } else { " " };
-    let here = if index == session.current {
+    let here = if index == session.current.item {
         style.mark(Mark::Bullet)
     } else {
         " "
@@ -153,7 +154,7 @@ fn list_line(session: &Session, index: usize, selected: bool, names: usize) -> S
         item.title
     );
     let line = style.cut(&line, width);
-    match (selected, item.done) {
+    match (selected, session.is_done(item)) {
         (true, _) => style.paint(Tone::Selected, text::pad(&line, width)),
         (false, true) => style.paint(Tone::Good, line),
         (false, false) => line.into_owned(),

@@ -6,7 +6,7 @@ use backlings_ui::Size;
 use super::*;
 use crate::keybindings::Key;
 use crate::session::tests::{TestSession, broken, chapter, hash, verdict};
-use crate::session::{Event, Kind, Notice, Work};
+use crate::session::{Details, Event, Kind, Notice, Work};
 
 fn sized(play: &mut TestSession, width: usize, height: usize) -> String {
     play.event(Event::Resized(Size::new(width, height)));
@@ -30,10 +30,10 @@ fn a_failed_test_at_80x24() {
 fn an_exercise_that_is_not_started() {
     let mut play = TestSession::new(&[true, false, false]);
     play.session.items[1].chapter = Some(chapter());
-    play.event(Event::Statement(format!(
-        "# Title\n\n{}",
-        "1. A rule.\n".repeat(20)
-    )));
+    play.event(Event::Details(Box::new(Details {
+        statement: format!("# Title\n\n{}", "1. A rule.\n".repeat(20)),
+        ..Details::default()
+    })));
     play.event(Event::Untouched);
     play.judged(VerdictKind::TestsFailed);
     insta::assert_snapshot!("not_started_at_80x24", sized(&mut play, 80, 24));

@@ -12,7 +12,7 @@ fn a_focused_pass_runs_all_tests_instead_of_completing_the_exercise() {
     assert!(play.session.test_plan().filter.is_some());
     assert_eq!(play.judged(VerdictKind::Passed), ["Judge(3, 0)"]);
     assert_eq!(play.session.test_plan().filter, None);
-    assert_eq!(play.session.done(), 0);
+    assert_eq!(play.session.sequence.completion().done, 0);
 }
 
 #[test]

@@ -25,7 +25,7 @@ fn hints_are_revealed_one_at_a_time() {
         "switching exercises clears the hints"
     );
     play.session.items[1].hints.clear();
-    play.session.items[1].done = true;
+    play.session.sequence.done.insert("b".into());
     play.keys("h");
     assert_eq!(play.notice(), "There are no hints for this exercise.");
 }

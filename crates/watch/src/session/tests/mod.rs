@@ -8,6 +8,8 @@ mod passes;
 mod saves;
 mod tips;
 
+use std::sync::Arc;
+
 use backlings_course::{ContentHash, Difficulty, File};
 use backlings_judge::{Diagnostic, Failure, Level, Sources, Verdict, VerdictKind};
 
@@ -20,7 +22,7 @@ pub struct TestSession {
     pub now: Duration,
 }
 
-pub fn item(name: &str, done: bool) -> Item {
+pub fn item(name: &str) -> Item {
     Item {
         weeks: String::new(),
         other_language: None,
@@ -39,8 +41,6 @@ pub fn item(name: &str, done: bool) -> Item {
             "Look at `get`.".into(),
             "Think of **tombstones**: what stops a probe?".into(),
         ],
-        is_extra: false,
-        done,
     }
 }
 
@@ -104,11 +104,10 @@ impl TestSession {
 
     pub fn with(done: &[bool], advance: bool) -> Self {
         let names = ["a", "b", "c", "d", "e", "f"];
-        let items: Vec<Item> = done
-            .iter()
-            .zip(names)
-            .map(|(&done, name)| item(name, done))
-            .collect();
+        let items = Vec::from_iter(names[..done.len()].iter().map(|name| item(name)));
+        let mut sequence = Sequence::new(items.iter().map(|it| &it.name));
+        let passed = done.iter().zip(names).filter(|(done, _)| **done);
+        sequence.done.extend(passed.map(|(_, name)| name.into()));
         let current = done.iter().position(|done| !done).unwrap_or(0);
         let start = Start {
             course_name: "backlings".into(),
@@ -116,6 +115,7 @@ impl TestSession {
             interview: None,
             farewell: "# Well done\n\nThat was *all* of it.".into(),
             items,
+            sequence,
             current,
             advance,
             has_editor: true,
@@ -172,6 +172,10 @@ impl TestSession {
             judged: verdict.map(judged),
             on_disk,
         })
+    }
+
+    pub fn is_done(&self, item: usize) -> bool {
+        self.session.is_done(&self.session.items[item])
     }
 
     pub fn running(&self) -> u64 {

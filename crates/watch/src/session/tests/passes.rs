@@ -58,7 +58,7 @@ fn saving_the_passed_exercise_returns_to_it() {
         ["Record(0, passed)", "LoadAfter(0)", "Advise(0)"]
     );
     assert_eq!(
-        play.session.current, 0,
+        play.session.current.item, 0,
         "editing a completed exercise doesn't advance"
     );
     assert_eq!(play.keys("n"), ["Watch(1)", "SetCurrent(1)", "Judge(5, 1)"]);
@@ -76,7 +76,7 @@ fn a_key_dismisses_the_pass_screen_without_skipping() {
         );
         assert!(play.key(key).is_empty());
         assert!(play.session.passed.is_none());
-        assert_eq!(play.session.current, 1);
+        assert_eq!(play.session.current.item, 1);
         assert!(play.screen().contains("1 of 3 tests failed"));
     }
 }
@@ -86,10 +86,10 @@ fn a_pass_of_the_next_exercise_is_held_until_the_screen_is_dismissed() {
     let mut play = TestSession::new(&[false, false, false]);
     passed(&mut play);
     assert!(play.judged(VerdictKind::Passed).is_empty());
-    assert!(!play.session.items[1].done);
+    assert!(!play.is_done(1));
     let effects = play.key(Key::Enter);
     assert_eq!(effects[0], "Record(1, passed)");
-    assert_eq!(play.session.current, 2);
+    assert_eq!(play.session.current.item, 2);
     assert_eq!(play.session.passed.as_ref().unwrap().item, 1);
 }
 
@@ -100,9 +100,9 @@ fn a_save_discards_the_held_pass() {
     play.judged(VerdictKind::Passed);
     play.event(Event::Saved);
     play.judged(VerdictKind::TestsFailed);
-    assert!(!play.session.items[1].done);
+    assert!(!play.is_done(1));
     assert!(play.key(Key::Enter).is_empty());
-    assert!(!play.session.items[1].done);
+    assert!(!play.is_done(1));
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn no_advance_waits_for_a_key() {
         passed(&mut play),
         ["Record(0, passed)", "LoadAfter(0)", "Advise(0)"]
     );
-    assert_eq!(play.session.current, 0);
+    assert_eq!(play.session.current.item, 0);
     assert!(play.screen().contains("Press Enter to continue."));
     assert_eq!(play.keys("n"), ["Watch(1)", "SetCurrent(1)", "Judge(3, 1)"]);
 }
@@ -127,13 +127,10 @@ fn visiting_a_completed_exercise_does_not_advance() {
         ["LoadAfter(0)", "Advise(0)"],
         "nothing new to record"
     );
-    assert_eq!(play.session.current, 0);
+    assert_eq!(play.session.current.item, 0);
     play.keys("r");
     assert!(play.judged(VerdictKind::TestsFailed).is_empty());
-    assert!(
-        play.session.items[0].done,
-        "a failing version doesn't undo the pass"
-    );
+    assert!(play.is_done(0), "a failing version doesn't undo the pass");
 }
 
 #[test]
@@ -232,7 +229,7 @@ fn exercises_that_fail_the_recheck_become_pending() {
         play.screen()
             .contains("2 exercises failed the check and went back to pending: b, d")
     );
-    assert_eq!(play.session.done(), 2);
+    assert_eq!(play.session.sequence.completion().done, 2);
     assert_eq!(play.key(Key::Enter)[0], "Watch(1)");
 }
 
@@ -244,7 +241,7 @@ fn exercises_that_could_not_be_checked_stay_done() {
     assert!(play.event(Event::Checked(3, Some(results))).is_empty());
     assert!(play.notice().contains("Couldn't check a."));
     assert!(!play.session.finished);
-    assert_eq!(play.session.done(), 2);
+    assert_eq!(play.session.sequence.completion().done, 2);
 }
 
 #[test]
@@ -258,7 +255,7 @@ fn a_check_can_be_started_canceled_and_superseded() {
     assert_eq!(play.event(Event::Saved), ["Judge(4, 1)"]);
     let late = Event::Checked(3, Some(vec![(0, Checked::Fails)]));
     assert!(play.event(late).is_empty());
-    assert!(play.session.items[0].done);
+    assert!(play.is_done(0));
 
     let mut nothing = TestSession::new(&[false]);
     nothing.judged(VerdictKind::TestsFailed);
@@ -293,10 +290,10 @@ fn clippy_suggestions_appear_only_for_their_exercise() {
 #[test]
 fn progress_from_another_process_is_picked_up() {
     let mut play = TestSession::new(&[false, false, false]);
-    play.event(Event::Done(vec![false, true, false]));
-    assert_eq!(play.session.done(), 1);
+    play.event(Event::Done(["b".into()].into()));
+    assert_eq!(play.session.sequence.completion().done, 1);
     passed(&mut play);
-    assert_eq!(play.session.current, 2);
+    assert_eq!(play.session.current.item, 2);
 }
 
 #[test]
@@ -307,4 +304,14 @@ fn reset_on_the_pass_screen_applies_to_the_exercise_that_passed() {
     play.judged(VerdictKind::Passed);
     assert!(play.screen().contains("Reset a?"), "{}", play.screen());
     assert_eq!(play.keys("y"), ["Reset(0)"]);
+}
+
+#[test]
+fn a_stage_is_not_blocked_by_a_passed_stage_outside_the_list() {
+    let mut play = TestSession::new(&[false]);
+    play.session.sequence.require("a", "unlisted");
+    play.event(Event::Untouched);
+    assert!(play.screen().contains("This stage builds on unlisted."));
+    play.event(Event::Done(["unlisted".into()].into()));
+    assert!(!play.screen().contains("builds on"), "{}", play.screen());
 }

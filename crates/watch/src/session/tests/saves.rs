@@ -28,7 +28,7 @@ fn a_save_supersedes_the_current_run() {
         on_disk: Some(hash("v")),
     };
     assert!(play.event(stale).is_empty());
-    assert!(!play.session.items[0].done);
+    assert!(!play.is_done(0));
     play.event(Event::Step(old, JudgeStep::Testing { done: 1, total: 2 }));
     assert!(!play.screen().contains("Testing"));
     play.event(Event::Step(2, JudgeStep::Testing { done: 1, total: 2 }));
@@ -47,7 +47,7 @@ fn a_stale_verdict_triggers_a_new_run() {
         play.judgement(Some(passed), Some(hash("new"))),
         ["Judge(2, 0)"]
     );
-    assert!(!play.session.items[0].done);
+    assert!(!play.is_done(0));
     assert_eq!(
         play.judged(VerdictKind::TestsFailed),
         ["Record(0, tests_failed)"]

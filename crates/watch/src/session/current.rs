@@ -1,0 +1,51 @@
+//! What the session knows about the current exercise.
+
+use std::sync::Arc;
+
+use super::{Chapter, CodeOffers, Judged};
+
+/// The state of the current exercise. Arriving at an exercise replaces all of it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Current {
+    pub(crate) item: usize,
+    pub(crate) details: Details,
+    /// Whether its files are the unmodified stub.
+    pub(crate) untouched: bool,
+    pub(crate) read_error: Option<String>,
+    pub(crate) verdict: Option<Arc<Judged>>,
+    /// A passing verdict that arrived while the previous exercise's pass screen was still open.
+    pub(super) held: Option<Arc<Judged>>,
+    /// The only test to run, until it passes.
+    pub(crate) focus: Option<String>,
+    /// The tests to start first in the next run.
+    pub(super) failed_first: Vec<String>,
+    /// The number of saves that have failed.
+    pub(super) failed_saves: usize,
+    /// The indices of the hints that have been shown, oldest first.
+    pub(crate) hints: Vec<usize>,
+    /// Whether the latest hint was dismissed.
+    pub(super) hint_dismissed: bool,
+    /// Another exercise whose file was just saved.
+    pub(super) elsewhere: Option<Elsewhere>,
+}
+
+/// What the workspace says about the current exercise. It is loaded again for every run.
+#[derive(Clone, Debug, Default)]
+pub struct Details {
+    /// The problem statement as Markdown, or an empty string.
+    pub statement: String,
+    /// The unread chapters that come before the exercise, each with its section's id.
+    pub reading: Vec<(String, Chapter)>,
+    /// Whether the exercise is under review.
+    pub in_review: bool,
+    /// The course's code that the learner can get for it.
+    pub code_offers: CodeOffers,
+}
+
+/// An exercise other than the current one.
+#[derive(Clone, Debug)]
+pub(super) enum Elsewhere {
+    Item(usize),
+    /// The name of an exercise that isn't in the list.
+    Unlisted(String),
+}
