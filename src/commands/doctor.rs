@@ -21,7 +21,12 @@ pub(crate) fn run(global: &Global, format: Format) -> anyhow::Result<Exit> {
     let (workspace, course) = (workspace.as_ref(), open::course(global).ok());
     let opened = workspace.map(|_| open::context(global));
     let context = opened.as_ref().and_then(|it| it.as_ref().ok());
-    let writes_rust = context.map(|it| it.store.progress().languages.writes_rust());
+    let writes_rust = context.map(|it| {
+        it.store
+            .progress()
+            .languages
+            .accepts(backlings_course::Language::Rust)
+    });
     let mut findings = doctor::tools(&cwd, workspace, course.as_ref(), writes_rust);
     if let Some(context) = context {
         learner::add_needs(context, &mut findings);

@@ -26,7 +26,7 @@ pub(crate) fn run(
         return Ok(Exit::Passed);
     }
     let filter = Filter::search(filters, &context.course)?;
-    let filter = filter.for_learner(context.prefers_rust());
+    let filter = backlings_study::for_learner(filter, context.store.progress());
     let mut selected = context.select(&[])?;
     selected.retain(|exercise| filter.matches(exercise, context.status(exercise)));
     match format {

@@ -11,7 +11,7 @@ use backlings_workspace::Context;
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 use jiff::civil::Date;
 
-use super::shared::language::LanguageOptions;
+use super::shared::language::{self, LanguageOptions};
 use super::shared::open;
 use super::shared::options::{CalendarFormat, Global, parse_date};
 
@@ -73,9 +73,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
     let mut changed = settings.apply(&guide, context.store.progress(), context.roadmap())?;
     if options.language.is_given() {
-        if !options.language.switch(&mut context, options.format)? {
+        let Some(choice) = options.language.ask(&context)? else {
             return Ok(Exit::Passed);
-        }
+        };
+        language::switch(&mut context, choice, options.format)?;
         open::write_index(&context);
         let active = context.store.progress().active_interview_plan(today());
         changed = changed.or_else(|| active.cloned());

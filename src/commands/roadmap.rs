@@ -1,13 +1,14 @@
 //! `backlings roadmap`: shows, switches and schedules the learner's roadmap.
 
 use backlings_base::exit::{Exit, bail_usage};
-use backlings_course::{DaysOff, Hours};
+use backlings_course::{DaysOff, Hours, Language};
+use backlings_progress::{Languages, Progress};
 use backlings_report::roadmap::{RoadmapJson, ics, text};
 use backlings_ui::{output, prompt};
 use backlings_workspace::Context;
 use jiff::civil::Date;
 
-use super::shared::language::LanguageOptions;
+use super::shared::language::{self, LanguageOptions};
 use super::shared::open;
 use super::shared::options::{CalendarFormat, Global, parse_date};
 
@@ -57,6 +58,20 @@ pub struct Options {
     format: CalendarFormat,
 }
 
+impl Options {
+    fn sets_schedule(&self) -> bool {
+        self.start.is_some() || self.hours.is_some() || self.days_off.is_some()
+    }
+
+    fn reschedule(&self, progress: &mut Progress) {
+        if self.no_plan {
+            progress.plan = None;
+        } else if self.sets_schedule() {
+            backlings_study::reschedule(progress, self.start, self.hours, self.days_off.clone());
+        }
+    }
+}
+
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let mut context = open::context(global)?;
     let name = options.name.as_deref().unwrap_or(context.roadmap());
@@ -64,19 +79,22 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let confirmation = if options.show {
         None
     } else {
+        let mut choice = None;
         if options.language.is_given() {
-            if !options.language.switch(&mut context, options.format)? {
+            choice = options.language.ask(&context)?;
+            if choice.is_none() {
                 return Ok(Exit::Passed);
             }
-            context
-                .workspace
-                .rebuild_active_plan(&context.course, &mut context.store)?;
         }
-        apply_rust(&mut context, options)?;
-        apply_project_first(&mut context, options)?;
-        apply_warm_up(&mut context, options)?;
-        if options.rust || options.no_rust || options.warm_up {
-            context.follow_languages()?;
+        validate(&context, &name, options, choice.as_ref())?;
+        if let Some(choice) = choice {
+            language::switch(&mut context, choice, options.format)?;
+        }
+        let warm_up = apply_rust(&mut context, options)? || options.warm_up;
+        apply_order(&mut context, options, warm_up)?;
+        let is_new_list = options.language.is_given() || options.rust || options.no_rust;
+        if is_new_list || warm_up || options.no_warm_up {
+            (context.workspace).rebuild_active_plan(&context.course, &mut context.store)?;
         }
         let confirmation = apply_changes(&mut context, &name, options)?;
         open::write_index(&context);
@@ -91,60 +109,67 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     Ok(Exit::Passed)
 }
 
-/// Adds or drops the exercises that only exist in Rust, if that was requested. A learner who adds
-/// them is offered the warm-up.
-fn apply_rust(context: &mut Context, options: &Options) -> anyhow::Result<()> {
-    let (course, store) = (&context.course, &mut context.store);
-    let languages = &store.progress().languages;
-    if options.no_rust && languages.prefers_rust() {
+/// Rejects options that can't be applied, before any of them is.
+fn validate(
+    context: &Context,
+    name: &str,
+    options: &Options,
+    choice: Option<&Languages>,
+) -> anyhow::Result<()> {
+    let progress = context.store.progress();
+    if options.no_rust && choice.unwrap_or(&progress.languages).first().is_rust() {
         bail_usage!(
             "your exercises are in Rust; to switch, run `backlings roadmap --language python \
              --no-rust`"
         );
     }
-    let is_added = options.rust && !languages.writes_rust();
-    if !is_added && !options.no_rust {
-        return Ok(());
+    if options.project_first && backlings_study::main_project(&context.course).is_none() {
+        bail_usage!("this course has no project; run the command without --project-first");
     }
-    let may_ask = is_added
-        && !(options.warm_up || options.no_warm_up)
+    if options.warm_up {
+        super::init::require_warm_up(&context.course)?;
+    }
+    if options.format == CalendarFormat::Ics {
+        let mut preview = progress.clone();
+        options.reschedule(&mut preview);
+        ics::require_schedule(&context.course, name, preview.plan.as_ref())?;
+    }
+    Ok(())
+}
+
+/// Adds or drops the exercises that only exist in Rust, if that was requested. A learner who adds
+/// them is offered the warm-up. Returns whether they accept it.
+fn apply_rust(context: &mut Context, options: &Options) -> anyhow::Result<bool> {
+    let language = Language::Rust;
+    if options.no_rust {
+        context.remove_language(language)?;
+    }
+    if !options.rust || context.store.progress().languages.accepts(language) {
+        return Ok(false);
+    }
+    let may_ask = !(options.warm_up || options.no_warm_up)
         && options.format == CalendarFormat::Text
         && prompt::possible();
-    let warm_up = match course.warm_up().filter(|_| may_ask) {
+    let warm_up = match context.course.warm_up().filter(|_| may_ask) {
         Some(topic) => prompt::confirm(&format!("Start with \"{}\"?", topic.title))?,
         None => false,
     };
-    store.update(|progress| {
-        backlings_study::set_rust_exercises(course, progress, is_added);
-        if warm_up {
-            backlings_study::set_warm_up(course, progress, true);
-        }
-    })?;
-    Ok(())
+    context.add_language(language)?;
+    Ok(warm_up)
 }
 
-/// Puts the main project first or returns to the roadmap's order, if that was requested.
-fn apply_project_first(context: &mut Context, options: &Options) -> anyhow::Result<()> {
-    let (course, store, wanted) = (&context.course, &mut context.store, options.project_first);
-    let project = backlings_study::main_project(course).filter(|_| wanted);
-    if wanted && project.is_none() {
-        bail_usage!("this course has no project; run the command without --project-first");
+/// Changes what comes before the roadmap, if that was requested: the main project or the warm-up.
+fn apply_order(context: &mut Context, options: &Options, warm_up: bool) -> anyhow::Result<()> {
+    if warm_up {
+        context.add_language(backlings_study::warm_up_language(&context.course))?;
     }
-    if wanted || options.no_project_first {
+    let (course, store) = (&context.course, &mut context.store);
+    if options.project_first || options.no_project_first {
+        let project = backlings_study::main_project(course).filter(|_| options.project_first);
         store.update(|progress| backlings_study::set_first_project(course, progress, project))?;
     }
-    Ok(())
-}
-
-/// Adds or drops the warm-up, if that was requested.
-fn apply_warm_up(context: &mut Context, options: &Options) -> anyhow::Result<()> {
-    let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
-    if options.warm_up {
-        super::init::require_warm_up(course)?;
-    }
-    if options.warm_up || options.no_warm_up {
-        store.update(|progress| backlings_study::set_warm_up(course, progress, options.warm_up))?;
-        workspace.rebuild_active_plan(course, store)?;
+    if warm_up || options.no_warm_up {
+        store.update(|progress| backlings_study::set_warm_up(course, progress, warm_up))?;
     }
     Ok(())
 }
@@ -157,11 +182,7 @@ fn apply_changes(
     options: &Options,
 ) -> anyhow::Result<Option<String>> {
     let choose = options.name.is_some() && name != context.store.progress().roadmap;
-    let plan = options.start.is_some()
-        || options.hours.is_some()
-        || options.days_off.is_some()
-        || options.no_plan;
-    if !choose && !plan {
+    if !choose && !options.sets_schedule() && !options.no_plan {
         return Ok(None);
     }
     let Context { course, store, .. } = context;
@@ -170,16 +191,7 @@ fn apply_changes(
             progress.set_roadmap(name);
             backlings_study::follow_sequence(course, progress);
         }
-        if options.no_plan {
-            progress.plan = None;
-        } else if plan {
-            backlings_study::reschedule(
-                progress,
-                options.start,
-                options.hours,
-                options.days_off.clone(),
-            );
-        }
+        options.reschedule(progress);
     })?;
     let today = backlings_study::today();
     let note = match store.progress().active_interview_plan(today) {

@@ -101,7 +101,8 @@ fn select(context: &Context, words: &[String], skip: bool) -> anyhow::Result<Vec
         }
         expanded.extend(names);
     }
-    let filter = Filter::by_whole_names(&expanded, course)?.for_learner(context.prefers_rust());
+    let filter = Filter::by_whole_names(&expanded, course)?;
+    let filter = backlings_study::for_learner(filter, context.store.progress());
     // Someone who skips Rust means the exercises in which they would write it.
     let is_about_rust = skip && filter.asks_for_rust();
     let exercises = course.exercises().iter();

@@ -60,10 +60,10 @@ pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<E
     for script in &scripts {
         offer(&context.workspace, script, dry_run, yes)?;
     }
-    if let Some(offer) = backlings_report::language::go_offer(&context) {
+    if let Some(offer) = backlings_report::language::held_back_offer(&context) {
         output::lines(output::paragraph(&offer))?;
         if !dry_run && !yes && prompt::possible() && prompt::confirm("Switch now?")? {
-            context.accept_go_exercises()?;
+            context.accept_held_back()?;
             open::write_index(&context);
             output::lines(["Your roadmap now has the exercises in Go."])?;
         }

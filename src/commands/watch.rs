@@ -86,7 +86,7 @@ pub(crate) fn start(
     });
     let (workspace, mut context) = (context.workspace.clone(), context);
     loop {
-        let go_offer = backlings_report::language::go_offer(&context);
+        let go_offer = backlings_report::language::held_back_offer(&context);
         let summary = run_session(global, context, session)?;
         if !matches!(
             summary.end,

@@ -35,7 +35,7 @@ pub(crate) fn add_needs(context: &Context, findings: &mut Vec<Finding>) {
 
 /// Puts the learner's languages first, followed by whatever else they have to install.
 pub(crate) fn sort_by_relevance(context: &Context, findings: &mut [Finding]) {
-    let mut languages = context.store.progress().languages.accepted();
+    let mut languages = context.store.progress().languages.accepted().to_vec();
     languages.splice(1..1, projects(context).into_iter().map(|it| it.1));
     findings.sort_by_key(|finding| {
         let is_named = |it: &Language| {

@@ -25,6 +25,14 @@ pub enum Language {
     Any,
 }
 
+/// How much of a course is offered in a language. Each level includes those before it.
+#[derive(PartialEq, PartialOrd)]
+enum Coverage {
+    SomeExercises,
+    CodingProblems,
+    SystemDesign,
+}
+
 impl Language {
     /// The languages that backlings knows by name, starting with the default.
     pub const KNOWN: [Self; 3] = [Self::Rust, Self::Python, Self::Go];
@@ -65,13 +73,24 @@ impl Language {
         }
     }
 
+    fn coverage(self) -> Coverage {
+        match self {
+            Self::Rust => Coverage::SystemDesign,
+            Self::Python => Coverage::CodingProblems,
+            Self::Go | Self::Other(_) | Self::Any => Coverage::SomeExercises,
+        }
+    }
+
     /// Returns whether the coding problems are offered in this language, so that a learner needs no
     /// second one. A language can have a [`Runner`] and some exercises without that.
     pub fn has_coding_problems(self) -> bool {
-        match self {
-            Self::Rust | Self::Python => true,
-            Self::Go | Self::Other(_) | Self::Any => false,
-        }
+        self.coverage() >= Coverage::CodingProblems
+    }
+
+    /// Returns whether all system design exercises are offered in this language. Otherwise, roadmaps
+    /// and interview plans make up for them with projects, chapters and capacity sheets.
+    pub fn has_design_exercises(self) -> bool {
+        self.coverage() >= Coverage::SystemDesign
     }
 
     /// Returns the first of `languages` that [has coding problems](Self::has_coding_problems).

@@ -83,11 +83,7 @@ pub fn walk(
     };
     let rest = &exercises[start..];
     let steps = &rest[..walk_options.count.unwrap_or(rest.len()).min(rest.len())];
-    let options = InitOptions {
-        roadmap: walk_options.roadmap.clone(),
-        git: false,
-        minimal: None,
-    };
+    let options = InitOptions::for_roadmap(&walk_options.roadmap);
     let temp_dir = tempfile::Builder::new()
         .prefix("backlings-walk-")
         .tempdir()?;

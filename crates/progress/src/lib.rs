@@ -47,7 +47,7 @@ pub use languages::Languages;
 pub use quiz_log::{CardSchedule, QuizLog, RatedCard};
 pub use snapshots::{Snapshot, SnapshotContents};
 pub use spaced_repetition::{Due, Rating, due};
-pub use state::{KeptPlaces, Plan, Progress};
+pub use state::{FirstProject, KeptPlaces, Plan, Progress};
 pub use storage::atomic_write::{replace, write_atomically};
 pub use storage::disk::{Disk, Item, Lock, RealDisk, Stat, sync_tree};
 pub use storage::lock::locks_work;

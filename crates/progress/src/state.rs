@@ -12,6 +12,7 @@ use super::done::Done;
 use super::history::{Entry, Event};
 use super::interview_plan::InterviewPlan;
 use super::languages::Languages;
+use super::storage::format;
 
 /// The learner's results and settings. Unknown keys and exercise names are preserved.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -33,13 +34,9 @@ pub struct Progress {
     /// Whether the learner has chosen to take the warm-up before their roadmap.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub warm_up: bool,
-    /// Whether the learner has chosen to do every stage of the main project before their roadmap.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub project_first: bool,
-    /// The name of another project that the learner has put first. Earlier releases only know
-    /// `project_first`, so that takes precedence.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub other_project_first: Option<String>,
+    /// The project whose stages the learner has chosen to do before their roadmap.
+    #[serde(flatten, serialize_with = "format::first_project_keys")]
+    pub first_project: Option<FirstProject>,
     /// The names of the exercises that the learner has marked as known.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(super) skipped: BTreeSet<String>,
@@ -73,6 +70,14 @@ pub struct Progress {
     /// Unknown keys from other releases, preserved on write.
     #[serde(flatten)]
     pub(super) other: toml::Table,
+}
+
+/// A project that comes before the roadmap.
+#[derive(Clone, Debug, PartialEq)]
+pub enum FirstProject {
+    /// The course's main project, whatever its name is.
+    Main,
+    Named(String),
 }
 
 /// How a learner's roadmap differs from the course's, which was rearranged after they started it.
@@ -249,10 +254,7 @@ impl Progress {
         self.plan = later.plan.or_else(|| self.plan.take());
         self.interview_plan = later.interview_plan.or_else(|| self.interview_plan.take());
         self.warm_up |= later.warm_up;
-        self.project_first |= later.project_first;
-        self.other_project_first = later
-            .other_project_first
-            .or_else(|| self.other_project_first.take());
+        self.first_project = later.first_project.or_else(|| self.first_project.take());
         self.roadmap_revision = self.roadmap_revision.max(later.roadmap_revision);
         self.kept_places.extend(later.kept_places);
         self.languages.merge(later.languages);

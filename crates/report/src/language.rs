@@ -6,7 +6,7 @@ use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Language};
 use backlings_progress::Progress;
 use backlings_study::Optional;
-use backlings_workspace::{Context, LanguageChoice};
+use backlings_workspace::{Context, problem_languages};
 
 /// Returns the number of exercises in which the learner writes Rust.
 pub(crate) fn count_rust<'c>(exercises: impl IntoIterator<Item = &'c Exercise>) -> usize {
@@ -16,10 +16,9 @@ pub(crate) fn count_rust<'c>(exercises: impl IntoIterator<Item = &'c Exercise>) 
         .count()
 }
 
-/// Returns a language other than Rust that the course has coding problems in.
-pub(crate) fn alternative_to_rust(course: &Course) -> Option<Language> {
-    let mut languages = LanguageChoice::for_problems(course).into_iter();
-    languages.find(|it| !it.is_rust())
+/// Returns a language other than `own` that the course has coding problems in.
+pub(crate) fn alternative_to(course: &Course, own: Language) -> Option<Language> {
+    problem_languages(course).into_iter().find(|it| *it != own)
 }
 
 /// Names the languages that some exercises exist in, such as "Rust or Python".
@@ -36,12 +35,14 @@ pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
         .into_iter()
         .filter(|it| context.why_optional(it) != Some(Optional::ExtraStage))
         .partition(|it| context.is_optional(it));
-    let (accepted, alternative) = (languages.accepted(), alternative_to_rust(course));
+    // This is the only language that every course has exercises in.
+    let (accepted, main) = (languages.accepted(), Language::Rust);
+    let alternative = alternative_to(course, main);
     if alternative.is_none() && optional.is_empty() {
         return None;
     }
     let mut sentences = Vec::new();
-    if accepted != [Language::Rust] {
+    if accepted != [main] {
         let names = Vec::from_iter(accepted.iter().map(Language::to_string));
         sentences.push(format!(
             "The exercises are in {}.",
@@ -50,31 +51,31 @@ pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
     }
     let (rust, total) = (count_rust(own.iter().copied()), own.len());
     let needed = format!("Rust is needed for {rust} of this roadmap's {total} exercises");
-    if let Some(other) = alternative.filter(|_| languages.problems().is_rust()) {
-        let has_both = |it: &&&Exercise| it.needs().writes_rust() && it.has_version(other);
+    if let Some(other) = alternative.filter(|_| languages.problems() == main) {
+        let has_both = |it: &&&Exercise| it.needs().writes == Some(main) && it.has_version(other);
         let switch = match own.iter().filter(has_both).count() {
             0 => format!("To switch to {other}"),
             number => format!("To write {number} of those in {other}"),
         };
-        let mut order = languages.for_interviews();
-        order.pop();
+        let order = languages.for_interviews();
         sentences.push(format!(
             "{needed}. {switch}, run `{}`.",
-            command_to_add(&order, other)
+            command_to_add(&order[..order.len() - 1], other)
         ));
-    } else if languages.writes_rust() && !context.prefers_rust() {
+    } else if accepted[1..].contains(&main) {
         sentences.push(format!(
             "{needed}, which `backlings roadmap --no-rust` makes optional."
         ));
     }
-    sentences.extend(left_out(&accepted, &optional));
-    sentences.extend(go_offer(context));
+    sentences.extend(left_out(accepted, &optional));
+    sentences.extend(held_back_offer(context));
     Some(sentences.join(" "))
 }
 
-/// Offers the Go versions to a learner who chose Go before there were any.
-pub fn go_offer(context: &Context) -> Option<String> {
+/// Offers the versions in a language to a learner who chose it before there were any.
+pub fn held_back_offer(context: &Context) -> Option<String> {
     let languages = &context.store.progress().languages;
+    let language = languages.held_back()?;
     let exercises = context.course.exercises().iter();
     let new = exercises.filter(|it| languages.holds_back(it)).count();
     (new > 0).then(|| {
@@ -82,7 +83,7 @@ pub fn go_offer(context: &Context) -> Option<String> {
             "You can now do {} in Go 1.25 or later. To switch, run `{}`. Work that you have \
              started stays in its language.",
             count(new, "more exercise"),
-            command_to_add(&languages.accepted(), Language::Go)
+            command_to_add(languages.accepted(), language)
         )
     })
 }

@@ -26,7 +26,7 @@ impl Learner {
         let (mut store, _) = Store::open(&workspace.state()).unwrap();
         let chosen = store.update(|progress| {
             progress.set_roadmap(roadmap);
-            progress.languages.choose(languages, languages[0]);
+            progress.languages = backlings_progress::Languages::new(languages, languages[0]);
         });
         chosen.unwrap();
         let mut context = Context {

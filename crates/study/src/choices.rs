@@ -1,20 +1,20 @@
 //! Applies a learner's choice of languages, warm-up or skips, and moves their current exercise to match.
 
-use backlings_course::Course;
+use backlings_course::{Course, Exercise, Language};
 use backlings_progress::Progress;
 
 use super::{advance_sequence, follow_sequence, is_optional, restart_sequence};
 
-/// Adds the exercises that only exist in Rust to the sequence, or makes them optional. The warm-up
-/// prepares for them, so it goes when they do.
-pub fn set_rust_exercises(course: &Course, progress: &mut Progress, wanted: bool) {
-    progress.languages.set_rust_exercises(wanted);
-    follow_languages(course, progress);
+/// Returns the language that the course's warm-up teaches.
+pub fn warm_up_language(course: &Course) -> Language {
+    let versions = course.warm_up_exercises().flat_map(Exercise::versions);
+    let languages = versions.map(|it| it.runner().language());
+    languages.min().unwrap_or_default()
 }
 
 /// Moves on from whatever the learner's languages no longer include.
 pub fn follow_languages(course: &Course, progress: &mut Progress) {
-    progress.warm_up &= progress.languages.writes_rust();
+    progress.warm_up &= progress.languages.accepts(warm_up_language(course));
     let current = progress.current.as_ref().and_then(|it| course.exercise(it));
     if current.is_some_and(|it| is_optional(progress, it)) {
         restart_sequence(course, progress);
@@ -22,13 +22,11 @@ pub fn follow_languages(course: &Course, progress: &mut Progress) {
 }
 
 /// Adds the warm-up to the sequence or removes it, and moves the current exercise accordingly.
-/// Taking it also brings back the Rust exercises.
+/// Taking it also adds its language.
 pub fn set_warm_up(course: &Course, progress: &mut Progress, wanted: bool) {
     progress.warm_up = wanted;
     if wanted {
-        if !progress.languages.writes_rust() {
-            progress.languages.set_rust_exercises(true);
-        }
+        progress.languages.add(warm_up_language(course));
         restart_sequence(course, progress);
     } else {
         follow_sequence(course, progress);

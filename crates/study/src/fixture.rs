@@ -3,7 +3,7 @@
 use std::sync::{LazyLock, OnceLock};
 
 use backlings_course::{Course, Guide, Language};
-use backlings_progress::Progress;
+use backlings_progress::{Languages, Progress};
 
 pub static GUIDE: LazyLock<Guide> = LazyLock::new(|| course().guide().unwrap());
 
@@ -34,10 +34,7 @@ pub fn course_for(progress: &Progress) -> Course {
 
 /// Records a choice of languages, starting with the preferred one.
 pub fn choose(progress: &mut Progress, languages: &[Language]) {
-    progress.languages.choose(languages, languages[0]);
-    if !languages.contains(&Language::Rust) {
-        progress.languages.set_rust_exercises(false);
-    }
+    (progress.languages).choose(Languages::new(languages, languages[0]));
 }
 
 /// Returns the progress of a new learner who has chosen `languages`.

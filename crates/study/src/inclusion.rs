@@ -45,21 +45,27 @@ pub fn is_for_go_learners(progress: &Progress, exercise: &Exercise) -> bool {
     exercise.is_about_go() && is_optional(progress, exercise)
 }
 
+/// Returns `false` if a chapter is marked as teaching a language that isn't among `languages`.
+pub(crate) fn is_chapter_for(section: &Section, languages: &[Language]) -> bool {
+    !section.about_rust || languages.contains(&Language::Rust)
+}
+
 /// Returns whether a chapter teaches Rust or Go itself, and the learner doesn't write that language.
 pub fn teaches_other_language(course: &Course, progress: &Progress, section: &Section) -> bool {
     let mut exercises = section
         .exercises()
         .filter_map(|it| course.exercise(it))
         .peekable();
-    (section.about_rust && !progress.languages.writes_rust())
+    !is_chapter_for(section, progress.languages.accepted())
         || (exercises.peek().is_some() && exercises.all(|it| is_for_go_learners(progress, it)))
 }
 
 /// Returns an exercise's language if it may surprise the learner: Rust, or the second language of
 /// someone whose first one has only some of the exercises.
 pub fn other_language(progress: &Progress, exercise: &Exercise) -> Option<Language> {
-    if exercise.needs().writes_rust() && !progress.languages.problems().is_rust() {
-        return Some(Language::Rust);
+    let unexpected = |it: &Language| it.is_rust() && *it != progress.languages.problems();
+    if let Some(language) = exercise.needs().writes.filter(unexpected) {
+        return Some(language);
     }
     let (first, language) = (progress.languages.first(), exercise.language());
     let is_second = !first.has_coding_problems() && ![first, Language::Any].contains(&language);
@@ -69,7 +75,7 @@ pub fn other_language(progress: &Progress, exercise: &Exercise) -> Option<Langua
 /// Returns whether plans and mock interviews may use an exercise, given the learner's language.
 pub(crate) fn is_in_language(progress: &Progress, exercise: &Exercise) -> bool {
     let languages = progress.languages.for_interviews();
-    let version = progress.languages.pick_version(exercise, &languages);
+    let version = progress.languages.pick_version(exercise, languages);
     version.is_some()
 }
 

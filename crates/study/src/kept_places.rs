@@ -5,7 +5,7 @@
 
 use std::collections::HashSet;
 
-use backlings_course::{BlockExercises, Course, Exercise, FormerRoadmaps};
+use backlings_course::{BlockExercises, Course, Exercise, FormerRoadmaps, Language};
 use backlings_progress::{KeptPlaces, Progress};
 
 use super::roadmap::{keep_places, offered_blocks, weeks};
@@ -30,7 +30,7 @@ pub fn record(
                 .iter()
                 .filter(|it| it.roadmap == *roadmap && it.weeks == weeks(block));
             let names = names.flat_map(|it| {
-                let own = if progress.languages.writes_rust() {
+                let own = if progress.languages.accepts(Language::Rust) {
                     &it.with_rust
                 } else {
                     &it.without_rust

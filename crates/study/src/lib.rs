@@ -24,7 +24,7 @@ mod schedule;
 mod sequence;
 pub mod servers;
 
-pub use choices::{follow_languages, set_rust_exercises, set_skipped, set_warm_up};
+pub use choices::{follow_languages, set_skipped, set_warm_up, warm_up_language};
 pub use completion::Completion;
 use inclusion::is_in_language;
 pub use inclusion::{
@@ -37,8 +37,8 @@ pub use project::{
 };
 pub use review_questions::review_questions;
 pub use roadmap::{
-    blocks, comes_first, first_project, is_in_roadmap, main_project, offered_exercises,
-    roadmap_exercises, roadmap_order,
+    blocks, comes_first, first_project, for_learner, is_in_roadmap, main_project,
+    offered_exercises, roadmap_exercises, roadmap_order, suggested_topics,
 };
 pub use schedule::{reschedule, schedule};
 pub use sequence::{

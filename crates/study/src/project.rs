@@ -1,7 +1,7 @@
 //! Leads the learner to a project's stages, in or out of the roadmap's order.
 
 use backlings_course::{Course, Exercise};
-use backlings_progress::Progress;
+use backlings_progress::{FirstProject, Progress};
 
 use super::inclusion::is_included;
 use super::note::Note;
@@ -54,10 +54,10 @@ pub fn current_project<'c>(
 /// accordingly.
 pub fn set_first_project(course: &Course, progress: &mut Progress, project: Option<&str>) {
     let had_one = first_project(course, progress).is_some();
-    progress.project_first = project.is_some() && project == main_project(course);
-    progress.other_project_first = project
-        .filter(|_| !progress.project_first)
-        .map(String::from);
+    progress.first_project = project.map(|name| match main_project(course) {
+        Some(main) if main == name => FirstProject::Main,
+        _ => FirstProject::Named(name.into()),
+    });
     match project {
         Some(project) => {
             if let Some(stage) = open_stage(course, progress, project) {

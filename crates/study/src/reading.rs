@@ -8,6 +8,7 @@ use backlings_course::language_tabs::{Passage, passages};
 use backlings_course::{Block, Course, Exercise, Language, Section};
 use backlings_progress::{InterviewPlan, Progress, Task, TaskKind};
 
+use super::inclusion::is_chapter_for;
 use super::roadmap::offered_blocks;
 use super::{comes_first, is_for_go_learners, is_optional, is_skipped, today};
 
@@ -54,7 +55,7 @@ pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<
         .collect();
     let mut reading = |id: &str| {
         let (topic, section) = course.section(id)?;
-        let is_useful = !section.about_rust || progress.languages.writes_rust();
+        let is_useful = is_chapter_for(section, progress.languages.accepted());
         let is_reading = is_useful && course.bundle().contains(&section.chapter_path(topic));
         (is_reading && covered.insert(&section.id)).then_some(Step::Reading(section))
     };
@@ -204,7 +205,7 @@ pub fn language(
     let accepted = progress.languages.accepted();
     let has_exercises_only_in = |language: Language| {
         let exercises = section.core.iter().filter_map(|name| course.exercise(name));
-        let mut versions = exercises.filter_map(|it| it.pick_version(&accepted));
+        let mut versions = exercises.filter_map(|it| it.pick_version(accepted));
         versions.all(|it| it == language || it == Language::Any)
     };
     let first = Some(progress.languages.first()).filter(|it| has_passage_in(course, section, *it));

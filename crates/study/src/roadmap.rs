@@ -2,8 +2,8 @@
 
 use std::collections::HashSet;
 
-use backlings_course::{BlockExercises, Course, Exercise};
-use backlings_progress::{KeptPlaces, Progress};
+use backlings_course::{BlockExercises, Course, Exercise, Filter};
+use backlings_progress::{FirstProject, KeptPlaces, Progress};
 
 use super::{is_for_go_learners, is_optional};
 
@@ -21,11 +21,11 @@ pub fn main_project(course: &Course) -> Option<&str> {
 
 /// Returns the name of the project that the learner has put before their roadmap.
 pub fn first_project<'c>(course: &'c Course, progress: &Progress) -> Option<&'c str> {
-    if progress.project_first {
-        return main_project(course);
-    }
     let mut names = course.projects().iter().map(|it| it.name.as_str());
-    names.find(|name| progress.other_project_first.as_deref() == Some(name))
+    match progress.first_project.as_ref()? {
+        FirstProject::Main => main_project(course),
+        FirstProject::Named(name) => names.find(|it| it == name),
+    }
 }
 
 /// Returns whether an exercise is a stage of the [`first_project`]. Projects without a description
@@ -35,7 +35,7 @@ pub fn comes_first(course: &Course, progress: &Progress, exercise: &Exercise) ->
         return false;
     };
     let is_first = first_project(course, progress) == Some(&project.name)
-        || (progress.project_first && project.about.is_empty());
+        || (progress.first_project == Some(FirstProject::Main) && project.about.is_empty());
     is_first && exercise.builds_on_own_code()
 }
 
@@ -50,6 +50,24 @@ pub fn roadmap_order<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exe
     warm_up.chain(project).chain(rest).collect()
 }
 
+/// Returns the ids of the topics in a roadmap's blocks that don't count for this learner, because
+/// they only make up for missing design exercises.
+pub fn suggested_topics<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    roadmap: &str,
+) -> &'c [String] {
+    match course.roadmap(roadmap) {
+        Some(it) if progress.languages.problems().has_design_exercises() => &it.without_rust,
+        _ => &[],
+    }
+}
+
+/// Makes `roadmap=` in a filter select what the roadmap has for this learner.
+pub fn for_learner(filter: Filter, progress: &Progress) -> Filter {
+    filter.for_learner(progress.languages.problems().has_design_exercises())
+}
+
 /// Returns a roadmap's exercises by block for this learner, including the optional ones. The
 /// warm-up is opt-in, so it isn't part of any block.
 pub(crate) fn offered_blocks<'c>(
@@ -57,15 +75,14 @@ pub(crate) fn offered_blocks<'c>(
     progress: &Progress,
     roadmap: &str,
 ) -> Vec<BlockExercises<'c>> {
-    let mut blocks = if progress.languages.prefers_rust() {
-        course.exercises_by_block(roadmap)
-    } else {
-        course.all_exercises_by_block(roadmap)
-    };
+    let mut blocks = course.all_exercises_by_block(roadmap);
+    let suggested = suggested_topics(course, progress, roadmap);
     for block in &mut blocks {
-        block
-            .exercises
-            .retain(|it| !course.is_warm_up(it) && !is_for_go_learners(progress, it));
+        block.exercises.retain(|it| {
+            !suggested.contains(&course.topic(it).id)
+                && !course.is_warm_up(it)
+                && !is_for_go_learners(progress, it)
+        });
     }
     if let Some(kept) = progress.kept_places.get(roadmap) {
         keep_places(course, kept, &mut blocks);

@@ -10,7 +10,7 @@ use backlings_course::{
 };
 use backlings_judge::{Invocation, Judge, Sources, Unreadable};
 use backlings_progress::{Activity, StateError, Store};
-use backlings_study::{kept_places, today};
+use backlings_study::today;
 use jiff::tz::TimeZone;
 
 use super::{LearnerSpeed, Workspace, current_names};
@@ -42,19 +42,6 @@ impl Context {
             // In a read-only workspace, the progress simply stays under the old name.
             let _ = self.store.rename(&renames);
         }
-    }
-
-    /// Keeps the learner's place if the course has rearranged its roadmaps.
-    pub fn follow_roadmaps(&mut self) -> anyhow::Result<()> {
-        let (course, root) = (&self.course, self.workspace.root());
-        let former = course.former_roadmaps()?;
-        if self.store.progress().roadmap_revision.unwrap_or(0) < former.revision {
-            let was_installed = |it: &Exercise| root.join(it.shared_dir()).is_dir();
-            // A read-only workspace shows the new roadmaps.
-            let _ = (self.store)
-                .update(|progress| kept_places::record(course, progress, &former, was_installed));
-        }
-        Ok(())
     }
 
     /// Resolves an exercise argument. Without one, returns the exercise that contains the working
@@ -155,10 +142,6 @@ impl Context {
         backlings_study::is_skipped(self.store.progress(), exercise)
     }
 
-    pub fn prefers_rust(&self) -> bool {
-        self.store.progress().languages.prefers_rust()
-    }
-
     pub fn is_for_go_learners(&self, exercise: &Exercise) -> bool {
         backlings_study::is_for_go_learners(self.store.progress(), exercise)
     }
@@ -194,7 +177,8 @@ impl Context {
     /// order, then the rest.
     pub fn select(&self, filters: &[String]) -> anyhow::Result<Vec<&Exercise>> {
         self.course.require_intact(filters)?;
-        let filter = Filter::parse(filters, &self.course)?.for_learner(self.prefers_rust());
+        let filter = Filter::parse(filters, &self.course)?;
+        let filter = backlings_study::for_learner(filter, self.store.progress());
         let mut order = backlings_study::roadmap_order(&self.course, self.store.progress());
         let mut seen: std::collections::HashSet<&str> = order
             .iter()

@@ -12,7 +12,7 @@ use backlings_progress::{Languages, Store};
 use super::cargo::parent_workspace::{self, InsideCargoWorkspace};
 use super::index::{INDEX, README};
 use super::layout::{InstalledLanguages, Layout};
-use super::{GO_KIT, LanguageChoice, PYTHON_KIT, STATE, Workspace, resolved};
+use super::{GO_KIT, PYTHON_KIT, STATE, Workspace, resolved};
 
 /// Tells coding assistants to tutor. Only `init` writes it, so the learner can edit or delete it.
 const AGENTS_FILE: &str = "AGENTS.md";
@@ -24,8 +24,22 @@ pub struct InitOptions {
     pub roadmap: String,
     /// Whether to create a git repository, unless the directory is already inside one.
     pub git: bool,
-    /// The languages of a minimal workspace, or `None` to install every exercise.
-    pub minimal: Option<LanguageChoice>,
+    /// The learner's languages, whose versions must be selected in the course.
+    pub languages: Languages,
+    /// Whether to install only the exercises in those languages.
+    pub minimal: bool,
+}
+
+impl InitOptions {
+    /// Returns the options for a full workspace in the default language, without a git repository.
+    pub fn for_roadmap(roadmap: &str) -> Self {
+        Self {
+            roadmap: roadmap.into(),
+            git: false,
+            languages: Languages::default(),
+            minimal: false,
+        }
+    }
 }
 
 /// The result of [`Workspace::init`].
@@ -151,18 +165,14 @@ fn clean_up(dir: &Path) {
 
 fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Created, anyhow::Error> {
     let workspace = Workspace::at(dir);
-    let mut languages = Languages::default();
-    if let Some(choice) = &options.minimal {
-        languages.choose(&choice.accepted, choice.project);
-        if languages.is_undecided_about_rust() {
-            languages.set_rust_exercises(false);
-        }
-        workspace.save_layout(&InstalledLanguages::default().with(&languages))?;
-    }
-    let own = |it: &Exercise| it.in_language(languages.version_of(it)?);
-    let versions = match options.minimal {
-        Some(_) => course.exercises().iter().filter_map(own).collect(),
-        None => workspace.versions(course),
+    let languages = &options.languages;
+    let (exercises, versions) = if options.minimal {
+        workspace.save_layout(&InstalledLanguages::default().with(languages))?;
+        let own = |it: &Exercise| it.in_language(languages.version_of(it)?);
+        let versions = Vec::from_iter(course.exercises().iter().filter_map(own));
+        (versions.len(), versions)
+    } else {
+        (course.exercises().len(), workspace.versions(course))
     };
     for exercise in &versions {
         for file in workspace.course_files(course, exercise)? {
@@ -206,7 +216,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
     })?;
     workspace.write_index(course, store.progress())?;
     Ok(Created {
-        exercises: versions.len(),
+        exercises,
         workspace,
         git: options.git && !in_git(dir) && git_init(dir),
     })

@@ -6,66 +6,37 @@ use anyhow::Context as _;
 use backlings_base::exit::{UsageError, bail_usage};
 
 use backlings_course::{Course, Exercise, Language, unknown};
-use backlings_study::{follow_languages, set_rust_exercises};
+use backlings_progress::Languages;
 
 use super::Context;
 use super::project::first_stages;
 
-/// The languages that a learner asks for.
-#[derive(Clone, Debug)]
-pub struct LanguageChoice {
-    /// The languages of the exercises, starting with the preferred one.
-    pub accepted: Vec<Language>,
-    /// The language of the coding problems.
-    pub problems: Language,
-    /// The language of the projects' starters.
-    pub project: Language,
+/// Returns the languages that a course has coding problems in.
+pub fn problem_languages(course: &Course) -> Vec<Language> {
+    let has_exercises = |language: &Language| {
+        let mut exercises = course.exercises().iter();
+        *language == Language::default() || exercises.any(|it| it.has_version(*language))
+    };
+    Language::FOR_EXERCISES
+        .into_iter()
+        .filter(|it| it.has_coding_problems() && has_exercises(it))
+        .collect()
 }
 
-impl Default for LanguageChoice {
-    fn default() -> Self {
-        Self::new(vec![Language::default()], Language::default())
-    }
-}
-
-impl LanguageChoice {
-    /// Combines the languages of the exercises with that of the projects.
-    pub fn new(accepted: Vec<Language>, project: Language) -> Self {
-        let problems = Language::for_problems(&accepted).unwrap_or(project);
-        Self {
-            accepted,
-            problems,
-            project,
+/// Returns the languages that a course has coding exercises or starters in.
+pub fn course_languages(course: &Course) -> Vec<Language> {
+    let mut all = problem_languages(course);
+    let versions = course.exercises().iter().flat_map(Exercise::versions);
+    let starters = course.projects().iter().flat_map(|it| &it.languages);
+    for language in starters
+        .copied()
+        .chain(versions.map(|it| it.runner().language()))
+    {
+        if !all.contains(&language) {
+            all.push(language);
         }
     }
-
-    /// Returns the languages that a course has coding problems in.
-    pub fn for_problems(course: &Course) -> Vec<Language> {
-        let has_exercises = |language: &Language| {
-            let mut exercises = course.exercises().iter();
-            *language == Language::default() || exercises.any(|it| it.has_version(*language))
-        };
-        Language::FOR_EXERCISES
-            .into_iter()
-            .filter(|it| it.has_coding_problems() && has_exercises(it))
-            .collect()
-    }
-
-    /// Returns the languages that a course has coding exercises or starters in.
-    pub fn all(course: &Course) -> Vec<Language> {
-        let mut all = Self::for_problems(course);
-        let versions = course.exercises().iter().flat_map(Exercise::versions);
-        let starters = course.projects().iter().flat_map(|it| &it.languages);
-        for language in starters
-            .copied()
-            .chain(versions.map(|it| it.runner().language()))
-        {
-            if !all.contains(&language) {
-                all.push(language);
-            }
-        }
-        all
-    }
+    all
 }
 
 /// Finds the language that the user named among `known`, ignoring case.
@@ -78,10 +49,6 @@ impl Context {
     /// Applies the learner's languages to a workspace that has just been opened.
     pub fn open_in_languages(&mut self) -> anyhow::Result<()> {
         self.select_languages();
-        if !self.workspace.tracks_old_answers() {
-            // In a read-only workspace, every answer counts as old.
-            let _ = self.workspace.mark_unselected_as_old(&self.course);
-        }
         self.workspace.restore_kit(&self.course)?;
         self.workspace
             .add_languages(&self.course, self.store.progress())?;
@@ -91,7 +58,7 @@ impl Context {
             let others = missing.iter().flat_map(|it| it.separate_versions().skip(1));
             self.keep(self.started(others))?;
         }
-        self.decide_on_rust(self.store.progress().warm_up)
+        Ok(())
     }
 
     /// Applies languages that were added or removed. Work that the learner has started stays in its
@@ -143,50 +110,79 @@ impl Context {
         installed.context("cannot install the exercises in your language")
     }
 
-    /// Decides, once for each choice of language, whether the exercises that only exist in Rust
-    /// stay on the roadmap. They do if the learner has asked for Rust or worked on any of them.
-    fn decide_on_rust(&mut self, has_asked: bool) -> anyhow::Result<()> {
-        if self.store.progress().languages.is_undecided_about_rust() {
-            let (course, wanted) = (&self.course, has_asked || self.has_rust_work());
-            // In a read-only workspace, they stay.
-            let _ = (self.store).update(|progress| set_rust_exercises(course, progress, wanted));
-            self.follow_languages()?;
+    /// Returns whether the learner has worked on an exercise that `languages` gives them in `language`.
+    pub(super) fn has_work_in(&self, language: Language, languages: &Languages) -> bool {
+        let exercises = self.course.exercises().iter();
+        exercises
+            .filter(|it| languages.version_of(it) == Some(language))
+            .filter_map(|it| it.in_language(language))
+            .filter(|it| it.needs().writes == Some(language))
+            .any(|it| {
+                self.store.progress().is_done(&it.name)
+                    || self.workspace.is_started(&self.course, &it)
+            })
+    }
+
+    /// Saves the choice, and replaces the starters that the learner hasn't edited. Returns
+    /// sentences about the projects. The caller rebuilds the interview plan.
+    pub fn choose_languages(&mut self, mut choice: Languages) -> anyhow::Result<Vec<String>> {
+        self.require_no_coding_mock()?;
+        let before = self.store.progress().languages.clone();
+        let (old, new) = (before.problems(), choice.problems());
+        // Someone who only moves their coding problems keeps the design exercises that they began.
+        if old.has_design_exercises() && new.has_coding_problems() {
+            let mut with_old = choice.clone();
+            with_old.add(old);
+            if with_old != choice && self.has_work_in(old, &with_old) {
+                choice = with_old;
+            }
+        }
+        self.store.update(|it| it.languages.choose(choice))?;
+        if new != old {
+            // Even the problems that have been started move to the new language.
+            self.select_languages();
+        }
+        self.follow_list(before.accepted())?;
+        self.switch_starters()
+    }
+
+    /// Appends a language to the learner's list.
+    pub fn add_language(&mut self, language: Language) -> anyhow::Result<()> {
+        let before = self.store.progress().languages.accepted().to_vec();
+        self.store.update(|it| it.languages.add(language))?;
+        self.follow_list(&before)
+    }
+
+    /// Removes a language from the learner's list, unless it is their first.
+    pub fn remove_language(&mut self, language: Language) -> anyhow::Result<()> {
+        let before = self.store.progress().languages.clone();
+        if language == before.problems() {
+            self.require_no_coding_mock()?;
+        }
+        self.store.update(|it| it.languages.remove(language))?;
+        self.follow_list(before.accepted())
+    }
+
+    /// Adapts the current exercise and the files to a list of languages that has replaced `before`.
+    fn follow_list(&mut self, before: &[Language]) -> anyhow::Result<()> {
+        self.store.update(|progress| {
+            if before.iter().any(|it| !progress.languages.accepts(*it)) {
+                backlings_study::follow_languages(&self.course, progress);
+            }
+        })?;
+        self.follow_languages()?;
+        if before != self.store.progress().languages.accepted() {
             self.workspace.mark_unselected_as_old(&self.course)?;
         }
         Ok(())
     }
 
-    fn has_rust_work(&self) -> bool {
-        let progress = self.store.progress();
-        let mut in_rust = self
-            .course
-            .exercises()
-            .iter()
-            .filter(|it| it.needs().writes_rust());
-        in_rust.any(|it| progress.is_done(&it.name) || self.workspace.is_started(&self.course, it))
-    }
-
-    /// Saves the choice, and replaces the starters that the learner hasn't edited. Returns
-    /// sentences about the projects. The caller rebuilds the interview plan.
-    pub fn choose_languages(&mut self, choice: &LanguageChoice) -> anyhow::Result<Vec<String>> {
-        self.require_no_coding_mock()?;
-        let project = choice.project;
-        let is_switch = choice.problems != self.store.progress().languages.problems();
-        let before = self.store.progress().languages.accepted();
-        self.store.update(|progress| {
-            progress.languages.choose(&choice.accepted, project);
-            if before.iter().any(|it| !progress.languages.accepts(*it)) {
-                follow_languages(&self.course, progress);
-            }
-        })?;
-        if is_switch {
-            self.select_languages();
-        }
-        self.decide_on_rust(false)?;
-        self.follow_languages()?;
-        if before != self.store.progress().languages.accepted() {
-            self.workspace.mark_unselected_as_old(&self.course)?;
-        }
+    /// Replaces the unedited starters that aren't in the learner's language. Returns sentences
+    /// about the projects.
+    pub fn switch_starters(&mut self) -> anyhow::Result<Vec<String>> {
+        let Some(project) = self.store.progress().languages.project() else {
+            return Ok(Vec::new());
+        };
         let (course, workspace) = (&self.course, &self.workspace);
         let (mut switched, mut notes) = (Vec::new(), Vec::new());
         for first in first_stages(course) {
@@ -219,10 +215,10 @@ impl Context {
         Ok(notes)
     }
 
-    /// Gives a Go learner from an earlier release the Go versions of what they haven't started.
-    pub fn accept_go_exercises(&mut self) -> anyhow::Result<()> {
+    /// Gives the learner the versions that were held back, except where they have started another.
+    pub fn accept_held_back(&mut self) -> anyhow::Result<()> {
         self.require_no_coding_mock()?;
-        self.store.update(|it| it.languages.accept_go_exercises())?;
+        self.store.update(|it| it.languages.accept_held_back())?;
         self.follow_languages()
     }
 

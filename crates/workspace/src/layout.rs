@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::io::ErrorKind::{NotADirectory, NotFound};
 use std::path::PathBuf;
 
 use backlings_base::fs_util::create_parent;
@@ -85,9 +86,10 @@ impl Layout {
 impl Workspace {
     pub(super) fn layout(&self) -> Layout {
         match fs::read(self.layout_path()) {
-            // If the file is corrupted, the next command adds the learner's languages again.
+            // If the file is corrupted or unreadable, the next command adds the learner's languages again.
             Ok(bytes) => Layout::Minimal(toml::from_slice(&bytes).unwrap_or_default()),
-            Err(_) => Layout::Full,
+            Err(error) if matches!(error.kind(), NotFound | NotADirectory) => Layout::Full,
+            Err(_) => Layout::Minimal(InstalledLanguages::default()),
         }
     }
 
@@ -125,5 +127,19 @@ impl Workspace {
     /// Returns whether a provided file only imports the module from the [shared kit](python_kit).
     pub(super) fn is_forwarder(&self, version: &Exercise, name: &str) -> bool {
         version.is_from_python_kit(name) && self.layout_path().exists()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_minimal_workspace_stays_minimal_if_its_layout_is_unreadable() {
+        let dir = tempfile::tempdir().unwrap();
+        let workspace = Workspace::at(dir.path());
+        assert!(workspace.layout() == Layout::Full);
+        fs::create_dir_all(workspace.layout_path()).unwrap();
+        assert!(workspace.layout() != Layout::Full);
     }
 }

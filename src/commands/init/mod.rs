@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use backlings_base::exit::{Exit, UsageError};
 use backlings_base::text::count;
-use backlings_course::{Course, FULL_ROADMAP};
+use backlings_course::{Course, FULL_ROADMAP, Language};
 use backlings_report::{language, plan};
 use backlings_ui::{Style, Tone, invocation, markdown, output, prompt, terminal};
 use backlings_workspace::{Context, InitError, InitOptions, Workspace};
@@ -148,7 +148,7 @@ pub(super) fn require_warm_up(course: &Course) -> Result<(), UsageError> {
 /// by the arguments are reported as usage errors.
 pub(super) fn create(
     global: &Global,
-    course: Course,
+    mut course: Course,
     options: &Options,
 ) -> anyhow::Result<Option<NewWorkspace>> {
     if options.warm_up {
@@ -158,11 +158,13 @@ pub(super) fn create(
         output::lines(["Canceled. No workspace was created."])?;
         return Ok(None);
     };
+    let languages = &choices.languages;
+    course.select_languages(|it| languages.version_of(it));
     let init = InitOptions {
         roadmap: choices.roadmap.clone(),
         git: !options.no_git,
-        minimal: (options.minimal || prompt::possible())
-            .then(|| choices.languages.clone().unwrap_or_default()),
+        languages: languages.clone(),
+        minimal: options.minimal || prompt::possible(),
     };
     let created = Workspace::init(&options.dir, &course, &init).map_err(|error| match error {
         InitError::Failed { .. } => anyhow::Error::from(error),
@@ -170,20 +172,21 @@ pub(super) fn create(
     })?;
     let mut language_note = Vec::new();
     let mut overview = Vec::new();
+    let is_default = |it: Language| it == Language::default();
+    let has_other_language =
+        !languages.project().is_none_or(is_default) || !is_default(languages.problems());
     if choices.first != FirstStep::Roadmap
-        || choices.languages.is_some()
+        || languages.project().is_some()
         || choices.roadmap != FULL_ROADMAP
     {
         let mut context = open::created(created.workspace, course, global)?;
-        if let Some(choice) = &choices.languages {
-            let mut sentences = context.choose_languages(choice)?;
+        if has_other_language {
+            let mut sentences = context.switch_starters()?;
             if choices.first == FirstStep::Roadmap {
                 sentences.extend(language::roadmap_note(&context, &choices.roadmap));
             }
-            if !choice.project.is_rust() || !choice.problems.is_rust() {
-                language_note = output::paragraph(&sentences.join(" "));
-                language_note.push(String::new());
-            }
+            language_note = output::paragraph(&sentences.join(" "));
+            language_note.push(String::new());
         }
         let (course, store) = (&context.course, &mut context.store);
         match &choices.first {
@@ -196,8 +199,6 @@ pub(super) fn create(
             })?,
             FirstStep::Interview(plan) => context.workspace.rebuild_plan(course, store, plan)?,
         }
-        // The warm-up adds its language.
-        context.follow_languages()?;
         open::write_index(&context);
         if let Some(stored) = &context.store.progress().interview_plan {
             let guide = context.course.guide()?;

@@ -3,14 +3,14 @@
 use backlings_base::exit::UsageError;
 use backlings_base::text::count;
 use backlings_course::project::Project;
-use backlings_course::{Course, Exercise, FULL_ROADMAP, Hours, Language, Roadmap};
-use backlings_progress::{InterviewPlan, Progress};
+use backlings_course::{Course, Exercise, FULL_ROADMAP, Hours, Roadmap};
+use backlings_progress::{InterviewPlan, Languages, Progress};
 use backlings_study::plan::Settings;
-use backlings_study::{open_stage, reading};
+use backlings_study::{open_stage, reading, warm_up_language};
 use backlings_ui::table::{Column, Table};
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{Style, prompt};
-use backlings_workspace::LanguageChoice;
+use backlings_workspace::course_languages;
 
 use super::Options;
 use crate::commands::shared::options::parse_date;
@@ -18,8 +18,7 @@ use crate::commands::shared::options::parse_date;
 /// What a new learner has chosen to work on.
 pub(super) struct Choices {
     pub(super) roadmap: String,
-    /// `None` if the learner wasn't asked.
-    pub(super) languages: Option<LanguageChoice>,
+    pub(super) languages: Languages,
     pub(super) first: FirstStep,
 }
 
@@ -48,21 +47,18 @@ pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<C
         .map(|name| course.require_roadmap(name));
     let named = named.transpose()?.map(|roadmap| roadmap.name.as_str());
     let may_ask = named.is_none() && prompt::possible();
-    let mut languages = None;
-    if options.language.is_given() || (may_ask && LanguageChoice::all(course).len() > 1) {
+    let mut languages = Languages::default();
+    if options.language.is_given() || (may_ask && course_languages(course).len() > 1) {
         let Some(choice) = options.language.choice(course, None)? else {
             return Ok(None);
         };
-        languages = Some(choice);
+        languages = choice;
     }
-    let mut accepted = languages
-        .as_ref()
-        .map_or(Vec::new(), |it| it.accepted.clone());
-    if accepted.is_empty() || options.warm_up {
-        accepted.push(Language::Rust);
+    if options.warm_up {
+        languages.add(warm_up_language(course));
     }
     let roadmap = match named {
-        None if may_ask && course.roadmaps().len() > 1 => ask_roadmap(course, &accepted)?,
+        None if may_ask && course.roadmaps().len() > 1 => ask_roadmap(course, &languages)?,
         _ => Some(named.unwrap_or(FULL_ROADMAP)),
     };
     let Some(roadmap) = roadmap else {
@@ -71,7 +67,7 @@ pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<C
     let first = if options.warm_up {
         Some(FirstStep::WarmUp)
     } else if may_ask {
-        ask_first_step(course, roadmap, languages.as_ref())?
+        ask_first_step(course, roadmap, &languages)?
     } else {
         Some(FirstStep::Roadmap)
     };
@@ -82,12 +78,9 @@ pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<C
     }))
 }
 
-fn ask_roadmap<'a>(course: &'a Course, accepted: &[Language]) -> anyhow::Result<Option<&'a str>> {
+fn ask_roadmap<'a>(course: &'a Course, languages: &Languages) -> anyhow::Result<Option<&'a str>> {
     let mut progress = Progress::default();
-    progress.languages.choose(accepted, accepted[0]);
-    progress
-        .languages
-        .set_rust_exercises(accepted.contains(&Language::Rust));
+    progress.languages = languages.clone();
     // List the full course last, because beginners are better served by a focused roadmap.
     let mut roadmaps = Vec::from_iter(course.roadmaps());
     roadmaps.sort_by_key(|roadmap| roadmap.name == FULL_ROADMAP);
@@ -147,24 +140,26 @@ fn size(exercises: &[&Exercise], reading_minutes: u32) -> String {
 fn ask_first_step(
     course: &Course,
     roadmap: &str,
-    languages: Option<&LanguageChoice>,
+    languages: &Languages,
 ) -> anyhow::Result<Option<FirstStep>> {
     let mut answers = vec![("My roadmap".to_string(), Answer::Step(FirstStep::Roadmap))];
     let is_open = |it: &&Project| open_stage(course, &Progress::default(), &it.name).is_some();
     let projects = Vec::from_iter(course.projects().iter().filter(is_open));
     if !projects.is_empty() {
         let article = if projects.len() == 1 { "The" } else { "A" };
-        let language = languages.map(|it| format!(", in {}", it.project));
+        let language = languages.project().map(|it| format!(", in {it}"));
         let row = format!("{article} project{}", language.unwrap_or_default());
         // Their language is only available there.
-        let is_first = languages.is_some_and(|it| it.project != it.problems);
+        let is_first = languages
+            .project()
+            .is_some_and(|it| it != languages.problems());
         answers.insert(usize::from(!is_first), (row, Answer::Project));
     }
     if course.guide().is_ok_and(|guide| guide.plan.is_some()) {
         answers.push(("An interview that is coming up".into(), Answer::Interview));
     }
-    let writes_rust = languages.is_none_or(|it| it.problems.is_rust());
-    if let Some(topic) = course.warm_up().filter(|_| writes_rust) {
+    let is_own_language = languages.problems() == warm_up_language(course);
+    if let Some(topic) = course.warm_up().filter(|_| is_own_language) {
         let chapters = topic.sections.iter().map(|it| it.minutes).sum();
         let size = size(&Vec::from_iter(course.warm_up_exercises()), chapters);
         answers.push((

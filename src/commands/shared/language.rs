@@ -4,8 +4,9 @@ use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::text::count;
 use backlings_course::{Course, Language};
 use backlings_judge::Toolchain;
+use backlings_progress::Languages;
 use backlings_ui::{output, prompt};
-use backlings_workspace::{Context, LanguageChoice, find_language};
+use backlings_workspace::{Context, course_languages, find_language, problem_languages};
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 
 use super::open::current_dir;
@@ -40,40 +41,14 @@ impl LanguageOptions {
         self.language.is_some()
     }
 
-    /// Saves the languages and says what changed. Returns `false` if the learner cancels.
-    pub(crate) fn switch(
-        &self,
-        context: &mut Context,
-        format: CalendarFormat,
-    ) -> anyhow::Result<bool> {
+    /// Like [`Self::choice`] for an existing workspace, and says so if the learner cancels.
+    pub(crate) fn ask(&self, context: &Context) -> anyhow::Result<Option<Languages>> {
         let current = context.store.progress().languages.problems();
-        let Some(choice) = self.choice(&context.course, Some(current))? else {
+        let choice = self.choice(&context.course, Some(current))?;
+        if choice.is_none() {
             output::lines(["Canceled. Nothing was changed."])?;
-            return Ok(false);
-        };
-        let has_problems = LanguageChoice::for_problems(&context.course).contains(&choice.problems);
-        let mut sentences = vec![if has_problems {
-            format!("The coding problems are in {}.", choice.problems)
-        } else {
-            format!(
-                "Exercises that don't exist in {} are optional.",
-                choice.problems
-            )
-        }];
-        if choice.problems != current {
-            sentences.push(format!(
-                "Your passes still count, and your {current} code is kept."
-            ));
         }
-        sentences.extend(context.choose_languages(&choice)?);
-        let message = sentences.join(" ");
-        match format {
-            CalendarFormat::Text => {
-                output::lines([output::paragraph(&message), vec![String::new()]].concat())?
-            }
-            CalendarFormat::Json | CalendarFormat::Ics => output::note(message),
-        }
-        Ok(true)
+        Ok(choice)
     }
 
     /// Returns the learner's choice, or `None` if they cancel. On a terminal, it asks for what the
@@ -83,8 +58,8 @@ impl LanguageOptions {
         &self,
         course: &Course,
         current: Option<Language>,
-    ) -> anyhow::Result<Option<LanguageChoice>> {
-        let all = LanguageChoice::all(course);
+    ) -> anyhow::Result<Option<Languages>> {
+        let all = course_languages(course);
         let mut accepted = match &self.language {
             Some(names) => find_languages(names, &all)?,
             None => match ask_language(course, all)? {
@@ -93,7 +68,7 @@ impl LanguageOptions {
             },
         };
         let project = accepted[0];
-        let mut others = LanguageChoice::for_problems(course);
+        let mut others = problem_languages(course);
         others.sort_by_key(|it| it.is_rust());
         let is_enough = accepted.len() > 1 || others.contains(&project);
         let second = match &self.problem_language {
@@ -119,8 +94,39 @@ impl LanguageOptions {
         }
         accepted.extend(second);
         accepted.dedup();
-        Ok(Some(LanguageChoice::new(accepted, project)))
+        Ok(Some(Languages::new(&accepted, project)))
     }
+}
+
+/// Saves the languages and says what changed.
+pub(crate) fn switch(
+    context: &mut Context,
+    choice: Languages,
+    format: CalendarFormat,
+) -> anyhow::Result<()> {
+    let (old, new) = (
+        context.store.progress().languages.problems(),
+        choice.problems(),
+    );
+    let mut sentences = vec![if problem_languages(&context.course).contains(&new) {
+        format!("The coding problems are in {new}.")
+    } else {
+        format!("Exercises that don't exist in {new} are optional.")
+    }];
+    if new != old {
+        sentences.push(format!(
+            "Your passes still count, and your {old} code is kept."
+        ));
+    }
+    sentences.extend(context.choose_languages(choice)?);
+    let message = sentences.join(" ");
+    match format {
+        CalendarFormat::Text => {
+            output::lines([output::paragraph(&message), vec![String::new()]].concat())?
+        }
+        CalendarFormat::Json | CalendarFormat::Ics => output::note(message),
+    }
+    Ok(())
 }
 
 /// Asks for the learner's first language. Rust comes last unless its toolchain works.

@@ -8,7 +8,7 @@ use backlings_course::Course;
 use backlings_judge::Invocation;
 use backlings_progress::Store;
 use backlings_ui::{invocation, output};
-use backlings_workspace::{Context, Workspace};
+use backlings_workspace::{Context, Workspace, migrate};
 
 use super::load_course;
 use super::options::Global;
@@ -46,14 +46,20 @@ pub(crate) fn course(global: &Global) -> anyhow::Result<Course> {
     }
 }
 
-/// Opens a workspace that has just been created from `course`.
+/// Opens a workspace that has just been created from `course`, so it needs no repair or migration.
 pub(crate) fn created(
     workspace: Workspace,
     course: Course,
     global: &Global,
 ) -> anyhow::Result<Context> {
-    let (store, cwd) = (open_store(&workspace)?, workspace.root().to_path_buf());
-    Ok(with_course(workspace, store, course, global, cwd))
+    let store = open_store(&workspace)?;
+    Ok(Context {
+        invocation: describe_invocation(&workspace, global),
+        cwd: workspace.root().to_path_buf(),
+        workspace,
+        store,
+        course,
+    })
 }
 
 /// Opens the given workspace.
@@ -91,10 +97,8 @@ fn with_course(
         cwd,
     };
     context.follow_renames();
-    if let Err(error) = context.open_in_languages() {
-        output::note(output::describe_error(&error));
-    }
-    if let Err(error) = context.follow_roadmaps() {
+    let failed = context.open_in_languages().err();
+    for error in failed.into_iter().chain(migrate(&mut context)) {
         output::note(output::describe_error(&error));
     }
     // A failure only affects cargo and the editor, and the next command tries again.

@@ -223,12 +223,36 @@ fn grading_in_python_only_uses_rust_tests_on_request() {
 }
 
 #[test]
-fn rust_cannot_be_dropped_while_the_problems_are_in_it() {
-    let project = workspace(&["--language=go", "--problem-language=rust"]);
+fn rust_can_be_dropped_however_it_was_added() {
+    let chosen = workspace(&["--language=go", "--problem-language=rust"]);
+    let added = workspace(&["--language=go", "--problem-language=none"]);
     assert_eq!(
-        project.run(&["roadmap", "--no-rust"]).status.code(),
-        Some(2)
+        added.json(&["roadmap", "--rust"]),
+        chosen.json(&["roadmap"])
     );
+    for project in [chosen, added] {
+        let (_, roadmap) = project.json(&["roadmap", "--no-rust"]);
+        assert_eq!(roadmap["languages"], json!(["go"]));
+    }
+}
+
+#[test]
+fn a_list_without_rust_removes_it() {
+    let project = workspace(&["--language=python,rust"]);
+    let (_, roadmap) = project.json(&["roadmap", "--language=python"]);
+    assert_eq!(roadmap["languages"], json!(["python"]));
+}
+
+#[test]
+fn a_usage_error_in_roadmap_changes_nothing() {
+    let project = workspace(&["--language=python"]);
+    let progress = || fs::read_to_string(project.workspace().join(".backlings/progress.toml"));
+    let before = progress().unwrap();
+    for flag in ["--no-rust", "--warm-up", "--format=ics"] {
+        let output = project.run(&["roadmap", "--language=rust", flag]);
+        assert_eq!(output.status.code(), Some(2), "{flag}");
+        assert_eq!(progress().unwrap(), before, "{flag}");
+    }
 }
 
 #[test]

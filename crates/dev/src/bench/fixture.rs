@@ -179,11 +179,7 @@ fn exercise(dir: &Path, topic: &str, name: &str) -> anyhow::Result<()> {
 
 /// Creates a workspace for a course.
 pub(super) fn workspace(dir: &Path, course: &Course) -> anyhow::Result<Workspace> {
-    let options = InitOptions {
-        roadmap: FULL_ROADMAP.into(),
-        git: false,
-        minimal: None,
-    };
+    let options = InitOptions::for_roadmap(FULL_ROADMAP);
     Ok(Workspace::init(dir, course, &options)?.workspace)
 }
 

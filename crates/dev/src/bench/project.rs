@@ -51,11 +51,7 @@ pub fn measure(
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
     let temp_dir = tempfile::TempDir::with_prefix("backlings-bench-")?;
-    let options = InitOptions {
-        roadmap: FULL_ROADMAP.into(),
-        git: false,
-        minimal: None,
-    };
+    let options = InitOptions::for_roadmap(FULL_ROADMAP);
     let workspace =
         Workspace::init(&temp_dir.path().join("workspace"), course, &options)?.workspace;
     let (mut store, _) = Store::open(&workspace.state())?;

@@ -1,12 +1,12 @@
 //! Serializes and parses `progress.toml`. The parser detects truncation and salvages as much as it
 //! can from a corrupted file.
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
 
 use crate::done::Done;
-use crate::state::Progress;
+use crate::state::{FirstProject, Progress};
 
 /// The format version that is written, and the newest one that can be read.
 const VERSION: i64 = 1;
@@ -42,6 +42,17 @@ pub fn render(progress: &Progress) -> Result<String, toml::ser::Error> {
     };
     let body = toml::to_string(&document)?;
     Ok(format!("{FIRST_LINE}\n{body}\n{LAST_LINE}\n"))
+}
+
+pub(crate) fn first_project_keys<S: Serializer>(
+    project: &Option<FirstProject>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    match project {
+        None => serializer.serialize_none(),
+        Some(FirstProject::Main) => serializer.collect_map([("project_first", true)]),
+        Some(FirstProject::Named(name)) => serializer.collect_map([("other_project_first", name)]),
+    }
 }
 
 /// Parses a progress file. This never fails: in the worst case, it returns [`Parsed::Damaged`] with
@@ -101,10 +112,16 @@ impl Parser {
                 "plan" => self.progress.plan = self.get(&key, value),
                 "interview_plan" => self.progress.interview_plan = self.get(&key, value),
                 "warm_up" => self.progress.warm_up = self.get(&key, value).unwrap_or_default(),
+                // Releases up to 0.11 only know this key, so it takes precedence over the next.
                 "project_first" => {
-                    self.progress.project_first = self.get(&key, value).unwrap_or_default();
+                    if self.get(&key, value) == Some(true) {
+                        self.progress.first_project = Some(FirstProject::Main);
+                    }
                 }
-                "other_project_first" => self.progress.other_project_first = self.get(&key, value),
+                "other_project_first" => {
+                    let named = self.get(&key, value).map(FirstProject::Named);
+                    self.progress.first_project = self.progress.first_project.take().or(named);
+                }
                 "skipped" => self.progress.skipped = self.get(&key, value).unwrap_or_default(),
                 "read" => self.progress.read = self.get(&key, value).unwrap_or_default(),
                 "placement" => self.progress.placement = self.get(&key, value).unwrap_or_default(),
@@ -242,8 +259,7 @@ mod tests {
         });
         progress.begin_review("two_sum", at);
         progress.warm_up = true;
-        progress.project_first = true;
-        progress.other_project_first = Some("chat".into());
+        progress.first_project = Some(FirstProject::Named("chat".into()));
         progress.set_skipped("kadane", true);
         progress.placement.insert("sql".into(), vec![true, false]);
         progress
@@ -271,6 +287,19 @@ mod tests {
         assert_eq!(good(format!("\u{feff}{text}").as_bytes()), sample());
         assert_eq!(good(text.trim_end().as_bytes()), sample());
         assert!(text.contains("\n[done.two_sum]\nat = \"2025-11-22T12:41:00.5Z\"\n"));
+    }
+
+    #[test]
+    fn the_main_project_takes_precedence_over_another_one() {
+        let text = render(&sample()).unwrap();
+        let both = text.replace("warm_up =", "project_first = true\nwarm_up =");
+        let progress = good(both.as_bytes());
+        assert_eq!(progress.first_project, Some(FirstProject::Main));
+        assert!(
+            render(&progress)
+                .unwrap()
+                .contains("\nproject_first = true\n")
+        );
     }
 
     #[test]

@@ -138,14 +138,15 @@ impl<'a> Report<'a> {
             plan.level,
             company,
             &progress.languages,
-            &languages,
+            languages,
         );
         let exercises = || plan.exercises().filter_map(|name| course.exercise(name));
         let stages = course
             .projects()
             .iter()
             .flat_map(|it| course.stages(&it.name));
-        let mut stages = stages.filter(|it| !language.is_rust() && !progress.is_done(&it.name));
+        let mut stages =
+            stages.filter(|it| !language.has_design_exercises() && !progress.is_done(&it.name));
         let left_out = left_out(course, progress, plan, &ranking);
         Ok(Self {
             start: plan.first_day(),

@@ -11,7 +11,7 @@ use backlings_ui::bar::bar;
 use backlings_ui::{Mark, Style, Tone, invocation, output};
 
 use super::{Day, LeftOutJson, Report, TaskJson};
-use crate::language::alternative_to_rust;
+use crate::language::alternative_to;
 
 /// How many exercises of a list are named.
 const EXAMPLES: usize = 3;
@@ -232,8 +232,8 @@ impl<'r> Page<'r> {
     /// Says how much of the plan is in Rust, and what the alternative is.
     fn language(&mut self) {
         let report = self.report;
-        if report.language.is_rust() {
-            if let Some(other) = alternative_to_rust(report.course) {
+        if report.language.has_design_exercises() {
+            if let Some(other) = alternative_to(report.course, report.language) {
                 self.paragraph(&format!(
                     "Rust is needed for {} of the {}. For a plan in {other} instead, run \
                      `backlings plan --language {}`.",
@@ -252,7 +252,7 @@ impl<'r> Page<'r> {
                 "There are no coding problems in {language}. To add them, run `backlings plan \
                  --language {},{}`.",
                 language.name(),
-                alternative_to_rust(report.course)
+                alternative_to(report.course, report.language)
                     .unwrap_or_default()
                     .name()
             )

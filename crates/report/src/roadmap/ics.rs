@@ -1,7 +1,8 @@
 //! Exports the roadmap schedule in iCalendar format (RFC 5545).
 
 use backlings_base::exit::bail_usage;
-use backlings_course::{BlockExercises, ScheduledBlock};
+use backlings_course::{BlockExercises, Course, ScheduledBlock};
+use backlings_progress::Plan;
 use backlings_workspace::Context;
 
 use crate::ics::{self, Event};
@@ -9,17 +10,11 @@ use crate::ics::{self, Event};
 /// Returns a calendar with one all-day event per roadmap block.
 pub fn calendar(context: &Context, roadmap: &str) -> anyhow::Result<String> {
     let (blocks, schedule) = super::scheduled_blocks(context, roadmap);
-    if schedule.is_empty() {
-        let mut blocks = blocks.iter().filter_map(|entry| entry.block);
-        if blocks.any(|block| block.span().is_some()) {
-            bail_usage!(
-                "you don't have a schedule yet; create one with `backlings roadmap --start DATE`"
-            );
-        }
-        bail_usage!(
-            "this roadmap has no weekly schedule; choose another one with `backlings roadmap NAME`"
-        );
-    }
+    require_schedule(
+        &context.course,
+        roadmap,
+        context.store.progress().plan.as_ref(),
+    )?;
     let events = schedule.iter().map(|scheduled| {
         let entry = &blocks[scheduled.block_index];
         let topics = entry.block.map_or(&[][..], |block| block.topics.as_slice());
@@ -36,6 +31,26 @@ pub fn calendar(context: &Context, roadmap: &str) -> anyhow::Result<String> {
         }
     });
     Ok(ics::calendar(events))
+}
+
+/// Fails unless a learner with this plan has dates for the roadmap.
+pub fn require_schedule(course: &Course, roadmap: &str, plan: Option<&Plan>) -> anyhow::Result<()> {
+    let blocks = course.all_exercises_by_block(roadmap);
+    if !blocks
+        .iter()
+        .filter_map(|it| it.block)
+        .any(|it| it.span().is_some())
+    {
+        bail_usage!(
+            "this roadmap has no weekly schedule; choose another one with `backlings roadmap NAME`"
+        );
+    }
+    if plan.is_none() {
+        bail_usage!(
+            "you don't have a schedule yet; create one with `backlings roadmap --start DATE`"
+        );
+    }
+    Ok(())
 }
 
 /// Identifies a block by its first week in the roadmap, which is independent of the schedule.

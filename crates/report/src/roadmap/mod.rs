@@ -8,6 +8,7 @@ use std::collections::HashSet;
 use backlings_course::{
     Block, BlockExercises, Exercise, Language, Phase, Roadmap, ScheduledBlock, Status, Topic,
 };
+use backlings_progress::FirstProject;
 use backlings_study::reading::{self, Step};
 use backlings_study::{Optional, today};
 use backlings_workspace::Context;
@@ -159,10 +160,10 @@ impl<'a> RoadmapJson<'a> {
             chosen: name == context.roadmap(),
             done: blocks.iter().map(|block| block.done).sum(),
             skipped: blocks.iter().map(|block| block.skipped).sum(),
-            languages: context.store.progress().languages.accepted(),
+            languages: context.store.progress().languages.accepted().to_vec(),
             in_rust: count_rust(entries.iter().flat_map(|it| it.exercises.iter().copied())),
             warm_up: context.store.progress().warm_up,
-            project_first: context.store.progress().project_first,
+            project_first: context.store.progress().first_project == Some(FirstProject::Main),
             first_project: backlings_study::first_project(
                 &context.course,
                 context.store.progress(),
@@ -190,7 +191,7 @@ fn optional_topics<'a>(context: &'a Context, name: &str) -> Vec<OptionalJson<'a>
         optional(context, topic, &exercises)
     });
     // Rust learners are only offered the part of a topic that the roadmap has for the others.
-    let parts = suggested_topics(context, name).iter();
+    let parts = backlings_study::suggested_topics(course, context.store.progress(), name).iter();
     let parts = parts.filter_map(|id| course.topic_of_id(id)).map(|topic| {
         let mut exercises = course.exercises_without_rust(name);
         exercises.retain(|it| course.topic(it).id == topic.id);
@@ -207,15 +208,6 @@ fn optional_topics<'a>(context: &'a Context, name: &str) -> Vec<OptionalJson<'a>
         json
     });
     whole.chain(parts).collect()
-}
-
-/// Returns the ids of the topics in a roadmap's blocks that don't count for this learner.
-fn suggested_topics<'a>(context: &'a Context, name: &str) -> &'a [String] {
-    let roadmap = context
-        .course
-        .roadmap(name)
-        .filter(|_| context.prefers_rust());
-    roadmap.map_or(&[], |it| &it.without_rust)
 }
 
 fn optional<'a>(context: &Context, topic: &'a Topic, exercises: &[&Exercise]) -> OptionalJson<'a> {
@@ -253,9 +245,10 @@ fn block<'a>(
         roadmap.phases.iter().find(contains_block)
     });
     let topics = entry.block.map_or(beside, |block| block.topics.as_slice());
-    let topics = topics
-        .iter()
-        .filter(|id| !suggested_topics(context, name).contains(id));
+    let topics = topics.iter().filter(|id| {
+        !backlings_study::suggested_topics(&context.course, context.store.progress(), name)
+            .contains(id)
+    });
     let topics = topics.filter_map(|id| course.topic_of_id(id));
     let topics = topics.filter(|topic| course.warm_up().is_none_or(|it| it.id != topic.id));
     let (today, exercises) = (today(), || entry.exercises.iter());

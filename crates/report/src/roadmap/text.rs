@@ -91,7 +91,8 @@ pub fn lines(
         );
         lines.extend(text::wrap(&invocation::message(&note), page, "  ", "  "));
     }
-    if roadmap.chosen && context.store.progress().languages.writes_rust() {
+    let warm_up_language = backlings_study::warm_up_language(&context.course);
+    if roadmap.chosen && context.store.progress().languages.accepts(warm_up_language) {
         lines.extend(warm_up(context, &style, page));
     }
     let mut phase = "";

@@ -69,7 +69,7 @@ pub fn rank<'c>(
     languages: &[Language],
 ) -> Ranking<'c> {
     let is_offered = |it: &Exercise| learner.pick_version(it, languages).is_some();
-    let has_rust = languages.contains(&Language::Rust);
+    let has_design_exercises = languages.iter().any(|it| it.has_design_exercises());
     let no_plan = PlanGuide::default();
     let plan = guide.plan.as_ref().unwrap_or(&no_plan);
     let company_topics = company
@@ -79,7 +79,7 @@ pub fn rank<'c>(
     if let Some(emphasis) = guide.emphasis(company) {
         design.sections.extend(emphasis.sections.iter().cloned());
     }
-    if !has_rust {
+    if !has_design_exercises {
         let more = plan.design_without_rust.clone();
         design.topics.extend(more.topics);
         design.sections.extend(more.sections);
@@ -153,12 +153,12 @@ pub fn rank<'c>(
     }
     let essential = design.sections.iter().filter_map(|id| course.section(id));
     let mut sections: Vec<&Section> = essential.map(|(_, section)| section).collect();
-    if has_rust {
+    if has_design_exercises {
         let is_ranked = |name: &String| ranking.design.iter().any(|it| it.name == *name);
         sections.retain(|section| !section.exercises().any(is_ranked));
     } else {
         sections.extend(ranking.design.iter().filter_map(|it| course.section_of(it)));
-        sections.retain(|section| !section.about_rust);
+        sections.retain(|section| crate::inclusion::is_chapter_for(section, languages));
     }
     for list in [
         &mut ranking.coding,

@@ -58,7 +58,7 @@ pub(super) fn select(
         plan.level,
         plan.company.as_deref(),
         &planner.progress.languages,
-        &languages,
+        languages,
     );
     let exercises = course.exercises().iter();
     let started = exercises.filter(|exercise| planner.progress.is_done(&exercise.name));
@@ -81,7 +81,7 @@ pub(super) fn select(
     let total = minutes + completed.iter().map(|task| task.minutes).sum::<u32>();
 
     let warm_up: Vec<&Exercise> = course.warm_up_exercises().collect();
-    if planner.progress.warm_up && language.is_rust() {
+    if planner.progress.warm_up && language == crate::warm_up_language(course) {
         selection.fill(TaskKind::WarmUp, &names(&warm_up), total);
     }
     let stories = total * MAX_BEHAVIORAL_PERCENT / 100;
@@ -109,7 +109,7 @@ pub(super) fn select(
     let chapters = Vec::from_iter(sections.map(|section| section.id.as_str()));
     let essential = &chapters[..ranking.reading.len()];
     let mut for_reading = design;
-    if !language.is_rust() {
+    if !language.has_design_exercises() {
         sheets = sheet_order(planner, plan);
         selection.fill(
             TaskKind::CapacitySheet,
@@ -143,8 +143,12 @@ pub(super) fn select(
     placed.extend(selection.place(TaskKind::Coding, &practical, (0.3, 1.0)));
     placed.extend(selection.place(TaskKind::Design, &ranking.design, (0.0, 0.95)));
     placed.extend(selection.spread(TaskKind::Design, &sql, (0.25, 0.9)));
-    // With Rust, the exercises teach the basics, so the few other chapters can wait.
-    let reading_from = if language.is_rust() { 0.5 } else { 0.0 };
+    // Design exercises teach the basics, so the few other chapters can wait.
+    let reading_from = if language.has_design_exercises() {
+        0.5
+    } else {
+        0.0
+    };
     placed.extend(selection.spread(TaskKind::Reading, &chapters, (reading_from, 0.9)));
     placed.extend(selection.spread(TaskKind::CapacitySheet, &sheets, (0.2, 0.9)));
     // Stories come early, which leaves time to rehearse them.

@@ -30,7 +30,7 @@ impl Workspace {
             .filter(|it| project.languages.contains(it));
         [own.unwrap_or_else(|| project.default_language())]
             .into_iter()
-            .chain(progress.languages.accepted())
+            .chain(progress.languages.accepted().iter().copied())
             .chain(others)
             .find(|it| project.languages.contains(it) && course.has_reference(stage, *it))
             .unwrap_or_else(|| project.default_language())

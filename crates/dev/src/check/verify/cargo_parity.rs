@@ -123,11 +123,7 @@ impl CargoParity<'_> {
     fn workspace(&self, parity_jobs: &[ParityJob<'_>]) -> Result<Workspace, String> {
         let dir = self.state.join("agree");
         let _ = std::fs::remove_dir_all(&dir);
-        let options = InitOptions {
-            roadmap: backlings_course::FULL_ROADMAP.into(),
-            git: false,
-            minimal: None,
-        };
+        let options = InitOptions::for_roadmap(backlings_course::FULL_ROADMAP);
         let created =
             Workspace::init(&dir, self.course, &options).map_err(|error| error.to_string())?;
         for job in parity_jobs {

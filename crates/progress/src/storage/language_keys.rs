@@ -1,0 +1,148 @@
+//! The `languages` table of `progress.toml`. Keys from earlier releases are converted when it is
+//! read, and are still written, so that those releases can open the workspace.
+
+use std::collections::BTreeMap;
+
+use backlings_course::Language::{self, Go, Python, Rust};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+use crate::Languages;
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct Keys {
+    /// Releases up to 0.12 don't know this key, and drop it when they write the file.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    order: Vec<Language>,
+    /// The language of the coding problems.
+    problems: Option<Language>,
+    project: Option<Language>,
+    /// Whether Rust follows the other languages. Up to release 0.11, it always did.
+    rust_exercises: Option<bool>,
+    /// Whether the learner has chosen Go since it got coding exercises in release 0.13.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    go_exercises: bool,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    exercises: BTreeMap<String, Language>,
+}
+
+impl<'de> Deserialize<'de> for Languages {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let keys = Keys::deserialize(deserializer)?;
+        let mut order = keys.order;
+        if order.is_empty() && keys.problems.or(keys.project).is_some() {
+            // Those releases had exercises in Rust and Python, so a learner who chose one of them
+            // only for the projects has declined it for the exercises.
+            order.extend(keys.project.filter(|it| !matches!(it, Rust | Python)));
+            order.push(keys.problems.unwrap_or_default());
+            order.dedup();
+        }
+        let mut languages = Self {
+            held_back: Some(Go).filter(|it| order.contains(it) && !keys.go_exercises),
+            implied: None,
+            order,
+            project: keys.project,
+            exercises: keys.exercises,
+        };
+        if keys.rust_exercises != Some(false) && !languages.accepts(Rust) {
+            languages.add(Rust);
+            languages.implied = keys.rust_exercises.is_none().then_some(Rust);
+        }
+        Ok(languages)
+    }
+}
+
+impl Serialize for Languages {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let (mut order, is_chosen) = (self.order.clone(), !self.order.is_empty());
+        order.retain(|it| Some(*it) != self.implied);
+        let keys = Keys {
+            order,
+            problems: is_chosen.then(|| self.problems()),
+            project: self.project,
+            rust_exercises: (is_chosen && self.implied.is_none()).then(|| self.accepts(Rust)),
+            go_exercises: self.accepts(Go) && self.held_back.is_none(),
+            exercises: self.exercises.clone(),
+        };
+        keys.serialize(serializer)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+    use proptest::sample::subsequence;
+    use proptest::test_runner::RngSeed;
+
+    use super::*;
+
+    /// The tables that earlier releases wrote.
+    const EARLIER: [&str; 6] = [
+        "",
+        "problems = 'python'\nproject = 'python'",
+        "problems = 'rust'\nproject = 'go'",
+        "problems = 'python'\nproject = 'go'\nrust_exercises = true",
+        "order = ['go']\nproblems = 'rust'\nrust_exercises = true\ngo_exercises = true",
+        "order = ['python']\nproblems = 'python'\nrust_exercises = true",
+    ];
+
+    fn reopened(languages: &Languages) -> Languages {
+        toml::from_str(&toml::to_string(languages).unwrap()).unwrap()
+    }
+
+    #[test]
+    fn the_list_is_derived_from_the_keys_of_earlier_releases() {
+        for (problems, starter, rust, expected) in [
+            ("python", "go", false, &[Go, Python][..]),
+            ("python", "go", true, &[Go, Python, Rust]),
+            ("go", "go", false, &[Go]),
+            ("rust", "python", false, &[Rust]),
+            ("python", "rust", false, &[Python]),
+        ] {
+            let keys =
+                format!("problems = '{problems}'\nproject = '{starter}'\nrust_exercises = {rust}");
+            let languages: Languages = toml::from_str(&keys).unwrap();
+            assert_eq!(languages.accepted(), expected, "{keys}");
+        }
+    }
+
+    #[test]
+    fn the_keys_of_earlier_releases_are_still_written() {
+        let keys = toml::Table::try_from(Languages::new(&[Go, Python], Go)).unwrap();
+        let expected = "order = ['go', 'python']\nproblems = 'python'\nproject = 'go'\n\
+                        rust_exercises = false\ngo_exercises = true";
+        assert_eq!(keys, expected.parse().unwrap());
+    }
+
+    #[test]
+    fn saving_leaves_the_questions_from_an_earlier_release_open() {
+        for keys in EARLIER {
+            let languages: Languages = toml::from_str(keys).unwrap();
+            assert_eq!(reopened(&languages), languages, "{keys}");
+        }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig {
+            rng_seed: RngSeed::Fixed(1),
+            ..ProptestConfig::default()
+        })]
+
+        #[test]
+        fn after_choosing_a_list_it_is_the_list_whatever_came_before(
+            keys in prop::sample::select(&EARLIER[..]),
+            lists in prop::collection::vec(subsequence(&Language::KNOWN, 1..=3).prop_shuffle(), 1..5),
+        ) {
+            let mut languages: Languages = toml::from_str(keys).unwrap();
+            for list in lists {
+                languages.choose(Languages::new(&list, list[0]));
+                languages = reopened(&languages);
+                prop_assert_eq!(languages.accepted(), &list);
+
+                let mut one_by_one = Languages::new(&list[..1], list[0]);
+                list.iter().for_each(|it| one_by_one.add(*it));
+                prop_assert_eq!(&languages, &one_by_one);
+            }
+        }
+    }
+}

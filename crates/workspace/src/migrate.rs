@@ -1,0 +1,62 @@
+//! Adapts a workspace that an earlier release wrote. Each step knows whether it has been done, so
+//! all of them run whenever a workspace opens. A read-only workspace stays as it is.
+//!
+//! Keys that can be converted without the course or the learner's files are handled where the
+//! progress file is parsed.
+
+use backlings_course::Exercise;
+use backlings_study::kept_places;
+
+use super::Context;
+
+/// Runs every step, starting with the oldest, and returns the errors of those that failed.
+pub fn migrate(context: &mut Context) -> Vec<anyhow::Error> {
+    let steps = [from_0_11, from_0_12, from_former_roadmaps];
+    let errors = steps.into_iter().filter_map(|step| step(context).err());
+    errors.collect()
+}
+
+/// Up to release 0.11, everyone had the exercises that only exist in Rust. They stay on the roadmap
+/// if the learner has taken the warm-up or worked on any of them.
+fn from_0_11(context: &mut Context) -> anyhow::Result<()> {
+    let progress = context.store.progress();
+    let Some(language) = progress.languages.implied() else {
+        return Ok(());
+    };
+    let is_wanted = progress.warm_up || context.has_work_in(language, &progress.languages);
+    let saved = context.store.update(|progress| {
+        if is_wanted {
+            progress.languages.add(language);
+        } else {
+            progress.languages.remove(language);
+        }
+        backlings_study::follow_languages(&context.course, progress);
+    });
+    if saved.is_ok() {
+        context.follow_languages()?;
+        context.workspace.mark_unselected_as_old(&context.course)?;
+    }
+    Ok(())
+}
+
+/// Up to release 0.12, only the selected version of an exercise was tested, so the code in the
+/// others must not be mistaken for a new answer.
+fn from_0_12(context: &mut Context) -> anyhow::Result<()> {
+    if !context.workspace.tracks_old_answers() {
+        // Until this succeeds, every answer counts as old.
+        let _ = context.workspace.mark_unselected_as_old(&context.course);
+    }
+    Ok(())
+}
+
+/// Keeps the learner's place after any release of the course that rearranges its roadmaps.
+fn from_former_roadmaps(context: &mut Context) -> anyhow::Result<()> {
+    let (course, root) = (&context.course, context.workspace.root());
+    let former = course.former_roadmaps()?;
+    if context.store.progress().roadmap_revision.unwrap_or(0) < former.revision {
+        let was_installed = |it: &Exercise| root.join(it.shared_dir()).is_dir();
+        let _ = (context.store)
+            .update(|progress| kept_places::record(course, progress, &former, was_installed));
+    }
+    Ok(())
+}
