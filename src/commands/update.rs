@@ -88,7 +88,7 @@ fn offer(
         "A ticket keeps the version in its Git history. Tickets that you open for the first time \
          get the new one."
     } else if !dry_run && agrees()? {
-        script.replace()?;
+        output::lines(script.replace(workspace)?)?;
         "It has replaced your copy, which you hadn't edited."
     } else {
         "Your copy was left as it is. Run `backlings update --yes` to replace it."

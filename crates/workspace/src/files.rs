@@ -109,9 +109,8 @@ impl Workspace {
             is_untouched: &|name, current| {
                 // An earlier update may have written the base version next to the learner's file.
                 let name = name.strip_suffix(".new").unwrap_or(name);
-                current
-                    .bytes()
-                    .is_some_and(|bytes| self.matches_base(exercise, name, bytes))
+                let is = |original: Option<Vec<u8>>| original.is_some_and(|it| current.is(&it));
+                is(self.base_version(exercise, name)) || is(self.neutral_version(exercise, name))
             },
         };
         self.overwrite(&change, store)

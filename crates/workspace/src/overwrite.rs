@@ -17,7 +17,8 @@ use super::contents::Contents;
 /// How many bytes one overwrite may copy into its snapshot. Any further files are moved instead.
 const MAX_COPIED_BYTES: u64 = 4 * Snapshot::MAX_FILE_BYTES;
 
-/// Given a file's name and contents, returns whether it contains none of the learner's work.
+/// Given a file's name and contents, returns whether it is exactly what backlings wrote. A file that
+/// only looks reformatted must be saved, because that comparison is a heuristic.
 pub(super) type IsUntouched<'a> = dyn Fn(&str, &Contents) -> bool + 'a;
 
 /// A set of changes to one directory. File names are relative to it, with `/` separators.

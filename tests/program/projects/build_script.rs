@@ -44,6 +44,17 @@ fn without_a_terminal_only_yes_replaces_an_unedited_script() {
 }
 
 #[test]
+fn a_reformatted_script_is_saved_before_it_is_replaced() {
+    let project = outdated_project();
+    write(&project.own("build.sh"), "# old\r\n");
+    let output = project.stdout_of(&["update", "--yes"]);
+    let (_, rest) = output.split_once("was saved in ").unwrap();
+    let snapshot = project.workspace().join(rest.lines().next().unwrap());
+    let saved = fs::read(snapshot.join("projects/counter/build.sh")).unwrap();
+    assert_eq!(saved, b"# old\r\n");
+}
+
+#[test]
 fn in_a_terminal_the_learner_is_asked() {
     let project = outdated_project();
     for (answer, outcome, script) in [("\r", "left as it is", OLD), ("y\r", "has replaced", NEW)] {

@@ -1,7 +1,7 @@
 //! Decides whether two versions of a file differ only in line endings or formatting.
 //!
-//! When in doubt, they count as different, because `update` replaces a file that was only
-//! reformatted without saving it.
+//! This heuristic decides whether an exercise has been started, and whether `update` replaces a stub
+//! or merges it. It never decides whether a file is saved.
 
 mod python;
 mod tokens;

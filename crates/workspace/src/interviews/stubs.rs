@@ -108,9 +108,13 @@ impl Workspace {
         if !str::from_utf8(bytes).is_ok_and(|text| steps.iter().any(|it| text.contains(it))) {
             return false;
         }
-        let tests = self.base_version(exercise, TESTS).unwrap_or_default();
-        let base = self.base_version(exercise, name);
-        base.and_then(|base| neutral(exercise, name, &base, &tests))
+        self.neutral_version(exercise, name)
             .is_some_and(|neutral| is_equivalent(name, &neutral, bytes))
+    }
+
+    /// Returns the neutral stub that corresponds to a file's base version.
+    pub(crate) fn neutral_version(&self, exercise: &Exercise, name: &str) -> Option<Vec<u8>> {
+        let tests = self.base_version(exercise, TESTS).unwrap_or_default();
+        neutral(exercise, name, &self.base_version(exercise, name)?, &tests)
     }
 }

@@ -5,32 +5,37 @@ use std::path::{Path, PathBuf};
 
 use anyhow::ensure;
 use backlings_course::{Course, Exercise, File};
-use backlings_progress::write_atomically;
 
 use crate::Workspace;
+use crate::contents::Contents;
 use crate::formatting::is_equivalent;
 
-/// An unedited copy of a build script from an earlier release.
+/// A build script from an earlier release, which is unedited apart from its formatting.
 pub struct OutdatedScript {
     pub path: PathBuf,
     /// Whether it is in a ticket's Git repository, where it must stay as it was committed.
     pub is_in_ticket: bool,
     old: Vec<u8>,
-    new: Vec<u8>,
+    /// The current script, named by its path from the workspace root.
+    new: File,
+    former: Vec<File>,
 }
 
 impl OutdatedScript {
-    /// Replaces the script with the course's current one.
+    /// Replaces the script with the course's current one. Returns notes about the learner's copy, if
+    /// it was saved.
     ///
     /// # Errors
     /// Fails if the file can't be written, or has been edited since it was found.
-    pub fn replace(&self) -> anyhow::Result<()> {
+    pub fn replace(&self, workspace: &Workspace) -> anyhow::Result<Vec<String>> {
         ensure!(
             fs::read(&self.path).is_ok_and(|current| current == self.old),
             "{} has changed in the meantime, so it was not replaced",
             self.path.display()
         );
-        Ok(write_atomically(&self.path, &self.new)?)
+        let is_former =
+            |_: &str, current: &Contents| self.former.iter().any(|it| current.is(&it.bytes));
+        Ok(workspace.write_from_root(std::slice::from_ref(&self.new), "update", &is_former)?)
     }
 }
 
@@ -49,7 +54,11 @@ impl Workspace {
                         path,
                         is_in_ticket: stage.has_repository(),
                         old,
-                        new: revision.current.bytes,
+                        new: File {
+                            name: format!("{}/{}", stage.code_dir(), revision.current.name),
+                            bytes: revision.current.bytes,
+                        },
+                        former: revision.former,
                     });
                 }
             }

@@ -32,7 +32,8 @@ pub struct Plan {
 pub enum Change {
     /// Adds a new or missing file.
     Add(Target),
-    /// Replaces a file that the learner hasn't edited, apart from its formatting.
+    /// Replaces a file that the learner hasn't edited, apart from its formatting. A reformatted
+    /// file is saved in a snapshot first.
     Replace(Target),
     /// Replaces a test or provided file that the learner has edited, after saving a snapshot.
     ReplaceEdited(Target),

@@ -3,7 +3,7 @@
 use std::fs;
 
 use super::{STUB, exercise};
-use crate::support::{TestProject, stdout, write};
+use crate::support::{TestProject, assert_has, for_each_file, stdout, write};
 use crate::workspace::fixture::update;
 
 /// Creates a workspace in which `change` has been applied to the stub and the tests.
@@ -43,9 +43,31 @@ fn a_reformatted_stub_gets_the_new_code_and_keeps_its_line_endings() {
     let project = project(reformat);
     release_a_new_signature(&project);
     let text = update(&project);
-    assert!(!text.contains("saved"), "{text}");
+    assert!(text.contains("was saved in"), "{text}");
     let stub = fs::read_to_string(project.file("first")).unwrap();
     assert!(stub.contains("answer(fee: u32) -> u32 {\r\n"), "{stub}");
+    assert_has(
+        &project.succeed(&["reset", "topic=basics"]),
+        "haven't started",
+    );
+}
+
+#[test]
+fn reformatted_files_are_saved_before_they_are_replaced() {
+    for args in [&["update"][..], &["reset", "first"]] {
+        let project = project(reformat);
+        let read = |name| fs::read(project.folder("first").join(name)).unwrap();
+        let mut unsaved = vec![read("first.rs"), read("tests.rs")];
+        release_a_new_signature(&project);
+        project.succeed(args);
+        for_each_file(
+            &project.workspace().join(".backlings/attempts"),
+            &mut |path| {
+                unsaved.retain(|bytes| *bytes != fs::read(&path).unwrap());
+            },
+        );
+        assert!(unsaved.is_empty(), "{args:?}");
+    }
 }
 
 #[test]
