@@ -2,10 +2,10 @@
 
 use std::io;
 
-use backlings_base::supervise::{Cancelled, SuperviseError};
+use backlings_base::supervise::{Cancel, Cancelled, SuperviseError};
 use backlings_course::CourseError;
 
-use super::EnvironmentError;
+use super::{EnvironmentError, Verdict, VerdictKind};
 
 /// The reason that judging stopped early.
 #[derive(Debug)]
@@ -23,6 +23,16 @@ impl From<Cancelled> for JudgeError {
 impl<E: Into<EnvironmentError>> From<E> for JudgeError {
     fn from(error: E) -> Self {
         Self::Environment(error.into())
+    }
+}
+
+impl Verdict {
+    /// Fails if this is an environment error in a canceled run, because canceling may have caused it.
+    pub(crate) fn check_cancelled(&self, cancel: &Cancel) -> Result<(), Cancelled> {
+        match self.kind {
+            VerdictKind::Environment { .. } if cancel.is_cancelled() => Err(Cancelled),
+            _ => Ok(()),
+        }
     }
 }
 

@@ -15,6 +15,7 @@ mod first_builds;
 mod go;
 pub mod labs;
 pub mod line_buffer;
+mod lookup;
 mod mistakes;
 pub mod needs;
 mod parts;
@@ -66,12 +67,13 @@ pub use verdict::{
 
 use std::io;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU16, Ordering};
-use std::sync::{Arc, OnceLock};
 
 use deps::Groups;
 use first_builds::FirstBuilds;
 use labs::Servers;
+use lookup::Lookup;
 use prebuilt::Executable;
 
 use runner::plan::COMPLETE;
@@ -144,9 +146,9 @@ pub struct Judge {
     stage_starts: Option<PathBuf>,
     /// Whether to use the prebuilt tests that match the course, instead of compiling them.
     uses_prebuilt_tests: bool,
-    toolchain: Arc<OnceLock<Toolchain>>,
-    python: Arc<OnceLock<Python>>,
-    go: Arc<OnceLock<GoToolchain>>,
+    toolchain: Lookup<Toolchain>,
+    python: Lookup<Python>,
+    go: Lookup<GoToolchain>,
     /// The terminal width in columns, or 0 if there is no terminal.
     width: Arc<AtomicU16>,
     /// If set, randomized tests run only the case with this seed.
@@ -193,9 +195,9 @@ impl Judge {
             first_builds: Arc::default(),
             stage_starts: None,
             uses_prebuilt_tests: false,
-            toolchain: Arc::default(),
-            python: Arc::default(),
-            go: Arc::default(),
+            toolchain: Lookup::new(),
+            python: Lookup::new(),
+            go: Lookup::new(),
             width: Arc::default(),
             seed: None,
             trust: Trust::Trusted,
@@ -211,6 +213,18 @@ impl Judge {
     pub fn for_worker(&self, name: &str) -> Self {
         Self {
             cache: self.cache.join(name),
+            ..self.clone()
+        }
+    }
+
+    /// Returns a judge for the next run of a command that keeps running, such as watch mode. It looks
+    /// for missing toolchains again, and stops waiting for them once `cancel` is canceled.
+    #[must_use]
+    pub fn for_run(&self, cancel: &Cancel) -> Self {
+        Self {
+            toolchain: self.toolchain.for_run(cancel),
+            python: self.python.for_run(cancel),
+            go: self.go.for_run(cancel),
             ..self.clone()
         }
     }
@@ -321,6 +335,7 @@ impl Judge {
     ) -> Result<Vec<Verdict>, Cancelled> {
         let mut verdicts = self.run_pipeline(course, exercise, sources, times, cancel, on)?;
         for verdict in &mut verdicts {
+            verdict.check_cancelled(cancel)?;
             file_notes::add(&self.dir, exercise, sources, verdict);
         }
         Ok(verdicts)
@@ -381,17 +396,15 @@ impl Judge {
         }
     }
 
-    /// Returns the toolchain. A successful lookup is cached, and a failed one is retried on the
-    /// next call.
+    /// Returns the toolchain. A successful lookup is cached, and a failed one is only retried in
+    /// the [next run](Self::for_run).
     ///
     /// # Errors
     /// Fails with installation instructions if there is no usable toolchain.
     pub fn toolchain(&self) -> Result<&Toolchain, EnvironmentError> {
-        if let Some(found) = self.toolchain.get() {
-            return Ok(found);
-        }
-        let found = Toolchain::find_cached(&self.dir, &self.cache)?;
-        Ok(self.toolchain.get_or_init(|| found))
+        let (dir, cache) = (self.dir.clone(), self.cache.clone());
+        self.toolchain
+            .get(move || Toolchain::find_cached(&dir, &cache))
     }
 
     /// Returns the Python interpreter, which is cached like the [toolchain](Self::toolchain).
@@ -399,20 +412,14 @@ impl Judge {
     /// # Errors
     /// Fails with installation instructions if there is no usable interpreter.
     pub fn python(&self) -> Result<&Python, EnvironmentError> {
-        if let Some(found) = self.python.get() {
-            return Ok(found);
-        }
-        let found = Python::find_cached(&self.dir, &self.cache)?;
-        Ok(self.python.get_or_init(|| found))
+        let (dir, cache) = (self.dir.clone(), self.cache.clone());
+        self.python.get(move || Python::find_cached(&dir, &cache))
     }
 
     /// Returns the Go toolchain, or an error with installation instructions.
     pub fn go(&self) -> Result<&GoToolchain, EnvironmentError> {
-        if let Some(found) = self.go.get() {
-            return Ok(found);
-        }
-        let found = GoToolchain::find(&self.dir)?;
-        Ok(self.go.get_or_init(|| found))
+        let dir = self.dir.clone();
+        self.go.get(move || GoToolchain::find(&dir))
     }
 
     /// Identifies the compiler or interpreter of a runner, for [`Fingerprints::verdict`].

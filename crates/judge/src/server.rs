@@ -53,6 +53,7 @@ pub fn build(
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Result<ServerBuild, Verdict>, Cancelled> {
+    let judge = &judge.for_run(cancel);
     if exercise.edits_project() {
         let system = project::build_system(judge, course, exercise, sources, cancel, on)?;
         return Ok(system.map(
@@ -95,6 +96,7 @@ pub fn build(
             Err(BuildError::Environment(error)) => verdict.kind = error.into(),
             Err(BuildError::Cancelled) => return Err(Cancelled),
         }
+        verdict.check_cancelled(cancel)?;
         match triage::triage(judge, course, exercise, &verdict, &used, cancel)? {
             Triage::Retry if !retried => {
                 retried = true;

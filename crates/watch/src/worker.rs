@@ -166,10 +166,11 @@ impl Drop for WorkerThread {
 }
 
 impl WorkerThread {
-    fn run(self) {
+    fn run(mut self) {
         // The servers of the exercise that the learner is working on. No others are kept running.
         let mut servers = Vec::new();
         while let Some((task, cancel)) = self.queue.next() {
+            self.judge = self.judge.for_run(&cancel);
             match task {
                 Task::Job(Job::Judge {
                     id,

@@ -12,6 +12,8 @@ mod practical;
 #[cfg(unix)]
 mod prebuilt;
 mod required_tests;
+#[cfg(unix)]
+mod toolchain_probe;
 mod typed_files;
 #[cfg(target_os = "linux")]
 mod wine;

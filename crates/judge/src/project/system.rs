@@ -72,8 +72,9 @@ pub fn build_project(
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Result<Service, Verdict>, Cancelled> {
-    let mut verdict = Verdict::new(stage, sources);
+    let (judge, mut verdict) = (&judge.for_run(cancel), Verdict::new(stage, sources));
     let service = Service::build(judge, course, stage, sources, &mut verdict, cancel, on)?;
+    verdict.check_cancelled(cancel)?;
     Ok(service.ok_or(verdict))
 }
 
