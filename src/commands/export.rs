@@ -26,7 +26,7 @@ pub struct Options {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let context = open::for_editing(global)?;
-    let exercise = &context.open_version(context.exercise(Some(&options.exercise))?)?;
+    let exercise = &context.working_version(context.exercise(Some(&options.exercise))?);
     if options.history && !exercise.edits_project() {
         bail_usage!(
             "{} isn't a stage of a project, so export it without `--history`",
@@ -49,6 +49,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             exercise.dir()
         );
     }
+    context
+        .workspace
+        .install_version(&context.course, exercise)?;
     let sources = context.sources(exercise)?;
     let (name, done) = (&exercise.name, Style::stdout().sign(Mark::Passed));
     if exercise.edits_project() {

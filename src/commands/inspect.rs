@@ -89,6 +89,14 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         Err(CollectError::Rejected(why)) => return Err(UsageError(why).into()),
         Err(error) => return Err(error.into()),
     };
+    if options.query.is_some() {
+        check_query(&evidence.dashboard, &exercise.name)?;
+    }
+    let arguments = replay_arguments(exercise, options);
+    let trace = options.trace.as_deref();
+    let trace = trace
+        .map(|id| find_trace(&evidence, id, &arguments))
+        .transpose()?;
     let page = html::page(&evidence.dashboard);
     let (dir, notes) = context
         .workspace
@@ -96,15 +104,13 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     notes.iter().for_each(output::note);
     let report = Report {
         name: &exercise.name,
-        arguments: replay_arguments(exercise, options),
+        arguments,
+        trace,
         evidence: &evidence,
         dir: context.workspace.root().join(dir),
         width: output::columns().unwrap_or_else(output::page),
         style: Style::stdout(),
     };
-    if options.query.is_some() {
-        check_query(&evidence.dashboard, &exercise.name)?;
-    }
     match options.format {
         _ if options.logs => output::text(&evidence.printable_logs())?,
         ReportFormat::Html => output::text(&page)?,
@@ -117,8 +123,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 /// Finds the incident to inspect. Incidents are optional, so the one that the learner is working on
 /// often isn't the current exercise.
 fn incident<'a>(context: &'a Context, name: Option<&str>) -> anyhow::Result<&'a Exercise> {
-    let exercise = context.installed_exercise(name)?;
+    let exercise = context.exercise(name)?;
     if context.course.can_inspect(exercise) {
+        context
+            .workspace
+            .install_version(&context.course, exercise)?;
         return Ok(exercise);
     }
     let last = context.workspace.last_inspected(&context.course);
@@ -199,6 +208,8 @@ struct Report<'a> {
     /// The name, scenario and actions, for the commands that the report suggests.
     arguments: String,
     evidence: &'a Evidence,
+    /// The trace that `--trace` selects.
+    trace: Option<Trace>,
     dir: PathBuf,
     width: usize,
     style: Style,
@@ -237,8 +248,8 @@ impl Report<'_> {
                 dashboard::metrics(board, width, style),
                 format!("To graph one, run `backlings inspect {name} --query 'PROMQL'`."),
             )
-        } else if let Some(prefix) = &options.trace {
-            waterfall::lines(&self.trace(prefix)?, width, style)
+        } else if let Some(trace) = &self.trace {
+            waterfall::lines(trace, width, style)
         } else if options.traces {
             match self.evidence.traces()?.as_slice() {
                 [] => wrap("The service recorded no traces.".into()),
@@ -272,8 +283,8 @@ impl Report<'_> {
             json!({"available_actions": response.available_actions})
         } else if options.metrics {
             json!({"metrics": board.metrics})
-        } else if let Some(prefix) = &options.trace {
-            json!({"spans": self.trace(prefix)?.spans()})
+        } else if let Some(trace) = &self.trace {
+            json!({"spans": trace.spans()})
         } else if options.traces {
             let all = self.evidence.traces()?;
             let slowest = Trace::slowest_first(&all).into_iter().take(traces::LISTED);
@@ -293,26 +304,6 @@ impl Report<'_> {
         Ok(value)
     }
 
-    /// Finds the trace with this ID, or the only one whose ID starts with it.
-    fn trace(&self, prefix: &str) -> anyhow::Result<Trace> {
-        let mut found = self.evidence.traces()?;
-        found.retain(|trace| trace.id().starts_with(prefix));
-        let exact = found.iter().position(|trace| trace.id() == prefix);
-        let message = match (exact, found.len()) {
-            (Some(index), _) => return Ok(found.swap_remove(index)),
-            (None, 1) => return Ok(found.swap_remove(0)),
-            (None, 0) => format!(
-                "no trace ID starts with \"{prefix}\"; IDs can change when the code does, so list \
-                 them with `backlings inspect {} --traces`",
-                self.arguments
-            ),
-            (None, several) => {
-                format!("{several} trace IDs start with \"{prefix}\"; type more of the ID")
-            }
-        };
-        Err(UsageError(message).into())
-    }
-
     /// Returns the evidence directory as the learner would type it in the current directory.
     fn typed_dir(&self) -> String {
         let here = std::env::current_dir().unwrap_or_default();
@@ -326,6 +317,25 @@ impl Report<'_> {
         });
         invocation::quoted(relative.unwrap_or(&self.dir))
     }
+}
+
+/// Finds the trace with this ID, or the only one whose ID starts with it.
+fn find_trace(evidence: &Evidence, prefix: &str, arguments: &str) -> anyhow::Result<Trace> {
+    let mut found = evidence.traces()?;
+    found.retain(|trace| trace.id().starts_with(prefix));
+    let exact = found.iter().position(|trace| trace.id() == prefix);
+    let message = match (exact, found.len()) {
+        (Some(index), _) => return Ok(found.swap_remove(index)),
+        (None, 1) => return Ok(found.swap_remove(0)),
+        (None, 0) => format!(
+            "no trace ID starts with \"{prefix}\"; IDs can change when the code does, so list \
+             them with `backlings inspect {arguments} --traces`"
+        ),
+        (None, several) => {
+            format!("{several} trace IDs start with \"{prefix}\"; type more of the ID")
+        }
+    };
+    Err(UsageError(message).into())
 }
 
 fn trace_json(trace: &Trace) -> Value {

@@ -72,6 +72,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         );
     }
     let mut changed = settings.apply(&guide, context.store.progress(), context.roadmap())?;
+    let has_plan = changed.is_some() || context.store.progress().interview_plan.is_some();
+    if !has_plan && options.format == CalendarFormat::Ics {
+        return no_plan(options.format);
+    }
     if options.language.is_given() {
         let Some(choice) = options.language.ask(&context)? else {
             return Ok(Exit::Passed);

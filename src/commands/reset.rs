@@ -62,11 +62,14 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
     for exercise in exercises {
         let exercise = &workspace.version_to_judge(course, exercise, store.progress());
+        let language = options.language.as_deref();
+        let language = language
+            .map(|name| starting_language(course, exercise, name))
+            .transpose()?;
         workspace.install_version(course, exercise)?;
         let (name, dir) = (&exercise.name, exercise.code_dir());
-        let (saved, what) = match &options.language {
+        let (saved, what) = match language {
             Some(language) => {
-                let language = starting_language(course, exercise, language)?;
                 let saved = workspace.reset_to_language(course, exercise, language, store)?;
                 let map = course
                     .map_path(exercise, language)

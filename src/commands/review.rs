@@ -120,7 +120,7 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
 /// Starts a review and makes the exercise the current one.
 pub(crate) fn start(global: &Global, word: &str) -> anyhow::Result<Exit> {
     let mut context = open::for_editing(global)?;
-    let exercise = context.installed_exercise(Some(word))?.clone();
+    let exercise = context.exercise(Some(word))?.clone();
     labs::require_server(&exercise)?;
     let saved = context.reset_for_review(&exercise)?;
     context

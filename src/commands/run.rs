@@ -55,7 +55,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let format = options.format.format;
     let mut context = open::for_editing(global)?;
     let exercise =
-        context.open_version(context.exercise_to_open(options.exercise.as_deref(), "run")?)?;
+        context.working_version(context.exercise_to_open(options.exercise.as_deref(), "run")?);
     if options.real && exercise.real.is_none() {
         return Err(no_real_check(&context, &exercise).into());
     }
@@ -63,6 +63,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         let language = exercise.language();
         bail_usage!("the {language} tests always use the same seed, so run them without `--seed`");
     }
+    context
+        .workspace
+        .install_version(&context.course, &exercise)?;
     let sources = open::ticket(&context, &exercise).and_then(|()| Ok(context.sources(&exercise)?));
     let sources = match sources {
         Ok(sources) => sources,

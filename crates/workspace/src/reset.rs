@@ -214,6 +214,7 @@ impl Context {
                 exercise.main_path()
             );
         }
+        self.workspace.install_version(&self.course, exercise)?;
         let saved = self
             .workspace
             .review(&self.course, exercise, &mut self.store)?;

@@ -43,12 +43,6 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         open::context(global)?
     };
     let exercise = context.working_version(context.exercise(options.exercise.as_deref())?);
-    // An incident's solution depends on the cause that is drawn when it is installed.
-    if options.diff || options.take || exercise.is_incident() {
-        context
-            .workspace
-            .install_version(&context.course, &exercise)?;
-    }
     for (option, used) in [
         ("--take", options.take),
         ("--language", options.language.is_some()),
@@ -57,23 +51,27 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             project::required_for(&context.course, &exercise, option)?;
         }
     }
-    let exercise = context.workspace.variant(&exercise)?;
-    let progress = context.store.progress();
-    let done = progress.is_done(&exercise.name) && !has_new_cause(&exercise, progress);
-    if !done && !options.spoil {
-        bail_usage!(
-            "you haven't completed {} yet; run `backlings hint {0}` for a hint, or use \
-             `--spoil` to see the solution anyway",
-            exercise.name
-        );
-    }
-    if !interview_help::allow(&context, &exercise, Help::Solution)? {
-        return Ok(Exit::Passed);
-    }
+    let is_done = context.store.progress().is_done(&exercise.name);
+    require_unlocked(&exercise, is_done || options.spoil)?;
     let language = exercise
         .edits_project()
         .then(|| stage::language(&context, &exercise, options));
     let language = language.transpose()?;
+    if options.take {
+        stage::check_take(&context, &exercise)?;
+    }
+    // An incident's solution depends on the cause that is drawn when it is installed.
+    if options.diff || options.take || exercise.is_incident() {
+        context
+            .workspace
+            .install_version(&context.course, &exercise)?;
+    }
+    let exercise = context.workspace.variant(&exercise)?;
+    let done = is_done && !has_new_cause(&exercise, context.store.progress());
+    require_unlocked(&exercise, done || options.spoil)?;
+    if !interview_help::allow(&context, &exercise, Help::Solution)? {
+        return Ok(Exit::Passed);
+    }
     if !done {
         context.store.record(&Entry::event(
             Timestamp::now(),
@@ -130,4 +128,15 @@ fn text(context: &Context, exercise: &Exercise, diff: bool) -> anyhow::Result<St
         text.push_str(&escape_controls(&String::from_utf8_lossy(&file.bytes)));
     }
     Ok(text)
+}
+
+fn require_unlocked(exercise: &Exercise, is_unlocked: bool) -> anyhow::Result<()> {
+    if !is_unlocked {
+        bail_usage!(
+            "you haven't completed {} yet; run `backlings hint {0}` for a hint, or use \
+             `--spoil` to see the solution anyway",
+            exercise.name
+        );
+    }
+    Ok(())
 }

@@ -99,13 +99,9 @@ pub(super) fn text(
     Ok(differences.collect())
 }
 
-pub(super) fn take(
-    context: &mut Context,
-    stage: &Exercise,
-    language: Language,
-) -> anyhow::Result<()> {
-    let joined = joined_stage(context, stage);
-    let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
+/// Rejects `--take` if the reference would undo the learner's later stages.
+pub(super) fn check_take(context: &Context, stage: &Exercise) -> anyhow::Result<()> {
+    let (workspace, course, store) = (&context.workspace, &context.course, &context.store);
     if stage.is_optional_stage() && workspace.is_past(course, store.progress(), stage) {
         bail_usage!(
             "the reference for {0} lacks the later stages, so taking it would undo them; read it \
@@ -113,6 +109,16 @@ pub(super) fn take(
             stage.name
         );
     }
+    Ok(())
+}
+
+pub(super) fn take(
+    context: &mut Context,
+    stage: &Exercise,
+    language: Language,
+) -> anyhow::Result<()> {
+    let joined = joined_stage(context, stage);
+    let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
     let added = (stage.is_side_stage() && !stage.is_optional_stage())
         .then(|| workspace.add_reference_files(course, stage, language, store));
     let (saved, what) = match added.transpose()?.flatten() {

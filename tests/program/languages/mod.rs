@@ -10,4 +10,5 @@ mod order;
 mod python;
 #[cfg(target_os = "linux")]
 mod shell;
+mod usage_errors;
 mod without_rust;
