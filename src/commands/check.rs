@@ -55,7 +55,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let is_extra = |it: &Exercise| context.why_optional(it) == Some(Optional::ExtraStage);
     labs::remove_unless_requested(&mut selected, filters, is_extra);
     // Opening a ticket would replace the one that the learner is working on.
-    let is_put_aside = |it: &Exercise| context.workspace.is_put_aside(it);
+    let is_put_aside = |it: &Exercise| context.ticket(it).is_some_and(|it| !it.is_open());
     stages.extend(labs::remove_unless_requested(
         &mut selected,
         filters,

@@ -17,14 +17,14 @@ const COLUMNS: usize = 80;
 pub(crate) fn run(global: &Global, word: Option<&str>, again: bool) -> anyhow::Result<Exit> {
     let mut context = open::for_editing(global)?;
     let exercise = context.working_version(context.exercise(word)?);
-    let (workspace, course) = (&context.workspace, &context.course);
-    let known = workspace.known_mistake(course, &exercise, false);
+    let working_copy = context.working_copy(&exercise);
+    let known = working_copy.known_mistake(false);
     if let Some(known) = known.filter(|_| !again) {
         if !interview_help::allow(&context, &exercise, Help::KnownMistake)? {
             return Ok(Exit::Passed);
         }
         // Mark the hint as shown.
-        workspace.known_mistake(course, &exercise, true);
+        working_copy.known_mistake(true);
         let style = Style::stdout();
         let mut lines = vec![style.strong(
             Tone::Info,
@@ -43,7 +43,7 @@ pub(crate) fn run(global: &Global, word: Option<&str>, again: bool) -> anyhow::R
         return Ok(Exit::Passed);
     }
     let all = exercise.hints.len();
-    let mut seen = context.workspace.seen_hints(&exercise, &context.store);
+    let mut seen = working_copy.seen_hints(&context.store);
     let shows_a_hint = if again { !seen.is_empty() } else { all > 0 };
     if shows_a_hint && !interview_help::allow(&context, &exercise, Help::Hint)? {
         return Ok(Exit::Passed);
@@ -61,7 +61,8 @@ pub(crate) fn run(global: &Global, word: Option<&str>, again: bool) -> anyhow::R
     if let Some(index) = next {
         context
             .workspace
-            .record_hint(&exercise, index, &mut context.store)?;
+            .working_copy(&context.course, &exercise)
+            .record_hint(index, &mut context.store)?;
         seen.push(index);
     }
     let mut shown = Vec::from_iter(advice.for_error.into_iter().chain(next));
@@ -117,8 +118,8 @@ fn solution_offer(context: &Context, exercise: &Exercise) -> Option<String> {
         "If you are still stuck, run `backlings solution {name} --spoil`. Your progress will show \
          that you used the solution."
     );
-    let (course, progress) = (&context.course, context.store.progress());
-    if let Some(command) = context.workspace.take_command(course, progress, exercise) {
+    let progress = context.store.progress();
+    if let Some(command) = context.project(exercise).take_command(progress) {
         offer += &format!(" To continue from its code, run `{command}`.");
     }
     Some(offer)

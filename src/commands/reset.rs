@@ -58,7 +58,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         .iter()
         .partition(|it| course.earlier_stages(it).iter().any(is_selected));
     for stage in later {
-        workspace.reopen_stage(stage, store)?;
+        workspace.working_copy(course, stage).reopen(store)?;
     }
     for exercise in exercises {
         let exercise = &workspace.version_to_judge(course, exercise, store.progress());
@@ -68,9 +68,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             .transpose()?;
         workspace.install_version(course, exercise)?;
         let (name, dir) = (&exercise.name, exercise.code_dir());
+        let working_copy = workspace.working_copy(course, exercise);
         let (saved, what) = match language {
             Some(language) => {
-                let saved = workspace.reset_to_language(course, exercise, language, store)?;
+                let project = workspace.project(course, exercise);
+                let saved = project.reset_to_language(language, store)?;
                 let map = course
                     .map_path(exercise, language)
                     .map(|_| format!(".\nRead {dir}/{MAP} first"));
@@ -83,15 +85,13 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
                     ),
                 )
             }
-            None if exercise.is_side_stage() => {
-                (workspace.reset(course, exercise, store)?, name.clone())
-            }
+            None if exercise.is_side_stage() => (working_copy.reset(store)?, name.clone()),
             None if exercise.edits_project() => {
-                let saved = workspace.reset(course, exercise, store)?;
+                let saved = working_copy.reset(store)?;
                 (saved, format!("{dir} to the code that {name} began from"))
             }
             None => {
-                let saved = workspace.reset(course, exercise, store)?;
+                let saved = working_copy.reset(store)?;
                 let cause = if exercise.causes().is_empty() {
                     ""
                 } else {
@@ -197,7 +197,7 @@ fn is_started(context: &Context, exercise: &Exercise) -> bool {
     let (workspace, course) = (&context.workspace, &context.course);
     let untouched = |sources| workspace.is_untouched(course, exercise, &sources);
     !(workspace.is_left_out(exercise)
-        || workspace.is_new_ticket(exercise)
+        || context.ticket(exercise).is_some_and(|it| it.is_new())
         || context.sources(exercise).is_ok_and(untouched))
 }
 

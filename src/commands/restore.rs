@@ -12,12 +12,12 @@ pub(crate) fn list(global: &Global, word: &str) -> anyhow::Result<Exit> {
     let exercise = &context.version_to_restore(context.exercise(Some(word))?);
 
     let versions = context
-        .workspace
-        .restorable_snapshots(exercise, &context.store)?;
+        .working_copy(exercise)
+        .restorable_snapshots(&context.store)?;
     let style = Style::stdout();
     let edited_tests = context
-        .workspace
-        .edited_test_snapshots(exercise, &context.store)?;
+        .working_copy(exercise)
+        .edited_test_snapshots(&context.store)?;
     let numbers = (1..=versions.len()).map(|number| number.to_string());
     let mut lines: Vec<String> = versions
         .iter()
@@ -51,7 +51,8 @@ pub(crate) fn run(global: &Global, word: &str, version: u32) -> anyhow::Result<E
 
     let restored = context
         .workspace
-        .restore(&context.course, &exercise, version, &mut context.store)
+        .working_copy(&context.course, &exercise)
+        .restore(version, &mut context.store)
         .map_err(|error| match error {
             RestoreError::Nothing { .. } | RestoreError::NoSuchVersion { .. } => {
                 anyhow::Error::from(UsageError(error.to_string()))

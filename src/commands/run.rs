@@ -170,7 +170,9 @@ fn judge(
     options: &Options,
 ) -> anyhow::Result<(Verdict, bool)> {
     let (workspace, course) = (&context.workspace, &context.course);
-    let restored = workspace.restore_tests(course, exercise, &mut context.store);
+    let restored = workspace
+        .working_copy(course, exercise)
+        .restore_tests(&mut context.store);
     let version = workspace.version_note(course, exercise, context.store.progress());
     let filter = options.test.clone().map(TestFilter::Contains);
     let plan = TestPlan::interactive(filter, options.shows_everything());

@@ -44,6 +44,9 @@ fn print_json(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
         prerequisites: &exercise.prerequisites,
         group: &context.course.group(exercise).name,
         hints: exercise.hints.len(),
-        hints_shown: context.workspace.seen_hints(exercise, &context.store).len(),
+        hints_shown: context
+            .working_copy(exercise)
+            .seen_hints(&context.store)
+            .len(),
     })
 }

@@ -166,7 +166,9 @@ fn step(
         report.chapters += 1;
     }
     terminal.clear();
-    workspace.open_ticket(course, exercise)?;
+    if let Some(ticket) = workspace.ticket(course, exercise) {
+        ticket.open()?;
+    }
     for file in course.solution(exercise)? {
         let path = workspace.root().join(exercise.code_dir()).join(&file.name);
         save(&path, &file.bytes)?;

@@ -153,7 +153,10 @@ impl Page<'_> {
         if exercise.runner().uses_cargo() {
             self.row("uses", &context.course.group(exercise).about);
         }
-        let shown = context.workspace.seen_hints(exercise, &context.store).len();
+        let shown = context
+            .working_copy(exercise)
+            .seen_hints(&context.store)
+            .len();
         self.row(
             "hints",
             &format!("{shown} of {} shown", exercise.hints.len()),
@@ -183,7 +186,7 @@ impl Page<'_> {
         if !exercise.is_practical() {
             return Ok(());
         }
-        let mut text = vec![context.workspace.problem(&context.course, exercise)?];
+        let mut text = vec![context.working_copy(exercise).problem()?];
         text.extend_from_slice(revealed);
         if revealed.len() < context.course.later_parts(exercise)?.len() {
             let part = revealed.len() + 1;

@@ -92,10 +92,9 @@ fn next_step(context: &Context, exercise: &Exercise, verdict: &Verdict) -> Optio
     if let Some(part @ 2..) = verdict.current_part().filter(|_| exercise.is_practical()) {
         return Some(format!("Run `backlings show {name}` to read part {part}."));
     }
-    let (course, progress) = (&context.course, context.store.progress());
     let offer = context
-        .workspace
-        .starting_code(course, progress, exercise)?;
+        .project(exercise)
+        .starting_code(context.store.progress())?;
     Some(note::render(
         &Note::StartingCode(offer),
         Audience::CommandLine,

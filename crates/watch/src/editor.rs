@@ -58,8 +58,9 @@ impl EffectRunner {
     /// Chooses where to open an item. Missing code comes before an error in the tests.
     fn location(&self, item: usize, error: Option<&str>) -> Location {
         let (root, exercise) = (self.workspace.root(), self.exercise_list.exercise(item));
+        let (workspace, course) = (&self.workspace, self.exercise_list.course());
         let tests = format!("{}/{}:", exercise.dir(), exercise.tests_file());
-        let missing = self.workspace.missing_code(exercise);
+        let missing = workspace.working_copy(course, exercise).missing_code();
         [
             error.filter(|it| !it.starts_with(&tests)),
             missing.as_deref(),
@@ -68,7 +69,9 @@ impl EffectRunner {
         .into_iter()
         .filter_map(|location| Location::parse(root, location?))
         .find(|location| location.path.is_file())
-        .unwrap_or_else(|| Location::start(root.join(self.workspace.file_to_open(exercise))))
+        .unwrap_or_else(|| {
+            Location::start(root.join(workspace.project(course, exercise).file_to_open()))
+        })
     }
 
     fn auto_open_tip(&self) -> Option<Notice> {

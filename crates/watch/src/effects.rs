@@ -102,7 +102,9 @@ impl EffectRunner {
             Effect::LoadAfter(item) => {
                 let exercise = self.workspace.variant(self.exercise_list.exercise(item));
                 let course = self.exercise_list.course();
-                let after = exercise.map_or(String::new(), |it| self.workspace.after(course, &it));
+                let after = exercise.map_or(String::new(), |it| {
+                    self.workspace.working_copy(course, &it).after()
+                });
                 return vec![Event::After(item, after)];
             }
             Effect::LoadSolution(item) => return vec![self.solution(item)],
@@ -151,8 +153,11 @@ impl EffectRunner {
                     .collect();
             }
             Effect::ShowHint(item, index) => {
-                let exercise = self.exercise_list.exercise(item);
-                return error_notice(self.workspace.record_hint(exercise, index, &mut self.store));
+                let list = &self.exercise_list;
+                let copy = self
+                    .workspace
+                    .working_copy(list.course(), list.exercise(item));
+                return error_notice(copy.record_hint(index, &mut self.store));
             }
             // If this fails, the tip appears once more.
             Effect::RecordTip(tip) => drop(self.workspace.record_tip(tip.name())),
@@ -220,7 +225,11 @@ impl EffectRunner {
         let Some(exercise) = course.exercise(name) else {
             return Vec::new();
         };
-        match self.workspace.review(course, exercise, &mut self.store) {
+        match self
+            .workspace
+            .working_copy(course, exercise)
+            .review(&mut self.store)
+        {
             Ok(saved) => {
                 let backup_note = self.backup_note(&saved);
                 let notice = Notice::good(format!("Reset {name} for review.{backup_note}"));
@@ -288,9 +297,10 @@ impl EffectRunner {
     /// Restores the exercise's tests if they were modified, and returns a notice about it.
     pub(super) fn restore_tests(&mut self, item: usize) -> Option<Event> {
         let exercise = self.exercise_list.exercise(item);
-        let notes =
-            self.workspace
-                .restore_tests(self.exercise_list.course(), exercise, &mut self.store);
+        let notes = self
+            .workspace
+            .working_copy(self.exercise_list.course(), exercise)
+            .restore_tests(&mut self.store);
         (!notes.is_empty()).then(|| Event::Notice(Notice::warn(notes.join("; "))))
     }
 
@@ -302,15 +312,16 @@ impl EffectRunner {
         if self.has_changed_version(item) {
             return vec![Event::Leave(End::VersionChanged)];
         }
+        let ticket = self.workspace.ticket(course, exercise);
         if !std::mem::replace(&mut self.may_switch_ticket, true)
-            && let Some(open) = self.workspace.ticket_in_the_way(exercise)
+            && let Some(open) = ticket.as_ref().and_then(|it| it.in_the_way())
         {
             let (name, dir) = (&exercise.name, exercise.code_dir());
             return vec![Event::Unreadable(format!(
                 "{dir} still has {open}. Press r to put that aside, with your work, and open {name}."
             ))];
         }
-        let opened = match self.workspace.open_ticket(course, exercise) {
+        let opened = match ticket.map_or(Ok(None), |it| it.open()) {
             Ok(note) => note.map(|note| Event::Notice(Notice::info(note))),
             Err(error) => return vec![Event::Unreadable(format!("{error:#}"))],
         };
@@ -387,7 +398,10 @@ impl EffectRunner {
     fn reset(&mut self, item: usize) -> Vec<Event> {
         let exercise = self.exercise_list.exercise(item);
         let course = self.exercise_list.course();
-        let saved = self.workspace.reset(course, exercise, &mut self.store);
+        let saved = self
+            .workspace
+            .working_copy(course, exercise)
+            .reset(&mut self.store);
         self.replaced(saved, &format!("Reset {}", exercise.name))
     }
 
@@ -396,7 +410,8 @@ impl EffectRunner {
         let exercise = self.exercise_list.exercise(item);
         match self
             .workspace
-            .is_newest(self.exercise_list.course(), exercise, &self.store)
+            .working_copy(self.exercise_list.course(), exercise)
+            .is_newest(&self.store)
         {
             Ok(true) => vec![Event::ConfirmRestore],
             Ok(false) => self.restore(item),
@@ -407,7 +422,10 @@ impl EffectRunner {
     fn restore(&mut self, item: usize) -> Vec<Event> {
         let exercise = self.exercise_list.exercise(item);
         let course = self.exercise_list.course();
-        let saved = self.workspace.restore(course, exercise, 1, &mut self.store);
+        let saved = self
+            .workspace
+            .working_copy(course, exercise)
+            .restore(1, &mut self.store);
         let action = format!("Restored your version of {}", exercise.name);
         self.replaced(saved, &action)
     }

@@ -12,12 +12,12 @@ impl EffectRunner {
             self.exercise_list.exercise(item),
         );
         let (workspace, progress) = (&self.workspace, self.store.progress());
-        let take = |stage| workspace.take_command(course, progress, stage);
+        let take = |stage| workspace.project(course, stage).take_command(progress);
         let previous = course
             .previous_stage(stage)
             .filter(|it| !progress.is_done(&it.name));
         CodeOffers {
-            start: workspace.starting_code(course, progress, stage),
+            start: workspace.project(course, stage).starting_code(progress),
             take: take(stage),
             take_previous: previous.and_then(take),
         }
@@ -38,14 +38,14 @@ impl EffectRunner {
             self.exercise_list.course(),
             self.exercise_list.exercise(item),
         );
-        let saved =
-            match self
-                .workspace
-                .reset_to_language(course, stage, offer.language, &mut self.store)
-            {
-                Ok(saved) => saved,
-                Err(error) => return vec![Event::Notice(Notice::warn(error.to_string()))],
-            };
+        let saved = match self
+            .workspace
+            .project(course, stage)
+            .reset_to_language(offer.language, &mut self.store)
+        {
+            Ok(saved) => saved,
+            Err(error) => return vec![Event::Notice(Notice::warn(error.to_string()))],
+        };
         let dir = stage.code_dir();
         let backup_note = if offer.replaces_work {
             self.backup_note(&saved)

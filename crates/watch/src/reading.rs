@@ -47,7 +47,7 @@ impl EffectRunner {
             // The usual statement and the chapters may suggest an approach.
             Following::Interview(..) => (neutral_problem(course, exercise), Vec::new()),
             Following::Course { .. } => (
-                self.workspace.problem(course, exercise),
+                self.workspace.working_copy(course, exercise).problem(),
                 leading_to(course, progress, exercise),
             ),
         };
@@ -87,10 +87,8 @@ impl EffectRunner {
             self.exercise_list.course(),
             self.exercise_list.exercise(item),
         );
-        if exercise.edits_project() {
-            let language =
-                self.workspace
-                    .reference_language(course, self.store.progress(), exercise);
+        if let Some(project) = self.workspace.working_copy(course, exercise).project() {
+            let language = project.reference_language(self.store.progress());
             return match course.changes(exercise, language) {
                 Ok(diff) => {
                     let mut notes = Vec::from_iter(
@@ -98,7 +96,7 @@ impl EffectRunner {
                             .builds_on_own_code()
                             .then(|| stage_caption(language)),
                     );
-                    let framework = self.workspace.framework_note(course, exercise, language);
+                    let framework = project.framework_note(language);
                     notes.extend(framework.map(|it| note::render(&it, Audience::Watch)));
                     Event::Reference { item, notes, diff }
                 }

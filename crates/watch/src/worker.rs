@@ -215,7 +215,9 @@ impl WorkerThread {
         let mut on = |mut step: JudgeStep| {
             if let JudgeStep::Failed(failure) = &mut step {
                 let course = self.exercise_list.course();
-                self.workspace.relocate(course, exercise, sources, failure);
+                self.workspace
+                    .working_copy(course, exercise)
+                    .relocate(sources, failure);
             }
             if last.as_ref() != Some(&step) {
                 last = Some(step.clone());

@@ -24,7 +24,9 @@ pub fn annotate(
         return notes;
     }
     for failure in &mut verdict.failures {
-        workspace.relocate(course, exercise, sources, failure);
+        workspace
+            .working_copy(course, exercise)
+            .relocate(sources, failure);
     }
     if verdict.passed() {
         notes.extend(exercise.real.as_ref().map(|check| Note::RealCheck {

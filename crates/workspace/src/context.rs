@@ -211,7 +211,7 @@ impl Context {
         let judge = judge
             .with_prebuilt_tests()
             .with_invocation(self.invocation.clone());
-        Ok(judge.with_own_projects(self.workspace.starts_dir()))
+        Ok(judge.with_own_projects(self.workspace.starts().path))
     }
 }
 

@@ -199,7 +199,7 @@ impl Context {
     /// Returns the working version, unless it is untouched and only another one has code to restore.
     pub fn version_to_restore(&self, exercise: &Exercise) -> Exercise {
         let has_snapshots = |version: &Exercise| {
-            let snapshots = self.workspace.restorable_snapshots(version, &self.store);
+            let snapshots = self.working_copy(version).restorable_snapshots(&self.store);
             snapshots.is_ok_and(|all| !all.is_empty())
         };
         let own = self.working_version(exercise);

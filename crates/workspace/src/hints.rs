@@ -15,6 +15,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::{Context, Workspace, hint_for_error};
+use crate::WorkingCopy;
 
 /// A hint's ID is its index, plus a multiple of this that stands for its version.
 const IDS_PER_VERSION: usize = 1_000;
@@ -111,11 +112,12 @@ fn only_steps_are_missing(exercise: &Exercise, verdict: &Verdict) -> bool {
         && verdict.current_failures().all(missing)
 }
 
-impl Workspace {
+impl WorkingCopy<'_> {
     /// Returns the indices of the hints that the learner has seen, oldest first.
-    pub fn seen_hints(&self, exercise: &Exercise, store: &Store) -> Vec<usize> {
+    pub fn seen_hints(&self, store: &Store) -> Vec<usize> {
+        let exercise = self.exercise;
         // `repair_state` reports a corrupted file.
-        let order = self.hint_order_file().read().ok().flatten();
+        let order = self.workspace.hint_order_file().read().ok().flatten();
         let count = store.progress().hints_shown(&exercise.name);
         let (seen, own) = (
             first_shown(&order.unwrap_or_default(), exercise, count),
@@ -129,13 +131,12 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if the progress can't be written.
-    pub fn record_hint(
-        &self,
-        exercise: &Exercise,
-        index: usize,
-        store: &mut Store,
-    ) -> Result<(), StateError> {
-        let (file, id) = (self.hint_order_file(), ids(exercise).start + index);
+    pub fn record_hint(&self, index: usize, store: &mut Store) -> Result<(), StateError> {
+        let exercise = self.exercise;
+        let (file, id) = (
+            self.workspace.hint_order_file(),
+            ids(exercise).start + index,
+        );
         // The order is written first. An ID that is listed but not counted is ignored.
         let shown = store.show_hint_if(&exercise.name, Timestamp::now(), |lock, count| {
             let mut order = file.read()?.unwrap_or_default();
@@ -152,7 +153,9 @@ impl Workspace {
         });
         shown.map(drop)
     }
+}
 
+impl Workspace {
     pub(super) fn hint_order_file(&self) -> StateFile<HintOrder> {
         StateFile::at(self.state().join("hint_order.json"))
     }

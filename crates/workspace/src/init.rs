@@ -13,6 +13,7 @@ use super::cargo::parent_workspace::{self, InsideCargoWorkspace};
 use super::index::{INDEX, README};
 use super::layout::{InstalledLanguages, Layout};
 use super::{GO_KIT, PYTHON_KIT, STATE, Workspace, resolved};
+use crate::project::missing_starters;
 
 /// Tells coding assistants to tutor. Only `init` writes it, so the learner can edit or delete it.
 const AGENTS_FILE: &str = "AGENTS.md";
@@ -179,13 +180,15 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
             workspace.install_file(exercise, &file)?;
         }
     }
-    for starter in workspace.missing_starters(course, languages.project())? {
+    for starter in missing_starters(&workspace, course, languages.project())? {
         for (path, bytes) in starter.paths() {
             write(&dir.join(path), bytes)?;
         }
         if languages.project().is_some() {
             // `reset` has to return to the same language.
-            workspace.install_start(starter.stage, &starter.files.into())?;
+            workspace
+                .starts()
+                .install(starter.stage, &starter.files.into())?;
         }
     }
     workspace.install_topic_readmes(course)?;

@@ -193,7 +193,9 @@ impl Context {
                 continue;
             }
             if workspace.project_language(first) == Some(project)
-                || workspace.switch_starter(course, first, project, &mut self.store)?
+                || workspace
+                    .project(course, first)
+                    .switch_starter(project, &mut self.store)?
             {
                 switched.push(first.code_dir());
             } else {

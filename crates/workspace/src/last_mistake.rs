@@ -5,12 +5,13 @@ use std::collections::HashMap;
 use std::path::PathBuf;
 
 use backlings_base::fs_util::write;
-use backlings_course::{Course, Exercise};
+use backlings_course::Exercise;
 use backlings_judge::{KnownMistake, Sources, Verdict};
 use serde::{Deserialize, Serialize};
 
 use super::Workspace;
 use super::update::renames::hashes;
+use crate::WorkingCopy;
 
 /// A known mistake that was found in the learner's code. If the cache is lost, the next verdict
 /// finds it again.
@@ -27,40 +28,16 @@ struct CachedMistake {
 
 type Cache = HashMap<String, CachedMistake>;
 
-impl Workspace {
-    /// Caches a verdict's known mistake, or clears the entry if it has none.
-    pub(super) fn cache_mistake(&self, exercise: &Exercise, verdict: &Verdict) {
-        let mut cache = self.load_mistakes_for(exercise);
-        let before = cache.get(&exercise.name).cloned();
-        let now = verdict.known_mistake.as_ref().map(|found| CachedMistake {
-            hash: verdict.hash.to_string(),
-            name: found.name.clone(),
-            hint_shown: false,
-        });
-        let same =
-            |one: &CachedMistake, two: &CachedMistake| one.hash == two.hash && one.name == two.name;
-        match (&before, now) {
-            (None, None) => return,
-            (Some(before), Some(now)) if same(before, &now) => return,
-            (_, Some(now)) => drop(cache.insert(exercise.name.clone(), now)),
-            (_, None) => drop(cache.remove(&exercise.name)),
-        }
-        self.save_mistakes(&cache);
-    }
-
+impl WorkingCopy<'_> {
     /// Returns the known mistake in the learner's current files, if a verdict found one and its
     /// hint hasn't been shown. If `mark_shown` is set, it won't be returned again.
-    pub fn known_mistake(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        mark_shown: bool,
-    ) -> Option<KnownMistake> {
-        let mut cache = self.load_mistakes_for(exercise);
+    pub fn known_mistake(&self, mark_shown: bool) -> Option<KnownMistake> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        let mut cache = load_mistakes_for(workspace, exercise);
         let known = cache
             .get_mut(&exercise.name)
             .filter(|known| !known.hint_shown)?;
-        let sources = Sources::read(&self.root, exercise).ok()?;
+        let sources = Sources::read(&workspace.root, exercise).ok()?;
         if !hashes(exercise, &sources).contains(&known.hash) {
             return None;
         }
@@ -68,7 +45,7 @@ impl Workspace {
         let answer = course.wrong_answer(&variant, &known.name).ok()?.ok()?;
         if mark_shown {
             known.hint_shown = true;
-            self.save_mistakes(&cache);
+            save_mistakes(workspace, &cache);
         }
         Some(KnownMistake {
             name: answer.name,
@@ -76,31 +53,51 @@ impl Workspace {
             hint: answer.hint,
         })
     }
+}
 
-    fn mistakes_path(&self) -> PathBuf {
-        self.state().join("cache").join("misconceptions.json")
-    }
+fn mistakes_path(workspace: &Workspace) -> PathBuf {
+    workspace.state().join("cache").join("misconceptions.json")
+}
 
-    /// Loads the cache, moving any entry under a former name of `exercise` to its current name.
-    fn load_mistakes_for(&self, exercise: &Exercise) -> Cache {
-        let mut cache = self.load_mistakes();
-        for alias in &exercise.aliases {
-            if let Some(known) = cache.remove(alias) {
-                cache.entry(exercise.name.clone()).or_insert(known);
-            }
-        }
-        cache
-    }
-
-    fn load_mistakes(&self) -> Cache {
-        let bytes = std::fs::read(self.mistakes_path()).ok();
-        let cache = bytes.and_then(|bytes| serde_json::from_slice(&bytes).ok());
-        cache.unwrap_or_default()
-    }
-
-    fn save_mistakes(&self, cache: &Cache) {
-        if let Ok(json) = serde_json::to_vec(cache) {
-            let _ = write(&self.mistakes_path(), &json);
+/// Loads the cache, moving any entry under a former name of `exercise` to its current name.
+fn load_mistakes_for(workspace: &Workspace, exercise: &Exercise) -> Cache {
+    let mut cache = load_mistakes(workspace);
+    for alias in &exercise.aliases {
+        if let Some(known) = cache.remove(alias) {
+            cache.entry(exercise.name.clone()).or_insert(known);
         }
     }
+    cache
+}
+
+fn load_mistakes(workspace: &Workspace) -> Cache {
+    let bytes = std::fs::read(mistakes_path(workspace)).ok();
+    let cache = bytes.and_then(|bytes| serde_json::from_slice(&bytes).ok());
+    cache.unwrap_or_default()
+}
+
+fn save_mistakes(workspace: &Workspace, cache: &Cache) {
+    if let Ok(json) = serde_json::to_vec(cache) {
+        let _ = write(&mistakes_path(workspace), &json);
+    }
+}
+
+/// Caches a verdict's known mistake, or clears the entry if it has none.
+pub(super) fn cache_mistake(workspace: &Workspace, exercise: &Exercise, verdict: &Verdict) {
+    let mut cache = load_mistakes_for(workspace, exercise);
+    let before = cache.get(&exercise.name).cloned();
+    let now = verdict.known_mistake.as_ref().map(|found| CachedMistake {
+        hash: verdict.hash.to_string(),
+        name: found.name.clone(),
+        hint_shown: false,
+    });
+    let same =
+        |one: &CachedMistake, two: &CachedMistake| one.hash == two.hash && one.name == two.name;
+    match (&before, now) {
+        (None, None) => return,
+        (Some(before), Some(now)) if same(before, &now) => return,
+        (_, Some(now)) => drop(cache.insert(exercise.name.clone(), now)),
+        (_, None) => drop(cache.remove(&exercise.name)),
+    }
+    save_mistakes(workspace, &cache);
 }

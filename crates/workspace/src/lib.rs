@@ -45,6 +45,7 @@ mod ticket;
 mod tips;
 mod update;
 mod versions;
+mod working_copy;
 
 pub use annotate::annotate;
 pub use cargo::packages::{needs_registry, package_of};
@@ -62,6 +63,7 @@ pub use learner_speed::LearnerSpeed;
 pub use migrate::migrate;
 pub use overwrite::Saved;
 pub use parts::revealed_parts;
+pub use project::ProjectCode;
 pub use project::build_script::OutdatedScript;
 pub use project::joining::MAP;
 pub use project::provenance::code_hash;
@@ -70,9 +72,11 @@ pub use record::Recorded;
 pub use restore::RestoreError;
 pub use seed::has_new_cause;
 pub use spoilers::Spoilers;
+pub use ticket::TicketRepository;
 pub use update::Change;
 pub use update::course_version::older_course_warning;
 pub use update::renames::current_names;
+pub use working_copy::WorkingCopy;
 
 use std::path::{Path, PathBuf};
 

@@ -3,19 +3,20 @@
 use backlings_course::{Course, Exercise, problem_text, steps};
 use backlings_judge::{Failure, Sources};
 
-use crate::Workspace;
+use crate::WorkingCopy;
 
-impl Workspace {
+impl WorkingCopy<'_> {
     /// Returns the `path:line` of the first code that the learner has yet to write.
-    pub fn missing_code(&self, exercise: &Exercise) -> Option<String> {
-        let paths = if exercise.edits_project() {
-            vec![self.file_to_open(exercise)]
+    pub fn missing_code(&self) -> Option<String> {
+        let exercise = self.exercise;
+        let paths = if let Some(project) = self.project() {
+            vec![project.file_to_open()]
         } else {
             let dir = exercise.dir();
             Vec::from_iter(exercise.files.iter().map(|name| format!("{dir}/{name}")))
         };
         paths.iter().find_map(|path| {
-            let bytes = std::fs::read(self.root().join(path)).ok()?;
+            let bytes = std::fs::read(self.workspace.root().join(path)).ok()?;
             let text = String::from_utf8_lossy(&bytes);
             let step = steps::in_file(exercise, path, &text)
                 .first()
@@ -28,13 +29,8 @@ impl Workspace {
     /// Prepares a failure for display. A wrong result points to the function that returned it, a
     /// stage's test points to its rules, and a line that is of no use to the learner is left out.
     /// JSON keeps the original location.
-    pub fn relocate(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        sources: &Sources,
-        failure: &mut Failure,
-    ) {
+    pub fn relocate(&self, sources: &Sources, failure: &mut Failure) {
+        let (course, exercise) = (self.course, self.exercise);
         if let Some(rules) = broken_rules(course, exercise, &failure.test) {
             let details = failure.details.trim_end().lines().chain([rules.as_str()]);
             failure.details = Vec::from_iter(details).join("\n");
@@ -53,13 +49,14 @@ impl Workspace {
             failure.location = Some(function);
         } else if let Some(script) = failed_script(exercise, sources, &failure.message) {
             failure.location = Some(script);
-        } else if !self.is_useful(location, exercise, sources) {
+        } else if !self.is_useful(location, sources) {
             failure.location = None;
         }
     }
 
     /// Returns whether the learner has a location's file, and a reason to read it.
-    fn is_useful(&self, location: &str, exercise: &Exercise, sources: &Sources) -> bool {
+    fn is_useful(&self, location: &str, sources: &Sources) -> bool {
+        let (workspace, exercise) = (self.workspace, self.exercise);
         let Some((stem, _)) = location.split_once(".rs:") else {
             return true;
         };
@@ -67,7 +64,7 @@ impl Workspace {
         // A SQL exercise's messages have the line of the learner's own file.
         let is_beside_answer =
             stem.starts_with(&exercise.code_dir()) && !exercise.main_file().ends_with(".sql");
-        (is_in_rust || is_beside_answer) && self.root().join(format!("{stem}.rs")).is_file()
+        (is_in_rust || is_beside_answer) && workspace.root().join(format!("{stem}.rs")).is_file()
     }
 }
 

@@ -1,11 +1,27 @@
 //! Reads chapters, problem statements and explanations in the learner's language.
 
 use backlings_course::language_tabs::in_language;
-use backlings_course::{Course, CourseError, Exercise, Language, Section, Topic};
+use backlings_course::{Course, CourseError, Language, Section, Topic};
 use backlings_progress::{Progress, Store};
 use backlings_study::{reading, review_questions, today};
 
 use super::Workspace;
+use crate::WorkingCopy;
+
+impl WorkingCopy<'_> {
+    /// Returns an exercise's problem statement as Markdown.
+    pub fn problem(&self) -> Result<String, CourseError> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        let text = course.problem_markdown(exercise)?;
+        Ok(in_language(&text, workspace.language_of(exercise)))
+    }
+
+    /// Returns the explanation that follows a pass, as Markdown.
+    pub fn after(&self) -> String {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        in_language(&course.after(exercise), workspace.language_of(exercise))
+    }
+}
 
 impl Workspace {
     /// Returns a chapter as Markdown, or `None` if it hasn't been written. A project's chapters are
@@ -48,16 +64,5 @@ impl Workspace {
                 plan.read.insert(section.into());
             }
         });
-    }
-
-    /// Returns an exercise's problem statement as Markdown.
-    pub fn problem(&self, course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
-        let text = course.problem_markdown(exercise)?;
-        Ok(in_language(&text, self.language_of(exercise)))
-    }
-
-    /// Returns the explanation that follows a pass, as Markdown.
-    pub fn after(&self, course: &Course, exercise: &Exercise) -> String {
-        in_language(&course.after(exercise), self.language_of(exercise))
     }
 }

@@ -52,7 +52,9 @@ impl Context {
             .iter()
             .map(|exercise| {
                 let (workspace, course) = (&self.workspace, &self.course);
-                let mut notes = workspace.restore_tests(course, exercise, &mut self.store);
+                let mut notes = workspace
+                    .working_copy(course, exercise)
+                    .restore_tests(&mut self.store);
                 let version = workspace.version_note(course, exercise, self.store.progress());
                 notes.extend(version.as_ref().map(render));
                 notes

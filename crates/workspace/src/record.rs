@@ -9,6 +9,7 @@ use super::Workspace;
 use super::overwrite::snapshot_entries;
 use super::project::snapshot;
 use super::update::renames::{current_names, hashes};
+use crate::last_mistake;
 
 /// The outcome of recording a verdict.
 #[derive(Debug)]
@@ -39,7 +40,7 @@ impl Workspace {
                 warnings,
             };
         }
-        self.cache_mistake(exercise, verdict);
+        last_mistake::cache_mistake(self, exercise, verdict);
         let result = if verdict.passed() {
             self.pass(course, exercise, verdict, sources, store)
         } else {
@@ -99,9 +100,10 @@ impl Workspace {
     ) -> Result<(), StateError> {
         let project = exercise
             .edits_project()
-            .then(|| self.tested_tree(exercise, sources));
+            .then(|| self.project(course, exercise).tested_tree(sources));
         if let Some(project) = &project {
-            self.begin_following_stages(course, exercise, project, store)?;
+            self.project(course, exercise)
+                .begin_following_stages(project, store)?;
         }
         let mut hash = verdict.hash.to_string();
         // The earlier stages have just passed as regression tests.
@@ -163,7 +165,7 @@ impl Workspace {
             return Ok(Vec::new());
         }
         let mut files = if exercise.edits_project() {
-            let language = self.reference_language(course, progress, exercise);
+            let language = self.project(course, exercise).reference_language(progress);
             vec![File {
                 bytes: course.changes(exercise, language)?.into_bytes(),
                 name: format!("{}.diff", language.name()),

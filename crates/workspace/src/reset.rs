@@ -2,7 +2,7 @@
 //! that would be lost.
 
 use backlings_base::exit::bail_usage;
-use backlings_course::{Course, Exercise, Runner};
+use backlings_course::{Exercise, Runner};
 use backlings_judge::Sources;
 use backlings_progress::{StateError, Store};
 use backlings_study::note::Note;
@@ -15,73 +15,71 @@ use super::overwrite::Saved;
 use super::project::replace::Replacement;
 use super::record::record_reset;
 use super::update::course_version::{StartingFiles, older_course_warning};
-use super::{Context, Workspace};
+use super::{Context, TicketRepository, WorkingCopy, Workspace};
 
 /// The reason stored in a snapshot of edited tests. Existing snapshots contain this exact string.
 pub(super) const EDITED_TESTS: &str = "edited tests";
 
-impl Workspace {
+impl WorkingCopy<'_> {
     /// Restores an exercise's tests and provided files if they were changed or deleted, and returns
     /// notes for the learner. Edited files are saved in a snapshot first, and files that were only
     /// reformatted are left alone.
-    pub fn restore_tests(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        store: &mut Store,
-    ) -> Vec<String> {
-        let mut notes = match self.try_restore_tests(course, exercise, store) {
+    pub fn restore_tests(&self, store: &mut Store) -> Vec<String> {
+        let mut notes = match self.try_restore_tests(store) {
             Ok(notes) => notes,
             Err(error) => vec![format!(
                 "the course's tests are used for judging, but your copy differs and could not \
                  be restored: {error:#}"
             )],
         };
-        notes.extend(self.filesystem_warning());
+        notes.extend(self.workspace.filesystem_warning());
         notes
     }
 
-    fn try_restore_tests(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        store: &mut Store,
-    ) -> anyhow::Result<Vec<String>> {
+    fn try_restore_tests(&self, store: &mut Store) -> anyhow::Result<Vec<String>> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
         let mut notes = Vec::new();
-        let StartingFiles { files, newer } = self.starting_files(course, exercise)?;
+        let StartingFiles { files, newer } = workspace.starting_files(course, exercise)?;
         if newer {
             notes.push(older_course_warning(course));
         }
-        if files.iter().any(|it| self.is_forwarder(exercise, &it.name)) {
-            notes.extend(self.install_python_kit(course)?);
+        if files
+            .iter()
+            .any(|it| workspace.is_forwarder(exercise, &it.name))
+        {
+            notes.extend(workspace.install_python_kit(course)?);
         } else if exercise.runner() == Runner::Go {
-            notes.extend(self.install_go_module(course)?);
+            notes.extend(workspace.install_go_module(course)?);
         }
         for file in files
             .iter()
             .filter(|file| !exercise.files.contains(&file.name))
         {
             let name = &file.name;
-            let note = match Contents::of(&self.dir(exercise).join(name)) {
+            let note = match Contents::of(&workspace.dir(exercise).join(name)) {
                 Contents::Bytes(bytes) if is_equivalent(name, &bytes, &file.bytes) => continue,
-                Contents::Bytes(bytes) if self.matches_base(exercise, name, &bytes) => {
-                    self.record_installed(course)?;
+                Contents::Bytes(bytes) if workspace.matches_base(exercise, name, &bytes) => {
+                    workspace.record_installed(course)?;
                     format!("{name} was updated")
                 }
-                Contents::Missing if !self.has_base_version(exercise, name) => {
+                Contents::Missing if !workspace.has_base_version(exercise, name) => {
                     format!("{name} was added")
                 }
                 Contents::Missing => format!("{name} was missing and has been restored"),
                 _ => format!("{name} was modified, so the original was restored"),
             };
             let write = std::slice::from_ref(file);
-            let saved = self.write_exercise_files(exercise, write, &[], EDITED_TESTS, store)?;
+            let saved =
+                workspace.write_exercise_files(exercise, write, &[], EDITED_TESTS, store)?;
             notes.push(match &saved.path {
-                Some(path) => format!("{note}; your copy was saved in {}", self.display_path(path)),
+                Some(path) => format!(
+                    "{note}; your copy was saved in {}",
+                    workspace.display_path(path)
+                ),
                 None => note,
             });
-            notes.extend(saved.moved_notes(self));
-            self.save_base_version(exercise, file)?;
+            notes.extend(saved.moved_notes(workspace));
+            workspace.save_base_version(exercise, file)?;
         }
         Ok(notes)
     }
@@ -92,14 +90,10 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if a file can't be written. No file is replaced without a snapshot.
-    pub fn reset(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        store: &mut Store,
-    ) -> Result<Saved, ResetError> {
-        let before = self.current_hash(exercise);
-        let saved = self.reset_files(course, exercise, "reset", store)?;
+    pub fn reset(&self, store: &mut Store) -> Result<Saved, ResetError> {
+        let (workspace, exercise) = (self.workspace, self.exercise);
+        let before = workspace.current_hash(exercise);
+        let saved = self.reset_files("reset", store)?;
         record_reset(exercise, before, store)?;
         Ok(saved)
     }
@@ -108,10 +102,66 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if the progress can't be written.
-    pub fn reopen_stage(&self, stage: &Exercise, store: &mut Store) -> Result<(), StateError> {
-        record_reset(stage, self.current_hash(stage), store)
+    pub fn reopen(&self, store: &mut Store) -> Result<(), StateError> {
+        let (workspace, exercise) = (self.workspace, self.exercise);
+        record_reset(exercise, workspace.current_hash(exercise), store)
     }
 
+    /// Resets a completed exercise to its stub for a review, after saving a snapshot of the
+    /// learner's files. The exercise stays done.
+    ///
+    /// # Errors
+    /// See [`Self::reset`].
+    pub fn review(&self, store: &mut Store) -> Result<Saved, ResetError> {
+        let (workspace, exercise) = (self.workspace, self.exercise);
+        let before = workspace.current_hash(exercise);
+        let saved = self.reset_files("review", store)?;
+        store.review(&exercise.name, &before, Timestamp::now())?;
+        Ok(saved)
+    }
+
+    fn reset_files(&self, why: &str, store: &mut Store) -> Result<Saved, ResetError> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        if exercise.is_side_stage() {
+            let mut saved = Saved::default();
+            saved.remarks.push(
+                "Your project is unchanged, because it may contain work on other stages. To start \
+                 over, remove the code that you added for this one."
+                    .into(),
+            );
+            return Ok(saved);
+        }
+        if let Some(project) = self.project() {
+            let ticket = workspace.ticket(course, exercise);
+            let start = Replacement {
+                always_save: ticket
+                    .as_ref()
+                    .is_some_and(TicketRepository::has_work_in_git),
+                ..Replacement::new(project.start()?, Vec::new(), why)
+            };
+            let mut saved = project.replace(start, store)?;
+            if let Some(ticket) = ticket {
+                ticket.reset(&mut saved).map_err(ResetError::Ticket)?;
+            }
+            return Ok(saved);
+        }
+        workspace.prefer_version(course, exercise)?;
+        let original_files = workspace.starting_files(course, exercise)?.files;
+        let edited = workspace.edited_files(exercise, &original_files);
+        let files = original_files
+            .iter()
+            .map(|it| workspace.with_new_seed(exercise, it));
+        let files: Vec<_> = files.collect();
+        let saved = workspace.write_exercise_files(exercise, &files, &edited, why, store)?;
+        for file in &original_files {
+            // If this fails, the stale base version only makes the next update more conservative.
+            let _ = workspace.save_base_version(exercise, file);
+        }
+        Ok(saved)
+    }
+}
+
+impl Workspace {
     /// Returns a note about the files that the learner added to an exercise, because a reset leaves
     /// them in place.
     pub fn added_files_note(&self, exercise: &Exercise) -> Option<Note> {
@@ -128,66 +178,6 @@ impl Workspace {
                 error: error.to_string(),
             }),
         }
-    }
-
-    /// Resets a completed exercise to its stub for a review, after saving a snapshot of the
-    /// learner's files. The exercise stays done.
-    ///
-    /// # Errors
-    /// See [`Self::reset`].
-    pub fn review(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        store: &mut Store,
-    ) -> Result<Saved, ResetError> {
-        let before = self.current_hash(exercise);
-        let saved = self.reset_files(course, exercise, "review", store)?;
-        store.review(&exercise.name, &before, Timestamp::now())?;
-        Ok(saved)
-    }
-
-    fn reset_files(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        why: &str,
-        store: &mut Store,
-    ) -> Result<Saved, ResetError> {
-        if exercise.is_side_stage() {
-            let mut saved = Saved::default();
-            saved.remarks.push(
-                "Your project is unchanged, because it may contain work on other stages. To start \
-                 over, remove the code that you added for this one."
-                    .into(),
-            );
-            return Ok(saved);
-        }
-        if exercise.edits_project() {
-            let start = Replacement {
-                always_save: self.has_work_in_git(course, exercise),
-                ..Replacement::new(self.stage_start(course, exercise)?, Vec::new(), why)
-            };
-            let mut saved = self.replace_project(course, exercise, start, store)?;
-            if exercise.has_repository() {
-                self.reset_repository(course, exercise, &mut saved)
-                    .map_err(ResetError::Ticket)?;
-            }
-            return Ok(saved);
-        }
-        self.prefer_version(course, exercise)?;
-        let original_files = self.starting_files(course, exercise)?.files;
-        let edited = self.edited_files(exercise, &original_files);
-        let files = original_files
-            .iter()
-            .map(|it| self.with_new_seed(exercise, it));
-        let files: Vec<_> = files.collect();
-        let saved = self.write_exercise_files(exercise, &files, &edited, why, store)?;
-        for file in &original_files {
-            // If this fails, the stale base version only makes the next update more conservative.
-            let _ = self.save_base_version(exercise, file);
-        }
-        Ok(saved)
     }
 }
 
@@ -217,7 +207,8 @@ impl Context {
         self.workspace.install_version(&self.course, exercise)?;
         let saved = self
             .workspace
-            .review(&self.course, exercise, &mut self.store)?;
+            .working_copy(&self.course, exercise)
+            .review(&mut self.store)?;
         Ok(saved)
     }
 }

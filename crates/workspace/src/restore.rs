@@ -1,11 +1,10 @@
 //! Restores a snapshot of the learner's files, along with its completion status.
 
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Exercise, File};
 use backlings_judge::Sources;
 use backlings_progress::{Snapshot, StateError, Store};
 use jiff::Timestamp;
 
-use super::Workspace;
 use super::contents::Contents;
 use super::error::ResetError;
 use super::overwrite::Saved;
@@ -14,6 +13,7 @@ use super::project::replace::Replacement;
 use super::project::snapshot::load as load_project;
 use super::reset::EDITED_TESTS;
 use super::update::renames::{current_file_name, current_names};
+use super::{TicketRepository, WorkingCopy};
 
 /// Why a restore failed.
 #[derive(Debug, thiserror::Error)]
@@ -44,30 +44,30 @@ pub enum RestoreError {
     Project(#[from] ResetError),
 }
 
-impl Workspace {
+impl WorkingCopy<'_> {
     /// Returns the snapshots that differ from the current files or bring back a ticket's repository,
     /// newest first.
     ///
     /// # Errors
     /// Fails if the snapshots are unreadable.
-    pub fn restorable_snapshots(
-        &self,
-        exercise: &Exercise,
-        store: &Store,
-    ) -> Result<Vec<Snapshot>, StateError> {
-        let dir = self.dir(exercise);
+    pub fn restorable_snapshots(&self, store: &Store) -> Result<Vec<Snapshot>, StateError> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        let dir = workspace.dir(exercise);
         let differs = |file: &File| !Contents::of(&dir.join(&file.name)).is(&file.bytes);
         // A project's snapshot is restored as a whole, so an additional file is a difference too.
-        let project = exercise
-            .edits_project()
-            .then(|| Current::read(&self.current_location(exercise)));
+        let ticket = workspace.ticket(course, exercise);
+        let location = ticket.as_ref().map_or_else(
+            || workspace.project_dir(exercise),
+            TicketRepository::location,
+        );
+        let project = exercise.edits_project().then(|| Current::read(&location));
         let is_different = |snapshot: &Snapshot| match &project {
-            _ if self.has_kept_repository(exercise, &snapshot.path) => true,
+            _ if ticket.iter().any(|it| it.was_kept_with(&snapshot.path)) => true,
             Some(Ok(project)) => load_project(snapshot, store).is_ok_and(|it| !project.matches(it)),
             Some(Err(_)) => true,
             None => files(exercise, snapshot, store).is_ok_and(|it| it.iter().any(differs)),
         };
-        let mut snapshots = self.all_snapshots(exercise, store)?;
+        let mut snapshots = self.all_snapshots(store)?;
         snapshots.retain(|snapshot| snapshot.why != EDITED_TESTS && is_different(snapshot));
         Ok(snapshots)
     }
@@ -77,25 +77,23 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if the snapshots are unreadable.
-    pub fn edited_test_snapshots(
-        &self,
-        exercise: &Exercise,
-        store: &Store,
-    ) -> Result<Vec<Snapshot>, StateError> {
-        let mut snapshots = self.all_snapshots(exercise, store)?;
+    pub fn edited_test_snapshots(&self, store: &Store) -> Result<Vec<Snapshot>, StateError> {
+        let mut snapshots = self.all_snapshots(store)?;
         snapshots.retain(|snapshot| snapshot.why == EDITED_TESTS);
         Ok(snapshots)
     }
 
     /// Returns all of an exercise's snapshots, newest first.
-    fn all_snapshots(
-        &self,
-        exercise: &Exercise,
-        store: &Store,
-    ) -> Result<Vec<Snapshot>, StateError> {
+    fn all_snapshots(&self, store: &Store) -> Result<Vec<Snapshot>, StateError> {
+        let exercise = self.exercise;
         let mut snapshots = Vec::new();
         let of_project = exercise.builds_on_own_code().then(|| exercise.code_dir());
-        for folder in self.snapshot_dirs(exercise).into_iter().chain(of_project) {
+        for folder in self
+            .workspace
+            .snapshot_dirs(exercise)
+            .into_iter()
+            .chain(of_project)
+        {
             snapshots.extend(store.snapshots(&folder)?);
         }
         snapshots.sort_by(|one, two| two.at.cmp(&one.at).then_with(|| two.path.cmp(&one.path)));
@@ -107,34 +105,23 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if the snapshots are unreadable.
-    pub fn is_newest(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        store: &Store,
-    ) -> Result<bool, StateError> {
-        let current = if exercise.edits_project() {
-            let sources = Sources::read(self.root(), exercise).ok();
-            let edited = sources.filter(|it| !self.is_untouched(course, exercise, it));
-            edited.map_or_else(Vec::new, |it| self.tested_tree(exercise, &it).files)
+    pub fn is_newest(&self, store: &Store) -> Result<bool, StateError> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        let current = if let Some(project) = self.project() {
+            let sources = Sources::read(workspace.root(), exercise).ok();
+            let edited = sources.filter(|it| !workspace.is_untouched(course, exercise, it));
+            edited.map_or_else(Vec::new, |it| project.tested_tree(&it).files)
         } else {
-            self.edited_files(exercise, &self.base_files(exercise))
+            workspace.edited_files(exercise, &self.base_files())
         };
-        let Some(first) = self
-            .restorable_snapshots(exercise, store)?
-            .into_iter()
-            .next()
-        else {
+        let Some(first) = self.restorable_snapshots(store)?.into_iter().next() else {
             return Ok(false);
         };
-        let older = self
-            .all_snapshots(exercise, store)?
-            .into_iter()
-            .any(|snapshot| {
-                let same = files(exercise, &snapshot, store)
-                    .is_ok_and(|files| current.iter().all(|file| files.contains(file)));
-                same && snapshot.at < first.at
-            });
+        let older = self.all_snapshots(store)?.into_iter().any(|snapshot| {
+            let same = files(exercise, &snapshot, store)
+                .is_ok_and(|files| current.iter().all(|file| files.contains(file)));
+            same && snapshot.at < first.at
+        });
         Ok(current.iter().any(|file| !exercise.is_seed(&file.name)) && !older)
     }
 
@@ -143,14 +130,9 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if there is no such snapshot or a file can't be written.
-    pub fn restore(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        number: u32,
-        store: &mut Store,
-    ) -> Result<Saved, RestoreError> {
-        let snapshots = self.restorable_snapshots(exercise, store)?;
+    pub fn restore(&self, number: u32, store: &mut Store) -> Result<Saved, RestoreError> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        let snapshots = self.restorable_snapshots(store)?;
         let name = || exercise.name.clone();
         if snapshots.is_empty() {
             return Err(RestoreError::Nothing { exercise: name() });
@@ -164,41 +146,46 @@ impl Workspace {
                 exercise: name(),
                 there: snapshots.len(),
             })?;
-        let has_repository = self.has_kept_repository(exercise, &snapshot.path);
+        let ticket = workspace.ticket(course, exercise);
+        let ticket = ticket.filter(|it| it.was_kept_with(&snapshot.path));
         let mut hashes = Vec::new();
-        let mut saved = if exercise.edits_project() {
+        let mut saved = if let Some(project) = self.project() {
             let code = load_project(snapshot, store)?;
             // The result may have another hash than the code that passed, because of ignored files.
             hashes.push(Sources::from_files(code.files.clone()).hash.to_string());
-            let starts = self.starts_as_of(course, exercise, snapshot.at);
+            let starts = project.starts_as_of(snapshot.at);
             let new = Replacement {
-                always_save: has_repository && self.has_work_in_git(course, exercise),
+                always_save: ticket
+                    .as_ref()
+                    .is_some_and(TicketRepository::has_work_in_git),
                 ..Replacement::new(code, starts.map_err(ResetError::from)?, "restore")
             };
-            self.replace_project(course, exercise, new, store)?
+            project.replace(new, store)?
         } else {
             let files = files(exercise, snapshot, store)?;
-            let edited = self.edited_files(exercise, &self.base_files(exercise));
-            self.write_exercise_files(exercise, &files, &edited, "restore", store)?
+            let edited = workspace.edited_files(exercise, &self.base_files());
+            workspace.write_exercise_files(exercise, &files, &edited, "restore", store)?
         };
-        if has_repository {
-            self.restore_repository(exercise, &snapshot.path, &mut saved)
+        if let Some(ticket) = ticket {
+            ticket
+                .restore(&snapshot.path, &mut saved)
                 .map_err(ResetError::Ticket)?;
         }
         // A pass in either language counts. A version with a missing file has no pass to restore.
-        let versions = self.versions_in(exercise, &exercise.shared_dir());
-        hashes.extend(versions.iter().flat_map(|it| self.current_hashes(it)));
+        let versions = workspace.versions_in(exercise, &exercise.shared_dir());
+        hashes.extend(versions.iter().flat_map(|it| workspace.current_hashes(it)));
         let done = store.pass_with(&exercise.name, &hashes, &current_names(course))?;
         store.restore(&exercise.name, done.as_ref(), Timestamp::now())?;
         Ok(saved)
     }
 
     /// Returns the base versions of the files that the learner edits.
-    fn base_files(&self, exercise: &Exercise) -> Vec<File> {
+    fn base_files(&self) -> Vec<File> {
+        let (workspace, exercise) = (self.workspace, self.exercise);
         let base = exercise.files.iter().filter_map(|name| {
             Some(File {
                 name: name.clone(),
-                bytes: self.base_version(exercise, name)?,
+                bytes: workspace.base_version(exercise, name)?,
             })
         });
         base.collect()

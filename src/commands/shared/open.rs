@@ -186,7 +186,9 @@ pub(crate) fn ticket(
     context: &Context,
     exercise: &backlings_course::Exercise,
 ) -> anyhow::Result<()> {
-    if let Some(note) = context.workspace.open_ticket(&context.course, exercise)? {
+    if let Some(ticket) = context.ticket(exercise)
+        && let Some(note) = ticket.open()?
+    {
         output::note(note);
     }
     Ok(())

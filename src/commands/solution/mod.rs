@@ -96,7 +96,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     // A ticket's fix says little without the explanation of how to find it.
     if (done || exercise.has_repository()) && !options.diff {
         text.push('\n');
-        let after = context.workspace.after(&context.course, &exercise);
+        let after = context.working_copy(&exercise).after();
         for line in markdown::lines(&after, COLUMNS, &style) {
             text.push_str(&line);
             text.push('\n');

@@ -18,9 +18,7 @@ pub(super) fn language(
 ) -> anyhow::Result<Language> {
     let course = &context.course;
     let progress = context.store.progress();
-    let fallback = context
-        .workspace
-        .reference_language(course, progress, stage);
+    let fallback = context.project(stage).reference_language(progress);
     let wanted = match &options.language {
         Some(name) => {
             let project = project::required_for(course, stage, "--language")?;
@@ -58,7 +56,7 @@ fn joined_stage(context: &Context, stage: &Exercise) -> Option<(String, Starting
     let next = course
         .next_stage(stage)
         .filter(|_| !backlings_study::is_in_roadmap(course, progress, stage))?;
-    let offer = context.workspace.starting_code(course, progress, next)?;
+    let offer = context.project(next).starting_code(progress)?;
     Some((next.name.clone(), offer))
         .filter(|_| backlings_study::is_in_roadmap(course, progress, next))
 }
@@ -73,7 +71,7 @@ pub(super) fn notes(
     let (workspace, course) = (&context.workspace, &context.course);
     let caption = (!options.diff && !options.take && stage.builds_on_own_code())
         .then(|| diff::stage_caption(language));
-    let framework = workspace.framework_note(course, stage, language);
+    let framework = workspace.project(course, stage).framework_note(language);
     let framework = framework.map(|it| note::render(&it, Audience::CommandLine));
     caption.into_iter().chain(framework).collect()
 }
@@ -101,8 +99,7 @@ pub(super) fn text(
 
 /// Rejects `--take` if the reference would undo the learner's later stages.
 pub(super) fn check_take(context: &Context, stage: &Exercise) -> anyhow::Result<()> {
-    let (workspace, course, store) = (&context.workspace, &context.course, &context.store);
-    if stage.is_optional_stage() && workspace.is_past(course, store.progress(), stage) {
+    if stage.is_optional_stage() && context.project(stage).is_past(context.store.progress()) {
         bail_usage!(
             "the reference for {0} lacks the later stages, so taking it would undo them; read it \
              with `backlings solution {0} --spoil`, and adapt it to your code",
@@ -119,15 +116,16 @@ pub(super) fn take(
 ) -> anyhow::Result<()> {
     let joined = joined_stage(context, stage);
     let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
+    let project = workspace.project(course, stage);
     let added = (stage.is_side_stage() && !stage.is_optional_stage())
-        .then(|| workspace.add_reference_files(course, stage, language, store));
+        .then(|| project.add_reference_files(language, store));
     let (saved, what) = match added.transpose()?.flatten() {
         Some(saved) => (
             saved,
             format!("files for {}, next to your own code", stage.name),
         ),
         None => (
-            workspace.take_reference(course, stage, language, store)?,
+            project.take_reference(language, store)?,
             if stage.starts_with_fault() {
                 format!("fix for {}", stage.name)
             } else {

@@ -138,7 +138,10 @@ fn slow_the_commands_for_joining_conduit_succeed_in_every_language() {
             let workspace = Workspace::find(&project.workspace()).unwrap();
             let (store, _) = Store::open(&workspace.state()).unwrap();
             let (stage, progress) = (course.exercise(name).unwrap(), store.progress());
-            let offer = workspace.starting_code(&course, progress, stage).unwrap();
+            let offer = workspace
+                .project(&course, stage)
+                .starting_code(progress)
+                .unwrap();
             assert_eq!(
                 (offer.language, offer.replaces_work),
                 (language, false),
@@ -159,7 +162,7 @@ fn slow_the_commands_for_joining_conduit_succeed_in_every_language() {
                 let is_path = (path.contains('.') || path.ends_with('/')) && !path.contains('*');
                 assert!(!is_path || dir.join(path).exists(), "{init}: {path}");
             }
-            if let Some(take) = workspace.take_command(&course, progress, stage) {
+            if let Some(take) = workspace.project(&course, stage).take_command(progress) {
                 project.succeed(&commands(&take)[0]);
             }
         }

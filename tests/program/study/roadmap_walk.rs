@@ -246,7 +246,11 @@ impl Learner<'_> {
     /// Takes the starting code that is offered for a stage.
     fn join(&self, stage: &Exercise) {
         let progress = self.store.progress();
-        let offer = || self.workspace.starting_code(self.course, progress, stage);
+        let offer = || {
+            self.workspace
+                .project(self.course, stage)
+                .starting_code(progress)
+        };
         let language = offer().expect("there should be starting code").language;
         assert!(progress.languages.accepts(language), "{language}");
         self.run(&["reset", &stage.name, "--language", language.name()]);

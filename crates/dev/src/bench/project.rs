@@ -69,8 +69,9 @@ pub fn measure(
             continue;
         }
         on(&stage.name);
-        let language = workspace.reference_language(course, store.progress(), stage);
-        workspace.take_reference(course, stage, language, &mut store)?;
+        let project = workspace.project(course, stage);
+        let language = project.reference_language(store.progress());
+        project.take_reference(language, &mut store)?;
         let plain = temp_dir.path().join("plain");
         let _ = fs::remove_dir_all(plain.join("src"));
         for file in course.solution(stage)? {

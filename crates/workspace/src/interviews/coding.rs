@@ -43,9 +43,13 @@ impl Mocks<'_> {
     ) -> anyhow::Result<Option<PathBuf>> {
         let progress = store.progress();
         let reset = if progress.is_done(&exercise.name) && !progress.in_review(&exercise.name) {
-            self.workspace.review(self.course, exercise, store)?
+            self.workspace
+                .working_copy(self.course, exercise)
+                .review(store)?
         } else if activity.exercises.contains_key(&exercise.name) {
-            self.workspace.reset(self.course, exercise, store)?
+            self.workspace
+                .working_copy(self.course, exercise)
+                .reset(store)?
         } else {
             Saved::default()
         };

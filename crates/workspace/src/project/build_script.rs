@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::ensure;
 use backlings_course::{Course, Exercise, File};
 
+use super::working_copies;
 use crate::Workspace;
 use crate::contents::Contents;
 use crate::formatting::is_equivalent;
@@ -43,7 +44,7 @@ impl Workspace {
     /// Returns the outdated build scripts of the learner's projects and of the open tickets.
     pub fn outdated_scripts(&self, course: &Course) -> Vec<OutdatedScript> {
         let mut outdated = Vec::new();
-        for stage in &self.working_copies(course) {
+        for stage in &working_copies(self, course) {
             for revision in revisions(course, stage) {
                 let path = self.project_dir(stage).join(&revision.current.name);
                 if path.is_file()

@@ -1,31 +1,26 @@
 //! Offers the course's code to a learner who joins a project midway, or is stuck in it.
 
+use super::ProjectCode;
 use backlings_course::{Course, CourseError, Exercise, File, Language};
 use backlings_progress::Progress;
 use backlings_study::note::{CatchUp, JoinReason, StartingCode};
 
-use crate::Workspace;
-
 /// The file in a project that says where things are in its starting code.
 pub const MAP: &str = "MAP.md";
 
-impl Workspace {
+impl ProjectCode<'_> {
     /// Returns the language of the reference to use for a stage: that of the learner's project, or
     /// else the first one that they accept, or else any that has a reference. A project in a language
     /// that the course doesn't have gets the default one.
-    pub fn reference_language(
-        &self,
-        course: &Course,
-        progress: &Progress,
-        stage: &Exercise,
-    ) -> Language {
+    pub fn reference_language(&self, progress: &Progress) -> Language {
+        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
         let Some(project) = course.project_of(stage) else {
             return Language::default();
         };
         let mut others = project.languages.clone();
         // Someone who has declined Rust may not have its toolchain.
         others.sort_by_key(|it| it.is_rust());
-        let own = self
+        let own = workspace
             .project_language(stage)
             .filter(|it| project.languages.contains(it));
         [own.unwrap_or_else(|| project.default_language())]
@@ -38,18 +33,14 @@ impl Workspace {
 
     /// Returns the command that continues from a stage's reference, unless that is only in
     /// languages that the learner doesn't accept.
-    pub fn take_command(
-        &self,
-        course: &Course,
-        progress: &Progress,
-        stage: &Exercise,
-    ) -> Option<String> {
-        if stage.stage()?.optional && self.is_past(course, progress, stage) {
+    pub fn take_command(&self, progress: &Progress) -> Option<String> {
+        let stage = self.stage;
+        if stage.stage()?.optional && self.is_past(progress) {
             return None;
         }
         let command = format!("backlings solution {} --spoil --take", stage.name);
-        let language = self.reference_language(course, progress, stage);
-        if self.project_language(stage) == Some(language) {
+        let language = self.reference_language(progress);
+        if self.workspace.project_language(stage) == Some(language) {
             return Some(command);
         }
         let is_accepted = progress.languages.accepts(language);
@@ -58,26 +49,28 @@ impl Workspace {
 
     /// Returns the offer for a learner who lacks the code that `stage` builds on, unless their
     /// roadmap expects them to write it.
-    pub fn starting_code(
-        &self,
-        course: &Course,
-        progress: &Progress,
-        stage: &Exercise,
-    ) -> Option<StartingCode> {
+    pub fn starting_code(&self, progress: &Progress) -> Option<StartingCode> {
+        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
         let previous = course.previous_stage(stage)?;
         let later = super::side_stage::later_stages(course, stage);
-        let has_joined_later = stage.is_side_stage() && later.iter().any(|it| self.has_begun(it));
-        if progress.is_done(&previous.name) || self.has_begun(stage) || has_joined_later {
+        let has_joined_later =
+            stage.is_side_stage() && later.iter().any(|it| workspace.starts().has_begun(it));
+        if progress.is_done(&previous.name)
+            || workspace.starts().has_begun(stage)
+            || has_joined_later
+        {
             return None;
         }
-        let language = self.reference_language(course, progress, previous);
+        let language = workspace
+            .project(course, previous)
+            .reference_language(progress);
         let is_expected = backlings_study::is_in_roadmap(course, progress, previous)
             && !progress.is_skipped(&previous.name);
         if is_expected && course.map_path(stage, language).is_none() {
             return None;
         }
         let earlier = course.earlier_stages(stage);
-        let replaces_work = !self.has_only_starter(course, earlier[0]);
+        let replaces_work = !workspace.project(course, earlier[0]).has_only_starter();
         let catch_up = |from: usize| CatchUp {
             first: earlier[from].name.clone(),
             stages: earlier.len() - from,
@@ -86,13 +79,16 @@ impl Workspace {
             let is_open = |it: &&Exercise| !progress.is_done(&it.name);
             let reached = earlier
                 .iter()
-                .rposition(|it| is_open(it) && self.has_begun(it));
+                .rposition(|it| is_open(it) && workspace.starts().has_begun(it));
             let from = reached.or(earlier.iter().position(is_open))?;
             JoinReason::NotPassed {
                 previous: previous.name.clone(),
                 catch_up: catch_up(from),
             }
-        } else if let Some(own) = self.project_language(stage).filter(|it| *it != language) {
+        } else if let Some(own) = workspace
+            .project_language(stage)
+            .filter(|it| *it != language)
+        {
             let from = earlier
                 .iter()
                 .position(|it| !course.has_reference(it, own))?;

@@ -9,7 +9,7 @@ pub(crate) mod provenance;
 pub(crate) mod replace;
 mod side_stage;
 pub(crate) mod snapshot;
-mod starts;
+pub(crate) mod starts;
 
 use std::path::{Path, PathBuf};
 
@@ -21,12 +21,21 @@ use backlings_judge::{ProjectTree, Sources, Unreadable, list_project, read_proje
 use backlings_progress::Store;
 use backlings_study::note::Note;
 
-use super::Workspace;
 use super::error::ResetError;
 use super::formatting::is_equivalent;
 use super::overwrite::Saved;
 use super::record::record_reset;
+use super::{Context, Workspace};
 use replace::Replacement;
+use starts::StartsDir;
+
+/// The learner's code for a stage or a ticket, and the course's code that can replace it.
+#[derive(Clone, Copy)]
+pub struct ProjectCode<'a> {
+    workspace: &'a Workspace,
+    course: &'a Course,
+    stage: &'a Exercise,
+}
 
 /// The code with which a project is created.
 pub(super) struct Starter<'c> {
@@ -54,54 +63,13 @@ fn starter_language(course: &Course, stage: &Exercise, wanted: Option<Language>)
     project.map_or_else(Language::default, |it| it.starter_language(wanted))
 }
 
-impl Workspace {
-    /// Returns the starters of the projects that the workspace doesn't have. They are in the
-    /// language that the learner has chosen, or else in that of their other projects.
-    pub(super) fn missing_starters<'c>(
-        &self,
-        course: &'c Course,
-        chosen: Option<Language>,
-    ) -> Result<Vec<Starter<'c>>, CourseError> {
-        let is_missing = |first: &&Exercise| self.project_dir(first).symlink_metadata().is_err();
-        let (missing, present): (Vec<_>, Vec<_>) = first_stages(course).partition(is_missing);
-        let in_use = || present.iter().find_map(|it| self.project_language(it));
-        let starters = missing.into_iter().map(|stage| {
-            let language = starter_language(course, stage, chosen.or_else(in_use));
-            let files = course.starter(stage, language)?;
-            Ok(Starter { stage, files })
-        });
-        starters.collect()
-    }
-
-    /// Returns a ticket's language, or else the one that the learner's `backlings.toml` names.
-    pub fn project_language(&self, stage: &Exercise) -> Option<Language> {
-        let named = || {
-            ProjectConfig::among(&self.project_files(stage).ok()?)
-                .ok()?
-                .language
-        };
-        stage.needs().writes.or_else(named)
-    }
-
-    /// Returns the language of the learner's code for an exercise. A project may not name one.
-    pub fn language_of(&self, exercise: &Exercise) -> Option<Language> {
-        if exercise.edits_project() {
-            self.project_language(exercise)
-        } else {
-            Some(exercise.language())
-        }
-    }
-
+impl ProjectCode<'_> {
     /// Returns a note if the reference in `language` uses a framework, and the learner's project in
     /// the same language doesn't.
-    pub fn framework_note(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        language: Language,
-    ) -> Option<Note> {
+    pub fn framework_note(&self, language: Language) -> Option<Note> {
+        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
         let framework = course.project_of(stage)?.frameworks.get(&language)?;
-        let files = self.project_files(stage).ok()?;
+        let files = project_files(workspace, stage).ok()?;
         let uses_it = files.iter().any(|file| {
             let text = String::from_utf8_lossy(&file.bytes).to_lowercase();
             !file.name.ends_with(".md") && text.contains(&framework.to_lowercase())
@@ -112,10 +80,11 @@ impl Workspace {
 
     /// Returns the file to open in the editor, relative to the workspace root. For a stage, that is
     /// the project's `main` file, or the statement if there is none.
-    pub fn file_to_open(&self, exercise: &Exercise) -> String {
+    pub fn file_to_open(&self) -> String {
+        let exercise = self.stage;
         let files = exercise
             .edits_project()
-            .then(|| self.project_files(exercise));
+            .then(|| project_files(self.workspace, exercise));
         let files = files.and_then(Result::ok).unwrap_or_default();
         let find = |stem: &str| {
             files
@@ -136,11 +105,10 @@ impl Workspace {
     /// Fails if a file can't be read or written. No file is replaced without a snapshot.
     pub fn take_reference(
         &self,
-        course: &Course,
-        stage: &Exercise,
         language: Language,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
+        let (course, stage) = (self.course, self.stage);
         let mut files = course.reference_after(stage, language)?;
         if let Some(next) = course.next_stage(stage) {
             joining::add_map(course, next, language, &mut files)?;
@@ -156,8 +124,7 @@ impl Workspace {
         let starts = following.map(|next| (next, code.clone())).collect();
         let why = "reference";
         let hash = provenance::code_hash(&code.files);
-        let saved =
-            self.replace_project(course, stage, Replacement::new(code, starts, why), store)?;
+        let saved = self.replace(Replacement::new(code, starts, why), store)?;
         provenance::record_take(stage, Some(hash), store)?;
         Ok(saved)
     }
@@ -168,76 +135,70 @@ impl Workspace {
     /// See [`Self::take_reference`].
     pub fn reset_to_language(
         &self,
-        course: &Course,
-        stage: &Exercise,
         language: Language,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
-        let before = self.current_hash(stage);
-        let saved = self.start_in_language(course, stage, language, store)?;
+        let (workspace, stage) = (self.workspace, self.stage);
+        let before = workspace.current_hash(stage);
+        let saved = self.start_in_language(language, store)?;
         record_reset(stage, before, store)?;
         Ok(saved)
     }
 
     fn start_in_language(
         &self,
-        course: &Course,
-        stage: &Exercise,
         language: Language,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
+        let (course, stage) = (self.course, self.stage);
         let mut files = course.reference_before(stage, language)?;
         joining::add_map(course, stage, language, &mut files)?;
         let code = ProjectTree::from(files);
         let (starts, why) = (vec![(stage, code.clone())], "reset");
-        self.replace_project(course, stage, Replacement::new(code, starts, why), store)
+        self.replace(Replacement::new(code, starts, why), store)
     }
 
     /// Replaces the project with the starter in `language`, unless the learner has edited it.
     /// Returns whether it was replaced.
     pub(super) fn switch_starter(
         &self,
-        course: &Course,
-        first: &Exercise,
         language: Language,
         store: &mut Store,
     ) -> Result<bool, ResetError> {
-        if !self.has_only_starter(course, first) {
+        if !self.has_only_starter() {
             return Ok(false);
         }
-        self.start_in_language(course, first, language, store)?;
+        self.start_in_language(language, store)?;
         Ok(true)
     }
 
     /// Returns whether a project is missing, or is a starter that the learner hasn't edited.
-    fn has_only_starter(&self, course: &Course, first: &Exercise) -> bool {
+    fn has_only_starter(&self) -> bool {
+        let (workspace, course, first) = (self.workspace, self.course, self.stage);
         // A project that can't be read may well hold the learner's work.
-        let Ok(current) = self.project_files(first) else {
+        let Ok(current) = project_files(workspace, first) else {
             return false;
         };
         let is_starter = |language: &Language| {
             let starter = course.starter(first, *language);
-            starter.is_ok_and(|starter| self.is_same_code(first, &starter.into(), &current))
+            starter.is_ok_and(|starter| self.is_same_code(&starter.into(), &current))
         };
         let languages = course.project_of(first).into_iter();
         current.is_empty()
             || languages.flat_map(|it| &it.languages).any(is_starter)
-            || self.is_former_starter(course, first, &current)
+            || self.is_former_starter(&current)
     }
 
     /// Returns the code that a stage began from. For a stage that hasn't begun, that is the start
     /// of the latest one that has, or else the starter.
-    pub(super) fn stage_start(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-    ) -> Result<ProjectTree, ResetError> {
+    pub(super) fn start(&self) -> Result<ProjectTree, ResetError> {
+        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
         if !stage.builds_on_own_code() {
             return Ok(course.stub(stage)?.into());
         }
         let earlier = course.earlier_stages(stage).into_iter().rev();
         for stage in [stage].into_iter().chain(earlier) {
-            let start = self.read_start(stage)?;
+            let start = workspace.starts().read(stage)?;
             if !start.files.is_empty() {
                 return Ok(start);
             }
@@ -247,30 +208,30 @@ impl Workspace {
     }
 
     /// Returns whether `sources` is what the stage began from, apart from formatting.
-    pub(super) fn is_stage_untouched(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        sources: &Sources,
-    ) -> bool {
-        let start = self.stage_start(course, stage);
+    pub(super) fn is_untouched(&self, sources: &Sources) -> bool {
+        let (course, stage) = (self.course, self.stage);
+        let start = self.start();
         let is_start = |mut start: ProjectTree| {
             // `update` may have replaced the build script since the stage began.
             let mut files = sources.files.clone();
             build_script::update(course, stage, &mut start.files);
             build_script::update(course, stage, &mut files);
-            self.is_same_code(stage, &start, &files)
+            self.is_same_code(&start, &files)
         };
-        start.is_ok_and(is_start) || self.is_former_starter(course, stage, &sources.files)
+        start.is_ok_and(is_start) || self.is_former_starter(&sources.files)
     }
 
-    fn is_former_starter(&self, course: &Course, stage: &Exercise, files: &[File]) -> bool {
-        let mut starters = course.former_starters(stage).into_iter().flatten();
-        starters.any(|starter| self.is_same_code(stage, &starter.into(), files))
+    fn is_former_starter(&self, files: &[File]) -> bool {
+        let mut starters = self
+            .course
+            .former_starters(self.stage)
+            .into_iter()
+            .flatten();
+        starters.any(|starter| self.is_same_code(&starter.into(), files))
     }
 
     /// Returns whether the project's `files` are `original`, apart from what tools change.
-    fn is_same_code(&self, stage: &Exercise, original: &ProjectTree, files: &[File]) -> bool {
+    fn is_same_code(&self, original: &ProjectTree, files: &[File]) -> bool {
         let is_code = |name: &str| {
             !is_lock_file(name) && ![GITIGNORE, ".vscode/settings.json"].contains(&name)
         };
@@ -287,30 +248,88 @@ impl Workspace {
             .iter()
             .filter(|file| is_code(&file.name))
             .all(is_unedited)
-            && list_project(&self.project_dir(stage))
+            && list_project(&self.workspace.project_dir(self.stage))
                 .is_ok_and(|project| missing.all(|name| project.leaves_out(name)))
     }
 
     /// Adds the project's current modes and links to the files that were tested.
-    pub(super) fn tested_tree(&self, stage: &Exercise, sources: &Sources) -> ProjectTree {
-        let listing = list_project(&self.project_dir(stage)).unwrap_or_default();
+    pub(super) fn tested_tree(&self, sources: &Sources) -> ProjectTree {
+        let listing = list_project(&self.workspace.project_dir(self.stage)).unwrap_or_default();
         ProjectTree::new(sources.files.clone(), listing.attributes)
     }
+}
 
-    /// Returns the first stage of each project, and the tickets that are open.
-    fn working_copies(&self, course: &Course) -> Vec<Exercise> {
-        let tickets = course.exercises().iter().filter(|it| it.has_repository());
-        let tickets = tickets.flat_map(|it| it.variants_in(&Language::KNOWN));
-        let open = tickets.filter(|it| !self.is_put_aside(it));
-        first_stages(course).cloned().chain(open).collect()
+impl Workspace {
+    pub fn project<'a>(&'a self, course: &'a Course, stage: &'a Exercise) -> ProjectCode<'a> {
+        ProjectCode {
+            workspace: self,
+            course,
+            stage,
+        }
     }
 
-    /// Reads the project's files. A missing project has none.
-    fn project_files(&self, stage: &Exercise) -> Result<Vec<File>, Unreadable> {
-        read_project(&self.project_dir(stage))
+    pub(crate) fn starts(&self) -> StartsDir {
+        let path = self.state().join("starts");
+        StartsDir { path }
     }
 
     pub(super) fn project_dir(&self, stage: &Exercise) -> PathBuf {
         self.root.join(stage.code_dir())
+    }
+
+    /// Returns a ticket's language, or else the one that the learner's `backlings.toml` names.
+    pub fn project_language(&self, stage: &Exercise) -> Option<Language> {
+        let named = || {
+            ProjectConfig::among(&project_files(self, stage).ok()?)
+                .ok()?
+                .language
+        };
+        stage.needs().writes.or_else(named)
+    }
+
+    /// Returns the language of the learner's code for an exercise. A project may not name one.
+    pub fn language_of(&self, exercise: &Exercise) -> Option<Language> {
+        if exercise.edits_project() {
+            self.project_language(exercise)
+        } else {
+            Some(exercise.language())
+        }
+    }
+}
+
+/// Returns the first stage of each project, and the tickets that are open.
+fn working_copies(workspace: &Workspace, course: &Course) -> Vec<Exercise> {
+    let tickets = course.exercises().iter().filter(|it| it.ticket().is_some());
+    let tickets = tickets.flat_map(|it| it.variants_in(&Language::KNOWN));
+    let open = tickets.filter(|it| workspace.ticket(course, it).is_some_and(|it| it.is_open()));
+    first_stages(course).cloned().chain(open).collect()
+}
+
+/// Returns the starters of the projects that the workspace doesn't have. They are in the
+/// language that the learner has chosen, or else in that of their other projects.
+pub(super) fn missing_starters<'c>(
+    workspace: &Workspace,
+    course: &'c Course,
+    chosen: Option<Language>,
+) -> Result<Vec<Starter<'c>>, CourseError> {
+    let is_missing = |first: &&Exercise| workspace.project_dir(first).symlink_metadata().is_err();
+    let (missing, present): (Vec<_>, Vec<_>) = first_stages(course).partition(is_missing);
+    let in_use = || present.iter().find_map(|it| workspace.project_language(it));
+    let starters = missing.into_iter().map(|stage| {
+        let language = starter_language(course, stage, chosen.or_else(in_use));
+        let files = course.starter(stage, language)?;
+        Ok(Starter { stage, files })
+    });
+    starters.collect()
+}
+
+/// Reads the project's files. A missing project has none.
+fn project_files(workspace: &Workspace, stage: &Exercise) -> Result<Vec<File>, Unreadable> {
+    read_project(&workspace.project_dir(stage))
+}
+
+impl Context {
+    pub fn project<'a>(&'a self, stage: &'a Exercise) -> ProjectCode<'a> {
+        self.workspace.project(&self.course, stage)
     }
 }

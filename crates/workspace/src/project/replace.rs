@@ -11,6 +11,7 @@ use super::changes::{Changes, Current};
 use super::journal::Journal;
 use super::snapshot;
 use super::starts::Starts;
+use super::{ProjectCode, working_copies};
 use crate::error::{ReplaceError, ResetError};
 use crate::{Saved, Workspace};
 
@@ -37,24 +38,24 @@ impl<'a> Replacement<'a> {
     }
 }
 
-impl Workspace {
+impl ProjectCode<'_> {
     /// Replaces the project, after saving all of it in one snapshot. Ignored files stay in place.
-    pub(crate) fn replace_project(
+    pub(crate) fn replace(
         &self,
-        course: &Course,
-        stage: &Exercise,
         new: Replacement<'_>,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
-        let dir = self.project_dir(stage);
+        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
+        let dir = workspace.project_dir(stage);
         let mut saved = Saved::default();
-        saved.remarks.extend(
-            self.open_ticket(course, stage)
-                .map_err(ResetError::Ticket)?,
-        );
+        if let Some(ticket) = workspace.ticket(course, stage) {
+            saved
+                .remarks
+                .extend(ticket.open().map_err(ResetError::Ticket)?);
+        }
         saved
             .remarks
-            .extend(self.finish_replacement(stage, &self.state_dir().lock()?)?);
+            .extend(self.finish_replacement(&workspace.state_dir().lock()?)?);
         let current = Current::read(&dir)?;
         let changes = current.changes(new.code)?;
         if new.always_save
@@ -69,32 +70,21 @@ impl Workspace {
             saved.path = Some(store.save_contents(&folder, &contents, new.why, now, "")?);
         }
 
-        let lock = self.state_dir().lock()?;
+        let lock = workspace.state_dir().lock()?;
         // Another process may have been interrupted while we didn't hold the lock.
-        saved.remarks.extend(self.finish_replacement(stage, &lock)?);
-        let committed = self.commit(stage, &current.tree, &changes, &new.starts);
-        let finished = self.finish_replacement(stage, &lock);
+        saved.remarks.extend(self.finish_replacement(&lock)?);
+        let committed = self.commit(&current.tree, &changes, &new.starts);
+        let finished = self.finish_replacement(&lock);
         committed?;
         saved.remarks.extend(finished?);
         saved.remarks.extend(kept_note(&changes.kept));
         Ok(saved)
     }
 
-    /// Finishes the replacements that a crash interrupted, and returns notes for the learner.
-    pub fn recover_projects(&self, course: &Course) -> Vec<String> {
-        self.working_copies(course)
-            .iter()
-            .filter(|stage| self.project_dir(stage).join(PROJECT_STAGING).exists())
-            .flat_map(|stage| {
-                self.recover(stage)
-                    .unwrap_or_else(|error| vec![error.to_string()])
-            })
-            .collect()
-    }
-
-    fn recover(&self, stage: &Exercise) -> Result<Vec<String>, ResetError> {
-        let lock = self.state_dir().lock()?;
-        let is_committed = self.project_dir(stage).join(PROJECT_JOURNAL).exists();
+    fn recover(&self) -> Result<Vec<String>, ResetError> {
+        let (workspace, stage) = (self.workspace, self.stage);
+        let lock = workspace.state_dir().lock()?;
+        let is_committed = workspace.project_dir(stage).join(PROJECT_JOURNAL).exists();
         let mut notes = Vec::from_iter(is_committed.then(|| {
             format!(
                 "an interrupted command was replacing {}, and that is now finished; `backlings \
@@ -103,22 +93,24 @@ impl Workspace {
                 stage.name
             )
         }));
-        notes.extend(self.finish_replacement(stage, &lock)?);
+        notes.extend(self.finish_replacement(&lock)?);
         Ok(notes)
     }
 
     /// Prepares and commits the changes, provided that the project is still what was `saved`.
     fn commit(
         &self,
-        stage: &Exercise,
         saved: &ProjectTree,
         changes: &Changes,
         starts: &Starts<'_>,
     ) -> Result<(), ResetError> {
-        let dir = self.project_dir(stage);
+        let (workspace, stage) = (self.workspace, self.stage);
+        let dir = workspace.project_dir(stage);
         let journal = Journal::prepare(&dir, changes)?;
-        self.prepare_starts(stage, starts)
-            .map_err(ReplaceError::unwritable(self.starts_dir()))?;
+        workspace
+            .starts()
+            .prepare(stage, starts)
+            .map_err(ReplaceError::unwritable(workspace.starts().path))?;
         if ProjectTree::read(&dir)? != *saved {
             return Err(ReplaceError::Edited(dir).into());
         }
@@ -129,14 +121,13 @@ impl Workspace {
 
     /// Applies a replacement that was committed, or discards one that wasn't. Returns notes about
     /// the files that were edited in between.
-    fn finish_replacement(
-        &self,
-        stage: &Exercise,
-        _lock: &Lock,
-    ) -> Result<Vec<String>, ReplaceError> {
-        let dir = self.project_dir(stage);
+    fn finish_replacement(&self, _lock: &Lock) -> Result<Vec<String>, ReplaceError> {
+        let (workspace, stage) = (self.workspace, self.stage);
+        let dir = workspace.project_dir(stage);
         let clean_up = || {
-            self.discard_prepared_starts(stage)
+            workspace
+                .starts()
+                .discard_prepared(stage)
                 .and_then(|()| Journal::clear(&dir))
         };
         if !dir.join(PROJECT_JOURNAL).exists() {
@@ -145,7 +136,7 @@ impl Workspace {
         }
         let apply = || -> io::Result<_> {
             let renamed = Journal::read(&dir)?.apply(&dir)?;
-            self.install_starts(stage)?;
+            workspace.starts().install_prepared(stage)?;
             clean_up().map(|()| renamed)
         };
         let renamed = apply().map_err(|cause| ReplaceError::Unfinished {
@@ -153,10 +144,25 @@ impl Workspace {
             stage: stage.name.clone(),
             cause,
         })?;
-        let paths = renamed.iter().map(|path| self.display_path(path));
+        let paths = renamed.iter().map(|path| workspace.display_path(path));
         Ok(paths
             .map(|path| format!("The changes that you made in the meantime are in {path}"))
             .collect())
+    }
+}
+
+impl Workspace {
+    /// Finishes the replacements that a crash interrupted, and returns notes for the learner.
+    pub fn recover_projects(&self, course: &Course) -> Vec<String> {
+        working_copies(self, course)
+            .iter()
+            .filter(|stage| self.project_dir(stage).join(PROJECT_STAGING).exists())
+            .flat_map(|stage| {
+                self.project(course, stage)
+                    .recover()
+                    .unwrap_or_else(|error| vec![error.to_string()])
+            })
+            .collect()
     }
 }
 

@@ -5,12 +5,13 @@ use backlings_course::{Course, Exercise, Language};
 use backlings_judge::ProjectTree;
 use backlings_progress::{Progress, StateError, Store};
 
+use super::ProjectCode;
 use super::provenance::record_take;
 use super::replace::{Replacement, has_work};
+use crate::Saved;
 use crate::error::ResetError;
-use crate::{Saved, Workspace};
 
-impl Workspace {
+impl<'a> ProjectCode<'a> {
     /// Adds the reference's files for a side stage to the project, after saving a snapshot. Returns
     /// `None` if the project is still a starter, which needs the whole reference instead.
     ///
@@ -18,12 +19,11 @@ impl Workspace {
     /// See [`Self::take_reference`].
     pub fn add_reference_files(
         &self,
-        course: &Course,
-        stage: &Exercise,
         language: Language,
         store: &mut Store,
     ) -> Result<Option<Saved>, ResetError> {
-        let mut own = ProjectTree::read(&self.project_dir(stage))?;
+        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
+        let mut own = ProjectTree::read(&workspace.project_dir(stage))?;
         if !has_work(course, stage, &own) {
             return Ok(None);
         }
@@ -31,28 +31,30 @@ impl Workspace {
         own.retain(|name| added.iter().all(|file| file.name != name));
         let code = ProjectTree::new([own.files, added].concat(), own.attributes);
         let new = Replacement::new(code, Vec::new(), "reference");
-        let saved = self.replace_project(course, stage, new, store)?;
+        let saved = self.replace(new, store)?;
         record_take(stage, None, store)?;
         Ok(Some(saved))
     }
 
     /// Returns whether the learner has passed or taken a numbered stage that follows a side stage.
-    pub fn is_past(&self, course: &Course, progress: &Progress, side: &Exercise) -> bool {
-        let later = later_stages(course, side);
+    pub fn is_past(&self, progress: &Progress) -> bool {
+        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
+        let later = later_stages(course, stage);
         later.iter().any(|it| progress.is_done(&it.name))
-            || later.iter().skip(1).any(|it| self.has_begun(it))
+            || later
+                .iter()
+                .skip(1)
+                .any(|it| workspace.starts().has_begun(it))
     }
 
     /// Returns the numbered stage after a side stage, unless the learner has already moved on to it.
     /// That stage can then begin from the side stage's code, so that resetting it keeps that work.
-    pub(super) fn untried_stage_after<'c>(
+    pub(super) fn untried_stage_after(
         &self,
-        course: &'c Course,
-        side: &Exercise,
         store: &Store,
-    ) -> Result<Option<&'c Exercise>, StateError> {
-        let later = later_stages(course, side);
-        let mut has_moved_on = self.is_past(course, store.progress(), side);
+    ) -> Result<Option<&'a Exercise>, StateError> {
+        let later = later_stages(self.course, self.stage);
+        let mut has_moved_on = self.is_past(store.progress());
         store.history(|entry| {
             has_moved_on |=
                 !entry.verdict.is_empty() && later.iter().any(|it| it.name == entry.exercise);

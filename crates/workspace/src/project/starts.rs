@@ -9,12 +9,12 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use backlings_base::fs_util::{create_parent, entries};
-use backlings_course::{Course, Exercise};
+use backlings_course::Exercise;
 use backlings_judge::{ProjectTree, Unreadable};
 use backlings_progress::{Disk, RealDisk, StateError, Store, sync_tree};
 use jiff::Timestamp;
 
-use crate::Workspace;
+use super::ProjectCode;
 
 const REPLACED: &str = ".replaced";
 /// Marks a start whose files have their original modes. Earlier releases didn't keep them.
@@ -23,54 +23,31 @@ const HAS_MODES: &str = ".backlings-has-modes";
 /// Stages, each with the code that it is to begin from.
 pub(crate) type Starts<'c> = Vec<(&'c Exercise, ProjectTree)>;
 
-impl Workspace {
-    /// Returns the directory that holds the code that each stage began from.
-    pub(crate) fn starts_dir(&self) -> PathBuf {
-        self.state().join("starts")
-    }
+/// The directory that holds the code that each stage began from.
+pub(crate) struct StartsDir {
+    pub(crate) path: PathBuf,
+}
 
+impl StartsDir {
     /// Reads the code that a stage began from, which is empty if it hasn't begun.
-    pub(crate) fn read_start(&self, stage: &Exercise) -> Result<ProjectTree, Unreadable> {
-        read(&self.starts_dir().join(&stage.name))
+    pub(crate) fn read(&self, stage: &Exercise) -> Result<ProjectTree, Unreadable> {
+        read(&self.path.join(&stage.name))
     }
 
     pub(crate) fn has_begun(&self, stage: &Exercise) -> bool {
-        self.starts_dir().join(&stage.name).exists()
+        self.path.join(&stage.name).exists()
     }
 
-    /// Records the code that has just passed `stage` as the start of the stages that follow it.
-    pub(crate) fn begin_following_stages(
-        &self,
-        course: &Course,
-        stage: &Exercise,
-        code: &ProjectTree,
-        store: &Store,
-    ) -> Result<(), StateError> {
-        let is_first_pass = !store.progress().is_done(&stage.name);
-        let mut following = course.following_stages(stage);
-        if stage.is_side_stage() {
-            following.extend(self.untried_stage_after(course, stage, store)?);
-        }
-        following.retain(|next| is_first_pass || !self.has_begun(next));
-        following
-            .iter()
-            .try_for_each(|next| self.begin_stage(next, code))
+    /// Like [`Self::begin`], for a workspace that is being created and has nothing to lose.
+    pub(crate) fn install(&self, stage: &Exercise, code: &ProjectTree) -> io::Result<()> {
+        write(code, &self.path.join(&stage.name))
     }
 
-    /// Like [`Self::begin_stage`], for a workspace that is being created and has nothing to lose.
-    pub(crate) fn install_start(&self, stage: &Exercise, code: &ProjectTree) -> io::Result<()> {
-        write(code, &self.starts_dir().join(&stage.name))
-    }
-
-    pub(crate) fn begin_stage(
-        &self,
-        stage: &Exercise,
-        code: &ProjectTree,
-    ) -> Result<(), StateError> {
-        let (starts, dir) = (self.starts_dir(), self.starts_dir().join(&stage.name));
+    pub(crate) fn begin(&self, stage: &Exercise, code: &ProjectTree) -> Result<(), StateError> {
+        let (starts, dir) = (&self.path, self.path.join(&stage.name));
         let replace = || -> io::Result<()> {
-            fs::create_dir_all(&starts)?;
-            let new = tempfile::TempDir::with_prefix_in(".tmp-", &starts)?;
+            fs::create_dir_all(starts)?;
+            let new = tempfile::TempDir::with_prefix_in(".tmp-", starts)?;
             write(code, &new.path().join("new"))?;
             sync_tree(new.path())?;
             // The old copy is also in a snapshot or in the course, so it can be discarded.
@@ -84,47 +61,21 @@ impl Workspace {
         })
     }
 
-    /// Returns the starts that have been displaced since `time`, as they were then.
-    pub(crate) fn starts_as_of<'c>(
-        &self,
-        course: &'c Course,
-        stage: &Exercise,
-        time: Timestamp,
-    ) -> Result<Starts<'c>, Unreadable> {
-        let replaced_at = |dir: &Path| dir.file_name()?.to_str()?.parse::<i128>().ok();
-        let mut starts = Starts::new();
-        let project = stage
-            .project()
-            .into_iter()
-            .filter(|_| stage.builds_on_own_code());
-        for stage in project.flat_map(|name| course.all_stages(name)) {
-            let mut dirs = entries(&self.starts_dir().join(REPLACED).join(&stage.name));
-            dirs.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));
-            if let Some(dir) = dirs.iter().min_by_key(|dir| replaced_at(dir)) {
-                let start = read(dir)?;
-                if start != self.read_start(stage)? {
-                    starts.push((stage, start));
-                }
-            }
-        }
-        Ok(starts)
-    }
-
     /// Writes new starts for the project of `stage`, without putting them in place yet.
-    pub(super) fn prepare_starts(&self, stage: &Exercise, starts: &Starts<'_>) -> io::Result<()> {
-        let prepared = self.prepared_starts(stage);
+    pub(super) fn prepare(&self, stage: &Exercise, starts: &Starts<'_>) -> io::Result<()> {
+        let prepared = self.prepared_dir(stage);
         fs::create_dir_all(&prepared)?;
         for (stage, code) in starts {
             write(code, &prepared.join(&stage.name))?;
         }
         sync_tree(&prepared)?;
-        RealDisk.sync_dir(&self.starts_dir())
+        RealDisk.sync_dir(&self.path)
     }
 
     /// Puts the prepared starts in place. This can be repeated after a crash.
-    pub(super) fn install_starts(&self, stage: &Exercise) -> io::Result<()> {
-        let (starts, now) = (self.starts_dir(), Timestamp::now().as_nanosecond());
-        for new in entries(&self.prepared_starts(stage)) {
+    pub(super) fn install_prepared(&self, stage: &Exercise) -> io::Result<()> {
+        let (starts, now) = (&self.path, Timestamp::now().as_nanosecond());
+        for new in entries(&self.prepared_dir(stage)) {
             let name = new.file_name().unwrap_or_default();
             let (dir, old) = (
                 starts.join(name),
@@ -139,22 +90,64 @@ impl Workspace {
             if !entries(&new).is_empty() {
                 fs::rename(&new, dir)?;
             }
-            RealDisk.sync_dir(&starts)?;
+            RealDisk.sync_dir(starts)?;
         }
         Ok(())
     }
 
-    pub(super) fn discard_prepared_starts(&self, stage: &Exercise) -> io::Result<()> {
-        match fs::remove_dir_all(self.prepared_starts(stage)) {
+    pub(super) fn discard_prepared(&self, stage: &Exercise) -> io::Result<()> {
+        match fs::remove_dir_all(self.prepared_dir(stage)) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
             removed => removed,
         }
     }
 
-    fn prepared_starts(&self, stage: &Exercise) -> PathBuf {
-        let dir = self.project_dir(stage);
+    fn prepared_dir(&self, stage: &Exercise) -> PathBuf {
+        let dir = PathBuf::from(stage.code_dir());
         let project = dir.file_name().unwrap_or_default().display();
-        self.starts_dir().join(format!(".new-{project}"))
+        self.path.join(format!(".new-{project}"))
+    }
+}
+
+impl<'a> ProjectCode<'a> {
+    /// Records the code that has just passed `stage` as the start of the stages that follow it.
+    pub(crate) fn begin_following_stages(
+        &self,
+        code: &ProjectTree,
+        store: &Store,
+    ) -> Result<(), StateError> {
+        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
+        let is_first_pass = !store.progress().is_done(&stage.name);
+        let mut following = course.following_stages(stage);
+        if stage.is_side_stage() {
+            following.extend(self.untried_stage_after(store)?);
+        }
+        following.retain(|next| is_first_pass || !workspace.starts().has_begun(next));
+        following
+            .iter()
+            .try_for_each(|next| workspace.starts().begin(next, code))
+    }
+
+    /// Returns the starts that have been displaced since `time`, as they were then.
+    pub(crate) fn starts_as_of(&self, time: Timestamp) -> Result<Starts<'a>, Unreadable> {
+        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
+        let replaced_at = |dir: &Path| dir.file_name()?.to_str()?.parse::<i128>().ok();
+        let (starts_dir, mut starts) = (workspace.starts(), Starts::new());
+        let project = stage
+            .project()
+            .into_iter()
+            .filter(|_| stage.builds_on_own_code());
+        for stage in project.flat_map(|name| course.all_stages(name)) {
+            let mut dirs = entries(&starts_dir.path.join(REPLACED).join(&stage.name));
+            dirs.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));
+            if let Some(dir) = dirs.iter().min_by_key(|dir| replaced_at(dir)) {
+                let start = read(dir)?;
+                if start != starts_dir.read(stage)? {
+                    starts.push((stage, start));
+                }
+            }
+        }
+        Ok(starts)
     }
 }
 

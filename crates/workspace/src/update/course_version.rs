@@ -151,7 +151,7 @@ impl Workspace {
     /// Returns whether `sources` is the stub, apart from line endings and formatting.
     pub fn is_untouched(&self, course: &Course, exercise: &Exercise, sources: &Sources) -> bool {
         if exercise.edits_project() {
-            return self.is_stage_untouched(course, exercise, sources);
+            return self.project(course, exercise).is_untouched(sources);
         }
         let start = self
             .starting_files(course, exercise)

@@ -15,6 +15,7 @@ use jiff::Timestamp;
 use super::contents::Contents;
 use super::formatting::is_equivalent;
 use super::{STATE, Workspace, config_files};
+use crate::project::missing_starters;
 use merge::{Merged, encode_like, merge_exercise};
 use renames::exercise_name;
 
@@ -153,7 +154,7 @@ impl Workspace {
                 }
             }
         }
-        for starter in self.missing_starters(course, progress.languages.project())? {
+        for starter in missing_starters(self, course, progress.languages.project())? {
             plan.changes.extend(starter.paths().map(|(path, bytes)| {
                 Change::Add(Target {
                     exercise: String::new(),
@@ -187,8 +188,11 @@ impl Workspace {
     ) -> anyhow::Result<()> {
         // `reset` has to return to the same language.
         for (name, files) in &plan.starters {
-            if let Some(stage) = course.exercise(name).filter(|it| !self.has_begun(it)) {
-                self.begin_stage(stage, &files.clone().into())?;
+            if let Some(stage) = course
+                .exercise(name)
+                .filter(|it| !self.starts().has_begun(it))
+            {
+                self.starts().begin(stage, &files.clone().into())?;
             }
         }
         let same_exercise = |one: &Change, other: &Change| {

@@ -194,7 +194,7 @@ impl<'c> Archive<'c> {
     }
 
     fn start_of(&self, stage: &Exercise) -> Option<ProjectTree> {
-        self.without_ignored(self.context.workspace.read_start(stage).ok()?)
+        self.without_ignored(self.context.workspace.starts().read(stage).ok()?)
     }
 
     fn without_ignored(&self, mut tree: ProjectTree) -> Option<ProjectTree> {
