@@ -44,7 +44,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         return Err(no_match(filters).into());
     }
     let absent = labs::remove_unless_requested(&mut selected, filters, |it| {
-        context.workspace.is_left_out(it) || context.is_for_go_learners(it)
+        context.workspace.is_left_out(it) || context.is_for_other_learners(it)
     });
     if !absent.is_empty() {
         let absent = count(absent.len(), "exercise");

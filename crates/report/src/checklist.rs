@@ -96,7 +96,7 @@ impl<'a> ItemJson<'a> {
             required
                 .iter()
                 .copied()
-                .filter(|it| context.is_optional(it) && !context.is_for_go_learners(it)),
+                .filter(|it| context.is_optional(it) && !context.is_for_other_learners(it)),
         );
         self.in_other_languages = lacking.iter().map(|it| it.name.as_str()).collect();
         self.other_languages = offered_in(&lacking);
@@ -198,7 +198,7 @@ pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJ
         let mut required = Vec::from_iter(required);
         let mut found = course.matching_exercises(&metric.filters);
         for list in [&mut required, &mut found] {
-            list.retain(|it| !context.is_for_go_learners(it));
+            list.retain(|it| !context.is_for_other_learners(it));
         }
         // Without most of what it is about, the rest of a line would prove nothing.
         let essential = if required.is_empty() {

@@ -39,10 +39,17 @@ pub fn is_optional(progress: &Progress, exercise: &Exercise) -> bool {
     why_optional(progress, exercise).is_some()
 }
 
-/// Returns whether an exercise teaches Go itself to someone who doesn't write it. Unlike other
+/// Returns whether an exercise exists only in languages that have a few exercises, so that its
+/// subject is the language itself.
+pub(crate) fn teaches_its_language(exercise: &Exercise) -> bool {
+    let mut languages = exercise.versions().map(|it| it.runner().language());
+    languages.all(|it| !it.has_coding_problems())
+}
+
+/// Returns whether an exercise teaches a language to someone who doesn't write it. Unlike other
 /// optional exercises, it doesn't even leave its chapter on their roadmap.
-pub fn is_for_go_learners(progress: &Progress, exercise: &Exercise) -> bool {
-    exercise.is_about_go() && is_optional(progress, exercise)
+pub fn is_for_other_learners(progress: &Progress, exercise: &Exercise) -> bool {
+    teaches_its_language(exercise) && is_optional(progress, exercise)
 }
 
 /// Returns `false` if a chapter is marked as teaching a language that isn't among `languages`.
@@ -50,14 +57,14 @@ pub(crate) fn is_chapter_for(section: &Section, languages: &[Language]) -> bool 
     !section.about_rust || languages.contains(&Language::Rust)
 }
 
-/// Returns whether a chapter teaches Rust or Go itself, and the learner doesn't write that language.
+/// Returns whether a chapter teaches a language itself, and the learner doesn't write that language.
 pub fn teaches_other_language(course: &Course, progress: &Progress, section: &Section) -> bool {
     let mut exercises = section
         .exercises()
         .filter_map(|it| course.exercise(it))
         .peekable();
     !is_chapter_for(section, progress.languages.accepted())
-        || (exercises.peek().is_some() && exercises.all(|it| is_for_go_learners(progress, it)))
+        || (exercises.peek().is_some() && exercises.all(|it| is_for_other_learners(progress, it)))
 }
 
 /// Returns an exercise's language if it may surprise the learner: Rust, or the second language of

@@ -10,7 +10,7 @@ use backlings_progress::{InterviewPlan, Progress, Task, TaskKind};
 
 use super::inclusion::is_chapter_for;
 use super::roadmap::offered_blocks;
-use super::{comes_first, is_for_go_learners, is_optional, is_skipped, today};
+use super::{comes_first, is_for_other_learners, is_optional, is_skipped, today};
 
 /// Something to do on a roadmap.
 #[derive(Clone, Copy, Debug)]
@@ -72,7 +72,7 @@ pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<
             let left_out = block.except.iter().filter(|it| !progress.is_done(it));
             let sections = left_out
                 .filter_map(|it| course.exercise(it))
-                .filter(|it| !is_for_go_learners(progress, it))
+                .filter(|it| !is_for_other_learners(progress, it))
                 .filter_map(|it| course.section_of(it));
             let position = |step: &Step<'c>| {
                 let section = step.section(course)?;

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use backlings_course::{BlockExercises, Course, Exercise, Filter};
 use backlings_progress::{FirstProject, KeptPlaces, Progress};
 
-use super::{is_for_go_learners, is_optional};
+use super::{is_for_other_learners, is_optional};
 
 /// Returns [`roadmap_order`] without the [optional](is_optional) exercises.
 pub fn roadmap_exercises<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
@@ -81,7 +81,7 @@ pub(crate) fn offered_blocks<'c>(
         block.exercises.retain(|it| {
             !suggested.contains(&course.topic(it).id)
                 && !course.is_warm_up(it)
-                && !is_for_go_learners(progress, it)
+                && !is_for_other_learners(progress, it)
         });
     }
     if let Some(kept) = progress.kept_places.get(roadmap) {

@@ -142,8 +142,8 @@ impl Context {
         backlings_study::is_skipped(self.store.progress(), exercise)
     }
 
-    pub fn is_for_go_learners(&self, exercise: &Exercise) -> bool {
-        backlings_study::is_for_go_learners(self.store.progress(), exercise)
+    pub fn is_for_other_learners(&self, exercise: &Exercise) -> bool {
+        backlings_study::is_for_other_learners(self.store.progress(), exercise)
     }
 
     pub fn is_optional(&self, exercise: &Exercise) -> bool {

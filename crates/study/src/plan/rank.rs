@@ -11,6 +11,7 @@ use backlings_course::{
 };
 use backlings_progress::{Languages, TaskKind};
 
+use crate::inclusion::{is_chapter_for, teaches_its_language};
 /// The factor for essential sections and exercises.
 const ESSENTIAL: f64 = 4.0;
 /// The factor for the last of the classics. It rises to twice that for the first one.
@@ -102,7 +103,7 @@ pub fn rank<'c>(
         let exercises = course
             .exercises()
             .iter()
-            .filter(|it| !it.is_about_go() || is_offered(it))
+            .filter(|it| !teaches_its_language(it) || is_offered(it))
             .filter(|it| it.is_self_contained() && !material.excluded.contains(&it.name));
         let exercises = exercises.filter(|exercise| includes(course, material, exercise));
         let each = exercises.map(|exercise| {
@@ -158,7 +159,7 @@ pub fn rank<'c>(
         sections.retain(|section| !section.exercises().any(is_ranked));
     } else {
         sections.extend(ranking.design.iter().filter_map(|it| course.section_of(it)));
-        sections.retain(|section| crate::inclusion::is_chapter_for(section, languages));
+        sections.retain(|section| is_chapter_for(section, languages));
     }
     for list in [
         &mut ranking.coding,
