@@ -6,7 +6,7 @@ use backlings_study::interview::{Mock, MockKind};
 use backlings_study::labs;
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{agenda, output};
-use backlings_watch::{End, Summary, WatchContext};
+use backlings_watch::End;
 use backlings_workspace::Context;
 use jiff::Timestamp;
 
@@ -42,8 +42,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
 /// Runs a mock coding interview that has just begun.
 pub(crate) fn interview(global: &Global, context: Context, mock: Mock) -> anyhow::Result<Exit> {
-    let current = context.store.progress().current.clone();
-    run_interview(global, context, mock, current, Options::default().session())
+    let session = backlings_watch::Options {
+        interview: Some(mock),
+        ..Default::default()
+    };
+    run_session(global, context, session)
 }
 
 pub(crate) fn start(
@@ -70,12 +73,16 @@ pub(crate) fn start(
     let mut session = backlings_watch::Options {
         start,
         is_named: word.is_some(),
-        ..options.session()
+        no_advance: options.no_advance,
+        poll: options.poll,
+        auto_open: options.auto_open,
+        edit_command: options.edit_cmd.clone(),
+        ..Default::default()
     };
     if let Some(mock) = context.mocks().live_coding() {
-        let current = context.store.progress().current.clone();
+        session.interview = Some(mock);
         session.notice = Some("Resumed your mock interview. Press q to leave or end it.".into());
-        return run_interview(global, context, mock, current, session);
+        return run_session(global, context, session);
     }
     session.notice = end_expired_interview(&context).or_else(|| {
         let (course, progress) = (&context.course, context.store.progress());
@@ -84,78 +91,7 @@ pub(crate) fn start(
             named.is_some_and(|it| backlings_study::arrival_note(course, progress, it).is_some());
         backlings_study::servers::reminder(course, progress).filter(|_| !has_note)
     });
-    let (workspace, mut context) = (context.workspace.clone(), context);
-    loop {
-        let go_offer = backlings_report::language::held_back_offer(&context);
-        let summary = run_session(global, context, session)?;
-        if !matches!(
-            summary.end,
-            End::InterviewStarted
-                | End::Practiced
-                | End::LanguageChanged
-                | End::VersionChanged
-                | End::SequenceChanged
-                | End::OrderChanged
-        ) {
-            exit_if_interrupted(summary.end);
-            // This is shown once, so it waits until no other notice can replace it.
-            if let Some(offer) = go_offer
-                && !workspace.seen_tips().contains(GO_OFFER)
-                && workspace.record_tip(GO_OFFER).is_ok()
-            {
-                output::lines([output::paragraph(&offer), vec![String::new()]].concat())?;
-            }
-            output::lines(goodbye(summary.agenda.as_ref()))?;
-            return Ok(Exit::Passed);
-        }
-        context = open::again(&workspace, global)?;
-        session = options.session();
-        match context.mocks().live_coding() {
-            // The learner left the interview to resume it later, and has been told how.
-            Some(_) if summary.end == End::Practiced => return Ok(Exit::Passed),
-            Some(mock) => {
-                session.notice = Some("A mock interview was started in another terminal.".into());
-                return run_interview(global, context, mock, Some(summary.current), session);
-            }
-            None if matches!(
-                summary.end,
-                End::Practiced | End::InterviewStarted | End::VersionChanged
-            ) =>
-            {
-                session.start = Some(summary.current);
-            }
-            None => {
-                // The other terminal may not have replanned yet.
-                open::adapt_plan(&mut context);
-                session.start = context.current().map(|exercise| exercise.name.clone());
-                session.notice = Some(change_notice(summary.end, &context));
-            }
-        }
-    }
-}
-
-/// Says why the exercises were loaded again.
-fn change_notice(end: End, context: &Context) -> String {
-    let progress = context.store.progress();
-    let has_plan = progress
-        .active_interview_plan(backlings_study::today())
-        .is_some();
-    match (
-        end,
-        backlings_study::first_project(&context.course, progress),
-    ) {
-        (End::LanguageChanged, _) => "The language was changed in another terminal.".into(),
-        (End::OrderChanged, _) if has_plan => {
-            "Your interview plan comes first. Tab switches between it and the project.".into()
-        }
-        (End::OrderChanged, Some(project)) => format!(
-            "The {project} project now comes first. Press Tab to go back to the roadmap's order."
-        ),
-        (End::OrderChanged, None) => {
-            "You're back in the roadmap's order. Press Tab to put the project first.".into()
-        }
-        _ => "Your list of exercises was changed in another terminal.".into(),
-    }
+    run_session(global, context, session)
 }
 
 /// Says how far the learner is and what is still due.
@@ -168,18 +104,6 @@ fn goodbye(agenda: Option<&Agenda>) -> Vec<String> {
     }
     lines.push("Run the same command to continue.".into());
     lines
-}
-
-impl Options {
-    fn session(&self) -> backlings_watch::Options {
-        backlings_watch::Options {
-            no_advance: self.no_advance,
-            poll: self.poll,
-            auto_open: self.auto_open,
-            edit_command: self.edit_cmd.clone(),
-            ..backlings_watch::Options::default()
-        }
-    }
 }
 
 /// Ends a coding interview whose time ran out while watch mode wasn't running, and returns a notice
@@ -195,67 +119,42 @@ fn end_expired_interview(context: &Context) -> Option<String> {
     })
 }
 
-/// Runs an interview in watch mode, then makes `current` the learner's current exercise again.
-fn run_interview(
+/// Runs watch mode, and then prints an interview's result or says goodbye.
+fn run_session(
     global: &Global,
     context: Context,
-    mock: Mock,
-    current: Option<String>,
-    mut session: backlings_watch::Options,
+    mut options: backlings_watch::Options,
 ) -> anyhow::Result<Exit> {
-    session.interview = Some(mock.clone());
+    open::write_index(&context);
+    options.track.clone_from(&global.track);
     let workspace = context.workspace.clone();
-    let summary = run_session(global, context, session)?;
-    let mut context = open::again(&workspace, global)?;
-    if let Some(current) = current {
-        context
-            .store
-            .update(|progress| progress.set_current(&current))?;
-    }
-    exit_if_interrupted(summary.end);
-    match summary.end {
-        End::InterviewOver => output::lines(interview_result::end(&context, &mock)?)?,
-        _ => output::lines([
+    let reopen = || open::again(&workspace, global);
+    let may_offer_go = backlings_report::language::held_back_offer(&context).is_some();
+    let summary = backlings_watch::run(context, options, &reopen)?;
+    match (summary.end, summary.interview) {
+        // This follows the shell convention of 128 + the signal number.
+        (End::Signal(number), _) => std::process::exit(128 + i32::from(number)),
+        (End::TerminalClosed, _) => std::process::exit(129),
+        // `backlings mock` has told the learner how to resume it.
+        (End::InterviewLeft, _) => {}
+        (End::InterviewOver, Some(mock)) => {
+            output::lines(interview_result::end(&reopen()?, &mock)?)?;
+        }
+        (End::Quit, Some(_)) => output::lines([
             "The interview is still in progress, and the clock keeps running.",
             "Run `backlings` to resume it, or `backlings mock end` to end it.",
         ])?,
+        (End::Quit | End::InterviewOver, None) => {
+            // This is shown once, so it waits until no other notice can replace it.
+            if may_offer_go
+                && !workspace.seen_tips().contains(GO_OFFER)
+                && let Some(offer) = backlings_report::language::held_back_offer(&reopen()?)
+                && workspace.record_tip(GO_OFFER).is_ok()
+            {
+                output::lines([output::paragraph(&offer), vec![String::new()]].concat())?;
+            }
+            output::lines(goodbye(summary.agenda.as_ref()))?;
+        }
     }
     Ok(Exit::Passed)
-}
-
-fn run_session(
-    global: &Global,
-    mut context: Context,
-    mut options: backlings_watch::Options,
-) -> anyhow::Result<Summary> {
-    open::write_index(&context);
-    if let Some(start) = &options.start {
-        context.select_working_version(start);
-    }
-    options.track.clone_from(&global.track);
-    let width = u16::try_from(Terminal::size().width).ok();
-    let judge = context.judge()?.with_width(width);
-    Ok(backlings_watch::run(WatchContext {
-        workspace: context.workspace,
-        store: context.store,
-        course: context.course,
-        judge,
-        options,
-    })?)
-}
-
-/// Follows the shell convention of 128 + the signal number. The terminal has already been restored.
-fn exit_if_interrupted(end: End) {
-    match end {
-        End::Signal(number) => std::process::exit(128 + i32::from(number)),
-        End::TerminalClosed => std::process::exit(129),
-        End::Quit
-        | End::Practiced
-        | End::LanguageChanged
-        | End::VersionChanged
-        | End::SequenceChanged
-        | End::OrderChanged
-        | End::InterviewStarted
-        | End::InterviewOver => {}
-    }
 }

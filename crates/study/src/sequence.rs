@@ -18,7 +18,7 @@ pub struct Step {
 
 /// The steps that a learner takes, in order. It is plain data, so reading it never accesses the
 /// course, the disk or the clock.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Sequence {
     steps: Vec<Step>,
     /// The index of each exercise's step.

@@ -8,8 +8,7 @@ use backlings_study::agenda::{Agenda, MockChoice};
 use backlings_ui::prompt;
 
 use super::effects::EffectRunner;
-use super::following::Following;
-use super::session::{End, Event, Notice, Practice, Purpose};
+use super::session::{End, Event, Notice, Practice, Purpose, Reload};
 
 impl EffectRunner {
     pub(super) fn agenda(&self) -> anyhow::Result<Agenda> {
@@ -19,7 +18,7 @@ impl EffectRunner {
 
     /// Returns `None` during a mock interview, which has no agenda.
     pub(super) fn load_agenda(&self, purpose: Purpose) -> Option<Event> {
-        if matches!(self.following, Following::Interview(..)) {
+        if self.mode.mock().is_some() {
             return None;
         }
         Some(match self.agenda() {
@@ -29,12 +28,14 @@ impl EffectRunner {
     }
 
     /// Runs the command as a child process, like a terminal editor, so that it gets the keys and
-    /// Ctrl-C to itself. The session then ends, because the command may have changed any exercise.
+    /// Ctrl-C to itself. The exercises are then reloaded, because any of them may have
+    /// changed.
     pub(super) fn practice(&mut self, practice: &Practice) -> Event {
         let (ran, back) = self.with_terminal_released(|| self.run_command(practice));
         match (ran, back) {
             (_, Err(_)) => Event::Gone,
-            (Ok(()), Ok(())) => Event::Leave(End::Practiced),
+            (Ok(()), Ok(())) if self.live_mock().is_some() => Event::Leave(End::InterviewLeft),
+            (Ok(()), Ok(())) => Event::Outdated(Reload::Practiced),
             (Err(error), Ok(())) => Event::Notice(Notice::warn(format!(
                 "Couldn't run `backlings {}`: {error}. Quit and run it yourself.",
                 arguments(practice).join(" ")
@@ -51,8 +52,7 @@ impl EffectRunner {
         writeln!(io::stdout())?;
         // The command reports its own errors, so its exit code adds nothing.
         command.args(arguments(practice)).status()?;
-        let course = self.exercise_list.course();
-        if self.workspace.mocks(course).live_coding().is_none() {
+        if self.live_mock().is_none() {
             writeln!(io::stdout(), "\nPress Enter to return to your exercise.")?;
             prompt::enter()?;
         }

@@ -16,9 +16,9 @@ use jiff::Timestamp;
 use super::Message;
 use super::background::BackgroundTask;
 use super::exercise_list::ExerciseList;
-use super::following::Following;
 use super::input::Signals;
-use super::session::{Effect, End, Event, Judged, Notice, Purpose};
+use super::mode::Mode;
+use super::session::{Effect, Event, Judged, Notice, Purpose, Reload};
 use super::watcher::FileWatcher;
 use super::worker::{Job, Worker};
 
@@ -48,7 +48,7 @@ pub(super) struct EffectRunner {
     /// The learner's pace, as estimated at startup. It stays fixed so that the schedule doesn't
     /// shift mid-session.
     pub(super) speed: LearnerSpeed,
-    pub(super) following: Following,
+    pub(super) mode: Mode,
     /// The progress that the exercises were last compared with.
     pub(super) last_progress: Progress,
     /// Whether the learner has asked for the exercise to judge. They haven't if it is only the one
@@ -124,7 +124,7 @@ impl EffectRunner {
             Effect::Inspect(item) => return Vec::from_iter(self.start_inspection(item)),
             Effect::SetCurrent(item) => {
                 // An interview's time per problem is measured between these entries.
-                if matches!(self.following, Following::Interview(..)) {
+                if self.mode.mock().is_some() {
                     self.record_open(item);
                 }
                 let name = self.exercise_list.exercise(item).name.clone();
@@ -170,6 +170,7 @@ impl EffectRunner {
             | Effect::Practice(_)
             | Effect::Suspend
             | Effect::Redraw
+            | Effect::Reload(_)
             | Effect::Quit(_) => {}
         }
         Vec::new()
@@ -245,29 +246,10 @@ impl EffectRunner {
         if self.store.refresh().unwrap_or(false) {
             events.push(Event::Done(self.exercise_list.done(self.store.progress())));
         }
-        events.extend(self.reason_to_reload().map(Event::Leave));
+        events.extend(self.reason_to_reload().map(Event::Outdated));
         events.extend(self.schedule_status());
         events.extend(self.notices());
         events
-    }
-
-    /// Returns why the exercises have to be loaded again, if they do.
-    fn reason_to_reload(&mut self) -> Option<End> {
-        let progress = self.store.progress();
-        if *progress == self.last_progress {
-            return None;
-        }
-        let before = std::mem::replace(&mut self.last_progress, progress.clone());
-        let first = |it| backlings_study::first_project(self.exercise_list.course(), it);
-        if progress.languages != before.languages {
-            Some(End::LanguageChanged)
-        } else if first(progress) != first(&before) {
-            Some(End::OrderChanged)
-        } else {
-            self.exercise_list
-                .is_outdated(progress)
-                .then_some(End::SequenceChanged)
-        }
     }
 
     fn put_project_first(&mut self, item: usize) -> Event {
@@ -289,7 +271,7 @@ impl EffectRunner {
         let course = self.exercise_list.course();
         let change = |it: &mut Progress| backlings_study::set_first_project(course, it, project);
         match self.store.update(change) {
-            Ok(()) => Event::Leave(End::OrderChanged),
+            Ok(()) => Event::Outdated(Reload::Order),
             Err(error) => Event::Notice(Notice::warn(error.to_string())),
         }
     }
@@ -310,7 +292,7 @@ impl EffectRunner {
             self.exercise_list.exercise(item),
         );
         if self.has_changed_version(item) {
-            return vec![Event::Leave(End::VersionChanged)];
+            return vec![Event::Outdated(Reload::Version)];
         }
         let ticket = self.workspace.ticket(course, exercise);
         if !std::mem::replace(&mut self.may_switch_ticket, true)

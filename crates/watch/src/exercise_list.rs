@@ -73,7 +73,7 @@ impl ExerciseList {
     /// Whether the learner's sequence now has other pending exercises, or another order.
     pub(super) fn is_outdated(&self, progress: &Progress) -> bool {
         let (listed, wanted) = (self.sequence(progress), sequence(&self.course, progress));
-        !self.interview && listed.pending().ne(wanted.pending())
+        listed.pending().ne(wanted.pending())
     }
 
     /// Returns an item's [`backlings_study::arrival_note`], except in a mock interview.
@@ -103,6 +103,10 @@ impl ExerciseList {
 
     pub(super) fn course(&self) -> &Course {
         &self.course
+    }
+
+    pub(super) fn shared_course(&self) -> Arc<Course> {
+        Arc::clone(&self.course)
     }
 
     pub(super) fn len(&self) -> usize {

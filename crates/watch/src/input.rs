@@ -1,51 +1,35 @@
 //! Reads keys and signals, each on its own thread.
 
 use std::io;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Sender, channel};
-use std::sync::{Arc, Mutex};
 
-use backlings_base::sync::{self, lock};
+use backlings_base::sync;
 use backlings_ui::keyboard;
 use backlings_ui::terminal::Restorer;
 
 use super::Message;
 
-/// The session that receives keys. A blocked read can't be interrupted, so one thread reads the
-/// keys for all sessions of this process.
-static SESSION: Mutex<Option<Sender<Message>>> = Mutex::new(None);
-
 /// Accompanies a key. The next key isn't read until this is dropped, so that the reader can't steal
 /// input from an editor that the key opened in this terminal.
 pub(super) type KeyHandled = Sender<()>;
 
-/// Sends all further keys to `tx`.
+/// Starts the thread that reads keys. It sends each one and waits until it has been handled.
 ///
 /// # Errors
 /// Fails if the thread can't be spawned.
 pub(super) fn send_keys_to(tx: Sender<Message>) -> io::Result<()> {
-    let mut session = lock(&SESSION);
-    if session.replace(tx).is_none() {
-        sync::spawn("keys", read)?;
-    }
-    Ok(())
-}
-
-/// Sends a message to the current session. Between sessions, it is discarded.
-fn send(message: Message) {
-    if let Some(tx) = &*lock(&SESSION) {
-        let _ = tx.send(message);
-    }
-}
-
-/// Sends each input and waits until it has been handled.
-fn read() {
-    while let Ok(input) = keyboard::read() {
-        let (handled, dropped) = channel();
-        send(Message::Input(input, handled));
-        let _ = dropped.recv();
-    }
-    send(Message::Gone);
+    let read = move || {
+        while let Ok(input) = keyboard::read() {
+            let (handled, dropped) = channel();
+            // Sending fails only during shutdown.
+            let _ = tx.send(Message::Input(input, handled));
+            let _ = dropped.recv();
+        }
+        let _ = tx.send(Message::Gone);
+    };
+    sync::spawn("keys", read).map(drop)
 }
 
 /// Listens for signals. A second termination signal during shutdown exits immediately.

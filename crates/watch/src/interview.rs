@@ -8,8 +8,8 @@ use jiff::SignedDuration;
 
 use super::effects::EffectRunner;
 use super::exercise_list::ExerciseList;
-use super::following::Following;
-use super::session::{End, Event, Interview, InterviewProblem, Notice};
+use super::mode::Mode;
+use super::session::{End, Event, Interview, InterviewProblem, Notice, Reload};
 
 /// Returns the session's state for a new or resumed interview.
 pub(super) fn state(mock: &Mock, list: &ExerciseList, sequence: &Sequence) -> Interview {
@@ -33,21 +33,29 @@ fn time_left(mock: &Mock, used: SignedDuration) -> Duration {
 }
 
 impl EffectRunner {
+    /// Returns the coding interview that is in progress, in any terminal.
+    pub(super) fn live_mock(&self) -> Option<Mock> {
+        let course = self.exercise_list.course();
+        self.workspace.mocks(course).live_coding()
+    }
+
     /// Reports the interview's stored state, or that another terminal started or ended one.
     pub(super) fn follow_interview(&mut self) -> Option<Event> {
         let (workspace, list) = (&self.workspace, &self.exercise_list);
         let mocks = workspace.mocks(list.course());
-        match &mut self.following {
-            Following::Course { mocks_seen } => {
+        match &mut self.mode {
+            Mode::Course { mocks_seen } => {
                 let count = mocks.count();
                 if std::mem::replace(mocks_seen, count) == count {
                     return None;
                 }
                 mocks
                     .live_coding()
-                    .map(|_| Event::Leave(End::InterviewStarted))
+                    .map(|_| Event::Outdated(Reload::InterviewStarted))
             }
-            Following::Interview(mock, stopwatch) => {
+            Mode::Interview {
+                mock, stopwatch, ..
+            } => {
                 let mock = mocks.reload(mock);
                 if mock.ended.is_some() {
                     return Some(Event::Leave(End::InterviewOver));
@@ -68,7 +76,7 @@ impl EffectRunner {
         item: usize,
         change: impl FnOnce(&mut Problem),
     ) -> Vec<Event> {
-        let Following::Interview(mock, _) = &self.following else {
+        let Some(mock) = self.mode.mock() else {
             return Vec::new();
         };
         let list = &self.exercise_list;

@@ -8,15 +8,16 @@ mod background;
 mod editor;
 mod effects;
 mod exercise_list;
-mod following;
 mod input;
 mod inspect;
 mod interview;
 mod joining;
 mod keybindings;
+mod mode;
 mod options;
 mod reading;
 mod real_check;
+mod reload;
 mod saves;
 pub mod serve;
 pub mod session;
@@ -32,15 +33,18 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::time::{Duration, Instant};
 
-pub use options::{Options, Summary, WatchContext, WatchError};
+pub use options::{Options, Summary, WatchError};
 
+pub use reload::Reopen;
 pub use session::End;
 
 use effects::EffectRunner;
 use exercise_list::ExerciseList;
-use following::Following;
 use input::{KeyHandled, Signals};
-use session::{Checked, Effect, Event, Judged, Notice, Purpose, Session, Signal, Start, Tip};
+use mode::Mode;
+use session::{
+    Checked, Effect, Event, Judged, Notice, Purpose, Reload, Session, Signal, Start, Tip,
+};
 use update_notice::Installation;
 use watcher::{Change, FileWatcher, FsEvent};
 use worker::Worker;
@@ -50,18 +54,13 @@ use backlings_ui::editor::Editor;
 use backlings_ui::keyboard::{Input, Key};
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{Screen, Style};
-use backlings_workspace::{LearnerSpeed, Workspace};
+use backlings_workspace::{Context, LearnerSpeed, Workspace};
 
 /// How often to poll for changes that send no event: the clock, the terminal and the progress
 /// store.
 const TICK: Duration = Duration::from_secs(1);
 /// The polling interval while the elapsed time is on screen.
 const BUSY_TICK: Duration = Duration::from_millis(200);
-
-/// Replaces the course's farewell message if the exercises come from an interview plan.
-const PLAN_FINISHED: &str = "You've finished every exercise in your interview plan. Run \
-    `backlings plan` to see any remaining mock interviews and reviews, or `backlings plan --clear` \
-    to return to your roadmap.";
 
 /// A message from a background thread to the event loop.
 enum Message {
@@ -88,63 +87,49 @@ enum Message {
     Broken,
 }
 
+impl Message {
+    /// Whether it is about work on an item, which means nothing once the list has been replaced.
+    fn is_about_item(&self) -> bool {
+        matches!(
+            self,
+            Self::Step(..)
+                | Self::Judged(..)
+                | Self::Checking { .. }
+                | Self::Checked(..)
+                | Self::Advice(..)
+                | Self::RealCheck(..)
+                | Self::Inspected(..)
+        )
+    }
+}
+
 /// Runs watch mode until the learner quits, a termination signal arrives or the terminal closes.
 ///
 /// # Errors
-/// Fails if there are no exercises, the terminal can't be used or the judge thread panics.
-pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
-    let WatchContext {
-        workspace,
-        mut store,
-        course,
-        judge,
-        options,
-    } = context;
+/// Fails if there are no exercises, the terminal can't be used, the judge thread panics or the
+/// workspace can't be opened again.
+pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow::Result<Summary> {
+    if let Some(start) = &options.start {
+        context.select_working_version(start);
+    }
+    let width = u16::try_from(Terminal::size().width).ok();
+    let judge = context.judge()?.with_width(width);
+    let (workspace, mut store, course) = (context.workspace, context.store, context.course);
     let installation = Installation::current();
     let renamed = update_notice::renamed(&workspace, &course, &mut store);
-    let progress = store.progress();
-    // An interview has its own exercise list and starts at the first unsolved problem.
-    let remembered = progress
-        .current
-        .as_deref()
-        .filter(|_| options.interview.is_none());
-    let start = options.start.as_deref().or(remembered);
-    let course = Arc::new(course);
-    let exercise_list = Arc::new(match &options.interview {
-        Some(interview) => ExerciseList::only(course, interview),
-        None => ExerciseList::new(course, progress, start),
-    });
-    if exercise_list.is_empty() {
-        return Err(WatchError::Empty);
-    }
-    let items = exercise_list.items(progress);
-    let sequence = exercise_list.sequence(progress);
-    let pending = || exercise_list.item(&sequence.next(None)?.exercise);
-    let current = start
-        .and_then(|name| exercise_list.item(name))
-        .filter(|&item| options.interview.is_none() || !sequence.is_done(&items[item].name))
-        .or_else(pending)
-        .unwrap_or(0);
-    let plan = progress.active_interview_plan(backlings_study::today());
-    let farewell = if plan.is_some_and(|plan| plan.exercises().next().is_some()) {
-        PLAN_FINISHED.to_string()
-    } else {
-        exercise_list.course().messages().farewell.clone()
+    let remembered = store.progress().current.clone();
+    let (mode, start) = match options.interview {
+        Some(mock) => (Mode::interview(mock, remembered), options.start),
+        None => (Mode::Course { mocks_seen: 0 }, options.start.or(remembered)),
     };
-    let following = Following::new(options.interview.as_ref());
+    let (exercise_list, listing) =
+        reload::list(Arc::new(course), store.progress(), &mode, start.as_deref())?;
     let seen_tips = workspace.seen_tips();
     let is_unseen = |tip: &Tip| !seen_tips.contains(tip.name());
     let (session, effects) = Session::new(Start {
         course_name: exercise_list.course().name().to_string(),
         root: workspace.root().to_path_buf(),
-        farewell,
-        interview: options
-            .interview
-            .as_ref()
-            .map(|mock| interview::state(mock, &exercise_list, &sequence)),
-        items,
-        sequence,
-        current,
+        listing,
         advance: !options.no_advance,
         has_editor: Editor::find(options.edit_command.as_deref()).is_ok(),
         notice: renamed.or(options.notice.map(Notice::info)),
@@ -158,7 +143,6 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
     // Install the handlers first, so that a signal can't leave the terminal in raw mode.
     let signals = Signals::start(tx.clone(), terminal.restorer()).map_err(WatchError::Terminal)?;
     terminal.take().map_err(WatchError::Terminal)?;
-    // Do this before drawing, or a key pressed right away could go to the previous session.
     input::send_keys_to(tx.clone()).map_err(WatchError::Terminal)?;
     let mut screen = Screen::new(io::stdout());
     // Draw before the slow steps: starting the worker, finding the toolchain and watching hundreds
@@ -175,7 +159,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
     )
     .map_err(WatchError::Terminal)?;
     let files = files(&workspace, &exercise_list, &tx);
-    if options.interview.is_none() {
+    if mode.mock().is_none() {
         update_notice::check_in_background(&workspace, &exercise_list, &tx);
     }
     let runner = EffectRunner {
@@ -196,7 +180,7 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         tx,
         last_schedule_status: None,
         speed: LearnerSpeed::default(),
-        following,
+        mode,
         may_switch_ticket: options.is_named,
     };
     let mut watch = Watch {
@@ -208,10 +192,18 @@ pub fn run(context: WatchContext) -> Result<Summary, WatchError> {
         started: Instant::now(),
         installation,
         deferred: Vec::new(),
+        reload: None,
         end: None,
     };
-    watch.begin(effects, options.poll);
-    watch.run()
+    watch.perform(effects);
+    if options.poll {
+        let changes = watch.runner.files.poll("Started with `--poll`".into());
+        watch.changed(changes);
+    } else {
+        watch.runner.files.listen();
+    }
+    watch.begin();
+    watch.run(reopen)
 }
 
 fn files(
@@ -243,20 +235,16 @@ struct Watch {
     installation: Installation,
     /// Effects that are deferred until the screen has been drawn.
     deferred: Vec<Effect>,
+    /// Why to list the exercises again, once the deferred effects are done.
+    reload: Option<Reload>,
     end: Option<End>,
 }
 
 impl Watch {
-    fn begin(&mut self, effects: Vec<Effect>, poll: bool) {
-        self.perform(effects);
+    /// Does the rest of the work for a list that the session has just begun to show.
+    fn begin(&mut self) {
         for event in self.runner.begin(self.session.current()) {
             self.event(event);
-        }
-        if poll {
-            let changes = self.runner.files.poll("Started with `--poll`".into());
-            self.changed(changes);
-        } else {
-            self.runner.files.listen();
         }
         let unlisted = self
             .runner
@@ -266,7 +254,20 @@ impl Watch {
         self.perform(vec![Effect::LoadAgenda(Purpose::Greet)]);
     }
 
-    fn run(mut self) -> Result<Summary, WatchError> {
+    fn reload(&mut self, reason: Reload, reopen: Reopen<'_>) -> anyhow::Result<()> {
+        let shown = self.session.item().name.clone();
+        let events = self.runner.reload(reason, shown, reopen)?;
+        let waiting = Vec::from_iter(self.messages.try_iter().filter(|it| !it.is_about_item()));
+        events.into_iter().for_each(|event| self.event(event));
+        self.screen.forget();
+        self.begin();
+        for message in waiting {
+            self.handle_message(message)?;
+        }
+        Ok(())
+    }
+
+    fn run(mut self, reopen: Reopen<'_>) -> anyhow::Result<Summary> {
         let mut next_tick = Instant::now() + TICK;
         let mut opened = None;
         loop {
@@ -276,7 +277,7 @@ impl Watch {
             {
                 self.event(Event::Notice(warning));
             }
-            if self.end.is_none() && self.draw().is_err() {
+            if self.end.is_none() && self.reload.is_none() && self.draw().is_err() {
                 self.end = Some(End::TerminalClosed);
             }
             // Do this even when quitting, so that a pass that just arrived is saved.
@@ -286,7 +287,12 @@ impl Watch {
                 continue;
             }
             if let Some(end) = self.end {
-                return Ok(self.summary(end));
+                return self.finish(end);
+            }
+            if let Some(reason) = self.reload.take() {
+                self.reload(reason, reopen)?;
+                opened = None;
+                continue;
             }
             let tick = if self.session.is_busy() {
                 BUSY_TICK
@@ -302,7 +308,7 @@ impl Watch {
                 Ok(message) => self.handle_message(message)?,
                 Err(RecvTimeoutError::Timeout) => {}
                 // This can't happen, because the runner holds a sender.
-                Err(RecvTimeoutError::Disconnected) => return Err(WatchError::Broken),
+                Err(RecvTimeoutError::Disconnected) => return Err(WatchError::Broken.into()),
             }
             while let Ok(message) = self.messages.try_recv() {
                 self.handle_message(message)?;
@@ -439,6 +445,7 @@ impl Watch {
         for effect in effects {
             match effect {
                 Effect::Quit(end) => self.end = Some(end),
+                Effect::Reload(reason) => self.reload = self.reload.max(Some(reason)),
                 Effect::Suspend => {
                     let back = self.runner.terminal.suspend();
                     self.resumed(back);
@@ -482,13 +489,20 @@ impl Watch {
         self.event(Event::Resized(Terminal::size()));
     }
 
-    fn summary(&self, end: End) -> Summary {
-        Summary {
+    fn finish(mut self, end: End) -> anyhow::Result<Summary> {
+        if let Mode::Interview {
+            interrupted: Some(name),
+            ..
+        } = &self.runner.mode
+        {
+            self.runner.store.update(|it| it.set_current(name))?;
+        }
+        Ok(Summary {
             end,
             agenda: (end == End::Quit)
                 .then(|| self.runner.agenda().ok())
                 .flatten(),
-            current: self.session.item().name.clone(),
-        }
+            interview: self.runner.mode.mock().cloned(),
+        })
     }
 }

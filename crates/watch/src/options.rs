@@ -3,28 +3,10 @@
 use std::io;
 use std::path::PathBuf;
 
-use backlings_course::Course;
-use backlings_judge::Judge;
-use backlings_progress::Store;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::Mock;
-use backlings_workspace::Workspace;
 
 use super::session::End;
-
-/// Everything that watch mode needs to run.
-pub struct WatchContext {
-    /// The learner's workspace.
-    pub workspace: Workspace,
-    /// The workspace's progress store.
-    pub store: Store,
-    /// The course.
-    pub course: Course,
-    /// The judge for this workspace.
-    pub judge: Judge,
-    /// The options.
-    pub options: Options,
-}
 
 /// Options that control how watch mode behaves.
 #[derive(Clone, Debug, Default)]
@@ -73,6 +55,6 @@ pub struct Summary {
     pub end: End,
     /// The agenda, if the learner quit and their history is readable.
     pub agenda: Option<Agenda>,
-    /// The name of the exercise that was open.
-    pub current: String,
+    /// The mock interview that was running, which may have been started in another terminal.
+    pub interview: Option<Mock>,
 }

@@ -8,7 +8,7 @@ use backlings_ui::note;
 use backlings_workspace::{neutral_problem, revealed_parts};
 
 use super::effects::EffectRunner;
-use super::following::Following;
+use super::mode::Mode;
 use super::session::{Chapter, Details, Event, Notice};
 
 impl EffectRunner {
@@ -43,10 +43,10 @@ impl EffectRunner {
     pub(super) fn details(&self, item: usize) -> Event {
         let (list, progress) = (&self.exercise_list, self.store.progress());
         let (course, exercise) = (list.course(), list.exercise(item));
-        let (problem, reading) = match self.following {
+        let (problem, reading) = match self.mode {
             // The usual statement and the chapters may suggest an approach.
-            Following::Interview(..) => (neutral_problem(course, exercise), Vec::new()),
-            Following::Course { .. } => (
+            Mode::Interview { .. } => (neutral_problem(course, exercise), Vec::new()),
+            Mode::Course { .. } => (
                 self.workspace.working_copy(course, exercise).problem(),
                 leading_to(course, progress, exercise),
             ),

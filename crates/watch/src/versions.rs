@@ -4,8 +4,7 @@ use backlings_course::Language;
 use backlings_workspace::ignored_version_note;
 
 use super::effects::EffectRunner;
-use super::following::Following;
-use super::session::{End, Event, Notice};
+use super::session::{Event, Notice, Reload};
 
 impl EffectRunner {
     /// Installs an item that the workspace lacks. Returns a notice if that fails.
@@ -28,7 +27,7 @@ impl EffectRunner {
         let (workspace, progress) = (&self.workspace, self.store.progress());
         let wanted = workspace.version_to_judge(course, listed, progress);
         wanted.language() != listed.language()
-            && !matches!(self.following, Following::Interview(..))
+            && self.mode.mock().is_none()
             && [&wanted, listed]
                 .iter()
                 .any(|it| workspace.is_started(course, it))
@@ -52,7 +51,7 @@ impl EffectRunner {
     ) -> Option<Event> {
         if self.has_changed_version(item) {
             return Some(if item == current {
-                Event::Leave(End::VersionChanged)
+                Event::Outdated(Reload::Version)
             } else {
                 Event::SavedElsewhere(item)
             });

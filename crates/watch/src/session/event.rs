@@ -218,6 +218,8 @@ pub enum Event {
     Inspected(usize, super::Inspection),
     /// A notice to show immediately.
     Notice(Notice),
+    /// A notice to show immediately, in front of the one that is on screen.
+    LeadingNotice(Notice),
     /// Clippy's rendered suggestions for an item that passed.
     Advice(usize, Vec<String>),
     /// Progress changed outside the session. Contains the names of the exercises that are done.
@@ -245,7 +247,11 @@ pub enum Event {
         /// The items whose complexity questions have been answered.
         answered: Vec<usize>,
     },
-    /// The session is over, for example because another terminal started a mock interview.
+    /// The list no longer fits the workspace.
+    Outdated(Reload),
+    /// The exercises were listed again.
+    Listed(Box<super::Listing>),
+    /// The session is over, for example because another terminal ended the mock interview.
     Leave(End),
     /// Time passed.
     Tick,
@@ -345,6 +351,8 @@ pub enum Effect {
     Suspend,
     /// Reenter full-screen mode and redraw everything.
     Redraw,
+    /// List the exercises again.
+    Reload(Reload),
     /// Quit watch mode.
     Quit(End),
 }
@@ -367,6 +375,24 @@ impl Effect {
     }
 }
 
+/// Why the exercises have to be listed again. If there are several reasons, the last one here
+/// applies, because it reloads at least as much as the others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Reload {
+    /// Another terminal changed the sequence, for example by skipping an exercise.
+    Sequence,
+    /// The learner put the project first, or returned to the roadmap's order.
+    Order,
+    /// The learner is working on another version of the current exercise.
+    Version,
+    /// Another terminal changed the language.
+    Language,
+    /// Another terminal started a mock interview.
+    InterviewStarted,
+    /// The learner is back from the quiz or a mock interview.
+    Practiced,
+}
+
 /// Why watch mode ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
@@ -376,18 +402,8 @@ pub enum End {
     Signal(u8),
     /// The terminal was closed.
     TerminalClosed,
-    /// The learner is back from the quiz or a mock interview, and needs a new session.
-    Practiced,
-    /// Another terminal changed the language, so the exercises have to be loaded again.
-    LanguageChanged,
-    /// The learner is working on another version of the current exercise, which has to be loaded.
-    VersionChanged,
-    /// Another terminal changed the sequence, for example by skipping an exercise.
-    SequenceChanged,
-    /// The learner put the project first, or returned to the roadmap's order.
-    OrderChanged,
-    /// Another terminal started a mock interview.
-    InterviewStarted,
+    /// The learner started a mock interview from watch mode, and left it to resume it later.
+    InterviewLeft,
     /// Every problem of the mock interview is solved, time is up, or the learner ended it.
     InterviewOver,
 }

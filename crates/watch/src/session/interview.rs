@@ -46,13 +46,19 @@ pub struct Debrief {
 }
 
 impl Interview {
-    /// Creates an interview that has `left` remaining when the session starts.
+    /// Creates an interview that has `left` remaining when the session shows it.
     pub fn new(left: Duration, problems: Vec<InterviewProblem>) -> Self {
         Self {
             deadline: left,
             problems,
             debrief: None,
         }
+    }
+
+    /// Moves the deadline for an interview that joins a session at the time `now`.
+    pub(super) fn starting_at(mut self, now: Duration) -> Self {
+        self.deadline += now;
+        self
     }
 }
 

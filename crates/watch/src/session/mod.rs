@@ -36,7 +36,7 @@ use backlings_ui::{Size, Style, Tone, markdown, sanitize};
 pub use agenda::{AgendaPanel, Practice, Purpose};
 pub use current::Details;
 use current::{Current, Elsewhere};
-pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Kind, Signal};
+pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Kind, Reload, Signal};
 pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
 pub use list::{List, Picked, Show};
@@ -154,6 +154,21 @@ pub struct Session {
     last_id: u64,
 }
 
+/// The exercises that a session steps through.
+#[derive(Clone, Debug)]
+pub struct Listing {
+    /// The exercises, in order. There must be at least one.
+    pub items: Vec<Item>,
+    /// The learner's sequence. Each of its steps must be among the items.
+    pub sequence: Sequence,
+    /// The item to start at.
+    pub current: usize,
+    /// The message to show when every exercise is done.
+    pub farewell: String,
+    /// The mock interview, if these are its problems.
+    pub interview: Option<Interview>,
+}
+
 /// The initial state of a session.
 #[derive(Clone, Debug)]
 pub struct Start {
@@ -161,16 +176,8 @@ pub struct Start {
     pub course_name: String,
     /// The workspace's root directory.
     pub root: PathBuf,
-    /// The message to show when every exercise is done.
-    pub farewell: String,
-    /// The mock interview, if this session runs one.
-    pub interview: Option<Interview>,
-    /// The exercises, in order. There must be at least one.
-    pub items: Vec<Item>,
-    /// The learner's sequence. Each of its steps must be among the items.
-    pub sequence: Sequence,
-    /// The item to start at.
-    pub current: usize,
+    /// The exercises.
+    pub listing: Listing,
     /// Whether to advance automatically after a pass.
     pub advance: bool,
     /// Whether an editor is configured.
@@ -188,17 +195,16 @@ pub struct Start {
 impl Session {
     /// Creates a session and returns it with its initial effects.
     pub fn new(start: Start) -> (Self, Vec<Effect>) {
-        let current = start.current.min(start.items.len().saturating_sub(1));
         let mut session = Self {
             course_name: start.course_name,
             root: start.root,
-            farewell: start.farewell,
-            interview: start.interview,
+            farewell: String::new(),
+            interview: None,
             schedule_status: None,
             agenda: None,
             agenda_panel: AgendaPanel::Closed,
-            items: start.items,
-            sequence: start.sequence,
+            items: Vec::new(),
+            sequence: Sequence::default(),
             unlisted: Vec::new(),
             has_editor: start.has_editor,
             current: Current::default(),
@@ -217,7 +223,7 @@ impl Session {
             watching: None,
             last_id: 0,
         };
-        let mut effects = session.go(current);
+        let mut effects = session.show_listing(start.listing);
         session.notice = start.notice;
         effects.extend(session.advance_interview());
         (session, effects)
@@ -280,6 +286,9 @@ impl Session {
             Event::RealCheck(item, report) => self.show_real_check(item, report),
             Event::Inspected(item, result) => self.inspected(item, result),
             Event::Notice(notice) => self.notice = Some(notice),
+            Event::LeadingNotice(notice) => {
+                self.notice = Some(notice.followed_by(self.notice.as_ref()));
+            }
             Event::DeferredNotice(notice) => self.deferred_notice = Some(notice),
             Event::ConfirmRestore => self.overlay = Some(Overlay::Confirm(Question::Restore)),
             Event::Advice(item, advice) => self.advice(item, advice),
@@ -303,6 +312,8 @@ impl Session {
             Event::Agenda(agenda, purpose) => return self.agenda_loaded(*agenda, purpose),
             Event::ReviewStarted(name) => return self.open_exercise(name),
             Event::Interview { left, answered } => return self.sync_interview(left, &answered),
+            Event::Outdated(reason) => return vec![Effect::Reload(reason)],
+            Event::Listed(listing) => return self.show_listing(*listing),
             Event::Leave(end) => return vec![Effect::Quit(end)],
             Event::Tick => {}
             Event::Signal(Signal::End(number)) => return vec![Effect::Quit(End::Signal(number))],
@@ -357,6 +368,19 @@ impl Session {
         self.passed
             .as_ref()
             .map_or(self.current.item, |pass| pass.item)
+    }
+
+    /// Replaces the exercises, and goes to the listing's current one.
+    fn show_listing(&mut self, listing: Listing) -> Vec<Effect> {
+        self.items = listing.items;
+        self.sequence = listing.sequence;
+        self.farewell = listing.farewell;
+        self.interview = listing.interview.map(|it| it.starting_at(self.now));
+        self.unlisted.clear();
+        self.agenda = None;
+        self.agenda_panel = AgendaPanel::Closed;
+        self.deferred_notice = None;
+        self.go(listing.current)
     }
 
     /// Switches to an item and judges its files.

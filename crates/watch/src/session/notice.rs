@@ -43,6 +43,17 @@ impl Notice {
         }
     }
 
+    /// Appends another notice. The result is a warning if that one is.
+    pub(super) fn followed_by(mut self, other: Option<&Self>) -> Self {
+        if let Some(other) = other {
+            self.text = format!("{} {}", self.text, other.text);
+            if other.tone == Tone::Warn {
+                self.tone = Tone::Warn;
+            }
+        }
+        self
+    }
+
     /// Renders the message, wrapped to `width`.
     pub(crate) fn lines(&self, width: usize, style: &Style) -> Vec<String> {
         let mark = match self.tone {

@@ -142,6 +142,13 @@ impl FileWatcher {
         events::listen(self.exercises(), Arc::clone(&self.on_event));
     }
 
+    /// Replaces the list, whose items have other indices. [`Self::watch`] must be called next.
+    pub(super) fn follow_list(&mut self, exercise_list: Arc<ExerciseList>) {
+        self.exercise_list = exercise_list;
+        self.known = Known::Nothing;
+        self.left = None;
+    }
+
     /// Makes `item` the current exercise.
     pub(super) fn watch(&mut self, item: usize, now: Instant) {
         if let Known::Version(hash) = self.known {

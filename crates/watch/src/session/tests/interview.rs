@@ -78,3 +78,15 @@ fn step_descriptions_are_hidden() {
         "{screen}"
     );
 }
+
+#[test]
+fn an_interview_that_interrupts_the_course_gets_all_of_its_time() {
+    let mut play = TestSession::new(&[false]);
+    play.now = 2 * LIMIT;
+    let interview = Interview::new(LIMIT, vec![InterviewProblem::default()]);
+    play.event(Event::Listed(Box::new(Listing {
+        interview: Some(interview),
+        ..listing(&[false])
+    })));
+    assert_eq!(play.session.left(), Some(LIMIT));
+}

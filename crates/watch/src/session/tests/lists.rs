@@ -114,3 +114,24 @@ fn a_resize_keeps_overlays_open() {
     play.event(Event::Resized(Size::new(80, 24)));
     assert!(matches!(play.session.overlay, Some(Overlay::Confirm(_))));
 }
+
+#[test]
+fn a_new_listing_replaces_the_exercises_and_outdates_the_running_judge() {
+    let mut play = TestSession::new(&[false]);
+    let old_run = play.running();
+    let listed = Event::Listed(Box::new(listing(&[true, false, false])));
+    assert_eq!(
+        play.event(listed),
+        ["Watch(1)", "SetCurrent(1)", "Judge(2, 1)"]
+    );
+    assert_ne!(play.running(), old_run);
+    assert!(play.screen().contains("exercise 2/3"));
+}
+
+#[test]
+fn the_reason_for_a_reload_is_shown_along_with_a_warning() {
+    let mut play = TestSession::new(&[false]);
+    play.event(Event::Notice(Notice::warn("README.md was added")));
+    play.event(Event::LeadingNotice(Notice::info("Press Tab to go back.")));
+    assert_eq!(play.notice(), "Press Tab to go back. README.md was added");
+}

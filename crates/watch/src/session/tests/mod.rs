@@ -96,6 +96,23 @@ fn judged(verdict: Verdict) -> Arc<Judged> {
     })
 }
 
+/// Lists exercises a, b, c and so on with the given done flags.
+pub fn listing(done: &[bool]) -> Listing {
+    let names = &["a", "b", "c", "d", "e", "f"][..done.len()];
+    let mut sequence = Sequence::new(names.iter().copied());
+    let passed = names.iter().zip(done).filter(|(_, done)| **done);
+    sequence
+        .done
+        .extend(passed.map(|(name, _)| name.to_string()));
+    Listing {
+        items: names.iter().map(|name| item(name)).collect(),
+        sequence,
+        current: done.iter().position(|done| !done).unwrap_or(0),
+        farewell: "# Well done\n\nThat was *all* of it.".into(),
+        interview: None,
+    }
+}
+
 impl TestSession {
     /// Creates exercises a, b, c and so on with the given done flags, in an 80x24 terminal.
     pub fn new(done: &[bool]) -> Self {
@@ -103,20 +120,12 @@ impl TestSession {
     }
 
     pub fn with(done: &[bool], advance: bool) -> Self {
-        let names = ["a", "b", "c", "d", "e", "f"];
-        let items = Vec::from_iter(names[..done.len()].iter().map(|name| item(name)));
-        let mut sequence = Sequence::new(items.iter().map(|it| &it.name));
-        let passed = done.iter().zip(names).filter(|(done, _)| **done);
-        sequence.done.extend(passed.map(|(_, name)| name.into()));
-        let current = done.iter().position(|done| !done).unwrap_or(0);
+        let listing = listing(done);
+        let current = listing.current;
         let start = Start {
             course_name: "backlings".into(),
             root: "/work".into(),
-            interview: None,
-            farewell: "# Well done\n\nThat was *all* of it.".into(),
-            items,
-            sequence,
-            current,
+            listing,
             advance,
             has_editor: true,
             notice: None,

@@ -1,0 +1,181 @@
+//! Lists the exercises, at startup and again whenever the list no longer fits the workspace.
+
+use std::sync::Arc;
+
+use backlings_course::Course;
+use backlings_progress::Progress;
+use backlings_study::{current_exercise, first_project, today};
+use backlings_workspace::Context;
+
+use super::effects::EffectRunner;
+use super::exercise_list::ExerciseList;
+use super::mode::Mode;
+use super::session::{Event, Listing, Notice, Reload};
+use super::worker::Worker;
+use super::{WatchError, interview};
+
+/// Replaces the course's farewell message if the exercises come from an interview plan.
+const PLAN_FINISHED: &str = "You've finished every exercise in your interview plan. Run \
+    `backlings plan` to see any remaining mock interviews and reviews, or `backlings plan --clear` \
+    to return to your roadmap.";
+
+/// Opens the workspace again, which selects the learner's versions of the exercises.
+pub type Reopen<'a> = &'a dyn Fn() -> anyhow::Result<Context>;
+
+/// Lists the exercises of a mode. It begins at `start`, or else at the sequence's next step.
+pub(super) fn list(
+    course: Arc<Course>,
+    progress: &Progress,
+    mode: &Mode,
+    start: Option<&str>,
+) -> Result<(Arc<ExerciseList>, Listing), WatchError> {
+    let list = match mode.mock() {
+        Some(mock) => ExerciseList::only(course, mock),
+        None => ExerciseList::new(course, progress, start),
+    };
+    if list.is_empty() {
+        return Err(WatchError::Empty);
+    }
+    let sequence = list.sequence(progress);
+    // An interview doesn't return to a solved problem.
+    let start = start.filter(|it| mode.mock().is_none() || !sequence.is_done(it));
+    let next = || list.item(&sequence.next(None)?.exercise);
+    let plan = progress.active_interview_plan(today());
+    let listing = Listing {
+        items: list.items(progress),
+        current: start
+            .and_then(|it| list.item(it))
+            .or_else(next)
+            .unwrap_or(0),
+        interview: mode.mock().map(|it| interview::state(it, &list, &sequence)),
+        farewell: if plan.is_some_and(|plan| plan.exercises().next().is_some()) {
+            PLAN_FINISHED.into()
+        } else {
+            list.course().messages().farewell.clone()
+        },
+        sequence,
+    };
+    Ok((Arc::new(list), listing))
+}
+
+impl EffectRunner {
+    /// Returns why the exercises have to be listed again, if they do.
+    pub(super) fn reason_to_reload(&mut self) -> Option<Reload> {
+        let progress = self.store.progress();
+        if *progress == self.last_progress {
+            return None;
+        }
+        let before = std::mem::replace(&mut self.last_progress, progress.clone());
+        let first = |it| first_project(self.exercise_list.course(), it);
+        if progress.languages != before.languages {
+            Some(Reload::Language)
+        } else if self.mode.mock().is_some() {
+            None
+        } else if first(progress) != first(&before) {
+            Some(Reload::Order)
+        } else {
+            let is_outdated = self.exercise_list.is_outdated(progress);
+            is_outdated.then_some(Reload::Sequence)
+        }
+    }
+
+    /// Lists the exercises again while the learner is at `shown`, and returns the events that tell
+    /// the session. No work on the old list is running afterward.
+    pub(super) fn reload(
+        &mut self,
+        mut reason: Reload,
+        shown: String,
+        reopen: Reopen<'_>,
+    ) -> anyhow::Result<Vec<Event>> {
+        self.worker.cancel();
+        (self.real_check, self.inspection) = (None, None);
+        if self.mode.mock().is_none()
+            && let Some(mock) = self.live_mock()
+        {
+            self.mode = Mode::interview(mock, Some(shown.clone()));
+            reason = Reload::InterviewStarted;
+        }
+        let stays_at = match reason {
+            Reload::Sequence | Reload::Order => None,
+            Reload::Language => self.mode.mock().is_some().then_some(shown.as_str()),
+            Reload::Version | Reload::Practiced => Some(shown.as_str()),
+            Reload::InterviewStarted => self.mode.mock().is_none().then_some(shown.as_str()),
+        };
+        let course = match reason {
+            Reload::Sequence | Reload::Order => self.exercise_list.shared_course(),
+            _ => self.reopen(reopen, stays_at)?,
+        };
+        let mut notices = Vec::from_iter(self.reload_notice(reason).map(Notice::info));
+        // The other terminal may not have replanned yet.
+        let follows_sequence = stays_at.is_none() && self.mode.mock().is_none();
+        if follows_sequence && let Err(error) = self.workspace.adapt_plan(&course, &mut self.store)
+        {
+            let text = format!("Your interview plan could not be updated: {error:#}");
+            notices.push(Notice::warn(text));
+        }
+        let progress = self.store.progress();
+        // A read-only workspace works with an outdated index.
+        let notes = self.workspace.write_index(&course, progress);
+        notices.extend(notes.unwrap_or_default().into_iter().map(Notice::warn));
+        let current = current_exercise(&course, progress).filter(|_| follows_sequence);
+        let start = stays_at.or(current.map(|it| it.name.as_str()));
+        let (list, listing) = list(Arc::clone(&course), progress, &self.mode, start)?;
+        self.last_progress = progress.clone();
+        self.follow_list(list)?;
+        // Arriving at an exercise can cause notices too, so these come afterward.
+        let notices = notices.into_iter().rev().map(Event::LeadingNotice);
+        let listed = Event::Listed(Box::new(listing));
+        Ok([listed].into_iter().chain(notices).collect())
+    }
+
+    /// Loads the course with the versions that the learner now works on.
+    fn reopen(&mut self, reopen: Reopen<'_>, at: Option<&str>) -> anyhow::Result<Arc<Course>> {
+        // Opening a workspace may print notes.
+        self.terminal.release();
+        let mut context = reopen()?;
+        self.terminal.take().map_err(WatchError::Terminal)?;
+        let current = context.current().map(|it| it.name.clone());
+        if let (Mode::Course { .. }, Some(name)) = (&self.mode, at.or(current.as_deref())) {
+            context.select_working_version(name);
+        }
+        self.store = context.store;
+        Ok(Arc::new(context.course))
+    }
+
+    fn follow_list(&mut self, list: Arc<ExerciseList>) -> Result<(), WatchError> {
+        let (judge, workspace) = (self.judge.clone(), self.workspace.clone());
+        let worker = Worker::start(judge, workspace, Arc::clone(&list), self.tx.clone());
+        self.worker = worker.map_err(WatchError::Terminal)?;
+        self.files.follow_list(Arc::clone(&list));
+        self.exercise_list = list;
+        self.may_switch_ticket = false;
+        Ok(())
+    }
+
+    /// Says why the list has changed.
+    fn reload_notice(&self, reason: Reload) -> Option<String> {
+        let progress = self.store.progress();
+        let has_plan = progress.active_interview_plan(today()).is_some();
+        Some(match reason {
+            Reload::Version | Reload::Practiced => return None,
+            Reload::InterviewStarted => {
+                self.mode.mock()?;
+                "A mock interview was started in another terminal.".into()
+            }
+            Reload::Language => "The language was changed in another terminal.".into(),
+            Reload::Sequence => "Your list of exercises was changed in another terminal.".into(),
+            Reload::Order if has_plan => {
+                "Your interview plan comes first. Tab switches between it and the project.".into()
+            }
+            Reload::Order => match first_project(self.exercise_list.course(), progress) {
+                Some(project) => format!(
+                    "The {project} project now comes first. Press Tab to go back to the roadmap's \
+                     order."
+                ),
+                None => {
+                    "You're back in the roadmap's order. Press Tab to put the project first.".into()
+                }
+            },
+        })
+    }
+}
