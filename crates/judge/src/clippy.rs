@@ -57,8 +57,8 @@ pub fn lints(
     let original_files = course.original_files(exercise)?;
     let mut project = Vec::new();
     let mut files = sources.files.as_slice();
-    if exercise.edits_project() {
-        project = project::lints(judge, exercise, sources, cancel)?;
+    if let Some(stage) = project::ProjectExercise::of(exercise) {
+        project = project::lints(judge, &stage, sources, cancel)?;
         files = &[];
     }
     let stage = Stage::create(

@@ -43,7 +43,7 @@ pub use go::GoToolchain;
 pub use needs::{needed_servers, unavailable};
 pub use pass_cache::PassCache;
 pub use pass_cache::recheck::{Rechecked, recheck};
-pub use project::Service;
+pub use project::{ProjectExercise, Service};
 pub use python::Python;
 pub use reproduction::Invocation;
 pub use runner::MAX_OUTPUT;
@@ -162,18 +162,17 @@ pub struct Judge {
 
 /// The way from an exercise's sources to its verdict.
 #[derive(Clone, Copy)]
-enum Pipeline {
+enum Pipeline<'a> {
     Standalone,
-    Project,
+    Project(ProjectExercise<'a>),
     Python,
     Go,
 }
 
-impl Pipeline {
-    fn of(exercise: &Exercise) -> Self {
+impl<'a> Pipeline<'a> {
+    fn of(exercise: &'a Exercise) -> Self {
         match exercise.runner() {
-            Runner::Rust if exercise.edits_project() => Self::Project,
-            Runner::Rust => Self::Standalone,
+            Runner::Rust => ProjectExercise::of(exercise).map_or(Self::Standalone, Self::Project),
             Runner::Python => Self::Python,
             Runner::Go => Self::Go,
         }
@@ -351,9 +350,9 @@ impl Judge {
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Vec<Verdict>, Cancelled> {
         let verdict = |run| driver::verdict(self, course, exercise, sources, run);
-        let attempt = match Pipeline::of(exercise) {
-            Pipeline::Standalone => standalone::attempt,
-            Pipeline::Project => project::attempt,
+        let stage = match Pipeline::of(exercise) {
+            Pipeline::Standalone => None,
+            Pipeline::Project(stage) => Some(stage),
             Pipeline::Python => {
                 let run = |_| python::run(self, course, exercise, sources, cancel, on);
                 return (0..times).map(run).map(verdict).collect();
@@ -363,14 +362,16 @@ impl Judge {
                 return (0..times).map(run).map(verdict).collect();
             }
         };
+        let mut attempt = || match &stage {
+            Some(stage) => project::attempt(self, course, stage, sources, times, cancel, on),
+            None => standalone::attempt(self, course, exercise, sources, times, cancel, on),
+        };
         let used = self.workarounds();
-        let mut verdicts = attempt(self, course, exercise, sources, times, cancel, on)?;
+        let mut verdicts = attempt()?;
         for verdict in &mut verdicts {
             match triage::triage(self, course, exercise, verdict, &used, cancel)? {
                 Triage::Confirmed => {}
-                Triage::Retry => {
-                    return attempt(self, course, exercise, sources, times, cancel, on);
-                }
+                Triage::Retry => return attempt(),
                 Triage::EnvironmentError(environment) => verdict.blame(environment),
             }
         }
@@ -390,7 +391,7 @@ impl Judge {
         match Pipeline::of(exercise) {
             Pipeline::Standalone => group(),
             // A project takes much longer to build than its tests' crates, so both start at once.
-            Pipeline::Project => group() & project::prepare(self, exercise),
+            Pipeline::Project(stage) => group() & project::prepare(self, &stage),
             Pipeline::Python => true,
             Pipeline::Go => go::prepare(self, course),
         }

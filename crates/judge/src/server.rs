@@ -10,7 +10,7 @@ use super::self_test::triage::Triage;
 use super::sources::staging::Stage;
 use super::{Judge, JudgeStep, Service, Sources, Verdict, VerdictKind, needed_servers};
 use crate::compile::{self, BuildError};
-use crate::project::{self, System};
+use crate::project::{self, ProjectExercise, System};
 use crate::self_test::triage;
 use crate::toolchain::Overrides;
 
@@ -54,8 +54,8 @@ pub fn build(
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Result<ServerBuild, Verdict>, Cancelled> {
     let judge = &judge.for_run(cancel);
-    if exercise.edits_project() {
-        let system = project::build_system(judge, course, exercise, sources, cancel, on)?;
+    if let Some(stage) = ProjectExercise::of(exercise) {
+        let system = project::build_system(judge, course, &stage, sources, cancel, on)?;
         return Ok(system.map(
             |System {
                  binary,

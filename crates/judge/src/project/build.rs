@@ -11,6 +11,7 @@ use backlings_course::project::PROJECTS;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{Exercise, File, Language, is_name};
 
+use super::ProjectExercise;
 use super::build_lock::BuildLock;
 use super::changes::{BUILDS_TO_CLASSIFY, Tracker, own_state};
 use super::command::{Command, allow_scripts, without_packages};
@@ -105,12 +106,12 @@ impl Built {
 impl Build {
     pub(super) fn new(
         judge: &Judge,
-        stage: &Exercise,
+        stage: &ProjectExercise<'_>,
         sources: &Sources,
         config: ProjectConfig,
     ) -> Result<Self, EnvironmentError> {
         // A course's tickets are built in the same directories as its stages.
-        let project = stage.project().unwrap_or_default();
+        let project = &stage.tests.project;
         let checkouts = judge
             .groups
             .cache
@@ -122,7 +123,7 @@ impl Build {
             let _ = fs::remove_dir_all(checkouts);
             let place = Place::Own {
                 workspace: judge.dir.clone(),
-                stage: Box::new(stage.clone()),
+                stage: Box::new(Exercise::clone(stage)),
             };
             let state = own_state(&judge.groups.cache, stage);
             (place, judge.dir.join(stage.code_dir()), state)

@@ -12,6 +12,7 @@ mod changes;
 mod checkout;
 mod command;
 mod environment;
+mod exercise;
 mod first_build;
 mod freshness;
 pub(crate) mod go;
@@ -34,6 +35,7 @@ mod triage;
 pub use cache::project_cache;
 pub use changes::{Cause, cause_of_change, changed_data_file, only_tests_changed};
 pub use environment::overridden_variables;
+pub use exercise::ProjectExercise;
 pub use go::Go;
 pub use lock_files::is_lock_file;
 pub use service::Service;
@@ -41,8 +43,8 @@ pub use system::build_project;
 pub(crate) use system::{System, build_system};
 
 use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_course::Course;
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Course, Exercise};
 
 use super::labs::with_servers;
 use super::needs::missing_software;
@@ -58,7 +60,7 @@ use stage_tests::test_service;
 pub(crate) fn attempt(
     judge: &Judge,
     course: &Course,
-    stage: &Exercise,
+    stage: &ProjectExercise<'_>,
     sources: &Sources,
     times: u32,
     cancel: &Cancel,
@@ -118,7 +120,7 @@ pub(crate) fn attempt(
 
 /// Starts building the dependencies of the learner's project in the background. Returns whether
 /// there is nothing left to do.
-pub(crate) fn prepare(judge: &Judge, stage: &Exercise) -> bool {
+pub(crate) fn prepare(judge: &Judge, stage: &ProjectExercise<'_>) -> bool {
     let build = || {
         let sources = Sources::read(&judge.dir, stage).ok()?;
         let config = ProjectConfig::among(&sources.files).ok()?;
@@ -131,7 +133,7 @@ pub(crate) fn prepare(judge: &Judge, stage: &Exercise) -> bool {
 /// Returns Clippy's messages about a project, or none if cargo doesn't build it.
 pub(crate) fn lints(
     judge: &Judge,
-    stage: &Exercise,
+    stage: &ProjectExercise<'_>,
     sources: &Sources,
     cancel: &Cancel,
 ) -> Result<Vec<Diagnostic>, JudgeError> {

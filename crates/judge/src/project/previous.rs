@@ -30,7 +30,10 @@ pub(super) struct Version {
 enum Origin {
     /// The learner's own code, in this directory.
     Own(PathBuf),
+    /// The reference, because the learner's project continues from it or there is no learner.
     Reference,
+    /// A ticket's code before the fix.
+    BeforeFix,
     /// The branch that a ticket's pull request would be merged into.
     MainBranch,
 }
@@ -45,13 +48,9 @@ pub(super) fn version(
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Version, JudgeError> {
-    let main_branch = match stage.ticket() {
-        Some(_) if !selection.has_regression_test => course.merge_target(stage)?,
-        _ => None,
-    };
-    let (origin, files) = match main_branch {
-        Some(files) => (Origin::MainBranch, files),
-        None => choose(judge, course, stage, &current.build)?,
+    let (origin, files) = match stage.ticket() {
+        Some(_) => choose_for_ticket(course, stage, selection)?,
+        None => choose_for_stage(judge, course, stage, &current.build)?,
     };
     let broken = |why: &str| broken(judge, stage, &origin, why);
     let config = ProjectConfig::among(&files).map_err(|error| broken(&error.to_string()))?;
@@ -76,11 +75,13 @@ pub(super) fn version(
             let _ = fs::remove_dir_all(&kept);
             let tree = match &origin {
                 Origin::Own(start) => ProjectTree::read(start),
-                Origin::Reference | Origin::MainBranch => Ok(sources.files.clone().into()),
+                Origin::Reference | Origin::BeforeFix | Origin::MainBranch => {
+                    Ok(sources.files.clone().into())
+                }
             };
             tree.map_err(|error| broken(&error.to_string()))?
                 .write(&dir)?;
-            if is_learners || !stage.builds_on_own_code() {
+            if is_learners || matches!(origin, Origin::BeforeFix | Origin::MainBranch) {
                 packages::copy_ignored(&current.build.dir, &dir)?;
             }
             allow_scripts(&config.build, &sources.files, &dir);
@@ -112,24 +113,33 @@ pub(super) fn version(
         is the reference's too.";
     Ok(Version {
         start: Command::find("start", &start, &dir)?.map_err(|why| broken(&why))?,
-        note: (is_learners && stage.builds_on_own_code() && matches!(origin, Origin::Reference))
-            .then(|| note.into()),
+        note: (is_learners && matches!(origin, Origin::Reference)).then(|| note.into()),
     })
+}
+
+/// Returns a pull request's main branch, unless the regression test needs the code before the fix.
+fn choose_for_ticket(
+    course: &Course,
+    ticket: &Exercise,
+    selection: &Selection,
+) -> Result<(Origin, Vec<File>), JudgeError> {
+    if !selection.has_regression_test
+        && let Some(files) = course.merge_target(ticket)?
+    {
+        return Ok((Origin::MainBranch, files));
+    }
+    Ok((Origin::BeforeFix, course.stub(ticket)?))
 }
 
 /// Returns the code that `current` has grown from. That is the learner's own, unless they have
 /// since taken the reference, whose database schema is unrelated to theirs.
-fn choose(
+fn choose_for_stage(
     judge: &Judge,
     course: &Course,
     stage: &Exercise,
     current: &Build,
 ) -> Result<(Origin, Vec<File>), JudgeError> {
-    let Some(starts) = judge
-        .stage_starts
-        .as_ref()
-        .filter(|_| stage.builds_on_own_code())
-    else {
+    let Some(starts) = &judge.stage_starts else {
         return Ok((Origin::Reference, course.stub(stage)?));
     };
     let dir = starts.join(&stage.name);
@@ -212,7 +222,7 @@ fn broken(judge: &Judge, stage: &Exercise, origin: &Origin, why: &str) -> Enviro
             let dir = dir.strip_prefix(&judge.dir).unwrap_or(dir).display();
             format!("that code is in {dir}; fix it there, then run the tests again")
         }
-        Origin::Reference | Origin::MainBranch => {
+        Origin::Reference | Origin::BeforeFix | Origin::MainBranch => {
             "that code is the reference; report this to the course's author".into()
         }
     };

@@ -6,6 +6,7 @@ use std::time::Instant;
 use backlings_base::supervise::{Cancel, Cancelled, cores, run_parallel};
 use backlings_course::{Course, Exercise};
 
+use super::ProjectExercise;
 use super::cache::project_cache;
 use super::service::Service;
 use super::stage_tests::{qualify, test_stage};
@@ -19,13 +20,13 @@ const FAILED_STAGES: &str = "failed-stages";
 pub(super) fn test_earlier_stages(
     judge: &Judge,
     course: &Course,
-    stage: &Exercise,
+    stage: &ProjectExercise<'_>,
     service: &Service,
     verdict: &mut Verdict,
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<(), Cancelled> {
-    let stages = course.regression_stages(stage);
+    let stages = stage.regression_stages(course);
     let (passed, total) = (verdict.passed.len(), stages.len());
     let progress = |done| {
         (done < total).then_some(JudgeStep::Regressions {
@@ -50,7 +51,7 @@ pub(super) fn test_earlier_stages(
 
     let endpoints = &verdict.endpoints;
     let work = |_, &index: &usize| {
-        let earlier = stages[index];
+        let earlier = &stages[index];
         let mut result = Verdict::new(earlier, &Sources::from_files(Vec::new()));
         result.endpoints.clone_from(endpoints);
         let quiet = &mut |_| {};
@@ -78,7 +79,7 @@ pub(super) fn test_earlier_stages(
     verdict.run += started.elapsed();
     results.sort_by_key(|(index, _)| *index);
     let results = results.into_iter().map(|(_, result)| result);
-    merge(verdict, stage, stages.into_iter().zip(results));
+    merge(verdict, stage, stages.iter().zip(results));
     Ok(())
 }
 
@@ -86,7 +87,7 @@ pub(super) fn test_earlier_stages(
 fn merge<'a>(
     verdict: &mut Verdict,
     own: &Exercise,
-    results: impl Iterator<Item = (&'a Exercise, Verdict)>,
+    results: impl Iterator<Item = (&'a ProjectExercise<'a>, Verdict)>,
 ) {
     let (mut failing, mut unfinished) = (Vec::new(), Vec::new());
     for (stage, result) in results {

@@ -1,8 +1,9 @@
 //! Works out what the tests that a filter selects need, so that nothing else has to be built.
 
 use backlings_course::project::ticket::REGRESSION_TEST;
-use backlings_course::{Course, Exercise, apparent_tests};
+use backlings_course::{Course, apparent_tests};
 
+use super::ProjectExercise;
 use crate::TestFilter;
 
 /// The selected tests of a stage or a ticket.
@@ -15,7 +16,11 @@ pub(super) struct Selection {
 }
 
 impl Selection {
-    pub(super) fn new(course: &Course, stage: &Exercise, filter: Option<&TestFilter>) -> Self {
+    pub(super) fn new(
+        course: &Course,
+        stage: &ProjectExercise<'_>,
+        filter: Option<&TestFilter>,
+    ) -> Self {
         let files = course.original_files(stage).unwrap_or_default();
         let files = files.iter().filter(|file| file.name == stage.tests_file());
         let tests: Vec<String> = files
@@ -24,12 +29,13 @@ impl Selection {
             .collect();
         let selects = |part: &str| filter.is_none() || tests.iter().any(|it| it.contains(part));
         let has_regression_test = stage.asks_for_regression_test() && selects(REGRESSION_TEST);
-        let settings = stage.project_tests();
-        let starts_previous = settings.is_some_and(|it| {
-            it.previous_version && it.previous_version_tests.as_deref().is_none_or(selects)
-        });
-        let always_runs_learner_tests =
-            settings.is_some_and(|it| it.learner_tests) && !stage.asks_for_regression_test();
+        let settings = stage.tests;
+        let starts_previous = settings.previous_version
+            && settings
+                .previous_version_tests
+                .as_deref()
+                .is_none_or(selects);
+        let always_runs_learner_tests = settings.learner_tests && !stage.asks_for_regression_test();
         Self {
             has_regression_test,
             has_other_tests: tests.iter().any(|it| !it.contains(REGRESSION_TEST)),

@@ -4,9 +4,10 @@ use std::path::PathBuf;
 use std::time::Instant;
 
 use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_course::Course;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
-use backlings_course::{Course, Exercise};
 
+use super::ProjectExercise;
 use super::build::{self, Build, Progress};
 use super::build_lock::BuildLock;
 use super::changes::Tracker;
@@ -36,7 +37,7 @@ impl Service {
     pub(super) fn build(
         judge: &Judge,
         course: &Course,
-        stage: &Exercise,
+        stage: &ProjectExercise<'_>,
         sources: &Sources,
         verdict: &mut Verdict,
         cancel: &Cancel,
@@ -57,7 +58,7 @@ impl Service {
     fn try_build(
         judge: &Judge,
         course: &Course,
-        stage: &Exercise,
+        stage: &ProjectExercise<'_>,
         sources: &Sources,
         verdict: &mut Verdict,
         cancel: &Cancel,
@@ -97,8 +98,9 @@ impl Service {
         }
 
         let build = Build::new(judge, stage, sources, config)?;
-        let project = stage.project().unwrap_or_default();
-        judge.first_builds.wait(&build, project, cancel, on)?;
+        judge
+            .first_builds
+            .wait(&build, &stage.tests.project, cancel, on)?;
         let lock = BuildLock::acquire(&build.state, cancel, &mut || on(JudgeStep::Waiting))?;
         on(JudgeStep::Compiling);
         let mut was_blocked = false;
@@ -141,7 +143,7 @@ impl Service {
                 build: Box::new(build),
                 start,
                 test: None,
-                ticket: stage.has_repository().then(|| stage.name.clone()),
+                ticket: stage.ticket().map(|_| stage.name.clone()),
                 tracker: tracker.map(Box::new),
                 _lock: lock,
             })),

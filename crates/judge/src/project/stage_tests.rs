@@ -6,6 +6,7 @@ use backlings_base::fs_util::entries;
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::{ContentHash, Course, Exercise};
 
+use super::ProjectExercise;
 use super::cache::project_cache;
 use super::selection::Selection;
 use super::service::Service;
@@ -28,13 +29,13 @@ const SHOWN_REPLAY_VARIABLE: &str = "BACKLINGS_REPLAY_DIR_SHOWN";
 pub(super) fn test_service(
     judge: &Judge,
     course: &Course,
-    stage: &Exercise,
+    stage: &ProjectExercise<'_>,
     service: &Service,
     verdict: &mut Verdict,
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<(), Cancelled> {
-    for earlier in course.regression_stages(stage) {
+    for earlier in &stage.regression_stages(course) {
         let within = |filter: &TestFilter| filter.strip_prefix(&prefix(earlier));
         if let Some(filter) = judge.plan.filter.as_ref().and_then(within) {
             let judge = judge.with_plan(TestPlan {
@@ -53,7 +54,7 @@ pub(super) fn test_service(
 pub(super) fn test_stage(
     judge: &Judge,
     course: &Course,
-    stage: &Exercise,
+    stage: &ProjectExercise<'_>,
     service: &Service,
     verdict: &mut Verdict,
     cancel: &Cancel,

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use backlings_base::supervise::{Cancel, Cancelled, Job, Limits};
 use backlings_course::{Course, Exercise};
 
+use super::ProjectExercise;
 use super::selection::Selection;
 use super::service::Service;
 use super::stage_tests::stage_binary;
@@ -25,7 +26,7 @@ pub(crate) struct System {
 pub(crate) fn build_system(
     judge: &Judge,
     course: &Course,
-    stage: &Exercise,
+    stage: &ProjectExercise<'_>,
     sources: &Sources,
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
@@ -67,7 +68,7 @@ pub(crate) fn build_system(
 pub fn build_project(
     judge: &Judge,
     course: &Course,
-    stage: &Exercise,
+    stage: &ProjectExercise<'_>,
     sources: &Sources,
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),

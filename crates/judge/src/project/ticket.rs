@@ -6,6 +6,7 @@ use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::project::ticket::REGRESSION_TEST;
 use backlings_course::{Course, Exercise};
 
+use super::ProjectExercise;
 use super::learner_tests;
 use super::service::Service;
 use super::stage_tests::test_stage;
@@ -42,7 +43,7 @@ pub(super) fn repository_note(judge: &Judge, exercise: &Exercise) -> Option<Stri
 pub(super) fn test(
     judge: &Judge,
     course: &Course,
-    ticket: &Exercise,
+    ticket: &ProjectExercise<'_>,
     service: &mut Service,
     verdict: &mut Verdict,
     cancel: &Cancel,

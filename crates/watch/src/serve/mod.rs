@@ -319,14 +319,13 @@ impl Session {
         }
         let mut line = StepLog::stderr(exercise.edits_project());
         let (judge, on) = (&self.judge, &mut |step| line.show(&step));
-        let system = exercise
-            .edits_project()
-            .then(|| system_stage(course, exercise, &sources));
-        let built = if matches!(system, Some(None)) {
-            let built = project::build_project(judge, course, exercise, &sources, &self.quit, on);
+        let stage = project::ProjectExercise::of(exercise);
+        let system = stage.and_then(|_| system_stage(course, exercise, &sources));
+        let built = if let (Some(stage), None) = (&stage, system) {
+            let built = project::build_project(judge, course, stage, &sources, &self.quit, on);
             built.ok()?.map(|service| Ok(Server::Project(service)))
         } else {
-            let exercise = system.flatten().unwrap_or(exercise);
+            let exercise = system.unwrap_or(exercise);
             let built = server::build(judge, course, exercise, &sources, &self.quit, on);
             line.clear();
             let server = |build| {

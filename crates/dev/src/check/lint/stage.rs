@@ -1,8 +1,9 @@
 //! Checks what is specific to the stages of a project.
 
+use backlings_course::project::Project;
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::project::ticket::{FIX, REGRESSION_TEST};
-use backlings_course::{Course, Exercise, HouseRule};
+use backlings_course::{Course, Exercise, ExerciseKind, HouseRule, Stage, Ticket};
 
 use super::words::too_short;
 use crate::check::finding::{Finding, Rule};
@@ -22,25 +23,17 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
             found.push(Finding::new(Rule::Header, place, what).under(HouseRule::Texts));
         }
     }
-    let tests = course.apparent_tests(stage).unwrap_or_default();
-    if stage.has_repository()
-        && stage.asks_for_regression_test() != tests.iter().any(|it| it.contains(REGRESSION_TEST))
-    {
-        let what = format!(
-            "`learner_tests = true` and a test named `{REGRESSION_TEST}…` must be used together"
-        );
-        found.push(Finding::new(Rule::Tests, stage.root_path(), what));
-    }
-    if stage.is_side_stage() && course.previous_stage(stage).is_none() {
-        let what = "a side stage must come after a numbered stage";
-        found.push(Finding::new(Rule::Files, stage.dir(), what));
+    match &stage.kind {
+        ExerciseKind::Stage(own) => found.extend(side_stage(course, stage, own)),
+        ExerciseKind::Ticket(own) => found.extend(regression_test(course, stage, own)),
+        ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {}
     }
     let languages = course.project_of(stage).into_iter();
     let languages = languages.flat_map(|project| project.languages.iter().copied());
     for language in languages.filter(|it| stage.needs().writes.is_none_or(|own| own == *it)) {
         let (place, files) = if course.has_reference(stage, language) {
             let mut files = course.reference_after(stage, language);
-            if stage.is_side_stage() && !stage.is_optional_stage() {
+            if stage.stage().is_some_and(|it| it.side && !it.optional) {
                 files = files.and_then(|files| course.added_files(stage, language).and(Ok(files)));
             }
             (Course::changes_path(stage, language), files)
@@ -69,18 +62,35 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
     found
 }
 
+fn side_stage(course: &Course, exercise: &Exercise, stage: &Stage) -> Option<Finding> {
+    let what = "a side stage must come after a numbered stage";
+    (stage.side && course.previous_stage(exercise).is_none())
+        .then(|| Finding::new(Rule::Files, exercise.dir(), what))
+}
+
+fn regression_test(course: &Course, exercise: &Exercise, ticket: &Ticket) -> Option<Finding> {
+    let tests = course.apparent_tests(exercise).unwrap_or_default();
+    let what = format!(
+        "`learner_tests = true` and a test named `{REGRESSION_TEST}…` must be used together"
+    );
+    (ticket.tests.learner_tests != tests.iter().any(|it| it.contains(REGRESSION_TEST)))
+        .then(|| Finding::new(Rule::Tests, exercise.root_path(), what))
+}
+
 /// Returns the diffs and maps that belong in a stage's exercise directory and in its solution directory.
 pub(super) fn diffs(course: &Course, stage: &Exercise) -> [Vec<String>; 2] {
-    let Some(project) = course.project_of(stage) else {
-        return Default::default();
-    };
-    if stage.has_repository() {
-        let histories = stage
-            .languages()
-            .into_iter()
-            .map(|it| format!("history/{}.diff", it.name()));
-        return [histories.collect(), vec![FIX.into()]];
+    match (&stage.kind, course.project_of(stage)) {
+        (ExerciseKind::Stage(_), Some(project)) => stage_diffs(course, stage, project),
+        (ExerciseKind::Ticket(_), Some(_)) => {
+            let languages = stage.languages().into_iter();
+            let histories = languages.map(|it| format!("history/{}.diff", it.name()));
+            [histories.collect(), vec![FIX.into()]]
+        }
+        _ => Default::default(),
     }
+}
+
+fn stage_diffs(course: &Course, stage: &Exercise, project: &Project) -> [Vec<String>; 2] {
     let is_first = course.previous_stage(stage).is_none();
     let starters = project.languages.iter().filter(|_| is_first);
     let references = project.languages.iter().filter(|language| {

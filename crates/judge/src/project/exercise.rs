@@ -1,0 +1,34 @@
+//! The exercises that this module can judge.
+
+use std::ops::Deref;
+
+use backlings_course::{Course, Exercise, ProjectTests};
+
+/// A stage or a ticket.
+#[derive(Clone, Copy)]
+pub struct ProjectExercise<'a> {
+    exercise: &'a Exercise,
+    pub(super) tests: &'a ProjectTests,
+}
+
+impl<'a> ProjectExercise<'a> {
+    /// Returns `None` for the other kinds of exercises.
+    pub fn of(exercise: &'a Exercise) -> Option<Self> {
+        let tests = exercise.project_tests()?;
+        Some(Self { exercise, tests })
+    }
+
+    /// Returns the earlier stages, whose tests must keep passing.
+    pub(super) fn regression_stages(self, course: &'a Course) -> Vec<Self> {
+        let stages = course.regression_stages(self.exercise);
+        stages.into_iter().filter_map(Self::of).collect()
+    }
+}
+
+impl Deref for ProjectExercise<'_> {
+    type Target = Exercise;
+
+    fn deref(&self) -> &Exercise {
+        self.exercise
+    }
+}
