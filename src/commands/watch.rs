@@ -54,8 +54,12 @@ pub(crate) fn start(
     mut context: Context,
     options: &Options,
 ) -> anyhow::Result<Exit> {
-    open::adapt_plan(&mut context);
     let word = options.exercise.as_deref();
+    let unsupported = Terminal::unsupported_reason();
+    // The plan decides the current exercise, but a usage error must leave it as it is.
+    if unsupported.is_none() && word.is_none_or(|word| context.exercise(Some(word)).is_ok()) {
+        open::adapt_plan(&mut context);
+    }
     let in_cwd = context
         .workspace
         .exercise_containing(&context.course, &context.cwd);
@@ -65,7 +69,7 @@ pub(crate) fn start(
     };
     named.map(labs::require_server).transpose()?;
     let start = named.map(|exercise| exercise.name.clone());
-    if let Some(reason) = Terminal::unsupported_reason() {
+    if let Some(reason) = unsupported {
         bail_usage!(
             "{reason}, so watch mode cannot start; use `backlings run` to run the tests once"
         );
