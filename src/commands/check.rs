@@ -63,14 +63,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     ));
     let stages: Vec<Exercise> = stages.into_iter().cloned().collect();
     let mut skipped = SkippedLabs::remove(&mut selected, filters);
-    let (workspace, course, progress) = (
-        &context.workspace,
-        &context.course,
-        context.store.progress(),
-    );
+    let progress = context.store.progress();
     let versions = selected
         .into_iter()
-        .map(|it| workspace.version_to_recheck(course, it, progress));
+        .map(|it| context.working_copy(it).version_to_recheck(progress));
     let versions: Vec<Exercise> = versions.collect();
     let mut selected = Vec::from_iter(&versions);
     skipped.extend(context.skip_other_toolchains(&mut selected, filters)?);

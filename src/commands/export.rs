@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_ui::{Mark, Style, invocation, output};
-use backlings_workspace::Project;
+use backlings_workspace::{Project, check_export_dir};
 
 use super::shared::open;
 use super::shared::options::Global;
@@ -34,7 +34,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         );
     }
     let dir = &options.dir;
-    if let Err(unsuitable) = context.workspace.check_export_dir(dir) {
+    if let Err(unsuitable) = check_export_dir(&context.workspace, dir) {
         return Err(UsageError(unsuitable.to_string()).into());
     }
     if exercise.has_repository() {

@@ -61,7 +61,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         workspace.working_copy(course, stage).reopen(store)?;
     }
     for exercise in exercises {
-        let exercise = &workspace.version_to_judge(course, exercise, store.progress());
+        let exercise = &workspace
+            .working_copy(course, exercise)
+            .version_to_judge(store.progress());
         let language = options.language.as_deref();
         let language = language
             .map(|name| starting_language(course, exercise, name))
@@ -102,7 +104,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         };
         let mut lines = vec![format!("Reset {what}.")];
         lines.extend(saved.describe(workspace, exercise));
-        let added = workspace.added_files_note(exercise);
+        let added = working_copy.added_files_note();
         lines.extend(added.map(|it| note::render(&it, Audience::CommandLine)));
         output::lines(lines)?;
     }
@@ -138,9 +140,7 @@ fn switch_language(
         format!("Switched {name} to {version}.{}", kept.unwrap_or_default())
     };
     let switched = context.installed_exercise(Some(name))?;
-    context
-        .workspace
-        .prefer_version(&context.course, switched)?;
+    context.working_copy(switched).prefer_version()?;
     open::write_index(context);
     open::ticket(context, switched)?;
     let path = switched.edit_path();
@@ -194,9 +194,8 @@ fn select_started(context: &Context, words: &[String]) -> anyhow::Result<Vec<Exe
 }
 
 fn is_started(context: &Context, exercise: &Exercise) -> bool {
-    let (workspace, course) = (&context.workspace, &context.course);
-    let untouched = |sources| workspace.is_untouched(course, exercise, &sources);
-    !(workspace.is_left_out(exercise)
+    let untouched = |sources| context.working_copy(exercise).is_untouched(&sources);
+    !(context.workspace.is_left_out(exercise)
         || context.ticket(exercise).is_some_and(|it| it.is_new())
         || context.sources(exercise).is_ok_and(untouched))
 }

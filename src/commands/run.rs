@@ -170,10 +170,9 @@ fn judge(
     options: &Options,
 ) -> anyhow::Result<(Verdict, bool)> {
     let (workspace, course) = (&context.workspace, &context.course);
-    let restored = workspace
-        .working_copy(course, exercise)
-        .restore_tests(&mut context.store);
-    let version = workspace.version_note(course, exercise, context.store.progress());
+    let working_copy = workspace.working_copy(course, exercise);
+    let restored = working_copy.restore_tests(&mut context.store);
+    let version = working_copy.version_note(context.store.progress());
     let filter = options.test.clone().map(TestFilter::Contains);
     let plan = TestPlan::interactive(filter, options.shows_everything());
     let judge = context.judge()?.with_plan(plan);
@@ -214,7 +213,7 @@ fn judge(
         verdict.notes.push(note);
         return Ok((verdict, true));
     }
-    let recorded = workspace.record(course, exercise, &verdict, sources, &mut context.store);
+    let recorded = working_copy.record(&verdict, sources, &mut context.store);
     verdict.notes.extend(recorded.warnings);
     Ok((verdict, !recorded.is_lost))
 }

@@ -4,7 +4,7 @@ use backlings_base::exit::Exit;
 use backlings_base::text::count;
 use backlings_course::escape_controls;
 use backlings_ui::{Style, Tone, output, prompt};
-use backlings_workspace::{Change, OutdatedScript, Workspace};
+use backlings_workspace::{Change, OutdatedScript, Workspace, plan_update, update};
 
 use super::shared::open;
 use super::shared::options::Global;
@@ -12,9 +12,7 @@ use super::shared::options::Global;
 pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<Exit> {
     let mut context = open::context(global)?;
     context.course = super::shared::load_course::without_broken(context.course);
-    let plan = context
-        .workspace
-        .plan_update(&context.course, context.store.progress())?;
+    let plan = plan_update(&context)?;
     let style = Style::stdout();
     // List changes that affect the learner's own work last, so that hundreds of new files don't
     // push them off the screen.
@@ -42,10 +40,7 @@ pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<E
     }
     if !dry_run {
         let mut notes = Vec::new();
-        let result =
-            context
-                .workspace
-                .update(&context.course, &plan, &mut context.store, &mut notes);
+        let result = update(&mut context, &plan, &mut notes);
         let notes = notes.iter().map(|note| escape_controls(note).into_owned());
         if let Err(error) = result {
             output::lines(notes)?;

@@ -15,7 +15,7 @@ use backlings_judge::{
 };
 use backlings_ops::real_tools;
 use backlings_ui::output;
-use backlings_workspace::{Context, STATE, Workspace};
+use backlings_workspace::{Context, STATE, Workspace, plan_update};
 use serde::Serialize;
 
 use crate::official;
@@ -341,10 +341,7 @@ pub(crate) fn workspace(opened: Option<anyhow::Result<Context>>) -> Finding {
         Ok(context) => {
             let done = context.store.progress().done.len();
             let detail = format!("{}, {done} done", context.workspace.root().display());
-            let updates = context
-                .workspace
-                .plan_update(&context.course, context.store.progress())
-                .map_or(0, |plan| plan.changes.len());
+            let updates = plan_update(&context).map_or(0, |plan| plan.changes.len());
             if updates > 0 {
                 let detail = format!("{detail}; created by a different version of backlings");
                 return Finding::problem(

@@ -17,14 +17,14 @@ pub fn lines(
     style: &Style,
 ) -> Vec<String> {
     let mut lines = verdict::lines(verdict, viewport, style);
-    let (workspace, course) = (&context.workspace, &context.course);
+    let course = &context.course;
     let (sign, name) = (style.sign(Mark::Current), &exercise.name);
     let failed = verdict.kind == VerdictKind::TestsFailed;
     if failed && let Some(runbook) = exercise.runbook_path() {
         lines.extend(paragraph(&format!(
             "{sign} Read {runbook}, and run `backlings inspect {name}` to see the dashboard."
         )));
-    } else if failed && workspace.is_untouched(course, exercise, sources) {
+    } else if failed && context.working_copy(exercise).is_untouched(sources) {
         // Don't present an untouched stub as a failure. Its headline may have been wrapped.
         let wrapped = lines[1..].iter().take_while(|it| it.starts_with(' '));
         let headline = format!("{sign} Not started. {}", how_to_start(exercise));

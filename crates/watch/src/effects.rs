@@ -83,7 +83,8 @@ impl EffectRunner {
                     let exercise = self.exercise_list.exercise(item);
                     let answered = self
                         .workspace
-                        .version_to_recheck(course, exercise, progress);
+                        .working_copy(course, exercise)
+                        .version_to_recheck(progress);
                     !progress.in_review(&exercise.name)
                         && !exercise.edits_project()
                         && answered.language() == exercise.language()
@@ -314,7 +315,10 @@ impl EffectRunner {
             Ok(sources) => sources,
             Err(why) => return vec![Event::Unreadable(why)],
         };
-        let untouched = self.workspace.is_untouched(course, exercise, &sources);
+        let untouched = self
+            .workspace
+            .working_copy(course, exercise)
+            .is_untouched(&sources);
         let mut events = Vec::from_iter(untouched.then_some(Event::Untouched));
         self.worker.submit(Job::Judge {
             id,
@@ -333,7 +337,10 @@ impl EffectRunner {
     pub(super) fn join_group(&self, verdict: &Verdict) {
         let course = self.exercise_list.course();
         if let Some(exercise) = course.exercise(&verdict.exercise) {
-            let notes = self.workspace.join_group(course, exercise, verdict);
+            let notes = self
+                .workspace
+                .working_copy(course, exercise)
+                .join_group(verdict);
             if !notes.is_empty() {
                 let _ = self
                     .tx
@@ -351,7 +358,8 @@ impl EffectRunner {
         let known_parts = self.parts(item).len();
         let Recorded { warnings, .. } =
             self.workspace
-                .record(course, exercise, verdict, sources, &mut self.store);
+                .working_copy(course, exercise)
+                .record(verdict, sources, &mut self.store);
         let mut events: Vec<Event> = self.notices().collect();
         let new_parts = self.parts(item).into_iter().skip(known_parts);
         let new_parts: String = new_parts.collect();

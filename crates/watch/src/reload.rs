@@ -5,7 +5,7 @@ use std::sync::Arc;
 use backlings_course::Course;
 use backlings_progress::Progress;
 use backlings_study::{current_exercise, first_project, today};
-use backlings_workspace::Context;
+use backlings_workspace::{Context, write_index};
 
 use super::effects::EffectRunner;
 use super::exercise_list::ExerciseList;
@@ -115,7 +115,7 @@ impl EffectRunner {
         }
         let progress = self.store.progress();
         // A read-only workspace works with an outdated index.
-        let notes = self.workspace.write_index(&course, progress);
+        let notes = write_index(&self.workspace, &course, progress);
         notices.extend(notes.unwrap_or_default().into_iter().map(Notice::warn));
         let current = current_exercise(&course, progress).filter(|_| follows_sequence);
         let start = stays_at.or(current.map(|it| it.name.as_str()));

@@ -25,7 +25,9 @@ impl EffectRunner {
             self.exercise_list.exercise(item),
         );
         let (workspace, progress) = (&self.workspace, self.store.progress());
-        let wanted = workspace.version_to_judge(course, listed, progress);
+        let wanted = workspace
+            .working_copy(course, listed)
+            .version_to_judge(progress);
         wanted.language() != listed.language()
             && self.mode.mock().is_none()
             && [&wanted, listed]
@@ -38,7 +40,8 @@ impl EffectRunner {
         let (list, progress) = (&self.exercise_list, self.store.progress());
         let note = self
             .workspace
-            .version_note(list.course(), list.exercise(item), progress)?;
+            .working_copy(list.course(), list.exercise(item))
+            .version_note(progress)?;
         Some(Event::Notice(Notice::note(&note)))
     }
 

@@ -19,7 +19,11 @@ pub fn annotate(
     verdict: &mut Verdict,
     audience: Audience,
 ) -> Vec<Note> {
-    let mut notes = Vec::from_iter(workspace.stray_copy_note(course, exercise, sources));
+    let mut notes = Vec::from_iter(
+        workspace
+            .working_copy(course, exercise)
+            .stray_copy_note(sources),
+    );
     if audience == Audience::Script {
         return notes;
     }

@@ -86,31 +86,6 @@ impl Workspace {
         files
     }
 
-    /// Adds `exercises` to the members in a root manifest from an earlier release, however the
-    /// learner has formatted it. Returns notes about the files that were saved.
-    pub(super) fn add_exercises_member(&self) -> anyhow::Result<Vec<String>> {
-        let name = "Cargo.toml";
-        let text = Contents::of(&self.root.join(name))
-            .text()
-            .unwrap_or_default();
-        let members = || {
-            let manifest: toml::Table = text.trim_start_matches('\u{feff}').parse().ok()?;
-            let members = manifest.get("workspace")?.get("members")?;
-            members.as_array().cloned()
-        };
-        if members().is_none_or(|members| members.contains(&"exercises".into())) {
-            return Ok(Vec::new());
-        }
-        let globs = ["\".backlings/packages/*\"", "'.backlings/packages/*'"];
-        let text = globs.iter().fold(text, |text, glob| {
-            text.replace(glob, &format!("\"exercises\", {glob}"))
-        });
-        self.write_config_file(File {
-            name: name.into(),
-            bytes: text.into(),
-        })
-    }
-
     /// Writes a configuration file. Returns notes about the learner's version, if it was saved.
     pub(super) fn write_config_file(&self, file: File) -> anyhow::Result<Vec<String>> {
         let base = Contents::of(&self.base_dir(&file.name));
@@ -125,4 +100,29 @@ pub(super) fn merge(path: &str, base: &[u8], learner: &[u8], new: &[u8]) -> Opti
     let merged = merge_config(base, learner, new)?;
     let toml = || merged.trim_start_matches('\u{feff}').parse::<toml::Table>();
     (!path.ends_with(".toml") || toml().is_ok()).then(|| merged.into_bytes())
+}
+
+/// Adds `exercises` to the members in a root manifest from an earlier release, however the
+/// learner has formatted it. Returns notes about the files that were saved.
+pub(super) fn add_exercises_member(workspace: &Workspace) -> anyhow::Result<Vec<String>> {
+    let name = "Cargo.toml";
+    let text = Contents::of(&workspace.root.join(name))
+        .text()
+        .unwrap_or_default();
+    let members = || {
+        let manifest: toml::Table = text.trim_start_matches('\u{feff}').parse().ok()?;
+        let members = manifest.get("workspace")?.get("members")?;
+        members.as_array().cloned()
+    };
+    if members().is_none_or(|members| members.contains(&"exercises".into())) {
+        return Ok(Vec::new());
+    }
+    let globs = ["\".backlings/packages/*\"", "'.backlings/packages/*'"];
+    let text = globs.iter().fold(text, |text, glob| {
+        text.replace(glob, &format!("\"exercises\", {glob}"))
+    });
+    workspace.write_config_file(File {
+        name: name.into(),
+        bytes: text.into(),
+    })
 }

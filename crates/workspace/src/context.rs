@@ -154,11 +154,6 @@ impl Context {
         backlings_study::why_optional(self.store.progress(), exercise)
     }
 
-    /// Returns a roadmap's exercises by block, as they are for this learner.
-    pub fn blocks(&self, roadmap: &str) -> Vec<BlockExercises<'_>> {
-        backlings_study::blocks(&self.course, self.store.progress(), roadmap)
-    }
-
     /// Saves the result of [`backlings_study::set_skipped`], and rebuilds the interview plan accordingly.
     pub fn set_skipped(&mut self, names: &[String], skip: bool) -> anyhow::Result<Vec<String>> {
         if names.is_empty() {

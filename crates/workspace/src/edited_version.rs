@@ -13,7 +13,7 @@ use backlings_study::interview::MockKind;
 use backlings_study::note::Note;
 use serde::{Deserialize, Serialize};
 
-use super::{Context, Workspace};
+use super::{Context, WorkingCopy, Workspace};
 
 /// The hashes of the old answers.
 #[derive(Default, Serialize, Deserialize)]
@@ -54,31 +54,23 @@ fn short_path(version: &Exercise) -> String {
     version.main_path().replacen(&dir, "", 1)
 }
 
-impl Workspace {
+impl WorkingCopy<'_> {
     /// Returns the learner's default version, unless that is untouched and another has a new edit.
-    pub fn version_to_judge(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        progress: &Progress,
-    ) -> Exercise {
+    pub fn version_to_judge(&self, progress: &Progress) -> Exercise {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
         let default = default_version(exercise, progress);
-        let edited = other_versions(&default).find(|it| self.has_new_edit(course, it));
-        let edited = edited.filter(|_| self.may_be_replaced(course, &default, progress));
+        let edited = other_versions(&default).find(|it| workspace.has_new_edit(course, it));
+        let edited = edited.filter(|_| workspace.may_be_replaced(course, &default, progress));
         edited.unwrap_or(default)
     }
 
     /// Returns a note if `judged` isn't the default version, or if the learner seems to expect
     /// another one to be judged.
-    pub fn version_note(
-        &self,
-        course: &Course,
-        judged: &Exercise,
-        progress: &Progress,
-    ) -> Option<Note> {
+    pub fn version_note(&self, progress: &Progress) -> Option<Note> {
+        let (workspace, course, judged) = (self.workspace, self.course, self.exercise);
         let default = default_version(judged, progress);
         if default.language() != judged.language() {
-            return self
+            return workspace
                 .is_started(course, judged)
                 .then(|| Note::EditedVersion {
                     edited: short_path(judged),
@@ -86,37 +78,45 @@ impl Workspace {
                 });
         }
         let ignored = other_versions(judged).find(|other| {
-            self.has_new_edit(course, other)
-                || self.is_started(course, other) && self.may_be_replaced(course, judged, progress)
+            workspace.has_new_edit(course, other)
+                || workspace.is_started(course, other)
+                    && workspace.may_be_replaced(course, judged, progress)
         });
         Some(ignored_version_note(judged, &ignored?))
     }
 
     /// Returns the version to recheck. That is the one to judge, unless the learner switched the
     /// language after a pass and hasn't passed again since.
-    pub fn version_to_recheck(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        progress: &Progress,
-    ) -> Exercise {
+    pub fn version_to_recheck(&self, progress: &Progress) -> Exercise {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
         let done = progress.done.get(&exercise.name);
         let done = done.filter(|_| !progress.in_review(&exercise.name));
-        let is_started = |version: &Exercise| self.is_started(course, version);
+        let is_started = |version: &Exercise| workspace.is_started(course, version);
         let holds_the_answer = |other: &Exercise| {
             done.is_some_and(|done| {
-                self.current_hashes(other).contains(&done.hash)
+                workspace.current_hashes(other).contains(&done.hash)
                     || is_started(other) && !is_started(exercise)
             })
         };
         let answered = other_versions(exercise).find(holds_the_answer);
-        answered.unwrap_or_else(|| self.version_to_judge(course, exercise, progress))
+        answered.unwrap_or_else(|| self.version_to_judge(progress))
     }
 
+    /// Makes sure that the code now in an exercise's other versions is never judged instead of this one.
+    ///
+    /// # Errors
+    /// Fails if the workspace isn't writable.
+    pub fn prefer_version(&self) -> Result<(), StateError> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        workspace.mark_as_old(course, other_versions(exercise))
+    }
+}
+
+impl Workspace {
     /// Returns whether another version may be judged in place of the default one.
     fn may_be_replaced(&self, course: &Course, default: &Exercise, progress: &Progress) -> bool {
         let sources = Sources::read(self.root(), default);
-        sources.is_ok_and(|sources| self.is_untouched(course, default, &sources))
+        sources.is_ok_and(|sources| self.working_copy(course, default).is_untouched(&sources))
             && !progress.in_review(&default.name)
             && !matches!(self.mocks(course).running(), Ok(Some(it)) if it.kind == MockKind::Coding)
     }
@@ -143,7 +143,7 @@ impl Workspace {
         let mut files = Sources::read(self.root(), version).ok()?.files;
         files.truncate(version.files.len());
         let sources = Sources::from_files(files);
-        (!self.is_untouched(course, version, &sources)).then(|| {
+        (!self.working_copy(course, version).is_untouched(&sources)).then(|| {
             let bytes = sources.files.into_iter().flat_map(|file| file.bytes);
             let code = Vec::from_iter(bytes.filter(|it| it.is_ascii_graphic() && *it != b','));
             ContentHash::of([("", code.as_slice())]).to_string()
@@ -167,14 +167,6 @@ impl Workspace {
         file.write(&lock, &old)
     }
 
-    /// Makes sure that the code now in an exercise's other versions is never judged instead of this one.
-    ///
-    /// # Errors
-    /// Fails if the workspace isn't writable.
-    pub fn prefer_version(&self, course: &Course, version: &Exercise) -> Result<(), StateError> {
-        self.mark_as_old(course, other_versions(version))
-    }
-
     /// Marks the code in every version that isn't selected as an old answer.
     pub(super) fn mark_unselected_as_old(&self, course: &Course) -> Result<(), StateError> {
         self.mark_as_old(course, course.exercises().iter().flat_map(other_versions))
@@ -193,7 +185,8 @@ impl Workspace {
 impl Context {
     /// Returns the version of an exercise that the learner is working on.
     pub fn working_version(&self, exercise: &Exercise) -> Exercise {
-        (self.workspace).version_to_judge(&self.course, exercise, self.store.progress())
+        self.working_copy(exercise)
+            .version_to_judge(self.store.progress())
     }
 
     /// Returns the working version, unless it is untouched and only another one has code to restore.

@@ -186,8 +186,10 @@ impl Context {
         let all = exercise.hints.len();
         let may_skip =
             exercise.is_practical() || next_hint(all, seen, &finished) != next_hint(all, seen, &[]);
-        let may_match =
-            exercise.has_hints_for_errors() && !workspace.is_untouched(course, exercise, &sources);
+        let may_match = exercise.has_hints_for_errors()
+            && !workspace
+                .working_copy(course, exercise)
+                .is_untouched(&sources);
         if !may_skip && !may_match {
             return Ok(HintAdvice::default());
         }

@@ -13,6 +13,7 @@ use super::cargo::parent_workspace::{self, InsideCargoWorkspace};
 use super::index::{INDEX, README};
 use super::layout::{InstalledLanguages, Layout};
 use super::{GO_KIT, PYTHON_KIT, STATE, Workspace, resolved};
+use crate::index::{add_readme, write_index};
 use crate::project::missing_starters;
 
 /// Tells coding assistants to tutor. Only `init` writes it, so the learner can edit or delete it.
@@ -199,7 +200,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
         write(&workspace.state().join("laid").join(path), text.as_bytes())?;
     }
     write(&dir.join(AGENTS_FILE), include_bytes!("agents.md.txt"))?;
-    workspace.add_readme()?;
+    add_readme(&workspace)?;
     workspace.install_shared_files(course)?;
     workspace.mark_as_old(course, [])?;
     workspace.record_installed(course)?;
@@ -217,7 +218,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
         progress.set_roadmap(&options.roadmap);
         backlings_study::restart_sequence(course, progress);
     })?;
-    workspace.write_index(course, store.progress())?;
+    write_index(&workspace, course, store.progress())?;
     Ok(Created {
         exercises,
         workspace,

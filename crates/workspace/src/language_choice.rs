@@ -49,7 +49,7 @@ impl Context {
     /// Applies the learner's languages to a workspace that has just been opened.
     pub fn open_in_languages(&mut self) -> anyhow::Result<()> {
         self.select_languages();
-        self.workspace.restore_kit(&self.course)?;
+        self.workspace.cargo(&self.course).restore_kit()?;
         self.workspace
             .add_languages(&self.course, self.store.progress())?;
         // The course may have gained a version of an exercise since the learner started another.

@@ -48,14 +48,16 @@ mod versions;
 mod working_copy;
 
 pub use annotate::annotate;
+pub use cargo::CargoPackages;
 pub use cargo::packages::{needs_registry, package_of};
 pub use clutter::{is_clutter, is_new_or_empty};
 pub use compiler_errors::hint_for_error;
 pub use context::{Context, activity};
 pub use edited_version::ignored_version_note;
-pub use export::Project;
+pub use export::{Project, check_export_dir};
 pub use go_module::GO_KIT;
 pub use hints::{HintAdvice, finished_hints, next_hint};
+pub use index::write_index;
 pub use init::{Created, InitError, InitOptions};
 pub use interviews::{DesignInterview, Mocks, PracticeSheet, neutral_problem};
 pub use language_choice::{course_languages, find_language, problem_languages};
@@ -73,9 +75,9 @@ pub use restore::RestoreError;
 pub use seed::has_new_cause;
 pub use spoilers::Spoilers;
 pub use ticket::TicketRepository;
-pub use update::Change;
 pub use update::course_version::older_course_warning;
 pub use update::renames::current_names;
+pub use update::{Change, plan_update, update};
 pub use working_copy::WorkingCopy;
 
 use std::path::{Path, PathBuf};
@@ -127,7 +129,7 @@ impl Workspace {
 
     /// Resolves an exercise name or a path, such as `two_sum`, `exercises/01_…/two_sum/tests.rs` or
     /// `.`.
-    pub fn resolve_exercise<'t>(
+    fn resolve_exercise<'t>(
         &self,
         course: &'t Course,
         word: &str,

@@ -19,17 +19,18 @@ pub(super) fn forwarder(name: &str) -> Vec<u8> {
     template.replace("MODULE", module).into_bytes()
 }
 
-impl Workspace {
-    /// Writes the kit's files that are missing or differ. Returns notes about those that were saved.
-    pub(super) fn install_python_kit(&self, course: &Course) -> anyhow::Result<Vec<String>> {
-        if self.is_newer_than(course) {
-            return Ok(Vec::new());
-        }
-        let files = python::modules().filter_map(|name| {
-            let bytes = course.bundle().file(python::KIT, name).ok()?.bytes;
-            let name = format!("{PYTHON_KIT}/{name}");
-            Some(File { name, bytes })
-        });
-        Ok(self.write_generated(&Vec::from_iter(files), "update")?)
+/// Writes the kit's files that are missing or differ. Returns notes about those that were saved.
+pub(super) fn install_python_kit(
+    workspace: &Workspace,
+    course: &Course,
+) -> anyhow::Result<Vec<String>> {
+    if workspace.is_newer_than(course) {
+        return Ok(Vec::new());
     }
+    let files = python::modules().filter_map(|name| {
+        let bytes = course.bundle().file(python::KIT, name).ok()?.bytes;
+        let name = format!("{PYTHON_KIT}/{name}");
+        Some(File { name, bytes })
+    });
+    Ok(workspace.write_generated(&Vec::from_iter(files), "update")?)
 }

@@ -55,7 +55,9 @@ impl Context {
                 let mut notes = workspace
                     .working_copy(course, exercise)
                     .restore_tests(&mut self.store);
-                let version = workspace.version_note(course, exercise, self.store.progress());
+                let version = workspace
+                    .working_copy(course, exercise)
+                    .version_note(self.store.progress());
                 notes.extend(version.as_ref().map(render));
                 notes
             })
@@ -90,7 +92,9 @@ impl Context {
             } = &mut checked
             {
                 verdict.notes.append(&mut notes[index]);
-                let recorded = workspace.record(course, exercise, verdict, sources, store);
+                let recorded = workspace
+                    .working_copy(course, exercise)
+                    .record(verdict, sources, store);
                 verdict.notes.extend(recorded.warnings);
                 if verdict.passed() {
                     pass_cache.remember(exercise, std::mem::take(key), verdict.passed.len());

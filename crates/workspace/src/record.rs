@@ -1,11 +1,11 @@
 //! Records verdicts in the progress store, and installs the solution after a pass.
 
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Exercise, File};
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::{Entry, Event, Passed, Progress, SnapshotContents, StateError, Store};
 use jiff::Timestamp;
 
-use super::Workspace;
+use super::WorkingCopy;
 use super::overwrite::snapshot_entries;
 use super::project::snapshot;
 use super::update::renames::{current_names, hashes};
@@ -20,29 +20,23 @@ pub struct Recorded {
     pub warnings: Vec<String>,
 }
 
-impl Workspace {
+impl WorkingCopy<'_> {
     /// Records a verdict, along with a snapshot if it is a pass. Judging an unmodified stub doesn't
     /// count as an attempt.
-    pub fn record(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        verdict: &Verdict,
-        sources: &Sources,
-        store: &mut Store,
-    ) -> Recorded {
+    pub fn record(&self, verdict: &Verdict, sources: &Sources, store: &mut Store) -> Recorded {
+        let exercise = self.exercise;
         let sources = verdict.updated_sources.as_deref().unwrap_or(sources);
-        let mut warnings = self.join_group(course, exercise, verdict);
-        let started = verdict.passed() || !self.is_untouched(course, exercise, sources);
+        let mut warnings = self.join_group(verdict);
+        let started = verdict.passed() || !self.is_untouched(sources);
         if !verdict.counts() || !started {
             return Recorded {
                 is_lost: false,
                 warnings,
             };
         }
-        last_mistake::cache_mistake(self, exercise, verdict);
+        last_mistake::cache_mistake(self.workspace, exercise, verdict);
         let result = if verdict.passed() {
-            self.pass(course, exercise, verdict, sources, store)
+            self.pass(verdict, sources, store)
         } else {
             let hash = verdict.hash.to_string();
             let entry = Entry::judged(
@@ -63,7 +57,7 @@ impl Workspace {
         if verdict.passed()
             && let Some(exercise) = &exercise.variant_in(&sources.files)
         {
-            match self.write_solution(course, store.progress(), exercise) {
+            match self.write_solution(store.progress()) {
                 Ok(notes) => warnings.extend(notes),
                 Err(error) => warnings.push(format!(
                     "the solution could not be written to {}: {error:#}",
@@ -76,33 +70,31 @@ impl Workspace {
 
     /// Makes an exercise's dependency group available to rust-analyzer, if the verdict shows that
     /// it was built. Returns notes about the files that were saved.
-    pub fn join_group(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        verdict: &Verdict,
-    ) -> Vec<String> {
+    pub fn join_group(&self, verdict: &Verdict) -> Vec<String> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
         if matches!(verdict.kind, VerdictKind::Environment { .. }) || !exercise.is_cargo_target() {
             return Vec::new();
         }
         // A failure only affects the editor, and the next verdict tries again.
-        self.activate(course, course.group(exercise))
+        workspace
+            .cargo(course)
+            .activate(course.group(exercise))
             .unwrap_or_default()
     }
 
     fn pass(
         &self,
-        course: &Course,
-        exercise: &Exercise,
         verdict: &Verdict,
         sources: &Sources,
         store: &mut Store,
     ) -> Result<(), StateError> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
         let project = exercise
             .edits_project()
-            .then(|| self.project(course, exercise).tested_tree(sources));
+            .then(|| workspace.project(course, exercise).tested_tree(sources));
         if let Some(project) = &project {
-            self.project(course, exercise)
+            workspace
+                .project(course, exercise)
                 .begin_following_stages(project, store)?;
         }
         let mut hash = verdict.hash.to_string();
@@ -154,18 +146,16 @@ impl Workspace {
 
     /// Writes the solution and its explanation to the `solutions` directory. Returns notes about
     /// the files that were saved.
-    fn write_solution(
-        &self,
-        course: &Course,
-        progress: &Progress,
-        exercise: &Exercise,
-    ) -> anyhow::Result<Vec<String>> {
+    fn write_solution(&self, progress: &Progress) -> anyhow::Result<Vec<String>> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
         let dir = exercise.solution_dir();
-        if self.root().join(&dir).exists() && self.is_newer_than(course) {
+        if workspace.root().join(&dir).exists() && workspace.is_newer_than(course) {
             return Ok(Vec::new());
         }
         let mut files = if exercise.edits_project() {
-            let language = self.project(course, exercise).reference_language(progress);
+            let language = workspace
+                .project(course, exercise)
+                .reference_language(progress);
             vec![File {
                 bytes: course.changes(exercise, language)?.into_bytes(),
                 name: format!("{}.diff", language.name()),
@@ -181,7 +171,7 @@ impl Workspace {
         for file in &mut files {
             file.name = format!("{dir}/{}", file.name);
         }
-        Ok(self.write_generated(&files, "solution")?)
+        Ok(workspace.write_generated(&files, "solution")?)
     }
 }
 

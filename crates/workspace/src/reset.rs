@@ -15,7 +15,9 @@ use super::overwrite::Saved;
 use super::project::replace::Replacement;
 use super::record::record_reset;
 use super::update::course_version::{StartingFiles, older_course_warning};
-use super::{Context, TicketRepository, WorkingCopy, Workspace};
+use super::{Context, TicketRepository, WorkingCopy};
+use crate::go_module::install_go_module;
+use crate::python_kit::install_python_kit;
 
 /// The reason stored in a snapshot of edited tests. Existing snapshots contain this exact string.
 pub(super) const EDITED_TESTS: &str = "edited tests";
@@ -39,7 +41,7 @@ impl WorkingCopy<'_> {
     fn try_restore_tests(&self, store: &mut Store) -> anyhow::Result<Vec<String>> {
         let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
         let mut notes = Vec::new();
-        let StartingFiles { files, newer } = workspace.starting_files(course, exercise)?;
+        let StartingFiles { files, newer } = self.starting_files()?;
         if newer {
             notes.push(older_course_warning(course));
         }
@@ -47,9 +49,9 @@ impl WorkingCopy<'_> {
             .iter()
             .any(|it| workspace.is_forwarder(exercise, &it.name))
         {
-            notes.extend(workspace.install_python_kit(course)?);
+            notes.extend(install_python_kit(workspace, course)?);
         } else if exercise.runner() == Runner::Go {
-            notes.extend(workspace.install_go_module(course)?);
+            notes.extend(install_go_module(workspace, course)?);
         }
         for file in files
             .iter()
@@ -145,8 +147,8 @@ impl WorkingCopy<'_> {
             }
             return Ok(saved);
         }
-        workspace.prefer_version(course, exercise)?;
-        let original_files = workspace.starting_files(course, exercise)?.files;
+        self.prefer_version()?;
+        let original_files = self.starting_files()?.files;
         let edited = workspace.edited_files(exercise, &original_files);
         let files = original_files
             .iter()
@@ -159,16 +161,15 @@ impl WorkingCopy<'_> {
         }
         Ok(saved)
     }
-}
 
-impl Workspace {
     /// Returns a note about the files that the learner added to an exercise, because a reset leaves
     /// them in place.
-    pub fn added_files_note(&self, exercise: &Exercise) -> Option<Note> {
+    pub fn added_files_note(&self) -> Option<Note> {
+        let exercise = self.exercise;
         if exercise.edits_project() {
             return None;
         }
-        match Sources::read(self.root(), exercise) {
+        match Sources::read(self.workspace.root(), exercise) {
             Ok(sources) => {
                 (sources.files.len() > exercise.files.len()).then(|| Note::AddedFilesKept {
                     dir: exercise.dir(),

@@ -106,10 +106,10 @@ impl WorkingCopy<'_> {
     /// # Errors
     /// Fails if the snapshots are unreadable.
     pub fn is_newest(&self, store: &Store) -> Result<bool, StateError> {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        let (workspace, exercise) = (self.workspace, self.exercise);
         let current = if let Some(project) = self.project() {
             let sources = Sources::read(workspace.root(), exercise).ok();
-            let edited = sources.filter(|it| !workspace.is_untouched(course, exercise, it));
+            let edited = sources.filter(|it| !self.is_untouched(it));
             edited.map_or_else(Vec::new, |it| project.tested_tree(&it).files)
         } else {
             workspace.edited_files(exercise, &self.base_files())

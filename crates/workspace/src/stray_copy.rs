@@ -1,26 +1,21 @@
 //! Detects work that was saved under the wrong file name, such as `two_sum (1).rs`.
 
-use backlings_course::{Course, Exercise, File};
+use backlings_course::File;
 use backlings_judge::Sources;
 use backlings_study::note::Note;
 
-use super::Workspace;
+use super::WorkingCopy;
 
-impl Workspace {
+impl WorkingCopy<'_> {
     /// Returns a note for the learner if the exercise's own files are unmodified but there is an
     /// edited copy of one next to them.
-    pub(super) fn stray_copy_note(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-        sources: &Sources,
-    ) -> Option<Note> {
-        let (own, added) = sources.files.split_at_checked(exercise.files.len())?;
+    pub(super) fn stray_copy_note(&self, sources: &Sources) -> Option<Note> {
+        let (own, added) = sources.files.split_at_checked(self.exercise.files.len())?;
         let (copy, original) = added.iter().find_map(|copy| {
             let original = own.iter().find(|original| is_copy(copy, original))?;
             Some((&copy.name, &original.name))
         })?;
-        self.is_untouched(course, exercise, &Sources::from_files(own.to_vec()))
+        self.is_untouched(&Sources::from_files(own.to_vec()))
             .then(|| Note::StrayCopy {
                 original: original.clone(),
                 copy: copy.clone(),

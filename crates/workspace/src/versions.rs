@@ -12,6 +12,9 @@ use backlings_progress::Progress;
 use super::contents::Contents;
 use super::layout::Layout;
 use super::{Workspace, is_clutter};
+use crate::go_module::install_go_module;
+use crate::python_kit::install_python_kit;
+use crate::update::update_config_files;
 
 impl Workspace {
     /// Installs the versions that are selected in `course` and that the workspace has never had. An
@@ -19,7 +22,7 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if a course file is unreadable or the workspace isn't writable.
-    pub fn install_selected_versions(&self, course: &Course) -> anyhow::Result<()> {
+    pub(super) fn install_selected_versions(&self, course: &Course) -> anyhow::Result<()> {
         self.install(course, &self.missing_versions(course))
     }
 
@@ -64,7 +67,10 @@ impl Workspace {
 
     fn install(&self, course: &Course, versions: &[&Exercise]) -> anyhow::Result<()> {
         for version in versions {
-            self.add_files(version, self.starting_files(course, version)?.files)?;
+            self.add_files(
+                version,
+                self.working_copy(course, version).starting_files()?.files,
+            )?;
         }
         if let Layout::Minimal(mut languages) = self.layout()
             && !versions.is_empty()
@@ -75,7 +81,7 @@ impl Workspace {
             self.save_layout(&languages)?;
             self.configure(course)?;
         } else if versions.iter().any(|it| it.runner() == Runner::Go) {
-            self.install_go_module(course)?;
+            install_go_module(self, course)?;
         }
         Ok(())
     }
@@ -95,7 +101,7 @@ impl Workspace {
 
     /// Adapts the settings and the shared files to the versions that have just been installed.
     fn configure(&self, course: &Course) -> anyhow::Result<()> {
-        self.update_config_files()?;
+        update_config_files(self)?;
         self.install_topic_readmes(course)?;
         self.install_shared_files(course).map(drop)
     }
@@ -108,12 +114,12 @@ impl Workspace {
             match runner {
                 _ if !layout.is_configured_for(runner.language()) => {}
                 Runner::Rust => {
-                    self.install_kit(course)?;
-                    notes.extend(self.write_packages(course)?);
+                    self.cargo(course).install_kit()?;
+                    notes.extend(self.cargo(course).write_packages()?);
                 }
                 Runner::Python if layout == Layout::Full => {}
-                Runner::Python => notes.extend(self.install_python_kit(course)?),
-                Runner::Go => notes.extend(self.install_go_module(course)?),
+                Runner::Python => notes.extend(install_python_kit(self, course)?),
+                Runner::Go => notes.extend(install_go_module(self, course)?),
             }
         }
         Ok(notes)
@@ -142,7 +148,7 @@ impl Workspace {
     /// Returns whether the learner has edited this version's files.
     pub fn is_started(&self, course: &Course, version: &Exercise) -> bool {
         let sources = Sources::read(self.root(), version);
-        sources.is_ok_and(|sources| !self.is_untouched(course, version, &sources))
+        sources.is_ok_and(|sources| !self.working_copy(course, version).is_untouched(&sources))
     }
 
     /// Returns the versions of an exercise that belong in this workspace, if the exercise is or

@@ -102,7 +102,7 @@ fn with_course(
         output::note(output::describe_error(&error));
     }
     // A failure only affects cargo and the editor, and the next command tries again.
-    let _ = context.workspace.follow_move(&context.course);
+    let _ = context.workspace.cargo(&context.course).follow_move();
     context
 }
 
@@ -153,9 +153,8 @@ pub(crate) fn adapt_plan(context: &mut Context) {
 
 /// Updates the workspace's index after the roadmap or a language may have changed.
 pub(crate) fn write_index(context: &Context) {
-    let notes = context
-        .workspace
-        .write_index(&context.course, context.store.progress());
+    let (course, progress) = (&context.course, context.store.progress());
+    let notes = backlings_workspace::write_index(&context.workspace, course, progress);
     // A read-only workspace works with an outdated index.
     notes.unwrap_or_default().iter().for_each(output::note);
 }

@@ -168,7 +168,9 @@ impl TestProject {
         let mut verdict = Verdict::empty(&exercise.name, sources.hash);
         verdict.kind = kind;
         let (mut store, _) = Store::open(&workspace.state()).unwrap();
-        let recorded = workspace.record(&course, exercise, &verdict, &sources, &mut store);
+        let recorded = workspace
+            .working_copy(&course, exercise)
+            .record(&verdict, &sources, &mut store);
         assert!(!recorded.is_lost, "{:?}", recorded.warnings);
     }
 

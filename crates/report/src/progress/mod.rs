@@ -171,7 +171,8 @@ pub struct Progress<'a> {
 impl<'a> Progress<'a> {
     pub fn new(context: &'a Context, guide: &'a Guide) -> anyhow::Result<Self> {
         let (course, activity) = (&context.course, &context.activity()?);
-        let roadmap_blocks = &context.blocks(context.roadmap());
+        let roadmap_blocks =
+            &backlings_study::blocks(course, context.store.progress(), context.roadmap());
         let ordered = backlings_study::roadmap_exercises(course, context.store.progress());
         let roadmap = &Sequence::of_roadmap(course, context.store.progress());
         let of = |keep: &dyn Fn(&Exercise) -> bool| {

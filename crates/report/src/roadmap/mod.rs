@@ -113,7 +113,7 @@ fn scheduled_blocks<'a>(
     context: &'a Context,
     name: &str,
 ) -> (Vec<BlockExercises<'a>>, Vec<ScheduledBlock<'a>>) {
-    let blocks = context.blocks(name);
+    let blocks = backlings_study::blocks(&context.course, context.store.progress(), name);
     let schedule = (name == context.roadmap()).then(|| context.schedule(&blocks));
     (blocks, schedule.unwrap_or_default())
 }

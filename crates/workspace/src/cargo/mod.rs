@@ -26,6 +26,7 @@ use super::Workspace;
 use super::contents::Contents;
 use super::layout::Layout;
 use super::update::renames::move_to;
+use crate::config_files::add_exercises_member;
 use packages::{GENERATED, LOCAL, Package, header, needs_registry, packages};
 
 /// The directory of the workspace members other than `exercises`.
@@ -46,56 +47,74 @@ const TRACK_KIT: &str = "!/kit\n";
 /// that matches nothing.
 const PLACEHOLDER: &str = "packages/empty.rs";
 
+/// The cargo packages of a workspace, and the kit that they depend on.
+pub struct CargoPackages<'a> {
+    workspace: &'a Workspace,
+    course: &'a Course,
+}
+
 impl Workspace {
+    pub fn cargo<'a>(&'a self, course: &'a Course) -> CargoPackages<'a> {
+        CargoPackages {
+            workspace: self,
+            course,
+        }
+    }
+}
+
+impl<'a> CargoPackages<'a> {
     /// Installs the course's kit in the workspace.
-    pub(super) fn install_kit(&self, course: &Course) -> anyhow::Result<()> {
-        backlings_judge::install_kit(course.bundle(), &self.state().join("kit"))
+    pub(super) fn install_kit(&self) -> anyhow::Result<()> {
+        backlings_judge::install_kit(self.course.bundle(), &self.workspace.state().join("kit"))
     }
 
     /// Installs the kit in a clone of a minimal workspace, where Git ignores it.
-    pub(super) fn restore_kit(&self, course: &Course) -> anyhow::Result<()> {
-        let layout = self.layout();
+    pub(super) fn restore_kit(&self) -> anyhow::Result<()> {
+        let (workspace, course) = (self.workspace, self.course);
+        let layout = workspace.layout();
         let is_missing =
-            layout != Layout::Full && layout.has_cargo() && !self.state().join("kit").exists();
-        if is_missing && !self.is_newer_than(course) {
-            self.install_kit(course)?;
+            layout != Layout::Full && layout.has_cargo() && !workspace.state().join("kit").exists();
+        if is_missing && !workspace.is_newer_than(course) {
+            self.install_kit()?;
         }
         Ok(())
     }
 
-    fn packages<'c>(&self, course: &'c Course) -> Vec<Package<'c>> {
-        let is_full = self.layout() == Layout::Full;
+    fn packages(&self) -> Vec<Package<'a>> {
+        let (workspace, course) = (self.workspace, self.course);
+        let is_full = workspace.layout() == Layout::Full;
         packages(course, |it| {
-            is_full || self.has_base_version(it, it.root_file())
+            is_full || workspace.has_base_version(it, it.root_file())
         })
     }
 
     /// Writes all packages. Joined packages are removed, because a newer course may need crates
     /// that aren't on this machine. Returns notes about the files that were saved.
-    pub(super) fn write_packages(&self, course: &Course) -> anyhow::Result<Vec<String>> {
+    pub(super) fn write_packages(&self) -> anyhow::Result<Vec<String>> {
+        let workspace = self.workspace;
         let (apart, offline): (Vec<_>, Vec<_>) = self
-            .packages(course)
+            .packages()
             .into_iter()
             .partition(|package| package.needs_registry);
         // This file is written last, so its absence means that the packages are incomplete.
         let _ = fs::remove_file(self.state_gitignore());
-        let _ = fs::remove_dir_all(self.state().join(PACKAGES));
-        let _ = fs::remove_dir_all(self.state().join(APART));
-        write(&self.state().join(PLACEHOLDER), b"")?;
+        let _ = fs::remove_dir_all(workspace.state().join(PACKAGES));
+        let _ = fs::remove_dir_all(workspace.state().join(APART));
+        write(&workspace.state().join(PLACEHOLDER), b"")?;
         let mut notes = Vec::new();
         for package in &offline {
             if package.name == LOCAL {
-                notes = self.write_local_package(course, package)?;
+                notes = self.write_local_package(package)?;
             } else {
-                self.write_package(course, package, PACKAGES, RELATIVE_EXERCISES)?;
+                self.write_package(package, PACKAGES, RELATIVE_EXERCISES)?;
             }
         }
-        let mut ignored = match self.layout() {
+        let mut ignored = match workspace.layout() {
             Layout::Full => TRACK_KIT.to_string(),
             Layout::Minimal(_) => String::new(),
         };
         if !apart.is_empty() {
-            self.write_apart(course, &apart)?;
+            self.write_apart(&apart)?;
             self.write_forwarding_tests(&apart)?;
             for package in &apart {
                 let _ = writeln!(ignored, "/{PACKAGES}/{}", package.name);
@@ -106,40 +125,11 @@ impl Workspace {
     }
 
     fn state_gitignore(&self) -> PathBuf {
-        self.state().join(".gitignore")
+        self.workspace.state().join(".gitignore")
     }
 
-    fn local_manifest(&self) -> PathBuf {
-        self.root.join(LOCAL_MANIFEST)
-    }
-
-    /// Returns the manifests of all members of the learner's cargo workspace.
-    pub(super) fn manifests(&self) -> impl Iterator<Item = PathBuf> {
-        let packages = entries(&self.state().join(PACKAGES)).into_iter();
-        packages
-            .map(|package| package.join("Cargo.toml"))
-            .chain([self.local_manifest()])
-            .filter(|manifest| manifest.is_file())
-    }
-
-    /// Replaces one of [`Self::manifests`]. Returns notes about the files that were saved.
-    pub(super) fn write_manifest(&self, path: &Path, text: String) -> anyhow::Result<Vec<String>> {
-        if path != self.local_manifest() {
-            write(path, text.as_bytes())?;
-            return Ok(Vec::new());
-        }
-        let file = File {
-            name: LOCAL_MANIFEST.into(),
-            bytes: text.into(),
-        };
-        Ok(self.write_generated(&[file], "update")?)
-    }
-
-    fn write_local_package(
-        &self,
-        course: &Course,
-        package: &Package<'_>,
-    ) -> anyhow::Result<Vec<String>> {
+    fn write_local_package(&self, package: &Package<'_>) -> anyhow::Result<Vec<String>> {
+        let (workspace, course) = (self.workspace, self.course);
         let mut manifest = package.manifest(course, ".", "../.backlings/kit")?;
         if package.exercises.is_empty() {
             let _ = write!(
@@ -147,7 +137,7 @@ impl Workspace {
                 "\n[lib]\npath = \"../.backlings/{PLACEHOLDER}\"\n"
             );
         }
-        let path = self.local_manifest();
+        let path = local_manifest(workspace);
         let mut notes = Vec::new();
         // Earlier releases had no manifest here, so one that we didn't generate is the learner's.
         let current = Contents::of(&path).text();
@@ -158,8 +148,8 @@ impl Workspace {
                 "Your {LOCAL_MANIFEST} was renamed to {LOCAL_MANIFEST}.orig"
             ));
         }
-        notes.extend(self.write_manifest(&path, manifest)?);
-        notes.extend(self.add_exercises_member()?);
+        notes.extend(write_manifest(workspace, &path, manifest)?);
+        notes.extend(add_exercises_member(workspace)?);
         Ok(notes)
     }
 
@@ -167,12 +157,12 @@ impl Workspace {
     /// directory by the given path.
     fn write_package(
         &self,
-        course: &Course,
         package: &Package<'_>,
         parent: &str,
         exercises: &str,
     ) -> anyhow::Result<()> {
-        let dir = self.state().join(parent).join(&package.name);
+        let (workspace, course) = (self.workspace, self.course);
+        let dir = workspace.state().join(parent).join(&package.name);
         // Copy the data files, because cargo runs tests in their package's directory.
         for exercise in &package.exercises {
             for file in &exercise.data {
@@ -184,25 +174,25 @@ impl Workspace {
         Ok(write(&dir.join("Cargo.toml"), manifest.as_bytes())?)
     }
 
-    fn write_apart(&self, course: &Course, packages: &[Package<'_>]) -> anyhow::Result<()> {
+    fn write_apart(&self, packages: &[Package<'_>]) -> anyhow::Result<()> {
         let names: Vec<&String> = packages.iter().map(|package| &package.name).collect();
         let profile = include_str!("profile.toml.txt");
         let manifest =
             format!("{GENERATED}\n[workspace]\nresolver = \"3\"\nmembers = {names:?}\n\n{profile}");
-        let apart = self.state().join(APART);
+        let apart = self.workspace.state().join(APART);
         write(&apart.join("Cargo.toml"), manifest.as_bytes())?;
-        if let Ok(lock) = course.bundle().read(GROUPS_LOCK) {
+        if let Ok(lock) = self.course.bundle().read(GROUPS_LOCK) {
             write(&apart.join("Cargo.lock"), &lock)?;
         }
         packages
             .iter()
-            .try_for_each(|package| self.write_package(course, package, APART, RELATIVE_EXERCISES))
+            .try_for_each(|package| self.write_package(package, APART, RELATIVE_EXERCISES))
     }
 
     /// Writes the forwarding tests. Each gets its own source file, because cargo warns about a file
     /// that several targets share.
     fn write_forwarding_tests(&self, packages: &[Package<'_>]) -> anyhow::Result<()> {
-        let dir = self.state().join(PACKAGES).join(APART);
+        let dir = self.workspace.state().join(PACKAGES).join(APART);
         // A file watcher can miss a file in a newly created directory, so create the record's
         // directory up front.
         let ignored = self.joined_record().with_file_name(".gitignore");
@@ -226,14 +216,15 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if the group's files are missing from the course, or the workspace isn't writable.
-    pub fn activate(&self, course: &Course, group: &Group) -> anyhow::Result<Vec<String>> {
+    pub fn activate(&self, group: &Group) -> anyhow::Result<Vec<String>> {
+        let (workspace, course) = (self.workspace, self.course);
         let mut notes = Vec::new();
-        if !self.layout().has_cargo() || self.is_newer_than(course) {
+        if !workspace.layout().has_cargo() || workspace.is_newer_than(course) {
             return Ok(notes);
         }
         if !self.state_gitignore().is_file() {
             // The first release had no `.backlings/apart`.
-            notes = self.write_packages(course)?;
+            notes = self.write_packages()?;
         }
         let in_group = |exercise: &Exercise| course.group(exercise).name == group.name;
         let member = course
@@ -243,7 +234,7 @@ impl Workspace {
         if !member.is_some_and(|exercise| needs_registry(course, exercise)) {
             return Ok(notes);
         }
-        let mut joining = self.packages(course);
+        let mut joining = self.packages();
         joining.retain(|package| {
             package.needs_registry && in_group(package.exercises[0]) && !self.has_joined(package)
         });
@@ -261,8 +252,8 @@ impl Workspace {
                 .bytes()
                 .is_some_and(|bytes| lock_file::is_subset(bytes, &lock[0].bytes))
         };
-        notes.extend(self.write_from_root(&lock, "dependencies", &is_untouched)?);
-        self.write_joined(course, &joining)?;
+        notes.extend(workspace.write_from_root(&lock, "dependencies", &is_untouched)?);
+        self.write_joined(&joining)?;
         Ok(notes)
     }
 
@@ -271,29 +262,29 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if the workspace isn't writable.
-    pub fn follow_move(&self, course: &Course) -> anyhow::Result<()> {
+    pub fn follow_move(&self) -> anyhow::Result<()> {
         let Ok(record) = fs::read_to_string(self.joined_record()) else {
             return Ok(());
         };
-        if record.starts_with(&self.joined_header()?) || self.is_newer_than(course) {
+        if record.starts_with(&self.joined_header()?) || self.workspace.is_newer_than(self.course) {
             return Ok(());
         }
-        self.write_joined(course, &[])
+        self.write_joined(&[])
     }
 
     fn has_joined(&self, package: &Package<'_>) -> bool {
-        let dir = self.state().join(PACKAGES).join(&package.name);
+        let dir = self.workspace.state().join(PACKAGES).join(&package.name);
         dir.join("Cargo.toml").is_file()
     }
 
     /// Writes the newly joined packages and rewrites the previously joined ones.
-    fn write_joined(&self, course: &Course, joining: &[Package<'_>]) -> anyhow::Result<()> {
+    fn write_joined(&self, joining: &[Package<'_>]) -> anyhow::Result<()> {
         let exercises = self.absolute_exercises()?;
-        let mut joined = self.packages(course);
+        let mut joined = self.packages();
         joined.retain(|package| package.needs_registry && self.has_joined(package));
         let mut record = self.joined_header()?;
         for package in joined.iter().chain(joining) {
-            self.write_package(course, package, PACKAGES, &exercises)?;
+            self.write_package(package, PACKAGES, &exercises)?;
             let _ = writeln!(record, "# {}", package.name);
         }
         Ok(write(&self.joined_record(), record.as_bytes())?)
@@ -303,7 +294,7 @@ impl Workspace {
     /// was at the time. cargo never reads this file. It is named `Cargo.toml` because rust-analyzer
     /// reloads when such a file changes inside a package that it already knows.
     fn joined_record(&self) -> PathBuf {
-        let forwarding = self.state().join(PACKAGES).join(APART);
+        let forwarding = self.workspace.state().join(PACKAGES).join(APART);
         forwarding.join("joined").join("Cargo.toml")
     }
 
@@ -317,7 +308,7 @@ impl Workspace {
     /// Returns the absolute path of the `exercises` directory, without `..` and with forward
     /// slashes.
     fn absolute_exercises(&self) -> std::io::Result<String> {
-        let mut root = std::path::absolute(&self.root)?;
+        let mut root = std::path::absolute(&self.workspace.root)?;
         if root.components().any(|part| part == Component::ParentDir) {
             root = fs::canonicalize(root)?;
         }
@@ -330,10 +321,11 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if that directory or the workspace isn't writable.
-    pub fn share_kit(&self, course: &Course, kit: &Path) -> anyhow::Result<()> {
+    pub fn share_kit(&self, kit: &Path) -> anyhow::Result<()> {
+        let (workspace, course) = (self.workspace, self.course);
         backlings_judge::install_kit(course.bundle(), kit)?;
         let kit = std::path::absolute(kit)?;
-        for file in self.manifests() {
+        for file in manifests(workspace) {
             let mut manifest: toml::Table = fs::read_to_string(&file)?.parse()?;
             let dependencies = manifest
                 .get_mut("dependencies")
@@ -345,8 +337,38 @@ impl Workspace {
                     *path = kit.join(name).display().to_string();
                 }
             }
-            self.write_manifest(&file, manifest.to_string())?;
+            write_manifest(workspace, &file, manifest.to_string())?;
         }
         Ok(())
     }
+}
+
+fn local_manifest(workspace: &Workspace) -> PathBuf {
+    workspace.root.join(LOCAL_MANIFEST)
+}
+
+/// Returns the manifests of all members of the learner's cargo workspace.
+pub(super) fn manifests(workspace: &Workspace) -> impl Iterator<Item = PathBuf> {
+    let packages = entries(&workspace.state().join(PACKAGES)).into_iter();
+    packages
+        .map(|package| package.join("Cargo.toml"))
+        .chain([local_manifest(workspace)])
+        .filter(|manifest| manifest.is_file())
+}
+
+/// Replaces one of [`manifests`]. Returns notes about the files that were saved.
+pub(super) fn write_manifest(
+    workspace: &Workspace,
+    path: &Path,
+    text: String,
+) -> anyhow::Result<Vec<String>> {
+    if path != local_manifest(workspace) {
+        write(path, text.as_bytes())?;
+        return Ok(Vec::new());
+    }
+    let file = File {
+        name: LOCAL_MANIFEST.into(),
+        bytes: text.into(),
+    };
+    Ok(workspace.write_generated(&[file], "update")?)
 }

@@ -40,29 +40,6 @@ pub enum UnsuitableDir {
     Managed(PathBuf),
 }
 
-impl Workspace {
-    /// Checks that exporting to `dir` would neither overwrite anything nor add files to an
-    /// exercise.
-    pub fn check_export_dir(&self, dir: &Path) -> Result<(), UnsuitableDir> {
-        if dir.exists() && !dir.is_dir() {
-            return Err(UnsuitableDir::NotADirectory(dir.into()));
-        }
-        if super::is_new_or_empty(dir).is_ok_and(|is_empty| !is_empty) {
-            return Err(UnsuitableDir::NotEmpty(dir.into()));
-        }
-        let existing = super::nearest_existing(dir);
-        let contains = |managed: PathBuf| match (&existing, managed.canonicalize()) {
-            (Some(existing), Ok(managed)) => existing.starts_with(managed),
-            _ => false,
-        };
-        if contains(self.root.join("exercises")) || contains(self.state()) {
-            Err(UnsuitableDir::Managed(dir.into()))
-        } else {
-            Ok(())
-        }
-    }
-}
-
 /// The files of a standalone project, named by their paths in it.
 pub struct Project {
     files: Vec<File>,
@@ -225,4 +202,25 @@ fn manifest(
         let _ = writeln!(text, "{lint} = \"allow\"");
     }
     text + "\n# This keeps cargo from looking for a workspace in a parent directory.\n[workspace]\n"
+}
+
+/// Checks that exporting to `dir` would neither overwrite anything nor add files to an
+/// exercise.
+pub fn check_export_dir(workspace: &Workspace, dir: &Path) -> Result<(), UnsuitableDir> {
+    if dir.exists() && !dir.is_dir() {
+        return Err(UnsuitableDir::NotADirectory(dir.into()));
+    }
+    if super::is_new_or_empty(dir).is_ok_and(|is_empty| !is_empty) {
+        return Err(UnsuitableDir::NotEmpty(dir.into()));
+    }
+    let existing = super::nearest_existing(dir);
+    let contains = |managed: PathBuf| match (&existing, managed.canonicalize()) {
+        (Some(existing), Ok(managed)) => existing.starts_with(managed),
+        _ => false,
+    };
+    if contains(workspace.root.join("exercises")) || contains(workspace.state()) {
+        Err(UnsuitableDir::Managed(dir.into()))
+    } else {
+        Ok(())
+    }
 }

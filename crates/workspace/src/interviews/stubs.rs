@@ -20,8 +20,14 @@ impl Mocks<'_> {
         store: &mut Store,
     ) -> anyhow::Result<Saved> {
         self.workspace.install_version(self.course, exercise)?;
-        self.workspace.prefer_version(self.course, exercise)?;
-        let mut files = self.workspace.starting_files(self.course, exercise)?.files;
+        self.workspace
+            .working_copy(self.course, exercise)
+            .prefer_version()?;
+        let mut files = self
+            .workspace
+            .working_copy(self.course, exercise)
+            .starting_files()?
+            .files;
         let edited = self
             .is_edited(exercise)
             .then(|| self.workspace.edited_files(exercise, &files));
@@ -56,7 +62,11 @@ impl Mocks<'_> {
             let current = std::fs::read(self.workspace.dir(exercise).join(&file.name));
             current.is_ok_and(|bytes| self.workspace.is_neutral_stub(exercise, &file.name, &bytes))
         };
-        let mut files = self.workspace.starting_files(self.course, exercise)?.files;
+        let mut files = self
+            .workspace
+            .working_copy(self.course, exercise)
+            .starting_files()?
+            .files;
         files.retain(is_neutral);
         self.workspace
             .write_exercise_files(exercise, &files, &[], "reset", store)?;
@@ -65,7 +75,11 @@ impl Mocks<'_> {
 
     fn is_edited(&self, exercise: &Exercise) -> bool {
         let sources = Sources::read(self.workspace.root(), exercise);
-        !sources.is_ok_and(|sources| self.workspace.is_untouched(self.course, exercise, &sources))
+        !sources.is_ok_and(|sources| {
+            self.workspace
+                .working_copy(self.course, exercise)
+                .is_untouched(&sources)
+        })
     }
 }
 

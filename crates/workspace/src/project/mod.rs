@@ -129,7 +129,7 @@ impl ProjectCode<'_> {
         Ok(saved)
     }
 
-    /// Resets a stage like [`Self::reset`], but to the starter or reference in `language`.
+    /// Resets a stage like [`crate::WorkingCopy::reset`], but to the starter or reference in `language`.
     ///
     /// # Errors
     /// See [`Self::take_reference`].

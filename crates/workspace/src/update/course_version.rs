@@ -13,8 +13,8 @@ use backlings_base::fs_util::write;
 use backlings_course::{Bundle, Course, CourseError, Exercise, File};
 use backlings_judge::{Sources, Unreadable};
 
-use crate::Workspace;
 use crate::formatting::is_equivalent;
+use crate::{WorkingCopy, Workspace};
 
 /// The course is older than the one installed in the workspace.
 #[derive(Debug, thiserror::Error)]
@@ -49,6 +49,41 @@ pub struct StartingFiles {
     pub files: Vec<File>,
     /// Whether they come from a newer course than the loaded one.
     pub newer: bool,
+}
+
+impl WorkingCopy<'_> {
+    /// Returns whether `sources` is the stub, apart from line endings and formatting.
+    pub fn is_untouched(&self, sources: &Sources) -> bool {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        if exercise.edits_project() {
+            return workspace.project(course, exercise).is_untouched(sources);
+        }
+        let start = self
+            .starting_files()
+            .map_or(Vec::new(), |start| start.files);
+        sources.files.iter().all(|file| {
+            let stub = start.iter().find(|stub| stub.name == file.name);
+            stub.is_some_and(|stub| is_equivalent(&file.name, &stub.bytes, &file.bytes))
+                || workspace.matches_base(exercise, &file.name, &file.bytes)
+                || exercise.is_seed(&file.name)
+        })
+    }
+
+    /// Returns an exercise's unmodified files. If the workspace contains a newer course, that
+    /// course's files are used.
+    pub(crate) fn starting_files(&self) -> Result<StartingFiles, CourseError> {
+        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        let mut files = workspace.course_files(course, exercise)?;
+        let base_version = |file: &File| workspace.base_version(exercise, &file.name);
+        let differs = |file: &File| base_version(file).is_some_and(|base| base != file.bytes);
+        let newer = files.iter().any(differs) && workspace.is_newer_than(course);
+        if newer {
+            for file in &mut files {
+                file.bytes = base_version(file).unwrap_or_else(|| std::mem::take(&mut file.bytes));
+            }
+        }
+        Ok(StartingFiles { files, newer })
+    }
 }
 
 impl Workspace {
@@ -104,7 +139,7 @@ impl Workspace {
 
     /// Returns the judge's build directory. An older course gets a separate one, so that it doesn't
     /// overwrite the newer kit.
-    pub fn build_dir(&self, course: &Course) -> PathBuf {
+    pub(crate) fn build_dir(&self, course: &Course) -> PathBuf {
         if self.is_newer_than(course) {
             self.state().join("cache").join("older")
         } else {
@@ -146,41 +181,6 @@ impl Workspace {
             }
             error => error,
         }
-    }
-
-    /// Returns whether `sources` is the stub, apart from line endings and formatting.
-    pub fn is_untouched(&self, course: &Course, exercise: &Exercise, sources: &Sources) -> bool {
-        if exercise.edits_project() {
-            return self.project(course, exercise).is_untouched(sources);
-        }
-        let start = self
-            .starting_files(course, exercise)
-            .map_or(Vec::new(), |start| start.files);
-        sources.files.iter().all(|file| {
-            let stub = start.iter().find(|stub| stub.name == file.name);
-            stub.is_some_and(|stub| is_equivalent(&file.name, &stub.bytes, &file.bytes))
-                || self.matches_base(exercise, &file.name, &file.bytes)
-                || exercise.is_seed(&file.name)
-        })
-    }
-
-    /// Returns an exercise's unmodified files. If the workspace contains a newer course, that
-    /// course's files are used.
-    pub(crate) fn starting_files(
-        &self,
-        course: &Course,
-        exercise: &Exercise,
-    ) -> Result<StartingFiles, CourseError> {
-        let mut files = self.course_files(course, exercise)?;
-        let base_version = |file: &File| self.base_version(exercise, &file.name);
-        let differs = |file: &File| base_version(file).is_some_and(|base| base != file.bytes);
-        let newer = files.iter().any(differs) && self.is_newer_than(course);
-        if newer {
-            for file in &mut files {
-                file.bytes = base_version(file).unwrap_or_else(|| std::mem::take(&mut file.bytes));
-            }
-        }
-        Ok(StartingFiles { files, newer })
     }
 }
 

@@ -9,12 +9,13 @@ use std::{fmt, fs};
 
 use backlings_base::fs_util::write;
 use backlings_course::{Course, Exercise, File, Language};
-use backlings_progress::{Entry, Event, Progress, Store};
+use backlings_progress::{Entry, Event, Store};
 use jiff::Timestamp;
 
 use super::contents::Contents;
 use super::formatting::is_equivalent;
-use super::{STATE, Workspace, config_files};
+use super::{Context, STATE, Workspace, config_files};
+use crate::index::{add_readme, write_index};
 use crate::project::missing_starters;
 use merge::{Merged, encode_like, merge_exercise};
 use renames::exercise_name;
@@ -123,272 +124,274 @@ impl fmt::Display for Change {
     }
 }
 
-impl Workspace {
-    /// Plans an update to `course` without changing anything.
-    ///
-    /// # Errors
-    /// Fails if the course is unreadable or older than the installed one.
-    pub fn plan_update(&self, course: &Course, progress: &Progress) -> anyhow::Result<Plan> {
-        self.reject_downgrade(course)?;
-        let mut plan = Plan::default();
-        let renamed = self.renamed(course);
-        for (path, text) in self.config_files() {
-            plan.changes
-                .extend(self.plan_config_file(path, text.as_bytes()));
-        }
-        for exercise in course.exercises() {
-            let former = renamed
-                .iter()
-                .find(|(_, known)| known.name == exercise.name)
-                .map(|(from, _)| from.clone());
-            if let Some(from) = &former {
-                plan.changes.push(Change::Rename {
-                    from: from.clone(),
-                    to: exercise.shared_dir(),
-                });
-            }
-            let old_dir = former.unwrap_or_else(|| exercise.shared_dir());
-            for version in &self.versions_in(exercise, &old_dir) {
-                for file in self.course_files(course, version)? {
-                    plan.changes.extend(self.plan_file(version, &old_dir, file));
-                }
-            }
-        }
-        for starter in missing_starters(self, course, progress.languages.project())? {
-            plan.changes.extend(starter.paths().map(|(path, bytes)| {
-                Change::Add(Target {
-                    exercise: String::new(),
-                    language: Language::default(),
-                    path,
-                    bytes: bytes.to_vec(),
-                })
-            }));
-            plan.starters
-                .push((starter.stage.name.clone(), starter.files));
-        }
-        plan.changes.extend(
-            self.retired(course)
-                .into_iter()
-                .map(|dir| Change::Retire { dir }),
-        );
-        Ok(plan)
+/// Plans an update to `course` without changing anything.
+///
+/// # Errors
+/// Fails if the course is unreadable or older than the installed one.
+pub fn plan_update(context: &Context) -> anyhow::Result<Plan> {
+    let (workspace, course) = (&context.workspace, &context.course);
+    let progress = context.store.progress();
+    workspace.reject_downgrade(course)?;
+    let mut plan = Plan::default();
+    let renamed = workspace.renamed(course);
+    for (path, text) in workspace.config_files() {
+        plan.changes
+            .extend(plan_config_file(workspace, path, text.as_bytes()));
     }
-
-    /// Applies an update plan, and adds to `notes` where the learner's files were saved.
-    ///
-    /// # Errors
-    /// Fails if a file can't be written. Earlier changes remain, and running the update again
-    /// resumes it.
-    pub fn update(
-        &self,
-        course: &Course,
-        plan: &Plan,
-        store: &mut Store,
-        notes: &mut Vec<String>,
-    ) -> anyhow::Result<()> {
-        // `reset` has to return to the same language.
-        for (name, files) in &plan.starters {
-            if let Some(stage) = course
-                .exercise(name)
-                .filter(|it| !self.starts().has_begun(it))
-            {
-                self.starts().begin(stage, &files.clone().into())?;
+    for exercise in course.exercises() {
+        let former = renamed
+            .iter()
+            .find(|(_, known)| known.name == exercise.name)
+            .map(|(from, _)| from.clone());
+        if let Some(from) = &former {
+            plan.changes.push(Change::Rename {
+                from: from.clone(),
+                to: exercise.shared_dir(),
+            });
+        }
+        let old_dir = former.unwrap_or_else(|| exercise.shared_dir());
+        for version in &workspace.versions_in(exercise, &old_dir) {
+            for file in workspace.course_files(course, version)? {
+                plan.changes
+                    .extend(plan_file(workspace, version, &old_dir, file));
             }
         }
-        let same_exercise = |one: &Change, other: &Change| {
-            let targets = one.target().zip(other.target());
-            targets.is_some_and(|(one, other)| {
-                (&one.exercise, one.language) == (&other.exercise, other.language)
+    }
+    for starter in missing_starters(workspace, course, progress.languages.project())? {
+        plan.changes.extend(starter.paths().map(|(path, bytes)| {
+            Change::Add(Target {
+                exercise: String::new(),
+                language: Language::default(),
+                path,
+                bytes: bytes.to_vec(),
             })
-        };
-        for changes in plan.changes.chunk_by(same_exercise) {
-            self.apply(course, changes, store, notes)?;
-        }
-        for (path, text) in self.config_files() {
-            write(&self.base_dir(path), text)?;
-        }
-        // Refresh all base versions, including those of files that needed no change.
-        for exercise in &self.versions(course) {
-            for file in self.course_files(course, exercise)? {
-                self.save_base_version(exercise, &file)?;
-            }
-        }
-        notes.extend(self.install_topic_readmes(course)?);
-        notes.extend(self.install_shared_files(course)?);
-        self.add_readme()?;
-        notes.extend(self.write_index(course, store.progress())?);
-        self.record_installed(course)
+        }));
+        plan.starters
+            .push((starter.stage.name.clone(), starter.files));
     }
-
-    /// Updates the configuration files whose original has changed, keeping the learner's changes.
-    pub(super) fn update_config_files(&self) -> anyhow::Result<()> {
-        for (path, text) in self.config_files() {
-            if Contents::of(&self.base_dir(path)).is(text.as_bytes()) {
-                continue;
-            }
-            let change = self.plan_config_file(path, text.as_bytes());
-            if let Some(file) = change.and_then(|change| change.file("")) {
-                self.write_config_file(file)?;
-            }
-            write(&self.base_dir(path), text)?;
-        }
-        Ok(())
-    }
-
-    fn plan_config_file(&self, path: &str, new: &[u8]) -> Option<Change> {
-        let target = |bytes: &[u8]| Target {
-            exercise: String::new(),
-            language: Language::default(),
-            path: path.into(),
-            bytes: bytes.to_vec(),
-        };
-        let current = match Contents::of(&self.root().join(path)) {
-            Contents::Missing => return Some(Change::Add(target(new))),
-            Contents::Bytes(current) => current,
-            Contents::Opaque => return None,
-        };
-        let base = fs::read(self.state().join("laid").join(path)).ok()?;
-        if current == new || base == new {
-            return None;
-        }
-        if current == base {
-            return Some(Change::Replace(target(new)));
-        }
-        let merged = config_files::merge(path, &base, &current, new)?;
-        (merged != current).then(|| Change::Merge(target(&merged)))
-    }
-
-    /// `installed_in` is the directory that contains all of the exercise's versions before the update.
-    fn plan_file(&self, exercise: &Exercise, installed_in: &str, new: File) -> Option<Change> {
-        let old_name = renames::rename_file(&new.name, &exercise.name, exercise_name(installed_in));
-        let old_dir = &exercise
-            .dir()
-            .replacen(&exercise.shared_dir(), installed_in, 1);
-        let current = Contents::of(&self.root().join(old_dir).join(&old_name));
-        let base = fs::read(self.base_path(exercise, old_dir, &old_name)).ok();
-        let path = format!("{}/{}", exercise.dir(), new.name);
-        let target = |bytes: Vec<u8>| Target {
-            exercise: exercise.name.clone(),
-            language: exercise.language(),
-            path: path.clone(),
-            bytes,
-        };
-        let is_editable = exercise.files.contains(&new.name);
-        let is_revised = base.as_ref() != Some(&new.bytes);
-        let current = match current {
-            Contents::Missing => {
-                return Some(Change::Add(target(
-                    self.with_new_seed(exercise, &new).bytes,
-                )));
-            }
-            _ if exercise.is_seed(&new.name) => return None,
-            Contents::Bytes(current) => current,
-            Contents::Opaque if is_editable => {
-                return is_revised.then(|| Change::WriteAlongside(target(new.bytes)));
-            }
-            Contents::Opaque => return Some(Change::ReplaceEdited(target(new.bytes))),
-        };
-        if base.as_ref() == Some(&current) {
-            return is_revised.then(|| Change::Replace(target(new.bytes)));
-        }
-        if is_equivalent(&new.name, &current, &new.bytes) {
-            return None;
-        }
-        if base
-            .as_ref()
-            .is_some_and(|base| is_equivalent(&new.name, base, &current))
-        {
-            return Some(Change::Replace(target(encode_like(&current, new.bytes))));
-        }
-        if !is_editable {
-            return Some(Change::ReplaceEdited(target(new.bytes)));
-        }
-        if !is_revised {
-            return None;
-        }
-        match base.and_then(|base| merge_exercise(&new.name, &base, &current, &new.bytes)) {
-            Some(Merged {
-                bytes,
-                skipped_code: true,
-            }) => Some(Change::MergeText(target(bytes))),
-            Some(Merged { bytes, .. }) => (bytes != current).then(|| Change::Merge(target(bytes))),
-            None => Some(Change::WriteAlongside(target(new.bytes))),
-        }
-    }
-
-    fn retired(&self, course: &Course) -> Vec<String> {
-        let known = |dir: &String| {
-            course.exercise(exercise_name(dir)).is_some()
-                || course.broken_exercise(exercise_name(dir)).is_some()
-        };
-        self.installed_exercises()
+    plan.changes.extend(
+        retired(workspace, course)
             .into_iter()
-            .filter(|dir| !known(dir))
-            .collect()
-    }
+            .map(|dir| Change::Retire { dir }),
+    );
+    Ok(plan)
+}
 
-    /// Applies a rename, a retirement, or all changes to the files of one exercise or to the
-    /// configuration files.
-    fn apply(
-        &self,
-        course: &Course,
-        changes: &[Change],
-        store: &mut Store,
-        notes: &mut Vec<String>,
-    ) -> anyhow::Result<()> {
-        match changes {
-            [Change::Rename { from, to }] => {
-                if let Some(exercise) = course.exercise(exercise_name(to)) {
-                    notes.extend(self.rename(from, exercise, store)?);
-                    store.record(&Entry::event(
-                        Timestamp::now(),
-                        &exercise.name,
-                        Event::Update,
-                    ))?;
-                }
-            }
-            [Change::Retire { dir }] => fs::remove_dir_all(self.base_dir(dir))?,
-            _ => {
-                let target = changes.iter().find_map(Change::target);
-                let version = |it: &Target| course.exercise(&it.exercise)?.in_language(it.language);
-                if let Some(exercise) = &target.and_then(version) {
-                    // Merging the course's new wording into an old answer isn't a new edit.
-                    let is_old = self.has_old_answer(course, exercise);
-                    self.update_exercise(exercise, changes, store, notes)?;
-                    return Ok(self.mark_as_old(course, is_old.then(|| exercise.clone()))?);
-                }
-                for file in changes.iter().filter_map(|change| change.file("")) {
-                    notes.extend(self.write_config_file(file)?);
-                }
-            }
+/// Applies an update plan, and adds to `notes` where the learner's files were saved.
+///
+/// # Errors
+/// Fails if a file can't be written. Earlier changes remain, and running the update again
+/// resumes it.
+pub fn update(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> anyhow::Result<()> {
+    let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
+    // `reset` has to return to the same language.
+    for (name, files) in &plan.starters {
+        if let Some(stage) = course
+            .exercise(name)
+            .filter(|it| !workspace.starts().has_begun(it))
+        {
+            workspace.starts().begin(stage, &files.clone().into())?;
         }
-        Ok(())
     }
+    let same_exercise = |one: &Change, other: &Change| {
+        let targets = one.target().zip(other.target());
+        targets.is_some_and(|(one, other)| {
+            (&one.exercise, one.language) == (&other.exercise, other.language)
+        })
+    };
+    for changes in plan.changes.chunk_by(same_exercise) {
+        apply(workspace, course, changes, store, notes)?;
+    }
+    for (path, text) in workspace.config_files() {
+        write(&workspace.base_dir(path), text)?;
+    }
+    // Refresh all base versions, including those of files that needed no change.
+    for exercise in &workspace.versions(course) {
+        for file in workspace.course_files(course, exercise)? {
+            workspace.save_base_version(exercise, &file)?;
+        }
+    }
+    notes.extend(workspace.install_topic_readmes(course)?);
+    notes.extend(workspace.install_shared_files(course)?);
+    add_readme(workspace)?;
+    notes.extend(write_index(workspace, course, store.progress())?);
+    workspace.record_installed(course)
+}
 
-    fn update_exercise(
-        &self,
-        exercise: &Exercise,
-        changes: &[Change],
-        store: &mut Store,
-        notes: &mut Vec<String>,
-    ) -> anyhow::Result<()> {
-        let is_merge = |change: &Change| matches!(change, Change::Merge(_) | Change::MergeText(_));
-        let is_routine = |change: &Change| matches!(change, Change::Add(_) | Change::Replace(_));
-        let mut entry = Entry::event(Timestamp::now(), &exercise.name, Event::Update);
-        let mut own_files = Vec::new();
-        if changes.iter().any(is_merge) {
-            // Save all of the learner's files together, so that restoring them also restores the
-            // exercise's pass.
-            own_files = self.edited_files(exercise, &[]);
-            entry.hash = self.current_hash(exercise).into();
+/// Updates the configuration files whose original has changed, keeping the learner's changes.
+pub(super) fn update_config_files(workspace: &Workspace) -> anyhow::Result<()> {
+    for (path, text) in workspace.config_files() {
+        if Contents::of(&workspace.base_dir(path)).is(text.as_bytes()) {
+            continue;
         }
-        if !changes.iter().all(is_routine) {
-            store.record(&entry)?;
+        let change = plan_config_file(workspace, path, text.as_bytes());
+        if let Some(file) = change.and_then(|change| change.file("")) {
+            workspace.write_config_file(file)?;
         }
-        let dir = exercise.dir();
-        let files: Vec<File> = changes.iter().filter_map(|it| it.file(&dir)).collect();
-        let saved = self.write_exercise_files(exercise, &files, &own_files, "update", store)?;
-        notes.extend(saved.notes(self));
-        Ok(())
+        write(&workspace.base_dir(path), text)?;
     }
+    Ok(())
+}
+
+fn plan_config_file(workspace: &Workspace, path: &str, new: &[u8]) -> Option<Change> {
+    let target = |bytes: &[u8]| Target {
+        exercise: String::new(),
+        language: Language::default(),
+        path: path.into(),
+        bytes: bytes.to_vec(),
+    };
+    let current = match Contents::of(&workspace.root().join(path)) {
+        Contents::Missing => return Some(Change::Add(target(new))),
+        Contents::Bytes(current) => current,
+        Contents::Opaque => return None,
+    };
+    let base = fs::read(workspace.state().join("laid").join(path)).ok()?;
+    if current == new || base == new {
+        return None;
+    }
+    if current == base {
+        return Some(Change::Replace(target(new)));
+    }
+    let merged = config_files::merge(path, &base, &current, new)?;
+    (merged != current).then(|| Change::Merge(target(&merged)))
+}
+
+/// `installed_in` is the directory that contains all of the exercise's versions before the update.
+fn plan_file(
+    workspace: &Workspace,
+    exercise: &Exercise,
+    installed_in: &str,
+    new: File,
+) -> Option<Change> {
+    let old_name = renames::rename_file(&new.name, &exercise.name, exercise_name(installed_in));
+    let old_dir = &exercise
+        .dir()
+        .replacen(&exercise.shared_dir(), installed_in, 1);
+    let current = Contents::of(&workspace.root().join(old_dir).join(&old_name));
+    let base = fs::read(workspace.base_path(exercise, old_dir, &old_name)).ok();
+    let path = format!("{}/{}", exercise.dir(), new.name);
+    let target = |bytes: Vec<u8>| Target {
+        exercise: exercise.name.clone(),
+        language: exercise.language(),
+        path: path.clone(),
+        bytes,
+    };
+    let is_editable = exercise.files.contains(&new.name);
+    let is_revised = base.as_ref() != Some(&new.bytes);
+    let current = match current {
+        Contents::Missing => {
+            return Some(Change::Add(target(
+                workspace.with_new_seed(exercise, &new).bytes,
+            )));
+        }
+        _ if exercise.is_seed(&new.name) => return None,
+        Contents::Bytes(current) => current,
+        Contents::Opaque if is_editable => {
+            return is_revised.then(|| Change::WriteAlongside(target(new.bytes)));
+        }
+        Contents::Opaque => return Some(Change::ReplaceEdited(target(new.bytes))),
+    };
+    if base.as_ref() == Some(&current) {
+        return is_revised.then(|| Change::Replace(target(new.bytes)));
+    }
+    if is_equivalent(&new.name, &current, &new.bytes) {
+        return None;
+    }
+    if base
+        .as_ref()
+        .is_some_and(|base| is_equivalent(&new.name, base, &current))
+    {
+        return Some(Change::Replace(target(encode_like(&current, new.bytes))));
+    }
+    if !is_editable {
+        return Some(Change::ReplaceEdited(target(new.bytes)));
+    }
+    if !is_revised {
+        return None;
+    }
+    match base.and_then(|base| merge_exercise(&new.name, &base, &current, &new.bytes)) {
+        Some(Merged {
+            bytes,
+            skipped_code: true,
+        }) => Some(Change::MergeText(target(bytes))),
+        Some(Merged { bytes, .. }) => (bytes != current).then(|| Change::Merge(target(bytes))),
+        None => Some(Change::WriteAlongside(target(new.bytes))),
+    }
+}
+
+fn retired(workspace: &Workspace, course: &Course) -> Vec<String> {
+    let known = |dir: &String| {
+        course.exercise(exercise_name(dir)).is_some()
+            || course.broken_exercise(exercise_name(dir)).is_some()
+    };
+    workspace
+        .installed_exercises()
+        .into_iter()
+        .filter(|dir| !known(dir))
+        .collect()
+}
+
+/// Applies a rename, a retirement, or all changes to the files of one exercise or to the
+/// configuration files.
+fn apply(
+    workspace: &Workspace,
+    course: &Course,
+    changes: &[Change],
+    store: &mut Store,
+    notes: &mut Vec<String>,
+) -> anyhow::Result<()> {
+    match changes {
+        [Change::Rename { from, to }] => {
+            if let Some(exercise) = course.exercise(exercise_name(to)) {
+                notes.extend(workspace.rename(from, exercise, store)?);
+                store.record(&Entry::event(
+                    Timestamp::now(),
+                    &exercise.name,
+                    Event::Update,
+                ))?;
+            }
+        }
+        [Change::Retire { dir }] => fs::remove_dir_all(workspace.base_dir(dir))?,
+        _ => {
+            let target = changes.iter().find_map(Change::target);
+            let version = |it: &Target| course.exercise(&it.exercise)?.in_language(it.language);
+            if let Some(exercise) = &target.and_then(version) {
+                // Merging the course's new wording into an old answer isn't a new edit.
+                let is_old = workspace.has_old_answer(course, exercise);
+                update_exercise(workspace, exercise, changes, store, notes)?;
+                return Ok(workspace.mark_as_old(course, is_old.then(|| exercise.clone()))?);
+            }
+            for file in changes.iter().filter_map(|change| change.file("")) {
+                notes.extend(workspace.write_config_file(file)?);
+            }
+        }
+    }
+    Ok(())
+}
+
+fn update_exercise(
+    workspace: &Workspace,
+    exercise: &Exercise,
+    changes: &[Change],
+    store: &mut Store,
+    notes: &mut Vec<String>,
+) -> anyhow::Result<()> {
+    let is_merge = |change: &Change| matches!(change, Change::Merge(_) | Change::MergeText(_));
+    let is_routine = |change: &Change| matches!(change, Change::Add(_) | Change::Replace(_));
+    let mut entry = Entry::event(Timestamp::now(), &exercise.name, Event::Update);
+    let mut own_files = Vec::new();
+    if changes.iter().any(is_merge) {
+        // Save all of the learner's files together, so that restoring them also restores the
+        // exercise's pass.
+        own_files = workspace.edited_files(exercise, &[]);
+        entry.hash = workspace.current_hash(exercise).into();
+    }
+    if !changes.iter().all(is_routine) {
+        store.record(&entry)?;
+    }
+    let dir = exercise.dir();
+    let files: Vec<File> = changes.iter().filter_map(|it| it.file(&dir)).collect();
+    let saved = workspace.write_exercise_files(exercise, &files, &own_files, "update", store)?;
+    notes.extend(saved.notes(workspace));
+    Ok(())
 }

@@ -10,6 +10,7 @@ use backlings_judge::Sources;
 use backlings_progress::{Names, Store};
 
 use crate::Workspace;
+use crate::cargo::{manifests, write_manifest};
 use crate::contents::Contents;
 
 /// Returns a map from former exercise names to current ones.
@@ -182,7 +183,7 @@ impl Workspace {
             ),
         ];
         let mut notes = Vec::new();
-        for path in self.manifests() {
+        for path in manifests(self) {
             let Some(text) = Contents::of(&path).text() else {
                 continue;
             };
@@ -190,7 +191,7 @@ impl Workspace {
                 .iter()
                 .fold(text.clone(), |text, (old, new)| text.replace(old, new));
             if now != text {
-                notes.extend(self.write_manifest(&path, now)?);
+                notes.extend(write_manifest(self, &path, now)?);
             }
         }
         Ok(notes)

@@ -129,7 +129,8 @@ impl CargoParity<'_> {
         for job in parity_jobs {
             created
                 .workspace
-                .activate(self.course, self.course.group(job.exercise))
+                .cargo(self.course)
+                .activate(self.course.group(job.exercise))
                 .map_err(|error| format!("{error:#}"))?;
         }
         self.configure_profiles(&created.workspace, parity_jobs)
@@ -151,7 +152,9 @@ impl CargoParity<'_> {
         manifest.extend(judge_manifest.remove_entry("profile"));
         if self.unify_features {
             manifest["workspace"]["resolver"] = "1".into();
-            workspace.share_kit(self.course, &self.state.join("kit"))?;
+            workspace
+                .cargo(self.course)
+                .share_kit(&self.state.join("kit"))?;
         }
         let mut text = manifest.to_string();
         let groups = parity_jobs
