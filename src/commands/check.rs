@@ -180,7 +180,7 @@ fn print(
             .iter()
             .map(|labs| format!("{} {}", style.sign(Mark::Pending), labs.note())),
     );
-    let (tickets, stages): (Vec<_>, Vec<_>) = stages.iter().partition(|it| it.has_repository());
+    let (tickets, stages): (Vec<_>, Vec<_>) = stages.iter().partition(|it| it.is_ticket());
     if !tickets.is_empty() {
         lines.push(format!(
             "{} Skipped {}. Run `backlings run NAME` to open and test one.",

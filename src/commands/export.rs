@@ -37,7 +37,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if let Err(unsuitable) = check_export_dir(&context.workspace, dir) {
         return Err(UsageError(unsuitable.to_string()).into());
     }
-    if exercise.has_repository() {
+    if exercise.is_ticket() {
         bail_usage!(
             "a ticket can't be exported; its code is a Git repository in {}",
             exercise.code_dir()

@@ -161,13 +161,7 @@ fn assigned<'a>(
     let why = "a submission could escape the sandbox through the lab's server";
     leave_out(&mut exercises, filters, is_lab, "lab", why)?;
     let why = "a project chooses its own build commands and dependencies";
-    leave_out(
-        &mut exercises,
-        filters,
-        Exercise::has_repository,
-        "ticket",
-        why,
-    )?;
+    leave_out(&mut exercises, filters, Exercise::is_ticket, "ticket", why)?;
     leave_out(
         &mut exercises,
         filters,

@@ -47,7 +47,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
     };
     if let (Some(language), [exercise]) = (&options.language, exercises.as_slice())
-        && !exercise.builds_on_own_code()
+        && !exercise.is_stage()
     {
         return switch_language(&mut context, exercise, language);
     }

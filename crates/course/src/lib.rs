@@ -394,7 +394,7 @@ impl Course {
         solution: &'f [File],
     ) -> Result<Cow<'f, [File]>, CourseError> {
         match WrongAnswer::language(name) {
-            Some(language) if exercise.builds_on_own_code() => {
+            Some(language) if exercise.is_stage() => {
                 Ok(self.reference_after(exercise, language)?.into())
             }
             _ => Ok(solution.into()),

@@ -228,7 +228,7 @@ pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJ
             requires.push(RequiredJson {
                 exercise: &exercise.name,
                 title: &exercise.title,
-                stage: exercise.builds_on_own_code(),
+                stage: exercise.is_stage(),
                 done: context.status(exercise) == Status::Done,
             });
         }

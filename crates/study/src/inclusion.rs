@@ -76,7 +76,7 @@ pub fn other_language(progress: &Progress, exercise: &Exercise) -> Option<Langua
     }
     let (first, language) = (progress.languages.first(), exercise.language());
     let is_second = !first.has_coding_problems() && ![first, Language::Any].contains(&language);
-    (is_second && !exercise.builds_on_own_code()).then_some(language)
+    (is_second && !exercise.is_stage()).then_some(language)
 }
 
 /// Returns whether plans and mock interviews may use an exercise, given the learner's language.

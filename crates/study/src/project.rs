@@ -34,13 +34,10 @@ pub fn current_project<'c>(
     progress: &Progress,
     exercise: &'c Exercise,
 ) -> Option<&'c str> {
-    let stages = course
-        .exercises()
-        .iter()
-        .filter(|it| it.builds_on_own_code());
+    let stages = course.exercises().iter().filter(|it| it.is_stage());
     let passes = stages.filter_map(|it| Some((progress.done.get(&it.name)?.at, it.project()?)));
     let latest = passes.max().map(|(_, project)| project);
-    let own = exercise.project().filter(|_| exercise.builds_on_own_code());
+    let own = exercise.project().filter(|_| exercise.is_stage());
     let all = course.projects().iter().map(|it| it.name.as_str());
     let likely = [own, first_project(course, progress), latest]
         .into_iter()

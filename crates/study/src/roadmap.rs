@@ -36,7 +36,7 @@ pub fn comes_first(course: &Course, progress: &Progress, exercise: &Exercise) ->
     };
     let is_first = first_project(course, progress) == Some(&project.name)
         || (progress.first_project == Some(FirstProject::Main) && project.about.is_empty());
-    is_first && exercise.builds_on_own_code()
+    is_first && exercise.is_stage()
 }
 
 /// Returns the warm-up if the learner has accepted it, the project that they have put first, and

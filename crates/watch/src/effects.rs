@@ -369,7 +369,7 @@ impl EffectRunner {
         if verdict.passed() {
             let (course, progress) = (self.exercise_list.course(), self.store.progress());
             let exercise = self.exercise_list.exercise(item);
-            let note = if exercise.builds_on_own_code() {
+            let note = if exercise.is_stage() {
                 backlings_study::skipped_lab_note(course, exercise)
             } else {
                 backlings_study::blocked_stage_note(course, progress, exercise)

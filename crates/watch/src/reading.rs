@@ -91,11 +91,8 @@ impl EffectRunner {
             let language = project.reference_language(self.store.progress());
             return match course.changes(exercise, language) {
                 Ok(diff) => {
-                    let mut notes = Vec::from_iter(
-                        exercise
-                            .builds_on_own_code()
-                            .then(|| stage_caption(language)),
-                    );
+                    let mut notes =
+                        Vec::from_iter(exercise.is_stage().then(|| stage_caption(language)));
                     let framework = project.framework_note(language);
                     notes.extend(framework.map(|it| note::render(&it, Audience::Watch)));
                     Event::Reference { item, notes, diff }

@@ -49,7 +49,7 @@ fn index(course: &Course, progress: &Progress) -> String {
         }
         let title = link(&exercise.title, &exercise.main_path());
         let _ = write!(text, "{number}. {title} (`{}`)", exercise.name);
-        if exercise.builds_on_own_code() {
+        if exercise.is_stage() {
             let dir = exercise.code_dir();
             let _ = write!(text, " in {}", link(&dir, &dir));
         }

@@ -187,7 +187,7 @@ impl Context {
     pub fn reset_for_review(&mut self, exercise: &Exercise) -> anyhow::Result<Saved> {
         let progress = self.store.progress();
         let name = &exercise.name;
-        if exercise.builds_on_own_code() {
+        if exercise.is_stage() {
             bail_usage!("{name} can't be reviewed, because your project builds on it");
         }
         if !exercise.can_be_reviewed() {

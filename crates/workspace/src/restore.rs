@@ -87,7 +87,7 @@ impl WorkingCopy<'_> {
     fn all_snapshots(&self, store: &Store) -> Result<Vec<Snapshot>, StateError> {
         let exercise = self.exercise;
         let mut snapshots = Vec::new();
-        let of_project = exercise.builds_on_own_code().then(|| exercise.code_dir());
+        let of_project = exercise.is_stage().then(|| exercise.code_dir());
         for folder in self
             .workspace
             .snapshot_dirs(exercise)

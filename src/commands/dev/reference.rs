@@ -33,7 +33,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
     let exercise = course.exercise(&options.project);
-    let ticket = exercise.filter(|it| it.has_repository());
+    let ticket = exercise.filter(|it| it.is_ticket());
     let optional = exercise.filter(|it| it.is_optional_stage());
     let name = ticket.or(optional).and_then(|it| it.project());
     let (project, _) = project::named(&course, name.unwrap_or(&options.project))?;

@@ -94,7 +94,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     };
     let style = Style::stdout();
     // A ticket's fix says little without the explanation of how to find it.
-    if (done || exercise.has_repository()) && !options.diff {
+    if (done || exercise.is_ticket()) && !options.diff {
         text.push('\n');
         let after = context.working_copy(&exercise).after();
         for line in markdown::lines(&after, COLUMNS, &style) {

@@ -30,7 +30,7 @@ pub(super) fn language(
         },
     };
     let (wanted_name, fallback_name) = (wanted.name(), fallback.name());
-    if stage.has_repository() && wanted != fallback && (options.take || options.diff) {
+    if stage.is_ticket() && wanted != fallback && (options.take || options.diff) {
         bail_usage!(
             "{0} is in {fallback_name}; to switch, run `backlings reset {0} --language {wanted_name}`",
             stage.name
@@ -69,8 +69,8 @@ pub(super) fn notes(
     options: &Options,
 ) -> Vec<String> {
     let (workspace, course) = (&context.workspace, &context.course);
-    let caption = (!options.diff && !options.take && stage.builds_on_own_code())
-        .then(|| diff::stage_caption(language));
+    let caption =
+        (!options.diff && !options.take && stage.is_stage()).then(|| diff::stage_caption(language));
     let framework = workspace.project(course, stage).framework_note(language);
     let framework = framework.map(|it| note::render(&it, Audience::CommandLine));
     caption.into_iter().chain(framework).collect()

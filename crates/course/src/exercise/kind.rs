@@ -114,18 +114,6 @@ impl Exercise {
         self.project_tests().is_some()
     }
 
-    /// Returns whether the exercise continues from the learner's code for earlier exercises. Any
-    /// other exercise starts from the course's code.
-    pub fn builds_on_own_code(&self) -> bool {
-        match self.kind {
-            ExerciseKind::Stage(_) => true,
-            ExerciseKind::Code(_)
-            | ExerciseKind::Files
-            | ExerciseKind::Incident(_)
-            | ExerciseKind::Ticket(_) => false,
-        }
-    }
-
     /// Returns whether the learner has to find a fault in finished code. Its cause is a spoiler.
     pub fn starts_with_fault(&self) -> bool {
         match self.kind {
@@ -134,9 +122,14 @@ impl Exercise {
         }
     }
 
-    /// Returns whether the code is in a Git repository that backlings creates and puts aside.
-    pub fn has_repository(&self) -> bool {
-        self.edits_project() && !self.builds_on_own_code()
+    /// Returns whether this is a stage, which continues from the learner's code for earlier stages.
+    pub fn is_stage(&self) -> bool {
+        self.stage().is_some()
+    }
+
+    /// Returns whether this is a ticket, whose code is in a Git repository that backlings creates.
+    pub fn is_ticket(&self) -> bool {
+        self.ticket().is_some()
     }
 
     /// Returns whether the exercise is a side stage.

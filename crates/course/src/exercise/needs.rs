@@ -80,7 +80,7 @@ impl Exercise {
             runner,
             servers: &self.servers,
             programs: &self.programs,
-            git: self.has_repository(),
+            git: self.is_ticket(),
             signals: self.edits_project() || self.programs.contains(&Utility::Bash),
         }
     }

@@ -42,7 +42,7 @@ impl Course {
         stage: &Exercise,
         language: Language,
     ) -> Result<Vec<File>, CourseError> {
-        if stage.has_repository() {
+        if stage.is_ticket() {
             return self.ticket_code(stage, language);
         }
         self.replay_stages(stage, language, |_, _| {})

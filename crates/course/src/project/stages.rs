@@ -34,7 +34,7 @@ impl Course {
     /// Returns a project's stages in order, including the side stages.
     pub fn all_stages(&self, project: &str) -> Vec<&Exercise> {
         let all = self.exercises().iter();
-        all.filter(|it| it.builds_on_own_code() && it.project() == Some(project))
+        all.filter(|it| it.is_stage() && it.project() == Some(project))
             .collect()
     }
 
@@ -71,7 +71,7 @@ impl Course {
     /// Returns the stages that the learner does before `exercise`, and that a pass also completes.
     /// Those are its regression stages, unless it starts from someone else's code.
     pub fn earlier_stages(&self, exercise: &Exercise) -> Vec<&Exercise> {
-        if !exercise.builds_on_own_code() {
+        if !exercise.is_stage() {
             return Vec::new();
         }
         self.regression_stages(exercise)

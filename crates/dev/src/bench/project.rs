@@ -56,10 +56,7 @@ pub fn measure(
         Workspace::init(&temp_dir.path().join("workspace"), course, &options)?.workspace;
     let (mut store, _) = Store::open(&workspace.state())?;
     // Otherwise, watch mode would build the next exercises' dependencies during the measurement.
-    let others = course
-        .exercises()
-        .iter()
-        .filter(|it| !it.builds_on_own_code());
+    let others = course.exercises().iter().filter(|it| !it.is_stage());
     store.update(|progress| others.for_each(|it| progress.set_skipped(&it.name, true)))?;
 
     let mut measured = Vec::new();

@@ -27,7 +27,7 @@ impl<'a> Draft<'a> {
     /// Fails if the name is invalid or the solution cannot be read.
     pub fn new(course: &'a Course, exercise: &'a Exercise, name: &str) -> anyhow::Result<Self> {
         let name = name.trim_end_matches(".diff").to_string();
-        let language = WrongAnswer::language(&name).filter(|_| exercise.builds_on_own_code());
+        let language = WrongAnswer::language(&name).filter(|_| exercise.is_stage());
         let stem = language.and(name.rsplit_once('.'));
         if !is_name(stem.map_or(&name, |(stem, _)| stem)) {
             bail_usage!(

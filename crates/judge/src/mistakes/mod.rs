@@ -23,7 +23,7 @@ pub(super) fn recognize_mistake(
     }
     let exercise = &exercise.variant_in(&sources.files)?;
     let mut record = course.record(exercise).ok()??;
-    if exercise.builds_on_own_code() {
+    if exercise.is_stage() {
         let language = ProjectConfig::among(&sources.files).ok()?.language;
         record.failures = record.failures.for_language(language);
     }

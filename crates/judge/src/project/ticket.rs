@@ -15,7 +15,7 @@ use crate::{Judge, JudgeStep, Sources, TestFilter, TestPlan, Verdict};
 /// Returns a note if the learner's repository is in a state in which the files may not be the ones
 /// that they mean to test.
 pub(super) fn repository_note(judge: &Judge, exercise: &Exercise) -> Option<String> {
-    if !exercise.has_repository() || judge.stage_starts.is_none() {
+    if !exercise.is_ticket() || judge.stage_starts.is_none() {
         return None;
     }
     let git = judge.dir.join(exercise.code_dir()).join(".git");

@@ -94,7 +94,7 @@ impl Sources {
     /// exceed a limit.
     pub fn read(workspace: &Path, exercise: &Exercise) -> Result<Self, Unreadable> {
         let dir = workspace.join(exercise.code_dir());
-        if exercise.has_repository()
+        if exercise.is_ticket()
             && !ticket::TicketDirs::of(workspace, exercise).is_open(&exercise.name)
         {
             return Err(Unreadable::NotOpen {

@@ -220,7 +220,7 @@ impl<'a> Progress<'a> {
             mocks,
             is_project_only: backlings_study::first_project(course, context.store.progress())
                 .is_some()
-                && passed.all(|it| it.builds_on_own_code()),
+                && passed.all(|it| it.is_stage()),
             skipped_by_learner: course.exercises().iter().filter(is_marked).count(),
             without_server: unmarked
                 .filter(|it| is_skipped(context, roadmap, it))

@@ -43,7 +43,7 @@ impl ProjectDirs {
             .projects()
             .iter()
             .map(|it| format!("{PROJECTS}/{}", it.name));
-        for name in projects.chain(current.has_repository().then(|| current.code_dir())) {
+        for name in projects.chain(current.is_ticket().then(|| current.code_dir())) {
             let project = root.join(&name);
             // macOS reports canonical paths, regardless of the path being watched.
             let (Ok(listing), Ok(canonical)) = (list_project(&project), project.canonicalize())

@@ -53,7 +53,7 @@ impl Workspace {
                 {
                     outdated.push(OutdatedScript {
                         path,
-                        is_in_ticket: stage.has_repository(),
+                        is_in_ticket: stage.is_ticket(),
                         old,
                         new: File {
                             name: format!("{}/{}", stage.code_dir(), revision.current.name),

@@ -193,7 +193,7 @@ impl ProjectCode<'_> {
     /// of the latest one that has, or else the starter.
     pub(super) fn start(&self) -> Result<ProjectTree, ResetError> {
         let (workspace, course, stage) = (self.workspace, self.course, self.stage);
-        if !stage.builds_on_own_code() {
+        if !stage.is_stage() {
             return Ok(course.stub(stage)?.into());
         }
         let earlier = course.earlier_stages(stage).into_iter().rev();
@@ -299,7 +299,7 @@ impl Workspace {
 
 /// Returns the first stage of each project, and the tickets that are open.
 fn working_copies(workspace: &Workspace, course: &Course) -> Vec<Exercise> {
-    let tickets = course.exercises().iter().filter(|it| it.ticket().is_some());
+    let tickets = course.exercises().iter().filter(|it| it.is_ticket());
     let tickets = tickets.flat_map(|it| it.variants_in(&Language::KNOWN));
     let open = tickets.filter(|it| workspace.ticket(course, it).is_some_and(|it| it.is_open()));
     first_stages(course).cloned().chain(open).collect()

@@ -62,7 +62,7 @@ impl ProjectCode<'_> {
             || changes.names().next().is_some() && has_work(course, stage, &current.tree)
         {
             let (contents, now) = (snapshot::contents(&current.tree), Timestamp::now());
-            let folder = if stage.builds_on_own_code() {
+            let folder = if stage.is_stage() {
                 stage.code_dir()
             } else {
                 stage.snapshot_dir()
@@ -168,7 +168,7 @@ impl Workspace {
 
 /// Returns whether the project has anything that the course couldn't recreate.
 pub(super) fn has_work(course: &Course, stage: &Exercise, project: &ProjectTree) -> bool {
-    if !stage.builds_on_own_code() && course.stub(stage).is_ok_and(|it| it == project.files) {
+    if !stage.is_stage() && course.stub(stage).is_ok_and(|it| it == project.files) {
         return !project.attributes.links.is_empty();
     }
     let mut languages = course

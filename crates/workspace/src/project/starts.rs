@@ -133,10 +133,7 @@ impl<'a> ProjectCode<'a> {
         let (workspace, course, stage) = (self.workspace, self.course, self.stage);
         let replaced_at = |dir: &Path| dir.file_name()?.to_str()?.parse::<i128>().ok();
         let (starts_dir, mut starts) = (workspace.starts(), Starts::new());
-        let project = stage
-            .project()
-            .into_iter()
-            .filter(|_| stage.builds_on_own_code());
+        let project = stage.project().into_iter().filter(|_| stage.is_stage());
         for stage in project.flat_map(|name| course.all_stages(name)) {
             let mut dirs = entries(&starts_dir.path.join(REPLACED).join(&stage.name));
             dirs.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));

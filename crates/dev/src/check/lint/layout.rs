@@ -93,8 +93,7 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let (given, tests) = (given.map(String::as_str), exercise.tests_file());
     let [starters, references] = super::stage::diffs(course, exercise);
     let for_export = [README_TEMPLATE, FORMER_HASHES].into_iter().filter(|name| {
-        let is_first_stage =
-            exercise.builds_on_own_code() && course.previous_stage(exercise).is_none();
+        let is_first_stage = exercise.is_stage() && course.previous_stage(exercise).is_none();
         is_first_stage
             && course
                 .bundle()

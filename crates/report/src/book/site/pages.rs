@@ -257,7 +257,7 @@ pub(super) fn exercise(
              <pre><code>backlings inspect {name}\nbacklings run {name}</code></pre>\n",
             escape(&runbook)
         )
-    } else if exercise.has_repository() {
+    } else if exercise.is_ticket() {
         format!(
             "<p>To open this ticket's Git repository in your workspace, run:</p>\n\
              <pre><code>backlings watch {name}</code></pre>\n"
@@ -286,7 +286,7 @@ pub(super) fn exercise(
 /// Returns an exercise's title, with its number if it is a stage.
 fn exercise_title(course: &Course, exercise: &Exercise) -> String {
     let title = &exercise.title;
-    let Some(project) = exercise.project().filter(|_| exercise.builds_on_own_code()) else {
+    let Some(project) = exercise.project().filter(|_| exercise.is_stage()) else {
         return title.clone();
     };
     let stages = course.stages(project);
