@@ -5,8 +5,8 @@ use backlings_base::supervise::cores;
 use backlings_base::text::count;
 use backlings_course::{Exercise, no_match};
 use backlings_judge::{Rechecked, unavailable};
-use backlings_study::Optional;
 use backlings_study::labs::{self, SkippedLabs};
+use backlings_study::{Optional, is_for_other_learners, why_optional};
 use backlings_ui::{Mark, Style, Tone, note, output, verdict};
 use backlings_workspace::Context;
 use serde::Serialize;
@@ -44,7 +44,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         return Err(no_match(filters).into());
     }
     let absent = labs::remove_unless_requested(&mut selected, filters, |it| {
-        context.workspace.is_left_out(it) || context.is_for_other_learners(it)
+        context.workspace.is_left_out(it) || is_for_other_learners(context.store.progress(), it)
     });
     if !absent.is_empty() {
         let absent = count(absent.len(), "exercise");
@@ -52,7 +52,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
     // A project is built only on request, because that can take minutes and need the network.
     let mut stages = labs::remove_unless_requested(&mut selected, filters, Exercise::edits_project);
-    let is_extra = |it: &Exercise| context.why_optional(it) == Some(Optional::ExtraStage);
+    let is_extra =
+        |it: &Exercise| why_optional(context.store.progress(), it) == Some(Optional::ExtraStage);
     labs::remove_unless_requested(&mut selected, filters, is_extra);
     // Opening a ticket would replace the one that the learner is working on.
     let is_put_aside = |it: &Exercise| context.ticket(it).is_some_and(|it| !it.is_open());

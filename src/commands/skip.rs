@@ -10,6 +10,7 @@ use serde::Serialize;
 
 use super::shared::options::{Format, FormatOption, Global};
 use super::shared::{candidates, open};
+use backlings_study::is_skipped;
 
 /// Options for `backlings skip`.
 #[derive(Debug, clap::Args)]
@@ -156,7 +157,10 @@ pub(super) fn confirmation(context: &Context, changed: &[String]) -> Vec<String>
     let hint = "Skipping doesn't count as passing. Undo it with `backlings skip --undo WHAT`.";
     let hint = text::wrap(hint, page, "", "");
     lines.extend(hint.iter().map(|line| style.paint(Tone::Dim, line)));
-    if let Some(current) = context.current().filter(|next| !context.is_skipped(next)) {
+    if let Some(current) = context
+        .current()
+        .filter(|next| !is_skipped(context.store.progress(), next))
+    {
         lines.push(format!(
             "current: {}",
             style.strong(Tone::Info, &current.name)

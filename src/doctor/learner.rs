@@ -6,8 +6,8 @@ use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Exercise, Language, Runner, escape_controls};
 use backlings_judge::GoToolchain;
 use backlings_judge::project::Go;
-use backlings_study::roadmap_exercises;
 use backlings_study::servers::Waiting;
+use backlings_study::{is_optional, roadmap_exercises};
 use backlings_workspace::Context;
 
 use super::{Finding, State, python};
@@ -100,7 +100,7 @@ fn go(context: &Context, stage: &Exercise) -> Option<Finding> {
 fn go_exercises(context: &Context) -> Option<Finding> {
     const NAME: &str = "Go exercises";
     let mut exercises = context.course.exercises().iter();
-    exercises.find(|it| it.runner() == Runner::Go && !context.is_optional(it))?;
+    exercises.find(|it| it.runner() == Runner::Go && !is_optional(context.store.progress(), it))?;
     Some(match GoToolchain::find(context.workspace.root()) {
         Ok(go) if go.c_compiler.is_none() && !cfg!(target_os = "macos") => {
             let detail = "data races aren't checked without a C compiler";

@@ -2,7 +2,7 @@
 
 use backlings_base::text;
 use backlings_course::{Countdown, Exercise, Guide, Metric, Practice, Status};
-use backlings_study::{practice, today};
+use backlings_study::{is_for_other_learners, is_optional, is_skipped, practice, today};
 use backlings_ui::{Mark, Style, Tone, invocation, output};
 use backlings_workspace::Context;
 use serde::Serialize;
@@ -92,11 +92,12 @@ impl<'a> ItemJson<'a> {
 
     /// Notes which of the `required` exercises aren't in the learner's languages.
     fn lacking(mut self, context: &Context, required: &[&'a Exercise]) -> Self {
+        let progress = context.store.progress();
         let lacking = Vec::from_iter(
             required
                 .iter()
                 .copied()
-                .filter(|it| context.is_optional(it) && !context.is_for_other_learners(it)),
+                .filter(|it| is_optional(progress, it) && !is_for_other_learners(progress, it)),
         );
         self.in_other_languages = lacking.iter().map(|it| it.name.as_str()).collect();
         self.other_languages = offered_in(&lacking);
@@ -116,7 +117,10 @@ impl<'a> ItemJson<'a> {
         Self {
             line,
             done: done.count(),
-            skipped: found.iter().filter(|of| context.is_skipped(of)).count(),
+            skipped: found
+                .iter()
+                .filter(|of| is_skipped(context.store.progress(), of))
+                .count(),
             needed,
             planned,
             optional: false,
@@ -183,12 +187,15 @@ fn requirement<'a>(context: &'a Context, metric: &Metric, name: &str) -> Option<
     let is_done = |it| context.status(it) == Status::Done;
     let substitute = (metric.substitutes.get(name))
         .and_then(|name| context.course.exercise(name))
-        .filter(|it| !is_done(required) && (context.is_optional(required) || is_done(it)));
+        .filter(|it| {
+            !is_done(required) && (is_optional(context.store.progress(), required) || is_done(it))
+        });
     Some(substitute.unwrap_or(required))
 }
 
 /// Returns the learner's progress on each interview readiness metric.
 pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJson<'a>> {
+    let progress = context.store.progress();
     let each = guide.metrics.iter().map(|metric| {
         let course = &context.course;
         let required = metric
@@ -198,7 +205,7 @@ pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJ
         let mut required = Vec::from_iter(required);
         let mut found = course.matching_exercises(&metric.filters);
         for list in [&mut required, &mut found] {
-            list.retain(|it| !context.is_for_other_learners(it));
+            list.retain(|it| !is_for_other_learners(progress, it));
         }
         // Without most of what it is about, the rest of a line would prove nothing.
         let essential = if required.is_empty() {
@@ -206,14 +213,14 @@ pub(super) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJ
         } else {
             required.clone()
         };
-        let lacking = essential.iter().filter(|it| context.is_optional(it));
+        let lacking = essential.iter().filter(|it| is_optional(progress, it));
         let is_out_of_reach = lacking.count() * 2 > essential.len();
         if !is_out_of_reach {
-            required.retain(|it| !context.is_optional(it));
-            found.retain(|it| !context.is_optional(it));
+            required.retain(|it| !is_optional(progress, it));
+            found.retain(|it| !is_optional(progress, it));
         }
         // A plan has time for only some of the problems, so those are the ones to aim for.
-        let plan = context.store.progress().active_interview_plan(today());
+        let plan = progress.active_interview_plan(today());
         let plan = plan.filter(|plan| {
             metric.requires.is_empty() && found.iter().any(|it| plan.includes(&it.name))
         });

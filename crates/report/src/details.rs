@@ -7,6 +7,7 @@ use backlings_ui::{Mark, Style, Tone, markdown, output};
 use backlings_workspace::{Context, revealed_parts};
 
 use super::language::language_mark;
+use backlings_study::{is_optional, is_skipped};
 
 /// Renders a heading, a row for each detail that isn't a spoiler, and the names of the tests.
 pub fn lines(
@@ -54,7 +55,7 @@ impl Page<'_> {
             None => "none".into(),
         };
         self.row("chapter", &chapter);
-        let status = if context.is_skipped(exercise) {
+        let status = if is_skipped(context.store.progress(), exercise) {
             "skipped"
         } else {
             context.status(exercise).name()
@@ -106,13 +107,13 @@ impl Page<'_> {
     }
 
     fn subject(&mut self) {
+        let progress = self.context.store.progress();
         let exercise = self.exercise;
         let spoilers = self.context.spoilers(exercise);
         let mut prerequisites = exercise.prerequisites.clone();
         prerequisites.retain(|name| {
             let needed = self.context.course.exercise(name);
-            self.context.is_optional(exercise)
-                || !needed.is_some_and(|it| self.context.is_optional(it))
+            is_optional(progress, exercise) || !needed.is_some_and(|it| is_optional(progress, it))
         });
         for (name, values, is_hidden) in [
             ("aliases", &exercise.other_titles, false),

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Language};
 use backlings_progress::Progress;
-use backlings_study::Optional;
+use backlings_study::{Optional, is_optional, why_optional};
 use backlings_workspace::{Context, problem_languages};
 
 /// Returns the number of exercises in which the learner writes Rust.
@@ -29,12 +29,13 @@ pub(crate) fn offered_in(exercises: &[&Exercise]) -> String {
 
 /// Describes a roadmap's languages. Returns `None` if there is nothing to choose.
 pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
-    let (course, languages) = (&context.course, &context.store.progress().languages);
-    let exercises = backlings_study::offered_exercises(course, context.store.progress(), roadmap);
+    let progress = context.store.progress();
+    let (course, languages) = (&context.course, &progress.languages);
+    let exercises = backlings_study::offered_exercises(course, progress, roadmap);
     let (optional, own): (Vec<_>, Vec<_>) = exercises
         .into_iter()
-        .filter(|it| context.why_optional(it) != Some(Optional::ExtraStage))
-        .partition(|it| context.is_optional(it));
+        .filter(|it| why_optional(progress, it) != Some(Optional::ExtraStage))
+        .partition(|it| is_optional(progress, it));
     // This is the only language that every course has exercises in.
     let (accepted, main) = (languages.accepted(), Language::Rust);
     let alternative = alternative_to(course, main);

@@ -138,22 +138,6 @@ impl Context {
         }
     }
 
-    pub fn is_skipped(&self, exercise: &Exercise) -> bool {
-        backlings_study::is_skipped(self.store.progress(), exercise)
-    }
-
-    pub fn is_for_other_learners(&self, exercise: &Exercise) -> bool {
-        backlings_study::is_for_other_learners(self.store.progress(), exercise)
-    }
-
-    pub fn is_optional(&self, exercise: &Exercise) -> bool {
-        backlings_study::is_optional(self.store.progress(), exercise)
-    }
-
-    pub fn why_optional(&self, exercise: &Exercise) -> Option<backlings_study::Optional> {
-        backlings_study::why_optional(self.store.progress(), exercise)
-    }
-
     /// Saves the result of [`backlings_study::set_skipped`], and rebuilds the interview plan accordingly.
     pub fn set_skipped(&mut self, names: &[String], skip: bool) -> anyhow::Result<Vec<String>> {
         if names.is_empty() {

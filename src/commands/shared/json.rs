@@ -5,6 +5,7 @@ use std::collections::HashMap;
 
 use backlings_course::{Exercise, LabServer, Language};
 use backlings_judge::{Failure, Verdict, VerdictKind};
+use backlings_study::{is_optional, is_skipped};
 use backlings_workspace::Context;
 use serde::Serialize;
 
@@ -71,6 +72,7 @@ impl<'a> ExerciseJson<'a> {
         current: bool,
         language: Option<Language>,
     ) -> Self {
+        let progress = context.store.progress();
         let course = &context.course;
         Self {
             name: &exercise.name,
@@ -87,8 +89,8 @@ impl<'a> ExerciseJson<'a> {
             version: exercise.language(),
             versions: exercise.languages(),
             status: context.status(exercise).name(),
-            skipped: context.is_skipped(exercise),
-            optional: context.is_optional(exercise),
+            skipped: is_skipped(progress, exercise),
+            optional: is_optional(progress, exercise),
             server: exercise.lab_server().map(LabServer::name),
             project: exercise.edits_project().then(|| exercise.code_dir()),
             current,

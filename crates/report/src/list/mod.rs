@@ -12,6 +12,7 @@ use backlings_ui::{Mark, Style, Tone, output};
 use backlings_workspace::Context;
 
 use super::language::language_mark;
+use backlings_study::{is_optional, is_skipped};
 pub use search::search_results;
 pub use weeks::by_week;
 
@@ -65,8 +66,8 @@ impl<'a> Listing<'a> {
         };
         let time = match status {
             Status::Done => status.name().to_string(),
-            Status::Pending if context.is_optional(exercise) => "optional".into(),
-            Status::Pending if context.is_skipped(exercise) => "skipped".into(),
+            Status::Pending if is_optional(context.store.progress(), exercise) => "optional".into(),
+            Status::Pending if is_skipped(context.store.progress(), exercise) => "skipped".into(),
             Status::Pending => format!("{} min", exercise.minutes),
         };
         let language = language_mark(context.store.progress(), exercise)

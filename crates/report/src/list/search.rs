@@ -6,7 +6,7 @@ use backlings_base::text::{self, count};
 use backlings_course::{Course, Exercise, Language, Level, Status};
 use backlings_judge::needs::missing_software;
 use backlings_study::plan::rank;
-use backlings_study::{Optional, today};
+use backlings_study::{Optional, is_skipped, today, why_optional};
 use backlings_ui::{Style, Tone, output};
 use backlings_workspace::Context;
 
@@ -21,6 +21,7 @@ pub fn search_results(
     filters: &[String],
     mut selected: Vec<&Exercise>,
 ) -> anyhow::Result<Vec<String>> {
+    let progress = context.store.progress();
     let headings = rank_for_company(context, filters, &mut selected)?;
     let unsolved = context.unsolved_problems();
     selected.sort_by_key(|exercise| !unsolved.contains(&exercise.name));
@@ -45,10 +46,13 @@ pub fn search_results(
     );
     let with_reason = |reason| {
         let exercises = selected.iter().copied();
-        Vec::from_iter(exercises.filter(|it| context.why_optional(it) == reason))
+        Vec::from_iter(exercises.filter(|it| why_optional(progress, it) == reason))
     };
     let required = with_reason(None);
-    let skipped = required.iter().filter(|it| context.is_skipped(it)).count();
+    let skipped = required
+        .iter()
+        .filter(|it| is_skipped(progress, it))
+        .count();
     if skipped > 0 {
         summary += &format!(", {skipped} skipped");
     }

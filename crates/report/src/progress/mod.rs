@@ -9,7 +9,7 @@ use backlings_course::{BlockExercises, Difficulty, Exercise, Guide, Status};
 use backlings_progress::Activity;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::Mock;
-use backlings_study::{Completion, Optional, Sequence, today};
+use backlings_study::{Completion, Optional, Sequence, today, why_optional};
 use backlings_workspace::Context;
 use jiff::civil::Date;
 use serde::Serialize;
@@ -39,7 +39,8 @@ impl Tally {
         exercises: impl IntoIterator<Item = &'a Exercise>,
     ) -> Self {
         let mut exercises = Vec::from_iter(exercises);
-        exercises.retain(|it| context.why_optional(it) != Some(Optional::ExtraStage));
+        exercises
+            .retain(|it| why_optional(context.store.progress(), it) != Some(Optional::ExtraStage));
         let all = || exercises.iter().copied();
         Self {
             done: all()

@@ -10,7 +10,7 @@ use backlings_course::{
 };
 use backlings_progress::FirstProject;
 use backlings_study::reading::{self, Step};
-use backlings_study::{Optional, today};
+use backlings_study::{Optional, is_optional, is_skipped, today, why_optional};
 use backlings_workspace::Context;
 use jiff::civil::Date;
 use serde::Serialize;
@@ -187,7 +187,8 @@ fn optional_topics<'a>(context: &'a Context, name: &str) -> Vec<OptionalJson<'a>
     let ids = course.roadmap(name).into_iter().flat_map(|it| &it.optional);
     let whole = ids.filter_map(|id| course.topic_of_id(id)).map(|topic| {
         let exercises = topic.exercises.iter().filter_map(|it| course.exercise(it));
-        let exercises = Vec::from_iter(exercises.filter(|it| !context.is_optional(it)));
+        let exercises =
+            Vec::from_iter(exercises.filter(|it| !is_optional(context.store.progress(), it)));
         optional(context, topic, &exercises)
     });
     // Rust learners are only offered the part of a topic that the roadmap has for the others.
@@ -232,6 +233,7 @@ fn block<'a>(
     reading_minutes: u32,
     scheduled: Option<&ScheduledBlock<'_>>,
 ) -> BlockJson<'a> {
+    let progress = context.store.progress();
     let course = &context.course;
     let roadmap = course.roadmap(name);
     let beside = roadmap.map_or(&[][..], |roadmap| roadmap.beside.as_slice());
@@ -246,8 +248,7 @@ fn block<'a>(
     });
     let topics = entry.block.map_or(beside, |block| block.topics.as_slice());
     let topics = topics.iter().filter(|id| {
-        !backlings_study::suggested_topics(&context.course, context.store.progress(), name)
-            .contains(id)
+        !backlings_study::suggested_topics(&context.course, progress, name).contains(id)
     });
     let topics = topics.filter_map(|id| course.topic_of_id(id));
     let topics = topics.filter(|topic| course.warm_up().is_none_or(|it| it.id != topic.id));
@@ -276,20 +277,20 @@ fn block<'a>(
                 .collect()
         }),
         done: exercises().filter(done).count(),
-        skipped: exercises().filter(|it| context.is_skipped(it)).count(),
+        skipped: exercises().filter(|it| is_skipped(progress, it)).count(),
         total: entry.exercises.len(),
         minutes: exercises().map(|it| it.minutes).sum(),
         exercises: exercises().map(|it| it.name.as_str()).collect(),
         reading_minutes,
         optional_exercises: (entry.block.iter().flat_map(|block| &block.except))
             .filter_map(|name| course.exercise(name))
-            .filter(|it| context.why_optional(it) != Some(Optional::OtherLanguage))
+            .filter(|it| why_optional(progress, it) != Some(Optional::OtherLanguage))
             .map(|it| it.name.as_str())
             .collect(),
         reading: (steps.iter().filter_map(|step| step.reading()))
             .map(|section| ReadingJson {
                 section: &section.id,
-                read: context.store.progress().read.contains(&section.id),
+                read: progress.read.contains(&section.id),
             })
             .collect(),
     }

@@ -5,7 +5,7 @@ use backlings_judge::needs::missing_software;
 use backlings_study::labs::SkippedLabs;
 use backlings_study::plan::example_command;
 use backlings_study::servers::Waiting;
-use backlings_study::{Completion, Sequence, today};
+use backlings_study::{Completion, Sequence, is_skipped, today};
 use backlings_ui::bar::bar;
 use backlings_ui::{Mark, Style, Tone, invocation, output};
 use backlings_workspace::{Context, LearnerSpeed};
@@ -148,7 +148,7 @@ fn notes(context: &Context, roadmap: &RoadmapJson<'_>) -> Vec<String> {
         notes.extend(waiting.instructions());
     }
     let mut others = exercises;
-    others.retain(|it| context.is_skipped(it) && missing_software(it).is_none());
+    others.retain(|it| is_skipped(progress, it) && missing_software(it).is_none());
     notes.extend(SkippedLabs::among(&others).iter().map(SkippedLabs::note));
     let kept = progress.kept_places.get(roadmap.name);
     let mut added = kept.map(|it| it.optional.clone()).unwrap_or_default();
